@@ -1,10 +1,32 @@
+import { readdirSync } from "node:fs";
 import { defineConfig } from "vitest/config";
+
+/** The compiled tests, by their sources: what was compiled from a file that is gone is left out. */
+const tests = ["src", "models", "properties", "bench"].flatMap((folder) =>
+  readdirSync(folder, { recursive: true, encoding: "utf8" })
+    .filter((file) => file.endsWith(".test.ts"))
+    .map((file) => `dist/${folder}/${file.replaceAll("\\", "/").replace(/\.ts$/, ".js")}`),
+);
+const isSlow = (file) => file.endsWith(".slow.test.js");
+/** Folders whose tests start processes. One that has searched may have reserved too much memory for that. */
+const STARTING = [
+  "bench",
+  "models/implementations",
+  "src/cli",
+  "src/compiled",
+  "src/embed",
+  "src/page",
+  "src/testing",
+];
+const startsProcesses = (file) => STARTING.some((folder) => file.startsWith(`dist/${folder}/`));
 
 // Tests run on the compiled output, so what is tested is what ships and worker threads load the same files.
 // Only the test files go through the runner's module transform; the project's own modules are loaded natively.
 const shared = {
   server: { deps: { external: [/\/dist\/(?!.*\.test\.js)/] } },
   pool: "forks",
+  globalSetup: "dist/src/cli/test-folder.js",
+  setupFiles: "dist/src/cli/test-seed.js",
   // Far more than any takes alone: a busy machine is no defect.
   hookTimeout: 300_000,
 };
@@ -16,8 +38,18 @@ export default defineConfig({
         test: {
           ...shared,
           name: "fast",
-          include: ["dist/**/*.test.js"],
-          exclude: ["dist/**/*.slow.test.js"],
+          include: tests.filter((file) => !isSlow(file) && !startsProcesses(file)),
+          testTimeout: 300_000,
+          maxWorkers: 2,
+          // They load and compile the engine once.
+          isolate: false,
+        },
+      },
+      {
+        test: {
+          ...shared,
+          name: "fast with processes",
+          include: tests.filter((file) => !isSlow(file) && startsProcesses(file)),
           testTimeout: 300_000,
           maxWorkers: 2,
         },
@@ -26,8 +58,9 @@ export default defineConfig({
         test: {
           ...shared,
           name: "slow",
-          include: ["dist/**/*.slow.test.js"],
+          include: tests.filter(isSlow),
           testTimeout: 1_800_000,
+          maxWorkers: 2,
           expect: { poll: { timeout: 20_000 } },
         },
       },

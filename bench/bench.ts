@@ -3,10 +3,14 @@
  *
  * `--rounds N` sets how often all of them run (3). `--large` adds a search that takes minutes. `--quick` runs each once on
  * the small models and only prints the figures; otherwise they are written into README.md beside this file.
+ *
+ * `--against COMMIT` compares this build with that of another commit instead, `--pairs N` times (10), on all rows or on those
+ * with one of the words of `--rows`.
  */
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { parseArgs } from "node:util";
+import { buildOf, compare, ROWS, rowsWith } from "./against.ts";
 import { type Answer, cases, contenders, largeCase, ourCommand, quickCases, root } from "./contenders.ts";
 import { type Measurement, measure } from "./measure.ts";
 import { type Extras, insert, report } from "./report.ts";
@@ -17,21 +21,24 @@ const { values: options } = parseArgs({
     quick: { type: "boolean", default: false },
     large: { type: "boolean", default: false },
     rounds: { type: "string" },
+    against: { type: "string" },
+    pairs: { type: "string" },
+    rows: { type: "string" },
   },
 });
-const rounds = options.quick ? 1 : Number(options.rounds ?? 3);
-if (!Number.isInteger(rounds) || rounds < 1) throw new RangeError("--rounds takes a whole number from 1 up");
+const rounds = options.quick ? 1 : times("rounds", 3);
 
 /** Long enough that starting counts for little. */
 const LARGE = cases.find(({ size }) => size === 9)!;
-/** The flags that `bin/muchado.js` sets. */
-const ENGINE_FLAGS = [
-  "--max-inlined-bytecode-size=1000",
-  "--max-inlined-bytecode-size-cumulative=2000",
-  "--interrupt-budget=500000",
-];
 
 const say = (line: string): void => void process.stderr.write(`${line}\n`);
+if (options.against !== undefined) {
+  await compareWith(options.against).catch((error: Error) => {
+    say(error.message);
+    process.exitCode = 1;
+  });
+  process.exit();
+}
 const chosen = options.quick ? quickCases : options.large ? [...cases, largeCase] : cases;
 const series = await race(chosen, contenders, rounds, say);
 const figures = report(series, await measureExtras(), rounds);
@@ -41,12 +48,37 @@ if (!options.quick) {
 }
 process.stdout.write(`${figures}\n`);
 
+/** The number that an option gives, or `without` it. */
+function times(option: "rounds" | "pairs", without: number): number {
+  const value = Number(options[option] ?? without);
+  if (!Number.isInteger(value) || value < 1)
+    throw new RangeError(`--${option} takes a whole number from 1 up`);
+  return value;
+}
+
+async function compareWith(commit: string): Promise<void> {
+  const choice = {
+    rows: options.rows === undefined ? ROWS : rowsWith(options.rows),
+    pairs: times("pairs", 10),
+  };
+  const theirs = buildOf(commit, say);
+  await compare({ ours: root, theirs, ...choice }, (line) => void process.stdout.write(`${line}\n`));
+}
+
 async function measureExtras(): Promise<Extras> {
   const ballots = options.quick ? 2 : 3;
   const search = async (mode: "checked" | "plain"): Promise<Answer & Measurement> => {
     const runner = `${root}dist/bench/plain-exploration.js`;
     const measurement = await measure([
-      ...[process.execPath, ...ENGINE_FLAGS, runner, "multi-paxos", mode, `ballots=${ballots}`],
+      ...[
+        process.execPath,
+        "--import",
+        `${root}bin/engine-flags.js`,
+        runner,
+        "multi-paxos",
+        mode,
+        `ballots=${ballots}`,
+      ],
     ]);
     return { ...(JSON.parse(measurement.output) as Answer), ...measurement };
   };

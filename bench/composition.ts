@@ -3,6 +3,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { type Composition, mutants, theoremOf, theorems } from "../models/over/compositions.ts";
 import { exploreParallel, instantiate, judge, type Run } from "../src/index.ts";
+import { startCpuClock } from "./cpu-clock.ts";
 
 const root = new URL("../../", import.meta.url);
 const thousands = (value: number): string => value.toLocaleString("en");
@@ -14,9 +15,9 @@ async function run(composition: Composition, over?: string): Promise<Run> {
   const { model, reference } = theoremOf(composition, over);
   const instance = instantiate(model);
   const properties = instance.defaultProperties;
-  const start = performance.now();
+  const secondsSoFar = startCpuClock();
   const found = await exploreParallel(instance, { workers: 1, reference });
-  const seconds = (performance.now() - start) / 1000;
+  const seconds = secondsSoFar();
   const told = { target: composition.name, workers: 1, seconds, repeat: "", properties };
   const answer = judge(instance, found, told);
   if (answer.verdict !== composition.expected || answer.failure !== null || answer.vacuous.length > 0) {

@@ -2,7 +2,9 @@
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { catalog } from "../models/catalog.ts";
+import { implementations } from "../models/implementations.ts";
 import { type CatalogEntry, exploreParallel, instantiate } from "../src/index.ts";
+import { startCpuClock } from "./cpu-clock.ts";
 
 const root = new URL("../../", import.meta.url);
 
@@ -13,31 +15,61 @@ const proofs: { readonly [model: string]: string } = {
   "vertical-paxos": "97",
   "cas-paxos": "78",
   "chain-replication": "about 2,000",
+  raft: "–",
 };
 
 const linesOf = (file: string): number =>
   readFileSync(new URL(file, root), "utf8").trimEnd().split("\n").length;
 const thousands = (value: number): string => value.toLocaleString("en");
 
-async function row({ model, reference }: CatalogEntry): Promise<string> {
+/** Bounds and faults, states, steps, and the time to the verdict. */
+async function run({ model, reference }: CatalogEntry): Promise<string[]> {
   const instance = instantiate(model);
-  const start = performance.now();
+  const secondsSoFar = startCpuClock();
   const found = await exploreParallel(instance, { workers: 1, reference });
-  const seconds = (performance.now() - start) / 1000;
+  const seconds = secondsSoFar();
   if (found.ending !== "complete") throw new Error(`${model.name} does not hold: ${found.ending}`);
-  const mutants = catalog.filter(({ mutant }) => mutant?.of === model.name).length;
   const bounds = Object.entries({ ...instance.bounds, ...instance.budgets }).map(
     ([name, value]) => `${name} ${value}`,
   );
-  const cells = [
-    model.name,
-    linesOf(`models/protocols/${model.name}.ts`),
-    proofs[model.name],
-    `${mutants} in ${linesOf(`models/mutants/${model.name}.ts`)} lines`,
+  return [
     bounds.join(", "),
     thousands(found.states),
     thousands(found.transitions),
     `${seconds.toFixed(1)} s`,
+  ];
+}
+
+/** How many mutants a model has, and the lines of the file that makes them. */
+function mutantsOf(entries: readonly CatalogEntry[], name: string, file: string): string {
+  const mutants = entries.filter(({ mutant }) => mutant?.of === name).length;
+  return `${mutants} in ${linesOf(file)} lines`;
+}
+
+async function row(entry: CatalogEntry): Promise<string> {
+  const { name } = entry.model;
+  const cells = [
+    name,
+    linesOf(`models/protocols/${name}.ts`),
+    proofs[name],
+    mutantsOf(catalog, name, `models/mutants/${name}.ts`),
+    ...(await run(entry)),
+  ];
+  return `| ${cells.join(" | ")} |`;
+}
+
+/** The same for code that runs: its lines, and those that tie it to the ADO. */
+async function codeRow(entry: CatalogEntry): Promise<string> {
+  const { name } = entry.model;
+  const folder = "models/implementations/";
+  const sum = (...files: string[]): number =>
+    files.reduce((lines, file) => lines + linesOf(folder + file), 0);
+  const cells = [
+    name,
+    sum("multi-paxos.c", "multi-paxos.h"),
+    sum("multi-paxos-c.ts", "multi-paxos-system.ts"),
+    mutantsOf(implementations, name, `${folder}mutants.ts`),
+    ...(await run(entry)),
   ];
   return `| ${cells.join(" | ")} |`;
 }
@@ -51,11 +83,20 @@ writeFileSync(
 
 Written by \`npm run effort\`. Lines are those of the formatted file, comments included. The Coq figures are the authors'
 (Honoré et al., OOPSLA 2021): an instance stands on a common development of about 5,000 lines; the Paxos instances here
-stand on \`paxos-core.ts\` and \`paxos-rules.ts\` beside them, ${linesOf("models/protocols/paxos-core.ts") + linesOf("models/protocols/paxos-rules.ts")} lines. A proof is for all bounds; a
-run is for the bounds of its row, and takes one worker the time given, start included.
+stand on \`paxos-core.ts\` and \`paxos-rules.ts\` beside them, ${linesOf("models/protocols/paxos-core.ts") + linesOf("models/protocols/paxos-rules.ts")} lines, and Raft on \`raft-core.ts\`,
+${linesOf("models/protocols/raft-core.ts")} lines. A proof is for all bounds; a run is for the bounds of its row, and takes one worker the CPU time given, start included.
 
 | protocol | lines | lines of Coq | mutants | bounds and faults | states | steps | time to verdict |
 |---|---|---|---|---|---|---|---|
 ${rows.join("\n")}
+
+Raft with 3 terms, 2 entries of each leader and a crash has 1,873,098 states and 14,120,751 steps, which take one worker half a minute; with
+\`--reduce symmetry\`, there are 312,632. How far reconfiguration goes stands in [limits.md](limits.md#how-far-a-search-goes).
+
+The authors tie Multi-Paxos in C to the ADO as well: some 2,600 lines of C take 43,900 of proof. Here the same is checked of a smaller implementation, at small bounds.
+
+| code | lines of C | lines of the model | mutants | bounds and faults | states | steps | time to verdict |
+|---|---|---|---|---|---|---|---|
+${await codeRow(implementations[0]!)}
 `,
 );

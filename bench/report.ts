@@ -22,10 +22,17 @@ export interface Extras {
   };
 }
 
-/** Where figures stand in the file: those of `npm run bench`, and those of `npm run reductions`. */
+/** Where figures stand in the file, by what writes them. */
 const MARKS = {
   figures: ["<!-- figures: written by npm run bench -->", "<!-- end of figures -->"],
   reductions: ["<!-- reductions: written by npm run reductions -->", "<!-- end of reductions -->"],
+  liveness: ["<!-- liveness: written by npm run liveness -->", "<!-- end of liveness -->"],
+  implementations: [
+    "<!-- implementations: written by npm run implementations -->",
+    "<!-- end of implementations -->",
+  ],
+  simulations: ["<!-- simulations: written by npm run simulations -->", "<!-- end of simulations -->"],
+  histories: ["<!-- histories: written by npm run histories -->", "<!-- end of histories -->"],
 } as const;
 const MEBIBYTE = 2 ** 20;
 
@@ -118,7 +125,7 @@ of one: two workers that had nothing to share would be ${(2 / slowdown).toFixed(
 }
 
 /** The first `left` columns hold words, the others numbers. */
-function table(head: readonly string[], rows: readonly (readonly string[])[], left: number): string {
+export function table(head: readonly string[], rows: readonly (readonly string[])[], left: number): string {
   const line = (cells: readonly string[]): string => `| ${cells.join(" | ")} |`;
   return [line(head), line(head.map((_, i) => (i < left ? "---" : "---:"))), ...rows.map(line)].join("\n");
 }

@@ -1,23 +1,36 @@
 #!/usr/bin/env node
-// Starts Muchado. The engine's flags are set here because they must be in force before any of it is loaded.
+// Starts Muchado.
 
-import { existsSync } from "node:fs";
-import { setFlagsFromString } from "node:v8";
+require("./engine-flags.js");
+const { statSync } = require("node:fs");
+const { join } = require("node:path");
+const { pathToFileURL } = require("node:url");
 
-// The generated search loop inlines whole action bodies. More than this takes longer to compile than it saves; and what is not
-// called much more often than usual is not worth compiling either, since most searches last a second or two. Workers inherit it.
-setFlagsFromString("--max-inlined-bytecode-size=1000");
-setFlagsFromString("--max-inlined-bytecode-size-cumulative=2000");
-setFlagsFromString("--interrupt-budget=500000");
+// Node 21 and others of its age lack this.
+if (process.availableMemory === undefined) {
+  process.stderr.write(`muchado: it needs Node 20.19, or 22.12 or later; this is ${process.version}\n`);
+}
 
-const entry = new URL("../dist/src/cli/main.js", import.meta.url);
-if (existsSync(entry)) {
-  const { main } = await import(entry.href);
+const built = (file) => join(__dirname, "..", file);
+const timeOf = (file) => statSync(built(file), { throwIfNoEntry: false })?.mtimeMs;
+const load = (file) => import(pathToFileURL(built(file)).href);
+
+async function start() {
+  // What was compiled after the modules were joined is newer than they are.
+  const [joined, compiled] = [timeOf("lib/src/engine.cjs"), timeOf("dist/.tsbuildinfo")];
+  const isJoined = joined !== undefined && !(compiled > joined);
+  if (!isJoined && timeOf("dist/src/cli/main.js") === undefined) {
+    process.stderr.write("muchado: it is not built yet: run `npm run build` in its folder\n");
+    process.exitCode = 70;
+    return;
+  }
+  const { main } = isJoined
+    ? require("./load-engine.js")["cli/main.js"]()
+    : await load("dist/src/cli/main.js");
   await main(process.argv.slice(2), async (name) => {
-    const { loadCatalog } = await import(new URL("../dist/models/catalog.js", import.meta.url).href);
+    const { loadCatalog } = await load(`${isJoined ? "lib" : "dist"}/models/catalog.js`);
     return loadCatalog(name);
   });
-} else {
-  process.stderr.write("muchado: it is not built yet: run `npm run build` in its folder\n");
-  process.exitCode = 70;
 }
+
+start();

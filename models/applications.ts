@@ -15,6 +15,8 @@ const suite = [
   "mutex",
   "TM_repaired_transaction",
   "TM_settles",
+  "TAPIR_serializable",
+  "Speculator_shows_what_lasts",
   "KV_preempted",
 ];
 

@@ -3,23 +3,34 @@
 import type { AdoImplementation, CatalogEntry, Model, Mutant, Over, PinnedRun } from "../src/index.ts";
 import ado from "./ado/ado-21.ts";
 import adoR from "./ado/ado-r.ts";
+import adore from "./ado/adore.ts";
+import alternatingBit from "./liveness/alternating-bit.ts";
+import duellingProposers from "./liveness/duelling-proposers.ts";
+import { mutants as livenessMutants } from "./liveness/mutants.ts";
+import peterson from "./liveness/peterson.ts";
+import unopposedProposer from "./liveness/unopposed-proposer.ts";
 import { mutants as casPaxosMutants } from "./mutants/cas-paxos.ts";
 import { mutants as chainReplicationMutants } from "./mutants/chain-replication.ts";
 import { mutants as multiPaxosMutants } from "./mutants/multi-paxos.ts";
+import { mutants as raftMutants } from "./mutants/raft.ts";
+import { mutants as reconfigurationMutants } from "./mutants/reconfiguration.ts";
 import { mutants as singlePaxosMutants } from "./mutants/single-paxos.ts";
 import { mutants as verticalPaxosMutants } from "./mutants/vertical-paxos.ts";
 import { overCasPaxos, overMultiPaxos, overVerticalPaxos } from "./over/paxos-family.ts";
+import { overRaft } from "./over/raft.ts";
 import casPaxos from "./protocols/cas-paxos.ts";
 import chainReplication from "./protocols/chain-replication.ts";
 import multiPaxos from "./protocols/multi-paxos.ts";
 import paxos from "./protocols/paxos.ts";
+import raft from "./protocols/raft.ts";
+import raftReconfiguration from "./protocols/raft-reconfiguration.ts";
 import singlePaxos from "./protocols/single-paxos.ts";
 import twoPhaseCommit from "./protocols/two-phase-commit.ts";
 import verticalPaxos from "./protocols/vertical-paxos.ts";
 
 const here = (file: string): string => new URL(file, import.meta.url).href;
 
-function entry(
+export function entry(
   kind: CatalogEntry["kind"],
   model: Model,
   file: string,
@@ -30,16 +41,16 @@ function entry(
   return { kind, model, reference, pinned, ...(over && { over }) };
 }
 
-/** Programs run over a protocol of the Paxos family as the export of that name says. */
-function overPaxos(implementation: AdoImplementation, name: string): Over {
-  const reference = { module: here("./over/paxos-family.js"), export: name };
+/** Programs run over a protocol as the export of that name says. */
+function overBy(implementation: AdoImplementation, name: string, file = "paxos-family"): Over {
+  const reference = { module: here(`./over/${file}.js`), export: name };
   return { kind: "implementation", implementation, reference };
 }
 
 const refused = (why: string): Over => ({ kind: "refused", why });
 
 /** Mutants are found again by name in the list that their file exports. */
-function mutantsOf(mutants: readonly Mutant[], file: string): CatalogEntry[] {
+export function mutantsOf(mutants: readonly Mutant[], file: string): CatalogEntry[] {
   return mutants.map((mutant) => {
     const reference = {
       module: import.meta.url,
@@ -72,15 +83,15 @@ export const catalog: readonly CatalogEntry[] = [
     multiPaxos,
     "protocols/multi-paxos",
     [{}, { bounds: { inherited: 1 }, faults: { crash: 0 } }],
-    overPaxos(overMultiPaxos, "overMultiPaxos"),
+    overBy(overMultiPaxos, "overMultiPaxos"),
   ),
-  entry("protocol", casPaxos, "protocols/cas-paxos", [{}], overPaxos(overCasPaxos, "overCasPaxos")),
+  entry("protocol", casPaxos, "protocols/cas-paxos", [{}], overBy(overCasPaxos, "overCasPaxos")),
   entry(
     "protocol",
     verticalPaxos,
     "protocols/vertical-paxos",
     [{}],
-    overPaxos(overVerticalPaxos, "overVerticalPaxos"),
+    overBy(overVerticalPaxos, "overVerticalPaxos"),
   ),
   entry(
     "protocol",
@@ -91,27 +102,45 @@ export const catalog: readonly CatalogEntry[] = [
       "a round is an epoch, which the master begins and whose head takes the updates of all clients, so a client cannot become its owner by pulling; it refines a replicated log (refines-smr) that clients share",
     ),
   ),
+  entry("protocol", raft, "protocols/raft", [{}], overBy(overRaft, "overRaft", "raft")),
+  entry(
+    "protocol",
+    raftReconfiguration,
+    "protocols/raft-reconfiguration",
+    [{ faults: { crash: 0 } }],
+    refused("clients have no say in who the servers are; programs run over raft"),
+  ),
   entry("reference", twoPhaseCommit, "protocols/two-phase-commit", [{}, { bounds: { participants: 7 } }]),
   entry("reference", paxos, "protocols/paxos", [{}, { bounds: { ballots: 3 } }]),
+  entry("reference", alternatingBit, "liveness/alternating-bit", []),
+  entry("reference", peterson, "liveness/peterson", []),
+  entry("reference", duellingProposers, "liveness/duelling-proposers", []),
+  entry("reference", unopposedProposer, "liveness/unopposed-proposer", []),
   entry("ado", ado, "ado/ado-21", [{}, { bounds: { methods: 2 } }]),
   entry("ado", adoR, "ado/ado-r", [{}]),
+  entry("ado", adore, "ado/adore", [{}]),
   ...mutantsOf(singlePaxosMutants, "mutants/single-paxos"),
   ...mutantsOf(multiPaxosMutants, "mutants/multi-paxos"),
   ...mutantsOf(casPaxosMutants, "mutants/cas-paxos"),
   ...mutantsOf(verticalPaxosMutants, "mutants/vertical-paxos"),
   ...mutantsOf(chainReplicationMutants, "mutants/chain-replication"),
+  ...mutantsOf(livenessMutants, "liveness/mutants"),
+  ...mutantsOf(raftMutants, "mutants/raft"),
+  ...mutantsOf(reconfigurationMutants, "mutants/reconfiguration"),
 ];
 
 /** What comes of programs that are to run over the protocol of that name, if there is one. */
 export const overOf = (name: string): Over | undefined =>
   catalog.find(({ model }) => model.name === name)?.over;
 
-/** Entries among which `name` is; all of them without one, or if there is none. Programs are read only where that is needed. */
+/** Entries among which `name` is; all of them without one, or if there is none. Code and programs are read only where that is needed. */
 export async function loadCatalog(name?: string): Promise<readonly CatalogEntry[]> {
   const isSought = ({ model }: CatalogEntry): boolean => model.name === name;
   if (catalog.some(isSought)) return catalog;
+  const { implementations } = await import("./implementations.ts");
+  if (implementations.some(isSought)) return [...catalog, ...implementations];
   const { applications } = await import("./applications.ts");
   const found = applications(overOf, name);
   const isThere = name === undefined || found.some(isSought);
-  return [...catalog, ...(isThere ? found : applications(overOf))];
+  return [...catalog, ...implementations, ...(isThere ? found : applications(overOf))];
 }

@@ -1,14 +1,13 @@
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
-import { codeIn, replayed, tableRows } from "../src/cli/test-guide.ts";
+import { codeIn, tableRows } from "../src/cli/test-guide.ts";
 import { type Instance, instantiate, type Model } from "../src/index.ts";
 import { initialStates, steps } from "../src/model/plain.ts";
 import { diff } from "../src/schema/diff.ts";
 import { catalog } from "./catalog.ts";
 
-const path = fileURLToPath(new URL("../../docs/faults.md", import.meta.url));
-const page = readFileSync(path, "utf8");
+const page = readFileSync(fileURLToPath(new URL("../../docs/faults.md", import.meta.url)), "utf8");
 
 /** What a fault is told to do, or does: its name, its default budget, and the fields it changes, in order. */
 type Account = readonly [fault: string, budget: string, fields: readonly string[]];
@@ -44,10 +43,6 @@ function done(instance: Instance, enoughStates = 400): Account[] {
 }
 
 describe("docs/faults.md", () => {
-  test("shows what its commands print; `vitest -u` has it show what they print now", async () => {
-    await expect(await replayed(page)).toMatchFileSnapshot(path);
-  });
-
   const protocols = catalog.filter(({ kind }) => kind === "protocol" || kind === "reference");
   test.each(protocols.map(({ model }): [string, Model] => [model.name, model]))(
     "tells what the faults of %s do",

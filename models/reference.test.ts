@@ -13,18 +13,15 @@ function entryOf(name: string): (typeof catalog)[number] {
 }
 
 describe("paxos has the states that TLC finds for the specification Paxos with 3 acceptors and 2 values", () => {
-  // github.com/tlaplus/Examples, MCPaxosTiny (2 ballots); the same with 3 ballots. Steps are this project's own figures:
+  // github.com/tlaplus/Examples, MCPaxosTiny (2 ballots); the same with 3 ballots is among the slow tests. Steps are this project's own figures:
   // TLC counts one for each message that justifies a proposal too, Muchado one for each ballot, quorum and value.
   const { model, reference } = entryOf("paxos");
 
-  test.each([
-    [2, 3921, 23_466, 16],
-    [3, 185_369, 1_350_915, 24],
-  ])("with %i ballots, for one worker and for two", async (ballots, states, transitions, depth) => {
-    const instance = instantiate(model, { ballots });
+  test("with 2 ballots, for one worker and for two", async () => {
+    const instance = instantiate(model, { ballots: 2 });
     for (const workers of [1, 2]) {
       const found = await exploreParallel(instance, { workers, reference, maxBytes });
-      expect(found).toMatchObject({ ending: "complete", states, transitions, depth });
+      expect(found).toMatchObject({ ending: "complete", states: 3921, transitions: 23_466, depth: 16 });
     }
   });
 

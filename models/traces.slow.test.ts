@@ -25,7 +25,8 @@ describe("the trace of every mutant", () => {
       });
       const repaired = replayOn(parentOf(mutant, all), document);
       expect(repaired.outcome).not.toBe("fails");
-      expect(divergence(repaired)).not.toBeUndefined();
+      // A run for ever may be one of the repaired model too, but an unfair one.
+      expect(divergence(repaired) ?? repaired.why).toEqual(expect.anything());
     },
   );
 });

@@ -43,21 +43,35 @@ function packagesWith(file: string): string[] {
 const ROOMS = [
   ["schema"],
   ["model"],
-  ["explore"],
-  ["simulate"],
+  ["explore", "compiled"],
+  ["simulate", "liveness"],
   ["ado"],
   ["refine", "history"],
   ["language"],
   ["estimate"],
   ["verdict"],
   ["trace"],
+  ["validate"],
   ["gate"],
   ["report"],
-  ["page"],
+  ["page", "testing", "embed"],
   ["cli"],
 ];
+/** Folders of the large rooms, likewise; what stands in the room itself comes last. */
+const FOLDERS: { readonly [room: string]: readonly string[] } = {
+  explore: ["steps", "reduce", "kernel", "properties"],
+  language: ["syntax", "types", "compile", "theorem", "editor"],
+  cli: ["process", "files", "options", "plan", "run", "queue", "commands"],
+};
 /** What models and properties may import of the engine: the files that the package exports as modules. */
-const DOORS = ["src/index.ts", "src/language/load.ts"];
+const DOORS = [
+  "src/index.ts",
+  "src/language/load.ts",
+  "src/compiled/compiled-system.ts",
+  "src/testing/drive.ts",
+];
+/** What the package exports beside them, for test runners. */
+const MATCHERS = ["src/embed/vitest.ts", "src/embed/jest.ts"];
 const LONGEST_FILE_LINES = 400;
 
 describe("the house", () => {
@@ -86,6 +100,23 @@ describe("the house", () => {
     expect(wrong).toEqual([]);
   });
 
+  test("has folders in its large rooms that know only those before them", () => {
+    const wrong = Object.entries(FOLDERS).flatMap(([room, folders]) => {
+      const placeOf = (file: string): number => {
+        const [, , folder, inner] = file.split("/");
+        return inner === undefined ? folders.length : folders.indexOf(folder!);
+      };
+      return engine
+        .filter((file) => file.startsWith(`src/${room}/`))
+        .flatMap((file) =>
+          importsOf(file)
+            .filter((imported) => imported.startsWith(`src/${room}/`) && placeOf(imported) > placeOf(file))
+            .map((imported) => `${file} imports ${imported}`),
+        );
+    });
+    expect(wrong).toEqual([]);
+  });
+
   test("is entered by models and properties through its doors", () => {
     const outside = [...filesIn("models", ".ts"), ...filesIn("properties", ".ts")].filter(
       (file) => !isTest(file),
@@ -104,11 +135,12 @@ describe("the house", () => {
     ["src/index.js", []],
     ["models/catalog.js", []],
     ["src/cli/main.js", []],
-    ["src/cli/check.js", []],
+    ["src/cli/commands/check.js", []],
     ["src/explore/worker.js", []],
     ["src/simulate/worker.js", ["fast-check"]],
-    ["src/language/load.js", ["chevrotain"]],
-    ["src/language/load-theorem.js", []],
+    ["src/language/load.js", []],
+    ["src/compiled/compiled-system.js", []],
+    ["src/language/theorem/load-theorem.js", []],
   ] as const)("opens lightly: what is loaded with %s", ([file, packages]) => {
     expect(packagesWith(`dist/${file}`)).toEqual(packages);
   });
@@ -140,9 +172,13 @@ describe("the house", () => {
     const entrances = [
       "src/index.ts",
       "src/cli/main.ts",
+      ...MATCHERS,
+      "src/compiled/compiled-system.ts",
+      "src/testing/drive.ts",
+      "src/compiled/clang-package.ts",
       "src/explore/worker.ts",
-      "src/cli/history-worker.ts",
-      "src/cli/attention-worker.ts",
+      "src/cli/commands/history-worker.ts",
+      "src/cli/process/attention-worker.ts",
       "src/simulate/worker.ts",
       "src/page/client/trace-page.ts",
       "src/page/client/explorer-page.ts",
@@ -165,7 +201,7 @@ describe("the package", () => {
   test("has the scripts that its README speaks of", () => {
     const { scripts } = JSON.parse(read("package.json")) as { scripts: { [name: string]: string } };
     const named = [...read("README.md").matchAll(/npm (?:run )?([a-z][\w:]*)/g)].map(([, name]) => name!);
-    const ofNpm = ["ci", "run"];
+    const ofNpm = ["ci", "install", "pack", "run"];
     expect(Object.keys(scripts)).toEqual(
       expect.arrayContaining(named.filter((name) => !ofNpm.includes(name))),
     );
@@ -176,10 +212,11 @@ describe("the package", () => {
   test("ships the files that its manifest names", () => {
     const manifest = JSON.parse(read("package.json")) as { bin: { muchado: string }; exports: object };
     const named = JSON.stringify([manifest.bin, manifest.exports]).matchAll(
-      /"(?:\.\/)?((?:bin|dist|src)\/[^"]+)"/g,
+      /"(?:\.\/)?((?:bin|dist|lib|src)\/[^"]+)"/g,
     );
-    for (const [, file] of named) expect(() => read(file!)).not.toThrow();
+    const written = [...named].map(([, file]) => file!);
+    for (const file of written) expect(() => read(file)).not.toThrow();
     const modules = Object.values(manifest.exports).flatMap((entry) => Object(entry).default ?? []);
-    expect(modules).toEqual(DOORS.map((door) => `./dist/${door.replace(/\.ts$/, ".js")}`));
+    expect(modules).toEqual([...DOORS, ...MATCHERS].map((door) => `./lib/${door.replace(/\.ts$/, ".js")}`));
   });
 });

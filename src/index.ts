@@ -15,6 +15,8 @@ export {
 } from "./ado/ado-r.ts";
 export { smrSpecification } from "./ado/smr.ts";
 export { replaySorted } from "./ado/sorted.ts";
+export { type CheckFileOptions, type CheckOptions, check } from "./embed/check.ts";
+export type { CheckResult, Counterexample } from "./embed/check-result.ts";
 export {
   type Exploration,
   type ExploreHereOptions,
@@ -24,12 +26,13 @@ export {
   type ParallelOptions,
   type Progress,
 } from "./explore/explore.ts";
-export type { Finding } from "./explore/finding.ts";
-export { findSymmetry, NoSymmetry } from "./explore/interchangeable.ts";
-export type { IdGroup } from "./explore/symmetry.ts";
+export type { Finding } from "./explore/properties/finding.ts";
+export { findSymmetry, NoSymmetry } from "./explore/reduce/interchangeable.ts";
+export type { IdGroup } from "./explore/reduce/symmetry.ts";
 export {
   type Budget,
   type Config,
+  type ConfiguredLog,
   type ConfiguredMutant,
   type ConfiguredRun,
   defineConfig,
@@ -55,6 +58,7 @@ export {
   type Action,
   type Bound,
   BoundsError,
+  type Fairness,
   type Fault,
   type Model,
   model,
@@ -73,7 +77,10 @@ export {
   matchesBranch,
   type RefinesAdoOptions,
 } from "./refine/refines-ado.ts";
-export { type Domain, elementOf, type Head, received } from "./schema/received.ts";
+export { isBoundless } from "./schema/boundless.ts";
+export { equal } from "./schema/equal.ts";
+export type { Head } from "./schema/heads.ts";
+export { type Domain, elementOf, received } from "./schema/received.ts";
 export { forget } from "./schema/record.ts";
 export {
   array,
@@ -109,6 +116,9 @@ export { type Refusal as ReplayRefusal, type Replay, replay } from "./trace/repl
 export { type Arrow, layOut, type SpaceTime } from "./trace/space-time.ts";
 export { decodeTrace, encodeTrace, type TraceEncoding, UnreadableTrace } from "./trace/trace-bytes.ts";
 export type { DocumentedStep, TraceDocument, Transfer } from "./trace/trace-document.ts";
+export type { LoggedEvent } from "./validate/log.ts";
+export { type Known, type Mapping, MappingError } from "./validate/mapping.ts";
+export { type ValidateOptions, type Validation, validate } from "./validate/validate.ts";
 export type { Circumstances } from "./verdict/blank-run.ts";
 export { judge } from "./verdict/judge.ts";
 export { exitCodeOf, type Run, type Trace, type Verdict, verdictOf } from "./verdict/run.ts";

@@ -57,6 +57,14 @@ theorem KV_free_no_dangling_index: always KVLockFree
     meta.data[hash("a")] != None ==> the(meta.data[hash("a")])[1] < len(data.data)
   given clients = 2, each set("a", "x") | set("a", "yy"), times = 3, crashes = 1, lost = 1;
 
+// Two clients that try again can pre-empt each other for ever: then no call returns.
+counterexample KV_free_duel: some KVLockFree returns
+  given clients = 2, each getmeta("a"), times = 2;
+
+// A call returns as soon as nobody else makes any, whoever has crashed.
+theorem KV_free_unopposed: unopposed KVLockFree returns
+  given clients = 2, client 1 set("a", "x"), client 2 getmeta("a"), times = 2, crashes = 1;
+
 // One crashed client does not keep the others from their work.
 theorem KV_free_survives_crash: sometimes KVLockFree
     exists c: c.crashed && meta.data[hash("a")] != None

@@ -67,7 +67,7 @@ theorem KV_can_be_set: sometimes KVLock data.data[hash("a")] == "x" && meta.data
 
 // Pulling once and pushing for ever: after another client has pulled, the push cannot succeed any more.
 counterexample KV_preempted: KVLock returns
-  given clients = 2, each set("a", "x"), times = 3;
+  given clients = 2, each set("a", "x"), times = 3, fails = 0;
 
 // Nobody gets past a holder that crashed: what it asks for is refused from then on.
 DApp KVAfterCrash(lk: DLock) {
@@ -83,3 +83,17 @@ DApp KVAfterCrash(lk: DLock) {
 theorem KV_lock_outlives_its_holder: never KVAfterCrash
     exists c, d: c != d && c.crashed && lk.owner == Some(c) && d.passed
   given clients = 2, client 1 hold(), client 2 pass(), times = 3, crashes = 1;
+
+// Who waits for the lock waits for ever once its holder has crashed.
+DApp KVWaiting(lk: DLock, meta: DVec[int]) {
+  proc getmeta(k) {
+    ok := false;
+    while (!ok) { ok := lk.tryAcquire()!!; }
+    size := meta.get(hash(k))!!;
+    lk.release()!!;
+    return size;
+  }
+}
+
+counterexample KV_lock_blocks: unopposed KVWaiting returns
+  given clients = 2, each getmeta("a"), times = 2, crashes = 1;

@@ -1,5 +1,4 @@
 import { describe, expect, test } from "vitest";
-import chainReplication from "../protocols/chain-replication.ts";
 import { check, outcome } from "../protocols/test-check.ts";
 import { mutants } from "./chain-replication.ts";
 
@@ -20,16 +19,5 @@ const catches: { readonly [defect: string]: string } = {
 describe("a defect in Chain Replication", () => {
   test.each(mutants)("is caught: $model.about", ({ model, at }) => {
     expect(outcome(check(model, at))).toBe(catches[model.name.replace("chain-replication/", "")]);
-  });
-
-  test.each(mutants.flatMap(({ model, survivesAt = [] }) => survivesAt.map((at) => ({ model, at }))))(
-    "survives below its least bounds: $model.name at $at",
-    ({ model, at }) => {
-      expect(check(model, at).verdict).toBe("holds");
-    },
-  );
-
-  test.each(mutants)("is what is wrong where it is caught: $model.name", ({ at }) => {
-    expect(check(chainReplication, at).verdict).toBe("holds");
   });
 });

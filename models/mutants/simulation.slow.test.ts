@@ -3,6 +3,7 @@ import type { Mutant } from "../../src/index.ts";
 import { mutants as ofCasPaxos } from "./cas-paxos.ts";
 import { mutants as ofChainReplication } from "./chain-replication.ts";
 import { mutants as ofMultiPaxos } from "./multi-paxos.ts";
+import { mutants as ofRaft } from "./raft.ts";
 import { mutants as ofSinglePaxos } from "./single-paxos.ts";
 import { expectFound } from "./test-simulation.ts";
 import { mutants as ofVerticalPaxos } from "./vertical-paxos.ts";
@@ -13,6 +14,7 @@ const mutants: readonly Mutant[] = [
   ...ofCasPaxos,
   ...ofVerticalPaxos,
   ...ofChainReplication,
+  ...ofRaft,
 ].filter(({ survives }) => survives === undefined);
 
 /** Random runs seldom come upon a log merged slot by slot. */

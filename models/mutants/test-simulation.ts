@@ -13,7 +13,8 @@ function larger({ at, model }: Mutant): PinnedRun {
   };
   const isFull = "entries" in bounds && (bounds.ballots! + 1) * bounds.entries! > 6;
   if (isFull) grow("nodes");
-  else for (const name of ["ballots", "configurations", "epochs"]) if (name in model.bounds) grow(name);
+  else
+    for (const name of ["ballots", "configurations", "epochs", "terms"]) if (name in model.bounds) grow(name);
   return { ...at, bounds };
 }
 

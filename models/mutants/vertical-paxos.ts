@@ -33,7 +33,11 @@ export const mutants: readonly Mutant[] = [
   mutant(
     "no-fencing",
     "acceptors of old configurations report what they accepted and promise nothing",
-    (rules) => ({ ...rules, recordPromise() {} }),
+    (rules, { ballots, entries }) => ({
+      ...rules,
+      recordPromise() {},
+      promisesPerBallot: ballots * entries + 1, // again whenever it has accepted something else
+    }),
     { at: at(2) },
   ),
   mutant(

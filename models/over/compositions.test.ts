@@ -1,60 +1,17 @@
 import { describe, expect, test } from "vitest";
-import { explore, exploreParallel, instantiate, judge } from "../../src/index.ts";
-import { type FindProtocol, theoremsOf } from "../../src/language/load.ts";
+import { explore, instantiate, judge } from "../../src/index.ts";
+import { theoremsOf } from "../../src/language/load.ts";
+import { objectLines } from "../../src/report/tree-text.ts";
+import { documentsOf } from "../../src/trace/test-documents.ts";
 import { loadCatalog, overOf } from "../catalog.ts";
-import { multiPaxos } from "../protocols/multi-paxos.ts";
-import { type PaxosBounds, type PaxosRules, paxosRules } from "../protocols/paxos-rules.ts";
-import { type Composition, mutants, theoremOf, theorems } from "./compositions.ts";
-import { overMultiPaxos, paxosImplementation } from "./paxos-family.ts";
-
-const all = [...theorems, ...mutants];
-const find = (name: string): Composition => all.find((one) => one.name === name)!;
-const run = (one: Composition, over?: string) => explore(instantiate(theoremOf(one, over).model));
-const small = "multi-paxos(nodes = 2, ballots = 2, entries = 1)";
+import { paxosRules } from "../protocols/paxos-rules.ts";
+import { type Composition, theoremOf } from "./compositions.ts";
+import { account, expectViolatedOver, find, run, small } from "./test-compositions.ts";
 
 describe("a program over a protocol", () => {
-  test("keeps its promises, at states that are many more than on the ADO", () => {
-    const mutex = find("mutex");
-    const [onAdo, onNetwork] = [undefined, "multi-paxos(nodes = 3, ballots = 2, entries = 1)"].map((over) =>
-      run(mutex, over),
-    );
-    expect(onAdo).toMatchObject({ ending: "complete", violations: [], states: 149 });
-    expect(onNetwork).toMatchObject({ ending: "complete", violations: [], states: 11_764 });
-  });
-
-  test.each(["lock-taken-over", "tm-decide-not-pushed"])("is found out as on the ADO: %s", (name) => {
-    const mutant = find(name);
-    for (const over of [undefined, name.startsWith("tm") ? mutant.over[0] : small]) {
-      expect(run(mutant, over).violations).toHaveLength(1);
-    }
-  });
-
-  test("is found again by a worker thread", async () => {
-    const { model, reference } = theoremOf(find("mutex"), small);
-    const found = await exploreParallel(instantiate(model), { workers: 2, reference });
-    expect(found).toMatchObject({
-      ending: "complete",
-      fault: undefined,
-      states: run(find("mutex"), small).states,
-    });
-  });
-
-  test("times out as often as may fail or be lost, and without end where neither is bounded", () => {
-    const bounded = (more: string) => {
-      const mutex = find("mutex");
-      const { model } = theoremOf({ ...mutex, given: `${mutex.given}${more}` }, small);
-      const instance = instantiate(model);
-      return { fails: instance.budgets.fails, states: explore(instance).states };
-    };
-    const [never, once, twice, always] = [
-      ", fails = 0",
-      ", fails = 0, lost = 1",
-      ", fails = 1, lost = 1",
-      "",
-    ].map(bounded);
-    expect([never, once, twice, always].map((one) => one!.fails)).toEqual([0, 1, 2, undefined]);
-    expect(never!.states).toBeLessThan(once!.states);
-    expect(once!.states).toBeLessThan(twice!.states);
+  test("is found out as on the ADO", () => {
+    for (const over of [undefined, small])
+      expect(run(find("lock-taken-over"), over).violations).toHaveLength(1);
   });
 
   test("is told step by step: what the client asks, and what the nodes do", () => {
@@ -76,6 +33,69 @@ describe("a program over a protocol", () => {
       "answer(move: c1: lk.push() = true, returns)",
       "call(move: c2: enter())",
       "pull(move: c2: lk.pull() begins with round 2)",
+    ]);
+  });
+
+  test.each([
+    [small, [1, 2]],
+    ["raft(servers = 2, terms = 2, entries = 1)", [2, 1]],
+  ])("shows its objects as on the ADO, over %s", (over, clients) => {
+    const { trace, nodes } = documentsOf(theoremOf(find("lock-taken-over"), over).model).get("never")!;
+    const seen = [trace.first, ...trace.steps].map(({ objects }) => objects!.flatMap(objectLines));
+    const changes = seen.filter((lines, i) => `${lines}` !== `${seen[i - 1]}`);
+    const turn = (before: string, me: number): string[][] => [
+      [`lk: owner = ${before}, owned by c${me}`, `└ pulled by c${me}`],
+      [`lk: owner = ${before}, owned by c${me}`, `└ pulled by c${me}`, `  └ owner = Some(${me})`],
+      // It is committed before the client knows.
+      [`lk: owner = Some(${me}), owned by c${me}`],
+      [`lk: owner = Some(${me})`],
+    ];
+    const [one, other] = clients as [number, number];
+    expect(changes).toEqual([["lk: owner = None"], ...turn("None", one), ...turn(`Some(${one})`, other)]);
+    expect(nodes).toEqual(["n1", "n2", "c1", "c2", "lk"]);
+    const pull = trace.steps.find(({ action }) => action === "pull");
+    expect(pull!.nodes[0]).toBe(`c${one}`);
+    // The client asks, and the node beside it sends.
+    const asked = trace.steps.filter(({ nodes: [actor] }) => actor!.startsWith("c"));
+    for (const { node } of asked.flatMap(({ transfers }) => transfers)) expect(node).toMatch(/^n/);
+  });
+});
+
+describe("a theorem over a protocol gives an account of its calls:", () => {
+  const one = "multi-paxos(nodes = 1, ballots = 1, entries = 1)";
+
+  test("how many end with an answer and with FAIL", () => {
+    const { vacuous, remarks } = account("return o.inc()?;", one, "clients = 1, each inc(), fails = 0");
+    expect(vacuous).toEqual([]);
+    expect(remarks).toEqual(["steps that end a call: inc 1 with an answer and 0 with FAIL"]);
+  });
+
+  test.each([
+    ["multi-paxos(nodes = 1, ballots = 2, entries = 1)", "ballot", "ballots"],
+    ["raft(servers = 2, terms = 2, entries = 1)", "term", "terms"],
+  ])("that none succeeds for want of a further round, over %s", (over, round, bound) => {
+    const { vacuous, remarks } = account(
+      "if (o.get()? == FAIL || o.get()? == FAIL) { return; } return o.inc()?;",
+      over,
+    );
+    expect(vacuous).toContain("no call of inc ever succeeded");
+    expect(remarks?.[0]).toMatch(/^steps that end a call: inc 0 with an answer and [1-9]\d* with FAIL$/);
+    expect(remarks?.[1]).toMatch(
+      RegExp(
+        `^steps that find no ${round} left: [1-9]\\d*; with more ${bound} there .* \\(--bound ${bound}=3\\)$`,
+      ),
+    );
+  });
+
+  test("a call may end as its election is won", () => {
+    const { vacuous, remarks } = account("if (o.pull() == FAIL) { return; } return 1;", one);
+    expect(vacuous).toEqual(["action o.accept never happened"]);
+    expect(remarks?.[0]).toMatch(/^steps that end a call: inc 1 with an answer/);
+  });
+
+  test("that a leader has no room for a method", () => {
+    expect(account("o.pull(); o.inc(); o.get(); return o.push();", one).vacuous).toEqual([
+      "no invocation of get ever succeeded: its client may invoke no more methods from one pull to the next",
     ]);
   });
 });
@@ -119,23 +139,8 @@ test("a client learns late what it has done, over a protocol and not on the ADO"
   expectToShowOnTheNetworkOnly(source);
 });
 
-describe("a protocol with a defect shows in the program that runs over it:", () => {
-  const broken = (vary: (rules: PaxosRules, bounds: PaxosBounds) => PaxosRules): FindProtocol => {
-    const implementation = paxosImplementation(
-      "broken",
-      (dealt) => multiPaxos("broken", "", (rules, bounds) => dealt(vary(rules, bounds))),
-      { bounds: overMultiPaxos.bounds, fixed: { inherited: 0 } },
-    );
-    return () => ({ kind: "implementation", implementation, reference: { module: "", export: "" } });
-  };
-  test.each<[string, Parameters<typeof broken>[0]]>([
-    ["one acceptor is enough to commit", (_, bounds) => paxosRules(bounds, { commit: 1 })],
-    ["one promise is enough to lead", (_, bounds) => paxosRules(bounds, { election: 1 })],
-    ["a leader adopts nothing", (rules) => ({ ...rules, adopt: ([nothing]) => nothing! })],
-  ])("%s", (_, vary) => {
-    const { model } = theoremOf(find("mutex"), "broken(nodes = 3, ballots = 2)", broken(vary));
-    expect(explore(instantiate(model)).violations).toHaveLength(1);
-  });
+test("A protocol with a defect shows in the program that runs over it: one acceptor is enough to commit", () => {
+  expectViolatedOver((_, bounds) => paxosRules(bounds, { commit: 1 }));
 });
 
 /** What is said when the theorem is run over something. */

@@ -51,6 +51,7 @@ const twoBallots = {
     "multi-paxos(nodes = 3, ballots = 2, entries = 1)",
     "cas-paxos(nodes = 3, ballots = 2)",
     "vertical-paxos(ballots = 2, entries = 1)",
+    "raft(servers = 3, terms = 2, entries = 1)",
   ],
 };
 const twoBallotsOfTwo = {

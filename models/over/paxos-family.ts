@@ -18,6 +18,7 @@ import {
   type Refines,
 } from "../../src/index.ts";
 import { multiPaxos } from "../protocols/multi-paxos.ts";
+import { methodName } from "../protocols/past-rounds.ts";
 import type { PaxosState } from "../protocols/paxos-core.ts";
 import { type PaxosRules, paxosBounds } from "../protocols/paxos-rules.ts";
 import { verticalPaxos } from "../protocols/vertical-paxos.ts";
@@ -70,7 +71,7 @@ function paxosCluster(
   const { state, actions, properties } = model.system(bounds);
   const { startElection, becomeLeader, electionTimesOut, invoke, answer, pushTimesOut, ...network } =
     actions as { readonly [name: string]: Action<PaxosState> };
-  const { view } = properties!["refines-ado"] as Refines<PaxosState, AdoView>;
+  const { view, specification } = properties!["refines-ado"] as Refines<PaxosState, AdoView>;
   const isNow = (s: PaxosState, client: number, role: string) => s.nodes[client]!.role === role;
   const step = (action: Action<PaxosState> | undefined, s: PaxosState, choice: object): void => {
     if (action!.body(s, choice as never) === false)
@@ -83,6 +84,10 @@ function paxosCluster(
       Array.from({ length: bounds.ballots! }, (_, i) => i + 1).filter(
         (ballot) => owner(ballot) === client && ballot > s.nodes[client]!.tried && begins(s, ballot),
       ),
+    lacks(s, client) {
+      const further = Array.from({ length: clients }, (_, i) => bounds.ballots! + 1 + i);
+      return further.some((ballot) => owner(ballot) === client && begins(s, ballot)) ? "ballots" : undefined;
+    },
     startElection: (s, _, ballot) => step(startElection, s, { ballot }),
     isCandidate: (s, client) => isNow(s, client, "candidate"),
     elections: {
@@ -98,11 +103,12 @@ function paxosCluster(
         appended: s.rounds[tried]!.invoked,
         most: bounds.entries!,
         committed: rules!.learned(s, tried),
-        nameOf: (index) => `m${tried}.${index}`,
+        nameOf: (index) => methodName(tried, index),
       };
     },
     append: (s, client) => step(invoke, s, { ballot: s.nodes[client]!.tried }),
     committed: (s) => persist(view(s).rounds) as string[],
+    tree: (s) => specification.tree!(view(s)),
     crash: (s, client) => forget(s.nodes[client]!),
   };
 }

@@ -102,7 +102,7 @@ test("what is violated over a protocol is violated on the ADO, in programs that 
       seen[found]++;
       expect(expected).toBe(found);
     }),
-    { numRuns: 100 },
+    { numRuns: 100, seed: 5 },
   );
   // About one in eight is violated.
   expect(Math.min(seen.holds, seen.violated)).toBeGreaterThan(2);

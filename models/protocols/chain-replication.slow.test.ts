@@ -5,12 +5,15 @@ import { check, outcome } from "./test-check.ts";
 
 /** States, transitions and depth; our own counts. */
 const runs: readonly (readonly [PinnedRun, readonly number[]])[] = [
+  [{ bounds: { epochs: 2, updates: 2 } }, [3832, 16083, 22]],
+  [{ bounds: { servers: 4, epochs: 2 } }, [2928, 11581, 21]],
+  [{ faults: { crash: 0 } }, [10782, 46425, 23]],
   [{ bounds: { updates: 2 }, faults: { crash: 2, suspect: 2 } }, [261971, 1315376, 36]],
   [{ bounds: { servers: 4 }, faults: { crash: 2, suspect: 2 } }, [272928, 1302285, 33]],
   [{ bounds: { epochs: 4 }, faults: { crash: 3, suspect: 3 } }, [470413, 2126278, 35]],
 ];
 
-describe("Chain Replication refines the ADO at larger bounds, whatever the master drops", () => {
+describe("Chain Replication refines the ADO at many bounds, whatever the master drops", () => {
   test.each(runs)("at %j", (run, counts) => {
     expect(outcome(check(chainReplication, run))).toEqual(counts);
   });

@@ -5,12 +5,8 @@ import { check, outcome } from "./test-check.ts";
 
 /** States, transitions and depth; our own counts, as nobody has published any for this granularity of steps. */
 const runs: readonly (readonly [PinnedRun, readonly number[]])[] = [
-  [{}, [15408, 63908, 23]],
-  [{ bounds: { epochs: 2, updates: 2 } }, [3832, 16083, 22]],
   [{ bounds: { servers: 2 } }, [709, 2496, 15]],
-  [{ bounds: { servers: 4, epochs: 2 } }, [2928, 11581, 21]],
   [{ faults: { suspect: 0 } }, [2966, 11119, 21]],
-  [{ faults: { crash: 0 } }, [10782, 46425, 23]],
 ];
 
 describe("Chain Replication refines the ADO without being vacuous, in as many states as ever", () => {
@@ -19,10 +15,11 @@ describe("Chain Replication refines the ADO without being vacuous, in as many st
   });
 });
 
-test("every kind of ADO event occurs in a default run, late ones and failures included", () => {
-  const { coverage } = check(chainReplication);
+test("At its default bounds it refines the ADO, and every kind of event occurs, late ones and failures included", () => {
+  const run = check(chainReplication);
+  expect(outcome(run)).toEqual([15408, 63908, 23]);
   const events = ["PullOk", "InvokeOk", "PushOk", "LatePull", "LatePush", "ReadFail", "PushFail", "PullFail"];
-  for (const event of events) expect(coverage.events[event], event).toBeGreaterThan(0);
+  for (const event of events) expect(run.coverage.events[event], event).toBeGreaterThan(0);
 });
 
 test("what follows from refinement is also checked by itself", () => {

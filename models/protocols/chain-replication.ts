@@ -10,8 +10,6 @@
  */
 
 import { refinesAdo } from "../../properties/refines-ado.ts";
-import { refinesSmr } from "../../properties/refines-smr.ts";
-import { sortsToAdo21 } from "../../properties/sorts-to-ado-21.ts";
 import {
   array,
   channels,
@@ -22,7 +20,6 @@ import {
   node,
   oneOf,
   option,
-  persist,
   range,
   received,
   record,
@@ -32,6 +29,7 @@ import {
   system,
   volatile,
 } from "../../src/index.ts";
+import { consequences } from "./past-rounds.ts";
 
 /** The place of a server in the chain of its epoch. It is the tail if it is the last and does not wait for the log. Its
  *  lease is the master's leave to answer reads; those of one epoch run out before the next begins. */
@@ -224,10 +222,7 @@ function chainSystem({ servers, epochs, updates }: ChainBounds, rules: ChainRule
         return s.stale !== at || `${name(at)} answered a read with [${log}], without ${missing(s, at)}`;
       }),
     },
-    extraProperties: {
-      "sorts-to-ado-21": refines(sortsToAdo21, view),
-      "refines-smr": refines(refinesSmr, (s) => persist(view(s).rounds)),
-    },
+    extraProperties: consequences(refines, view),
   }));
 }
 

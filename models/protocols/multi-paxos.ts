@@ -1,6 +1,7 @@
 /** Multi-Paxos: a leader appends methods to a log it adopted whole; acceptors store the log. There are no gaps. */
 
-import { BoundsError, type Model, model, oneOf, sequence } from "../../src/index.ts";
+import { BoundsError, isBoundless, type Model, model, oneOf, sequence } from "../../src/index.ts";
+import { methodName } from "./past-rounds.ts";
 import { paxosSystem } from "./paxos-core.ts";
 import {
   type Data,
@@ -49,19 +50,20 @@ export function replicatedLog(
   model: string,
   { ballots, entries }: Omit<PaxosBounds, "nodes">,
 ): PaxosInstance {
-  if (ballots * entries > LONGEST) {
+  if (ballots * entries > LONGEST && !isBoundless()) {
     throw new BoundsError(
       `${model}: ballots × entries = ${ballots * entries}; a log has ${LONGEST} methods at most`,
     );
   }
   const names = [];
   for (let ballot = 1; ballot <= ballots; ballot++) {
-    for (let index = 1; index <= entries; index++) names.push(`m${ballot}.${index}`);
+    for (let index = 1; index <= entries && names.length < LONGEST; index++)
+      names.push(methodName(ballot, index));
   }
   return {
     data: sequence(oneOf(...names), names.length),
-    method: (ballot, index) => `m${ballot}.${index}`,
-    update: (log, method) => [...(log as readonly Data[]), method],
+    method: methodName,
+    update: (log, method) => (log as readonly Data[]).concat(method),
   };
 }
 

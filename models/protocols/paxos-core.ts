@@ -10,21 +10,18 @@
  */
 
 import { refinesAdo } from "../../properties/refines-ado.ts";
-import { refinesSmr } from "../../properties/refines-smr.ts";
-import { sortsToAdo21 } from "../../properties/sorts-to-ado-21.ts";
 import {
   type AdoView,
   array,
   flag,
   forget,
+  isBoundless,
   type Method,
-  matchesBranch,
   messages,
   node,
   oneOf,
   type Parts,
   type Position,
-  persist,
   type Round,
   range,
   received,
@@ -36,6 +33,7 @@ import {
   type Vocabulary,
   volatile,
 } from "../../src/index.ts";
+import { consequences, historyFields, matchesHistory, roundOf as roundOfHistory } from "./past-rounds.ts";
 import type { Data, PaxosBounds, PaxosInstance, PaxosRules, Stamped } from "./paxos-rules.ts";
 
 export type PaxosFields = ReturnType<typeof paxosFields>;
@@ -74,17 +72,7 @@ export function paxosFields(
       },
       { promise: nodes * ballots * promisesPerBallot, accept: ballots * (entries + 1) },
     ),
-    /** History: what was elected, invoked and committed. How a state is seen as an ADO; of it, actions read what a leader or its client knows. */
-    rounds: array(
-      ballot,
-      record({
-        isElected: flag(),
-        parent: record({ round: range(0, ballots), index }),
-        invoked: index,
-        /** How many methods a quorum has accepted; −1 if not even what was adopted. */
-        committed: range(-1, entries),
-      }),
-    ),
+    rounds: array(ballot, record({ isElected: flag(), ...historyFields(ballots, entries) })),
   };
 }
 
@@ -106,6 +94,8 @@ export function paxosParts(
   const { nodes, ballots, entries } = bounds;
   const server = node(nodes);
   const ballot = range(1, ballots);
+  /** Whether looking at all that could be invoked takes longer than asking what was. */
+  const isLong = isBoundless();
   const nothing: Stamped = { ballot: 0, index: 0, data: instance.data.initial };
   const ownerOf = (s: PaxosState, ballot: number): Server => s.nodes[rules.owner(ballot)]!;
 
@@ -210,14 +200,12 @@ export function paxosParts(
         return matches(s, `leader n${at + 1}`, { ballot: tried, index, data: held });
       }),
     },
-    extraProperties: {
-      "sorts-to-ado-21": refines(sortsToAdo21, view),
-      "refines-smr": refines(refinesSmr, (s) => persist(view(s).rounds)),
-    },
+    extraProperties: consequences(refines, view),
   };
 
   function hasAccepted(s: PaxosState, ballot: number, least: number, from: number): boolean {
-    for (let index = least; index <= entries; index++)
+    const last = isLong ? s.rounds[ballot]!.invoked : entries;
+    for (let index = least; index <= last; index++)
       if (s.sent.accepted.has({ type: "accepted", ballot, index, from })) return true;
     return false;
   }
@@ -237,15 +225,8 @@ export function paxosParts(
     return { rounds, answers };
   }
 
-  function roundOf(s: PaxosState, ballot: number): Round {
-    const { parent, invoked, committed } = s.rounds[ballot]!;
-    return {
-      round: ballot,
-      owner: rules.owner(ballot),
-      parent: { round: parent.round, index: parent.index },
-      methods: Array.from({ length: invoked }, (_, i) => instance.method(ballot, i + 1)),
-      committed,
-    };
+  function roundOf(s: PaxosState, round: number): Round {
+    return roundOfHistory(s.rounds[round]!, { round, owner: rules.owner(round) }, instance.method);
   }
 
   /** Where data stands in the tree: what a ballot adopted that is no round yet stands where the ballot continues. */
@@ -254,14 +235,10 @@ export function paxosParts(
     return roundOf(s, ballot).parent;
   }
 
-  /** Whether data is what replaying the methods up to its position gives. Reads only the rounds on the way there. */
+  /** Whether data is what replaying the methods up to its position gives. */
   function matches(s: PaxosState, where: string, held: Stamped): true | string {
     const at = positionOf(s, held);
-    const rounds: Round[] = [];
-    for (let ballot = at.round; ballot > 0; ballot = rounds[0]!.parent.round) {
-      rounds.unshift(roundOf(s, ballot));
-    }
-    return matchesBranch(rounds, { where, at, content: held.data }, replay);
+    return matchesHistory((round) => roundOf(s, round), { where, at, content: held.data }, replay);
   }
 
   function replay(methods: readonly Method[]): Data {

@@ -2,11 +2,23 @@ import { describe, expect, test } from "vitest";
 import casPaxos from "./cas-paxos.ts";
 import multiPaxos from "./multi-paxos.ts";
 import singlePaxos from "./single-paxos.ts";
-import { check, outcome, type Pinned } from "./test-check.ts";
+import { check, expectEveryEvent, expectWhatFollows, outcome, type Pinned } from "./test-check.ts";
 import verticalPaxos from "./vertical-paxos.ts";
 
 const noCrash = { crash: 0 };
 const runs: readonly Pinned[] = [
+  { model: singlePaxos, run: {}, counts: [441513, 2607753, 25] },
+  {
+    model: multiPaxos,
+    run: { bounds: { inherited: 1 }, faults: { crash: 0 } },
+    counts: [101665, 539222, 24],
+  },
+  { model: casPaxos, run: {}, counts: [441513, 2607753, 25] },
+  {
+    model: verticalPaxos,
+    run: { bounds: { variant: 2, ballots: 3, configurations: 3 } },
+    counts: [47596, 208655, 29],
+  },
   { model: singlePaxos, run: { bounds: { ballots: 4 }, faults: noCrash }, counts: [5745025, 35218076, 32] },
   { model: multiPaxos, run: { bounds: { entries: 2 } }, counts: [307097, 1726623, 27] },
   { model: multiPaxos, run: { bounds: { ballots: 3 } }, counts: [565837, 3249054, 28] },
@@ -29,8 +41,31 @@ const runs: readonly Pinned[] = [
   },
 ];
 
-describe("the Paxos family refines the ADO at larger bounds", () => {
+describe("the Paxos family refines the ADO without being vacuous, in as many states as ever", () => {
   test.each(runs)("$model.name with $run", ({ model, run, counts }) => {
     expect(outcome(check(model, run))).toEqual(counts);
   });
+});
+
+test.each([casPaxos, verticalPaxos])("every kind of ADO event occurs in $name", (model) => {
+  expectEveryEvent(model);
+});
+
+test.each([singlePaxos, casPaxos, verticalPaxos])(
+  "what follows from refinement is also checked by itself for $name",
+  (model) => {
+    expectWhatFollows(model);
+  },
+);
+
+test("Every kind of ADO event occurs in Vertical Paxos II but for a late pull: it elects only who was activated last", () => {
+  const { coverage } = check(verticalPaxos, { bounds: { variant: 2, ballots: 3 } });
+  expect(coverage.events.LatePush).toBeGreaterThan(0);
+  expect(coverage.events.LatePull ?? 0).toBe(0);
+});
+
+test("bounds of 4 nodes make sense too", () => {
+  expect(outcome(check(multiPaxos, { bounds: { nodes: 4, ballots: 2 }, faults: noCrash }))).toEqual(
+    expect.any(Array),
+  );
 });

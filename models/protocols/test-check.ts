@@ -1,6 +1,15 @@
 /** One run of a model, for tests. */
 
-import { explore, instantiate, judge, type Model, type PinnedRun, type Run } from "../../src/index.ts";
+import { expect } from "vitest";
+import {
+  explore,
+  findSymmetry,
+  instantiate,
+  judge,
+  type Model,
+  type PinnedRun,
+  type Run,
+} from "../../src/index.ts";
 
 export interface CheckOptions extends PinnedRun {
   /** Names of the properties to check, if not those of the model. */
@@ -14,10 +23,14 @@ export interface Pinned {
   readonly counts: readonly [states: number, transitions: number, depth: number];
 }
 
-export function check(model: Model, { bounds = {}, faults = {}, ...options }: CheckOptions = {}): Run {
+export function check(
+  model: Model,
+  { bounds = {}, faults = {}, reduce, ...options }: CheckOptions = {},
+): Run {
   const instance = instantiate(model, bounds, faults);
   const { properties = instance.defaultProperties } = options;
-  const exploration = explore(instance, { properties });
+  const groups = reduce === undefined ? [] : findSymmetry(instance, properties);
+  const exploration = explore(instance, { properties, groups });
   return judge(instance, exploration, { target: model.name, workers: 1, seconds: 0, repeat: "", properties });
 }
 
@@ -28,4 +41,18 @@ export function outcome(run: Run): readonly number[] | string {
   if (violated) return `${violated.name}, ${violated.trace!.steps.length} steps: ${violated.why}`;
   if (run.vacuous.length > 0) return run.vacuous.join(", ");
   return [run.states, run.transitions, run.depth];
+}
+
+const events = ["PullOk", "InvokeOk", "PushOk", "LatePull", "LatePush", "PullFail", "PushFail"];
+
+/** Expects every kind of ADO event to occur in a model of the Paxos family with two ballots. */
+export function expectEveryEvent(model: Model): void {
+  const { coverage } = check(model, { bounds: { ballots: 2 } });
+  for (const event of events) expect(coverage.events[event], event).toBeGreaterThan(0);
+}
+
+/** Expects what follows from refinement to hold by itself, too. */
+export function expectWhatFollows(model: Model): void {
+  const properties = ["sorts-to-ado-21", "refines-smr"];
+  expect(outcome(check(model, { bounds: { ballots: 2 }, properties }))).toEqual(expect.any(Array));
 }

@@ -18,7 +18,10 @@ export default model({
       sent,
     };
 
-    return system(state, ({ action, always }) => ({
+    // A participant hears in the end what was decided.
+    const fairToEach = { fair: "weak", per: ["at"] } as const;
+
+    return system(state, ({ action, always, leadsTo }) => ({
       actions: {
         managerHearsPrepared: action({ message: received(sent, "prepared") }, (s, { message }) => {
           if (s.manager !== "init") return false;
@@ -43,12 +46,20 @@ export default model({
           if (s.participants.get(at) !== "working") return false;
           s.participants.set(at, "aborted");
         }),
-        hearCommit: action({ message: received(sent, "commit"), at: rm }, (s, { at }) => {
-          s.participants.set(at, "committed");
-        }),
-        hearAbort: action({ message: received(sent, "abort"), at: rm }, (s, { at }) => {
-          s.participants.set(at, "aborted");
-        }),
+        hearCommit: action(
+          { message: received(sent, "commit"), at: rm },
+          (s, { at }) => {
+            s.participants.set(at, "committed");
+          },
+          fairToEach,
+        ),
+        hearAbort: action(
+          { message: received(sent, "abort"), at: rm },
+          (s, { at }) => {
+            s.participants.set(at, "aborted");
+          },
+          fairToEach,
+        ),
       },
       properties: {
         consistent: always((s) => {
@@ -61,6 +72,19 @@ export default model({
           }
           return !(committed && aborted) || "a participant committed while another aborted";
         }),
+      },
+      extraProperties: {
+        settles: leadsTo(
+          (s) => s.manager !== "init",
+          (s) => {
+            for (let at = 0; at < participants; at++) {
+              const state = s.participants.get(at);
+              if (state !== "committed" && state !== "aborted")
+                return "a participant never hears of the decision";
+            }
+            return true;
+          },
+        ),
       },
     }));
   },

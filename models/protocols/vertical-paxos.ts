@@ -7,7 +7,7 @@
 import { array, type Model, model, range, type State, system } from "../../src/index.ts";
 import { replicatedLog } from "./multi-paxos.ts";
 import { paxosFields, paxosParts } from "./paxos-core.ts";
-import { lastVote, type PaxosRules, paxosBounds, paxosRules } from "./paxos-rules.ts";
+import { lastVote, type PaxosBounds, type PaxosRules, paxosBounds, paxosRules } from "./paxos-rules.ts";
 
 type VerticalState = State<ReturnType<typeof verticalFields>>;
 
@@ -23,7 +23,11 @@ function verticalFields(core: ReturnType<typeof paxosFields>, ballots: number) {
 }
 
 /** Vertical Paxos by the rules that `vary` makes of the proper ones. */
-export function verticalPaxos(name: string, about: string, vary = (rules: VerticalRules) => rules): Model {
+export function verticalPaxos(
+  name: string,
+  about: string,
+  vary = (rules: VerticalRules, _: PaxosBounds) => rules,
+): Model {
   return model({
     name,
     about,
@@ -39,31 +43,34 @@ export function verticalPaxos(name: string, about: string, vary = (rules: Vertic
       const bounds = { nodes: 3, ballots, entries };
       const events = variant === 1 ? ["LatePull", "LatePush"] : ["LatePush"];
       const instance = { ...replicatedLog(name, bounds), proposesInherited: true, events };
-      const fields = verticalFields(paxosFields(instance, bounds), ballots);
       const all = Array.from({ length: ballots }, (_, i) => i + 1);
       const members = (ballot: number) => [0, 1].map((i) => (i + ((ballot - 1) % configurations)) % 3);
       const proper = paxosRules(bounds);
-      const rules = vary({
-        ...proper,
-        reads: (s, ballot) => {
-          const since = s.since.get(ballot);
-          return all.filter((old) => old === since || (variant === 1 && old > since && old < ballot));
+      const rules = vary(
+        {
+          ...proper,
+          reads: (s, ballot) => {
+            const since = s.since.get(ballot);
+            return all.filter((old) => old === since || (variant === 1 && old > since && old < ballot));
+          },
+          completes: (s, ballot) => s.rounds[ballot]!.committed >= 0,
+          begins(s: VerticalState, ballot) {
+            if (ballot !== s.issued + 1) return false;
+            s.since.set(++s.issued, s.complete);
+          },
+          promises: (s: VerticalState, at, ballot) =>
+            proper.promises(s, at, ballot) && rules.reads(s, ballot).some((old) => members(old).includes(at)),
+          report: (s: VerticalState, at, ballot) => lastVote(s, at, rules.reads(s, ballot)),
+          electionQuorum: { atLeast: 0, atMost: 3 },
+          elects: (s: VerticalState, ballot, quorum) =>
+            rules.reads(s, ballot).every((old) => members(old).some((at) => quorum.includes(at))),
+          isElectedByPromises: variant === 1,
+          accepts: (s, at, vote) => members(vote.ballot).includes(at) && proper.accepts(s, at, vote),
+          commits: (ballot, hasAccepted) => members(ballot).every(hasAccepted),
         },
-        completes: (s, ballot) => s.rounds[ballot]!.committed >= 0,
-        begins(s: VerticalState, ballot) {
-          if (ballot !== s.issued + 1) return false;
-          s.since.set(++s.issued, s.complete);
-        },
-        promises: (s: VerticalState, at, ballot) =>
-          proper.promises(s, at, ballot) && rules.reads(s, ballot).some((old) => members(old).includes(at)),
-        report: (s: VerticalState, at, ballot) => lastVote(s, at, rules.reads(s, ballot)),
-        electionQuorum: { atLeast: 0, atMost: 3 },
-        elects: (s: VerticalState, ballot, quorum) =>
-          rules.reads(s, ballot).every((old) => members(old).some((at) => quorum.includes(at))),
-        isElectedByPromises: variant === 1,
-        accepts: (s, at, vote) => members(vote.ballot).includes(at) && proper.accepts(s, at, vote),
-        commits: (ballot, hasAccepted) => members(ballot).every(hasAccepted),
-      });
+        bounds,
+      );
+      const fields = verticalFields(paxosFields(instance, bounds, rules), ballots);
       return system(fields, (words) => {
         const core = paxosParts(words, fields, { instance, bounds, rules });
         const complete = words.action({ ballot: range(1, ballots) }, (s, { ballot }) => {

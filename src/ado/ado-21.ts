@@ -59,11 +59,16 @@ const ownerAt = ({ owners }: Ado21, time: number): number | undefined =>
 /** Where a client can continue: the end of the log and every cache of the tree. */
 export const places = (ado: Ado21): CacheId[] => [rootOf(ado), ...ado.tree.map(({ id }) => id)];
 
-/** Times that a pull by anyone can still win, up to `last`: those without an owner, and the one after all others. */
+/** Times that a pull by anyone can still win, up to `last`: those without an owner, then those that nobody has tried. */
 export function openTimes(ado: Ado21, last: number): number[] {
-  const next = Math.max(0, ...ado.owners.map(([time]) => time)) + 1;
   const times = ado.owners.filter(([, owner]) => owner === NO_OWNER).map(([time]) => time);
-  return next <= last ? [...times, next] : times;
+  return [...times, ...untriedTimes(ado, last)];
+}
+
+/** Times after all that were tried, up to `last`. */
+export function untriedTimes({ owners }: Ado21, last: number): number[] {
+  const latest = owners.at(-1)?.[0] ?? 0;
+  return Array.from({ length: Math.max(0, last - latest) }, (_, i) => latest + 1 + i);
 }
 
 /** Pull+ : `client` wins `time` and continues after `at`; `undefined` where it cannot. */

@@ -30,6 +30,7 @@ import {
   pushable,
   rootOf,
   timeOf,
+  untriedTimes,
 } from "./ado-21.ts";
 import type { Method } from "./ado-r.ts";
 
@@ -54,22 +55,36 @@ export function untouched(state: Method, times: number): Condensed {
   return { committed: state, left: times, ado: EMPTY, invokers: [], invoked: [] };
 }
 
+/** The object with as many times ahead as it had at first: where times never run out, a run can go round. */
+export function renewed(object: Condensed, times: number): Condensed {
+  return { ...object, left: Math.max(0, times - object.ado.owners.length) };
+}
+
 /** An outcome of an operation before it is condensed: what the object is, and what the client sees. */
 export interface Outcome {
   readonly after: Condensed;
   readonly seen: Method;
 }
 
+/** A pull that succeeds. */
+export interface Won extends Outcome {
+  readonly at: CacheId;
+  /** How many times that nobody had tried it leaves behind, without an owner. */
+  readonly skipped: number;
+}
+
 /** Every way in which a pull succeeds; what is seen is the state adopted. */
-export function pulls(object: Condensed, client: number): (Outcome & { readonly at: CacheId })[] {
+export function pulls(object: Condensed, client: number): Won[] {
   const before = condense(object, client, "none");
   const { ado } = before;
-  return openTimes(ado, latestOf(ado) + before.left).flatMap((time) =>
+  const latest = latestOf(ado);
+  return openTimes(ado, latest + before.left).flatMap((time) =>
     places(ado).flatMap((at) => {
       const pulled = pull(ado, client, time, at);
       if (pulled === undefined) return [];
       const invoked = before.invoked.filter(([other]) => other !== client);
-      return [{ after: { ...triedAfter(before, pulled), invoked }, seen: stateAt(before, at), at }];
+      const after = { ...triedAfter(before, pulled), invoked };
+      return [{ after, seen: stateAt(before, at), at, skipped: Math.max(0, time - latest - 1) }];
     }),
   );
 }
@@ -79,11 +94,11 @@ export function ownerOf({ ado }: Condensed): number {
   return Math.max(0, ado.owners.at(-1)?.[1] ?? 0);
 }
 
-/** A pull that fails and takes the ownership of the latest time from whoever has it. */
-export function preempted(object: Condensed): Condensed | undefined {
-  const time = latestOf(object.ado) + 1;
-  const ado = object.left > 0 ? preempt(object.ado, time) : undefined;
-  return ado && triedAfter(object, ado);
+/** Every way in which a pull fails and takes the ownership of the latest time from whoever has it: it spends one time, or
+ *  more. */
+export function preempted(object: Condensed): Condensed[] {
+  const { ado, left } = object;
+  return untriedTimes(ado, latestOf(ado) + left).map((time) => triedAfter(object, preempt(ado, time)!));
 }
 
 /** The state on which the client's next method would run; `undefined` if it cannot invoke. */
@@ -131,33 +146,6 @@ export function condense(object: Condensed, client: number, claim: Claim): Conde
   const others = object.invokers.filter((other) => other !== client);
   const invokers = claim === "invoke" ? [...others, client].sort((a, b) => a - b) : others;
   return new Condenser({ ...object, ado: { ...object.ado, owners, next }, invokers }).result();
-}
-
-/** The object as it is where client c is called `nameOf(c)`; `restate` renames clients in its states. Answers must not name any. */
-export function renameClients(
-  object: Condensed,
-  nameOf: (client: number) => number,
-  restate: (state: Method) => Method,
-): Condensed {
-  const rename = (client: number): number => (client > 0 ? nameOf(client) : client);
-  const renameId = (id: CacheId): CacheId =>
-    id.replaceAll(/-?\d+(?=:)/g, (client) => String(rename(Number(client))));
-  const { committed, left, ado, invokers, invoked } = object;
-  return new Condenser({
-    committed: restate(committed),
-    left,
-    ado: {
-      persist: [],
-      tree: ado.tree.map((cache) => ({
-        id: renameId(cache.id),
-        method: [restate(stateOf(cache)), answerOf(cache)],
-      })),
-      next: ado.next.map(([client, id]) => [rename(client), renameId(id)] as const),
-      owners: ado.owners.map(([time, owner]) => [time, rename(owner)] as const),
-    },
-    invokers: invokers.map(rename).sort((a, b) => a - b),
-    invoked: invoked.map(([client, count]) => [rename(client), count] as const).sort(([a], [b]) => a - b),
-  }).result();
 }
 
 const stateOf = ({ method }: Cache): Method => (method as readonly Method[])[0]!;

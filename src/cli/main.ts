@@ -1,21 +1,19 @@
 /** The command line from end to end: what was typed, what is done about it, and the exit code. */
 
-import type { CatalogEntry } from "../model/catalog.ts";
+import type { LoadCatalog } from "../model/catalog.ts";
 import { thrownText } from "../model/thrown.ts";
 import { printable, printableLines } from "../report/printable.ts";
 import { FAULT, USAGE } from "../verdict/exit-codes.ts";
-import type { Typed } from "./command-line.ts";
-import { type Command, optionWords } from "./commands.ts";
-import { end, refuseOtherEnds } from "./ending.ts";
-import { helpAsked, helpText } from "./help.ts";
-import { preparing } from "./interrupts.ts";
-import { noAnswer, promiseDocument } from "./no-answer.ts";
-import { flush, guardStreams, print, remark, terminalWidth } from "./streams.ts";
-import { readTool } from "./tool.ts";
-import { ProgramError, UsageError } from "./usage-error.ts";
-
-/** Gives the models that are known by name, or at least the one that `name` names. Everything beyond the version and the help is loaded only when needed. */
-export type LoadCatalog = (name?: string) => Promise<readonly CatalogEntry[]>;
+import type { Typed } from "./options/command-line.ts";
+import type { Command } from "./options/commands.ts";
+import { helpAsked, helpText } from "./options/help.ts";
+import { end, refuseOtherEnds } from "./process/ending.ts";
+import { preparing } from "./process/interrupts.ts";
+import { noAnswer, promiseDocument } from "./process/no-answer.ts";
+import { optionWords } from "./process/option-words.ts";
+import { flush, guardStreams, print, remark, terminalWidth } from "./process/streams.ts";
+import { readTool } from "./process/tool.ts";
+import { ProgramError, UsageError } from "./process/usage-error.ts";
 
 /** Does what `words` say, and ends the process. */
 export async function main(words: readonly string[], loadCatalog: LoadCatalog): Promise<never> {
@@ -39,19 +37,31 @@ export async function answer(words: readonly string[], loadCatalog: LoadCatalog)
 type Obey = (typed: Typed, loadCatalog: LoadCatalog) => number | Promise<number>;
 
 const COMMANDS: { readonly [C in Command]: () => Promise<Obey> } = {
-  check: async () => (await import("./check.ts")).check,
-  simulate: async () => (await import("./simulate.ts")).simulate,
-  mutants: async () => (await import("./mutants.ts")).mutants,
-  explore: async () => (await import("./explore.ts")).explore,
-  linearize: async () => (await import("./linearize.ts")).linearizeHistory,
-  show: async () => (await import("./show.ts")).show,
-  replay: async () => (await import("./replay.ts")).replay,
-  estimate: async () => (await import("./estimate.ts")).estimate,
-  ci: async () => (await import("./ci.ts")).ci,
-  list: async () => (await import("./list.ts")).list,
+  check: async () => (await import("./commands/check.ts")).check,
+  simulate: async () => (await import("./commands/simulate.ts")).simulate,
+  worker: async () => (await import("./commands/worker.ts")).worker,
+  mutants: async () => (await import("./commands/mutants.ts")).mutants,
+  explore: async () => (await import("./commands/explore.ts")).explore,
+  linearize: async () => (await import("./commands/linearize.ts")).linearizeHistory,
+  show: async () => (await import("./commands/show.ts")).show,
+  validate: async () => (await import("./commands/validate.ts")).validateLog,
+  replay: async () => (await import("./commands/replay.ts")).replay,
+  estimate: async () => (await import("./commands/estimate.ts")).estimate,
+  ci: async () => (await import("./commands/ci.ts")).ci,
+  list: async () => (await import("./commands/list.ts")).list,
+  mcp: async () => (await import("./commands/mcp.ts")).mcp,
+  format: async () => (await import("./commands/format.ts")).format,
+  "language-server": async () => (await import("./commands/language-server.ts")).languageServer,
+  completion: async () => (await import("./commands/completion.ts")).completion,
 };
 
 async function obey(words: readonly string[], loadCatalog: LoadCatalog): Promise<number> {
+  if (words[0] === "--get-yargs-completions") {
+    const { completions } = await import("./options/completions.ts");
+    // The words after it begin with the program's own name.
+    print((await completions(words.slice(2), loadCatalog)).map((word) => `${word}\n`).join(""));
+    return 0;
+  }
   if (optionWords(words).includes("--version")) {
     print(`${readTool().version}\n`);
     return 0;
@@ -72,7 +82,7 @@ async function understand(
   words: readonly string[],
   loadCatalog: LoadCatalog,
 ): Promise<() => number | Promise<number>> {
-  const { readCommandLine } = await import("./command-line.ts");
+  const { readCommandLine } = await import("./options/command-line.ts");
   const { kind, typed } = readCommandLine(words);
   const command = await COMMANDS[kind]();
   return () => command(typed, loadCatalog);

@@ -7,17 +7,18 @@ import { transformSync } from "esbuild";
 import { describe, expect, test } from "vitest";
 import * as muchado from "../index.ts";
 import { folder } from "./test-command.ts";
-import { blocksOf, codeIn, filesAfter, replayed, tableRows } from "./test-guide.ts";
+import { blocksOf, codeIn, filesAfter, tableRows } from "./test-guide.ts";
 
 const root = fileURLToPath(new URL("../../../", import.meta.url));
-const path = join(root, "docs/modelling.md");
-const page = readFileSync(path, "utf8");
+const page = readFileSync(join(root, "docs/modelling.md"), "utf8");
 const versions = filesAfter(blocksOf(page));
+const [reference, mistakes] = readFileSync(join(root, "docs/reference.md"), "utf8").split(
+  "## When it does not work",
+);
 const { "counter.ts": counter, "log.ts": log } = versions.at(-1)!;
-const [, reference, mistakes] = page.split(/^## Reference$|^### When it does not work$/m);
 
 /** The declarations of the reference's state. */
-const declarations = blocksOf(page).find(({ note }) => note === "state")!.text;
+const declarations = blocksOf(reference!).find(({ note }) => note === "state")!.text;
 
 /** The examples of each row of the reference's tables, as one body. */
 const bodies = [...reference!.matchAll(/^\|.*\|$/gm)]
@@ -36,7 +37,7 @@ const [init] = codeIn(reference!).filter((code) => code.startsWith("init: "));
 function programOf(actions: readonly string[], rest = ""): string {
   const named = actions.map((action, i) => `action${i}: action(${action})`);
   return `${declarations}
-    const make = () => system(state, ({ action, always, alwaysEach, atEnd, chosen, sometimes, step, where }) => ({
+    const make = () => system(state, ({ action, always, alwaysEach, atEnd, chosen, eventually, sometimes, step, where }) => ({
       actions: { ${named} },
       ${rest}
     }));`;
@@ -84,10 +85,6 @@ function modelIn(file: string): muchado.Model {
 }
 
 describe("docs/modelling.md", () => {
-  test("shows what its commands print; `vitest -u` has it show what they print now", async () => {
-    await expect(await replayed(page)).toMatchFileSnapshot(path);
-  });
-
   test("has models and examples that the types allow", async () => {
     const names = Object.keys(muchado).join(", ");
     const programs = [

@@ -27,9 +27,9 @@ test("the README's model does what the README says", async () => {
   expect(holds.stdout).toMatch(/^holds /);
 });
 
-test("the README's commands leave a trace, show it and run it again", async () => {
+test("the README's commands leave a trace, show it, draw it and run it again", async () => {
   const cwd = folder({ "lease.ts": block("ts") });
   const codes: (number | null)[] = [];
   for (const words of commands()) codes.push((await muchado(words, { cwd })).exitCode);
-  expect(codes).toEqual([1, 0, 0, 0, 1]);
+  expect(codes).toEqual([1, 0, 1, 1]);
 });

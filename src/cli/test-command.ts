@@ -1,11 +1,11 @@
 /** For tests: the command line as a person uses it, in a folder with model files of their own. */
 
 import { type ChildProcess, spawn } from "node:child_process";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { mkdtempSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { afterAll, expect } from "vitest";
+import { expect } from "vitest";
+import { TEST_FOLDER } from "./test-folder.ts";
 
 export const launcher = fileURLToPath(new URL("../../../bin/muchado.js", import.meta.url));
 
@@ -64,8 +64,7 @@ export async function expectRefused(
   expect([stdout, exitCode]).toEqual(["", 64]);
 }
 
-const root = mkdtempSync(join(tmpdir(), "muchado-test-"));
-afterAll(() => rmSync(root, { recursive: true, force: true }));
+const root = process.env[TEST_FOLDER]!;
 
 /** A fresh folder that holds `files`; it is removed after the tests. */
 export function folder(files: { readonly [name: string]: string } = {}): string {

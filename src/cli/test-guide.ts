@@ -51,9 +51,10 @@ function patch(content: string, diff: string): string {
 export async function replayed(page: string): Promise<string> {
   const blocks = blocksOf(page);
   const files = filesAfter(blocks);
-  const texts = await Promise.all(
-    blocks.map((block, i) => (block.language === "console" ? output(block, folder(files[i])) : block.text)),
-  );
+  const texts: string[] = [];
+  // One after another, so that they show the times of a machine that has nothing else to do.
+  for (const [i, block] of blocks.entries())
+    texts.push(block.language === "console" ? await output(block, folder(files[i])) : block.text);
   return page.replaceAll(FENCE, (whole: string) => {
     const [head] = /^.*\n/.exec(whole)!;
     return `${head}${texts.shift()}\`\`\``;
@@ -72,6 +73,8 @@ const steady = (output: string): string =>
   output
     .replaceAll(/(, depth \d+), .*/g, "$1")
     .replaceAll(/( configurations?), .*/g, "$1")
+    .replaceAll(/( clients?), [\d.]+ m?s$/gm, "$1")
+    .replaceAll(/( filled in), .*/g, "$1")
     .replaceAll(/^(\d+ runs) in .*:/gm, "$1:");
 
 /** The rows below a table's head, wherever it occurs: each a list of cells, with bars unescaped. */

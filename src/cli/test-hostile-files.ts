@@ -29,7 +29,7 @@ export const programs: HostileInput[] = (
     ["a comment without an end", "/* ADO A {", /program\.ado:1:/],
     ["text without an end", 'ADO A { shared x : string := "abc', /program\.ado:1:/],
     ["a name that is not its own", "ADO __proto__ { shared constructor : toString; }", /program\.ado:1:/],
-    ["a million characters", `ADO ${"a".repeat(1_000_000)}`, /it states no theorem/],
+    ["a million characters", `ADO ${"a".repeat(1_000_000)}`, /more than 1,000,000\n/],
     ["a program of another language", "fn main() { println!(); }", /program\.ado:1:1/],
   ] as const
 ).map(([what, source, says]) => ({

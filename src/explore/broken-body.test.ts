@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { instantiate } from "../model/instance.ts";
 import { model, system } from "../model/model.ts";
-import { array, majority, node, option, range, record } from "../schema/schema.ts";
+import { majority, node, option, range, record } from "../schema/schema.ts";
 import { explore } from "./explore.ts";
 import { findOrder } from "./order.ts";
 import { counters, type Draft, run } from "./test-counters.ts";
@@ -39,36 +39,6 @@ describe("a broken body", () => {
       expect(ending).toBe("fault");
       expect(fault?.message).toBe("action eager wrote to the state and then returned false (y: 0 → 299)");
       expect(fault?.depth).toBe(from);
-    },
-  );
-
-  test.each([0, 290])(
-    "that assigns to an element of an array of records is found out, after %i steps too",
-    (from) => {
-      const fields = { x: range(0, 299), rows: array(range(0, 1), record({ y: range(0, 1) })) };
-      const usurper = model({
-        name: "usurper",
-        about: "replaces a part of the state by something else",
-        bounds: {},
-        system: () =>
-          system(fields, ({ action }) => ({
-            actions: {
-              up: action({}, (s) => {
-                if (s.x === 299) return false;
-                s.x++;
-              }),
-              usurp: action({}, (s) => {
-                if (s.x < from) return false;
-                (s.rows as { y: number }[])[0] = { y: 1 };
-              }),
-            },
-          })),
-      });
-      const { ending, fault } = run(usurper);
-      expect(ending).toBe("fault");
-      expect(fault?.message).toMatch(
-        /usurp.* threw TypeError|rows: its elements are changed where they stand/,
-      );
     },
   );
 

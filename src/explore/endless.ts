@@ -2,11 +2,11 @@
 
 import { setTimeout as wait } from "node:timers/promises";
 import { type Instance, pack } from "../model/instance.ts";
-import type { Activity, Occupation } from "./activity.ts";
-import { WORKER } from "./crew.ts";
-import { type Fault, stepBetween } from "./fault.ts";
 import type { ModelTask } from "./model-task.ts";
+import type { Activity, Occupation } from "./steps/activity.ts";
+import { type Fault, stepBetween } from "./steps/fault.ts";
 import { type Stuck, Watchdog } from "./watchdog.ts";
+import { WORKER } from "./worker-group.ts";
 import { workerPool } from "./worker-pool.ts";
 
 /** What a thread is sent that tries the steps of one state. */

@@ -2,13 +2,8 @@
 
 import { type Instance, internedTypes } from "../model/instance.ts";
 import type { ModelReference } from "../model/load.ts";
-import { Activity } from "./activity.ts";
-import { Crew } from "./crew.ts";
 import { EndlessWatch } from "./endless.ts";
-import type { Fault } from "./fault.ts";
-import type { Finding } from "./finding.ts";
 import { GrowthWatch } from "./growing.ts";
-import { Keeper, type SnapshotOptions } from "./keeper.ts";
 import {
   BLOCK,
   bytesUsed,
@@ -19,13 +14,19 @@ import {
   reserve,
   Stop,
   stop,
-} from "./memory.ts";
+} from "./kernel/memory.ts";
+import { readState } from "./kernel/read-state.ts";
 import { modelTask } from "./model-task.ts";
+import type { Finding } from "./properties/finding.ts";
+import type { Order } from "./reduce/stubborn.ts";
+import type { IdGroup } from "./reduce/symmetry.ts";
 import { type SearchReport, unite, withOutcomes } from "./report.ts";
 import { type Limits, Search, type SearchOptions } from "./search.ts";
 import { type Snapshot, takeSnapshot } from "./snapshot.ts";
-import type { Order } from "./stubborn.ts";
-import type { IdGroup } from "./symmetry.ts";
+import { type SnapshotOptions, SnapshotSchedule } from "./snapshot-schedule.ts";
+import { Activity } from "./steps/activity.ts";
+import type { Fault } from "./steps/fault.ts";
+import { WorkerGroup } from "./worker-group.ts";
 
 /** What to search, and how. */
 export interface ExploreOptions extends Partial<Limits> {
@@ -105,6 +106,10 @@ export interface Exploration {
   readonly witnesses: readonly Finding[];
   /** How many steps showed each event, as `property/event`. */
   readonly events: { readonly [event: string]: number };
+  /** How many states without a way on there were to ask each `atEnd` property about. */
+  readonly ends: { readonly [property: string]: number };
+  /** How many steps told what; nothing at all is what steps told that nobody listened to. */
+  readonly told: { readonly [what: string]: number };
   readonly fault: Fault | undefined;
   /** The states seen, for rebuilding traces. */
   readonly memory: Memory;
@@ -140,7 +145,7 @@ export function explore(instance: Instance, options: ExploreHereOptions = {}): E
     const search = new Search(instance, { ...setting, worker: 0, until });
     const found = unite(instance, [search.run()]);
     if (!isSurprised(setting)) return summarize(instance, setting, found);
-    order = found.order!;
+    order = found.order;
   }
 }
 
@@ -153,12 +158,16 @@ export async function exploreParallel(instance: Instance, options: ParallelOptio
   for (;;) {
     const explored = await exploreOnce(instance, { ...options, order });
     if ("ending" in explored) return explored;
-    order = explored;
+    Object.assign(instance.habits, explored.habits);
+    order = explored.order;
   }
 }
 
 /** What was explored, or what has to be known for exploring again. */
-async function exploreOnce(instance: Instance, options: ParallelOptions): Promise<Exploration | Order> {
+async function exploreOnce(
+  instance: Instance,
+  options: ParallelOptions,
+): Promise<Exploration | SearchReport> {
   const { workers, others, signal, onProgress, snapshots, stepSeconds = STEP_SECONDS } = options;
   if (options.order !== undefined && (snapshots ?? options.resume) !== undefined)
     throw new RangeError(
@@ -174,7 +183,7 @@ async function exploreOnce(instance: Instance, options: ParallelOptions): Promis
   if (control[Control.depth]! >= limits.maxDepth) stop(memory, Stop.depth);
   const task = modelTask(instance, options.reference);
   const heapBytes = Math.min(MOST_HEAP_BYTES, Math.max(LEAST_HEAP_BYTES, limits.maxBytes / (2 * workers)));
-  const crew = await Crew.muster(task, {
+  const workerGroup = await WorkerGroup.start(task, {
     heapBytes,
     ...setting,
     unsettled,
@@ -185,15 +194,21 @@ async function exploreOnce(instance: Instance, options: ParallelOptions): Promis
   signal?.addEventListener("abort", onAbort);
   if (signal?.aborted) onAbort();
   const all = (reports: readonly SearchReport[]): SearchReport => unite(instance, [...before, ...reports]);
-  const keeper =
+  const schedule =
     snapshots &&
-    new Keeper(snapshots, crew, LOOKS_PER_SECOND, (found) => takeSnapshot(instance, memory, all(found)));
+    new SnapshotSchedule(snapshots, workerGroup, LOOKS_PER_SECOND, (found) =>
+      takeSnapshot(instance, memory, all(found)),
+    );
   const growth = new GrowthWatch(instance, memory, LOOKS_PER_SECOND * SECONDS_BETWEEN_GROWTH);
-  const { activity, words, arena } = memory;
+  const { activity, words } = memory;
+  const stateAt = (index: number): Int32Array => readState(memory, index);
   const endless = new EndlessWatch(instance, task, {
     seconds: stepSeconds,
     looks: stepSeconds * LOOKS_PER_SECOND,
-    activities: Array.from({ length: workers }, (_, worker) => new Activity(activity, worker, words, arena)),
+    activities: Array.from(
+      { length: workers },
+      (_, worker) => new Activity(activity, worker, words, stateAt),
+    ),
     countOf: (worker) => memory.transitions[countOf(worker)]!,
     signal,
   });
@@ -202,21 +217,21 @@ async function exploreOnce(instance: Instance, options: ParallelOptions): Promis
   const notLoaded = new Promise<never>((_, reject) => {
     watch = setInterval(() => {
       onProgress?.(progressOf(instance, memory, earlier, growth.look()));
-      keeper?.look();
-      if (!crew.hasLoaded && ++looks > MOST_LOADING_SECONDS * LOOKS_PER_SECOND)
+      schedule?.look();
+      if (!workerGroup.hasLoaded && ++looks > MOST_LOADING_SECONDS * LOOKS_PER_SECOND)
         reject(new Error(`some thread did not load the model within ${MOST_LOADING_SECONDS} s`));
       endless.look();
     }, PROGRESS_MILLISECONDS);
   });
   try {
-    const ended = await Promise.race([crew.run(), endless.outcome, notLoaded]);
+    const ended = await Promise.race([workerGroup.run(), endless.outcome, notLoaded]);
     if (ended === "given up") return summarize(instance, setting, all([]));
     if ("fault" in ended) {
       stop(memory, Stop.fault);
       return summarize(instance, setting, { ...all([]), fault: ended.fault });
     }
     const found = all(ended);
-    if (isSurprised(setting)) return found.order!;
+    if (isSurprised(setting)) return found;
     const isCut = !FINISHED.includes(endingOf(control));
     return summarize(
       instance,
@@ -228,8 +243,8 @@ async function exploreOnce(instance: Instance, options: ParallelOptions): Promis
     clearInterval(watch);
     signal?.removeEventListener("abort", onAbort);
     await endless.end();
-    await crew.dismiss();
-    await keeper?.done();
+    await workerGroup.end();
+    await schedule?.done();
   }
 }
 
@@ -261,7 +276,12 @@ function isSurprised({ memory }: Setting): boolean {
 }
 
 function prepare(instance: Instance, options: ExploreOptions, workers: number): Setting {
-  const { maxStates = Infinity, maxDepth = Infinity, maxBytes = 4 * GIBIBYTE } = options;
+  const {
+    maxStates = Infinity,
+    maxDepth = Infinity,
+    maxBytes = 4 * GIBIBYTE,
+    pastViolations = false,
+  } = options;
   const properties = options.properties ?? instance.defaultProperties;
   const { groups = [], order } = options;
   if (order !== undefined && JSON.stringify(order.groups) !== JSON.stringify(groups))
@@ -269,9 +289,9 @@ function prepare(instance: Instance, options: ExploreOptions, workers: number): 
       "the order of steps was not observed for the ids that are taken for interchangeable",
     );
   return {
-    limits: { maxStates, maxDepth, maxBytes },
+    limits: { maxStates, maxDepth, maxBytes, pastViolations },
     properties,
-    memory: reserve(instance.words, maxBytes, workers),
+    memory: reserve(instance, maxBytes, workers),
     groups,
     order,
   };
@@ -295,7 +315,7 @@ function summarize(
     bytes: bytesUsed(memory, internedTypes(instance)),
     fired,
     ...findings,
-    events: withOutcomes(instance, properties, { fired, events: findings.events }),
+    ...withOutcomes(instance, properties, { fired, events: findings.events }),
     fault,
     memory,
     snapshot,

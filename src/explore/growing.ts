@@ -5,7 +5,8 @@
 
 import type { Instance } from "../model/instance.ts";
 import { gaugeOf, type Measure } from "../schema/sizes.ts";
-import { BLOCK, Control, type Memory } from "./memory.ts";
+import { BLOCK, Control, type Memory } from "./kernel/memory.ts";
+import { readState } from "./kernel/read-state.ts";
 
 /** A part of the state whose sizes have come to more and more, or a number to less and less, up to the newest level. */
 export interface Growing extends Measure {
@@ -83,11 +84,13 @@ function growthOf(
 /** By what is measured, the sizes in samples of each level. */
 function extentsIn(
   { root, address }: Instance,
-  { fill, levels, arena, words }: Memory,
+  memory: Memory,
   depths: readonly number[],
   samples: number,
 ): Map<Measure, (Extent | undefined)[]> {
+  const { fill, levels } = memory;
   const extents = new Map<Measure, (Extent | undefined)[]>();
+  const state = new Int32Array(memory.words);
   const gauge = gaugeOf(root, LEAST_ROOM);
   if (gauge === undefined) return extents;
   for (const [i, depth] of depths.entries()) {
@@ -101,7 +104,7 @@ function extentsIn(
     const stride = Math.max(1, Math.floor((end - start) / samples));
     for (let index = start; index < end; index += stride) {
       if (index % BLOCK >= fill[Math.floor(index / BLOCK)]!) continue;
-      gauge(arena.subarray(index * words, (index + 1) * words), address, note);
+      gauge(readState(memory, index, state), address, note);
     }
   }
   return extents;

@@ -10,18 +10,21 @@ export interface ModelTask {
   readonly budgets: Instance["budgets"];
   /** Dictionaries of the types whose values are numbered as they appear. */
   readonly dictionaries: readonly SharedArrayBuffer[];
+  readonly habits: Instance["habits"];
 }
 
 /** What a thread needs to build `instance` again. */
 export function modelTask(instance: Instance, reference: ModelReference): ModelTask {
-  const { bounds, budgets } = instance;
+  const { bounds, budgets, habits } = instance;
   const dictionaries = internedTypes(instance).map(({ dictionary }) => dictionary.buffer);
-  return { reference, bounds, budgets, dictionaries };
+  return { reference, bounds, budgets, dictionaries, habits };
 }
 
 /** Builds the model of a task, with the dictionaries of those who sent it. */
-export async function buildModel({ reference, bounds, budgets, dictionaries }: ModelTask): Promise<Instance> {
+export async function buildModel(task: ModelTask): Promise<Instance> {
+  const { reference, bounds, budgets, dictionaries, habits } = task;
   const instance = instantiate(await loadModel(reference), bounds, budgets);
+  Object.assign(instance.habits, habits);
   for (const [i, type] of internedTypes(instance).entries()) type.adopt(dictionaries[i]!);
   return instance;
 }

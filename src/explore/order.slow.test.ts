@@ -3,13 +3,25 @@ import { catalog } from "../../models/catalog.ts";
 import paxos from "../../models/protocols/paxos.ts";
 import { instantiate } from "../model/instance.ts";
 import { explore } from "./explore.ts";
-import { findSymmetry, NoSymmetry } from "./interchangeable.ts";
 import { findOrder, NoOrder } from "./order.ts";
+import { findSymmetry, NoSymmetry } from "./reduce/interchangeable.ts";
 import { compare, compareOnRandomModels } from "./test-order.ts";
 
 describe("a search reduced by partial order", () => {
   test("decides 400 random models as the full one does, and most of those that can be smaller are", () => {
     expect(compareOnRandomModels(400)).toBeGreaterThanOrEqual(20);
+  });
+
+  test("of Paxos with three ballots has 91,533 states of 185,369, and with symmetry 8,830", () => {
+    const instance = instantiate(paxos, { ballots: 3 });
+    const order = findOrder(instance);
+    expect(explore(instance, { order })).toMatchObject({ ending: "complete", states: 91_533, depth: 24 });
+    const groups = findSymmetry(instance);
+    const both = explore(instance, {
+      order: findOrder(instance, instance.defaultProperties, groups),
+      groups,
+    });
+    expect(both).toMatchObject({ ending: "complete", states: 8_830 });
   });
 
   test("of Paxos with four ballots has less than half the states, and with symmetry in nodes a fourteenth", () => {

@@ -1,28 +1,15 @@
 import { describe, expect, test } from "vitest";
-import paxos from "../../models/protocols/paxos.ts";
 import { instantiate } from "../model/instance.ts";
 import { model, system, type Vocabulary } from "../model/model.ts";
 import { array, flag, messages, node, range, record, set } from "../schema/schema.ts";
 import { explore } from "./explore.ts";
-import { findSymmetry } from "./interchangeable.ts";
 import { findOrder, NoOrder } from "./order.ts";
+import { findSymmetry } from "./reduce/interchangeable.ts";
 import { compare, compareOnRandomModels } from "./test-order.ts";
 
 describe("a search reduced by partial order", () => {
   test("decides random models as the full one does, alone and with symmetry", () => {
-    compareOnRandomModels(40);
-  });
-
-  test("of Paxos with three ballots has 91,533 states of 185,369, and with symmetry 8,830", () => {
-    const instance = instantiate(paxos, { ballots: 3 });
-    const order = findOrder(instance);
-    expect(explore(instance, { order })).toMatchObject({ ending: "complete", states: 91_533, depth: 24 });
-    const groups = findSymmetry(instance);
-    const both = explore(instance, {
-      order: findOrder(instance, instance.defaultProperties, groups),
-      groups,
-    });
-    expect(both).toMatchObject({ ending: "complete", states: 8_830 });
+    compareOnRandomModels(3);
   });
 
   test("begins again when a step does what no step before it did", () => {

@@ -6,12 +6,12 @@
 import { type Instance, internedTypes, pack, propertiesNamed } from "../model/instance.ts";
 import { initialStates } from "../model/plain.ts";
 import { type Always, isWitness, type Property } from "../model/property.ts";
-import { EnabledSteps } from "./enabled-steps.ts";
 import { explore } from "./explore.ts";
-import { sample, stepsOf } from "./sample.ts";
-import { type Order, StubbornSteps } from "./stubborn.ts";
-import type { IdGroup } from "./symmetry.ts";
-import { View } from "./view.ts";
+import { type Order, StubbornSteps } from "./reduce/stubborn.ts";
+import type { IdGroup } from "./reduce/symmetry.ts";
+import { EnabledSteps } from "./steps/enabled-steps.ts";
+import { sample, stepsOf } from "./steps/sample.ts";
+import { View } from "./steps/view.ts";
 
 /** States that are looked at. */
 const SAMPLES = 1000;
@@ -27,6 +27,9 @@ const VIOLATIONS = 200;
 const NEED_ALL_STEPS = new Map<Property<unknown>["kind"], string>([
   ["step", "steps"],
   ["atEnd", "last states"],
+  ...(["eventually", "leadsTo", "infinitelyOften", "stable"] as const).map(
+    (kind) => [kind, "whole runs"] as const,
+  ),
 ]);
 
 /** The order of steps cannot be left open: the message says why. */

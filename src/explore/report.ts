@@ -2,9 +2,10 @@
 
 import { type Instance, propertiesNamed } from "../model/instance.ts";
 import { eventName } from "../model/property.ts";
-import type { Fault } from "./fault.ts";
-import { type Findings, leastFindings } from "./finding.ts";
-import { type Order, uniteOrders } from "./stubborn.ts";
+import type { Habits } from "../schema/replaced.ts";
+import { endsOf, type Findings, leastFindings, toldAs } from "./properties/finding.ts";
+import { type Order, uniteOrders } from "./reduce/stubborn.ts";
+import type { Fault } from "./steps/fault.ts";
 
 type Events = Findings["events"];
 
@@ -16,6 +17,8 @@ export interface SearchReport {
   readonly fault: Fault | undefined;
   /** What is known by now of how steps depend on each other, if the search was reduced by that. */
   readonly order: Order | undefined;
+  /** What bodies were seen to do. */
+  readonly habits: Habits;
   /** What a search that goes on from here starts with. */
   readonly settled: {
     readonly fired: readonly number[];
@@ -45,6 +48,13 @@ export function unite(instance: Instance, reports: readonly SearchReport[]): Sea
     },
     fault: faults.sort((a, b) => a.depth - b.depth)[0],
     order: uniteOrders(reports.flatMap(({ order }) => order ?? [])),
+    habits: {
+      assignsElements: reports.some(({ habits }) => habits.assignsElements),
+      replacesRecords: reports.some(({ habits }) => habits.replacesRecords),
+      keepsReplaced: reports.some(({ habits }) => habits.keepsReplaced),
+      indexesArrays: reports.some(({ habits }) => habits.indexesArrays),
+      readsElements: reports.some(({ habits }) => habits.readsElements),
+    },
     settled: {
       fired: addCounts(
         instance,
@@ -60,12 +70,13 @@ function addCounts({ transitions }: Instance, counts: readonly (readonly number[
   return transitions.map((_, i) => counts.reduce((sum, each) => sum + each[i]!, 0));
 }
 
-/** How often events were seen, those included that are the outcomes of actions. */
+/** How often events were seen, those included that are the outcomes of actions; how many ends there were to ask about; and
+ *  how often steps told what. */
 export function withOutcomes(
   instance: Instance,
   asked: readonly string[],
   { fired, events }: Pick<SearchReport, "fired"> & { readonly events: Events },
-): Events {
+): { readonly events: Events; readonly ends: Events; readonly told: Events } {
   const outcomes = propertiesNamed(instance, asked).flatMap(([name, property]): Events[] => {
     if (property.kind !== "refines") return [];
     return Object.entries(property.specification.outcomes ?? {}).map(([action, event]) => {
@@ -73,7 +84,19 @@ export function withOutcomes(
       return { [eventName(name, event)]: fired[index] ?? 0 };
     });
   });
-  return addEvents([events, ...outcomes]);
+  const ends = propertiesNamed(instance, asked).flatMap(([name, { kind }]) =>
+    kind === "atEnd" ? [[name, events[endsOf(name)] ?? 0] as const] : [],
+  );
+  const isTold = ([event]: readonly [string, number]): boolean => event.startsWith(toldAs(""));
+  // A snapshot has ends of properties that nobody asks about.
+  const allEnds = new Set(instance.properties.map(([name]) => endsOf(name)));
+  const counted = Object.entries(events).filter((entry) => !isTold(entry) && !allEnds.has(entry[0]));
+  const told = Object.entries(events).filter(isTold);
+  return {
+    events: addEvents([Object.fromEntries(counted), ...outcomes]),
+    ends: Object.fromEntries(ends),
+    told: Object.fromEntries(told.map(([event, count]) => [event.slice(toldAs("").length), count])),
+  };
 }
 
 /** Counts of events, added up. */

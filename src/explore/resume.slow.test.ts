@@ -3,9 +3,39 @@ import { describe, expect, test } from "vitest";
 import type { ParallelOptions } from "./explore.ts";
 import type { Snapshot } from "./snapshot.ts";
 import { modelPlans } from "./test-plans.ts";
-import { copyOf, crowd, moduleOf, resumeFrom, Subject } from "./test-resume.ts";
+import { copyOf, crowd, fan, ledger, moduleOf, resumeFrom, Subject, unfolded, words } from "./test-resume.ts";
 
 describe("a run that was cut and is gone on with", () => {
+  test.each([
+    ["is complete", crowd, {}, [1, 1500, 9000]],
+    ["is violated", crowd, { bad: 15 }, [10, 900, 2500]],
+    ["numbers its values", words, {}, [5, 1000, 2500]],
+    ["folds its states", ledger, {}, [20, 1000]],
+  ])("comes to the same as one that was not, where it %s", async (_, reference, bounds, cuts) => {
+    const subject = new Subject(reference, bounds);
+    expect(await subject.answerWithCuts(cuts)).toEqual(await subject.answer());
+  });
+
+  test("may have been cut by the first release, which kept all words of a state", async () => {
+    const subject = new Subject(ledger);
+    const [, { snapshot, memory }] = await subject.run({ maxStates: 1000 });
+    const resume = resumeFrom(unfolded(snapshot!, memory));
+    expect(await subject.answer({ resume })).toEqual(await subject.answer());
+    await expect(subject.run({ resume, maxBytes: 2 ** 18 })).rejects.toThrow(/its states take \d+ MiB/);
+  });
+
+  test.each([1, 2])(
+    "loses nothing where there is no room to fold states, with %i workers",
+    async (workers) => {
+      const subject = new Subject(ledger);
+      const [, cut] = await subject.run({ workers, maxBytes: 300 * 2 ** 10 });
+      expect(cut.ending).toBe("memory");
+      expect(await subject.answer({ resume: resumeFrom(copyOf(cut.snapshot!)) })).toEqual(
+        await subject.answer(),
+      );
+    },
+  );
+
   test("comes to the same for made-up models", async () => {
     const plans = fc.sample(fc.tuple(modelPlans, fc.array(fc.nat(60), { minLength: 1, maxLength: 3 })), {
       numRuns: 40,
@@ -55,3 +85,16 @@ describe("a snapshot of a search that goes on", () => {
     }
   });
 });
+
+test.each([1, 2])(
+  "loses nothing where memory runs out as it stops for another reason, with %i workers",
+  async (workers) => {
+    const subject = new Subject(fan);
+    const [, cut] = await subject.run({ workers, maxStates: 1000, maxBytes: 2 ** 19 + 2 ** 16 });
+    expect(cut.ending).toBe("memory");
+    expect(cut.states).toBeLessThan(40_001);
+    expect(await subject.answer({ resume: resumeFrom(copyOf(cut.snapshot!)) })).toEqual(
+      await subject.answer(),
+    );
+  },
+);

@@ -2,7 +2,10 @@ import { describe, expect, test } from "vitest";
 import { instantiate } from "../model/instance.ts";
 import { type Model, model, type Parts, system, type Vocabulary } from "../model/model.ts";
 import { array, oneOf, range } from "../schema/schema.ts";
+import { explore } from "./explore.ts";
+import { countTuples } from "./kernel/tuples.ts";
 import { counters, type Draft, fields, run } from "./test-counters.ts";
+import { ledger } from "./test-crowd.ts";
 
 describe("a limit", () => {
   test("that is not reached does not matter", () => {
@@ -33,6 +36,17 @@ describe("a limit", () => {
     expect(ending).toBe("memory");
     expect(states).toBeGreaterThan(10_000);
     expect(bytes).toBeLessThanOrEqual(2 ** 20);
+  });
+
+  test("of memory counts what states are folded with", () => {
+    const maxBytes = 2 ** 20;
+    const { ending, bytes, states, memory } = explore(instantiate(ledger, { steps: 5 }), { maxBytes });
+    expect(ending).toBe("memory");
+    expect(states).toBeGreaterThan(5000);
+    const parts = memory.tuples.reduce((sum, store) => sum + countTuples(store) * store.width, 0);
+    expect(bytes).toBeGreaterThan(4 * (states * memory.kept + parts));
+    // Those of a parcel are folded before it is looked up.
+    expect(bytes).toBeLessThan(maxBytes + 2 ** 16);
   });
 
   test("of memory also where the table cannot grow and one state has very many successors", () => {

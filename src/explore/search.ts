@@ -3,14 +3,14 @@
 import { type Instance, internedTypes, propertiesNamed } from "../model/instance.ts";
 import { initialStates, steps } from "../model/plain.ts";
 import { DictionaryFull, type InternedType } from "../schema/interned.ts";
-import { Activity } from "./activity.ts";
-import { BlockQueue } from "./block-queue.ts";
-import { Checks } from "./checks.ts";
-import { breach } from "./contract.ts";
-import { Breach, type Fault, faultOf } from "./fault.ts";
+import { forgetMany } from "../schema/one-object.ts";
+import { areProvidedFor, type Habits, Unforeseen } from "../schema/replaced.ts";
+import { Barrier } from "./barrier.ts";
+import { DeterminismCheck } from "./determinism-check.ts";
 import { HeapWatch } from "./heap.ts";
-import { SymmetryTest } from "./interchangeable.ts";
-import { compileKernel, type Kernel, type Listener } from "./kernel.ts";
+import { inspectSome } from "./inspection.ts";
+import { BlockQueue } from "./kernel/block-queue.ts";
+import { compileKernel, type Kernel, type Listener } from "./kernel/kernel.ts";
 import {
   BLOCK,
   Control,
@@ -21,14 +21,18 @@ import {
   Stop,
   stop,
   takeBlock,
-} from "./memory.ts";
-import { Rendezvous } from "./rendezvous.ts";
+} from "./kernel/memory.ts";
+import { areCrowded } from "./kernel/tuples.ts";
+import { Checks } from "./properties/checks.ts";
+import { SymmetryTest } from "./reduce/interchangeable.ts";
+import { type Order, StubbornSteps } from "./reduce/stubborn.ts";
+import type { IdGroup } from "./reduce/symmetry.ts";
+import { SymmetryWatch } from "./reduce/symmetry-watch.ts";
 import type { SearchReport } from "./report.ts";
-import { Revisit } from "./revisit.ts";
 import { Settling } from "./settling.ts";
-import { type Order, StubbornSteps } from "./stubborn.ts";
-import type { IdGroup } from "./symmetry.ts";
-import { SymmetryWatch } from "./symmetry-watch.ts";
+import { Activity } from "./steps/activity.ts";
+import { breach } from "./steps/contract.ts";
+import { Breach, type Fault, faultOf } from "./steps/fault.ts";
 
 export interface Limits {
   /** Stop soon after more states than these are known: those of a batch or two come on top. */
@@ -37,6 +41,8 @@ export interface Limits {
   readonly maxDepth: number;
   /** Of states and table; the heaps of the engine come on top. */
   readonly maxBytes: number;
+  /** Whether to go on after a violation, until all is seen; without it, the search ends with the level of the first one. */
+  readonly pastViolations: boolean;
 }
 
 export interface SearchOptions {
@@ -60,6 +66,8 @@ export interface SearchOptions {
 
 /** States whose steps are taken twice at first, shared out among the workers, to see whether bodies are functions of the state. */
 const AUDITED_STATES = 4096;
+/** A search of so many states may be over before the kernel is compiled anew; one of so many is too large to begin again. */
+const [FEW_STATES, MANY_STATES] = [4096, 65_536];
 /** Blocks of a level for each that it may leave unfilled, for that to be little. */
 const WIDTH = 8;
 
@@ -70,9 +78,10 @@ export class Search implements Listener {
   readonly #until: number;
   readonly #worker: number;
   readonly #queue: BlockQueue;
-  readonly #rendezvous: Rendezvous;
+  readonly #barrier: Barrier;
   readonly #kernel: Kernel;
   readonly #checks: Checks;
+  readonly #properties: readonly string[];
   readonly #activity: Activity;
   readonly #interned: readonly InternedType<unknown>[];
   readonly #heap: HeapWatch;
@@ -81,9 +90,11 @@ export class Search implements Listener {
   readonly #symmetry: SymmetryWatch | undefined;
   readonly #stubborn: StubbornSteps | undefined;
   /** Where all steps of a state are taken. */
-  readonly #revisit: Revisit | undefined;
+  readonly #determinism: DeterminismCheck | undefined;
   /** Bits that properties looked at whose violations may pass. */
   readonly #passing: Int32Array;
+  /** What is provided for. */
+  readonly #habits: Habits;
   #fault: Fault | undefined;
   /** States whose steps were taken. */
   #expanded = 0;
@@ -94,6 +105,10 @@ export class Search implements Listener {
     const { memory, limits, until = Infinity, properties, worker, groups, order } = options;
     const { unsettled = [], onRest } = options;
     this.#instance = instance;
+    this.#properties = properties;
+    // Where arrays are opened, all of their elements count as read: fewer steps could be left out.
+    if (order !== undefined) instance.habits.readsElements = false;
+    this.#habits = { ...instance.habits };
     this.#memory = memory;
     this.#limits = limits;
     this.#until = until;
@@ -105,7 +120,8 @@ export class Search implements Listener {
         ? "changes"
         : "none";
     this.#stubborn = order && new StubbornSteps(instance, order);
-    this.#revisit = order === undefined ? new Revisit(instance, properties) : undefined;
+    if (order === undefined && !instance.isPure)
+      this.#determinism = new DeterminismCheck(instance, properties);
     this.#passing = new Int32Array(instance.words);
     // What was found is worth looking up only where a search can go on from there.
     const dropsFrom = onRest === undefined ? Stop.complete : Stop.memory;
@@ -123,7 +139,7 @@ export class Search implements Listener {
     this.#activity = new Activity(memory.activity, worker, instance.words);
     const activity = this.#activity;
     this.#queue = new BlockQueue(memory, worker);
-    this.#rendezvous = new Rendezvous({ memory, worker, limits, dropsFrom, activity });
+    this.#barrier = new Barrier({ memory, worker, limits, dropsFrom, activity });
     this.#checks = new Checks(
       instance,
       properties,
@@ -152,8 +168,9 @@ export class Search implements Listener {
   run(): SearchReport {
     const { control } = this.#memory;
     const { root, address } = this.#instance;
+    const begun = performance.now();
     const onPlain = (): unknown => [...steps(this.#instance, root.load(this.#kernel.before, address))];
-    this.#rendezvous.join();
+    this.#barrier.join();
     if (this.#worker === 0 && control[Control.depth]! < 0) {
       this.#activity.makeFirstStates();
       this.#guard(
@@ -164,23 +181,35 @@ export class Search implements Listener {
     do {
       this.#guard(() => this.#level(), onPlain);
       this.#shareStateMask();
-      if (this.#rendezvous.come(false)) this.#settling.settle();
+      if (this.#barrier.wait(false)) this.#settling.settle();
       if (control[Control.resting] === 1) {
         this.#onRest!(this.#report());
-        this.#rendezvous.rest();
+        this.#barrier.rest();
       }
     } while (Atomics.load(control, Control.finished) === 0);
-    if (control[Control.stop] === Stop.complete) {
-      this.#guard(() => this.#lookAgain(), onPlain);
+    this.#guard(() => this.#kernel.audit(), onPlain);
+    if (!areProvidedFor(this.#instance.habits, this.#habits)) {
+      Atomics.store(control, Control.stop, Stop.surprise);
+    } else if (control[Control.stop] !== Stop.fault && control[Control.stop] !== Stop.surprise) {
+      if (control[Control.stop] === Stop.complete) this.#guard(() => this.#lookAgain(), onPlain);
+      if (this.#worker === 0 && this.#fault === undefined && !this.#instance.isPure)
+        this.#guard(() => this.#inspect(performance.now() - begun), onPlain);
       // Nobody looks any more whether to stop.
       if (this.#fault !== undefined) Atomics.store(control, Control.stop, Stop.fault);
     }
     return this.#report();
   }
 
+  #inspect(milliseconds: number): void {
+    inspectSome(this.#instance, this.#memory, this.#properties, milliseconds, (state, depth) => {
+      this.#kernel.before.set(state);
+      this.#newDepth = depth + 1;
+    });
+  }
+
   /** The first states must be as they were. */
   #lookAgain(): void {
-    const change = this.#revisit?.findChange();
+    const change = this.#determinism?.findChange(this.#memory.control[Control.violated] === 1);
     if (change === undefined) return;
     this.#kernel.before.set(change.words);
     this.#newDepth = change.depth + 1;
@@ -191,6 +220,7 @@ export class Search implements Listener {
     const { findings } = this.#checks;
     const order = this.#stubborn?.order;
     return {
+      habits: { ...this.#instance.habits },
       fired: [...this.#kernel.fired],
       findings,
       fault: this.#fault,
@@ -226,17 +256,40 @@ export class Search implements Listener {
     for (const count of this.#kernel.fired) steps += count;
     transitions[countOf(this.#worker)] = steps;
     if (control[Control.states]! > this.#limits.maxStates) this.#stop(Stop.states);
+    else if (this.#isWorthBeginningAgain()) this.#stop(Stop.surprise);
     if (performance.now() > this.#until) this.#stop(Stop.time);
-    this.#rendezvous.admitOthers();
-    if (isCrowded(this.#memory)) this.#rendezvous.come(true);
+    this.#barrier.admitOthers();
+    if (isCrowded(this.#memory)) this.#barrier.wait(true);
+  }
+
+  /** Whether bodies replace records, for which nobody looked; or index arrays, bodies or properties, which is fast where it is
+   *  provided for, while little would be done twice. */
+  #isWorthBeginningAgain(): boolean {
+    const { indexesArrays, readsElements, replacesRecords } = this.#instance.habits;
+    if (replacesRecords && !this.#habits.replacesRecords) return true;
+    const isFaster =
+      (indexesArrays && !this.#habits.indexesArrays) ||
+      (readsElements && !this.#habits.readsElements && this.#stubborn === undefined);
+    if (!isFaster) return false;
+    const states = this.#memory.control[Control.states]!;
+    return states > FEW_STATES && states < MANY_STATES;
+  }
+
+  makeRoom(): boolean {
+    this.#barrier.wait(true);
+    return !this.#memory.tuples.some(areCrowded);
   }
 
   waitForRoom(): void {
-    this.#rendezvous.waitForRoom();
+    this.#barrier.waitForRoom();
   }
 
   taken(action: number): void {
-    this.#revisit?.note(action, this.#kernel.after);
+    this.#determinism?.note(action, this.#kernel.after);
+  }
+
+  told(action: number, choice: unknown): void {
+    for (const what of this.#instance.transitions[action]!.tells!(choice)) this.#checks.told(what);
   }
 
   breach(action: number, what: string, than?: Int32Array): void {
@@ -268,14 +321,16 @@ export class Search implements Listener {
       if (block < 0) return;
       this.#settling.begin(block);
       // Between blocks nobody holds a value of a state.
+      forgetMany();
       if (!this.#heap.hasRoom(this.#activity.questions)) this.#stop(Stop.memory);
       for (let index = block * BLOCK, end = index + fill[block]!; index < end; index++) {
         if (control[Control.stop] !== Stop.none) return;
         this.#activity.takeSteps(index);
-        if (asks) this.#checks.source(this.#stateAt(index));
+        this.#kernel.load(index);
+        if (asks) this.#checks.source(this.#kernel.before);
         const isEarly = this.#expanded++ < AUDITED_STATES / this.#memory.workers;
-        if (isEarly) this.#audit(index);
-        else this.#kernel.expand(index);
+        if (isEarly && !this.#instance.isPure) this.#audit();
+        else this.#kernel.expand();
         if (asks) this.#left();
         this.#symmetry?.left(index, isEarly, this.#kernel.before);
       }
@@ -284,9 +339,9 @@ export class Search implements Listener {
     }
   }
 
-  #audit(index: number): void {
-    this.#revisit?.begin(this.#stateAt(index), this.#newDepth - 1);
-    this.#kernel.expandAudited(index);
+  #audit(): void {
+    this.#determinism?.begin(this.#kernel.before, this.#newDepth - 1);
+    this.#kernel.expandAudited();
   }
 
   /** All steps of the state in `before` are known. */
@@ -301,13 +356,6 @@ export class Search implements Listener {
     if (this.#stubborn?.isSurprised) this.#stop(Stop.surprise);
   }
 
-  #stateAt(index: number): Int32Array {
-    const { arena, words } = this.#memory;
-    const { before } = this.#kernel;
-    for (let i = 0; i < words; i++) before[i] = arena[index * words + i]!;
-    return before;
-  }
-
   #stop(reason: number): void {
     stop(this.#memory, reason);
   }
@@ -317,6 +365,11 @@ export class Search implements Listener {
     try {
       code();
     } catch (error) {
+      if (error instanceof Unforeseen) {
+        this.#instance.habits[error.habit] = true;
+        this.#stop(Stop.surprise);
+        return;
+      }
       if (error instanceof DictionaryFull) {
         this.#stop(Stop.memory);
         return;

@@ -5,10 +5,13 @@
 
 import { type Instance, internedTypes } from "../model/instance.ts";
 import type { Dictionary } from "../schema/interned.ts";
-import type { Finding } from "./finding.ts";
-import { indexStates } from "./index-states.ts";
-import { BLOCK, bytesUsed, Control, levelInHand, type Memory } from "./memory.ts";
+import { noHabits } from "../schema/replaced.ts";
+import { indexStates } from "./kernel/index-states.ts";
+import { BLOCK, bytesUsed, Control, levelInHand, type Memory } from "./kernel/memory.ts";
+import { countTuples, growPlaces, refillTuples, wordsOfTuples } from "./kernel/tuples.ts";
+import { endsOf, type Finding, toldAs } from "./properties/finding.ts";
 import type { SearchReport } from "./report.ts";
+import { UnfoldedStates } from "./unfolded-states.ts";
 
 /** The figures of a snapshot. Only numbers and strings, so that it can be written as JSON. */
 export interface SnapshotHeader {
@@ -25,6 +28,8 @@ export interface SnapshotHeader {
   readonly events: { readonly [event: string]: number };
   readonly violations: readonly SavedFinding[];
   readonly witnesses: readonly SavedFinding[];
+  /** How many tuples each dictionary has that states are folded with; without it, they have all their words, as in the first release. */
+  readonly tuples?: readonly number[];
   /** Texts and their characters, for each dictionary of interned values. */
   readonly dictionaries: readonly (readonly [texts: number, characters: number])[];
 }
@@ -69,6 +74,7 @@ export function takeSnapshot(instance: Instance, memory: Memory, report: SearchR
     events: settled.events,
     violations: findings.violations.map(saved),
     witnesses: findings.witnesses.map(saved),
+    tuples: memory.tuples.map(countTuples),
     dictionaries: dictionaries.map(({ size, length }) => [size, length]),
   };
   const [small, large] = partsOf(header, memory, dictionaries);
@@ -84,12 +90,23 @@ export function partsToFill(
   instance: Instance,
   memory: Memory,
   maxBytes: number,
-): (Int32Array | Uint16Array)[] {
-  const { control, fill, arena } = memory;
-  control[Control.blocks] = header.blocks;
-  const hasRoom = header.blocks <= fill.length && header.blocks * BLOCK * memory.words <= arena.length;
+): (Int32Array | Uint16Array | UnfoldedStates)[] {
+  const { control, fill, arena, tuples } = memory;
+  const { blocks } = header;
+  control[Control.blocks] = blocks;
+  const hasTuples = tuples.every(
+    ({ entries, width }, i) => ((header.tuples?.[i] ?? 0) + 1) * width <= entries.length,
+  );
+  const hasRoom = hasTuples && blocks <= fill.length && blocks * BLOCK * memory.kept <= arena.length;
   if (!hasRoom || bytesUsed(memory) > maxBytes) throw new NoRoom(bytesUsed(memory));
-  return partsOf(header, memory, dictionariesOf(instance)).flat();
+  const [small, [states, ...others]] = partsOf(header, memory, dictionariesOf(instance));
+  const areWhole = header.tuples === undefined && tuples.length > 0;
+  const makeRoom = (): boolean => {
+    for (const store of tuples)
+      if (!growPlaces(store, maxBytes - bytesUsed(memory))) throw new NoRoom(bytesUsed(memory));
+    return true;
+  };
+  return [...small, areWhole ? new UnfoldedStates(memory, blocks, makeRoom) : states!, ...others];
 }
 
 /**
@@ -110,26 +127,47 @@ export function restore(
   const level = memory.origin.subarray(...levelInHand(memory));
   control[Control.taken] = level.filter((origin) => origin === 0).length;
   control[Control.violated] = header.violations.length > 0 ? 1 : 0;
-  if (!indexStates(instance, memory, maxBytes)) throw new NoRoom(bytesUsed(memory));
-  const { fired, events, unsettled } = header;
+  const hasTuples = memory.tuples.every((store, i) =>
+    refillTuples(store, header.tuples?.[i] ?? countTuples(store), maxBytes - bytesUsed(memory)),
+  );
+  if (!hasTuples || !indexStates(memory, maxBytes)) throw new NoRoom(bytesUsed(memory));
+  const { fired, unsettled } = header;
+  // Older snapshots do not tell of ends, nor of what steps told: there may have been some.
+  const ends = instance.properties.flatMap(([name, { kind }]) =>
+    kind === "atEnd" ? [[endsOf(name), 1]] : [],
+  );
+  const events = {
+    ...Object.fromEntries(ends),
+    ...(instance.account && { [toldAs("")]: 1 }),
+    ...header.events,
+  };
   const findings = {
     violations: header.violations.map(found),
     witnesses: header.witnesses.map(found),
     events,
   };
-  return { fired, findings, fault: undefined, order: undefined, settled: { fired, events, unsettled } };
+  return {
+    fired,
+    findings,
+    fault: undefined,
+    order: undefined,
+    habits: noHabits(),
+    settled: { fired, events, unsettled },
+  };
 }
 
 /** The parts of a snapshot in memory: first those that change while the search goes on, then those that only grow. */
 function partsOf(
-  { blocks, depth, dictionaries: written }: SnapshotHeader,
-  { fill, origin, levels, stateMask, arena, words }: Memory,
+  { blocks, depth, tuples: counts = [], dictionaries: written }: SnapshotHeader,
+  memory: Memory,
   dictionaries: readonly Dictionary[],
 ): [small: Int32Array[], large: (Int32Array | Uint16Array)[]] {
+  const { fill, origin, levels, stateMask, arena, kept } = memory;
   return [
     [fill.subarray(0, blocks), origin.subarray(0, blocks), levels.subarray(0, depth + 2), stateMask],
     [
-      arena.subarray(0, blocks * BLOCK * words),
+      arena.subarray(0, blocks * BLOCK * kept),
+      ...counts.map((count, i) => wordsOfTuples(memory.tuples[i]!, count)),
       ...dictionaries.flatMap((dictionary, i) => dictionary.written(...written[i]!)),
     ],
   ];

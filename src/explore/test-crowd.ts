@@ -105,6 +105,35 @@ export const words = model({
   },
 });
 
+const pages = 12;
+const most = 2 ** 30 - 1;
+
+/** States of many words, of which each step changes one. */
+export const ledger = model({
+  name: "ledger",
+  about: "a book in which numbers are written over",
+  bounds: { steps: { default: 3, min: 1, max: 6, about: "how often" } },
+  system({ steps }) {
+    const page = node(pages, "p");
+    return system(
+      { book: array(page, range(0, most)), steps: range(0, steps) },
+      ({ action, always, sometimes }) => ({
+        actions: {
+          write: action({ at: page, by: range(1, 2) }, (s, { at, by }) => {
+            if (s.steps === steps) return false;
+            s.steps++;
+            s.book.set(at, (s.book.get(at) * 48_271 + at + by) % most);
+          }),
+        },
+        properties: {
+          kept: always((s) => s.book.get(0) <= most),
+          both: sometimes((s) => s.book.get(0) === 1 && s.book.get(pages - 1) === pages),
+        },
+      }),
+    );
+  },
+});
+
 /** A first state with very many successors, from the last of which what is not allowed is one step. */
 export const fan = model({
   name: "fan",

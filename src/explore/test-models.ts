@@ -116,8 +116,12 @@ function bodyOf(plan: ModelPlan, { guards, writes }: ActionPlan) {
 export function planned(plan: ModelPlan): Model {
   const types = plan.fields.map(typeOf);
   const sets = types.filter((_, i) => plan.fields[i]!.kind === "set");
-  const padding = plan.isPadded ? { padding: array(3, range(0, 2 ** 20)) } : {};
-  const fields = { ...Object.fromEntries(types.map((type, i) => [`f${i}`, type])), ...padding };
+  const fields = Object.fromEntries(
+    types.flatMap((type, i) => [
+      [`f${i}`, type],
+      ...(i === 0 && plan.padding > 0 ? [["padding", array(plan.padding, range(0, 2 ** 20))]] : []),
+    ]),
+  );
   const isBad = (state: unknown): boolean => holds(plan, plan.bad, state);
   return model({
     name: "planned",

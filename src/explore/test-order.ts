@@ -4,11 +4,11 @@ import fc from "fast-check";
 import { expect } from "vitest";
 import type { Instance } from "../model/instance.ts";
 import { judge } from "../verdict/judge.ts";
-import { EnabledSteps } from "./enabled-steps.ts";
 import { type Exploration, type ExploreOptions, explore } from "./explore.ts";
-import { findSymmetry, NoSymmetry } from "./interchangeable.ts";
 import { findOrder } from "./order.ts";
-import type { IdGroup } from "./symmetry.ts";
+import { findSymmetry, NoSymmetry } from "./reduce/interchangeable.ts";
+import type { IdGroup } from "./reduce/symmetry.ts";
+import { EnabledSteps } from "./steps/enabled-steps.ts";
 import { orderedInstance } from "./test-ordered-models.ts";
 import { statesOf } from "./test-search.ts";
 

@@ -36,9 +36,11 @@ export interface ModelPlan {
   readonly actions: readonly ActionPlan[];
   /** A state is bad if all of them hold. */
   readonly bad: readonly GuardPlan[];
-  /** Unused fields, to make the state wide. */
-  readonly isPadded: boolean;
+  /** Unused numbers after the first field: few make the state too wide for the table, more have it folded. */
+  readonly padding: (typeof PADDINGS)[number];
 }
+
+export const PADDINGS = [0, 3, 9] as const;
 
 const sizes = fc.integer({ min: 1, max: 3 });
 
@@ -73,6 +75,6 @@ export const modelPlans: fc.Arbitrary<ModelPlan> = fc
       firsts: fc.integer({ min: 1, max: 3 }),
       actions: fc.array(actions(fields.length), { minLength: 2, maxLength: 4 }),
       bad: fc.array(guards(fields.length), { minLength: 1, maxLength: 3 }),
-      isPadded: fc.boolean(),
+      padding: fc.constantFrom(...PADDINGS),
     }),
   );

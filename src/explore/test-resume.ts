@@ -3,6 +3,8 @@
 import { type Instance, instantiate } from "../model/instance.ts";
 import { loadModel, type ModelReference } from "../model/load.ts";
 import { type Exploration, exploreParallel, type ParallelOptions } from "./explore.ts";
+import { BLOCK, type Memory } from "./kernel/memory.ts";
+import { readState } from "./kernel/read-state.ts";
 import { partsToFill, restore, type Snapshot } from "./snapshot.ts";
 import { statesIn } from "./test-search.ts";
 
@@ -10,11 +12,23 @@ const maxBytes = 2 ** 26;
 export const moduleOf = (path: string): string => new URL(path, import.meta.url).href;
 export const crowd: ModelReference = { module: moduleOf("./test-crowd.js"), export: "default" };
 export const fan: ModelReference = { module: moduleOf("./test-crowd.js"), export: "fan" };
+export const ledger: ModelReference = { module: moduleOf("./test-crowd.js"), export: "ledger" };
 export const words: ModelReference = { module: moduleOf("./test-crowd.js"), export: "words" };
 
 /** As it would come back from a file. */
 export function copyOf({ header, parts }: Snapshot): Snapshot {
   return { header: JSON.parse(JSON.stringify(header)), parts: parts.map((part) => part.slice()) };
+}
+
+/** As the first release would have written it: all words of each state, and nothing that they are folded with. */
+export function unfolded({ header, parts }: Snapshot, memory: Memory): Snapshot {
+  const { tuples, ...older } = header;
+  const [fill, origin, levels, stateMask] = parts;
+  const states = new Int32Array(header.blocks * BLOCK * memory.words);
+  for (let index = 0; index < header.blocks * BLOCK; index++)
+    if (index % BLOCK < memory.fill[Math.floor(index / BLOCK)]!)
+      states.set(readState(memory, index), index * memory.words);
+  return { header: older, parts: [fill!, origin!, levels!, stateMask!, states] };
 }
 
 export function resumeFrom({ header, parts }: Snapshot): NonNullable<ParallelOptions["resume"]> {

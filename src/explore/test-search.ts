@@ -2,7 +2,8 @@
 
 import type { Instance } from "../model/instance.ts";
 import { draftOf, initialStates, steps } from "../model/plain.ts";
-import { BLOCK, Control, type Memory } from "./memory.ts";
+import { BLOCK, Control, type Memory } from "./kernel/memory.ts";
+import { readState } from "./kernel/read-state.ts";
 
 export interface PlainState {
   readonly state: object;
@@ -51,9 +52,10 @@ export function statesIn(instance: Instance, memory: Memory): string[] {
 }
 
 /** The same, packed. */
-export function* statesOf({ words, control, arena, fill }: Memory): Generator<Int32Array> {
+export function* statesOf(memory: Memory): Generator<Int32Array> {
+  const { control, fill } = memory;
   for (let block = 0; block < control[Control.blocks]!; block++) {
     for (let index = block * BLOCK, end = index + fill[block]!; index < end; index++)
-      yield arena.slice(index * words, (index + 1) * words);
+      yield readState(memory, index);
   }
 }

@@ -6,8 +6,8 @@ import type { Instance } from "../model/instance.ts";
 import { judge } from "../verdict/judge.ts";
 import type { Run } from "../verdict/run.ts";
 import { type Exploration, explore } from "./explore.ts";
-import { findSymmetry } from "./interchangeable.ts";
-import { allGroups, Canonicalizer, type IdGroup } from "./symmetry.ts";
+import { findSymmetry } from "./reduce/interchangeable.ts";
+import { allGroups, Canonicalizer, type IdGroup } from "./reduce/symmetry.ts";
 import { statesOf } from "./test-search.ts";
 import { symmetricInstance } from "./test-symmetric-models.ts";
 

@@ -1,12 +1,14 @@
-/** From a state that was found back to a first state, and forward again on the plain implementation. */
+/** From states that were found back to a first state, and forward again on the plain implementation. */
 
-import { compareStates, type Instance } from "../model/instance.ts";
-import { initialStates, isSameState, type PlainStep, steps } from "../model/plain.ts";
-import { EnabledSteps } from "./enabled-steps.ts";
-import { Breach } from "./fault.ts";
-import { compileMatcher } from "./matcher.ts";
-import { BLOCK, type Memory } from "./memory.ts";
-import { Canonicalizer, type IdGroup } from "./symmetry.ts";
+import type { Instance } from "../model/instance.ts";
+import { isSameState, type PlainStep, steps, stepsOf } from "../model/plain.ts";
+import { type Breakable, finish } from "./breakable.ts";
+import type { Memory } from "./kernel/memory.ts";
+import { shortened } from "./reduce/shortened.ts";
+import { Canonicalizer, type IdGroup } from "./reduce/symmetry.ts";
+import { EnabledSteps } from "./steps/enabled-steps.ts";
+import { Breach } from "./steps/fault.ts";
+import { type Place, WaysBack } from "./ways-back.ts";
 
 /** A shortest way to a state, as plain data. */
 export interface Path {
@@ -26,23 +28,138 @@ export interface Goal {
   readonly step: { readonly action: number; readonly after: Int32Array } | undefined;
 }
 
+/** What a search leaves for finding ways. */
+interface Searched {
+  readonly memory: Memory;
+  readonly groups: readonly IdGroup[];
+}
+
 /**
  * The path to a goal; the same for any number of workers: of the states that lead on, the least is taken, then the first
  * step in the order of actions and choices. Costs about one more pass over the levels before the goal's.
  * @throws Disagreement if the plain implementation cannot follow.
  */
-export function retrace(
-  instance: Instance,
-  { memory, groups }: { memory: Memory; groups: readonly IdGroup[] },
-  { depth, state, step }: Goal,
-): Path {
-  const canonical = [state];
-  for (let level = depth - 1; level >= 0; level--)
-    canonical.unshift(predecessor(instance, memory, groups, level, canonical[0]!));
-  const packed = unfold(instance, groups, canonical, step?.after);
-  const states = packed.map((words) => instance.root.load(words, instance.address));
-  const last = step && instance.transitions[step.action]!.name;
-  return followPath(instance, states, [...canonical.slice(1).map(() => undefined), last]);
+export function retrace(instance: Instance, searched: Searched, goal: Goal): Path {
+  return finish(new Paths(instance, searched, [goal]).to(goal));
+}
+
+/** A place as a run comes there that begins in a first state: with symmetry, it may only stand for the states of that run. */
+interface Visit {
+  /** Exchanges of ids that make of the place's state that of the run. */
+  readonly exchanges: readonly number[];
+  readonly state: object;
+  /** The step that led here; missing in a first state. */
+  readonly step: PlainStep | undefined;
+}
+
+/** The paths to a number of goals: each is found when it is asked for, with those that cost little more. */
+export class Paths {
+  readonly #instance: Instance;
+  readonly #groups: readonly IdGroup[];
+  readonly #places: ReadonlyMap<Goal, Place>;
+  readonly #waysBack: WaysBack;
+  readonly #visits = new Map<Place, Visit>();
+  readonly #words: Int32Array;
+  #canonicalizer: Canonicalizer | undefined;
+  #steps: EnabledSteps | undefined;
+
+  constructor(instance: Instance, searched: Searched, goals: readonly Goal[]) {
+    this.#instance = instance;
+    this.#groups = searched.groups;
+    this.#words = new Int32Array(instance.words);
+    this.#places = new Map(
+      goals.map((goal) => [goal, { state: goal.state, depth: goal.depth, before: undefined }]),
+    );
+    this.#waysBack = new WaysBack(instance, searched, [...this.#places.values()]);
+  }
+
+  /** The path to one of the goals.  @throws Disagreement if the plain implementation cannot follow. */
+  *to(goal: Goal): Breakable<Path> {
+    const end = this.#places.get(goal)!;
+    yield* this.#waysBack.find(end);
+    const places: Place[] = [];
+    for (let place: Place | undefined = end; place !== undefined; place = place.before) places.push(place);
+    const [first] = places.reverse();
+    if (first!.depth > 0)
+      throw new Disagreement(`no state at depth ${first!.depth - 1} leads to the next one of the trace`);
+    const taken: PlainStep[] = [];
+    let visit = yield* this.#begin(first!);
+    for (const place of places.slice(1)) {
+      yield;
+      visit = this.#follow(visit, place);
+      taken.push(visit.step!);
+    }
+    const { step } = goal;
+    if (step !== undefined) {
+      // The state it leads to is as it was found beside the last one: the ids in it are exchanged likewise.
+      const after = this.#plain(this.#exchanged(step.after, visit.exchanges));
+      taken.push(followStep(this.#instance, visit.state, after, step.action));
+    }
+    return { first: this.#visits.get(first!)!.state, steps: taken };
+  }
+
+  *#begin(place: Place): Breakable<Visit> {
+    const known = this.#visits.get(place);
+    if (known !== undefined) return known;
+    const state = yield* firstState(this.#instance, this.#plain(place.state));
+    const visit = { exchanges: [], state, step: undefined };
+    this.#visits.set(place, visit);
+    return visit;
+  }
+
+  /** Goes on from where the run is to the place after that. */
+  #follow({ exchanges, state }: Visit, place: Place): Visit {
+    const known = this.#visits.get(place);
+    if (known !== undefined) return known;
+    const { action, after } = this.#stepTo(place);
+    const next = this.#plain(this.#exchanged(after, exchanges));
+    this.#standsFor(after);
+    const trail = this.#canonicalizer!.trail!.toReversed();
+    const step = followStep(this.#instance, state, next, action);
+    const visit = {
+      exchanges: shortened([...trail, ...exchanges], this.#groups),
+      state: step.after,
+      step,
+    };
+    this.#visits.set(place, visit);
+    return visit;
+  }
+
+  /** The first step from the place before to a state that `place` stands for. */
+  #stepTo({ state, depth, before }: Place): { readonly action: number; readonly after: Int32Array } {
+    this.#steps ??= new EnabledSteps(this.#instance);
+    let thrown: unknown;
+    try {
+      this.#steps.of(before!.state);
+    } catch (error) {
+      thrown = error;
+    }
+    const found = this.#steps.found.find(({ after }) =>
+      this.#standsFor(after).every((word, at) => word === state[at]),
+    );
+    if (found !== undefined) return found;
+    throw new Disagreement(
+      thrown instanceof Breach ? thrown.message : `no step leads on at depth ${depth - 1}`,
+    );
+  }
+
+  #standsFor(state: Int32Array): Int32Array {
+    this.#canonicalizer ??= new Canonicalizer(this.#instance, this.#words, this.#groups);
+    this.#words.set(state);
+    this.#canonicalizer.trail = [];
+    this.#canonicalizer.canonicalize();
+    return this.#words;
+  }
+
+  #exchanged(state: Int32Array, exchanges: readonly number[]): Int32Array {
+    this.#words.set(state);
+    for (const exchange of exchanges) this.#canonicalizer!.exchanges[exchange]!();
+    return this.#words;
+  }
+
+  #plain(words: Int32Array): object {
+    return this.#instance.root.load(words, this.#instance.address);
+  }
 }
 
 /**
@@ -55,84 +172,41 @@ export function followPath(
   states: readonly object[],
   actions: readonly (string | undefined)[] = [],
 ): Path {
-  const [first, ...rest] = states;
-  if (!initialStates(instance).some((initial) => isSameState(initial, first!))) {
-    throw new Disagreement("the plain implementation does not start in the trace's first state");
-  }
-  const steps = rest.map((next, i) => follow(instance, states[i]!, next, actions[i]));
-  return { first: first!, steps };
+  return finish(following(instance, states, actions));
 }
 
-/**
- * The states of a real run in which the i-th is one that `canonical[i]` stands for. The state that the last step leads to,
- * if there is one, is as it was found beside the last of them: the ids in it are exchanged likewise.
- */
-function unfold(
+/** Does what {@link followPath} does. */
+export function* following(
   instance: Instance,
-  groups: readonly IdGroup[],
-  canonical: readonly Int32Array[],
-  last: Int32Array | undefined,
-): Int32Array[] {
-  const words = new Int32Array(instance.words);
-  const canonicalizer = new Canonicalizer(instance, words, groups);
-  const steps = new EnabledSteps(instance);
-  const standsFor = (state: Int32Array): Int32Array => {
-    words.set(state);
-    canonicalizer.trail = [];
-    canonicalizer.canonicalize();
-    return words;
-  };
-  /** Exchanges that make of `canonical[i]` the state of the run. */
-  let exchanges: readonly number[] = [];
-  const exchanged = (state: Int32Array): Int32Array => {
-    words.set(state);
-    for (const exchange of exchanges) canonicalizer.exchanges[exchange]!();
-    return words.slice();
-  };
-  const run = [canonical[0]!];
-  for (const [i, next] of canonical.slice(1).entries()) {
-    let thrown: unknown;
-    try {
-      steps.of(canonical[i]!);
-    } catch (error) {
-      thrown = error;
-    }
-    const found = steps.found.find(({ after }) => standsFor(after).every((word, at) => word === next[at]));
-    if (found === undefined) {
-      throw new Disagreement(thrown instanceof Breach ? thrown.message : `no step leads on at depth ${i}`);
-    }
-    run.push(exchanged(found.after));
-    standsFor(found.after);
-    exchanges = [...canonicalizer.trail!.toReversed(), ...exchanges];
+  [first, ...rest]: readonly object[],
+  actions: readonly (string | undefined)[] = [],
+): Breakable<Path> {
+  const taken: PlainStep[] = [];
+  const start = yield* firstState(instance, first!);
+  let state = start;
+  for (const [i, next] of rest.entries()) {
+    yield;
+    const action = instance.transitions.findIndex(({ name }) => name === actions[i]);
+    const step = followStep(instance, state, next, action);
+    taken.push(step);
+    state = step.after;
   }
-  return last === undefined ? run : [...run, exchanged(last)];
+  return { first: start, steps: taken };
 }
 
-function predecessor(
-  instance: Instance,
-  memory: Memory,
-  groups: readonly IdGroup[],
-  level: number,
-  target: Int32Array,
-): Int32Array {
-  const { arena, fill, levels, words } = memory;
-  const leadsThere = compileMatcher(instance, memory, target, groups);
-  let least: Int32Array | undefined;
-  for (let block = levels[level]!; block < levels[level + 1]!; block++) {
-    for (let index = block * BLOCK, end = index + fill[block]!; index < end; index++) {
-      if (!leadsThere(index)) continue;
-      const state = arena.slice(index * words, (index + 1) * words);
-      if (least === undefined || compareStates(instance, state, least) < 0) least = state;
-    }
+/** The first state of the plain implementation that is equal to `state`. */
+function* firstState(instance: Instance, state: object): Breakable<object> {
+  for (const { after } of stepsOf(instance, instance.init, instance.root.initial)) {
+    if (isSameState(after, state)) return after;
+    yield;
   }
-  if (least === undefined)
-    throw new Disagreement(`no state at depth ${level} leads to the next one of the trace`);
-  return least;
+  throw new Disagreement("the plain implementation does not start in the trace's first state");
 }
 
-function follow(instance: Instance, from: object, to: object, action?: string): PlainStep {
-  for (const step of steps(instance, from)) {
-    if (isSameState(step.after, to) && (action === undefined || step.label.action === action)) return step;
-  }
+/** The first step between two states, by an action if one is given; −1 means any. */
+function followStep(instance: Instance, from: object, to: object, action: number): PlainStep {
+  const named = instance.transitions[action];
+  const enabled = named === undefined ? steps(instance, from) : stepsOf(instance, named, from);
+  for (const step of enabled) if (isSameState(step.after, to)) return step;
   throw new Disagreement("the plain implementation has no step where the packed one took one");
 }

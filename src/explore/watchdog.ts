@@ -1,6 +1,6 @@
 /** Notices a worker that does not get on: the model's code does not end, so nobody else will tell. */
 
-import type { Activity, Occupation } from "./activity.ts";
+import type { Activity, Occupation } from "./steps/activity.ts";
 
 /** A worker that does not get on. */
 export interface Stuck {

@@ -20,7 +20,11 @@ export async function workerPool({ module, threads, heapBytes }: PoolOptions): P
     maxThreads: threads,
     concurrentTasksPerWorker: 1,
     ...(heapBytes !== undefined && {
-      resourceLimits: { maxOldGenerationSizeMb: Math.floor(heapBytes / 2 ** 20) },
+      resourceLimits: {
+        maxOldGenerationSizeMb: Math.floor(heapBytes / 2 ** 20),
+        // Programs leave much behind, of which little lasts.
+        maxYoungGenerationSizeMb: 192,
+      },
     }),
   });
 }

@@ -1,12 +1,12 @@
 /** A worker thread's side of a run: it builds the model again and takes part in the search. */
 
 import { stepsOf } from "../model/plain.ts";
-import type { WorkerTask } from "./crew.ts";
 import { Board, type TrialTask } from "./endless.ts";
-import { attach, Control } from "./memory.ts";
+import { attach, Control } from "./kernel/memory.ts";
 import { buildModel } from "./model-task.ts";
 import type { SearchReport } from "./report.ts";
 import { Search } from "./search.ts";
+import type { WorkerTask } from "./worker-group.ts";
 
 export default async function work(task: WorkerTask): Promise<SearchReport> {
   const { port, ...options } = task;

@@ -33,6 +33,8 @@ export interface Certificate extends CertifiedRun {
   readonly coverage: Coverage;
   readonly workers: number;
   readonly seconds: number;
+  /** Of all that stands above and the build of Muchado that searched: while it is right, nothing need be searched again. */
+  readonly seal?: string;
 }
 
 /** What is known of the model and the tool beside the run itself. */

@@ -6,8 +6,10 @@ import type { Reduction } from "../verdict/run.ts";
 export interface Config {
   /** For editors; nothing here reads it. */
   readonly $schema?: string;
-  /** What is checked, in this order; without it, the pinned suite. */
+  /** What is checked, in this order; without it and without `logs`, the pinned suite. */
   readonly runs?: readonly ConfiguredRun[];
+  /** Logs of real systems, each with the model that is to explain it. */
+  readonly logs?: readonly ConfiguredLog[];
   /** Models with a known defect that has to be found: by name, by the name of their parent, by file, or all that come along. */
   readonly mutants?: true | readonly (string | ConfiguredMutant)[];
   /** For everything together. */
@@ -43,6 +45,23 @@ export interface ConfiguredRun {
   /** Actions, faults, events and witnesses that cannot occur at these bounds, so that the run is not vacuous without them. */
   readonly absent?: readonly string[];
   readonly budget?: Budget;
+}
+
+/** A log that has to be explained by a model, as `muchado validate` tells it. Its files are found from the folder of the configuration. */
+export interface ConfiguredLog {
+  /** A file of JSON lines, or several that belong together. */
+  readonly log: string | readonly string[];
+  readonly target: string;
+  /** The file that says what the events are to the model. */
+  readonly mapping: string;
+  readonly bounds?: { readonly [name: string]: number };
+  readonly faults?: { readonly [name: string]: number };
+  readonly properties?: readonly string[];
+  readonly fill?: number;
+  readonly back?: number;
+  readonly skew?: number;
+  /** Of `states`, places are meant that are looked at for one event. */
+  readonly budget?: Pick<Budget, "seconds" | "states">;
 }
 
 /** A mutant, or a model of one's own, that a gate wants to see caught. */

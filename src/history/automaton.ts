@@ -1,10 +1,13 @@
 import type { Operation } from "./history.ts";
 import type { SequentialObject } from "./sequential-object.ts";
 import { StepTable, UNKNOWN } from "./step-table.ts";
-import { canonicalText, isSame, type Value } from "./value.ts";
+import { distinctText, isSame, type Value } from "./value.ts";
 
 /** The answer of `Automaton.step` where the object would not give the recorded result. */
 export const ILLEGAL = -1;
+
+/** Steps after which it is looked whether the state before is as it was. */
+const WATCHED_STEPS = 512;
 
 /** A sequential object as seen by some operations, in small integers: states are numbered as they are met,
  *  and a step that was computed once is remembered. */
@@ -17,6 +20,7 @@ export class Automaton<State> {
   readonly #states: State[] = [];
   readonly #numberOf = new Map<string | number, number>();
   readonly #steps = new StepTable();
+  #watched = 0;
   #keyUnits = 0;
   readonly #classOf: Int32Array;
   /** For each class the recorded result; `undefined` if pending. */
@@ -51,13 +55,31 @@ export class Automaton<State> {
 
   #computeStep(state: number, operation: number): number {
     const { method, args } = this.#operations[operation]!;
-    const [after, result] = this.#object.apply(this.#states[state]!, method, args);
+    const before = this.#states[state]!;
+    const [after, result] = this.#object.apply(before, method, args);
+    if (state === Automaton.initial || this.#watched++ < WATCHED_STEPS) this.#requireUnchanged(state, method);
     const operationClass = this.#classOf[operation]!;
     const recorded = this.#results[operationClass];
     const isLegal = recorded === undefined || isSame(recorded, result);
-    const successor = isLegal ? this.#number(after) : ILLEGAL;
+    const successor = !isLegal ? ILLEGAL : after === before ? state : this.#number(after);
     this.#steps.add(state, operationClass, successor);
     return successor;
+  }
+
+  /** @throws Error if the state of that number has another key than when it was met */
+  #requireUnchanged(state: number, method?: string): void {
+    const key = this.#object.key(this.#states[state]!);
+    // A key that is an object is equal to no other.
+    if (typeof key === "object" || this.#numberOf.get(key) === state) return;
+    const call = method === undefined ? "apply" : `apply of ${method}`;
+    throw new Error(
+      `${call} changed the state that it was given, or key is not a function of the state; apply must return a new state and leave the old one as it was`,
+    );
+  }
+
+  /** Looks at all states once more, for a change that came later than the first steps.  @throws Error */
+  requireAllUnchanged(): void {
+    for (let state = 0; state < this.#states.length; state++) this.#requireUnchanged(state);
   }
 
   #number(state: State): number {
@@ -74,7 +96,8 @@ export class Automaton<State> {
     const classes = new Map<string, number>();
     return Int32Array.from(operations, (operation) => {
       const result = operation.kind === "complete" ? operation.result : undefined;
-      const text = canonicalText([operation.method, operation.args, result === undefined ? [] : [result]]);
+      const answer = result === undefined ? "" : distinctText(result);
+      const text = `${operation.method}${distinctText(operation.args)}${answer}`;
       const known = classes.get(text);
       if (known !== undefined) return known;
       classes.set(text, classes.size);

@@ -11,7 +11,7 @@ export interface Explanation {
   /** The operation that returns there. */
   readonly returning: number;
   /** Whether the events before that return can be linearized; otherwise a limit ended the search for a
-   *  shorter prefix. */
+   *  shorter prefix, or there was none, since nobody had brought the value that the operation shows. */
   readonly isShortest: boolean;
   /** The part's operations called up to there, by invocation; those that return later count as pending. */
   readonly operations: readonly number[];
@@ -40,6 +40,11 @@ export function explain<State>(
 ): Explanation {
   const limits = { ...defaultLimits, ...options };
   const part = verdict.part.operations;
+  if (verdict.unwritten !== undefined) {
+    const { operation: returning } = verdict.unwritten;
+    const operations = inOrderOfCalls(prefixOf(history, part, verdict.furthest), history);
+    return { position: verdict.furthest, returning, isShortest: false, operations, attempts: [] };
+  }
   const { position, isShortest } = shortestBadPrefix(history, part, verdict.furthest, (operations) =>
     search(operations, object, limits),
   );
@@ -51,7 +56,7 @@ export function explain<State>(
     position,
     isShortest,
     returning: part.find((index) => returnOf(history[index]!) === position)!,
-    operations: prefix.indices.toSorted((a, b) => history[a]!.invoked - history[b]!.invoked),
+    operations: inOrderOfCalls(prefix, history),
     attempts: deadEnds
       .longest(options.maxAttempts ?? 3)
       .map((order) => attempt(prefix, object, order, stuck)),
@@ -98,6 +103,10 @@ function prefixOf(history: History, part: readonly number[], position: number): 
     .map((index) => ({ index, operation: asOf(position, history[index]!) }))
     .sort((a, b) => searchOrder(a.operation, b.operation));
   return { indices: called.map(({ index }) => index), operations: called.map(({ operation }) => operation) };
+}
+
+function inOrderOfCalls({ indices }: Prefix, history: History): number[] {
+  return indices.toSorted((a, b) => history[a]!.invoked - history[b]!.invoked);
 }
 
 /** What was known of `operation` at `position`. */

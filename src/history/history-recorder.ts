@@ -6,6 +6,8 @@ export interface HistoryInText {
   readonly history: History;
   /** By position in the history, where that event begins in the text. */
   readonly offsets: readonly number[];
+  /** What was called and certainly did not take effect. */
+  readonly failed: readonly FailedCall[];
 }
 
 /** What a client calls. */
@@ -16,9 +18,16 @@ export interface Call {
   readonly args: readonly Value[];
 }
 
+/** A call that certainly did not take effect, and never will. */
+export interface FailedCall extends Call {
+  /** Position of the invocation. */
+  readonly invoked: number;
+}
+
 /** Makes a history from its events, told in their order. */
 export class HistoryRecorder {
   readonly #operations: Operation[] = [];
+  readonly #failed: FailedCall[] = [];
   readonly #inFlight = new Map<string, Call & { invoked: number }>();
   #position = 0;
 
@@ -54,7 +63,7 @@ export class HistoryRecorder {
 
   /** The client's operation is known not to have taken effect, and never will. */
   cancel(client: string): void {
-    this.#end(client);
+    this.#failed.push(this.#end(client));
     this.#position++;
   }
 
@@ -62,6 +71,11 @@ export class HistoryRecorder {
   history(): History {
     const inFlight = [...this.#inFlight.values()].map((call): Operation => ({ kind: "pending", ...call }));
     return [...this.#operations, ...inFlight].sort((a, b) => a.invoked - b.invoked);
+  }
+
+  /** The calls that were cancelled so far, in the order in which they ended. */
+  failed(): readonly FailedCall[] {
+    return this.#failed;
   }
 
   #end(client: string): Call & { invoked: number } {

@@ -63,6 +63,17 @@ export function requireWellFormed(history: History): void {
 }
 
 function requireDistinctPositions(history: History): void {
+  // Sorting numbers is quicker than remembering who has which, which only matters where two are the same.
+  const positions = new Float64Array(2 * history.length);
+  for (const [index, operation] of history.entries()) {
+    const end = endOf(operation);
+    positions[2 * index] = operation.invoked;
+    positions[2 * index + 1] = end === Number.POSITIVE_INFINITY ? Number.NaN : end;
+  }
+  positions.sort();
+  let at = 1;
+  while (at < positions.length && positions[at] !== positions[at - 1]) at++;
+  if (at >= positions.length) return;
   const clientAt = new Map<number, string>();
   for (const operation of history) {
     const end = endOf(operation);

@@ -1,92 +1,150 @@
-import { decimalOf, integerOf, type Located, type TextCursor } from "./text-cursor.ts";
+import { addField, type RecordedMap, type RecordFile } from "./record-file.ts";
+import { decimalOf, integerOf, type TextCursor } from "./text-cursor.ts";
 import type { Value } from "./value.ts";
 
-/** The JSON values of a text, one after another, each with its place. Integers are exact. */
-export function readJsonValues(cursor: TextCursor): Located[] {
-  const values: Located[] = [];
-  for (cursor.take(space); !cursor.isAtEnd; cursor.take(space)) values.push(readValue(cursor));
-  return values;
+/** The records of a text of JSON values, one after another or in lists. Integers are exact. */
+export function readJsonRecords(cursor: TextCursor): RecordFile {
+  const records: RecordedMap[] = [];
+  const readOne = () => records.push({ at: cursor.at, fields: readJsonValue(cursor) });
+  let isEmpty = true;
+  for (skipJsonSpace(cursor); !cursor.isAtEnd; skipJsonSpace(cursor)) {
+    isEmpty = false;
+    if (cursor.peek() === "[") readItems(cursor, "]", readOne);
+    else readOne();
+  }
+  const placeOf = ({ at }: RecordedMap, field: string): number => placeInJson(cursor, at, [field]);
+  return { cursor, records, isEmpty, placeOf };
 }
 
-const space = /[ \t\r\n]+/y;
-const string = /"[^"\\\n]*(?:\\.[^"\\\n]*)*"/y;
-const number = /-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?/y;
-const word = /\w+/y;
+const QUOTE = 34;
+const BACKSLASH = 92;
+const OPEN_BRACE = 123;
+const OPEN_BRACKET = 91;
+const number = /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?$/;
+const word = /\w{1,100}/y;
 const words: ReadonlyMap<string, Value> = new Map([
   ["null", null],
   ["true", true],
   ["false", false],
 ]);
 
-function readValue(cursor: TextCursor): Located {
-  const at = cursor.at;
-  if (cursor.peek() === "{") return cursor.nested(() => readObject(cursor));
-  if (cursor.peek() === "[") return cursor.nested(() => readArray(cursor));
-  if (cursor.peek() === '"') return { at, value: readString(cursor) };
-  const digits = cursor.take(number);
-  if (digits !== undefined)
-    return { at, value: /[.eE]/.test(digits) ? decimalOf(digits) : integerOf(digits) };
+/** The value that begins here. */
+export function readJsonValue(cursor: TextCursor): Value {
+  const { text, at } = cursor;
+  const code = text.charCodeAt(at);
+  if (code === QUOTE) return readString(cursor);
+  if (code === OPEN_BRACE) return readObject(cursor);
+  if (code === OPEN_BRACKET) {
+    const items: Value[] = [];
+    readItems(cursor, "]", () => items.push(readJsonValue(cursor)));
+    return items;
+  }
+  const small = cursor.takeSmallInteger();
+  if (small >= 0) return small;
+  const digits = cursor.takeDigits();
+  if (number.test(digits)) return /[.eE]/.test(digits) ? decimalOf(digits) : integerOf(digits);
+  cursor.at = at;
   const name = cursor.take(word);
-  if (name !== undefined && words.has(name)) return { at, value: words.get(name)! };
+  if (name !== undefined && words.has(name)) return words.get(name)!;
   const found = name ?? (cursor.isAtEnd ? "the end of the file" : cursor.peek());
   return cursor.fail(`${found} is no JSON value`, "write one event a line, as a JSON object", at);
 }
 
-function readString(cursor: TextCursor): string {
-  const at = cursor.at;
-  const literal = cursor.take(string);
-  try {
-    if (literal !== undefined) return JSON.parse(literal);
-  } catch {
-    cursor.fail("a string with a wrong escape or a control character", 'write \\n, \\", \\\\ or \\u1234', at);
+export function skipJsonSpace(cursor: TextCursor): void {
+  const { text } = cursor;
+  let { at } = cursor;
+  for (let code = text.charCodeAt(at); ; code = text.charCodeAt(++at)) {
+    if (code !== 32 && code !== 10 && code !== 13 && code !== 9) break;
   }
-  return cursor.fail("a string without an end", 'write " at its end, on the same line', at);
+  cursor.at = at;
 }
 
-function readArray(cursor: TextCursor): Located {
-  const at = cursor.at;
-  const items: Located[] = [];
-  readItems(cursor, "]", () => items.push(readValue(cursor)));
-  return { at, value: items.map((item) => item.value), items };
+function readString(cursor: TextCursor): string {
+  const { text, at } = cursor;
+  let end = at + 1;
+  let isPlain = true;
+  for (let code = text.charCodeAt(end); code !== QUOTE; code = text.charCodeAt(++end)) {
+    if (code === BACKSLASH) {
+      isPlain = false;
+      end++;
+    } else if (code < 32) {
+      if (code === 10) break;
+      isPlain = false;
+    } else if (Number.isNaN(code)) break;
+  }
+  if (text.charCodeAt(end) !== QUOTE)
+    cursor.fail("a string without an end", 'write " at its end, on the same line', at);
+  cursor.at = end + 1;
+  if (isPlain) return cursor.piece(at + 1, end);
+  try {
+    return JSON.parse(text.slice(at, end + 1));
+  } catch {
+    return cursor.fail(
+      "a string with a wrong escape or a control character",
+      'write \\n, \\", \\\\ or \\u1234',
+      at,
+    );
+  }
 }
 
-function readObject(cursor: TextCursor): Located {
-  const at = cursor.at;
-  const fields = new Map<string, Located>();
+function readObject(cursor: TextCursor): Value {
+  const fields: Record<string, Value> = {};
+  readFields(cursor, (name, nameAt) => {
+    const value = readJsonValue(cursor);
+    if (!addField(fields, name, value)) cursor.fail(`the field "${name}" twice`, "leave one out", nameAt);
+  });
+  return fields;
+}
+
+/** Goes through an object; `readField` is called where the value of a field begins, and reads it. */
+function readFields(cursor: TextCursor, readField: (name: string, nameAt: number) => void): void {
   readItems(cursor, "}", () => {
     const nameAt = cursor.at;
     if (cursor.peek() !== '"') cursor.fail("a field without a name", 'write "name": value', nameAt);
     const name = readString(cursor);
-    if (fields.has(name)) cursor.fail(`the field "${name}" twice`, "leave one out", nameAt);
-    cursor.take(space);
+    skipJsonSpace(cursor);
     if (cursor.peek() !== ":") cursor.fail(`no colon after "${name}"`, `write "${name}": value`, cursor.at);
     cursor.at++;
-    cursor.take(space);
-    fields.set(name, readValue(cursor));
+    skipJsonSpace(cursor);
+    readField(name, nameAt);
   });
-  return {
-    at,
-    value: Object.fromEntries(Array.from(fields, ([name, field]) => [name, field.value])),
-    fields,
-  };
 }
 
 function readItems(cursor: TextCursor, closing: string, readItem: () => void): void {
+  cursor.enter();
   const opened = cursor.at++;
-  cursor.take(space);
-  if (cursor.peek() === closing) {
-    cursor.at++;
-    return;
-  }
-  for (;;) {
-    readItem();
-    cursor.take(space);
-    const separator = cursor.peek();
-    if (separator !== "," && separator !== closing) {
-      cursor.fail(`the bracket ${cursor.text[opened]} is not closed`, `write , or ${closing}`, cursor.at);
+  skipJsonSpace(cursor);
+  if (cursor.peek() === closing) cursor.at++;
+  else {
+    for (;;) {
+      readItem();
+      skipJsonSpace(cursor);
+      const separator = cursor.peek();
+      if (separator !== "," && separator !== closing) {
+        cursor.fail(`the bracket ${cursor.text[opened]} is not closed`, `write , or ${closing}`, cursor.at);
+      }
+      cursor.at++;
+      if (separator === closing) break;
+      skipJsonSpace(cursor);
     }
-    cursor.at++;
-    if (separator === closing) return;
-    cursor.take(space);
   }
+  cursor.leave();
+}
+
+/** Where, in the value that begins at `at`, the part begins to which names of fields and indices of items lead, or the
+ *  deepest part on the way there. */
+export function placeInJson(cursor: TextCursor, at: number, names: readonly string[]): number {
+  const [wanted, ...rest] = names;
+  let found = at;
+  let index = 0;
+  const look = (name: string): void => {
+    if (name === wanted) found = placeInJson(cursor, cursor.at, rest);
+    else readJsonValue(cursor);
+  };
+  cursor.at = at;
+  if (wanted === undefined) readJsonValue(cursor);
+  else if (cursor.peek() === "{") readFields(cursor, look);
+  else if (cursor.peek() === "[") readItems(cursor, "]", () => look(String(index++)));
+  else readJsonValue(cursor);
+  return found;
 }

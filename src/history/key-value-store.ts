@@ -1,5 +1,6 @@
+import { withOrigins } from "./origins.ts";
 import type { SequentialObject } from "./sequential-object.ts";
-import { canonicalText, isList, isSame, type Value } from "./value.ts";
+import { canonicalText, distinctText, isList, isSame, type Value } from "./value.ts";
 
 /** The keys, as canonical text and sorted, with values other than the absent one. */
 type Entries = readonly (readonly [key: string, value: Value])[];
@@ -7,10 +8,20 @@ type Entries = readonly (readonly [key: string, value: Value])[];
 /** A store of values by key: get, put, append, delete, and compare-and-set, which says whether it wrote. A
  *  key that is not there has the value `absent`. */
 export function keyValueStore(absent: Value = null): SequentialObject<Entries> {
+  /** Calls name the same keys again and again. */
+  const names = new Map<string, string>();
+  const nameOf = (key: Value = null): string => {
+    if (typeof key !== "string") return canonicalText(key);
+    const known = names.get(key);
+    if (known !== undefined) return known;
+    const name = canonicalText(key);
+    names.set(key, name);
+    return name;
+  };
   const apply = (entries: Entries, method: string, args: readonly Value[]): readonly [Entries, Value] => {
     const [key, first, second] = args;
-    const name = canonicalText(key ?? null);
-    const entry = entries.find((candidate) => candidate[0] === name);
+    const name = nameOf(key);
+    const entry = entries[0]?.[0] === name ? entries[0] : entries.find((candidate) => candidate[0] === name);
     const old = entry === undefined ? absent : entry[1];
     const replaceBy = (value: Value) => withValue(entries, name, value, absent);
     switch (`${method}/${args.length}`) {
@@ -31,26 +42,35 @@ export function keyValueStore(absent: Value = null): SequentialObject<Entries> {
         );
     }
   };
-  return {
+  const object: SequentialObject<Entries> = {
     initial: [],
     apply,
-    // Long text is told by its length rather than by escapes: that is several times faster.
-    key: (entries) =>
-      textOf(entries, (value) =>
-        typeof value === "string" ? `${value.length}'${value}` : canonicalText(value),
-      ),
+    key: (entries) => textOf(entries, distinctText),
     describe: (entries) => textOf(entries, canonicalText),
-    partition: (operation) => canonicalText(operation.args[0] ?? null),
+    partition: (operation) => nameOf(operation.args[0]),
     isReadOnly: ({ method, ...operation }) =>
       method === "get" || (method === "cas" && operation.kind === "complete" && operation.result === false),
   };
+  return withOrigins(object, {
+    initial: [absent],
+    brings({ method, args }) {
+      if (method === "append") return undefined;
+      return method === "get" ? [] : [method === "delete" ? absent : args.at(-1)!];
+    },
+    shows: ({ method, args, result }) =>
+      method === "get" ? [result] : method === "cas" && result === true ? [args[1]!] : [],
+  });
 }
 
 function textOf(entries: Entries, textOfValue: (value: Value) => string): string {
+  // Parts of a history mostly have one key.
+  if (entries.length === 1) return `{${entries[0]![0]}:${textOfValue(entries[0]![1])}}`;
   return `{${entries.map(([key, value]) => `${key}:${textOfValue(value)}`).join()}}`;
 }
 
 function withValue(entries: Entries, key: string, value: Value, absent: Value): Entries {
+  if (entries.length === 0 || (entries.length === 1 && entries[0]![0] === key))
+    return isSame(value, absent) ? [] : [[key, value]];
   const others = entries.filter((entry) => entry[0] !== key);
   if (isSame(value, absent)) return others;
   return [...others, [key, value] as const].sort(([a], [b]) => (a < b ? -1 : 1));

@@ -281,17 +281,31 @@ describe("savings", () => {
 });
 
 describe("limits", () => {
-  /** Nobody wrote what is read, but to know that takes every set of 30 concurrent writes. */
+  /** The last read cannot answer something else than the one before, but to know that takes every set of 30 concurrent writes. */
   const writes = Array.from({ length: 30 }, (_, index) => `c${index} write ${index}`);
   const returns = Array.from({ length: 30 }, (_, index) => `c${index} -> null`);
-  const hopeless = historyOf(...writes, ...returns, "a read", "a -> 99");
+  const hopeless = historyOf(...writes, ...returns, "a read", "a -> 3", "a read", "a -> 4");
 
   test("the answer is unknown when the configurations are spent", () => {
     expect(linearize(hopeless, register(), { maxConfigurations: 5000 })).toEqual({
       kind: "unknown",
       limit: "configurations",
       configurations: 5000,
+      progress: { parts: 1, decided: 0, furthest: 61 },
     });
+  });
+
+  test("do not matter where a value is read that nobody wrote", () => {
+    const made = historyOf(...writes, ...returns, "a read", "a -> 99");
+    expect(linearize(made, register(), { maxConfigurations: 10 })).toMatchObject({
+      kind: "not-linearizable",
+      furthest: 61,
+      unwritten: { operation: 30, value: 99 },
+    });
+    // What can be known of the object's values is not known of a copy of it.
+    const other = { ...register(), initial: 99 };
+    expect(linearize(made, other, { maxConfigurations: 10 }).kind).toBe("unknown");
+    expect(linearize(historyOf("a read", "a -> 99"), other).kind).toBe("linearizable");
   });
 
   test("the answer is unknown when the memory is spent", () => {

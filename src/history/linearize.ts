@@ -1,4 +1,5 @@
-import { type History, requireWellFormed } from "./history.ts";
+import { endOf, type History, requireWellFormed } from "./history.ts";
+import { firstUnwritten, type Unwritten } from "./origins.ts";
 import { type Part, partsOf } from "./parts.ts";
 import { refutationOf } from "./replay.ts";
 import { type SearchLimit, type SearchLimits, search } from "./search.ts";
@@ -18,15 +19,27 @@ export type Linearizability = (
       readonly part: Part;
       /** All returns of the part before this position can be linearized. */
       readonly furthest: number;
+      /** What returns at that position and shows a value that nobody had brought, if that is why. */
+      readonly unwritten?: Unwritten;
     }
   | {
       readonly kind: "unknown";
       readonly limit: SearchLimit;
+      /** How far the search came. */
+      readonly progress: Progress;
     }
 ) & {
   /** How many configurations were explored. */
   readonly configurations: number;
 };
+
+export interface Progress {
+  /** How many parts there are, and how many of them are linearizable for certain. */
+  readonly parts: number;
+  readonly decided: number;
+  /** In the first part that is undecided, all returns before this position can be linearized. */
+  readonly furthest: number;
+}
 
 /** Limits that hardly any history needs. To reach them takes seconds on a register, a minute on an object
  *  of large states; a caller in a hurry gives `keepGoing`. */
@@ -35,6 +48,11 @@ export const defaultLimits: SearchLimits = {
   maxBytes: 2 ** 30,
   keepGoing: () => true,
 };
+
+/** Most searches are over by then, or by this many for each operation. Of a harder one it is first asked whether values come
+ *  from nowhere. */
+const CONFIGURATIONS_BEFORE_LOOKING = 2000;
+const CONFIGURATIONS_OF_EACH = 5;
 
 /** Whether `history` is linearizable with respect to `object`: each operation seems to take effect at one
  *  moment between its call and its return (Herlihy & Wing 1990). A call without return is pending: it may
@@ -51,11 +69,29 @@ export function linearize<State>(
   const parts = partsOf(history, object).sort((a, b) => a.operations.length - b.operations.length);
   const orders: (readonly number[])[] = [];
   let configurations = 0;
-  let cutBy: SearchLimit | undefined;
+  let cutBy: { readonly limit: SearchLimit; readonly furthest: number } | undefined;
+  const unknown = (cut: NonNullable<typeof cutBy>): Linearizability => {
+    const progress = { parts: parts.length, decided: orders.length, furthest: cut.furthest };
+    return { kind: "unknown", limit: cut.limit, progress, configurations };
+  };
   for (const [index, part] of parts.entries()) {
     const share = Math.ceil((maxConfigurations - configurations) / (parts.length - index));
     const operations = part.operations.map((operation) => history[operation]!);
-    const outcome = search(operations, object, { maxConfigurations: share, maxBytes, keepGoing });
+    const searchUpTo = (most: number) =>
+      search(operations, object, { maxConfigurations: Math.min(most, share), maxBytes, keepGoing });
+    const first = Math.max(CONFIGURATIONS_BEFORE_LOOKING, CONFIGURATIONS_OF_EACH * operations.length);
+    let outcome = searchUpTo(first);
+    if (outcome.kind === "cut") {
+      const unwritten = firstUnwritten(operations, object);
+      if (unwritten !== undefined) {
+        const operation = part.operations[unwritten.operation]!;
+        const furthest = endOf(history[operation]!);
+        const found = { operation, value: unwritten.value };
+        configurations += outcome.configurations;
+        return { kind: "not-linearizable", part, furthest, unwritten: found, configurations };
+      }
+      if (outcome.limit === "configurations" && share > first) outcome = searchUpTo(share);
+    }
     configurations += outcome.configurations;
     switch (outcome.kind) {
       case "found":
@@ -64,11 +100,11 @@ export function linearize<State>(
       case "none":
         return { kind: "not-linearizable", part, furthest: outcome.furthest, configurations };
       case "cut":
-        if (outcome.limit === "deadline") return { kind: "unknown", limit: "deadline", configurations };
-        cutBy ??= outcome.limit;
+        cutBy ??= outcome;
+        if (outcome.limit === "deadline") return unknown(cutBy);
     }
   }
-  if (cutBy !== undefined) return { kind: "unknown", limit: cutBy, configurations };
+  if (cutBy !== undefined) return unknown(cutBy);
   const linearization = mergedInRealTime(history, orders);
   const refutation = refutationOf(linearization, history, object);
   if (refutation !== undefined) {

@@ -28,6 +28,7 @@ export function partsOf(history: History, object: SequentialObject<unknown>): Pa
 }
 
 function partName(operation: Operation, object: SequentialObject<unknown>): string {
-  const names = [operation.instance, object.partition?.(operation)];
-  return names.filter((name) => name !== undefined).join(" ");
+  const { instance } = operation;
+  const part = object.partition?.(operation);
+  return instance === undefined || part === undefined ? (instance ?? part ?? "") : `${instance} ${part}`;
 }

@@ -1,3 +1,5 @@
+import { entry } from "../schema/entry.ts";
+import { hashText } from "../schema/hash-text.ts";
 import type { SequentialObject } from "./sequential-object.ts";
 import { canonicalText, isSame, type Value } from "./value.ts";
 
@@ -98,6 +100,15 @@ export function renameClients<State>(
   );
 }
 
+/** What possibilities say of a client, in a number that does not depend on what clients are called. */
+export function signOf<State>(possibilities: Possibilities<State>, client: number): number {
+  const own = <V>(calls: readonly (readonly [number, V])[]) => calls.find(([other]) => other === client)?.[1];
+  let sum = 0;
+  for (const { state, waiting, done } of possibilities)
+    sum += hashText(JSON.stringify([state, own(waiting) ?? null, own(done) ?? null]));
+  return sum | 0;
+}
+
 /** The results that the pending call of `client` may still return. */
 export function possibleResults<State>(
   possibilities: Possibilities<State>,
@@ -122,8 +133,23 @@ function reachableFrom<State>(
   return [...found.values()];
 }
 
-/** What follows when one call takes effect. */
-function effects<State>(from: Possibility<State>, object: SequentialObject<State>): Possibility<State>[] {
+/** What follows from possibilities by their texts, for each object: the same few come up again and again. */
+const known = new WeakMap<object, Map<string, readonly Possibility<unknown>[]>>();
+/** Possibilities of an object whose effects are kept. */
+const MOST_KNOWN = 2 ** 16;
+
+/** What follows when one call takes effect; made once. */
+function effects<State>(
+  from: Possibility<State>,
+  object: SequentialObject<State>,
+): readonly Possibility<State>[] {
+  const effectsOf = known.get(object) ?? new Map<string, readonly Possibility<unknown>[]>();
+  known.set(object, effectsOf);
+  if (effectsOf.size > MOST_KNOWN) effectsOf.clear();
+  return entry(effectsOf, textOf(from), () => takeEffect(from, object)) as readonly Possibility<State>[];
+}
+
+function takeEffect<State>(from: Possibility<State>, object: SequentialObject<State>): Possibility<State>[] {
   const ofClients = from.waiting.map(([client, { method, args }], i) => {
     const [state, result] = object.apply(from.state, method, args);
     const done = [...from.done, [client, result] as const].sort(([a], [b]) => a - b);
@@ -145,14 +171,11 @@ function shortest<State>(
   if (all.length <= 1) return all;
   const reachable = all.map((possibility) => reachableFrom([possibility], object));
   return all.filter((possibility, i) => {
-    const same = textOf({ ...possibility, abandoned: [] });
+    const same = restOf(possibility);
     return !reachable.some(
       (found, j) =>
         i !== j &&
-        found.some(
-          (other) =>
-            textOf({ ...other, abandoned: [] }) === same && includes(other.abandoned, possibility.abandoned),
-        ),
+        found.some((other) => restOf(other) === same && includes(other.abandoned, possibility.abandoned)),
     );
   });
 }
@@ -181,4 +204,19 @@ function changesNothing<State>({ method, args }: Call, object: SequentialObject<
   return object.isReadOnly?.({ kind: "pending", client: "", invoked: 0, method, args }) ?? false;
 }
 
-const textOf = (value: object): string => JSON.stringify(value);
+const texts = new WeakMap<object, string>();
+const rests = new WeakMap<object, string>();
+
+/** The text of what nobody changes; made once. */
+function textOf(value: object): string {
+  const text = texts.get(value) ?? JSON.stringify(value);
+  texts.set(value, text);
+  return text;
+}
+
+/** The text of a possibility but for the calls that were abandoned; made once. */
+function restOf(possibility: Possibility<unknown>): string {
+  const text = rests.get(possibility) ?? JSON.stringify({ ...possibility, abandoned: [] });
+  rests.set(possibility, text);
+  return text;
+}

@@ -1,221 +1,204 @@
-import { type HistoryInText, HistoryRecorder } from "./history-recorder.ts";
+import type { Operation } from "./history.ts";
+import type { FailedCall, HistoryInText } from "./history-recorder.ts";
+import type { RecordFile } from "./record-file.ts";
+import {
+  callsOfEnds,
+  hasEndsOnly,
+  nameOf,
+  type RecordedCall,
+  type RecordedEvent,
+  recordedCallsOf,
+} from "./recorded-calls.ts";
 import { nameOfKey, type RecordedMethod, type Recording } from "./recording.ts";
-import type { Located, TextCursor } from "./text-cursor.ts";
-import { canonicalText, isList, type Value } from "./value.ts";
+import { canonicalText, isList, isSame, type Value } from "./value.ts";
 
 export interface EventReadingOptions {
   readonly recording: Recording;
   /** Whether values are pairs of key and value, as Jepsen's `independent` writes them; if absent, this is
    *  found out from the calls. */
   readonly hasKeyPairs?: boolean;
+  /** Whether ends of calls are enough, for nothing has to be known of their order. */
+  readonly endsAreEnough?: boolean;
 }
 
-/** The history that events tell, one record each in their order: process, type (invoke, ok, fail or info),
- *  f, value and key. What failed did not happen; what ended in info is pending. Events of Jepsen's nemesis
- *  are skipped. @throws HistoryFileError */
+/** The history that events tell, one record each: process, type (invoke, ok, fail or info), f, value and key. What failed did
+ *  not happen; what ended in info is pending. Events of Jepsen's nemesis are skipped. @throws HistoryFileError */
 export function historyOfEvents(
-  records: readonly Located[],
-  cursor: TextCursor,
-  { recording, hasKeyPairs }: EventReadingOptions,
+  file: RecordFile,
+  { recording, hasKeyPairs, endsAreEnough = false }: EventReadingOptions,
 ): HistoryInText {
-  const events = records.map((record) => eventOf(record, cursor)).filter((event) => event !== undefined);
-  const reading = new EventReading(cursor, recording, hasKeyPairs ?? hasPairs(events, recording));
-  for (const event of events) reading.follow(event);
-  return { history: reading.recorder.history(), offsets: events.map(({ at }) => at) };
+  const { calls, events } = endsAreEnough && hasEndsOnly(file) ? callsOfEnds(file) : recordedCallsOf(file);
+  const reading = new CallReading(file, recording, calls, hasKeyPairs ?? hasPairs(calls, recording));
+  const history: Operation[] = [];
+  const failed: FailedCall[] = [];
+  for (const call of calls) {
+    const operation = reading.operationOf(call);
+    if (call.end?.type === "fail") failed.push(failedCall(operation));
+    else history.push(operation);
+  }
+  return { history, failed, offsets: events.map(({ record }) => record.at) };
 }
 
-const eventTypes = ["invoke", "ok", "fail", "info"] as const;
-
-interface RecordedEvent {
-  readonly at: number;
-  readonly client: string;
-  readonly type: (typeof eventTypes)[number];
-  readonly f: Located | undefined;
-  readonly value: Located;
-  /** Whether the event says its value. */
-  readonly hasValue: boolean;
-  readonly key: Located | undefined;
-}
-
-/** `undefined` for an event of the nemesis. */
-function eventOf({ at, fields }: Located, cursor: TextCursor): RecordedEvent | undefined {
-  if (fields === undefined) {
-    return cursor.fail("this is no event", "write a map with process, type, f and value", at);
-  }
-  const process = fields.get("process");
-  if (process === undefined || process.value === null) {
-    return cursor.fail("an event without a process", "write which client it is of", at);
-  }
-  const client = nameOf(process);
-  if (client === "nemesis") return undefined;
-  const name = fields.get("type");
-  const type = eventTypes.find((candidate) => name !== undefined && candidate === nameOf(name));
-  if (type === undefined) {
-    const problem = name === undefined ? "an event without a type" : `an event of type ${nameOf(name)}`;
-    return cursor.fail(problem, "write invoke, ok, fail or info", name?.at ?? at);
-  }
-  const said = fields.get("value");
-  const value = said ?? { at, value: null };
-  return {
-    ...{ at, client, type, value, hasValue: said !== undefined },
-    f: fields.get("f"),
-    key: fields.get("key"),
-  };
-}
-
-/** A name that is written as a keyword, a string or a number. */
-function nameOf({ value }: Located): string {
-  return typeof value === "string" ? value.replace(/^:/, "") : canonicalText(value);
+function failedCall({ client, instance, method, args, invoked }: Operation): FailedCall {
+  return { client, ...(instance !== undefined && { instance }), method, args, invoked };
 }
 
 /** Whether values are pairs of key and value. If they need not be, all calls must have pairs, and one of
  *  them a pair that its method does not take as it is, such as a read with a key. */
-function hasPairs(events: readonly RecordedEvent[], { key, methods }: Recording): boolean {
-  if (events.some((event) => event.key !== undefined)) return false;
+function hasPairs(calls: readonly RecordedCall[], { key, methods }: Recording): boolean {
+  if (calls.some(({ call }) => call.fields.key !== undefined)) return false;
   if (key === "argument") return true;
-  const calls = events.filter((event) => event.type === "invoke");
-  const isSurelyPaired = ({ f, value }: RecordedEvent) =>
-    f !== undefined && methods.get(nameOf(f))?.argsOf(value.value) === undefined;
-  return calls.every(({ value }) => isPair(value.value)) && calls.some(isSurelyPaired);
+  let isSure = false;
+  for (const { call } of calls) {
+    const { f, value = null } = call.fields;
+    const method = f === undefined ? undefined : methods.get(nameOf(f));
+    if (!isKeyed(value, method)) return false;
+    isSure ||= f !== undefined && method?.argsOf(value) === undefined;
+  }
+  return isSure;
 }
 
-function isPair(value: Value): value is readonly [Value, Value] {
-  return isList(value) && value.length === 2;
+/** Whether a value is a key with what belongs to it: `[key, value]`, or `[key, old, new]` where there are several. */
+function isKeyed(value: Value, method: RecordedMethod | undefined): value is readonly Value[] {
+  if (!isList(value)) return false;
+  const arity = method?.arity ?? 1;
+  return value.length === 2 || (arity > 1 && value.length === arity + 1);
 }
 
-interface CallInFlight {
-  readonly f: string;
-  readonly method: RecordedMethod;
-  readonly args: readonly Value[];
-  readonly key: Value | undefined;
+/** What stands beside the key. */
+function unkeyed(value: readonly Value[]): Value {
+  return value.length === 2 ? value[1]! : value.slice(1);
 }
 
-class EventReading {
-  readonly recorder = new HistoryRecorder();
-  readonly #cursor: TextCursor;
+/** Makes operations of calls as a recording has them. */
+class CallReading {
+  readonly #file: RecordFile;
   readonly #recording: Recording;
+  readonly #calls: readonly RecordedCall[];
   readonly #hasKeyPairs: boolean;
-  readonly #inFlight = new Map<string, CallInFlight>();
+  /** The methods of which some return has a value. */
+  #answering: ReadonlySet<string> | undefined;
 
-  constructor(cursor: TextCursor, recording: Recording, hasKeyPairs: boolean) {
-    this.#cursor = cursor;
+  constructor(file: RecordFile, recording: Recording, calls: readonly RecordedCall[], hasKeyPairs: boolean) {
+    this.#file = file;
     this.#recording = recording;
+    this.#calls = calls;
     this.#hasKeyPairs = hasKeyPairs;
   }
 
-  follow(event: RecordedEvent): void {
-    if (event.type === "invoke") {
-      this.#invoke(event);
-      return;
+  /** A call that failed counts as pending here. */
+  operationOf(recorded: RecordedCall): Operation {
+    const { client, call, end, invoked, ended } = recorded;
+    const method = this.#methodOf(call);
+    const [key, value] = this.#split(call, method);
+    const given = this.#argsOf(recorded, method, value, key);
+    const isArgument = this.#recording.key === "argument";
+    const args = isArgument ? [key ?? null, ...given] : given;
+    const instance = isArgument || key === undefined ? undefined : nameOfKey(key);
+    if (end !== undefined) this.#requireKey(end, end.fields.key, key);
+    const of =
+      instance === undefined
+        ? { client, method: method.method, args, invoked }
+        : { client, instance, method: method.method, args, invoked };
+    if (end?.type === "ok") {
+      const result = this.#resultOf(end, method, given, key);
+      return { kind: "complete", ...of, returned: ended!, result };
     }
-    const call = this.#end(event);
-    switch (event.type) {
-      case "ok":
-        this.recorder.complete(event.client, this.#resultOf(event, call));
-        break;
-      case "fail":
-        this.recorder.cancel(event.client);
-        break;
-      case "info":
-        this.recorder.abandon(event.client);
-    }
+    return ended === undefined ? { kind: "pending", ...of } : { kind: "pending", ...of, abandoned: ended };
   }
 
-  #invoke(event: RecordedEvent): void {
-    const { client, f, value, at } = event;
-    if (this.#inFlight.has(client)) {
-      this.#cursor.fail(
-        `process ${client} has two operations in flight`,
-        "write the ok, fail or info of its last one before it",
-        at,
-      );
-    }
-    const [key, rest] = this.#split(event);
-    const [name, recorded] = [f === undefined ? "" : nameOf(f), this.#methodOf(f, at)];
-    if (recorded.needsValue && !event.hasValue)
-      this.#cursor.fail(`a call of ${name} without a value`, `write ${recorded.takes}, be it null`, at);
-    const args = recorded.argsOf(rest);
-    if (args === undefined) {
-      const hint = `write ${recorded.takes} as the value of ${name}`;
-      throw this.#cursor.fail(`${canonicalText(rest)} is not what ${name} takes`, hint, value.at);
-    }
-    this.#inFlight.set(client, { f: name, method: recorded, args, key });
-    const { method } = recorded;
-    if (this.#recording.key === "argument") {
-      this.recorder.invoke({ client, method, args: [key ?? null, ...args] });
-    } else {
-      const instance = key === undefined ? {} : { instance: nameOfKey(key) };
-      this.recorder.invoke({ client, method, args, ...instance });
-    }
+  #methodOf({ fields: { f }, record }: RecordedEvent): RecordedMethod {
+    const { methods } = this.#recording;
+    const method = f === undefined ? this.#onlyMethod() : methods.get(nameOf(f));
+    if (method !== undefined) return method;
+    const problem = f === undefined ? "a call without f" : `an unknown method ${nameOf(f)}`;
+    const at = f === undefined ? record.at : this.#file.placeOf(record, "f");
+    return this.#file.cursor.fail(problem, `write one of ${[...methods.keys()].join(", ")}`, at);
+  }
+
+  /** What is called where the log does not say it. */
+  #onlyMethod(): RecordedMethod | undefined {
+    const [only, ...others] = this.#recording.methods.values();
+    return others.every(({ method }) => method === only?.method) ? only : undefined;
   }
 
   /** The key of a call, and its value without it. */
-  #split({ key, value, at }: RecordedEvent): readonly [Value | undefined, Value] {
-    if (key !== undefined) return [key.value, value.value];
-    if (this.#hasKeyPairs && isPair(value.value)) return value.value;
-    if (!this.#hasKeyPairs && this.#recording.key === "instance") return [undefined, value.value];
-    return this.#cursor.fail("a call without a key", "write a field key, or [key, value] as every value", at);
+  #split({ fields, record }: RecordedEvent, method: RecordedMethod): readonly [Value | undefined, Value] {
+    const { key, value = null } = fields;
+    if (key !== undefined) return [key, value];
+    if (this.#hasKeyPairs && isKeyed(value, method)) return [value[0]!, unkeyed(value)];
+    if (!this.#hasKeyPairs && this.#recording.key === "instance") return [undefined, value];
+    const hint = "write a field key, or [key, value] as every value";
+    return this.#file.cursor.fail("a call without a key", hint, record.at);
   }
 
-  #methodOf(f: Located | undefined, at: number): RecordedMethod {
-    const method = f && this.#recording.methods.get(nameOf(f));
-    if (method !== undefined) return method;
-    const problem = f === undefined ? "a call without f" : `an unknown method ${nameOf(f)}`;
-    return this.#cursor.fail(
-      problem,
-      `write one of ${[...this.#recording.methods.keys()].join(", ")}`,
-      f?.at ?? at,
-    );
-  }
-
-  #end({ client, f, type, key, at }: RecordedEvent): CallInFlight {
-    const call = this.#inFlight.get(client);
-    if (call === undefined) {
-      return this.#cursor.fail(
-        `process ${client} has no operation in flight that could end in ${type}`,
-        "write its invoke before it",
-        at,
-      );
-    }
-    if (f !== undefined && nameOf(f) !== call.f) {
-      this.#cursor.fail(
-        `${nameOf(f)} ends, but process ${client} called ${call.f}`,
-        "write the f of the call",
-        f.at,
-      );
-    }
-    if (key !== undefined) this.#requireKey(key.value, call, key.at);
-    this.#inFlight.delete(client);
-    return call;
+  #argsOf(
+    { call: { fields, record }, end }: RecordedCall,
+    method: RecordedMethod,
+    value: Value,
+    key: Value | undefined,
+  ): readonly Value[] {
+    const { cursor, placeOf } = this.#file;
+    const name = fields.f === undefined ? method.method : nameOf(fields.f);
+    if (method.needsValue && fields.value === undefined)
+      cursor.fail(`a call of ${name} without a value`, `write ${method.takes}, be it null`, record.at);
+    const args = method.argsOf(value);
+    if (args !== undefined) return args;
+    // Some logs have what a call returned at its invocation too.
+    const isCompleted = end !== undefined && isSame(this.#valueOf(end, method, key), value);
+    const completed = isCompleted ? method.argsOf(null) : undefined;
+    if (completed !== undefined) return completed;
+    const hint = `write ${method.takes} as the value of ${name}`;
+    return cursor.fail(`${canonicalText(value)} is not what ${name} takes`, hint, placeOf(record, "value"));
   }
 
   /** A return for another key than that of its call is a mistake of the log. */
-  #requireKey(key: Value, call: CallInFlight, at: number): void {
-    const [found, wanted] = [key, call.key].map((one) => (one === undefined ? "none" : canonicalText(one)));
-    if (found === wanted) return;
-    const problem = `a return for key ${found}, but the call was for ${wanted}`;
-    this.#cursor.fail(problem, "write the key of the call", at);
+  #requireKey({ record }: RecordedEvent, found: Value | undefined, wanted: Value | undefined): void {
+    if (found === undefined || (wanted !== undefined && isSame(found, wanted))) return;
+    const problem = `a return for key ${canonicalText(found)}, but the call was for ${wanted === undefined ? "none" : canonicalText(wanted)}`;
+    const { cursor, placeOf } = this.#file;
+    const at = placeOf(record, "key");
+    cursor.fail(problem, "write the key of the call", at === record.at ? placeOf(record, "value") : at);
   }
 
-  #resultOf(event: RecordedEvent, call: CallInFlight): Value {
-    if (call.method.needsResult && !event.hasValue)
-      this.#cursor.fail(`${call.f} returned without a value`, "write the result, be it null", event.at);
-    const value = this.#valueOf(event, call);
-    if (value !== null && call.method.isRepeated?.(value, call.args) === false) {
-      const args = call.args.length === 1 ? call.args[0]! : call.args;
-      const problem = `${call.f} returns ${canonicalText(value)}, but was called with ${canonicalText(args)}`;
-      this.#cursor.fail(problem, "write the same value at the return, or none", event.value.at);
+  #resultOf(
+    end: RecordedEvent,
+    method: RecordedMethod,
+    args: readonly Value[],
+    key: Value | undefined,
+  ): Value {
+    const { cursor, placeOf } = this.#file;
+    const { f, value: said } = end.fields;
+    const name = f === undefined ? method.method : nameOf(f);
+    if (said === undefined && method.needsResult && !(method.mayBeSilent && this.#isSilent(method)))
+      cursor.fail(`${name} returned without a value`, "write the result, be it null", end.record.at);
+    const value = this.#valueOf(end, method, key);
+    if (value !== null && method.isRepeated?.(value, args) === false) {
+      const given = args.length === 1 ? args[0]! : args;
+      const problem = `${name} returns ${canonicalText(value)}, but was called with ${canonicalText(given)}`;
+      cursor.fail(problem, "write the same value at the return, or none", placeOf(end.record, "value"));
     }
-    const result = call.method.resultOf(value);
+    const result = method.resultOf(value);
     if (result !== undefined) return result;
-    const problem = `${canonicalText(value)} is not what ${call.f} returns`;
-    return this.#cursor.fail(problem, `write ${call.method.returns} as the value`, event.value.at);
+    const problem = `${canonicalText(value)} is not what ${name} returns`;
+    return cursor.fail(problem, `write ${method.returns} as the value`, placeOf(end.record, "value"));
   }
 
   /** The value of a return, without the key. */
-  #valueOf({ value }: RecordedEvent, call: CallInFlight): Value {
-    if (!this.#hasKeyPairs || !isPair(value.value)) return value.value;
-    this.#requireKey(value.value[0], call, value.at);
-    return value.value[1];
+  #valueOf(end: RecordedEvent, method: RecordedMethod, key: Value | undefined): Value {
+    const { value = null } = end.fields;
+    if (!this.#hasKeyPairs || !isKeyed(value, method)) return value;
+    this.#requireKey(end, value[0], key);
+    return unkeyed(value);
+  }
+
+  /** Whether no return of the method has a value. */
+  #isSilent({ method }: RecordedMethod): boolean {
+    this.#answering ??= new Set(
+      this.#calls
+        .filter(({ end }) => end?.type === "ok" && end.fields.value !== undefined)
+        .map(({ call }) => this.#methodOf(call).method),
+    );
+    return !this.#answering.has(method);
   }
 }

@@ -28,6 +28,8 @@ export interface RecordedMethod {
   /** Whether an invocation has to say a value, and a return a result, be it null: one that was left out is no null then. */
   readonly needsValue?: boolean;
   readonly needsResult?: boolean;
+  /** Whether a result is null all the same where the log never says what the method returned. */
+  readonly mayBeSilent?: boolean;
   /** What the method returns, in words that complete "write … as the result"; anything if absent. */
   readonly returns?: string;
 }

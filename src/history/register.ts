@@ -1,9 +1,10 @@
+import { withOrigins } from "./origins.ts";
 import type { SequentialObject } from "./sequential-object.ts";
 import { canonicalText, isSame, type Value } from "./value.ts";
 
 /** A register: read, write and compare-and-set, which says whether it wrote. */
 export function register(initial: Value = null): SequentialObject<Value> {
-  return {
+  const object: SequentialObject<Value> = {
     initial,
     apply(value, method, args) {
       if (method === "read" && args.length === 0) return [value, value];
@@ -19,4 +20,10 @@ export function register(initial: Value = null): SequentialObject<Value> {
     isReadOnly: ({ method, ...operation }) =>
       method === "read" || (method === "cas" && operation.kind === "complete" && operation.result === false),
   };
+  return withOrigins(object, {
+    initial: [initial],
+    brings: ({ method, args }) => (method === "read" ? [] : [args.at(-1)!]),
+    shows: ({ method, args, result }) =>
+      method === "read" ? [result] : method === "cas" && result === true ? [args[0]!] : [],
+  });
 }

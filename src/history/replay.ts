@@ -1,7 +1,7 @@
 import type { History } from "./history.ts";
 import { partsOf } from "./parts.ts";
 import type { SequentialObject } from "./sequential-object.ts";
-import { canonicalText } from "./value.ts";
+import { canonicalText, isSame } from "./value.ts";
 
 /** Why `order`, indices of operations, is no linearization of `history`, in a sentence; `undefined` if it
  *  is one. By the definition and independent of how it was found: the right operations, in real-time
@@ -40,14 +40,15 @@ function wrongResult(
   history: History,
   object: SequentialObject<unknown>,
 ): string | undefined {
-  const place = new Map(order.map((operation, index) => [operation, index]));
+  const place = new Int32Array(history.length).fill(-1);
+  for (const [index, operation] of order.entries()) place[operation] = index;
   for (const part of partsOf(history, object)) {
     let state = object.initial;
-    const taken = part.operations.filter((operation) => place.has(operation));
-    for (const index of taken.sort((a, b) => place.get(a)! - place.get(b)!)) {
+    const taken = part.operations.filter((operation) => place[operation] !== -1);
+    for (const index of taken.sort((a, b) => place[a]! - place[b]!)) {
       const operation = history[index]!;
       const [after, result] = object.apply(state, operation.method, operation.args);
-      if (operation.kind === "complete" && canonicalText(result) !== canonicalText(operation.result)) {
+      if (operation.kind === "complete" && !isSame(result, operation.result)) {
         return `operation ${index} returned ${canonicalText(operation.result)}, but would return ${canonicalText(result)}`;
       }
       state = after;

@@ -114,7 +114,10 @@ class Search<State> {
     while (this.#missing > 0) {
       const operation = operationAt[this.#entry]!;
       if (this.#entry >= this.#wall) {
-        if (!this.#takeBack()) return this.#outcome({ kind: "none" });
+        if (!this.#takeBack()) {
+          this.#automaton.requireAllUnchanged();
+          return this.#outcome({ kind: "none" });
+        }
       } else if (operation === RETURN) {
         this.#noteDeadEnd();
         this.#wall = this.#entry;

@@ -21,18 +21,13 @@ export class HistoryFileError extends Error {
   }
 }
 
-/** A value read from a file. */
-export interface Located {
-  /** Offset in the text at which it begins. */
-  readonly at: number;
-  readonly value: Value;
-  /** Of a map, by name. */
-  readonly fields?: ReadonlyMap<string, Located>;
-  /** Of a list. */
-  readonly items?: readonly Located[];
-}
-
-const maxDepth = 200;
+const MOST_LEVELS = 200;
+const MOST_DIGITS = 10_000;
+/** Pieces of text that are not longer are looked up among those that were met lately. The engine copies them; a longer piece
+ *  would keep the whole text that it is from. */
+const SHORT = 12;
+const KEPT_PIECES = 1024;
+const pieces: (string | undefined)[] = new Array(KEPT_PIECES).fill(undefined);
 
 /** A place in a text that moves on as the text is read. */
 export class TextCursor {
@@ -63,41 +58,99 @@ export class TextCursor {
     return found;
   }
 
-  /** Reads what is inside a bracket, at a depth that is limited. */
-  nested<Read>(read: () => Read): Read {
-    if (++this.#depth > maxDepth)
-      this.fail(`nested deeper than ${maxDepth}`, "write one event a line", this.at);
-    const inside = read();
-    this.#depth--;
-    return inside;
+  /** The text between two places. Histories say the same few words again and again, so that most are there already: that
+   *  is quicker than a new one, which would have to be hashed wherever it names something. */
+  piece(from: number, to: number): string {
+    const { text } = this;
+    const length = to - from;
+    if (length > SHORT || length === 0) return text.slice(from, to);
+    const ends = text.charCodeAt(from) * 31 + text.charCodeAt(to - 1) * 3331;
+    const slot = (length * 7 + ends + text.charCodeAt(from + (length >> 1)) * 331) & (KEPT_PIECES - 1);
+    const known = pieces[slot];
+    if (known !== undefined && known.length === length && text.startsWith(known, from)) return known;
+    const piece = text.slice(from, to);
+    pieces[slot] = piece;
+    return piece;
   }
 
-  /** The lines, from 1, of places in the text. */
-  linesAt(places: readonly number[]): number[] {
-    const lines = new Map<number, number>();
-    let line = 1;
-    let from = 0;
-    for (const at of places.toSorted((a, b) => a - b)) {
-      for (
-        let end = this.text.indexOf("\n", from);
-        end >= 0 && end < at;
-        end = this.text.indexOf("\n", from)
-      ) {
-        line++;
-        from = end + 1;
-      }
-      lines.set(at, line);
-    }
-    return places.map((at) => lines.get(at)!);
+  /** Goes into a bracket, which `leave` leaves.  @throws HistoryFileError where there are too many of them */
+  enter(): void {
+    if (++this.#depth > MOST_LEVELS)
+      this.fail(`nested deeper than ${MOST_LEVELS}`, "write one event a line", this.at);
+  }
+
+  leave(): void {
+    this.#depth--;
+  }
+
+  /** Moves over a whole number of a few digits, as most are, and gives it; -1 for any other, at which the cursor stays. */
+  takeSmallInteger(): number {
+    const { text, at } = this;
+    let value = 0;
+    let end = at;
+    let code = text.charCodeAt(end);
+    for (; code >= 48 && code <= 57; code = text.charCodeAt(++end)) value = 10 * value + code - 48;
+    const length = end - at;
+    const hasZeroBefore = length > 1 && text.charCodeAt(at) === 48;
+    if (length === 0 || length > 15 || hasZeroBefore || isOfNumber(code)) return -1;
+    this.at = end;
+    return value;
+  }
+
+  /** Moves over the digits, signs, points and exponents that come next and gives them; empty if there are none. */
+  takeDigits(): string {
+    const { text, at } = this;
+    let end = at;
+    while (isOfNumber(text.charCodeAt(end))) end++;
+    if (end - at > MOST_DIGITS)
+      this.fail(`a number of more than ${MOST_DIGITS} digits`, "write it as a string", at);
+    this.at = end;
+    return text.slice(at, end);
   }
 
   /** @throws HistoryFileError at the place `at` */
   fail(problem: string, hint: string, at: number): never {
-    const before = this.text.slice(0, at);
-    const line = before.split("\n").length;
-    const column = at - before.lastIndexOf("\n");
-    throw new HistoryFileError({ file: this.file, line, column }, problem, hint);
+    const [line] = linesAt(this.text, [at]);
+    const column = at - (at === 0 ? -1 : this.text.lastIndexOf("\n", at - 1));
+    throw new HistoryFileError({ file: this.file, line: line!, column }, problem, hint);
   }
+}
+
+function isOfNumber(code: number): boolean {
+  // 0 to 9, + - . E e
+  return (
+    (code >= 48 && code <= 57) || code === 43 || code === 45 || code === 46 || code === 69 || code === 101
+  );
+}
+
+/** The lines, from 1, of places in a text. */
+export function linesAt(text: string, places: readonly number[]): number[] {
+  const lines = new Array<number>(places.length);
+  let line = 1;
+  let start = 0;
+  let end = text.indexOf("\n");
+  for (let i = 0; i < places.length; i++) {
+    const at = places[i]!;
+    if (at < start) return linesOutOfOrder(text, places);
+    while (end >= 0 && end < at) {
+      line++;
+      start = end + 1;
+      end = text.indexOf("\n", start);
+    }
+    lines[i] = line;
+  }
+  return lines;
+}
+
+function linesOutOfOrder(text: string, places: readonly number[]): number[] {
+  const order = Array.from(places.keys()).sort((a, b) => places[a]! - places[b]!);
+  const sorted = linesAt(
+    text,
+    order.map((i) => places[i]!),
+  );
+  const lines = new Array<number>(places.length);
+  for (const [rank, i] of order.entries()) lines[i] = sorted[rank]!;
+  return lines;
 }
 
 /** An integer of any size, exactly. */
@@ -122,7 +175,7 @@ function scientific(text: string): string {
     /^([+-]?)(\d+)(?:\.(\d*))?(?:[eE]([+-]?\d+))?$/.exec(text) ?? [];
   if (whole === undefined) return text;
   const significant = (whole + fraction).replace(/^0+/, "");
-  const digits = significant.replace(/0+$/, "");
+  const digits = significant.replace(/(?<!0)0+$/, "");
   if (digits === "") return "0";
   const power = BigInt(exponent) - BigInt(fraction.length) + BigInt(significant.length - digits.length);
   return `${sign === "-" ? "-" : ""}${digits}e${power}`;

@@ -17,6 +17,12 @@ export function canonicalText(value: Value): string {
   return `{${fields.map((field) => `${JSON.stringify(field)}:${canonicalText(value[field]!)}`).join(",")}}`;
 }
 
+/** Likewise, but quicker for long text, which stands as it is behind its length; does not read like JSON. */
+export function distinctText(value: Value): string {
+  if (typeof value === "string") return `${value.length}'${value}`;
+  return isList(value) ? `[${value.map(distinctText).join()}]` : canonicalText(value);
+}
+
 export function isSame(a: Value, b: Value): boolean {
   if (a === b) return true;
   return typeof a !== "string" && typeof b !== "string" && canonicalText(a) === canonicalText(b);

@@ -1,11 +1,21 @@
 import { expect, it } from "vitest";
 import { agreeOn } from "./test-agreement.ts";
+import { checkedProgram, formedProgram, program } from "./test-programs.ts";
 
-it("the models of theorems decide many random programs as whole trees and whole histories do", () => {
-  const seen = agreeOn(1200, 6000);
-  // The rarest outcome comes about a dozen times.
-  for (const kind of ["implements", "always", "never", "sometimes", "returns"]) {
-    expect(seen[`${kind} holds`]).toBeGreaterThan(0);
-    expect(seen[`${kind} violated`]).toBeGreaterThan(0);
-  }
-});
+const SEED = 5;
+
+it.each([
+  ["with all operations", program, 1200],
+  ["with calling forms only", formedProgram, 400],
+  ["that look at each failure", checkedProgram, 400],
+])(
+  "the models of theorems decide many random programs %s as whole trees and whole histories do",
+  (_, kind, count) => {
+    const seen = agreeOn(count, 6000, kind, SEED);
+    // The rarest outcome comes about a dozen times.
+    for (const kind of ["implements", "always", "never", "sometimes", "returns"]) {
+      expect(seen[`${kind} holds`]).toBeGreaterThan(0);
+      expect(seen[`${kind} violated`]).toBeGreaterThan(0);
+    }
+  },
+);

@@ -2,12 +2,16 @@
 
 import type { ModelReference } from "../model/load.ts";
 import type { Model } from "../model/model.ts";
-import { type FindProtocol, protocolErrors } from "./check-protocol.ts";
-import { errorAt, formatError, formatErrors, type LanguageError } from "./errors.ts";
-import { EvaluationError } from "./evaluate.ts";
-import { compileNamed, theoremReference } from "./load-theorem.ts";
+import { EvaluationError } from "./compile/evaluate.ts";
 import { readProgram } from "./read-program.ts";
-import { theoremModel } from "./theorem-model.ts";
+import type { LogEntry, ReplicatedLog } from "./replicated-object.ts";
+import { type ProgramCall, type ProgramClient, RunnableProgram } from "./runnable-program.ts";
+import type { Theorem } from "./syntax/ast.ts";
+import { errorAt, formatError, formatErrors, type LanguageError } from "./syntax/errors.ts";
+import type { ReadFile } from "./syntax/join-imports.ts";
+import { compileNamed, theoremReference } from "./theorem/load-theorem.ts";
+import { theoremModel } from "./theorem/theorem-model.ts";
+import { type FindProtocol, protocolErrors } from "./types/check-protocol.ts";
 
 /** A theorem as a model that can be checked. */
 export interface TheoremEntry {
@@ -17,11 +21,13 @@ export interface TheoremEntry {
   readonly reference: ModelReference;
   /** The same model, whatever file the program is in: what goes wrong is then told without the file. */
   readonly origin: ModelReference;
+  /** Its application, to be run by clients on objects that are somewhere else. */
+  readonly program: RunnableProgram;
 }
 
 /** The protocols that the theorems of a program run over, each once; none for a program with errors. */
-export function protocolsOf(source: string): string[] {
-  const checked = readProgram(source, "");
+export function protocolsOf(source: string, file = "", read?: ReadFile): string[] {
+  const checked = readProgram(source, file, read);
   if (!("typed" in checked)) return [];
   const theorems = [...checked.typed.names.theorems.values()];
   return [
@@ -30,16 +36,17 @@ export function protocolsOf(source: string): string[] {
 }
 
 /**
- * All theorems of a program, in the order of the file; `file` is for messages only. Where it is `known` which protocols there are, one
- * that is not is an error of the program; otherwise it is one of the system of its theorem.
+ * All theorems of a program, in the order of the file; `file` is for messages, and where imports are found from. Where it is `known` which
+ * protocols there are, one that is not is an error of the program; otherwise it is one of the system of its theorem.
  */
 export function theoremsOf(
   file: string,
   source: string,
   findProtocol: FindProtocol = () => undefined,
   known?: readonly string[],
+  read?: ReadFile,
 ): { readonly errors: readonly LanguageError[] } | { readonly entries: readonly TheoremEntry[] } {
-  const checked = readProgram(source, file);
+  const checked = readProgram(source, file, read);
   if (!("typed" in checked) || checked.errors.length > 0) return { errors: checked.errors };
   const { typed } = checked;
   const errors = known === undefined ? [] : protocolErrors(typed, findProtocol, known);
@@ -51,7 +58,9 @@ export function theoremsOf(
     const found = { program, name, ...(over?.kind === "implementation" && { over: over.reference }) };
     const reference = theoremReference(found);
     const origin = theoremReference({ ...found, program: { ...program, file: "" } });
-    return { kind: "theorem", name, model: theoremModel(compiled, over), reference, origin };
+    const model = withPlaces(theoremModel(compiled, over), typed.names.theorems.get(name)!, file);
+    const runnable = new RunnableProgram(typed, compiled);
+    return { kind: "theorem", name, model, reference, origin, program: runnable };
   };
   try {
     return { entries: [...typed.names.theorems.keys()].map(entryOf) };
@@ -62,4 +71,29 @@ export function theoremsOf(
   }
 }
 
-export { type FindProtocol, formatError, formatErrors, type LanguageError };
+/** The model with the places of the numbers that stand in its theorem and nowhere else. */
+function withPlaces(model: Model, theorem: Theorem, file: string): Model {
+  const bounds = Object.entries(model.bounds).map(([name, bound]) => {
+    if (bound.min !== bound.max) return [name, bound] as const;
+    const setting = theorem.given.find((given) => given.kind === "setting" && given.name.text === name);
+    const { line, column } = (setting ?? theorem.name).span;
+    return [
+      name,
+      { ...bound, givenBy: `theorem \`${theorem.name.text}\`, ${file}:${line}:${column}` },
+    ] as const;
+  });
+  return { ...model, bounds: Object.fromEntries(bounds) };
+}
+
+export {
+  type FindProtocol,
+  formatError,
+  formatErrors,
+  type LanguageError,
+  type LogEntry,
+  type ProgramCall,
+  type ProgramClient,
+  type ReadFile,
+  type ReplicatedLog,
+  type RunnableProgram,
+};

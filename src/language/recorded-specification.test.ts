@@ -50,6 +50,36 @@ describe("an ADO as a specification of recorded histories", () => {
     });
   });
 
+  test("begins with the fields that are given", () => {
+    const begun = (source: string, value: Value) =>
+      specificationIn("object.ado", source, undefined).startingAt!(value) as { initial: unknown };
+    expect(begun(lock, 7).initial).toEqual([{ kind: "some", value: 7 }]);
+    expect(begun(lock, { owner: null }).initial).toEqual([null]);
+    const two = "ADO Two { shared a : int := 1; shared b : [bool] := []; method get() { return this.a; } }";
+    expect(begun(two, { a: 5 }).initial).toMatchObject([5, { entries: [] }]);
+    expect(begun(two, { b: { "#set": [3] } }).initial).toMatchObject([1, { entries: [[3, true]] }]);
+    expect(() => begun(two, 5)).toThrow(
+      '5 does not say how its fields begin; write {"a": a whole number}; it has a, b',
+    );
+    expect(() => begun(two, { a: "x" })).toThrow('a cannot be "x"; write a whole number');
+  });
+
+  test("takes a result that the log never says for null, if it may be that", () => {
+    const mutex = `ADO Mutex {
+      shared held : bool := false;
+      method acquire() { if (this.held) { return Some("held"); } this.held := true; return None; }
+      method isHeld() { return this.held; }
+    }`;
+    const { recording } = specificationIn("object.ado", mutex, undefined);
+    const read = (f: string, value: string) =>
+      parseHistory(`{:type :invoke :f :${f} :process 1} {:type :ok :f :${f} :process 1 ${value}}`, {
+        file: "h.edn",
+        recording,
+      });
+    expect(read("acquire", "").history).toMatchObject([{ result: null }]);
+    expect(() => read("isHeld", "")).toThrow("isHeld returned without a value");
+  });
+
   test("remembers requests, of which each call is one", () => {
     const once = `ADO Once {
       shared served : [bool] := [];

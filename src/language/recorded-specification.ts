@@ -2,43 +2,63 @@ import type { History } from "../history/history.ts";
 import { recordingOf, type Shape } from "../history/recording.ts";
 import type { SequentialObject } from "../history/sequential-object.ts";
 import type { Specification } from "../history/specifications.ts";
-import { type Value as HistoryValue, isList } from "../history/value.ts";
+import { canonicalText, type Value as HistoryValue, isList } from "../history/value.ts";
 import { didYouMean } from "../schema/suggestion.ts";
-import { formatErrors } from "./errors.ts";
-import { type CompiledAdo, compileAdo, withDeclared } from "./flow.ts";
+import { type CompiledAdo, compileAdo, withDeclared } from "./compile/flow.ts";
+import { callOf, specificationOf } from "./compile/specification.ts";
+import type { Value } from "./compile/values.ts";
 import { readProgram } from "./read-program.ts";
-import { type RecordedForm, recordedForm } from "./recorded-value.ts";
-import { callOf, specificationOf } from "./specification.ts";
-import type { Signature, TypedProgram } from "./typed.ts";
-import type { Value } from "./values.ts";
+import { formsOf, type MethodForms, type RecordedForm, recordedForm } from "./recorded-value.ts";
+import { fileAt, formatErrors } from "./syntax/errors.ts";
+import { parseWithImports, type ReadFile } from "./syntax/join-imports.ts";
+import type { TypedProgram } from "./types/typed.ts";
 
 /** A program, or an object of it, that cannot be a specification: why, for a user to read. */
 export class NoSpecification extends Error {
   override readonly name = "NoSpecification";
 }
 
+/** The texts of the files that a program imports, by their paths, as far as they can be read. */
+export function importedTexts(file: string, source: string, readFile: ReadFile): ReadonlyMap<string, string> {
+  const texts = new Map<string, string>();
+  parseWithImports(source, file, (path) => {
+    const text = readFile(path);
+    texts.set(path, text);
+    return text;
+  });
+  return texts;
+}
+
 /** The ADO `name` of a program as something to compare recorded histories with; if no name is given, the only one.
  *  @throws NoSpecification */
-export function specificationIn(file: string, source: string, name: string | undefined): Specification {
-  const read = readProgram(source, file);
+export function specificationIn(
+  file: string,
+  source: string,
+  name: string | undefined,
+  readFile?: ReadFile,
+): Specification {
+  const read = readProgram(source, file, readFile);
   if (!("typed" in read) || read.errors.length > 0) throw new NoSpecification(formatErrors(read.errors));
   const { typed } = read;
   const chosen = chosenAdo(file, typed, name);
-  const { declaration, methods, open } = typed.ados.get(chosen)!;
+  const { declaration, methods, open, fields } = typed.ados.get(chosen)!;
   const anyField = declaration.fields.find((field) => field.initial.kind === "any");
   if (anyField !== undefined) {
     const { line, column } = anyField.initial.span;
     throw new NoSpecification(
-      `${file}:${line}:${column}: a specification begins in one state, and \`${anyField.name.text}\` of ${chosen} may begin as anything; give it a value`,
+      `${fileAt(typed.program, anyField.initial.span)}:${line}:${column}: a specification begins in one state, and \`${anyField.name.text}\` of ${chosen} may begin as anything; give it a value`,
     );
   }
   const substitution = new Map(open.map((key) => [key, typed.unifier.fresh()]));
   const ado = compileAdo(typed, { ado: chosen, substitution }, withDeclared(typed, new Map()));
   const forms = new Map([...methods].map(([method, signature]) => [method, formsOf(typed, signature)]));
+  const object = recordedObject(ado, forms);
+  const fieldForms = [...fields].map(([field, type]) => [field, recordedForm(typed, type)] as const);
   return {
     name: `${file}:${chosen}`,
     about: `the object ${chosen}, its methods run one at a time`,
-    object: recordedObject(ado, forms),
+    object,
+    startingAt: (value) => ({ ...object, initial: stateWith(object.initial, fieldForms, value) }),
     recording: recordingOf(
       "instance",
       Object.fromEntries([...forms].map(([method, form]) => [method, { shape: shapeOf(form) }])),
@@ -70,19 +90,6 @@ function chosenAdo(file: string, { ados, dapps }: TypedProgram, name: string | u
 
 const list = (names: readonly string[]): string => names.join(", ");
 
-/** How calls of a method are recorded. */
-interface MethodForms {
-  readonly parameters: readonly RecordedForm[];
-  readonly result: RecordedForm;
-}
-
-function formsOf(typed: TypedProgram, { parameters, result }: Signature): MethodForms {
-  return {
-    parameters: parameters.map((parameter) => recordedForm(typed, parameter)),
-    result: recordedForm(typed, result),
-  };
-}
-
 /** Events have the only argument as it is or in a list, several in a list. */
 function shapeOf({ parameters, result }: MethodForms): Shape {
   const argsOfList = (args: readonly HistoryValue[]) =>
@@ -101,6 +108,7 @@ function shapeOf({ parameters, result }: MethodForms): Shape {
     argsOfList,
     returns: result.words,
     needsResult: result.words !== "nothing",
+    mayBeSilent: result.isNullable,
     resultOf: (value) => normalized([result], [value])?.[0],
   };
 }
@@ -130,6 +138,33 @@ function recordedObject(
       return [after, result.write(answer as unknown as Value)];
     },
   };
+}
+
+/** The state with what `value` says: the field, where there is one, or an object of some fields.  @throws RangeError */
+function stateWith(
+  state: readonly Value[],
+  fields: readonly (readonly [string, RecordedForm])[],
+  value: HistoryValue,
+): readonly Value[] {
+  const alone = fields.length === 1 ? fields[0]![1].read(value) : undefined;
+  if (alone !== undefined) return [alone];
+  const given = typeof value === "object" && value !== null && !isList(value) ? value : undefined;
+  const names = fields.map(([name]) => name);
+  const stray = Object.keys(given ?? {}).find((name) => !names.includes(name));
+  if (given === undefined || stray !== undefined) {
+    const some = `write {"${names[0]}": ${fields[0]?.[1].words}}`;
+    throw new RangeError(
+      `${canonicalText(value)} does not say how its fields begin; ${some}; it has ${list(names)}`,
+    );
+  }
+  return fields.map(([name, form], i) => {
+    const own = given[name];
+    if (own === undefined) return state[i]!;
+    const read = form.read(own);
+    if (read === undefined)
+      throw new RangeError(`${name} cannot be ${canonicalText(own)}; write ${form.words}`);
+    return read;
+  });
 }
 
 /** The calls with their callers. A client that is a number is that one for `me`, if all are; else clients count from 1

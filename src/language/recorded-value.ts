@@ -1,7 +1,7 @@
 import { canonicalText, type Value as HistoryValue, isList } from "../history/value.ts";
-import type { TypedProgram } from "./typed.ts";
-import type { Type } from "./types.ts";
-import { emptyMap, isKind, type MapValue, nothingValue, type Value, withEntry } from "./values.ts";
+import { emptyMap, isKind, type MapValue, nothingValue, type Value, withEntry } from "./compile/values.ts";
+import type { Signature, TypedProgram } from "./types/typed.ts";
+import type { Type } from "./types/types.ts";
 
 /** How values of one type stand in a recorded history. */
 export interface RecordedForm {
@@ -12,6 +12,19 @@ export interface RecordedForm {
   /** The value that is recorded so; `undefined` if none of the type is. */
   readonly read: (recorded: HistoryValue) => Value | undefined;
   readonly write: (value: Value) => HistoryValue;
+}
+
+/** How calls of a method or procedure are recorded. */
+export interface MethodForms {
+  readonly parameters: readonly RecordedForm[];
+  readonly result: RecordedForm;
+}
+
+export function formsOf(typed: TypedProgram, { parameters, result }: Signature): MethodForms {
+  return {
+    parameters: parameters.map((parameter) => recordedForm(typed, parameter)),
+    result: recordedForm(typed, result),
+  };
 }
 
 /**
@@ -102,9 +115,19 @@ function tuple(elements: readonly RecordedForm[]): RecordedForm {
 }
 
 function map(key: RecordedForm, entry: RecordedForm): RecordedForm {
+  // A set is the map that has true for its members.
+  const entriesOfMembers = (members: readonly HistoryValue[]): [Value | undefined, Value | undefined][] =>
+    members.map((member) => [key.read(member), entry.read(true)]);
   const entriesOf = (recorded: HistoryValue): [Value | undefined, Value | undefined][] | undefined => {
-    if (isList(recorded)) return recorded.map((value, i) => [key.read(i), entry.read(value)]);
+    if (isList(recorded)) {
+      const isIndexed = recorded.every((value) => entry.read(value) !== undefined);
+      return isIndexed
+        ? recorded.map((value, i) => [key.read(i), entry.read(value)])
+        : entriesOfMembers(recorded);
+    }
     const fields = fieldsOf(recorded);
+    const members = fields?.["#set"];
+    if (members !== undefined && isList(members)) return entriesOfMembers(members);
     return fields && Object.entries(fields).map(([name, value]) => [keyNamed(key, name), entry.read(value)]);
   };
   return {

@@ -3,7 +3,7 @@
 import fc from "fast-check";
 import { expect } from "vitest";
 import { type Exploration, explore } from "../explore/explore.ts";
-import { findSymmetry } from "../explore/interchangeable.ts";
+import { findSymmetry } from "../explore/reduce/interchangeable.ts";
 import { compare, countOrbits } from "../explore/test-symmetry.ts";
 import { type Instance, instantiate } from "../model/instance.ts";
 import type { Model } from "../model/model.ts";

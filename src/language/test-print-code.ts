@@ -1,5 +1,5 @@
-import type { Access, Code, Instruction, Term } from "./code.ts";
-import { printValue } from "./values.ts";
+import type { Access, Code, Instruction, Term } from "./compile/code.ts";
+import { printValue } from "./compile/values.ts";
 
 /** The instructions of a procedure, one a line, as `position: instruction`; operations name the slots still live. */
 export function printCode(code: Code): string[] {

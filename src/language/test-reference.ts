@@ -17,22 +17,24 @@ import {
   push,
   pushable,
   rootOf,
+  untriedTimes,
 } from "../ado/ado-21.ts";
 import type { Method } from "../ado/ado-r.ts";
 import { HistoryRecorder } from "../history/history-recorder.ts";
 import { linearize } from "../history/linearize.ts";
 import type { Value as HistoryValue } from "../history/value.ts";
-import { Client, type ClientState, type Intent } from "./client.ts";
-import { type CompiledTheorem, evaluatePredicate } from "./compile-theorem.ts";
-import { type Request, runMethod } from "./run.ts";
-import { callOf, specificationOf } from "./specification.ts";
-import { fail, isFail, type Value } from "./values.ts";
+import { type Request, runMethod } from "./compile/run.ts";
+import { callOf, specificationOf } from "./compile/specification.ts";
+import { fail, isFail, type Value } from "./compile/values.ts";
+import { Client, type ClientState, type Intent } from "./theorem/client.ts";
+import { type CompiledTheorem, evaluatePredicate } from "./theorem/compile-theorem.ts";
 
 interface Whole {
   readonly objects: readonly { readonly first: readonly Value[]; readonly ado: Ado21 }[];
   readonly clients: readonly ClientState[];
   readonly crashes: number;
   readonly lost: number;
+  readonly fails: number;
   readonly history: readonly Event[];
 }
 
@@ -42,6 +44,12 @@ interface Event {
   readonly call: number;
   readonly given?: readonly Value[];
   readonly answer?: Value;
+}
+
+/** A step to the state of that number. */
+interface Edge {
+  readonly to: number;
+  readonly lacksTimes: boolean;
 }
 
 /** What the theorem comes to; `undefined` if there are more states than `limit`. */
@@ -57,35 +65,48 @@ export function decideByForce(theorem: CompiledTheorem, limit: number): "holds" 
     [[]],
   );
   const states = starts.map((objects): Whole => {
-    return { objects, clients: clients.map(({ first }) => first), crashes: 0, lost: 0, history: [] };
+    return {
+      objects,
+      clients: clients.map(({ first }) => first),
+      crashes: 0,
+      lost: 0,
+      fails: 0,
+      history: [],
+    };
   });
   const numbers = new Map(states.map((state, i) => [JSON.stringify(state), i]));
-  const graph: number[][] = [];
+  const graph: Edge[][] = [];
   for (let i = 0; i < states.length; i++) {
     if (states.length > limit) return undefined;
     graph.push(
-      successors(theorem, clients, states[i]!).map(({ state }) => {
+      successors(theorem, clients, states[i]!).map(({ state, lacksTimes }) => {
         const text = JSON.stringify(state);
         if (!numbers.has(text)) numbers.set(text, states.push(state) - 1);
-        return numbers.get(text)!;
+        return { to: numbers.get(text)!, lacksTimes };
       }),
     );
   }
-  return isTrue(theorem, clients, states, graph) ? "holds" : "violated";
+  const answer = isTrue(theorem, clients, states, graph, limit);
+  return answer === undefined ? undefined : answer ? "holds" : "violated";
 }
 
 function isTrue(
   theorem: CompiledTheorem,
   clients: readonly Client[],
   states: readonly Whole[],
-  graph: readonly (readonly number[])[],
-): boolean {
+  graph: readonly (readonly Edge[])[],
+  limit: number,
+): boolean | undefined {
   const { claim } = theorem;
   switch (claim.kind) {
     case "implements":
       return states.every(({ history }) => isLinearizable(theorem, history));
     case "returns":
-      return clients.every((_, i) => canAlwaysReturn(theorem, i, states, graph));
+      return canAllReturn(theorem, clients, states, graph, limit);
+    case "every":
+    case "some":
+    case "unopposed":
+      throw new TypeError("runs are judged elsewhere");
     default: {
       const holds = (state: Whole) => evaluatePredicate(claim.predicate, worldOf(theorem, state)) === true;
       if (claim.kind === "sometimes") return states.some(holds);
@@ -106,31 +127,87 @@ function isLinearizable({ claim }: CompiledTheorem, history: readonly Event[]): 
   return linearize(recorder.history(), specificationOf(claim.specification)).kind === "linearizable";
 }
 
-/** A backward fixpoint over the whole graph: from which states a call that client `i` has pending can return. */
-function canAlwaysReturn(
+/** Times that a call may hope for beyond those of the theorem. No random program needs more. */
+const MORE_TIMES = 2;
+
+/** Whether every call can return from wherever it comes, be it by failures that may still happen or in times that the
+ *  theorem does not give. `undefined` if that takes more than `limit` states to see. */
+function canAllReturn(
+  theorem: CompiledTheorem,
+  clients: readonly Client[],
+  states: readonly Whole[],
+  graph: readonly (readonly Edge[])[],
+  limit: number,
+): boolean | undefined {
+  for (const i of clients.keys()) {
+    for (const state of stuckStates(theorem, i, states, graph)) {
+      const answer = canReturnLater(theorem, clients, i, state, limit);
+      if (answer !== true) return answer;
+    }
+  }
+  return true;
+}
+
+/** A backward fixpoint over the whole graph: the states from which a call that client `i` has pending cannot return in the
+ *  theorem's times. */
+function stuckStates(
   { bounds }: CompiledTheorem,
   i: number,
   states: readonly Whole[],
-  graph: readonly (readonly number[])[],
-): boolean {
-  const isPending = (state: Whole) => state.clients[i]!.kind === "calling";
-  const callOfState = (state: Whole) => (state.clients[i] as { call?: number }).call;
+  graph: readonly (readonly Edge[])[],
+): Whole[] {
   const good = states.map(() => false);
   for (let isGrowing = true; isGrowing; ) {
     isGrowing = false;
     for (const [n, state] of states.entries()) {
-      if (good[n] || !isPending(state)) continue;
-      good[n] = graph[n]!.some((to) => {
+      if (good[n] || !isPending(state, i)) continue;
+      good[n] = graph[n]!.some(({ to, lacksTimes }) => {
         const after = states[to]!;
-        if (after.crashes > state.crashes || after.lost > state.lost) return false;
-        return after.clients[i]!.kind === "idle" || callOfState(after) !== callOfState(state) || good[to]!;
+        if (lacksTimes || after.crashes > state.crashes) return false;
+        return hasReturned(state, after, i) || good[to]!;
       });
       isGrowing ||= good[n]!;
     }
   }
   const hasTime = ({ objects }: Whole) =>
     objects.every(({ ado }) => (ado.owners.at(-1)?.[0] ?? 0) < bounds.times!);
-  return states.every((state, n) => !isPending(state) || !hasTime(state) || good[n]!);
+  return states.filter((state, n) => isPending(state, i) && hasTime(state) && !good[n]!);
+}
+
+/** Whether the call that client `i` has pending can return from the state where there are more times. */
+function canReturnLater(
+  theorem: CompiledTheorem,
+  clients: readonly Client[],
+  i: number,
+  start: Whole,
+  limit: number,
+): boolean | undefined {
+  const times = theorem.bounds.times! + MORE_TIMES;
+  const longer = { ...theorem, bounds: { ...theorem.bounds, times } };
+  const seen = new Set([JSON.stringify(start)]);
+  const waiting = [start];
+  for (let state = waiting.pop(); state !== undefined; state = waiting.pop()) {
+    for (const { state: after, lacksTimes } of successors(longer, clients, state)) {
+      if (lacksTimes || after.crashes > state.crashes) continue;
+      if (hasReturned(start, after, i)) return true;
+      const text = JSON.stringify(after);
+      if (seen.has(text)) continue;
+      if (seen.size === limit) return undefined;
+      seen.add(text);
+      waiting.push(after);
+    }
+  }
+  return false;
+}
+
+function isPending(state: Whole, i: number): boolean {
+  return state.clients[i]!.kind === "calling";
+}
+
+/** Whether the call that client `i` had pending before is over after. */
+function hasReturned(before: Whole, after: Whole, i: number): boolean {
+  const callOf = (state: Whole) => (state.clients[i] as { call?: number }).call;
+  return after.clients[i]!.kind === "idle" || callOf(after) !== callOf(before);
 }
 
 function worldOf(theorem: CompiledTheorem, state: Whole) {
@@ -147,6 +224,8 @@ function worldOf(theorem: CompiledTheorem, state: Whole) {
 
 interface Successor {
   readonly state: Whole;
+  /** Whether a pull finds no time left: the theorem's doing, and no failure that a call may hope for. */
+  readonly lacksTimes: boolean;
 }
 
 function successors(theorem: CompiledTheorem, clients: readonly Client[], state: Whole): Successor[] {
@@ -159,7 +238,7 @@ function successors(theorem: CompiledTheorem, clients: readonly Client[], state:
       clients: state.clients.with(i, client.crashed(current)),
       crashes: state.crashes + 1,
     };
-    return [...steps, { state: crashed }];
+    return [...steps, { state: crashed, lacksTimes: false }];
   });
 }
 
@@ -170,10 +249,11 @@ function stepsOf(theorem: CompiledTheorem, client: Client, intent: Intent, state
   const moved = (from: Whole, progress: ReturnType<Client["after"]>, event: Event): Successor => {
     if (progress.kind === "broken") throw new Error(progress.message);
     const clients = from.clients.with(me - 1, progress.state);
-    if (progress.ended === undefined || !isSeen(event.procedure)) return { state: { ...from, clients } };
+    if (progress.ended === undefined || !isSeen(event.procedure))
+      return { state: { ...from, clients }, lacksTimes: false };
     const { procedure, call } = event;
     const history = [...from.history, { me, procedure, call, answer: progress.ended }];
-    return { state: { ...from, clients, history } };
+    return { state: { ...from, clients, history }, lacksTimes: false };
   };
   if (intent.kind === "broken") throw new Error(intent.message);
   if (intent.kind === "call") {
@@ -182,36 +262,47 @@ function stepsOf(theorem: CompiledTheorem, client: Client, intent: Intent, state
     const history = isSeen(procedure) ? [...state.history, event] : state.history;
     return [moved({ ...state, history }, intent.progress, event)];
   }
-  return outcomes(theorem, me, intent.request, state).map(({ ado, answer, isLost }) => {
-    const { request, from } = intent;
-    const objects = state.objects.with(request.object, { ...state.objects[request.object]!, ado });
-    const lost = state.lost + (isLost ? 1 : 0);
-    return moved({ ...state, objects, lost }, client.after(intent, answer), { me, ...from });
-  });
+  return outcomes(theorem, me, intent.request, state).map(
+    ({ ado, answer, isLost, isFailure, lacksTimes = false }) => {
+      const { request, from } = intent;
+      const objects = state.objects.with(request.object, { ...state.objects[request.object]!, ado });
+      const lost = state.lost + (isLost ? 1 : 0);
+      const fails = state.fails + (isFailure && theorem.bounds.fails !== undefined ? 1 : 0);
+      const after = moved({ ...state, objects, lost, fails }, client.after(intent, answer), { me, ...from });
+      return { ...after, lacksTimes };
+    },
+  );
 }
 
-function outcomes(
-  theorem: CompiledTheorem,
-  me: number,
-  request: Request,
-  state: Whole,
-): { ado: Ado21; answer: Value; isLost?: boolean }[] {
+interface Outcome {
+  readonly ado: Ado21;
+  readonly answer: Value;
+  readonly isLost?: boolean;
+  /** Whether it is one of the failures that a theorem may bound. */
+  readonly isFailure?: boolean;
+  readonly lacksTimes?: boolean;
+}
+
+function outcomes(theorem: CompiledTheorem, me: number, request: Request, state: Whole): Outcome[] {
   const { bounds } = theorem;
+  const mayFail = state.fails < (bounds.fails ?? Infinity);
   const { ado } = state.objects[request.object]!;
   const same = { ado, answer: fail };
   switch (request.kind) {
     case "pull": {
+      const next = (ado.owners.at(-1)?.[0] ?? 0) + 1;
       const won = openTimes(ado, bounds.times!).flatMap((time) =>
-        places(ado).flatMap((at) => {
+        places(ado).flatMap((at): Outcome[] => {
           const after = pull(ado, me, time, at);
-          return after === undefined
-            ? []
-            : [{ ado: after, answer: stateAt(theorem, state, request.object, at) }];
+          if (after === undefined) return [];
+          const answer = stateAt(theorem, state, request.object, at);
+          return [{ ado: after, answer, isFailure: time > next }];
         }),
       );
-      const next = (ado.owners.at(-1)?.[0] ?? 0) + 1;
-      const preempted = next <= bounds.times! ? preempt(ado, next) : undefined;
-      return [...won, same, ...(preempted === undefined ? [] : [{ ado: preempted, answer: fail }])];
+      if (won.length === 0) return [{ ...same, lacksTimes: true }];
+      const lost = untriedTimes(ado, bounds.times!).map((time) => preempt(ado, time)!);
+      const failed = [ado, ...lost].map((after) => ({ ado: after, answer: fail, isFailure: true }));
+      return [...won, ...failed].filter(({ isFailure }) => !isFailure || mayFail);
     }
     case "invoke": {
       const method = { ...request, me } as unknown as Method;
@@ -228,7 +319,8 @@ function outcomes(
         const lost = { ado: after, answer: fail, isLost: true };
         return [{ ado: after, answer }, ...(state.lost < bounds.lost ? [lost] : [])];
       });
-      return [...won, same];
+      if (won.length === 0) return [same];
+      return mayFail ? [...won, { ...same, isFailure: true }] : won;
     }
   }
 }

@@ -1,8 +1,8 @@
 /** For tests: programs that are known to be free of errors. */
 
-import { formatError } from "./errors.ts";
 import { readProgram } from "./read-program.ts";
-import type { TypedProgram } from "./typed.ts";
+import { formatError } from "./syntax/errors.ts";
+import type { TypedProgram } from "./types/typed.ts";
 
 /** The program that `source` spells, ready to be compiled.  @throws Error with every error as a user reads it. */
 export function typedProgram(source: string, file = "program.ado"): TypedProgram {

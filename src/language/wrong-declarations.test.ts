@@ -42,6 +42,13 @@ describe("a declaration whose word is misspelt", () => {
   });
 });
 
+it("A map that is written with its keys is told how to get them", () => {
+  const hint = "a list has the keys 0, 1, …; a method writes entries with others: `this.xs[key] := value;`";
+  expect(errorsOf('ADO X {\n  shared left : [int] := ["tea": 1];\n}\n')).toEqual([
+    ["2:32", "found `:`", hint],
+  ]);
+});
+
 describe("a brace", () => {
   const tooMany = (at: string) => [[at, "there is one `}` too many", "take it out, or open what it closes"]];
 

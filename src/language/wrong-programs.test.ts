@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { formatError } from "./errors.ts";
 import { readProgram } from "./read-program.ts";
+import { formatError } from "./syntax/errors.ts";
 
 const objects = [
   "ADO KV {",
@@ -58,22 +58,12 @@ const wrongPrograms: readonly (readonly [string, string, readonly Expected[]])[]
     [[6, 17, "a body stands in braces: `{ … }`"]],
   ],
   ["a local is declared", inMethod("var x := 1;"), [[6, 5, "locals need no declaration: write `x := …;`"]]],
-  [
-    "a string does not end",
-    inMethod('x := "abc;'),
-    [
-      [6, 10, 'close it with `"`'],
-      [6, 15, "statements end with `;`"],
-    ],
-  ],
+  ["a string does not end", inMethod('x := "abc;'), [[6, 10, 'close it with `"`']]],
   ["a comment does not end", "ADO X { }\n/* for ever", [[2, 1, "close it with `*/`"]]],
   [
     "a character means nothing",
-    inMethod("x := a # 2;"),
-    [
-      [6, 11, "statements end with `;`"],
-      [6, 12, "take them out, or put them in quotes or a comment"],
-    ],
+    inMethod("x := a @ 2;"),
+    [[6, 12, "take them out, or put them in quotes or a comment"]],
   ],
   [
     "a word of the language is taken for a name",
@@ -96,10 +86,7 @@ const wrongPrograms: readonly (readonly [string, string, readonly Expected[]])[]
   [
     "a condition assigns",
     inMethod("if (a := 1) { return 1; }"),
-    [
-      [6, 11, "a condition does not assign; equality is `==`"],
-      [6, 15, "statements end with `;`"],
-    ],
+    [[6, 11, "a condition does not assign; equality is `==`"]],
   ],
   [
     "a name is unknown",
@@ -145,7 +132,11 @@ const wrongPrograms: readonly (readonly [string, string, readonly Expected[]])[]
     inMethod('return this.count == "a";'),
     [[6, 26, "both sides of a comparison have one type"]],
   ],
-  ["a sum has a string", inMethod('return this.count + "a";'), [[6, 25, "a name has one type throughout"]]],
+  [
+    "a sum has a string",
+    inMethod('return this.count + "a";'),
+    [[6, 12, "keep the parts side by side: `(a, b)`"]],
+  ],
   ["a record lacks a field", inMethod("return Tx { ts: 1 };"), [[6, 12, "give every field a value"]]],
   [
     "a field of a record is unknown",
@@ -284,6 +275,11 @@ const wrongPrograms: readonly (readonly [string, string, readonly Expected[]])[]
     "a predicate is no truth value",
     withTheorem('theorem t: always A ts given clients = 1, each p(1, "x"), times = 1;'),
     [[16, 21, "a predicate reads `o.field` of objects, and `c.variable` of a client: `forall c: …`"]],
+  ],
+  [
+    "a predicate names a client as traces do",
+    withTheorem('theorem t: always A c1.ts == 0 given clients = 1, each p(1, "x"), times = 1;'),
+    [[16, 21, "clients are their numbers: `exists c: c == 1 && …` speaks of the first"]],
   ],
   [
     "a predicate looks at an unknown variable",

@@ -12,15 +12,22 @@ export interface CatalogEntry {
   readonly reference: ModelReference;
   /** Runs of the pinned suite. */
   readonly pinned?: readonly PinnedRun[];
+  /** Whether its system has to be compiled from C. Such a mutant is tried only when it is asked for. */
+  readonly needsCompiler?: boolean;
   readonly mutant?: Mutant;
   /** What comes of programs that are to run over the protocol. */
   readonly over?: Over;
 }
 
-/** Bounds and fault budgets of a run; what is not said is at the model's default. */
+/** Gives the models that are known by name, or at least the one that `name` names. It is called only when models are needed. */
+export type LoadCatalog = (name?: string) => Promise<readonly CatalogEntry[]>;
+
+/** Bounds and fault budgets of a run, and how it is searched; what is not said is at the model's default. */
 export interface PinnedRun {
   readonly bounds?: { readonly [name: string]: number };
   readonly faults?: { readonly [name: string]: number };
+  /** What reduces the search where nobody says otherwise: without it, it would take long. */
+  readonly reduce?: "symmetry";
 }
 
 /** A variation of a model with one defect: it shows whether the checker would notice, and at which bounds. */

@@ -4,13 +4,16 @@ import { kindOf, noField } from "../schema/type.ts";
 import type { Action, Bound, Fault, Model, System } from "./model.ts";
 import type { Property } from "./property.ts";
 
-const KINDS: readonly Property<unknown>["kind"][] = ["always", "atEnd", "sometimes", "step", "refines"];
+const KINDS: readonly Property<unknown>["kind"][] = [
+  ...(["always", "atEnd", "sometimes", "step", "refines"] as const),
+  ...(["eventually", "leadsTo", "infinitelyOften", "stable"] as const),
+];
 
 type Names<T> = readonly (keyof T & string)[];
 
-const ACTION: Names<Action<unknown>> = ["parameters", "body", "mayBeAbsent"];
-const FAULT: Names<Fault<unknown>> = [...ACTION, "budget"];
-const BOUND: Names<Bound> = ["default", "min", "max", "about"];
+const FAULT: Names<Fault<unknown>> = ["parameters", "body", "mayBeAbsent", "tells", "budget"];
+const ACTION: Names<Action<unknown>> = ["parameters", "body", "mayBeAbsent", "tells", "fair", "per"];
+const BOUND: Names<Bound> = ["default", "min", "max", "about", "simulated", "givenBy", "runsOut"];
 const SYSTEM: Names<System<unknown>> = [
   "state",
   "init",
@@ -18,6 +21,10 @@ const SYSTEM: Names<System<unknown>> = [
   "faults",
   "properties",
   "extraProperties",
+  "objects",
+  "account",
+  "cost",
+  "isPure",
 ];
 const MODEL: Names<Model> = [
   "name",
@@ -26,6 +33,7 @@ const MODEL: Names<Model> = [
   "expected",
   "composes",
   "asymmetry",
+  "whole",
   "bounds",
   "system",
 ];
@@ -49,9 +57,12 @@ export function checkDeclarations(declared: Model, system: System<unknown> | und
     const { parameters, body } = declaration;
     if (word === "action" && "budget" in declaration)
       refuse(model, `${name} is a fault: put it under faults`);
+    if (word === "fault" && "fair" in declaration)
+      refuse(model, `${name} cannot be fair: a fault never has to happen`);
     requireKnown(model, name, declaration, word === "action" ? ACTION : FAULT);
     if (typeof parameters !== "object" || typeof body !== "function")
       refuse(model, `${name} needs parameters, if only {}, and a body: write ${word}({}, (s) => { … })`);
+    checkFairness(model, name, declaration as Action<unknown>);
   };
   if (init !== undefined) check("init", "action", init);
   for (const [name, action] of Object.entries(actions)) check(`action ${name}`, "action", action);
@@ -76,6 +87,21 @@ export function checkDeclarations(declared: Model, system: System<unknown> | und
         `property ${name}: ${unseen} is an outcome, which changes nothing: it cannot be among the witnesses`,
       );
   }
+}
+
+function checkFairness(model: string, name: string, { fair, per, parameters }: Action<unknown>): void {
+  if (![undefined, "weak", "strong"].includes(fair))
+    refuse(model, `${name}: fair is ${JSON.stringify(fair)}: write "weak" or "strong", or leave it out`);
+  if (per === undefined) return;
+  if (fair === undefined)
+    refuse(model, `${name}: per says for what the action is fair: write fair: "weak" or "strong" beside it`);
+  const names = Object.keys(parameters);
+  const stray = Array.isArray(per) ? per.find((parameter) => !names.includes(parameter)) : String(per);
+  if (stray !== undefined)
+    refuse(
+      model,
+      `${name}: per is a list of its parameters, and has ${JSON.stringify(stray)}; there are ${names.join(", ") || "none"}`,
+    );
 }
 
 function requireKnown(model: string, what: string, given: object, names: readonly string[]): void {

@@ -8,6 +8,7 @@
 import type { RecordPlace } from "../schema/record.ts";
 import type { ModelReference } from "./load.ts";
 import type { Action, Bound } from "./model.ts";
+import type { CacheTree } from "./property.ts";
 
 /** A protocol that programs can run over. */
 export interface AdoImplementation {
@@ -32,6 +33,8 @@ export interface Cluster<S> {
 
   /** A pull begins: the rounds for which the client's node may start an election now. Where there is none, the pull fails. */
   rounds(s: S, client: number): readonly number[];
+  /** Where there is none: the bound that is too small, if the client could begin a round were it larger. */
+  lacks?(s: S, client: number): string | undefined;
   startElection(s: S, client: number, round: number): void;
   isCandidate(s: S, client: number): boolean;
   /** A pull succeeds: the steps by which a candidate becomes a leader, and whose node that is. */
@@ -46,6 +49,8 @@ export interface Cluster<S> {
 
   /** The names of the committed methods in order; only predicates look at it. */
   committed(s: S): readonly string[];
+  /** The rounds and methods of the abstract object that the cluster implements, methods by name; only drawings look at it. */
+  tree?(s: S): CacheTree;
   /** The client and its node stop and lose what is volatile; the node may go on without a client. */
   crash(s: S, client: number): void;
 }

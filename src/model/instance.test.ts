@@ -181,7 +181,25 @@ test.each<[string, (words: Vocabulary<unknown>) => unknown]>([
     ({ action }) => ({ actions: { up: action({ at: [1, 2] as never }, () => {}) } }),
   ],
   [
-    "an action has no options: one with a budget is a fault(…)",
+    "parameter n of up has too many values for the action to be fair to each: choose one with few, such as a node",
+    ({ action }) => ({
+      actions: { up: action({ n: range(0, 9999) }, () => {}, { fair: "weak", per: ["n"] }) },
+    }),
+  ],
+  [
+    'up: per is a list of its parameters, and has "at"; there are none',
+    ({ action }) => ({ actions: { up: { ...action({}, () => {}), fair: "weak", per: ["at"] } } }),
+  ],
+  [
+    'up: fair is "very": write "weak" or "strong", or leave it out',
+    ({ action }) => ({ actions: { up: { ...action({}, () => {}), fair: "very" as never } } }),
+  ],
+  [
+    "fault lose cannot be fair: a fault never has to happen",
+    ({ fault }) => ({ actions: {}, faults: { lose: { ...fault({}, () => {}), fair: "weak" } } }),
+  ],
+  [
+    "an action has no budget: one that has is a fault(…)",
     ({ action }) => ({
       actions: { up: (action as (...words: unknown[]) => never)({}, () => {}, { budget: 2 }) },
     }),

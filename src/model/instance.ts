@@ -1,14 +1,17 @@
 /** A model at given bounds and fault budgets: what is explored. */
 
+import { boundlessly } from "../schema/boundless.ts";
 import type { InternedType } from "../schema/interned.ts";
 import { internedIn } from "../schema/parts.ts";
 import { asDomain, type Domain } from "../schema/received.ts";
 import { part, RecordPlace } from "../schema/record.ts";
+import { type Habits, noHabits } from "../schema/replaced.ts";
 import { type Address, Allocator, type AnyType } from "../schema/type.ts";
 import { RangeType } from "../schema/values.ts";
+import type { Assignments } from "./assignments.ts";
 import { checkDeclarations } from "./declarations.ts";
-import { type Action, BoundsError, type Fault, type Model } from "./model.ts";
-import type { Property } from "./property.ts";
+import { type Action, BoundsError, type Fairness, type Fault, type Model, type System } from "./model.ts";
+import type { DrawnObject, Property } from "./property.ts";
 
 /** An action with its parameters in order; a fault counts itself in the state. */
 export interface Transition {
@@ -18,6 +21,9 @@ export interface Transition {
   readonly parameters: readonly (readonly [string, Domain<unknown>])[];
   /** Whether a complete run need not have it. */
   readonly mayBeAbsent: boolean;
+  /** What runs owe it, for each choice of which of its parameters. */
+  readonly fairness: { readonly kind: Fairness; readonly per: readonly string[] } | undefined;
+  readonly tells: ((choice: unknown) => readonly string[]) | undefined;
   body(state: unknown, choice: unknown): boolean | undefined | void;
 }
 
@@ -39,10 +45,25 @@ export interface Instance {
   readonly properties: readonly (readonly [string, Property<unknown>])[];
   /** Names of the properties that are checked unless others are asked for. */
   readonly defaultProperties: readonly string[];
+  /** The abstract objects in a state, for drawings; none where the model does not tell. */
+  drawObjects(state: unknown): readonly DrawnObject[];
+  /** What bodies were seen to do, for which drafts have to be made. */
+  readonly habits: Habits;
+  readonly isPure: boolean;
+  readonly account: System<unknown>["account"];
+  readonly cost: System<unknown>["cost"];
+}
+
+/** The instance with all steps, where its model leaves out some. */
+export function wholeOf({ model, bounds, budgets }: Instance): Instance | undefined {
+  return model.whole && instantiate(model.whole(), bounds, budgets);
 }
 
 /** A state is copied for every step. */
 const MOST_WORDS = 2 ** 16;
+
+/** Choices of parameters that an action can be fair to, each by itself. */
+const MOST_OWED = 1024;
 
 /** The name of the field of the state that counts faults. */
 const SPENT = "spent";
@@ -59,9 +80,61 @@ export function instantiate(
   faults: { readonly [name: string]: number } = {},
 ): Instance {
   const chosen = chooseBounds(model, bounds);
-  const system = model.system(chosen);
+  const system = model.system(chosen, faults);
   checkDeclarations(model, system);
   const budgets = chooseBudgets(model, system.faults ?? {}, faults);
+  const instance = build(model, { chosen, system, budgets }, layOut);
+  if (instance.words > MOST_WORDS) {
+    throw new BoundsError(
+      `${model.name}: a state takes ${instance.words} words of 32 bits, and ${MOST_WORDS} are the most: choose smaller bounds`,
+    );
+  }
+  return instance;
+}
+
+/** More faults than any log has. */
+const ANY_NUMBER = 1_000_000_000;
+
+/**
+ * Builds a model to be run on plain data alone, as large as a real system: bounds can be larger than it declares, types have no
+ * limits, and every fault that is not given may occur any number of times.
+ * @throws BoundsError for a bound or fault that the model does not have, or one that is too small; RangeError for a broken model
+ */
+export function instantiatePlainly(
+  model: Model,
+  bounds: { readonly [name: string]: number } = {},
+  faults: { readonly [name: string]: number } = {},
+): Instance {
+  return boundlessly(() => {
+    const chosen = chooseBounds(model, bounds, Number.MAX_SAFE_INTEGER);
+    const system = model.system(chosen);
+    checkDeclarations(model, system);
+    const any = Object.fromEntries(Object.keys(system.faults ?? {}).map((name) => [name, ANY_NUMBER]));
+    const budgets = chooseBudgets(model, system.faults ?? {}, { ...any, ...faults }, ANY_NUMBER);
+    return build(model, { chosen, system, budgets }, () => ({ address: {}, words: 0, isTiny: false }));
+  });
+}
+
+/** Whether only {@link instantiatePlainly} can build a model so. */
+export function isPlainOnly(
+  model: Model,
+  { bounds, faults }: { readonly bounds: Assignments; readonly faults: Assignments },
+): boolean {
+  const isLarge = ([name, value]: [string, number]): boolean => value > (model.bounds[name]?.max ?? value);
+  return Object.entries(bounds).some(isLarge) || Object.values(faults).some((budget) => budget > MOST_BUDGET);
+}
+
+interface Chosen {
+  readonly chosen: { readonly [name: string]: number };
+  readonly system: System<unknown>;
+  readonly budgets: { readonly [fault: string]: number };
+}
+
+function build(
+  model: Model,
+  { chosen, system, budgets }: Chosen,
+  layOut: (root: Instance["root"]) => Pick<Instance, "address" | "words" | "isTiny">,
+): Instance {
   const possible = Object.entries(budgets).filter(([, budget]) => budget > 0);
   const spent = Object.fromEntries(possible.map(([name, budget]) => [name, new RangeType(0, budget)]));
   const fields = Object.fromEntries(system.state.fields);
@@ -85,12 +158,12 @@ export function instantiate(
     transitions,
     properties: Object.entries({ ...system.properties, ...system.extraProperties }),
     defaultProperties: Object.keys(system.properties ?? {}),
+    drawObjects: (state) => system.objects?.(state) ?? [],
+    habits: noHabits(),
+    account: system.account,
+    cost: system.cost,
+    isPure: system.isPure === true,
   };
-  if (instance.words > MOST_WORDS) {
-    throw new BoundsError(
-      `${model.name}: a state takes ${instance.words} words of 32 bits, and ${MOST_WORDS} are the most: choose smaller bounds`,
-    );
-  }
   checkParameters(instance);
   return instance;
 }
@@ -113,13 +186,16 @@ export function pack({ root, address, words }: Instance, state: object): Int32Ar
 }
 
 /**
- * Which of two packed states comes first when one of several is to be reported: by their words, or by their plain values
- * where numbers depend on which worker came first.
+ * Which of two packed states comes first when one of several is to be reported: by what they cost, then by their words, or by
+ * their plain values where numbers depend on which worker came first.
  */
 export function compareStates(instance: Instance, a: Int32Array, b: Int32Array): number {
-  if (internedTypes(instance).length > 0) {
-    const [textA, textB] = [a, b].map((words) => JSON.stringify(instance.root.load(words, instance.address)));
-    return textA! < textB! ? -1 : textA === textB ? 0 : 1;
+  const { root, address, cost } = instance;
+  if (cost !== undefined || internedTypes(instance).length > 0) {
+    const [one, other] = [root.load(a, address), root.load(b, address)];
+    const difference = cost === undefined ? 0 : cost(one) - cost(other);
+    const [textA, textB] = [JSON.stringify(one), JSON.stringify(other)];
+    return difference || (textA < textB ? -1 : textA === textB ? 0 : 1);
   }
   for (let i = 0; i < a.length; i++) {
     if (a[i] !== b[i]) return (a[i]! >>> 0) - (b[i]! >>> 0);
@@ -143,9 +219,15 @@ export function locate({ root, address }: Instance, within: AnyType): Address | 
 
 /** @throws RangeError if a parameter is drawn from something that is not in the state, or there more than once. */
 function checkParameters(instance: Instance): void {
-  for (const { name, parameters } of [instance.init, ...instance.transitions]) {
-    for (const [parameter, { within }] of parameters) {
+  for (const { name, parameters, fairness } of [instance.init, ...instance.transitions]) {
+    let owed = 1;
+    for (const [parameter, { within, numbering }] of parameters) {
       const where = `${instance.model.name}: parameter ${parameter} of ${name}`;
+      if (fairness?.per.includes(parameter)) owed *= numbering?.count ?? Infinity;
+      if (owed > MOST_OWED)
+        throw new RangeError(
+          `${where} has too many values for the action to be fair to each: choose one with few, such as a node`,
+        );
       if (!/^[a-z_]\w*$/i.test(parameter)) throw new RangeError(`${where} has no proper name`);
       const fields = within === undefined ? 1 : occurrences(instance.root, within);
       const what = `${where} is drawn from a set or network`;
@@ -171,11 +253,27 @@ function layOut(root: RecordPlace<object, unknown>): { address: Address; words: 
   return { address: root.allocate(space), words: space.words, isTiny: false };
 }
 
-function transition(name: string, { parameters, body, mayBeAbsent = false }: Action<unknown>): Transition {
+function transition(name: string, action: Action<unknown>): Transition {
+  const {
+    parameters,
+    body,
+    mayBeAbsent = false,
+    tells,
+    fair,
+    per = [],
+  } = action as Action<unknown> & Pick<Transition, "tells">;
   const domains = Object.entries(parameters).map(
     ([parameter, domain]) => [parameter, asDomain(domain, `parameter ${parameter} of ${name}`)] as const,
   );
-  return { name, budget: undefined, parameters: domains, mayBeAbsent, body: body as Transition["body"] };
+  return {
+    name,
+    budget: undefined,
+    parameters: domains,
+    mayBeAbsent,
+    tells,
+    fairness: fair && { kind: fair, per },
+    body: body as Transition["body"],
+  };
 }
 
 function faultTransition(name: string, fault: Fault<unknown>, budget: number): Transition {
@@ -192,17 +290,23 @@ function faultTransition(name: string, fault: Fault<unknown>, budget: number): T
   };
 }
 
-function chooseBounds(model: Model, bounds: { readonly [name: string]: number }): { [name: string]: number } {
+/** @param most what a bound can be besides what the model declares */
+function chooseBounds(
+  model: Model,
+  bounds: { readonly [name: string]: number },
+  most = 0,
+): { [name: string]: number } {
   for (const [name, value] of Object.entries(bounds)) {
     const bound = Object.hasOwn(model.bounds, name) ? model.bounds[name] : undefined;
     if (bound === undefined) {
       const known = Object.keys(model.bounds).join(", ") || "none";
       throw new BoundsError(`${model.name} has no bound "${name}"; its bounds: ${known}`);
     }
-    if (!Number.isInteger(value) || value < bound.min || value > bound.max) {
+    if (!Number.isInteger(value) || value < bound.min || value > Math.max(bound.max, most)) {
+      const elsewhere = bound.givenBy === undefined ? "" : `: change it in ${bound.givenBy}`;
       const wrong =
         bound.min === bound.max
-          ? `${name} can only be ${bound.min}, not ${value}`
+          ? `${name} can only be ${bound.min}, not ${value}${elsewhere}`
           : `${name}=${value} is not an integer in ${bound.min}..${bound.max}`;
       throw new BoundsError(`${model.name}: ${wrong}`);
     }
@@ -217,6 +321,7 @@ function chooseBudgets(
   model: Model,
   known: { readonly [name: string]: Fault<never> },
   faults: { readonly [name: string]: number },
+  most = MOST_BUDGET,
 ): { [name: string]: number } {
   const unknown = Object.keys(faults).find((name) => !Object.hasOwn(known, name));
   if (unknown !== undefined) {
@@ -226,8 +331,8 @@ function chooseBudgets(
   }
   const budgets = Object.entries(known).map(([name, { budget }]) => [name, faults[name] ?? budget] as const);
   for (const [name, budget] of budgets) {
-    if (!Number.isInteger(budget) || budget < 0 || budget > MOST_BUDGET)
-      throw new BoundsError(`${model.name}: fault ${name}=${budget} is not an integer in 0..${MOST_BUDGET}`);
+    if (!Number.isInteger(budget) || budget < 0 || budget > most)
+      throw new BoundsError(`${model.name}: fault ${name}=${budget} is not an integer in 0..${most}`);
   }
   return Object.fromEntries(budgets);
 }

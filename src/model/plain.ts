@@ -3,10 +3,12 @@
  * are run again here before anyone sees them, and tests compare it with the packed implementation.
  */
 
-import { strayRead } from "../schema/array.ts";
+import { attentive, type Reading } from "../schema/attentive.ts";
 import type { Domain } from "../schema/received.ts";
 import { RecordPlace } from "../schema/record.ts";
-import type { AnyType } from "../schema/type.ts";
+import { isSame } from "../schema/same.ts";
+import { strictValues } from "../schema/strict-values.ts";
+import { type AnyType, Misread } from "../schema/type.ts";
 import { choosing } from "../schema/unit.ts";
 import type { Instance, Transition } from "./instance.ts";
 import { thrownText } from "./thrown.ts";
@@ -39,7 +41,7 @@ export class ActionError extends Error {
 
 /** Whether two plain states are equal. */
 export function isSameState(a: object, b: object): boolean {
-  return JSON.stringify(a) === JSON.stringify(b);
+  return isSame(a, b);
 }
 
 /** The first states, in the order of the choices of `init`; no more than `most` of them. */
@@ -52,7 +54,7 @@ export function initialStates(instance: Instance, most = Infinity): object[] {
 
 /** Every enabled step of a state, those that change nothing included, in the order of actions and choices. */
 export function* steps(instance: Instance, state: object): Generator<PlainStep> {
-  const stage = new Stage(instance);
+  const stage = stageOf(instance);
   for (const transition of instance.transitions) yield* runAll(stage, transition, state);
 }
 
@@ -73,11 +75,11 @@ export function stepsOf(
   state: object,
   onTry?: (label: StepLabel) => void,
 ): Generator<PlainStep> {
-  return runAll(new Stage(instance), transition, state, onTry);
+  return runAll(stageOf(instance), transition, state, onTry);
 }
 
 /** A draft of a plain state: what a property or a body is given. `slot` ends up holding what was written. */
-export function draftOf(instance: Instance, slot: { state: object }): unknown {
+export function draftOf(instance: Pick<Instance, "root">, slot: { state: object }): unknown {
   const whole = {
     get: () => slot.state,
     set: (state: object) => {
@@ -88,23 +90,48 @@ export function draftOf(instance: Instance, slot: { state: object }): unknown {
 }
 
 /** One draft for many states, since making one takes longer than running a body on it. */
-class Stage {
+export class Stage {
   readonly root: Instance["root"];
   /** What the draft shows, and what was written to it. */
   state: object;
+  #shown: object;
   readonly #draft: unknown;
 
-  constructor(instance: Instance) {
+  /** @param reading where it is given, what misreads the state throws. */
+  constructor(instance: Instance, reading?: Reading) {
     this.root = instance.root;
-    this.state = instance.root.initial;
-    this.#draft = draftOf(instance, this);
+    this.state = this.#shown = instance.root.initial;
+    const draft = draftOf(instance, this);
+    this.#draft = reading ? attentive(instance.root, draft, reading) : draft;
+  }
+
+  /** What made a body throw `cause` in the state at hand, as far as it misread that. */
+  reason(transition: Transition, choice: StepLabel["choice"], cause: unknown): unknown {
+    if (!(cause instanceof TypeError)) return cause;
+    const reading: Reading = {};
+    try {
+      const draft = attentive(this.root, draftOf(this, { state: this.#shown }), reading);
+      transition.body(draft, strictValues(this.root).within(choice));
+    } catch (again) {
+      if (again instanceof Misread) return again;
+    }
+    return reading.stray ?? cause;
   }
 
   /** The draft, of `state` from now on. */
   show(state: object): unknown {
-    this.state = state;
+    this.state = this.#shown = state;
     return this.#draft;
   }
+}
+
+const stages = new WeakMap<Instance, Stage>();
+
+/** The stage of an instance: whoever uses it first shows a state. */
+function stageOf(instance: Instance): Stage {
+  const stage = stages.get(instance) ?? new Stage(instance);
+  stages.set(instance, stage);
+  return stage;
 }
 
 /** A choice of an action's parameters, with what becomes of the state; `undefined` where the action is not enabled. */
@@ -115,7 +142,7 @@ export interface Attempt {
 
 /** Every choice of the parameters of an action in a state, in order. */
 export function* attempts(instance: Instance, state: object, transition: Transition): Generator<Attempt> {
-  const stage = new Stage(instance);
+  const stage = stageOf(instance);
   for (const { choice, after } of tryAll(stage, transition, state))
     yield { label: labelOf(transition, choice), after };
 }
@@ -126,7 +153,7 @@ export function openChoices(
   state: object,
   { name: action, parameters }: Transition,
 ): [string, string[]][] {
-  const stage = new Stage(instance);
+  const stage = stageOf(instance);
   return parameters.map(([name, domain]) => [
     name,
     [...choices(stage, { name: action, parameters: [[name, domain]] }, state)].map((choice) =>
@@ -155,25 +182,34 @@ function* tryAll(
   for (const choice of choices(stage, transition, state)) {
     onTry?.(labelOf(transition, choice));
     let enabled: unknown;
-    strayRead.last = undefined;
     try {
       enabled = transition.body(stage.show(state), choice);
       if (enabled instanceof Promise) throw new TypeError("a body cannot be async");
     } catch (cause) {
-      const reason = cause instanceof TypeError ? (strayRead.last ?? cause) : cause;
-      throw new ActionError(labelOf(transition, choice), state, reason);
+      throw new ActionError(labelOf(transition, choice), state, stage.reason(transition, choice, cause));
     }
     yield { choice, after: enabled === false ? undefined : stage.state };
   }
 }
 
-function labelOf(transition: Transition, choice: { readonly [parameter: string]: unknown }): StepLabel {
-  const shown = transition.parameters.map(([name, domain]) => `${name}: ${domain.print(choice[name])}`);
-  return { action: transition.name, choice, text: `${transition.name}(${shown.join(", ")})` };
+export function labelOf(
+  transition: Transition,
+  choice: { readonly [parameter: string]: unknown },
+): StepLabel {
+  return {
+    action: transition.name,
+    choice,
+    // Most steps are never printed, and the message that one receives can be long.
+    get text() {
+      const shown = transition.parameters.map(([name, domain]) => `${name}: ${domain.print(choice[name])}`);
+      return `${transition.name}(${shown.join(", ")})`;
+    },
+  };
 }
 
-function* choices(
-  stage: Stage,
+/** Every choice of the parameters of an action in a state. */
+export function* choices(
+  stage: Pick<Stage, "root" | "state" | "show">,
   { name: action, parameters }: Pick<Transition, "name" | "parameters">,
   state: object,
 ): Generator<StepLabel["choice"]> {
@@ -191,13 +227,13 @@ function* choices(
 
 /** @throws ActionError, since what a parameter can be may be up to the model */
 function valuesOf(
-  stage: Stage,
+  stage: Pick<Stage, "root" | "state" | "show">,
   action: string,
   name: string,
   domain: Domain<unknown>,
   state: object,
 ): readonly unknown[] {
-  const current = domain.within === undefined ? undefined : find(stage.root, state, domain.within);
+  const current = domain.within === undefined ? undefined : partWithin(stage.root, state, domain.within);
   try {
     const values = domain.choices(current, stage.show(state));
     if (stage.state !== state) choosing();
@@ -208,11 +244,11 @@ function valuesOf(
 }
 
 /** The plain value of the part `within` of a state. */
-function find(type: AnyType, value: unknown, within: AnyType): unknown {
+export function partWithin(type: AnyType, value: unknown, within: AnyType): unknown {
   if (type === within) return value;
   if (!(type instanceof RecordPlace)) return undefined;
   for (const [name, field] of type.fields) {
-    const found = find(field, (value as { [name: string]: unknown })[name], within);
+    const found = partWithin(field, (value as { [name: string]: unknown })[name], within);
     if (found !== undefined) return found;
   }
   return undefined;

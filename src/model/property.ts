@@ -71,6 +71,15 @@ export interface CacheTree {
   readonly answers: readonly string[];
 }
 
+/** One of several abstract objects in a state, as a drawing has it. */
+export interface DrawnObject {
+  readonly name: string;
+  /** Who owns its latest round, if anybody does. */
+  readonly owner: string | null;
+  /** What is not committed. Its log may be told by the state that it comes to. */
+  readonly tree: CacheTree;
+}
+
 export interface DrawnCache {
   readonly id: string;
   /** What it stands on: a cache, perhaps one that is not there; `null` for the empty log. */
@@ -80,7 +89,7 @@ export interface DrawnCache {
   readonly round: number;
   /** The owner of the round. */
   readonly owner: string;
-  /** The method as printed; empty for an election. */
+  /** The method as printed; empty for an election, unless its round has no number: then what it is called. */
   readonly label: string;
   readonly isCommitted: boolean;
 }
@@ -128,9 +137,50 @@ export interface Refines<D, A> {
   view(state: D): A;
 }
 
-/** What is asked of the states, steps and ends of a model with drafts `D`; made by the words that `system` gives. */
-// biome-ignore lint/suspicious/noExplicitAny: each property has a view of its own, which nobody else looks into
-export type Property<D> = Always<D> | AtEnd<D> | Sometimes<D> | Step<D> | Refines<D, any>;
+/** Holds if the test does in some state of every fair run. */
+export interface Eventually<D> {
+  readonly kind: "eventually";
+  test(state: D): Answer;
+}
+
+/** Holds if in every fair run each state that passes `from` is, or is followed by, one that passes the test. */
+export interface LeadsTo<D> {
+  readonly kind: "leadsTo";
+  from(state: D): Answer;
+  test(state: D): Answer;
+}
+
+/** Holds if the test does again and again, for ever, in every fair run. */
+export interface InfinitelyOften<D> {
+  readonly kind: "infinitelyOften";
+  test(state: D): Answer;
+}
+
+/** Holds if in every fair run there comes a state from which on the test always holds. */
+export interface Stable<D> {
+  readonly kind: "stable";
+  test(state: D): Answer;
+}
+
+/** What is asked of whole runs, which never end: where nothing happens any more, the last state lasts. */
+export type RunProperty<D> = Eventually<D> | LeadsTo<D> | InfinitelyOften<D> | Stable<D>;
+
+/** What is asked of the states, steps, ends and runs of a model with drafts `D`; made by the words that `system` gives. */
+export type Property<D> =
+  | Always<D>
+  | AtEnd<D>
+  | Sometimes<D>
+  | Step<D>
+  // biome-ignore lint/suspicious/noExplicitAny: each property has a view of its own, which nobody else looks into
+  | Refines<D, any>
+  | RunProperty<D>;
+
+/** A property that a state, or a step to it, can violate by itself. */
+export type StepProperty<D> = Exclude<Property<D>, Sometimes<D> | RunProperty<D>>;
+
+export function isOfRuns<D>(property: Property<D>): property is RunProperty<D> {
+  return ["eventually", "leadsTo", "infinitelyOften", "stable"].includes(property.kind);
+}
 
 /** What a property is to be witnessed by: itself, or remarkable events as `property/event`. */
 export function witnessesOf(name: string, property: Property<unknown>): string[] {

@@ -4,7 +4,7 @@ import type { Path } from "../explore/trace.ts";
 import { assignmentsText } from "../model/assignments.ts";
 import type { Instance } from "../model/instance.ts";
 import { ActionError, draftOf, initialStates, isSameState, type PlainStep, stepsOf } from "../model/plain.ts";
-import { isWitness, type Property } from "../model/property.ts";
+import { isFine, isOfRuns, isWitness, type Property } from "../model/property.ts";
 import { thrownText } from "../model/thrown.ts";
 import { plural } from "../report/figures.ts";
 import { refusalLines } from "../report/replay-text.ts";
@@ -191,7 +191,14 @@ export class Explorer {
         ? { tone: "good", text: `${watched} is witnessed` }
         : { tone: "plain", text: `${watched} is not witnessed here` };
     }
+    if (isOfRuns(property)) {
+      const isMet = isFine(property.test(draftOf(this.#instance, { state: arrival.after })));
+      return {
+        tone: "plain",
+        text: `${watched}, which whole runs have to meet, is ${isMet ? "" : "not "}met here`,
+      };
+    }
     const why = violationAt(this.#instance, property, arrival);
-    return why === undefined ? { tone: "good", text: `${watched} holds` } : { tone: "bad", text: why };
+    return why === undefined ? { tone: "good", text: `${watched}: holds here` } : { tone: "bad", text: why };
   }
 }

@@ -1,5 +1,6 @@
 /** What a page is given when it is written, and what the explorer answers later: plain data, the contract of both sides. */
 
+import type { StoredTrace } from "../trace/stored-trace.ts";
 import type { DocumentedTrace, TraceDocument } from "../trace/trace-document.ts";
 
 /** The element that holds the data of a page, as JSON. */
@@ -7,8 +8,10 @@ export const DATA_ID = "muchado-data";
 
 /** Traces to look at, the first of them first; where there are none, what is said of the runs. */
 export interface TracePage {
-  readonly traces: readonly TraceDocument[];
+  readonly traces: readonly StoredTrace[];
   readonly answer: string;
+  /** What the runs of the traces did not decide, a line for each. */
+  readonly undecided: readonly string[];
 }
 
 /** A model to walk through. */
@@ -29,7 +32,7 @@ export type Way = readonly number[];
 /** What a property says of a step and of the state it leads to. */
 export interface Mark {
   /** `plain` where something that should happen sometimes has not. */
-  readonly tone: "good" | "bad" | "plain";
+  readonly tone: "good" | "bad" | "plain" | "loop";
   readonly text: string;
 }
 

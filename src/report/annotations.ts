@@ -38,7 +38,8 @@ function annotation(complaint: Complaint, { outcome, sources }: PipelineReport):
     run === null ? null : outcome.runs[run]!.properties.find(({ name }) => name === property)?.trace;
   const last = trace?.steps.at(-1);
   const place: Partial<Place> =
-    (last && source?.actions[last.action]) ?? (source?.file ? { file: source.file } : {});
+    (last && source?.actions[last.action]) ??
+    (source?.file ? { file: source.file, ...(source.line !== undefined && { line: source.line }) } : {});
   const steps = trace?.steps.map(({ label }, i) => `${i + 1}  ${label}`) ?? [];
   const repeat = run === null ? [] : [`repeat: ${outcome.runs[run]!.repeat}`];
   const text = [property === null ? message : `${property}: ${message}`, ...steps, ...repeat];

@@ -1,7 +1,7 @@
 /**
  * A trace in the Informal Trace Format of Apalache (ADR-015), which Quint, its viewer and test generators read. Fields of
  * the state are its variables, nodes and names are strings, and a value that may be missing is a variant, `Some` or
- * `None`. What a step did stands in the `#meta` of its state.
+ * `None`. What a step did stands in the `#meta` of its state. Of a run that goes round, `loop` is the state that follows the last.
  */
 
 import type { Shape } from "../schema/shape.ts";
@@ -43,6 +43,7 @@ export function itfText(document: TraceDocument): string {
     },
     vars: fields.map(([name]) => name),
     states,
+    ...(trace.loop && { loop: Math.min(trace.loop.from + 1, steps.length) }),
   };
   return `${JSON.stringify(itf, null, 1)}\n`;
 }

@@ -13,6 +13,8 @@ export function mermaidText(document: TraceDocument): string {
   const at = new Map(lanes.map(({ x }, i) => [x, `p${i}`]));
   const arriving = groupedBy(arrows, ({ kind, endsAt }) => (kind === "waiting" ? undefined : endsAt));
   const waiting = groupedBy(arrows, ({ kind, sentAt }) => (kind === "waiting" ? sentAt : undefined));
+  const { loop } = trace;
+  const hasLoop = loop !== undefined && loop.from < trace.steps.length;
   const steps = trace.steps.flatMap(({ label, isFault, nodes }, i) => {
     const step = i + 1;
     const actor = participants.get(nodes[0] ?? null)!;
@@ -22,11 +24,13 @@ export function mermaidText(document: TraceDocument): string {
       ...(step === trace.steps.length && property.why !== null ? [`✗ ${property.why}`] : []),
     ];
     return [
+      ...(hasLoop && loop.from === i ? ["loop for ever"] : []),
       ...(arriving.get(step) ?? []).map(
         ({ kind, from, to, message }) =>
           `${at.get(from.x)}${kind === "lost" ? "-x" : "->>"}${at.get(to.x)}: ${escaped(message)}`,
       ),
       `Note over ${actor}: ${notes.map(escaped).join("<br/>")}`,
+      ...(hasLoop && step === trace.steps.length ? ["end"] : []),
     ];
   });
   const lines = [

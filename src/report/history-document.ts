@@ -48,7 +48,11 @@ export function historyDocument(answer: HistoryAnswer): string {
       isShortest: explanation.isShortest,
       operations: explanation.operations,
       attempts: explanation.attempts,
+      hasUnwritten: explanation.unwritten !== undefined,
+      failed: explanation.failed,
+      initial: explanation.initial,
     },
+    progress: judgement.progress,
     repeat,
   };
   return `${JSON.stringify(document, (_, value: Value) => (typeof value === "bigint" ? String(value) : value), 2)}\n`;

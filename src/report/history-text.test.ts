@@ -44,7 +44,7 @@ const hard = [
   ...Array.from({ length: 12 }, (_, i) => `w${i} ok write`),
   ...Array.from({ length: 12 }, (_, i) => `c${i} invoke cas [${i},${i + 1}]`),
   ...Array.from({ length: 12 }, (_, i) => `c${i} ok cas true`),
-  ...["r invoke read", "r ok read 99"],
+  ...["r invoke read", "r ok read 5"],
 ];
 
 describe("the text of an answer", () => {
@@ -95,6 +95,22 @@ describe("the text of an answer", () => {
     for (const line of lines) {
       if (line.trim().includes(" ")) expect(line.length).toBeLessThanOrEqual(width);
     }
+  });
+
+  test("names the call recorded as failed that may have written what was read", () => {
+    const text = textOf(
+      answerTo(["a invoke write 7", "a fail write 7", "b invoke read", "b ok read 7"]),
+      200,
+    );
+    expect(text).toContain(
+      "  Line 1 calls write(7) by a, which is recorded as failed; what may have taken effect",
+    );
+  });
+
+  test("says how far an undecided search came", () => {
+    const answered = ["x invoke write 99", "x ok write", "x invoke read", "x ok read 99"];
+    const text = textOf(answerTo([...answered, ...hard], { maxConfigurations: 100 }));
+    expect(text).toMatch(/\n {2}an order explains all answers before line \d+\n/);
   });
 
   test("says what ended a search, and that nothing is known", () => {

@@ -1,12 +1,18 @@
 /** What is to be said of a recorded history, as a person reads it: the verdict first, then why. */
 
 import { canonicalText, type Value } from "../history/value.ts";
-import type { HistoryAttempt, HistoryExplanation, JudgedOperation } from "../verdict/judge-history.ts";
+import type {
+  HistoryAttempt,
+  HistoryExplanation,
+  HistoryProgress,
+  JudgedOperation,
+} from "../verdict/judge-history.ts";
 import { count, duration, plural } from "./figures.ts";
 import { diagramLines } from "./history-diagram.ts";
 import type { HistoryAnswer } from "./history-document.ts";
 import type { Painter } from "./paint.ts";
 import { printable } from "./printable.ts";
+import { shellWord } from "./shell-word.ts";
 
 export interface HistoryTextOptions {
   /** Columns of the terminal; none where lines may be of any length. */
@@ -28,7 +34,7 @@ const STANDINGS = {
 
 /** A line with the verdict and the figures, then indented lines. */
 export function historyText(answer: HistoryAnswer, { width, paint }: HistoryTextOptions): string {
-  const room = Math.max(LEAST_WIDTH, width ?? DEFAULT_WIDTH);
+  const room = roomIn(width);
   const { judgement, file, specification, repeat } = answer;
   const standing = judgement.verdict.replace("-", " ");
   const lines = [
@@ -36,13 +42,19 @@ export function historyText(answer: HistoryAnswer, { width, paint }: HistoryText
     ...(judgement.operations.length === 0
       ? ["  there was nothing to decide: no call can have taken effect"]
       : []),
-    ...(judgement.verdict === "unknown" ? [`  ${stopped(answer)}: it may be linearizable or not`] : []),
+    ...(judgement.verdict === "unknown" ? [`  ${stopped(answer.limit)}: it may be linearizable or not`] : []),
+    ...(judgement.progress === null ? [] : wrapped(progressText(judgement.progress), room, "  ")),
     ...(judgement.explanation === null
       ? []
       : explanationLines(judgement.explanation, judgement.operations, room, paint)),
     paint.faint(`  repeat: ${printable(repeat)}`),
   ];
   return `${lines.join("\n")}\n`;
+}
+
+/** How many columns lines take. */
+export function roomIn(width: number | undefined): number {
+  return Math.max(LEAST_WIDTH, width ?? DEFAULT_WIDTH);
 }
 
 function figures({
@@ -61,7 +73,8 @@ function figures({
   ].join(", ");
 }
 
-function stopped({ limit }: HistoryAnswer): string {
+/** What ended a search. */
+export function stopped(limit: HistoryAnswer["limit"]): string {
   switch (limit) {
     case "interrupted":
       return "interrupted";
@@ -72,27 +85,57 @@ function stopped({ limit }: HistoryAnswer): string {
   }
 }
 
+function progressText({ parts, decided, line }: HistoryProgress): string {
+  const some =
+    line === null
+      ? "no order was found yet for the first answers"
+      : `an order explains all answers before line ${line}`;
+  if (parts === 1) return some;
+  return `${count(decided)} of ${count(parts)} independent parts are linearizable; of the next one, ${some}`;
+}
+
 function explanationLines(
   explanation: HistoryExplanation,
   operations: readonly JudgedOperation[],
   room: number,
   paint: Painter,
 ): string[] {
-  const { part, returning, line, isShortest, attempts } = explanation;
+  const { part, returning, line, isShortest, attempts, unwritten } = explanation;
   const whose = part === "" ? "" : ` of ${printable(part)}`;
   const rest = isShortest
     ? "without this answer, one does"
     : "whether that is so before is not known, since the search for the shortest such part was cut";
   const answered = operations[returning]!;
   const claim =
-    `No order of the calls${whose} explains their answers up to line ${line}, ` +
-    `where ${stepText(answered)} ${resultText(answered)}; ${rest}.`;
+    unwritten === undefined
+      ? `No order of the calls${whose} explains their answers up to line ${line}, ` +
+        `where ${stepText(answered)} ${resultText(answered)}; ${rest}.`
+      : `No order of the calls${whose} explains line ${line}, where ${stepText(answered)} ` +
+        `${resultText(answered)}: nobody had written ${valueText(unwritten)} by then.`;
   return [
     ...wrapped(claim, room, "  "),
     ...diagramLines(explanation, operations, room, paint),
     ...(attempts.length === 0 ? [] : ["  The orders that get furthest:"]),
     ...attempts.flatMap((attempt, i) => attemptLines(attempt, i + 1, operations, room)),
+    ...hintsOf(explanation).flatMap((hint) => wrapped(hint, room, "  ")),
   ];
+}
+
+/** What the log or the command may have got wrong. */
+function hintsOf({ failed, initial }: HistoryExplanation): string[] {
+  const hints: string[] = [];
+  if (failed !== null) {
+    const call = `${callText(failed)} by ${printable(failed.client)}`;
+    hints.push(
+      `Line ${failed.line} calls ${call}, which is recorded as failed; what may have taken effect all the same, ` +
+        "such as a request that timed out, has to end in info.",
+    );
+  }
+  if (initial !== undefined) {
+    const value = shellWord(printable(canonicalText(initial)));
+    hints.push(`If the object began with ${valueText(initial)}, say so: --initial ${value}`);
+  }
+  return hints;
 }
 
 function resultText({ result }: JudgedOperation): string {
@@ -124,7 +167,7 @@ const stepText = (operation: JudgedOperation): string =>
   `${callText(operation)} by ${printable(operation.client)}`;
 
 /** `write(1)` */
-export function callText({ method, args }: JudgedOperation): string {
+export function callText({ method, args }: Pick<JudgedOperation, "method" | "args">): string {
   return `${printable(method)}(${args.map(valueText).join(", ")})`;
 }
 
@@ -140,7 +183,7 @@ export function shortened(text: string, length: number): string {
 }
 
 /** Lines of at most `width` columns, each behind `indent`; a word that is longer stands alone. */
-function wrapped(text: string, width: number, indent: string): string[] {
+export function wrapped(text: string, width: number, indent: string): string[] {
   const lines: string[] = [];
   let line = indent;
   for (const word of text.split(" ")) {

@@ -5,7 +5,7 @@ import { fateOf, surprises, type TriedMutant } from "../gate/mutants.ts";
 import { endAt, type PropertyResult, type Run } from "../verdict/run.ts";
 import { painter } from "./paint.ts";
 import { type PipelineReport, runTitle } from "./pipeline-report.ts";
-import { runText } from "./run-text.ts";
+import { configuration, runText } from "./run-text.ts";
 import { type Element, element, xmlDocument } from "./xml.ts";
 
 /** How a case ended: nothing where it passed. */
@@ -41,6 +41,7 @@ export function junitXml({ outcome, startedAt }: PipelineReport): string {
     ...suiteOfGates(failures.filter(({ run, gate }) => run === null && gate !== "mutants")),
   ];
   const all = suites.flatMap(({ cases }) => cases);
+  const nameOf = naming();
   const totals = {
     name: "muchado",
     tests: all.length,
@@ -49,26 +50,55 @@ export function junitXml({ outcome, startedAt }: PipelineReport): string {
     time: seconds(suites.reduce((sum, suite) => sum + suite.seconds, 0)),
   };
   const timestamp = startedAt.toISOString().slice(0, 19);
-  return xmlDocument(element("testsuites", totals, ...suites.map((suite, i) => print(suite, i, timestamp))));
+  return xmlDocument(
+    element("testsuites", totals, ...suites.map((suite, i) => print(suite, { id: i, timestamp, nameOf }))),
+  );
+}
+
+/**
+ * Names the cases of a document in their order. Readers know a case by its class and name alone, so where it would share both
+ * with one before it, it is numbered.
+ */
+function naming(): (one: Case) => string {
+  const seen = new Map<string, number>();
+  return ({ classname, name }) => {
+    const key = JSON.stringify([classname, name]);
+    const number = (seen.get(key) ?? 0) + 1;
+    seen.set(key, number);
+    return number === 1 ? name : `${name} #${number}`;
+  };
+}
+
+/**
+ * The class of what is said of a target: `models/lease.ts` is `models.lease`. What stands before the last dot is a package to
+ * readers, so a name has no dots of its own.
+ */
+function classOf(target: string): string {
+  const parts = target
+    .replace(/\.(?:[cm]?[jt]s|ado)(?=:|$)/, "")
+    .split(/[/\\]/)
+    .filter((part) => !["", ".", ".."].includes(part));
+  return parts.map((part) => part.replaceAll(".", "_")).join(".");
 }
 
 function suiteOfRun(run: Run, failures: readonly GateFailure[]): Suite {
   const name = runTitle(run);
-  const { target, bounds, faults, states, transitions, depth, workers } = run;
+  const { bounds, faults, states, transitions, depth, workers } = run;
+  const classname = classOf(run.target) + configuration(run);
   const asked = run.properties.map((property): Case => {
-    return { name: property.name, classname: target, seconds: 0, end: endOf(property, run) };
+    return { name: property.name, classname, seconds: 0, end: endOf(property, run) };
   });
   const gates = [...new Set(failures.map(({ gate }) => gate))].map((gate): Case => {
     const text = failures.filter((failure) => failure.gate === gate).map(({ message }) => message);
     const end: End = { kind: "failure", type: gate, text: text.join("\n") };
-    return { name: `gate: ${gate}`, classname: target, seconds: 0, end };
+    return { name: `gate: ${gate}`, classname, seconds: 0, end };
   });
   return {
     name,
     cases: [
       {
         name: "the search was not cut short",
-        classname: target,
+        classname,
         seconds: run.seconds,
         end: endOfSearch(run),
       },
@@ -130,7 +160,7 @@ function suiteOfMutants(mutants: readonly TriedMutant[]): Suite {
     const seconds = runs.reduce((sum, { run }) => sum + run.seconds, 0);
     return {
       name: mutant.model.name,
-      classname: `mutants of ${mutant.of}`,
+      classname: `mutants of ${classOf(mutant.of)}`,
       seconds,
       end: endOfMutant(tried),
     };
@@ -164,8 +194,11 @@ function suiteOfGates(failures: readonly GateFailure[]): Suite[] {
 
 function print(
   { name, cases, seconds: time, properties, output }: Suite,
-  id: number,
-  timestamp: string,
+  {
+    id,
+    timestamp,
+    nameOf,
+  }: { readonly id: number; readonly timestamp: string; readonly nameOf: (one: Case) => string },
 ): Element {
   const counts = {
     tests: cases.length,
@@ -178,7 +211,7 @@ function print(
     "testsuite",
     { name, ...counts, time: seconds(time), timestamp, id },
     ...(pairs.length > 0 ? [element("properties", {}, ...pairs)] : []),
-    ...cases.map(printCase),
+    ...cases.map((one) => printCase({ ...one, name: nameOf(one) })),
     ...(output === undefined ? [] : [element("system-out", {}, output)]),
   );
 }

@@ -40,7 +40,12 @@ export function listDocument(catalog: readonly CatalogEntry[]): string {
   const targets = catalog.map(({ kind, model, mutant }) => ({
     name: model.name,
     kind,
-    bounds: model.bounds,
+    bounds: Object.fromEntries(
+      Object.entries<Bound>(model.bounds).map(([name, { default: standard, min, max, about }]) => [
+        name,
+        { default: standard, min, max, about },
+      ]),
+    ),
     about: model.about,
     of: mutant?.of ?? null,
   }));

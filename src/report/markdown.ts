@@ -7,8 +7,8 @@ import { mermaidText } from "./export-mermaid.ts";
 import { count, duration, plural } from "./figures.ts";
 import { painter } from "./paint.ts";
 import { type PipelineReport, runTitle } from "./pipeline-report.ts";
-import { printable } from "./printable.ts";
-import { standingOf } from "./run-text.ts";
+import { printable, printableLines } from "./printable.ts";
+import { standingOf, undecidedLines } from "./run-text.ts";
 import { traceLines } from "./trace-text.ts";
 
 export interface MarkdownOptions {
@@ -68,8 +68,9 @@ function section(complaint: Complaint, { outcome, sources }: PipelineReport): st
   const steps = trace ? traceLines(trace, { width: undefined, paint: painter(false) }) : [];
   const parts = [
     `### ${title.join(" ")}`,
-    code(message),
+    message.includes("\n") ? fenced(printableLines(message).join("\n"), "text") : code(message),
     ...diagram(source?.traces.find((document) => document.property.name === property)),
+    ...(run ? undecidedLines(run).map(code) : []),
     ...(steps.length > 0 ? [fenced(steps.join("\n"), "text")] : []),
     ...(run ? [fenced(printable(run.repeat), "sh")] : []),
   ];

@@ -10,12 +10,16 @@ export interface PipelineReport {
   /** For each run of the outcome, in its order. */
   readonly sources: readonly RunSource[];
   readonly startedAt: Date;
+  /** The file that says what is run, for complaints about nothing that is in another file. Written as those of the runs. */
+  readonly configuration: string;
 }
 
 /** Where a run's model was written, and its traces in full. */
 export interface RunSource {
-  /** From the working directory, with `/` between folders; none for a model that is not in a file below it. */
+  /** From the root of the repository, with `/` between folders; none for a model that is not in a file of it. */
   readonly file: string | undefined;
+  /** The line that is to blame, where that is none of an action: of a log. */
+  readonly line?: number;
   /** Where the bodies of its actions and faults are, as far as that is known. */
   readonly actions: { readonly [action: string]: Place };
   /** One for each property that is violated. */

@@ -1,10 +1,11 @@
 import { describe, expect, test } from "vitest";
+import type { Run } from "../verdict/run.ts";
 import { annotations } from "./annotations.ts";
 import { outcomeDocument } from "./ci-json.ts";
 import { junitXml } from "./junit.ts";
 import { markdownSummary } from "./markdown.ts";
 import { sarifLog } from "./sarif.ts";
-import { fairReport, ILL, illReport } from "./test-pipeline-reports.ts";
+import { fairReport, ILL, illReport, run } from "./test-pipeline-reports.ts";
 import { junitErrors, sarifErrors } from "./test-published-schemas.ts";
 import { schemaErrors } from "./test-schemas.ts";
 
@@ -50,25 +51,81 @@ describe("JUnit XML", () => {
   });
 });
 
+describe("the cases of JUnit XML", () => {
+  const casesOf = (runs: readonly Run[]): string[] => {
+    const xml = junitXml({ ...fairReport, outcome: { ...fairReport.outcome, runs } });
+    return [...xml.matchAll(/<testcase name="([^"]*)" classname="([^"]*)"/g)].map(
+      ([, name, classname]) => `${classname}: ${name}`,
+    );
+  };
+
+  test("are known apart by class and name, also those of one model at two bounds, or twice at the same", () => {
+    const cases = casesOf([run(), run({ bounds: { uses: 4 } }), run()]);
+    expect(cases).toContain("lamp (uses=3; faults: crash=1): lit");
+    expect(cases).toContain("lamp (uses=4; faults: crash=1): lit");
+    expect(cases).toContain("lamp (uses=3; faults: crash=1): lit #2");
+    expect(new Set(cases).size).toBe(6);
+  });
+
+  test.each([
+    ["lease.ts", "lease"],
+    ["./models/my.lease.mts:small", "models.my_lease:small"],
+    ["..\\models\\kv.ado:KV_correct", "models.kv:KV_correct"],
+  ])("have a class after their model, in which only folders are packages: %s", (target, classname) => {
+    expect(casesOf([run({ target, bounds: {}, faults: {} })])).toContain(`${classname}: lit`);
+  });
+});
+
 describe("SARIF", () => {
   interface Log {
     runs: {
+      tool: { driver: { rules: object[] } };
       results: {
         ruleId: string;
         message: { text: string };
-        locations?: object[];
+        locations: object[];
+        partialFingerprints: { primaryLocationLineHash: string };
         codeFlows?: {
           threadFlows: { id: string; locations: { executionOrder: number; location: object }[] }[];
         }[];
       }[];
     }[];
   }
-  const { results } = (JSON.parse(sarifLog(illReport)) as Log).runs[0]!;
+  const { results, tool } = (JSON.parse(sarifLog(illReport)) as Log).runs[0]!;
 
   test("has a result for each complaint, the gravest first", () => {
     expect(results.map(({ ruleId }) => ruleId)).toEqual([
       ...["failure", "violated", "counts", "certificate", "mutants", "inconclusive"],
     ]);
+  });
+
+  test("has a place for each result: where nothing else is known, the configuration", () => {
+    const uris = results.map(({ locations }) => JSON.stringify(locations));
+    expect(uris.filter((uri) => uri.includes("muchado.config.ts"))).toHaveLength(5);
+    for (const uri of uris) expect(uri).toMatch(/"region":\{"startLine":\d+,"startColumn":\d+\}/);
+  });
+
+  test("has rules that say what they mean and what is to be done", () => {
+    const text = { text: expect.stringMatching(/^[A-Z].*\.$/) };
+    const rule = expect.objectContaining({ shortDescription: text, fullDescription: text, help: text });
+    expect(tool.driver.rules).toEqual(Array(8).fill(rule));
+  });
+
+  test("knows two properties apart that one action breaks, whatever their figures are", () => {
+    const hashes = (why: string, count: number): string[] => {
+      const properties = ["one", "other"].map(
+        (name) => ({ name, kind: "always", verdict: "violated", why, trace: null }) as const,
+      );
+      const runs = [run({ verdict: "violated", properties })];
+      const failures = ["states", "depth"].map(
+        (figure) => ({ gate: "counts", run: 0, message: `${figure}: ${count}, expected 1` }) as const,
+      );
+      const log = sarifLog({ ...fairReport, outcome: { ...fairReport.outcome, runs, failures } });
+      const { results } = (JSON.parse(log) as Log).runs[0]!;
+      return results.map(({ partialFingerprints }) => partialFingerprints.primaryLocationLineHash);
+    };
+    expect(new Set(hashes("no", 2)).size).toBe(4);
+    expect(hashes("no", 2)).toEqual(hashes("not at all", 3));
   });
 
   test("tells a counterexample node by node, each step where its action is written", () => {

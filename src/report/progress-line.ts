@@ -48,6 +48,13 @@ export function progressSentence(title: string, progress: Progress, pace: Pace):
 const stillGrowing = (field: string): string => `${printable(field)} is still growing`;
 
 /** The same where nothing is known but a number. */
-export function countSentence(title: string, number: number, noun: string, seconds: number): string {
-  return `${printable(title)}: ${plural(number, noun)} in ${duration(seconds)}`;
+export function countSentence(
+  title: string,
+  number: number,
+  noun: string,
+  seconds: number,
+  workers?: number,
+): string {
+  const by = workers === undefined ? "" : ` with ${plural(workers, "worker")}`;
+  return `${printable(title)}: ${plural(number, noun)} in ${duration(seconds)}${by}`;
 }

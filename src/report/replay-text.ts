@@ -1,7 +1,7 @@
 /** What became of a trace that was run again, in words. */
 
 import type { Refusal, Replay } from "../trace/replay.ts";
-import type { TraceDocument } from "../trace/trace-document.ts";
+import { isJustRun, type TraceDocument } from "../trace/trace-document.ts";
 import { plural } from "./figures.ts";
 import type { Painter } from "./paint.ts";
 import { printable } from "./printable.ts";
@@ -16,7 +16,8 @@ export function replayText(
   { property, bounds, faults, trace }: TraceDocument,
   { target, paint }: { target: string; paint: Painter },
 ): string {
-  const isWitness = property.verdict === "holds";
+  const isRun = isJustRun({ property });
+  const isWitness = property.verdict === "holds" && !isRun;
   const all = trace.steps.length;
   const where = `${paint.strong(printable(target))}${configuration({ bounds, faults })}`;
   const name = printable(property.name);
@@ -31,10 +32,10 @@ export function replayText(
         `  ${paint.bad(name)}: ${printable(why ?? "")}`,
       );
   } else if (outcome === "holds") {
-    const what = isWitness ? "no longer a witness" : "no longer fails";
+    const what = isRun ? "can be followed" : isWitness ? "no longer a witness" : "no longer fails";
     lines.push(
       `${paint[isWitness ? "doubtful" : "good"](what)}: ${where}`,
-      `  ${all === 1 ? "its step" : `all ${all} steps`} can be taken, and ${name} ${isWitness ? "is not seen at the end" : "holds in each"}`,
+      `  ${all === 1 ? "its step" : `all ${all} steps`} can be taken, ${why === null ? `and ${name} ${isWitness ? "is not seen at the end" : "holds in each"}` : `but ${printable(why)}`}`,
     );
   } else {
     lines.push(
@@ -70,18 +71,29 @@ export function refusalLines(refusal: Refusal): string[] {
         ].join(", and ")}`,
       ];
     case "no choice":
-      return [
-        `${printable(refusal.label)} cannot be taken: ${printable(refusal.parameter)} can be ${
-          refusal.choices.length === 0 ? "nothing here" : "only"
-        }`,
-        ...cut(refusal.choices).map((choice) => `  ${choice}`),
-      ];
+      return choiceLines(refusal);
     case "guard":
       return [
         `${printable(refusal.label)} cannot be taken: its guard refuses${refusal.read.length === 0 ? "" : ", having read"}`,
         ...cut(refusal.read).map((line) => `  ${line}`),
       ];
   }
+}
+
+function choiceLines({
+  label,
+  parameter,
+  choices,
+  standing = [],
+}: Refusal & { kind: "no choice" }): string[] {
+  const open = `${printable(parameter)} can be ${choices.length === 0 ? "nothing here" : "only"}`;
+  const begin = `${printable(label)} cannot be taken: `;
+  return [
+    ...(standing.length === 0
+      ? [`${begin}${open}`]
+      : [`${begin}the state has`, ...cut(standing).map((line) => `  ${line}`), open]),
+    ...cut(choices).map((choice) => `  ${choice}`),
+  ];
 }
 
 function cut(lines: readonly string[]): string[] {

@@ -4,12 +4,21 @@ import type { Growing } from "../explore/growing.ts";
 import { assignmentsText } from "../model/assignments.ts";
 import type { Composed } from "../verdict/compose.ts";
 import type { Document } from "../verdict/document.ts";
-import { type Coverage, endAt, type Limit, type PropertyResult, type Run } from "../verdict/run.ts";
+import {
+  type Coverage,
+  endAt,
+  type Limit,
+  type LogFigures,
+  type PropertyResult,
+  type Run,
+  undecided,
+} from "../verdict/run.ts";
 import { bytes, count, duration, plural, rounded } from "./figures.ts";
 import type { Painter } from "./paint.ts";
 import { printable, printableLines } from "./printable.ts";
 import { shellWord } from "./shell-word.ts";
 import { traceLines } from "./trace-text.ts";
+import { wrap } from "./wrap.ts";
 
 export interface TextOptions {
   /** Columns of the terminal; none where lines may be of any length. */
@@ -23,14 +32,16 @@ export interface TextOptions {
 
 /**
  * A verdict, or what is to be said in its place: a run that failed has none, a vacuous one should not look as if it held,
- * and a counterexample that was asked for is no bad news.
+ * a counterexample that was asked for is no bad news, and where all that is claimed is that something can happen, it is false
+ * if nothing did.
  */
-type Standing = "holds" | "refuted" | "vacuous" | "violated" | "inconclusive" | "failed";
+type Standing = "holds" | "refuted" | "vacuous" | "false" | "violated" | "inconclusive" | "failed";
 
-const STANDINGS: { readonly [S in Standing]: "good" | "bad" | "doubtful" } = {
+export const STANDINGS: { readonly [S in Standing]: "good" | "bad" | "doubtful" } = {
   holds: "good",
   refuted: "good",
   vacuous: "doubtful",
+  false: "bad",
   violated: "bad",
   inconclusive: "doubtful",
   failed: "bad",
@@ -40,16 +51,30 @@ const STANDINGS: { readonly [S in Standing]: "good" | "bad" | "doubtful" } = {
 export function runText(run: Run, options: TextOptions): string {
   const { paint } = options;
   const standing = standingOf(run);
+  const target = printable(run.target);
+  const head = wrap(
+    `${standing} ${target}${configuration(run)}: ${figures(run)}`,
+    options.width ?? Number.POSITIVE_INFINITY,
+    4,
+  ).join("\n");
   const lines = [
-    `${paint[STANDINGS[standing]](standing)} ${paint.strong(printable(run.target))}${configuration(run)}: ${figures(run)}`,
+    head.replace(
+      `${standing} ${target}`,
+      () => `${paint[STANDINGS[standing]](standing)} ${paint.strong(target)}`,
+    ),
     ...standingLines(run, standing, options).map((line) => `  ${line}`),
+    ...(run.isRecalled
+      ? [
+          "  as certified: neither the model nor Muchado has changed since, so nothing was searched (--fresh does it again)",
+        ]
+      : []),
     ...run.interchangeable.map(
       (names) => `  reduced by symmetry: ${printable(names.join(", "))} are interchangeable`,
     ),
     ...(run.reductions.includes("order")
       ? ["  reduced by partial order: steps that commute are not searched in every order"]
       : []),
-    ...violations(run.properties, options),
+    ...violations(run.properties, run.limit, options),
     ...(run.simulation ? simulationLines(run.simulation, run).map((line) => `  ${line}`) : []),
     ...(options.hasCoverage ? coverageLines(run.coverage) : []),
     paint.faint(`  repeat: ${printable(run.repeat)}`),
@@ -58,13 +83,14 @@ export function runText(run: Run, options: TextOptions): string {
 }
 
 /**
- * What several runs come to in some `seconds`, and what is not among them, then what follows from them. Nothing for a single
- * run that was finished.
+ * What several runs come to in some `seconds`, and what is not among them, then what follows from them: in a few lines, unless
+ * all is to be told. Nothing for a single run that was finished.
  */
 export function summaryText(
   { runs, exitCode, composed = [] }: Document,
   planned: number,
   seconds: number,
+  isVerbose = true,
 ): string {
   const missing = planned - runs.length;
   if (planned === 1) return "";
@@ -76,7 +102,21 @@ export function summaryText(
   });
   const notRun = missing > 0 ? `; interrupted, ${plural(missing, "run")} not begun` : "";
   const total = `${plural(runs.length, "run")} in ${duration(seconds)}: ${parts.join(", ")}${notRun} (exit code ${exitCode})`;
-  return ["", total, ...composedLines(composed), ""].join("\n");
+  const follows = isVerbose || composed.length <= MOST_SPELT_OUT ? composedLines : composedBriefly;
+  return ["", total, ...follows(composed), ""].join("\n");
+}
+
+/** The most theorems that follow from runs and are told whole where little is to be told. */
+const MOST_SPELT_OUT = 2;
+
+/** How many theorems follow, of what. */
+function composedBriefly(composed: readonly Composed[]): string[] {
+  const named = (names: readonly string[]): string => [...new Set(names)].map(printable).join(", ");
+  const programs = plural(new Set(composed.map(({ program }) => program)).size, "program");
+  const protocols = named(composed.map(({ protocol }) => protocol));
+  return [
+    `it follows that ${programs} keep what they promise over clusters of ${protocols} (--verbose says which)`,
+  ];
 }
 
 /** What follows from pairs of runs. */
@@ -91,10 +131,15 @@ function composedLines(composed: readonly Composed[]): string[] {
   ];
 }
 
-export function standingOf({ verdict, expected, vacuous, failure }: Run): Standing {
+export function standingOf({ verdict, expected, vacuous, failure, properties }: Run): Standing {
   if (failure !== null) return "failed";
   if (verdict === "violated" && expected === "violated") return "refuted";
-  return verdict === "holds" && vacuous.length > 0 ? "vacuous" : verdict;
+  if (verdict !== "holds" || vacuous.length === 0) return verdict;
+  // Nothing else is amiss, such as an action that never happened.
+  const isFalse =
+    vacuous.length === properties.length &&
+    properties.every((one) => one.verdict === "vacuous" && one.kind === "sometimes");
+  return isFalse ? "false" : "vacuous";
 }
 
 /** A run of fewer states is mostly the start of its workers: a rate would say nothing. */
@@ -107,7 +152,15 @@ export function configuration({ bounds, faults }: Pick<Run, "bounds" | "faults">
   return parts.length === 0 ? "" : ` (${printable(parts.join("; "))})`;
 }
 
-function figures({ states, transitions, depth, seconds, bytes: used, workers, simulation }: Run): string {
+/** `2 of 6 events, no step filled in, 1.6 s` */
+export function logFigures({ events, explained, filled }: LogFigures, seconds: number): string {
+  const all =
+    explained === events ? plural(events, "event") : `${count(explained)} of ${plural(events, "event")}`;
+  return `${all}, ${filled === 0 ? "no step" : plural(filled, "step")} filled in, ${duration(seconds)}`;
+}
+
+function figures(run: Run): string {
+  const { states, transitions, depth, seconds, bytes: used, workers, simulation, log } = run;
   if (simulation !== undefined) {
     return [
       `seed ${simulation.seed}`,
@@ -118,6 +171,7 @@ function figures({ states, transitions, depth, seconds, bytes: used, workers, si
       `${duration(seconds)} with ${plural(workers, "worker")}`,
     ].join(", ");
   }
+  if (log !== undefined) return logFigures(log, seconds);
   return [
     plural(states, "state"),
     plural(transitions, "step"),
@@ -129,18 +183,32 @@ function figures({ states, transitions, depth, seconds, bytes: used, workers, si
 }
 
 function standingLines(run: Run, standing: Standing, { traceFiles }: TextOptions): string[] {
-  const { failure, theorem, limit, growing = [], vacuous, properties } = run;
+  const { failure, theorem, limit, growing = [], vacuous, properties, remarks = [] } = run;
   switch (standing) {
     case "failed":
       return failureLines(failure!);
     case "holds":
-      return [...theoremLines(theorem, properties), ...witnesses(properties, traceFiles)];
+      return [
+        ...theoremLines(theorem, properties),
+        ...properties.flatMap(({ name, remark }) =>
+          remark === undefined ? [] : [`${printable(name)}: ${remark}`],
+        ),
+        ...remarks.map(printable),
+        ...witnesses(properties, traceFiles),
+      ];
     case "vacuous":
       return [
         "nothing is violated, but this run says less than it seems to:",
         ...vacuous.map((what) => `vacuous: ${printable(what)}`),
+        ...remarks.map(printable),
+      ];
+    case "false":
+      return [
+        `false within these bounds, for no reachable state is a witness: ${printable(theorem ?? properties.map(({ name }) => name).join(", "))}`,
+        ...remarks.map(printable),
       ];
     case "inconclusive":
+      if (properties.some(({ why }) => why !== null)) return unsettledLines(properties);
       return [
         `${cutBy(limit)}: nothing is violated so far, which says nothing of the rest`,
         ...growing.map((field) => `still growing: ${growingText(field)}`),
@@ -148,8 +216,27 @@ function standingLines(run: Run, standing: Standing, { traceFiles }: TextOptions
     case "refuted":
       return ["violated, as a counterexample should be:"];
     case "violated":
-      return [];
+      return undecidedLines(run);
   }
+}
+
+/** What is not known of a run that is violated, and how to know it. */
+export function undecidedLines(run: Run): string[] {
+  const unsettled = unsettledLines(run.properties);
+  const names = undecided(run).filter((name) => !run.properties.some((one) => one.name === name && one.why));
+  if (names.length === 0) return unsettled;
+  const { limit, simulation } = run;
+  const end = limit === null ? "the search ended with the first violation; --all goes on" : cutBy(limit);
+  return simulation === undefined
+    ? [`undecided: ${names.map(printable).join(", ")} (${end})`, ...unsettled]
+    : [];
+}
+
+/** What a complete search could not decide, and why. */
+function unsettledLines(properties: readonly PropertyResult[]): string[] {
+  return properties.flatMap(({ name, verdict, why }) =>
+    verdict === "inconclusive" && why !== null ? [`undecided: ${printable(name)} (${printable(why)})`] : [],
+  );
 }
 
 function theoremLines(theorem: string | null, properties: readonly PropertyResult[]): string[] {
@@ -160,11 +247,12 @@ function theoremLines(theorem: string | null, properties: readonly PropertyResul
 }
 
 function witnesses(properties: readonly PropertyResult[], files?: TextOptions["traceFiles"]): string[] {
-  const seen = properties.flatMap(({ name, kind, trace }) => {
-    if (kind !== "sometimes" || trace === null) return [];
+  const seen = properties.flatMap(({ name, kind, trace, missingSteps }) => {
+    const steps = trace?.steps.length ?? missingSteps;
+    if (kind !== "sometimes" || steps === undefined) return [];
     const file = files?.get(name);
     const where = file === undefined ? "" : `: ${printable(file)}`;
-    return [`${printable(name)} (after ${plural(trace.steps.length, "step")}${where})`];
+    return [`${printable(name)} (after ${plural(steps, "step")}${where})`];
   });
   return seen.length === 0 ? [] : [`witnessed: ${seen.join(", ")}`];
 }
@@ -217,9 +305,10 @@ function failureLines({ message, step, fields, way }: NonNullable<Run["failure"]
 
 function violations(
   properties: readonly PropertyResult[],
+  limit: Limit | null,
   { paint, width, traceFiles }: TextOptions,
 ): string[] {
-  return properties.flatMap(({ name, kind, verdict, why, trace }) => {
+  return properties.flatMap(({ name, kind, verdict, why, trace, missingSteps }) => {
     if (verdict !== "violated") return [];
     const [reason, ...more] = printableLines(why ?? "");
     const file = traceFiles?.get(name);
@@ -228,6 +317,9 @@ function violations(
       `  ${paint.bad(printable(name))}: ${reason}`,
       ...more.map((line) => `    ${line}`),
       ...(trace === null ? [] : traceLines(trace, { paint, width }, broken).map((line) => `  ${line}`)),
+      ...(missingSteps === undefined
+        ? []
+        : [`  ${cutBy(limit)}: the way there, ${plural(missingSteps, "step")} long, is not known`]),
       ...(file === undefined
         ? []
         : [

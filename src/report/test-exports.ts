@@ -60,9 +60,10 @@ export function mermaidProblem(text: string): string | undefined {
     const [, from, to] = new RegExp(`^ {4}(p\\d+)(?:->>|-x)(p\\d+): ${words}$`).exec(line) ?? [];
     const [, noted] = new RegExp(`^ {4}Note over (p\\d+): ${words}$`).exec(line) ?? [];
     const isTitle = new RegExp(`^ {4}title ${words}$`).test(line);
+    const isLoop = new RegExp(`^ {4}(?:loop ${words}|end)$`).test(line);
     if (declared !== undefined) participants.add(declared);
     const named = [from, to, noted].filter((name) => name !== undefined);
-    if (!(isTitle || declared !== undefined || named.length > 0)) return line;
+    if (!(isTitle || isLoop || declared !== undefined || named.length > 0)) return line;
     if (named.some((name) => !participants.has(name))) return `${line}: nobody was declared by that name`;
     if (/(?:style|classDef).*:\S*#.*;/i.test(line)) return `${line}: taken for a style`;
   }

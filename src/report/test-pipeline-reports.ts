@@ -104,6 +104,7 @@ export const illReport: PipelineReport = {
     traces: i === 1 ? [document] : [],
   })),
   startedAt: new Date(Date.UTC(2026, 1, 3, 4, 5, 6, 7)),
+  configuration: "muchado.config.ts",
 };
 
 /** One run that holds. */
@@ -111,4 +112,5 @@ export const fairReport: PipelineReport = {
   outcome: { ...outcome, verdict: "holds", exitCode: 0, runs: [run()], mutants: [], failures: [] },
   sources: [{ file: undefined, actions: {}, traces: [] }],
   startedAt: new Date(0),
+  configuration: "muchado.config.ts",
 };

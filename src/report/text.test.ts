@@ -4,6 +4,7 @@ import { bareRun } from "../verdict/test-run.ts";
 import { bytes, count, duration, roughly, rounded } from "./figures.ts";
 import { painter } from "./paint.ts";
 import { printable } from "./printable.ts";
+import { runLine } from "./run-line.ts";
 import { runText, summaryText } from "./run-text.ts";
 import { traceLines } from "./trace-text.ts";
 import { wrap } from "./wrap.ts";
@@ -116,6 +117,19 @@ describe("the text of a run", () => {
     );
   });
 
+  test("calls false what claims that something can happen, and nothing did", () => {
+    const properties: Run["properties"] = [
+      { name: "late", kind: "sometimes", verdict: "vacuous", why: null, trace: null },
+    ];
+    const vacuous = ["late was never witnessed"];
+    const text = plain({ theorem: "sometimes late", properties, vacuous, remarks: ["it was early"] });
+    expect(text.split(" ")[0]).toBe("false");
+    expect(text).toContain(
+      "\n  false within these bounds, for no reachable state is a witness: sometimes late\n  it was early\n",
+    );
+    expect(text).not.toContain("nothing is violated");
+  });
+
   test("lists coverage when asked to", () => {
     const text = runText(run, { ...options, hasCoverage: true });
     expect(text).toContain("\n  steps by action:\n    1,200  flip\n        7  drop\n");
@@ -128,6 +142,48 @@ describe("the text of a run", () => {
   test("lets no model move the cursor", () => {
     expect(plain({ theorem: "a\x1b[2Jb\u202ec\nd" })).toContain("a\\u{1b}[2Jb\\u{202e}c\\nd");
     expect(printable("na\u00efve → {x}")).toBe("na\u00efve → {x}");
+  });
+
+  test.each([
+    ["::error file=a.ts::no", "\\u{3a}:error file=a.ts::no"],
+    ["  ::add-mask::no", "  \\u{3a}:add-mask::no"],
+    ["a ##[group]b", "a #\\u{23}[group]b"],
+    ["##vso[task.complete]", "#\\u{23}vso[task.complete]"],
+    // No pipeline knows these.
+    ["::1 is down", "::1 is down"],
+    ["n1::error::no", "n1::error::no"],
+    ["## Title", "## Title"],
+  ])("that would command a pipeline does so no longer: %s", (text, shown) => {
+    expect(printable(text)).toBe(shown);
+  });
+});
+
+describe("a run in one line", () => {
+  const line = (some: Partial<Run>): string | undefined => runLine({ ...run, ...some }, options);
+
+  test("is enough where it came out as it should", () => {
+    expect(line({})).toBe("holds lamp (uses=3; faults: crash=1): 1,234,567 states, 1.50 s\n");
+    expect(line({ verdict: "violated", expected: "violated" })).toMatch(/^refuted lamp /);
+  });
+
+  test("has everything that makes the verdict say less", () => {
+    const [late] = run.properties;
+    const properties = [{ ...late!, remark: "nothing ever ends here" }];
+    expect(line({ reductions: ["symmetry"], properties })).toBe(
+      "holds lamp (uses=3; faults: crash=1): 1,234,567 states, 1.50 s, reduced by symmetry, late: nothing ever ends here\n",
+    );
+    expect(line({ properties: [] })).toContain("no property was checked");
+    expect(line({ usedUp: ["times"] })).toMatch(/ 1\.50 s, times ran out\n$/);
+    expect(line({ unchanged: ["inside"] })).toMatch(/ 1\.50 s, inside never changes\n$/);
+  });
+
+  test("is not enough for anything else", () => {
+    const others: Partial<Run>[] = [
+      { verdict: "violated" },
+      { verdict: "inconclusive" },
+      { vacuous: ["action flip never happened"] },
+    ];
+    for (const other of others) expect(line(other)).toBeUndefined();
   });
 });
 
@@ -154,6 +210,18 @@ describe("the summary of several runs", () => {
 it follows, with each object on a cluster of its own, for every run within the bounds of both:
   all is well over b (times=2, lost=1; each cluster: nodes=3)
 `);
+  });
+
+  test("counts what follows where that would fill the screen", () => {
+    const bounds = { theorem: "all is well", bounds: {}, clusterBounds: {} };
+    const composed = ["a", "b"].flatMap((program) =>
+      ["paxos", "raft"].map((protocol) => ({ program, protocol, ...bounds })),
+    );
+    const text = summaryText({ ...document, runs: [run, run], composed }, 2, 3, false);
+    expect(text.split("\n").slice(2)).toEqual([
+      "it follows that 2 programs keep what they promise over clusters of paxos, raft (--verbose says which)",
+      "",
+    ]);
   });
 
   test("is left out for a single run", () => {
@@ -184,6 +252,15 @@ describe("the text of a trace", () => {
     for (const line of lines) expect(line.length).toBeLessThanOrEqual(98);
   });
 
+  test("is as narrow as the terminal, with what goes on further in", () => {
+    const lines = traceLines(trace, { ...options, width: 44 });
+    for (const line of lines) expect(line.length).toBeLessThanOrEqual(42);
+    const [first] = trace.steps;
+    const changes = ["nodes[n2].promised: a long value before → another long value after"];
+    const long = traceLines({ ...trace, steps: [{ ...first!, changes }] }, { ...options, width: 44 });
+    expect(long).toContain("       before → another long value after");
+  });
+
   test("is on one level where the property has no other", () => {
     const steps = trace.steps.map((step) => ({ ...step, view: null, events: [] }));
     const lines = traceLines({ first: { state: {}, view: null }, steps }, { ...options, width: 200 });
@@ -194,6 +271,7 @@ describe("the text of a trace", () => {
 test("text is wrapped at spaces, and words that are too long are cut", () => {
   expect(wrap("one two three", 8)).toEqual(["one two", "three"]);
   expect(wrap("abcdefghij", 4)).toEqual(["abcd", "efgh", "ij"]);
+  expect(wrap("one two three four", 9, 2)).toEqual(["one two", "  three", "  four"]);
 });
 
 test("figures are short and keep their units", () => {

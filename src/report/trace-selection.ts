@@ -1,9 +1,10 @@
 /** What of a trace is shown: all of it, some steps, one field; with whole states or just what changed. */
 
 import { fieldLine } from "../schema/fields.ts";
-import type { DocumentedStep, TraceDocument } from "../trace/trace-document.ts";
+import { returnTo } from "../trace/loop-words.ts";
+import type { DocumentedState, DocumentedStep, TraceDocument } from "../trace/trace-document.ts";
 import type { Shown } from "./trace-text.ts";
-import { treeLines } from "./tree-text.ts";
+import { objectLines, treeLines } from "./tree-text.ts";
 
 export interface Selection {
   /** Whether to tell all fields of each state, and not just what changed. */
@@ -20,16 +21,20 @@ export function select({ property, trace }: TraceDocument, { isFull, only, from,
   const { first, steps } = trace;
   const isIn = (text: string): boolean => only === undefined || isPartOf(text, only);
   const fields = new Map<string, string>();
-  const all = [first, ...steps].map((state, number): Shown & { readonly hasChange: boolean } => {
+  const states = [first, ...steps];
+  const all = states.map((state, number): Shown & { readonly hasChange: boolean } => {
     for (const field of state.fields) fields.set(field.path, fieldLine(field));
     const step = number === 0 ? undefined : (state as DocumentedStep);
     const changes = (step?.changes ?? first.chosen ?? []).filter(isIn);
     return {
       number,
       label: step === undefined ? "first state" : deed(step),
-      fields: isFull ? wholeState(fields, step === undefined ? [] : changes, isIn) : changes,
+      fields: [
+        ...(isFull ? wholeState(fields, step === undefined ? [] : changes, isIn) : changes),
+        ...returnTo(trace, number),
+      ],
       events: step?.events ?? [],
-      view: state.tree === null ? state.view : treeLines(state.tree),
+      view: abstractLines(state, number === 0 ? undefined : states[number - 1]),
       hasChange: number === 0 || changes.length > 0,
       ...(number === steps.length && property.why !== null && { wrong: wrongIn(property, property.why) }),
     };
@@ -38,6 +43,17 @@ export function select({ property, trace }: TraceDocument, { isFull, only, from,
     ({ number, hasChange }) =>
       number >= from && number <= to && (only === undefined || hasChange || number === steps.length),
   );
+}
+
+/** The abstract level: a tree, or of the objects of a program those that are not as they were. */
+function abstractLines(
+  { tree, objects, view }: DocumentedState,
+  before: DocumentedState | undefined,
+): readonly string[] | null {
+  if (tree !== null) return treeLines(tree);
+  if (objects === undefined) return view;
+  const known = new Set((before?.objects ?? []).map((object) => objectLines(object).join("\n")));
+  return objects.map(objectLines).flatMap((lines) => (known.has(lines.join("\n")) ? [] : lines));
 }
 
 /** The paths of all fields of a state. */

@@ -1,5 +1,6 @@
 /** A trace as text: each step with what it changed, and what it is on the abstract level beside or below it. */
 
+import { fairnessOf, returnTo } from "../trace/loop-words.ts";
 import type { Trace } from "../verdict/run.ts";
 import type { Painter } from "./paint.ts";
 import { printable } from "./printable.ts";
@@ -8,6 +9,9 @@ import { wrap } from "./wrap.ts";
 /** From this width on, the abstract level stands beside the concrete one. */
 const WIDTH_FOR_TWO_COLUMNS = 100;
 const SEPARATOR = " │ ";
+/** How much further the second line of a long one begins, and the narrowest that lines are made. */
+const HANG = 2;
+const LEAST_WIDTH = 40;
 /** What the caller puts before each line. */
 const INDENT = 2;
 
@@ -48,29 +52,32 @@ interface Row {
 }
 
 /** All of a trace; `why` is what is wrong on the abstract level at its end. */
-export function traceLines({ first, steps }: Trace, options: TraceOptions, why?: string): string[] {
+export function traceLines(trace: Trace, options: TraceOptions, why?: string): string[] {
+  const { first, steps } = trace;
+  const told = (number: number, fields: readonly string[]) => [...fields, ...returnTo(trace, number)];
   const start: Shown = {
     number: 0,
     label: "first state",
-    fields: first.chosen ?? [],
+    fields: told(0, first.chosen ?? []),
     events: [],
     view: first.view,
   };
   const rest = steps.map(({ label, changes, events, view }, i): Shown => {
-    const shown = { number: i + 1, label, fields: changes, events, view };
+    const shown = { number: i + 1, label, fields: told(i + 1, changes), events, view };
     if (why === undefined || i + 1 < steps.length) return shown;
     return { ...shown, wrong: { level: "abstract", what: why } };
   });
-  return shownLines([start, ...rest], options);
+  return [...shownLines([start, ...rest], options), ...fairnessOf(trace).map(printable)];
 }
 
 export function shownLines(shown: readonly Shown[], { width, paint }: TraceOptions): string[] {
   const rows = rowsOf(shown);
   const room = (width ?? 0) - INDENT - SEPARATOR.length;
+  const whole = Math.max(LEAST_WIDTH, (width ?? Infinity) - INDENT);
   const hasView = shown.some(({ view }) => view !== null);
   if (!hasView || room + INDENT + SEPARATOR.length < WIDTH_FOR_TWO_COLUMNS) {
     return rows
-      .flatMap((row) => [...concrete(row, Infinity), ...below(row)])
+      .flatMap((row) => [...concrete(row, whole), ...below(row, whole)])
       .map((line) => painted(line, paint));
   }
   const left = Math.floor(room * 0.55);
@@ -115,7 +122,9 @@ function concrete({ number, label, concrete }: Row, width: number): Line[] {
     { text: `${number}  ${first}`, style: "strong" },
     ...more.map((text): Line => ({ text: margin + text, style: "strong" })),
     ...concrete.flatMap(({ text, ...style }) =>
-      wrap(text, width - margin.length - 2).map((part): Line => ({ text: `${margin}  ${part}`, ...style })),
+      wrap(text, width - margin.length - 2, HANG).map(
+        (part): Line => ({ text: `${margin}  ${part}`, ...style }),
+      ),
     ),
   ];
 }
@@ -123,16 +132,19 @@ function concrete({ number, label, concrete }: Row, width: number): Line[] {
 function abstract({ events, view }: Row, width: number): Line[] {
   return [
     ...events.flatMap(({ text, ...style }) =>
-      wrap(text, width).map((part): Line => ({ text: part, ...style })),
+      wrap(text, width, HANG).map((part): Line => ({ text: part, ...style })),
     ),
-    ...view.flatMap((line) => wrap(line, width - 2)).map((text): Line => ({ text: `  ${text}` })),
+    ...view.flatMap((line) => wrap(line, width - 2, HANG)).map((text): Line => ({ text: `  ${text}` })),
   ];
 }
 
 /** The abstract level under the concrete one. */
-function below(row: Row): Line[] {
+function below(row: Row, width: number): Line[] {
   const margin = " ".repeat(row.number.length + 2);
-  return abstract(row, Infinity).map(({ text, ...style }) => ({ text: `${margin}│ ${text}`, ...style }));
+  return abstract(row, width - margin.length - 2).map(({ text, ...style }) => ({
+    text: `${margin}│ ${text}`,
+    ...style,
+  }));
 }
 
 /** Lines side by side, those on the left filled up to `width`. */

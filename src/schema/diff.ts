@@ -6,17 +6,19 @@ import { ListPlace } from "./list.ts";
 import { RecordPlace } from "./record.ts";
 import { RecordValueType, VariantType } from "./record-values.ts";
 import { SetPlace } from "./set.ts";
+import { SubsetType } from "./subset.ts";
 import { type AnyType, join } from "./type.ts";
-import { OptionType, SequenceType, SubsetType } from "./values.ts";
-import { without } from "./without.ts";
+import { OptionType, SequenceType } from "./values.ts";
+import { WideType } from "./wide.ts";
+import { isKept, unlike, without } from "./without.ts";
 
 /**
  * One line a changed part: `acceptors[n1].promised: 0 → 1`, `sent.promise: + promise{from: n1, ballot: 1}`,
  * `log[0].ballot: 1 → 2`. Each begins with the path of a field, goes on to a part of it perhaps, and ends in what changed.
  */
 export function diff(type: AnyType, before: unknown, after: unknown, path = ""): string[] {
-  if (JSON.stringify(before) === JSON.stringify(after)) return [];
-  const whole = [`${path}: ${type.print(before)} → ${type.print(after)}`];
+  // States of a trace share what did not change, so that a step costs no more than it does.
+  if (before === after) return [];
   if (type instanceof RecordPlace || type instanceof RecordValueType)
     return diffFields(type.fields, before, after, path);
   if (type instanceof RowsPlace || type instanceof CellsPlace) {
@@ -26,15 +28,18 @@ export function diff(type: AnyType, before: unknown, after: unknown, path = ""):
   }
   if (type instanceof SetPlace || type instanceof SubsetType) {
     const item: AnyType = type instanceof SetPlace ? type.item : type.of;
-    const [was, is] = [before, after].map((elements) =>
-      (elements as unknown[]).map((element) => item.print(element)),
+    const [was, is] = unlike(before as unknown[], after as unknown[]).map((elements) =>
+      elements.map((element) => item.print(element)),
     );
     return moved(path, without(was!, is!), without(is!, was!));
   }
+  if (JSON.stringify(before) === JSON.stringify(after)) return [];
+  const whole = [`${path}: ${type.print(before)} → ${type.print(after)}`];
   if (type instanceof ListPlace || type instanceof SequenceType)
     return diffItems(type.item, before as unknown[], after as unknown[], path) ?? whole;
   if (type instanceof OptionType && before !== null && after !== null)
     return diff(type.some, before, after, path);
+  if (type instanceof WideType) return diff(type.of, before, after, path);
   if (type instanceof InternedType) {
     const [was, is] = [before, after].map((value) => type.print(value).split(PART));
     // Of a value that is printed in short, what changed may not be there to be seen.
@@ -69,10 +74,9 @@ function diffItems(
 ): string[] | undefined {
   const [before, after] = [was, is].map((items) => items.map((value) => item.print(value)));
   for (let gone = 0; gone <= was.length; gone++) {
-    const kept = before!.slice(gone);
-    if (kept.length === 0 && gone > 0 && is.length > 0) break;
-    if (kept.every((text, i) => text === after![i]))
-      return moved(path, before!.slice(0, gone), after!.slice(kept.length));
+    const kept = was.length - gone;
+    if (kept === 0 && gone > 0 && is.length > 0) break;
+    if (isKept(before!, after!, gone)) return moved(path, before!.slice(0, gone), after!.slice(kept));
   }
   if (was.length !== is.length) return undefined;
   return was.flatMap((value, i) => diff(item, value, is[i], `${path}[${i}]`));

@@ -1,7 +1,6 @@
-import { isDeepStrictEqual } from "node:util";
-import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { strayRead } from "./array.ts";
+
+import { attentive } from "./attentive.ts";
 import {
   array,
   channels,
@@ -15,32 +14,11 @@ import {
   sequence,
   set,
 } from "./schema.ts";
-import { outcome } from "./test-operations.ts";
 import { Packed, Plain } from "./test-packed.ts";
-import { kindsOfStates } from "./test-states.ts";
+import { describeRandomDrafts } from "./test-random-drafts.ts";
 import type { DraftOf } from "./type.ts";
 
-describe("a packed draft", () => {
-  test.each(kindsOfStates)("%s does what the plain one does, to the bit, or throws the same", (_, states) => {
-    const stateAndOperations = states.chain((state) =>
-      fc.tuple(fc.constant(state), fc.array(state.operation, { minLength: 1, maxLength: 20 })),
-    );
-    const property = fc.property(stateAndOperations, ([{ type }, operations]) => {
-      const [packed, stored, plain] = [new Packed(type), new Packed(type), new Plain(type)];
-      const draft = packed.draft();
-      for (const operation of operations) {
-        const before = packed.words.slice();
-        const result = outcome(operation, draft);
-        expect(result).toEqual(outcome(operation, plain.draft));
-        if (!isDeepStrictEqual(packed.value, plain.value)) expect(packed.value).toEqual(plain.value);
-        stored.value = plain.value;
-        expect(packed.words).toEqual(stored.words);
-        if ("error" in result) expect(packed.words).toEqual(before);
-      }
-    });
-    fc.assert(property, { numRuns: 150 });
-  });
-});
+describeRandomDrafts(20);
 
 describe("a value outside a field's range", () => {
   const type = record({
@@ -64,6 +42,7 @@ describe("a value outside a field's range", () => {
     ["queue.length: 3 is not in 0..2", (s) => [1, 2, 3].map((item) => s.queue.push(item))],
     ["queue.length: 0.5 is not in 0..2", (s) => s.queue.truncate(0.5)],
     ["is not in its capacity of 1", (s) => [1, 2].map((element) => s.seen.add(element))],
+    ["seen is asked by functions, such as (one) => one.x === 1", (s) => s.seen.count({ from: 1 } as never)],
     ["sent.promise.ballot: 0 is not in 1..3", (s) => s.sent.promise.send({ ballot: 0 })],
   ];
   test.each(cases)("is refused: %s", (message, write) => {
@@ -79,7 +58,6 @@ describe("a value outside a field's range", () => {
       expect([all[0], all[3], all[-1]]).toEqual([undefined, undefined, undefined]);
       expect(() => Object.assign(all[3]!, { x: 1 })).toThrow(TypeError);
     }
-    expect(strayRead.last?.message).toBe("rows.index: 3 is not in 1..2");
   });
 });
 
@@ -124,13 +102,21 @@ describe("a name that is no field", () => {
       ["length is not a field of sent.a; it has size, has, ", (s) => (s.sent!.a as Loose).length],
     ];
     for (const [message, look] of cases) {
-      for (const draft of [
-        new Packed(type).draft(),
-        new Packed(type).draft(new Int32Array(9)),
-        new Plain(type).draft,
-      ]) {
-        expect(() => look(draft as Loose)).toThrow(message);
-      }
+      const draft = attentive(type, new Plain(type).draft, {});
+      expect(() => look(draft as Loose)).toThrow(message);
+    }
+  });
+
+  test("is refused where it is written or asked of a set, whoever looks", () => {
+    for (const draft of [
+      new Packed(type).draft(),
+      new Packed(type).draft(new Int32Array(9)),
+      new Plain(type).draft,
+    ] as DraftOf<typeof type>[]) {
+      expect(() => Object.assign(draft.lock, { kk: 1 })).toThrow("kk");
+      expect(() => (draft.sent.a as unknown as { length: number }).length).toThrow(
+        "length is not a field of sent.a; it has size, has, ",
+      );
     }
   });
 

@@ -15,6 +15,7 @@ import { exchanging, imageOf, mentions, rename, type Sort, sortOf } from "./rena
 import { SetPlace } from "./set.ts";
 import { type Address, type AnyType, type Position, Scalar } from "./type.ts";
 import type { Unit } from "./unit.ts";
+import { WideType } from "./wide.ts";
 
 /** Scalars with more values than this are rewritten by decoding them. */
 const LARGEST_TABLE = 2 ** 16;
@@ -55,6 +56,8 @@ export interface Keys {
   readonly pieces: readonly (readonly (Piece | Digest)[])[];
   /** Whether exchanging ids with equal keys changes nothing. */
   readonly areExact: boolean;
+  /** Whether keys are all made of what interned values say, which may leave many ids alike that are not. */
+  readonly areSigns: boolean;
 }
 
 /** What exchanging the ids `a` and `b` does to a state of type `root`. */
@@ -105,7 +108,7 @@ export function exchangeOf(root: AnyType, address: Address, sort: Sort, a: numbe
   }
 
   function rewrite(type: AnyType, from: Address, to: Address): void {
-    if (type instanceof InternedType) {
+    if (type instanceof InternedType && !(type instanceof WideType)) {
       const [old, fresh] = [from as Position, to as Position];
       const mask = 2 ** type.bits - 1;
       rewrites.push((unit, words) => {
@@ -141,12 +144,16 @@ function isTabular(type: Scalar<unknown>, ids = 1): boolean {
 export function keysOf(root: AnyType, address: Address, sort: Sort, words: number): Keys {
   const pieces: (Piece | Digest)[][] = Array.from({ length: sort.size }, () => []);
   let areExact = true;
+  let signCount = 0;
   visit(root, address);
-  return { pieces: merge(pieces), areExact };
+  return { pieces: merge(pieces), areExact, areSigns: pieces[0]!.length === signCount };
 
   function visit(type: AnyType, at: Address): void {
     if (!mentions(type, sort)) return;
-    if (type instanceof Scalar) {
+    if (type instanceof InternedType && type.ids?.signOf) {
+      signs(type, at as Position);
+      areExact = false;
+    } else if (type instanceof Scalar) {
       areExact = scalar(type, () => at as Position) && areExact;
     } else if (type instanceof RecordPlace) {
       for (const [name, field] of type.fields) visit(field, part(at, name));
@@ -163,6 +170,13 @@ export function keysOf(root: AnyType, address: Address, sort: Sort, words: numbe
       digest(type, at);
       areExact = false;
     }
+  }
+
+  function signs(type: InternedType<unknown>, { word, shift }: Position): void {
+    signCount++;
+    const code = `((w[${word}] >>> ${shift}) & ${2 ** type.bits - 1})`;
+    for (const [id, key] of pieces.entries())
+      key.push({ width: 31, source: (unit) => `sum = ${unit.bind(type.signsOf(id), "signs")}(${code});` });
   }
 
   /** What the elements of a list or set without bits of its own say of each id, in a number. */

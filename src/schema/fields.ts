@@ -2,6 +2,7 @@
 
 import { CellsPlace, elementPath, RowsPlace } from "./array.ts";
 import { RecordPlace } from "./record.ts";
+import { isSame } from "./same.ts";
 import { SetPlace } from "./set.ts";
 import { type AnyType, join } from "./type.ts";
 
@@ -24,9 +25,30 @@ export function printedFields(type: AnyType, value: unknown, path = ""): Printed
     );
   }
   if (type instanceof SetPlace) {
-    return [{ path, elements: (value as unknown[]).map((element) => type.item.print(element)) }];
+    return [{ path, elements: printedElements(type.item, value as unknown[]) }];
   }
   return [{ path, text: type.print(value) }];
+}
+
+/** What was printed, by type: the states of a trace share the elements that stay in a set, and the sets that do not change. */
+const known = new WeakMap<AnyType, WeakMap<object, string | readonly string[]>>();
+
+/** The elements of a set as printed; the same list for the same elements. */
+export function printedElements(item: AnyType, elements: readonly unknown[]): readonly string[] {
+  const texts = known.get(item) ?? new WeakMap<object, string | readonly string[]>();
+  known.set(item, texts);
+  const once = <T extends string | readonly string[]>(value: object, print: () => T): T => {
+    const text = (texts.get(value) as T | undefined) ?? print();
+    texts.set(value, text);
+    return text;
+  };
+  return once(elements, () =>
+    elements.map((element) =>
+      typeof element === "object" && element !== null
+        ? once(element, () => item.print(element))
+        : item.print(element),
+    ),
+  );
 }
 
 /** `path: value` */
@@ -35,7 +57,20 @@ export function fieldLine(field: PrintedField): string {
 }
 
 /** Those of the fields of `after` that differ from those of `before`; both are of one type. */
-export function changedFields(type: AnyType, before: unknown, after: unknown): PrintedField[] {
-  const was = printedFields(type, before).map((field) => JSON.stringify(field));
-  return printedFields(type, after).filter((field, i) => JSON.stringify(field) !== was[i]);
+export function changedFields(type: AnyType, before: unknown, after: unknown, path = ""): PrintedField[] {
+  if (before === after) return [];
+  if (type instanceof RecordPlace) {
+    return type.fields.flatMap(([name, field]) => {
+      const [was, is] = [before, after].map((value) => (value as { [field: string]: unknown })[name]);
+      return changedFields(field, was, is, join(path, name));
+    });
+  }
+  if (type instanceof RowsPlace || type instanceof CellsPlace) {
+    const element = type instanceof RowsPlace ? type.row : type.item;
+    return (after as unknown[]).flatMap((part, i) =>
+      changedFields(element, (before as unknown[])[i], part, elementPath(path, type.index, i)),
+    );
+  }
+  const [was, is] = [before, after].map((value) => printedFields(type, value, path));
+  return isSame(was, is) ? [] : is!;
 }

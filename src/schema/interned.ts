@@ -3,7 +3,9 @@
  * handed out when it first appears, so a large part of a state takes a few bits and equal parts are stored once.
  */
 
-import { requireJson } from "./json.ts";
+import { entry } from "./entry.ts";
+import { hashText } from "./hash-text.ts";
+import { asJson } from "./json.ts";
 import { OutOfRange, Scalar } from "./type.ts";
 import type { Unit } from "./unit.ts";
 import type { NodeType } from "./values.ts";
@@ -36,6 +38,8 @@ export class Dictionary {
   readonly #control: Int32Array;
   /** Where each text ends. */
   readonly #ends: Int32Array;
+  /** The hash of each text: texts are compared only where these are the same. */
+  readonly #hashes: Int32Array;
   /** Open addressing by hash: number + 1, or 0 where empty. */
   readonly #index: Int32Array;
   readonly #text: Uint16Array;
@@ -43,12 +47,13 @@ export class Dictionary {
   /** @param characters of all texts together, at the most. */
   constructor(capacity: number, buffer?: SharedArrayBuffer, characters: number = TEXT) {
     const slots = 2 ** Math.ceil(Math.log2(capacity * 2));
-    const textStart = (HEADER + capacity + slots) * 4;
+    const textStart = (HEADER + 2 * capacity + slots) * 4;
     this.buffer = buffer ?? new SharedArrayBuffer(textStart + characters * 2);
     this.#capacity = capacity;
     this.#control = new Int32Array(this.buffer, 0, HEADER);
     this.#ends = new Int32Array(this.buffer, HEADER * 4, capacity);
-    this.#index = new Int32Array(this.buffer, (HEADER + capacity) * 4, slots);
+    this.#hashes = new Int32Array(this.buffer, (HEADER + capacity) * 4, capacity);
+    this.#index = new Int32Array(this.buffer, (HEADER + 2 * capacity) * 4, slots);
     this.#text = new Uint16Array(this.buffer, textStart);
   }
 
@@ -72,7 +77,8 @@ export class Dictionary {
     this.#control[LENGTH] = length;
     this.#index.fill(0);
     for (let number = 0; number < count; number++) {
-      let at = hash(this.textOf(number)) & (this.#index.length - 1);
+      this.#hashes[number] = hashText(this.textOf(number));
+      let at = this.#hashes[number]! & (this.#index.length - 1);
       while (this.#index[at] !== 0) at = (at + 1) & (this.#index.length - 1);
       this.#index[at] = number + 1;
     }
@@ -88,20 +94,26 @@ export class Dictionary {
    * @throws DictionaryFull
    */
   numberOf(text: string): number | undefined {
+    const code = hashText(text);
     while (Atomics.compareExchange(this.#control, LOCKED, 0, 1) !== 0)
       Atomics.wait(this.#control, LOCKED, 1, 1);
     try {
       const mask = this.#index.length - 1;
-      let at = hash(text) & mask;
+      let at = code & mask;
       for (; this.#index[at] !== 0; at = (at + 1) & mask) {
         const number = this.#index[at]! - 1;
-        if (this.textOf(number) === text) return number;
+        if (this.#hashes[number] === code && this.textOf(number) === text) return number;
       }
-      return this.#add(text, at);
+      return this.#add(text, code, at);
     } finally {
       Atomics.store(this.#control, LOCKED, 0);
       Atomics.notify(this.#control, LOCKED, 1);
     }
+  }
+
+  /** What decides on the order of texts; the same in every run. */
+  hashOf(number: number): number {
+    return this.#hashes[number]!;
   }
 
   /** Characters of a text. */
@@ -110,34 +122,31 @@ export class Dictionary {
   }
 
   textOf(number: number): string {
-    const codes = this.#text.subarray(this.#startOf(number), this.#ends[number]!);
-    let text = "";
-    for (let i = 0; i < codes.length; i += 4096) text += String.fromCharCode(...codes.subarray(i, i + 4096));
-    return text;
+    const start = this.#startOf(number);
+    const bytes = Buffer.from(
+      this.buffer,
+      this.#text.byteOffset + 2 * start,
+      2 * (this.#ends[number]! - start),
+    );
+    return bytes.toString("utf16le");
   }
 
   #startOf(number: number): number {
     return number === 0 ? 0 : this.#ends[number - 1]!;
   }
 
-  #add(text: string, at: number): number | undefined {
+  #add(text: string, code: number, at: number): number | undefined {
     const number = this.#control[COUNT]!;
     const start = this.#control[LENGTH]!;
     if (number === this.#capacity) return undefined;
     if (start + text.length > this.#text.length) throw new DictionaryFull("there is no room for more values");
     for (let i = 0; i < text.length; i++) this.#text[start + i] = text.charCodeAt(i);
     this.#ends[number] = this.#control[LENGTH] = start + text.length;
+    this.#hashes[number] = code;
     this.#index[at] = number + 1;
     Atomics.store(this.#control, COUNT, number + 1);
     return number;
   }
-}
-
-function hash(text: string): number {
-  let h = 0;
-  for (let i = 0; i < text.length; i++) h = Math.imul(h ^ text.charCodeAt(i), 0x01000193);
-  h ^= h >>> 15;
-  return Math.imul(h, 0x85ebca6b) ^ (h >>> 13);
 }
 
 /** Interchangeable ids in the values of an interned type. */
@@ -145,12 +154,15 @@ export interface IdsWithin<V> {
   readonly of: NodeType;
   /** The value with id i replaced by `image[i]` wherever it stands; as the model itself would write it. */
   rename(value: V, image: readonly number[]): V;
+  /** What the value says of one id, in a number that renaming does not change: ids are told apart by it, and fewer renamings tried. */
+  signOf?(value: V, id: number): number;
 }
 
 /** Any plain value; at most `capacity` different ones in a run. A value that was stored is frozen. */
 export class InternedType<V> extends Scalar<V> {
   readonly #first: V;
-  #dictionary: Dictionary;
+  /** Made when it is needed, for it reserves much: a process that has too much reserved cannot start another one. */
+  #dictionary: Dictionary | undefined;
   readonly #numbers = new Map<string, number>();
   /** Numbers of values that were met before as the same object. */
   #known = new WeakMap<object, number>();
@@ -159,20 +171,32 @@ export class InternedType<V> extends Scalar<V> {
   readonly ids: IdsWithin<V> | undefined;
   /** By renaming and number: the number of the value renamed. */
   readonly #images = new Map<string, (number | undefined)[]>();
-  /** By number, what decides on the order of values. */
-  readonly #hashes: (number | undefined)[] = [];
+  /** By id and number. */
+  readonly #signs = new Map<number, (number | undefined)[]>();
 
-  constructor(first: V, capacity: number, print: (value: V) => string, ids?: IdsWithin<V>) {
-    super(capacity, `at most ${capacity} different values`);
+  constructor(
+    first: V,
+    capacity: number,
+    print: (value: V) => string,
+    ids?: IdsWithin<V>,
+    domain = `at most ${capacity} different values`,
+  ) {
+    super(capacity, domain);
     this.#first = first;
     this.#show = print;
     this.ids = ids;
-    this.#dictionary = new Dictionary(capacity);
-    this.encode(first, "");
+    const plain = this.plain(first);
+    this.#numbers.set(JSON.stringify(plain), 0);
+    if (isObject(plain)) this.#known.set(plain, 0);
+    this.keep(0, plain);
   }
 
   /** The shared part; a worker adopts the buffer of that of the run it takes part in. */
   get dictionary(): Dictionary {
+    if (this.#dictionary === undefined) {
+      this.#dictionary = new Dictionary(this.size);
+      this.#dictionary.numberOf(JSON.stringify(this.plain(this.#first)));
+    }
     return this.#dictionary;
   }
 
@@ -182,11 +206,10 @@ export class InternedType<V> extends Scalar<V> {
 
   /** Takes values for its own that were written to its dictionary; all numbers are others from now on. */
   refill(count: number, length: number): void {
-    this.#dictionary.refill(count, length);
+    this.dictionary.refill(count, length);
     this.forget();
     this.#known = new WeakMap();
-    for (const images of this.#images.values()) images.length = 0;
-    this.#hashes.length = 0;
+    for (const known of [...this.#images.values(), ...this.#signs.values()]) known.length = 0;
   }
 
   override forget(): void {
@@ -208,23 +231,37 @@ export class InternedType<V> extends Scalar<V> {
   numberOf(value: V): number {
     const known = isObject(value) ? this.#known.get(value) : undefined;
     if (known !== undefined) return known;
-    requireJson(value, "the value");
-    const text = JSON.stringify(value);
-    const number = this.#numbers.get(text) ?? this.#dictionary.numberOf(text);
+    const plain = this.plain(value);
+    const text = JSON.stringify(plain);
+    const met = this.#numbers.get(text);
+    const number = met ?? this.dictionary.numberOf(text);
     if (number === undefined) return -1;
-    this.#numbers.set(text, number);
-    if (isObject(value)) this.#known.set(freeze(value), number);
+    if (isObject(plain)) this.#known.set(plain, number);
+    if (met === undefined) {
+      this.#numbers.set(text, number);
+      this.keep(number, plain);
+    }
     return number;
+  }
+
+  /** A value as it is kept, which nobody can change. */
+  protected plain(value: V): V {
+    return frozen(asJson(value, "the value") as V);
   }
 
   /** Characters of the text of a value that was stored. */
   lengthOf(value: V): number {
-    return this.#dictionary.lengthOf(this.numberOf(value));
+    return this.dictionary.lengthOf(this.numberOf(value));
+  }
+
+  /** Equal values have one number, and so are one object as it is. */
+  protected override only(value: V): V {
+    return value;
   }
 
   protected make(number: number): V {
-    const value = JSON.parse(this.#dictionary.textOf(number)) as V;
-    if (isObject(value)) this.#known.set(freeze(value), number);
+    const value = JSON.parse(this.dictionary.textOf(number)) as V;
+    if (isObject(value)) this.#known.set(frozen(value), number);
     return value;
   }
 
@@ -234,6 +271,15 @@ export class InternedType<V> extends Scalar<V> {
     this.#images.set(image.join(), known);
     return (number) => {
       known[number] ??= this.encode(this.#renamed(this.decode(number), image), "");
+      return known[number];
+    };
+  }
+
+  /** What values say of an id, by their numbers; only for a type with {@link IdsWithin.signOf}. Found once. */
+  signsOf(id: number): (number: number) => number {
+    const known = entry(this.#signs, id, () => []);
+    return (number) => {
+      known[number] ??= this.ids!.signOf!(this.decode(number), id);
       return known[number];
     };
   }
@@ -249,14 +295,9 @@ export class InternedType<V> extends Scalar<V> {
   /** Compares two values by their numbers, in an order that does not depend on which was numbered first. */
   compare(a: number, b: number): number {
     if (a === b) return 0;
-    const [one, other] = [this.#hashOf(a), this.#hashOf(b)];
+    const [one, other] = [this.dictionary.hashOf(a), this.dictionary.hashOf(b)];
     if (one !== other) return one - other;
-    return this.#dictionary.textOf(a) < this.#dictionary.textOf(b) ? -1 : 1;
-  }
-
-  #hashOf(number: number): number {
-    this.#hashes[number] ??= hash(this.#dictionary.textOf(number));
-    return this.#hashes[number];
+    return this.dictionary.textOf(a) < this.dictionary.textOf(b) ? -1 : 1;
   }
 
   encoderSource(unit: Unit): string {
@@ -269,8 +310,9 @@ export class InternedType<V> extends Scalar<V> {
 }
 
 /** Freezes a plain value to its leaves. */
-function freeze<V extends object>(value: V): V {
-  for (const part of Object.values(value)) if (isObject(part)) freeze(part);
+function frozen<V>(value: V): V {
+  if (!isObject(value)) return value;
+  for (const part of Object.values(value)) frozen(part);
   return Object.freeze(value);
 }
 

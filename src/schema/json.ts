@@ -1,23 +1,33 @@
 /** What JSON has, and nothing else: values that are compared by their JSON text, in which others look alike. */
 
-/** @throws TypeError that names what in `value` JSON does not have; a field that is `undefined` is one that is not there */
-export function requireJson(value: unknown, path: string): void {
-  if (value === null || typeof value === "string" || typeof value === "boolean") return;
-  if (typeof value === "number" && Number.isFinite(value)) return;
+/**
+ * The value itself, or a copy in which parts of the state are what they are now.
+ * @throws TypeError that names what in `value` JSON does not have; a field that is `undefined` is one that is not there
+ */
+export function asJson<V>(value: V, path: string): V {
+  return plain(value, path) as V;
+}
+
+function plain(value: unknown, path: string): unknown {
+  if (value === null || typeof value === "string" || typeof value === "boolean") return value;
+  if (typeof value === "number" && Number.isFinite(value)) return value;
+  if (typeof value !== "object") throw refusal(value, path);
+  if ("$path" in value) return JSON.parse(JSON.stringify(value));
   if (Array.isArray(value)) {
-    for (let i = 0; i < value.length; i++) requireJson(value[i], `${path}[${i}]`);
-    return;
+    const items = Array.from(value, (item, i) => plain(item, `${path}[${i}]`));
+    return items.every((item, i) => item === value[i]) ? value : items;
   }
-  if (typeof value === "object" && isPlain(value)) {
-    for (const name of Object.keys(value)) {
-      const field = value[name as never] as unknown;
-      if (field !== undefined) requireJson(field, `${path}.${name}`);
-    }
-    return;
+  if (!isPlain(value)) throw refusal(value, path);
+  let copy: { [name: string]: unknown } | undefined;
+  for (const name of Object.keys(value)) {
+    const field = value[name as never] as unknown;
+    if (field === undefined) continue;
+    const own = plain(field, `${path}.${name}`);
+    if (own === field) continue;
+    copy ??= { ...value };
+    copy[name] = own;
   }
-  throw new TypeError(
-    `${path} is ${nameOf(value)}: make it of numbers, texts, true, false, null, and lists and plain objects of them`,
-  );
+  return copy ?? value;
 }
 
 function isPlain(value: object): boolean {
@@ -25,10 +35,14 @@ function isPlain(value: object): boolean {
   return prototype === Object.prototype || prototype === null;
 }
 
+function refusal(value: unknown, path: string): TypeError {
+  return new TypeError(
+    `${path} is ${nameOf(value)}: make it of numbers, texts, true, false, null, and lists and plain objects of them`,
+  );
+}
+
 function nameOf(value: unknown): string {
   if (typeof value !== "object") return typeof value === "number" ? String(value) : typeof value;
   const name: unknown = Object.getPrototypeOf(value).constructor?.name;
-  return ["Map", "Set", "Date", "Promise"].includes(String(name))
-    ? `a ${name}`
-    : "no plain object, but a part of the state or the like";
+  return ["Map", "Set", "Date", "Promise"].includes(String(name)) ? `a ${name}` : "no plain object";
 }

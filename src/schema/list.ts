@@ -1,7 +1,7 @@
 /** Lists that are changed in place, and FIFO channels made of them. For short immutable sequences see `sequence`. */
 
+import { asCollection, elementsFrom } from "./collection.ts";
 import { Run } from "./run.ts";
-import { asDraft } from "./strict.ts";
 import {
   type Address,
   type Allocator,
@@ -12,9 +12,10 @@ import {
   type Slot,
 } from "./type.ts";
 import type { Unit } from "./unit.ts";
+import { stored } from "./wide.ts";
 
 /** A list of bounded length. Positions count from 0. */
-export interface ListDraft<V> {
+export interface ListDraft<V> extends Iterable<V> {
   readonly length: number;
   /** @throws OutOfRange past the end. */
   at(position: number): V;
@@ -38,10 +39,10 @@ export class ListPlace<V, D> extends Place<readonly V[], D> {
 
   constructor(item: Scalar<V>, max: number) {
     super();
-    this.item = item;
+    this.item = stored(item);
     this.max = max;
     this.#length = new Run(1, max + 1);
-    this.#items = new Run(max, item.size);
+    this.#items = new Run(max, this.item.size);
   }
 
   get initial(): readonly V[] {
@@ -131,10 +132,10 @@ export class ListPlace<V, D> extends Place<readonly V[], D> {
       "list",
       (name) => `class ${name}$Class {
         constructor(path, address) {
-          this.$path = path;
-          this.lo = address.length.word; this.lb = address.length.shift;
-          this.o = address.items.word; this.b = address.items.shift;
-          Object.preventExtensions(this);
+          hide(this, "$path", path);
+          hide(this, "lo", address.length.word); hide(this, "lb", address.length.shift);
+          hide(this, "o", address.items.word); hide(this, "b", address.items.shift);
+          seal(this);
         }
         get length() { ${touchLength} return ${length}; }
         at(i) {
@@ -168,7 +169,7 @@ export class ListPlace<V, D> extends Place<readonly V[], D> {
         }
       }
       ${name}$Class.prototype.send = ${name}$Class.prototype.push;
-      Object.setPrototypeOf(${name}$Class.prototype, strict);
+      Object.setPrototypeOf(${name}$Class.prototype, collection);
       function ${name}(path, address) { return new ${name}$Class(path, address); }`,
     );
   }
@@ -177,12 +178,12 @@ export class ListPlace<V, D> extends Place<readonly V[], D> {
     const check = (i: number): void => {
       if (!(Number.isInteger(i) && i >= 0 && i < slot.get().length)) this.outside(path, i, slot.get().length);
     };
-    const item = (value: V): V => this.item.decode(this.item.encode(value, `${path}.item`));
+    const item = (value: V): V => this.item.taken(value, `${path}.item`);
     const push = (value: V): void => {
-      if (slot.get().length === this.max) this.full(path);
+      if (slot.get().length === this.max && !this.item.isBoundless) this.full(path);
       slot.set([...slot.get(), item(value)]);
     };
-    const draft: ListDraft<V> & Fifo<V> = {
+    const draft: Omit<ListDraft<V> & Fifo<V>, typeof Symbol.iterator> = {
       get length() {
         return slot.get().length;
       },
@@ -208,7 +209,13 @@ export class ListPlace<V, D> extends Place<readonly V[], D> {
         slot.set(slot.get().slice(0, length));
       },
     };
-    return asDraft(draft, path) as D;
+    return asCollection(draft, path) as unknown as D;
+  }
+
+  from(given: unknown, path: string): readonly V[] {
+    const items = elementsFrom(given, path);
+    if (items.length > this.max) throw this.#badLength(path, items.length);
+    return items.map((item, i) => this.item.taken(item as V, `${path}[${i}]`));
   }
 
   /** @throws OutOfRange always: there is no item at `position`. */

@@ -6,9 +6,10 @@ import { ListPlace } from "./list.ts";
 import { RecordPlace } from "./record.ts";
 import { SetPlace } from "./set.ts";
 import { type AnyType, Scalar } from "./type.ts";
+import { WideType } from "./wide.ts";
 
 /** The types in a type that are of any of its parts, itself included. */
-function typesIn(type: AnyType): AnyType[] {
+export function typesIn(type: AnyType): AnyType[] {
   return [type, ...partsOf(type).flatMap(typesIn)];
 }
 
@@ -23,6 +24,7 @@ export function partsOf(type: AnyType): readonly AnyType[] {
   if (type instanceof CellsPlace) return [type.index, type.item];
   if (type instanceof RowsPlace) return [type.index, type.row];
   if (type instanceof SetPlace || type instanceof ListPlace) return [type.item];
+  if (type instanceof WideType) return [type.of];
   if (type instanceof InternedType) return type.ids ? [type.ids.of] : [];
   return type instanceof Scalar ? type.inner : [];
 }

@@ -1,8 +1,9 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { RowsPlace } from "./array.ts";
+import type { Head } from "./heads.ts";
 import { ListPlace } from "./list.ts";
-import { asDomain, Chosen, type Domain, elementOf, type Head, received, Where } from "./received.ts";
+import { asDomain, Chosen, type Domain, elementOf, received, Where } from "./received.ts";
 import { part, RecordPlace } from "./record.ts";
 import { bags, channels, node, range, record, set } from "./schema.ts";
 import { SetPlace } from "./set.ts";

@@ -1,18 +1,20 @@
 /** What an action's parameter can range over besides the values of a type: what is now in a network or a set. */
 
 import { RowsPlace } from "./array.ts";
-import type { Fifo, ListPlace } from "./list.ts";
+import { type Head, Heads } from "./heads.ts";
 import { RecordPlace } from "./record.ts";
 import type { AnyMessage, Bags, Channels, Message, Messages, MessageTypes } from "./schema.ts";
 import { type Elements, SetPlace } from "./set.ts";
-import { type Address, type AnyType, kindOf, type Position, type Scalar } from "./type.ts";
+import { type Address, type AnyType, kindOf, MOST_CODES, type Position, type Scalar } from "./type.ts";
 import type { Unit } from "./unit.ts";
-import { asScalar, NodeType, type RangeType } from "./values.ts";
+import { asScalar, NodeType } from "./values.ts";
 
 /** The values a parameter takes in a state, in a fixed order. */
 export interface Domain<V> {
   /** The part of the state the values are drawn from; none for the values of a type. */
   readonly within: AnyType | undefined;
+  /** The type of the values, where they have one. */
+  readonly type: Scalar<V> | undefined;
   /**
    * Source of a loop that runs `body(code, value)` for each value, where `code` identifies the value within the domain.
    * `words` is the state drawn from, `address` that of `within`; `draft` is a view of the same state.
@@ -45,11 +47,11 @@ export interface Numbering<V> {
 /** All values of a type, in the order of their codes. */
 class Values<V> implements Domain<V> {
   readonly within = undefined;
-  readonly #type: Scalar<V>;
+  readonly type: Scalar<V>;
   #choices: readonly V[] | undefined;
 
   constructor(type: Scalar<V>) {
-    this.#type = type;
+    this.type = type;
   }
 
   loopSource(
@@ -59,26 +61,26 @@ class Values<V> implements Domain<V> {
     body: (code: string, value: string) => string,
   ): string {
     const code = unit.fresh("code");
-    return `for (let ${code} = 0; ${code} < ${this.#type.size}; ${code}++) {
-      ${body(code, this.#type.decoderSource(unit, code))}
+    return `for (let ${code} = 0; ${code} < ${this.type.size}; ${code}++) {
+      ${body(code, this.type.decoderSource(unit, code))}
     }`;
   }
 
   choices(): readonly V[] {
-    this.#choices ??= this.#type.values();
+    this.#choices ??= this.type.values();
     return this.#choices;
   }
 
   get numbering(): Numbering<V> {
-    return { count: this.#type.size, value: (number) => this.#type.decode(number) };
+    return { count: this.type.size, value: (number) => this.type.decode(number) };
   }
 
   print(value: V): string {
-    return this.#type.print(value);
+    return this.type.print(value);
   }
 
   nodesIn(value: V): readonly string[] {
-    return this.#type instanceof NodeType ? [this.print(value)] : [];
+    return this.type instanceof NodeType ? [this.print(value)] : [];
   }
 }
 
@@ -88,6 +90,10 @@ class ElementsOf<V> implements Domain<V> {
 
   constructor(set: SetPlace<V, Elements<V>>) {
     this.within = set;
+  }
+
+  get type(): Scalar<V> {
+    return this.within.item;
   }
 
   loopSource(
@@ -103,8 +109,11 @@ class ElementsOf<V> implements Domain<V> {
   }
 
   choices(current: unknown): readonly V[] {
-    const code = (value: V): number => this.within.item.encode(value, "");
-    return (current as readonly V[]).filter((value, i, all) => i === 0 || code(value) !== code(all[i - 1]!));
+    const { item, isBag } = this.within;
+    const elements = current as readonly V[];
+    return isBag
+      ? elements.filter((value, i) => i === 0 || item.compareValues(value, elements[i - 1]!) !== 0)
+      : elements;
   }
 
   get numbering(): Numbering<V> | undefined {
@@ -140,6 +149,10 @@ export class Where<D, V> implements Domain<V> {
 
   get within(): AnyType | undefined {
     return this.#domain.within;
+  }
+
+  get type(): Scalar<V> | undefined {
+    return this.#domain.type;
   }
 
   loopSource(
@@ -179,6 +192,7 @@ export class Where<D, V> implements Domain<V> {
 /** What a function makes of the state. */
 export class Chosen<D, V> implements Domain<V> {
   readonly within = undefined;
+  readonly type = undefined;
   readonly numbering = undefined;
   readonly #choose: (state: D) => readonly V[];
   readonly print: (value: V) => string;
@@ -200,7 +214,9 @@ export class Chosen<D, V> implements Domain<V> {
     body: (code: string, value: string) => string,
   ): string {
     const [values, i] = [unit.fresh("values"), unit.fresh("i")];
-    return `const ${values} = ${unit.bind(this.#choose, "choose")}(draft);
+    // What is open to one body may be changed by the next.
+    const copied = unit.opensArrays ? ".slice()" : "";
+    return `const ${values} = ${unit.bind(this.#choose, "choose")}(draft)${copied};
       ${unit.unwritten(words)}
       for (let ${i} = 0; ${i} < ${values}.length; ${i}++) { ${body(i, `${values}[${i}]`)} }`;
   }
@@ -226,6 +242,10 @@ export class Inside<V> implements Domain<V> {
 
   get within(): AnyType | undefined {
     return this.#domain.within;
+  }
+
+  get type(): Scalar<V> | undefined {
+    return this.#domain.type;
   }
 
   loopSource(
@@ -270,71 +290,6 @@ export function partAt(draft: unknown, path: readonly string[]): unknown {
   return path.reduce((whole, name) => (whole as { readonly [name: string]: unknown })[name], draft);
 }
 
-/** The first message of a channel, with the channel's ends. */
-export interface Head<V> {
-  readonly from: number;
-  readonly to: number;
-  readonly message: V;
-}
-
-/** The first message of each channel that is not empty. */
-class Heads<V> implements Domain<Head<V>> {
-  readonly numbering = undefined;
-  readonly within: RowsPlace<readonly (readonly V[])[], readonly Fifo<V>[]>;
-
-  constructor(channels: RowsPlace<readonly (readonly V[])[], readonly Fifo<V>[]>) {
-    this.within = channels;
-  }
-
-  loopSource(
-    unit: Unit,
-    words: string,
-    address: Address,
-    body: (code: string, value: string) => string,
-  ): string {
-    const { fifo, from, to } = this.#parts;
-    const decode = (code: string): string => fifo.item.decoderSource(unit, code);
-    return (address as readonly Address[])
-      .flatMap((row, i) =>
-        (row as readonly Address[]).map((channel, j) => {
-          const pair = i * to.size + j;
-          return fifo.headSource(words, channel, (head) => {
-            const ends = `from: ${from.decode(i)}, to: ${to.decode(j)}`;
-            return body(
-              `(${head} * ${from.size * to.size} + ${pair})`,
-              `{ ${ends}, message: ${decode(head)} }`,
-            );
-          });
-        }),
-      )
-      .join("\n");
-  }
-
-  choices(current: unknown): readonly Head<V>[] {
-    const { from, to } = this.#parts;
-    return (current as readonly (readonly (readonly V[])[])[]).flatMap((row, i) =>
-      row.flatMap((channel, j) =>
-        channel.length === 0 ? [] : [{ from: from.decode(i), to: to.decode(j), message: channel[0]! }],
-      ),
-    );
-  }
-
-  print({ from, to, message }: Head<V>): string {
-    const parts = this.#parts;
-    return `${parts.from.print(from)}→${parts.to.print(to)} ${parts.fifo.item.print(message)}`;
-  }
-
-  nodesIn({ to }: Head<V>): readonly string[] {
-    const receiver = this.#parts.to;
-    return receiver instanceof NodeType ? [receiver.print(to)] : [];
-  }
-
-  get #parts(): { from: RangeType; to: RangeType; fifo: ListPlace<V, Fifo<V>> } {
-    const row = this.within.row as unknown as RowsPlace<readonly V[], Fifo<V>>;
-    return { from: this.within.index, to: row.index, fifo: row.row as ListPlace<V, Fifo<V>> };
-  }
-}
-
 /** The messages of one type that can be received now: each that was ever sent, or each in flight in a bag. */
 export function received<M extends MessageTypes, K extends keyof M & string>(
   network: Messages<M> | Bags<M>,
@@ -368,5 +323,13 @@ export function elementOf<V, D extends Elements<V>>(set: SetPlace<V, D>): Domain
 export function asDomain(domain: Domain<unknown> | AnyType, what = "a domain"): Domain<unknown> {
   if (typeof domain !== "object" || !("loopSource" in domain || "allocate" in domain))
     throw new TypeError(`${what} is no type and no domain: write range(…), node(…), received(…)`);
-  return "loopSource" in domain && "choices" in domain ? domain : new Values(asScalar(domain));
+  return "loopSource" in domain && "choices" in domain ? domain : new Values(few(asScalar(domain)));
+}
+
+/** A type whose values can all be tried.  @throws RangeError */
+function few<V>(type: Scalar<V>): Scalar<V> {
+  if (type.size <= MOST_CODES) return type;
+  throw new RangeError(
+    `${type.domain} has ${type.size} values, which are too many for a parameter: draw it from what is in the state, by received(), elementOf() or chosen()`,
+  );
 }

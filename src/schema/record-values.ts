@@ -3,6 +3,10 @@
 import { join, noField, OutOfRange, Scalar, strayField } from "./type.ts";
 import type { Unit } from "./unit.ts";
 
+interface Test<V> {
+  passes(value: V): boolean;
+}
+
 /**
  * Values of a record whose fields are all scalars, as frozen objects. Codes are mixed radix, the first field leading.
  * A record with a tag is a message: its values carry the tag as `type`.
@@ -10,6 +14,8 @@ import type { Unit } from "./unit.ts";
 export class RecordValueType<V extends object> extends Scalar<V> {
   readonly fields: readonly (readonly [string, Scalar<unknown>])[];
   readonly tag: string | undefined;
+  /** Values without codes that were made here: they need no second copy. */
+  readonly #copies = new WeakSet<V>();
 
   constructor(fields: readonly (readonly [string, Scalar<unknown>])[], tag?: string) {
     super(
@@ -44,6 +50,20 @@ export class RecordValueType<V extends object> extends Scalar<V> {
     return codes;
   }
 
+  /** A test for values that have the fields that `pattern` gives.  @throws what {@link encodePattern} does */
+  fits(pattern: Partial<V>, path: string): Test<V>["passes"] {
+    const given = this.fields
+      .filter(([name]) => name in pattern)
+      .map(
+        ([name, type]) =>
+          [name as keyof V, type, type.taken(pattern[name as keyof V], join(path, name))] as const,
+      );
+    const wrong = this.misnamed(pattern, path);
+    if (wrong !== undefined) throw wrong;
+    return (value) =>
+      given.every(([name, type, sought]) => type.compareValues(value[name], sought as never) === 0);
+  }
+
   /** What is wrong with the names in `value`: one that is no field, or the type of another message. */
   misnamed(value: object, path: string): Error | undefined {
     const { tag } = this;
@@ -55,12 +75,54 @@ export class RecordValueType<V extends object> extends Scalar<V> {
     return noField(path, stray, tag === undefined ? "the record" : `message ${tag}`, names);
   }
 
+  protected override copied(value: V, path: string): V {
+    if (typeof value !== "object" || value === null) throw new OutOfRange(path, value, this.domain);
+    if (this.#copies.has(value)) return value;
+    const values = this.fields.map(([name, type]) => type.taken(value[name as keyof V], join(path, name)));
+    const wrong = this.#hasItsNames(value) ? undefined : this.misnamed(value, path);
+    if (wrong !== undefined) throw wrong;
+    const copy = this.#valueOf(values);
+    this.#copies.add(copy);
+    return copy;
+  }
+
+  protected override order(a: V, b: V): number {
+    // Not `for … of`: messages are compared more often than anything else is done.
+    for (let i = 0; i < this.fields.length; i++) {
+      const [name, type] = this.fields[i]!;
+      const order = type.compareValues(a[name as keyof V], b[name as keyof V]);
+      if (order !== 0) return order;
+    }
+    return 0;
+  }
+
+  override isTaken(value: V): boolean {
+    if (typeof value !== "object" || value === null || !this.#hasItsNames(value)) return false;
+    return (
+      this.#copies.has(value) || this.fields.every(([name, type]) => type.isTaken(value[name as keyof V]))
+    );
+  }
+
+  /** Whether a value that has all fields has no others. */
+  #hasItsNames(value: object): boolean {
+    let names = 0;
+    for (const _ in value) names++;
+    return (
+      names ===
+      this.fields.length + Number(this.tag !== undefined && (value as { type?: unknown }).type === this.tag)
+    );
+  }
+
   protected make(code: number): V {
     const values: unknown[] = [];
     for (const [, type] of this.fields.toReversed()) {
       values.unshift(type.decode(code % type.size));
       code = Math.floor(code / type.size);
     }
+    return this.#valueOf(values);
+  }
+
+  #valueOf(values: readonly unknown[]): V {
     // Field by field, so that all values have one hidden class; `Object.fromEntries` gives each its own, and slow reads.
     const value: { [name: string]: unknown } = this.tag === undefined ? {} : { type: this.tag };
     for (const [i, [name]] of this.fields.entries()) value[name] = values[i];
@@ -117,10 +179,24 @@ export class VariantType<V extends { readonly type: string }> extends Scalar<V> 
   }
 
   encode(value: V, path: string): number {
+    const variant = this.#variantOf(value, path);
+    return variant.base + variant.record.encode(value, path);
+  }
+
+  #variantOf(value: V, path: string): { readonly record: RecordValueType<V>; readonly base: number } {
     const variant = this.variants.get(value?.type);
     if (variant === undefined)
       throw new OutOfRange(`${path}.type`, value?.type, [...this.variants.keys()].join(" | "));
-    return variant.base + variant.record.encode(value, path);
+    return variant;
+  }
+
+  protected override copied(value: V, path: string): V {
+    return this.#variantOf(value, path).record.taken(value, path);
+  }
+
+  protected override order(a: V, b: V): number {
+    const [one, other] = [this.#variantOf(a, ""), this.#variantOf(b, "")];
+    return one === other ? one.record.compareValues(a, b) : one.base - other.base;
   }
 
   protected make(code: number): V {

@@ -1,7 +1,8 @@
 /** Records: named fields, as a place (`s.leader.ballot = 2`) or, where another type holds them, as a value. */
 
+import { hide } from "./collection.ts";
+import { PlainPart } from "./plain-part.ts";
 import { RecordValueType } from "./record-values.ts";
-import { asDraft } from "./strict.ts";
 import {
   type Address,
   type Allocator,
@@ -13,9 +14,11 @@ import {
   type Slot,
   show,
   strayField,
+  valueFrom,
 } from "./type.ts";
 import type { Note, Unit } from "./unit.ts";
 import { asScalar, type NodeType } from "./values.ts";
+import { stored, WideType } from "./wide.ts";
 
 /** Marks a field that a crash loses; see {@link forget}. */
 export class Volatile<T extends AnyType> {
@@ -31,6 +34,8 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
   readonly names: readonly string[];
   /** Whether each field is the state of one node, and has its name. */
   readonly isByNode: boolean;
+  /** Whether those nodes are objects, which take no steps and have them taken by others. */
+  readonly areObjects: boolean;
   /** Whose the fields are, one by one, if these are ids. */
   readonly nodes: NodeType | undefined;
   readonly #volatile: ReadonlySet<string>;
@@ -38,10 +43,15 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
 
   constructor(
     fields: { readonly [name: string]: AnyType | Volatile<AnyType> },
-    { isByNode = false, nodes }: { isByNode?: boolean; nodes?: NodeType | undefined } = {},
+    {
+      isByNode = false,
+      areObjects = false,
+      nodes,
+    }: { isByNode?: boolean; areObjects?: boolean; nodes?: NodeType | undefined } = {},
   ) {
     super();
     this.isByNode = isByNode;
+    this.areObjects = areObjects;
     this.nodes = nodes;
     const entries = Object.entries(fields);
     if (nodes && (entries.length !== nodes.size || entries.some(([, type]) => type !== entries[0]![1])))
@@ -55,6 +65,7 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
       if (!(type instanceof Scalar || type instanceof Place))
         throw new TypeError(`field ${name} has no type: write range(0, 9), flag(), set(…)`);
     }
+    this.fields = this.fields.map(([name, type]) => [name, type instanceof Scalar ? stored(type) : type]);
     this.names = entries.map(([name]) => name);
     this.#volatile = new Set(entries.filter(([, field]) => field instanceof Volatile).map(([name]) => name));
   }
@@ -77,7 +88,9 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
   }
 
   asScalar(): Scalar<V> {
-    this.#value ??= new RecordValueType<V>(this.fields.map(([name, type]) => [name, asScalar(type)]));
+    this.#value ??= new RecordValueType<V>(
+      this.fields.map(([name, type]) => [name, asScalar(type instanceof WideType ? type.of : type)]),
+    );
     return this.#value;
   }
 
@@ -111,20 +124,26 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
 
   accessor(unit: Unit): string {
     return unit.define(this, "record", (name) => {
-      return `class ${name}$Class {
-        constructor(path, address) {
-          this.$path = path;
-          ${this.fields.map(([field, type]) => constructorSource(unit, field, type)).join("\n")}
-          ${this.isVolatile ? `this.$eraser = new ${unit.bind(Eraser, "Eraser")}(w, ${unit.bind(this, "type")}, address);` : ""}
-          Object.preventExtensions(this);
-        }
-        ${this.fields.map(([field, type]) => accessorSource(unit, field, type)).join("\n")}
-        get $fields() { return ${unit.bind(this.names, "names")}; }
-        $assign(value) { ${unit.writes({ prepare: `if (checks.names) ${unit.bind(this, "type")}.checkNames(value, this.$path);`, note: () => "", write: this.fields.map(([field]) => `this.${field} = value.${field};`).join(" ") })} }
-        ${this.isVolatile ? `$forget() { ${unit.writes({ note: eraserNote, write: "this.$eraser.erase();" })} }` : ""}
+      const hidden = this.fields.flatMap(([field, type]) => hiddenSource(unit, field, type));
+      return `
+      const ${name}$own = Object.getOwnPropertyDescriptors({
+        ${this.fields.map(([field, type]) => accessorSource(unit, field, type)).join(",\n")}
+      });
+      const ${name}$hidden = Object.getOwnPropertyDescriptors({
+        $assign(value) { ${unit.writes({ prepare: `if (checks.names) ${unit.bind(this, "type")}.checkNames(value, this.$path);`, note: () => "", write: `replaced.note(this, value); ${this.fields.map(([field]) => `this.${field} = value.${field};`).join(" ")}` })} },
+        ${this.isVolatile ? `$forget() { ${unit.writes({ note: eraserNote, write: unit.beside("this.$eraser.erase();") })} },` : ""}
+      });
+      for (const name in ${name}$hidden) ${name}$hidden[name].enumerable = false;
+      function ${name}$Record(path, address) {
+        hide(this, "$path", path);
+        ${hidden.map(([part, value]) => `hide(this, "${part}", ${value});`).join("\n")}
+        ${this.isVolatile ? `hide(this, "$eraser", new ${unit.bind(Eraser, "Eraser")}(w, ${unit.bind(this, "type")}, address));` : ""}
+        Object.defineProperties(this, ${name}$hidden);
+        Object.defineProperties(this, ${name}$own);
+        Object.preventExtensions(this);
       }
-      Object.setPrototypeOf(${name}$Class.prototype, strict);
-      function ${name}(path, address) { return new ${name}$Class(path, address); }`;
+      ${name}$Record.prototype = Object.prototype;
+      function ${name}(path, address) { return new ${name}$Record(path, address); }`;
     });
   }
 
@@ -138,26 +157,30 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
         set: (value) => slot.set({ ...slot.get(), [key]: value }),
       };
       if (type instanceof Scalar) {
-        const set = (value: unknown): void => field.set(type.decode(type.encode(value, where)));
+        const set = (value: unknown): void => field.set(type.taken(value, where));
         Object.defineProperty(draft, name, { get: field.get, set, enumerable: true });
       } else {
-        const part = type.plain(field, where) as object;
-        const set = (value: object): void => {
-          if (!(type instanceof RecordPlace))
-            throw new TypeError(`${where} is changed where it stands, not assigned`);
-          type.checkNames(value, where);
-          for (const [inner] of type.fields) Reflect.set(part, inner, Reflect.get(value, inner));
-        };
-        Object.defineProperty(draft, name, { get: () => part, set, enumerable: true });
+        const part = new PlainPart(type, field, where);
+        const set = (value: unknown): void => part.replace(value);
+        Object.defineProperty(draft, name, { get: () => part.draft, set, enumerable: true });
       }
     }
-    if (this.isVolatile)
-      Object.defineProperty(draft, "$forget", { value: () => slot.set(this.forgotten(slot.get())) });
-    return asDraft(draft, path) as D;
+    hide(draft, "$path", path);
+    if (this.isVolatile) hide(draft, "$forget", () => slot.set(this.forgotten(slot.get())));
+    return Object.preventExtensions(draft) as D;
+  }
+
+  from(given: unknown, path: string): V {
+    this.checkNames(given, path);
+    const values = this.fields.map(([name, type]) => [
+      name,
+      valueFrom(type, given[name as never], join(path, name)),
+    ]);
+    return Object.fromEntries(values) as V;
   }
 
   /** @throws TypeError naming what `value` has and the record does not. */
-  checkNames(value: unknown, path: string): void {
+  checkNames(value: unknown, path: string): asserts value is object {
     if (typeof value !== "object" || value === null)
       throw new TypeError(`${path}: ${show(value)} is not a record with ${this.names.join(", ")}`);
     const stray = strayField(value, this.names);
@@ -217,19 +240,44 @@ class Eraser {
 const eraserNote = (note: Note): string =>
   `for (const { word, keep } of this.$eraser.writes) { ${note("word", "~keep")} }`;
 
-function constructorSource(unit: Unit, field: string, type: AnyType): string {
+/** What a draft needs for a field, by names that nobody sees, with the sources of their values. */
+function hiddenSource(unit: Unit, field: string, type: AnyType): [name: string, value: string][] {
   if (type instanceof Scalar)
-    return `this.o$${field} = address.${field}.word; this.b$${field} = address.${field}.shift;`;
-  return `this.$${field} = ${type.accessor(unit)}(join(path, "${field}"), address.${field});`;
+    return [
+      [`o$${field}`, `address.${field}.word`],
+      [`b$${field}`, `address.${field}.shift`],
+    ];
+  return [
+    [`$${field}`, `${type.accessor(unit)}(join(path, "${field}"), address.${field})`],
+    [`a$${field}`, `address.${field}`],
+  ];
 }
 
 function accessorSource(unit: Unit, field: string, type: AnyType): string {
   if (type instanceof RecordPlace) {
-    return `get ${field}() { return this.$${field}; } set ${field}(value) { this.$${field}.$assign(value); }`;
+    return `get ${field}() { return this.$${field}; }, set ${field}(value) { this.$${field}.$assign(value); }`;
+  }
+  if (!(type instanceof Scalar) && type.opensIn(unit)) {
+    const array = `const array = this.$${field}; if (!array.isGiven) opened.give(array);`;
+    const given = `${unit.bind(type, "type")}.from(value, join(this.$path, "${field}"))`;
+    const write = {
+      prepare: `const given = ${given};`,
+      note: () => "",
+      write: `${array} array.assign(given);`,
+    };
+    return `get ${field}() { ${array} return array.cells; }, set ${field}(value) { ${unit.writes(write)} }`;
   }
   if (!(type instanceof Scalar)) {
-    return `get ${field}() { return this.$${field}; }
-      set ${field}(value) { throw new TypeError(this.$path + ".${field} is changed where it stands, not assigned"); }`;
+    const place = unit.bind(type, "type");
+    const given = `const given = ${place}.from(value, join(this.$path, "${field}"));`;
+    return `get ${field}() { return this.$${field}; },
+      set ${field}(value) {
+        ${unit.writes({
+          prepare: given,
+          note: () => `${place}.mark(wrote, this.a$${field});`,
+          write: unit.beside(`${place}.store(w, this.a$${field}, given, "");`),
+        })}
+      }`;
   }
   const mask = 2 ** type.bits - 1;
   const [word, shift] = [`this.o$${field}`, `this.b$${field}`];
@@ -237,7 +285,7 @@ function accessorSource(unit: Unit, field: string, type: AnyType): string {
     get ${field}() {
       ${unit.touch(word, `${mask} << ${shift}`)}
       return ${type.decoderSource(unit, `((w[${word}] >>> ${shift}) & ${mask})`)};
-    }
+    },
     set ${field}(value) {
       ${unit.writes({
         prepare: unit.encode(type, "code", "value", `join(this.$path, "${field}")`),

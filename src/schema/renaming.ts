@@ -3,8 +3,10 @@
 import { InternedType } from "./interned.ts";
 import { partsOf } from "./parts.ts";
 import { RecordValueType, VariantType } from "./record-values.ts";
+import { SubsetType } from "./subset.ts";
 import type { AnyType, Scalar } from "./type.ts";
-import { InterchangeableType, NodeType, OptionType, SequenceType, SubsetType } from "./values.ts";
+import { InterchangeableType, NodeType, OptionType, SequenceType } from "./values.ts";
+import { WideType } from "./wide.ts";
 
 /** Ids that a schema says are interchangeable (a *scalarset*; Ip & Dill, "Better verification through symmetry", 1996). */
 export interface Sort {
@@ -43,6 +45,7 @@ export function mentions(type: AnyType, sort: Sort): boolean {
 export function rename(type: Scalar<unknown>, value: unknown, sort: Sort, image: readonly number[]): unknown {
   const renamed = (part: Scalar<unknown>, of: unknown): unknown => rename(part, of, sort, image);
   if (sortOf(type)?.name === sort.name) return type.decode(image[type.encode(value, "")]!);
+  if (type instanceof WideType) return renamed(type.of, value);
   if (type instanceof InternedType && mentions(type, sort)) return type.ids!.rename(value, image);
   if (type instanceof OptionType) return value === null ? null : renamed(type.some, value);
   if (type instanceof SequenceType) return (value as unknown[]).map((item) => renamed(type.item, item));

@@ -6,6 +6,7 @@ import { type Fifo, type ListDraft, ListPlace } from "./list.ts";
 import { RecordPlace, Volatile } from "./record.ts";
 import { RecordValueType, VariantType } from "./record-values.ts";
 import { type Bag, type Sent, type SetDraft, type SetOptions, SetPlace } from "./set.ts";
+import { SubsetType } from "./subset.ts";
 import { type AnyType, type DraftOf, type Place, Scalar, show, type ValueOf } from "./type.ts";
 import {
   asScalar,
@@ -16,7 +17,6 @@ import {
   OptionType,
   RangeType,
   SequenceType,
-  SubsetType,
 } from "./values.ts";
 
 export type Fields = { readonly [name: string]: AnyType | Volatile<AnyType> };
@@ -85,6 +85,10 @@ export const byNode = <F extends Fields>(
   fields: F,
   nodes?: NodeType,
 ): RecordPlace<RecordValue<F>, RecordDraft<F>> => new RecordPlace(fields, { isByNode: true, nodes });
+
+/** The states of objects that nodes share, each in a field of the object's name: in traces, they stand beside the nodes. */
+export const byObject = <F extends Fields>(fields: F): RecordPlace<RecordValue<F>, RecordDraft<F>> =>
+  new RecordPlace(fields, { isByNode: true, areObjects: true });
 
 /** Marks a field of a record as lost when `forget` is called on the record; unmarked fields are durable. */
 export const volatile = <T extends AnyType>(type: T): Volatile<T> => new Volatile(type);

@@ -53,16 +53,18 @@ export class Bits implements Storage {
   }
 
   codes(words: Int32Array, address: Address): number[] {
-    return Array.from({ length: this.#universe }, (_, code) => code).filter((code) => {
-      const { word, shift } = this.at(address as Position, code);
-      return (words[word]! >>> shift) & 1;
-    });
+    const found: number[] = [];
+    const { word, shift } = this.at(address as Position, 0);
+    for (let code = 0; code < this.#universe; code++)
+      if ((words[word + (code >>> 5)]! >>> (shift + (code & 31))) & 1) found.push(code);
+    return found;
   }
 
   fill(words: Int32Array, address: Address, codes: readonly number[]): void {
+    const elements = new Set(codes);
     for (let code = 0; code < this.#universe; code++) {
       const { word, shift } = this.at(address as Position, code);
-      words[word] = (words[word]! & ~(1 << shift)) | ((codes.includes(code) ? 1 : 0) << shift);
+      words[word] = (words[word]! & ~(1 << shift)) | ((elements.has(code) ? 1 : 0) << shift);
     }
   }
 

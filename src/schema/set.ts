@@ -3,14 +3,16 @@
  * says how many elements there can be at most, as that many codes in ascending order, so that equal sets are equal bits.
  */
 
+import { asCollection, elementsFrom } from "./collection.ts";
+import { countFirst, LongList, spliced } from "./long-list.ts";
 import { RecordValueType } from "./record-values.ts";
 import { Bits, SortedCodes, type Storage } from "./set-storage.ts";
-import { asDraft } from "./strict.ts";
 import { type Address, type Allocator, Place, type Position, type Scalar, type Slot } from "./type.ts";
 import { missing, type Note, overflow, type Unit, unmatched } from "./unit.ts";
+import { stored, WideType } from "./wide.ts";
 
 /** What can be asked of a set in the state. In a bag every copy is an element. */
-export interface Elements<V> {
+export interface Elements<V> extends Iterable<V> {
   readonly size: number;
   has(value: V): boolean;
   some(test: (value: V) => boolean): boolean;
@@ -62,18 +64,26 @@ const DENSE = 1024;
 export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
   readonly item: Scalar<V>;
   readonly isBag: boolean;
-  readonly #storage: Storage;
+  /** Whether a body or a property has looked into plain data of the set, and not just been given an element. */
+  isLookedInto = false;
+  readonly #packed: Storage | undefined;
 
   constructor(item: Scalar<V>, { capacity, isBag = false }: SetOptions & { isBag?: boolean }) {
     super();
-    this.item = item;
+    this.item = stored(item);
     this.isBag = isBag;
-    this.#storage = chooseStorage(item, capacity, isBag);
+    this.#packed = this.item.isBoundless ? undefined : chooseStorage(this.item, capacity, isBag);
+  }
+
+  /** How elements are packed. */
+  get #storage(): Storage {
+    if (this.#packed === undefined) throw new TypeError("a set without limits cannot be packed");
+    return this.#packed;
   }
 
   /** The most elements there can be. */
   get capacity(): number {
-    return this.#storage.capacity;
+    return this.#packed?.capacity ?? Infinity;
   }
 
   get initial(): readonly V[] {
@@ -103,12 +113,12 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
 
   /** The bit that says whether the element with `code` is in the set, if it has one of its own. */
   bitOf(address: Address, code: number): Position | undefined {
-    return this.#storage instanceof Bits ? this.#storage.at(address as Position, code) : undefined;
+    return this.#packed instanceof Bits ? this.#packed.at(address as Position, code) : undefined;
   }
 
   /** The codes of the elements, where they have no bits of their own. */
   get sparse(): SortedCodes | undefined {
-    return this.#storage instanceof SortedCodes ? this.#storage : undefined;
+    return this.#packed instanceof SortedCodes ? this.#packed : undefined;
   }
 
   /** Source of a loop over the different elements in `words`, for drawing a step's parameter from them. */
@@ -135,27 +145,24 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
     const [add, remove] = this.isBag ? ["send", "take"] : ["add", "delete"];
     const absent = `missing(this.$path, ${unit.bind(this.item, "type")}, value);`;
     const unlessMissing = this.isBag ? `if (!this.has(value)) ${absent}` : "";
+    const isAsked = `if (typeof test !== "function") ${unit.bind(asked, "asked")}(test, this.$path);`;
     return unit.define(
       this,
       "set",
       (name) => `class ${name}$Class {
         constructor(path, address) {
-          this.$path = path;
-          if (address.word === undefined) {
-            this.o = { count: address.count.word, codes: address.codes.word };
-            this.b = { count: address.count.shift, codes: address.codes.shift };
-          } else {
-            this.o = address.word;
-            this.b = address.shift;
-          }
-          Object.preventExtensions(this);
+          const { word, shift, count, codes } = address;
+          hide(this, "$path", path);
+          hide(this, "o", word === undefined ? { count: count.word, codes: codes.word } : word);
+          hide(this, "b", word === undefined ? { count: count.shift, codes: codes.shift } : shift);
+          seal(this);
         }
         get size() { ${storage.noteAll(unit.touch)} ${storage.size} }
         has(value) { ${encode} ${storage.has(unit)} }
-        some(test) { ${each((code) => `if (test(${decode(code)})) return true;`)} return false; }
-        every(test) { ${each((code) => `if (!test(${decode(code)})) return false;`)} return true; }
-        find(test) { ${each((code) => `{ const value = ${decode(code)}; if (test(value)) return value; }`)} return undefined; }
-        count(test) { let count = 0; ${each((code) => `if (test(${decode(code)})) count++;`)} return count; }
+        some(test) { ${isAsked} ${each((code) => `if (test(${decode(code)})) return true;`)} return false; }
+        every(test) { ${isAsked} ${each((code) => `if (!test(${decode(code)})) return false;`)} return true; }
+        find(test) { ${isAsked} ${each((code) => `{ const value = ${decode(code)}; if (test(value)) return value; }`)} return undefined; }
+        count(test) { ${isAsked} let count = 0; ${each((code) => `if (test(${decode(code)})) count++;`)} return count; }
         match(fields) { ${this.#matchSource(unit)} }
         $checkNames(fields) { ${this.#checkNamesSource(unit)} }
         values() { const values = []; ${each((code) => `values.push(${decode(code)});`)} return values; }
@@ -164,7 +171,7 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
         clear() { ${unit.writes({ note: () => "", write: `for (const value of this.values()) this.${remove}(value);` })} }
       }
       ${name}$Class.prototype.send = ${name}$Class.prototype.${add};
-      Object.setPrototypeOf(${name}$Class.prototype, strict);
+      Object.setPrototypeOf(${name}$Class.prototype, collection);
       function ${name}(path, address) { return new ${name}$Class(path, address); }`,
     );
   }
@@ -172,6 +179,14 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
   /** The leading fields given make a range of codes; the others are compared as digits of each code in it. */
   #matchSource(unit: Unit): string {
     const { item } = this;
+    if (item instanceof WideType) {
+      const type = unit.bind(item, "type");
+      const decoded = item.decoderSource(unit, "found");
+      const test = (code: string): string =>
+        `{ const found = ${code}; const value = ${decoded}; if (${type}.fits(value, pattern)) return value; }`;
+      return `const pattern = ${type}.pattern(fields, this.$path);
+        ${this.#storage.noteAll(unit.touch)} ${this.#storage.each("w", "this.o", "this.b", test)} return undefined;`;
+    }
     if (!(item instanceof RecordValueType)) return "unmatched(this.$path);";
     const places = item.fields.map(([name, type], i) => {
       const given = `fields[${JSON.stringify(name)}]`;
@@ -216,50 +231,85 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
   }
 
   plain(slot: Slot<readonly V[]>, path: string): D {
-    const code = (value: V): number => this.item.encode(value, path);
+    const { item } = this;
+    const splice = (all: readonly V[], at: number, gone: number, ...come: V[]): readonly V[] =>
+      item.isBoundless ? spliced(all, at, gone, ...come) : all.toSpliced(at, gone, ...come);
+    const look = (): readonly V[] => {
+      this.isLookedInto = true;
+      return slot.get();
+    };
+    /** Where the first element stands that does not come before `sought`, and whether it is equal. */
+    const placeOf = (sought: V): { readonly at: number; readonly isThere: boolean } => {
+      const elements = slot.get();
+      const isBefore = (element: V): boolean => item.compareValues(element, sought) < 0;
+      const at =
+        elements instanceof LongList
+          ? elements.count(isBefore)
+          : countFirst(elements.length, (i) => isBefore(elements[i]!));
+      return { at, isThere: at < elements.length && item.compareValues(elements.at(at)!, sought) === 0 };
+    };
     const position = (value: V): number => {
-      const sought = code(value);
-      return slot.get().findIndex((element) => code(element) === sought);
+      const { at, isThere } = placeOf(item.isTaken(value) ? value : item.taken(value, path));
+      return isThere ? at : -1;
     };
     const has = (value: V): boolean => position(value) >= 0;
     const insert = (value: V): void => {
-      if (!this.isBag && has(value)) return;
-      const element = this.item.decode(code(value));
-      const elements = [...slot.get(), element].sort((a, b) => code(a) - code(b));
-      if (elements.length > this.#storage.capacity) overflow(path, this.#storage.capacity);
+      const element = item.taken(value, path);
+      const { at, isThere } = placeOf(element);
+      if (isThere && !this.isBag) return;
+      const elements = splice(slot.get(), at, 0, element);
+      if (elements.length > this.capacity) overflow(path, this.capacity);
       slot.set(elements);
     };
     const remove = (value: V): void => {
       const i = position(value);
       if (i < 0 && this.isBag) missing(path, this.item, value);
-      if (i >= 0) slot.set(slot.get().toSpliced(i, 1));
+      if (i >= 0) slot.set(splice(slot.get(), i, 1));
     };
     const send = (message: Sendable<V>): void => insert(message as V);
     const changes = this.isBag ? { send, take: remove } : { add: insert, send, delete: remove };
-    const draft: Elements<V> = {
+    const draft: Omit<Elements<V>, typeof Symbol.iterator> = {
       get size() {
-        return slot.get().length;
+        return look().length;
       },
-      has,
-      some: (test) => slot.get().some((value) => test(value)),
-      every: (test) => slot.get().every((value) => test(value)),
-      find: (test) => slot.get().find((value) => test(value)),
-      count: (test) => slot.get().filter((value) => test(value)).length,
+      has: (value) => {
+        look();
+        return has(value);
+      },
+      some: (test) => look().some(asked(test, path)),
+      every: (test) => look().every(asked(test, path)),
+      find: (test) => look().find(asked(test, path)),
+      count: (test) => look().filter(asked(test, path)).length,
       match: (fields) => {
+        if (this.item instanceof WideType) {
+          const wide = this.item;
+          const pattern = wide.pattern(fields, path);
+          return look().find((value) => wide.fits(value, pattern));
+        }
         if (!(this.item instanceof RecordValueType)) unmatched(path);
-        const { item } = this;
-        const sought = item.encodePattern(fields, path);
-        const fits = (value: V): boolean =>
-          item
-            .encodePattern(value as object, "")
-            .every((code, i) => sought[i] === undefined || code === sought[i]);
-        return slot.get().find(fits);
+        return look().find(this.item.fits(fields, path) as (value: V) => boolean);
       },
-      values: () => [...slot.get()],
+      values: () => [...look()],
     };
     const whole = Object.assign(draft, changes, { clear: () => slot.set([]) });
-    return asDraft(whole, path) as unknown as D;
+    return asCollection(whole, path) as unknown as D;
   }
+
+  from(given: unknown, path: string): readonly V[] {
+    const elements = elementsFrom(given, path).map((element) => this.item.taken(element as V, path));
+    elements.sort((a, b) => this.item.compareValues(a, b));
+    const isOther = (element: V, i: number): boolean =>
+      i === 0 || this.item.compareValues(element, elements[i - 1]!) !== 0;
+    const kept = this.isBag ? elements : elements.filter(isOther);
+    if (kept.length > this.capacity) overflow(path, this.capacity);
+    return kept;
+  }
+}
+
+/** @throws TypeError for fields to look for, which only `match` takes */
+function asked<V>(test: (value: V) => unknown, path: string): (value: V) => unknown {
+  if (typeof test === "function") return (value) => test(value);
+  throw new TypeError(`${path} is asked by functions, such as (one) => one.x === 1; only match takes fields`);
 }
 
 function chooseStorage(item: Scalar<unknown>, capacity: number | undefined, isBag: boolean): Storage {

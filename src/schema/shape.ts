@@ -5,16 +5,9 @@ import { ListPlace } from "./list.ts";
 import { RecordPlace } from "./record.ts";
 import { RecordValueType, VariantType } from "./record-values.ts";
 import { SetPlace } from "./set.ts";
+import { SubsetType } from "./subset.ts";
 import type { AnyType } from "./type.ts";
-import {
-  EnumerationType,
-  FlagType,
-  NodeType,
-  OptionType,
-  RangeType,
-  SequenceType,
-  SubsetType,
-} from "./values.ts";
+import { EnumerationType, FlagType, NodeType, OptionType, RangeType, SequenceType } from "./values.ts";
 
 /** How the plain data of a state are to be read, as JSON that a program without the model understands. */
 export type Shape =

@@ -8,6 +8,7 @@ import { RecordValueType, VariantType } from "./record-values.ts";
 import { SetPlace } from "./set.ts";
 import { type Address, type AnyType, join } from "./type.ts";
 import { NodeType, OptionType, RangeType, SequenceType } from "./values.ts";
+import { WideType } from "./wide.ts";
 
 /** Something that every value of a type has a size of, or several if it stands in several places. */
 export interface Measure {
@@ -57,6 +58,7 @@ function valueGaugeOf(type: AnyType, room: number, field: string): ValueGauge | 
     const measure: Measure = { field, unit: "number", least: type.low, most: type.high };
     return type.size > room ? (value, note) => note(measure, value as number) : undefined;
   }
+  if (type instanceof WideType) return valueGaugeOf(type.of, room, field);
   if (type instanceof InternedType) {
     const measure: Measure = { field, unit: "characters", least: 0, most: null };
     return (value, note) => note(measure, type.lengthOf(value));

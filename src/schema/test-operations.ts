@@ -4,8 +4,9 @@ import fc from "fast-check";
 import type { Fifo } from "./list.ts";
 import { RecordValueType } from "./record-values.ts";
 import type { Elements, SetPlace } from "./set.ts";
-import { valuesOrOdd, type Written } from "./test-scalars.ts";
+import { valuesOf, valuesOrOdd, type Written } from "./test-scalars.ts";
 import type { AnyType, Scalar } from "./type.ts";
+import { WideType } from "./wide.ts";
 
 /** Something done to a draft: it gives a result, or throws. */
 export interface Operation {
@@ -82,12 +83,18 @@ export function queueing(item: Scalar<unknown>): fc.Arbitrary<Operation>[] {
   ];
 }
 
+/** No set in the tests has more elements: longer lists take long to draw. */
+const MOST_ELEMENTS = 64;
+
 /** Ascending codes, then their values. */
 export function elements(item: Scalar<unknown>, capacity: number, isBag = false): fc.Arbitrary<unknown> {
-  const code = fc.nat({ max: item.size - 1 });
+  const code =
+    item instanceof WideType
+      ? valuesOf(item).map((value) => item.encode(value, ""))
+      : fc.nat({ max: item.size - 1 });
   const codes = isBag
     ? fc.array(code, { maxLength: capacity })
-    : fc.uniqueArray(code, { maxLength: Math.min(capacity, item.size) });
+    : fc.uniqueArray(code, { maxLength: Math.min(capacity, item.size, MOST_ELEMENTS) });
   return codes.map((some) => some.sort((a, b) => a - b).map((each) => item.decode(each)));
 }
 

@@ -1,5 +1,6 @@
 /** For tests: one state of a type, in words and as plain data. */
 
+import { noHabits } from "./replaced.ts";
 import { type Address, Allocator, type Place } from "./type.ts";
 import { Unit } from "./unit.ts";
 
@@ -32,9 +33,23 @@ export class Packed {
     this.type.store(this.words, this.address, value, "");
   }
 
+  /** The draft that bodies get which index arrays or, with `touched`, properties; and what is done after each of them. */
+  openDraft(touched?: Int32Array): { readonly draft: unknown; close(): void } {
+    const habits = { ...noHabits(), indexesArrays: true, readsElements: true };
+    const unit = new Unit(this.words, touched && { read: touched }, habits, true);
+    const close = (): void => {
+      unit.opened.close();
+      unit.opened.leave();
+    };
+    return { draft: this.#draftIn(unit), close };
+  }
+
   /** The draft that bodies get or, with `touched`, what properties get. */
   draft(touched?: Int32Array): unknown {
-    const unit = new Unit(this.words, touched && { read: touched });
+    return this.#draftIn(new Unit(this.words, touched && { read: touched }));
+  }
+
+  #draftIn(unit: Unit): unknown {
     const address = unit.bind(this.address as object, "address");
     return unit.evaluate(`${this.type.accessor(unit)}("", ${address})`);
   }

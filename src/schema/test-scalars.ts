@@ -1,9 +1,15 @@
 /** For tests: random types of immutable values. */
 
 import fc from "fast-check";
+import { RecordValueType } from "./record-values.ts";
 import { flag, node, oneOf, option, range, record, sequence, subset } from "./schema.ts";
-import type { Scalar } from "./type.ts";
-import type { RangeType } from "./values.ts";
+import { SubsetType } from "./subset.ts";
+import { MOST_CODES, type Scalar } from "./type.ts";
+import { OptionType, type RangeType, SequenceType } from "./values.ts";
+import { plainIn, WideType } from "./wide.ts";
+
+// The same types each time: what a test finds, it finds again.
+fc.configureGlobal({ seed: 20 });
 
 /** A type and how it would be written. */
 export interface Written<T> {
@@ -93,10 +99,31 @@ function attempt<T>(make: () => T): T | undefined {
 }
 
 /** A value of a type, often one of the first, so that values are met again. */
-export const valuesOf = (type: Scalar<unknown>): fc.Arbitrary<unknown> =>
-  fc
-    .oneof(fc.nat({ max: Math.min(2, type.size - 1) }), fc.nat({ max: type.size - 1 }))
-    .map((code) => type.decode(code));
+export function valuesOf(type: Scalar<unknown>): fc.Arbitrary<unknown> {
+  const of = type instanceof WideType ? (type.of as Scalar<unknown>) : type;
+  if (of.size > MOST_CODES) return partsOf(of).map((value) => plainIn(of, value));
+  return fc
+    .oneof(fc.nat({ max: Math.min(2, of.size - 1) }), fc.nat({ max: of.size - 1 }))
+    .map((code) => of.decode(code));
+}
+
+/** A value of a type whose values are too many to be drawn by their codes. */
+function partsOf(type: Scalar<unknown>): fc.Arbitrary<unknown> {
+  if (type instanceof OptionType) return fc.option(valuesOf(type.some as Scalar<unknown>));
+  if (type instanceof SequenceType)
+    return fc.array(valuesOf(type.item as Scalar<unknown>), { maxLength: type.max });
+  if (type instanceof SubsetType) {
+    const elements = fc.uniqueArray(valuesOf(type.of as Scalar<unknown>), {
+      minLength: type.atLeast,
+      maxLength: Math.min(type.atMost, 3),
+    });
+    return elements;
+  }
+  if (!(type instanceof RecordValueType)) throw new Error(`values of ${type.domain} are not drawn here`);
+  const fields = type.fields as readonly (readonly [string, Scalar<unknown>])[];
+  const values = fc.record(Object.fromEntries(fields.map(([name, field]) => [name, valuesOf(field)])));
+  return values.map((value) => (type.tag === undefined ? value : { type: type.tag, ...value }));
+}
 
 /** A value of a type or, now and then, one that may be none. */
 export const valuesOrOdd = (type: Scalar<unknown>): fc.Arbitrary<unknown> =>

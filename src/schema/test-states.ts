@@ -34,6 +34,7 @@ const indices = fc.oneof(
 
 const cells = fc.tuple(indices, scalars()).map(([index, item]) => {
   const position = valuesOrOdd(index.type as Scalar<unknown>);
+  const place = fc.nat({ max: index.type.size - 1 }).map((i) => i + Math.max(0, index.type.low));
   return sample({
     type: array(index.type, item.type),
     text: `array(${index.text}, ${item.text})`,
@@ -41,6 +42,12 @@ const cells = fc.tuple(indices, scalars()).map(([index, item]) => {
     operation: fc.oneof(
       position.map((at) => reads<Cells<unknown>>(`.get(${at})`, (draft) => draft.get(at as number))),
       fc.constant(reads<Cells<unknown>>(".values()", (draft) => draft.values())),
+      place.map((at) => reads<Cells<unknown>>(`[${at}]`, (draft) => draft[at])),
+      fc.tuple(place, valuesOrOdd(item.type)).map(([at, value]) =>
+        writes<Cells<unknown>>(`[${at}] = ${fc.stringify(value)}`, (draft) => {
+          draft[at] = value;
+        }),
+      ),
       fc
         .tuple(position, valuesOrOdd(item.type))
         .map(([at, value]) =>

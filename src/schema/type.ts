@@ -6,6 +6,8 @@
  * stored as one small integer, its *code*. A {@link Place} is a part of the state that is changed where it stands.
  */
 
+import { isBoundless } from "./boundless.ts";
+import { enrol, oneObject } from "./one-object.ts";
 import type { Unit } from "./unit.ts";
 
 /** A write outside a type's domain. The message names the field, the value and the range. */
@@ -15,6 +17,9 @@ export class OutOfRange extends RangeError {
     super(`${path}: ${show(value)} is not in ${domain}`);
   }
 }
+
+/** Something that no state of the type has was read. */
+export class Misread extends TypeError {}
 
 /** A value as it appears in messages, however odd it is. */
 export function show(value: unknown): string {
@@ -31,23 +36,17 @@ export function kindOf(value: unknown): string {
 }
 
 /**
- * The first field of `value` that is none of `names`. The draft of a record says itself which fields it has; a message can
- * be given whole where a record is asked for, so its type is none.
+ * The first field of `value` that is none of `names`. A message can be given whole where a record is asked for, so its type
+ * is none.
  */
 export function strayField(value: object, names: readonly string[]): string | undefined {
-  const given = "$fields" in value ? (value.$fields as readonly string[]) : Object.keys(value);
-  return given.find((name) => name !== "type" && !names.includes(name));
+  return Object.keys(value).find((name) => name !== "type" && !names.includes(name));
 }
 
 /** A field that is none: of `what`, with the fields that it has. */
 export function noField(path: string, name: string, what: string, names: readonly string[]): TypeError {
   const where = path === "" ? "" : `${path}: `;
   return new TypeError(`${where}${name} is not a field of ${what}; it has ${names.join(", ") || "none"}`);
-}
-
-/** The error of writing to an array of places. */
-export function assigned(path: string): TypeError {
-  return new TypeError(`${path}: its elements are changed where they stand, not assigned`);
 }
 
 /** The path of a field: `leader.ballot`. */
@@ -129,10 +128,10 @@ export interface Type<V, D = V> {
 /** Positions of a type's parts, shaped like the type. */
 export type Address = Position | readonly Address[] | { readonly [part: string]: Address };
 
-/** The largest domain that is stored as one code. */
-const MAX_CODES = 2 ** 31;
-/** Domains up to this size keep their decoded values, so that equal values are the same object. */
-const INTERNED = 2 ** 20;
+/** The largest domain whose values are stored as one code; see `wide.ts` for larger ones. */
+export const MOST_CODES = 2 ** 31;
+/** Domains up to this size keep their decoded values in an array. */
+const SMALL = 2 ** 20;
 
 /** An immutable value of a finite domain. */
 export abstract class Scalar<V> implements Type<V> {
@@ -142,14 +141,16 @@ export abstract class Scalar<V> implements Type<V> {
   readonly size: number;
   /** The domain in words, for messages: `1..3`. */
   readonly domain: string;
-  readonly #interned: (V | undefined)[];
+  /** Whether values may lie outside of the domain: they have no codes then. */
+  readonly isBoundless = isBoundless();
+  /** Decoded values by their codes. */
+  readonly #kept: (V | undefined)[] | Map<number, V>;
 
   constructor(size: number, domain: string) {
-    if (size > MAX_CODES)
-      throw new RangeError(`${domain} has ${size} values, more than a single field can hold`);
     this.size = size;
     this.domain = domain;
-    this.#interned = size <= INTERNED ? new Array(size) : [];
+    this.#kept = size <= SMALL ? new Array(size) : new Map();
+    if (size > SMALL) enrol(this);
   }
 
   get bits(): number {
@@ -171,18 +172,58 @@ export abstract class Scalar<V> implements Type<V> {
     return [];
   }
 
-  /** The value of a code. Compound values of small domains are the same object each time. */
+  /** A value as plain states have it: what is not part of the type is left out or refused.  @throws OutOfRange naming `path` */
+  taken(value: V, path: string): V {
+    return this.isBoundless ? this.copied(value, path) : this.decode(this.encode(value, path));
+  }
+
+  /** Whether a value without a code is surely as {@link taken} would have it. */
+  isTaken(_value: V): boolean {
+    return false;
+  }
+
+  /** Negative where `a` comes before `b` in the order of the domain, 0 where they are equal. */
+  compareValues(a: V, b: V): number {
+    return this.isBoundless ? this.order(a, b) : this.encode(a, "") - this.encode(b, "");
+  }
+
+  /** What {@link taken} does without codes. */
+  protected copied(value: V, path: string): V {
+    return this.decode(this.encode(value, path));
+  }
+
+  /** What {@link compareValues} does without codes. */
+  protected order(a: V, b: V): number {
+    return this.encode(a, "") - this.encode(b, "");
+  }
+
+  /** The value of a code. Equal compound values are {@link oneObject}. */
   decode(code: number): V {
-    const known = this.#interned[code];
+    const kept = this.#kept;
+    const known = kept instanceof Map ? kept.get(code) : kept[code];
     if (known !== undefined) return known;
-    const value = this.make(code);
-    if (this.size <= INTERNED) this.#interned[code] = value;
+    const value = this.only(this.make(code));
+    if (kept instanceof Map) kept.set(code, value);
+    else kept[code] = value;
     return value;
   }
 
-  /** Gives up the values that were kept. Values of before and after are equal, and not the same objects. */
+  /** Has {@link decode} answer with a value that is there already. */
+  protected keep(code: number, value: V): void {
+    const kept = this.#kept;
+    if (kept instanceof Map) kept.set(code, value);
+    else kept[code] = value;
+  }
+
+  /** The object that stands for all values equal to one that was made. */
+  protected only(value: V): V {
+    return oneObject(value, this.size <= SMALL);
+  }
+
+  /** Gives up the values that were kept. */
   forget(): void {
-    this.#interned.fill(undefined);
+    if (this.#kept instanceof Map) this.#kept.clear();
+    else this.#kept.fill(undefined);
   }
 
   /** All values, in the order of their codes. */
@@ -191,6 +232,8 @@ export abstract class Scalar<V> implements Type<V> {
   }
 
   allocate(space: Allocator): Address {
+    if (this.size > MOST_CODES)
+      throw new RangeError(`${this.domain} has too many values to be stored as a code`);
     return space.take(this.bits);
   }
 
@@ -215,13 +258,14 @@ export abstract class Scalar<V> implements Type<V> {
 
   /** Source of an expression that decodes the code `code`, itself a source. */
   decoderSource(unit: Unit, code: string): string {
-    const table = unit.bind(this.#interned, "values");
+    const table = unit.bind(this.#kept, "values");
     const type = unit.bind(this, "type");
+    const known = this.#kept instanceof Map ? `${table}.get(code)` : `${table}[code]`;
     const decode = unit.define(
-      this.#interned,
+      this.#kept,
       "decode",
       (name) =>
-        `function ${name}(code) { const known = ${table}[code]; return known !== undefined ? known : ${type}.decode(code); }`,
+        `function ${name}(code) { const known = ${known}; return known !== undefined ? known : ${type}.decode(code); }`,
     );
     return `${decode}(${code})`;
   }
@@ -239,8 +283,22 @@ export abstract class Place<V, D> implements Type<V, D> {
   abstract print(value: V): string;
   /** The name of a generated function `(path, address)` that makes a view of the unit's words. */
   abstract accessor(unit: Unit): string;
+  /** Whether the accessor makes an `OpenArray` instead of the view, which it gives to bodies when they ask for it. */
+  opensIn(_unit: Unit): boolean {
+    return false;
+  }
   /** The same view over plain data: slow and obvious, the reference that the generated one is compared with. */
   abstract plain(slot: Slot<V>, path: string): D;
+  /**
+   * The plain value that is meant by what a body puts in this place: plain data, or the draft of another place.
+   * @throws TypeError or OutOfRange, naming `path`, where it is none
+   */
+  abstract from(given: unknown, path: string): V;
+}
+
+/** The plain value that is meant by what a body puts into a part of the state.  @throws as {@link Place.from} does */
+export function valueFrom(type: AnyType, given: unknown, path: string): unknown {
+  return type instanceof Scalar ? type.taken(given, path) : type.from(given, path);
 }
 
 /** A variable that holds plain data: how a plain view reaches its part of the state. */

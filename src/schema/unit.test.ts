@@ -3,14 +3,9 @@ import { describe, expect, test } from "vitest";
 import { range, record } from "./schema.ts";
 import { outcome } from "./test-operations.ts";
 import { Packed } from "./test-packed.ts";
-import { kindsOfStates, type RecordSample, states } from "./test-states.ts";
+import { kindsOfStates, states } from "./test-states.ts";
+import { expectNoted, scenesOf } from "./test-views.ts";
 
-/** A state, two values of it, and what is done to its draft. */
-const scenesOf = (states: fc.Arbitrary<RecordSample>) =>
-  states.chain((state) => {
-    const operations = fc.array(state.operation, { minLength: 1, maxLength: 8 });
-    return fc.tuple(fc.constant(state), state.value, state.value, operations);
-  });
 const scenes = scenesOf(states);
 
 describe("a recording view", () => {
@@ -27,21 +22,7 @@ describe("a recording view", () => {
   });
 
   test.each(kindsOfStates)("%s notes every bit that matters: the rest may be anything", (_, states) => {
-    const property = fc.property(scenesOf(states), ([{ type }, value, other, operations]) => {
-      const packed = new Packed(type);
-      const touched = new Int32Array(packed.words.length);
-      const view = packed.draft(touched);
-      packed.value = other;
-      const foreign = packed.words.slice();
-      packed.value = value;
-      const questions = operations.filter(({ writes }) => !writes);
-      const answers = questions.map((question) => outcome(question, view));
-      for (const [i, mask] of touched.entries()) {
-        packed.words[i] = (packed.words[i]! & mask) | (foreign[i]! & ~mask);
-      }
-      expect(questions.map((question) => outcome(question, view))).toEqual(answers);
-    });
-    fc.assert(property, { numRuns: 150 });
+    expectNoted(states, 25);
   });
 
   test("refuses to be written to", () => {

@@ -5,11 +5,13 @@
  *
  * Names that every unit may use: `w` the words of the state in hand, `bitCount(mask)`, and some that throw:
  * `refuse(type, value, path)`, `overflow(path, capacity)`, `missing(path, type, value)`, `unmatched(path)`, `readonly()` and `choosing()`. `join(path, field)` names a
- * field; `checks` is what is looked at; `strict` is behind drafts. Where bits are noted, `read`, `wrote` and `added` are the words of those read and written so far.
+ * field; `checks` is what is looked at, `replaced` which records were assigned whole; `collection` is behind the drafts of sets and lists, `hide` and `seal` complete them. Where bits are noted, `read`, `wrote` and `added` are the words of those read and written so far.
  */
 
-import { strict } from "./strict.ts";
-import { assigned, bitCount, join, OutOfRange, type Scalar } from "./type.ts";
+import { collection, hide, seal } from "./collection.ts";
+import { OpenArrays } from "./open-arrays.ts";
+import { type Habits, noHabits, Replaced, Unforeseen } from "./replaced.ts";
+import { bitCount, join, OutOfRange, type Scalar } from "./type.ts";
 
 /** Words of bits that accessors note. Whoever has them may clear them at any time. */
 export interface Notes {
@@ -41,22 +43,53 @@ interface Write {
 export class Unit {
   /** What accessors look at that takes time, until it is switched off: whether messages have names that are no fields. */
   readonly checks = { names: true };
+  /** What bodies replaced; noted where {@link replaces} says so. */
+  readonly replaced: Replaced;
   readonly #length: number;
   readonly #notes: Notes | undefined;
+  /** Whether bodies get arrays of values as ordinary arrays, so that they can be indexed fast. */
+  readonly opensArrays: boolean;
+  /** Those that they were given; whoever takes steps closes them after each body. */
+  readonly opened = new OpenArrays();
+  readonly #habits: Habits;
   readonly #constants = new Map<unknown, string>();
   readonly #definitions = new Map<object, string>();
   readonly #source: string[] = [];
   readonly #guarded: { readonly path: string; readonly array: unknown[]; readonly parts: unknown[] }[] = [];
   #fresh = 0;
 
-  constructor(words: Int32Array, notes?: Notes) {
+  /**
+   * @param habits what is known of bodies; whether they index arrays is noted there
+   * @param canOpen whether arrays are closed after each body or property, and left with each state; not where it is noted what is
+   * written
+   */
+  constructor(words: Int32Array, notes?: Notes, habits: Habits = noHabits(), canOpen = false) {
     this.#length = words.length;
     this.#notes = notes;
-    this.#constants.set(words, "w").set(this.checks, "checks").set(strict, "strict");
+    this.#habits = habits;
+    this.replaced = new Replaced(habits);
+    this.opensArrays = canOpen && habits[notes === undefined ? "indexesArrays" : "readsElements"];
+    this.#constants
+      .set(words, "w")
+      .set(this.checks, "checks")
+      .set(this.replaced, "replaced")
+      .set(this.opened, "opened")
+      .set(collection, "collection");
     if (notes) this.#constants.set(notes.read, "read");
     if (notes?.look) this.#constants.set(notes.look, "look");
     if (notes?.written) this.#constants.set(notes.written.wrote, "wrote").set(notes.written.added, "added");
-    for (const known of [bitCount, refuse, overflow, missing, unmatched, readonly, choosing, join])
+    for (const known of [
+      hide,
+      seal,
+      bitCount,
+      refuse,
+      overflow,
+      missing,
+      unmatched,
+      readonly,
+      choosing,
+      join,
+    ])
       this.#constants.set(known, known.name);
   }
 
@@ -112,23 +145,46 @@ export class Unit {
     return `${prepare} ${note((word, mask) => `${kind}[${word}] |= ${mask};`)} ${write}`;
   }
 
+  /** Source that runs where an element of an array of values is read or written by its index. */
+  get noteIndexing(): string {
+    const habit = this.#notes ? "readsElements" : "indexesArrays";
+    return `${this.bind(this.#habits, "habits")}.${habit} = true;`;
+  }
+
+  /** Source that packs what a body changed in the arrays it was given. */
+  get closing(): string {
+    return this.opensArrays ? "if (opened.count > 0) opened.close();" : "";
+  }
+
+  /** Source of a write to words of the state that may be those of arrays which a body was given. */
+  beside(write: string): string {
+    return this.opensArrays ? `opened.beside(() => { ${write} });` : write;
+  }
+
   /** Source that refuses what a function which only chooses wrote: `w` is to be as the words called `before` are. */
   unwritten(before: string): string {
     const changed = Array.from({ length: this.#length }, (_, i) => `w[${i}] !== ${before}[${i}]`);
-    return `if (${changed.join(" || ")}) choosing();`;
+    return `${this.closing} if (${changed.join(" || ")}) choosing();`;
   }
 
-  /** Takes care that `array`, made of drafts, keeps them. Reading a frozen array is slow: one to write with is looked after. */
+  /**
+   * Takes care of an array of drafts. Reading a frozen array is slow, and one that notices what is assigned to its elements more
+   * so: usually it is looked after now and then.
+   */
   readonly guard = (path: string, array: unknown[]): readonly unknown[] => {
     if (this.#notes && !this.#notes.written) return Object.freeze(array);
+    if (this.#habits.assignsElements) return noticing(array, this.replaced);
     this.#guarded.push({ path, array, parts: [...array] });
     return array;
   };
 
-  /** @throws TypeError if a guarded array does not hold what it held. */
+  /** @throws Unforeseen if a guarded array does not hold what it held; TypeError if something was added to an open one */
   readonly checkGuarded = (): void => {
+    this.opened.check();
     for (const { path, array, parts } of this.#guarded) {
-      if (array.length !== parts.length || parts.some((part, i) => part !== array[i])) throw assigned(path);
+      if (array.length === parts.length && parts.every((part, i) => part === array[i])) continue;
+      array.splice(0, Infinity, ...parts);
+      throw new Unforeseen("assignsElements", `${path}: an element was assigned`);
     }
   };
 
@@ -137,6 +193,14 @@ export class Unit {
     const source = `"use strict";\n${this.#source.join("\n")}\nreturn ${expression};`;
     return new Function(...this.#constants.values(), source)(...this.#constants.keys()) as T;
   }
+}
+
+/** `array` with elements that tell when they are assigned; nothing becomes of that here. */
+function noticing(array: unknown[], replaced: Replaced): readonly unknown[] {
+  for (const [i, part] of array.entries()) {
+    Object.defineProperty(array, i, { get: () => part, set: () => replaced.noteElement(), enumerable: true });
+  }
+  return Object.preventExtensions(array);
 }
 
 function refuse(type: Scalar<unknown>, value: unknown, path: string): never {

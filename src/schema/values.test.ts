@@ -56,12 +56,6 @@ describe("a type that makes no sense is refused", () => {
     ["a range of fractions", () => range(0, 1.5), /two integers/],
     ["a name twice", () => oneOf("x", "x"), /different names/],
     ["no name at all", () => oneOf(), /one or more/],
-    [
-      "more values than a field can hold",
-      () => sequence(range(0, 99), 9),
-      /more than a single field can hold/,
-    ],
-    ["subsets of a large domain", () => subset(range(0, 20)), /more than 16 elements/],
     ["an option of an option", () => option(option(flag())), /null could be either/],
     [
       "a value that holds a set",
@@ -76,4 +70,23 @@ describe("a type that makes no sense is refused", () => {
     expect(make).toThrow(RangeError);
     expect(make).toThrow(message);
   });
+});
+
+test("Subsets of a large domain are stored as those of a small one are", () => {
+  for (const size of [5, 16, 17, 25, 60]) {
+    const type = subset(node(size), { atLeast: 2, atMost: 4 });
+    expect(type.initial).toEqual([0, 1]);
+    for (const value of [
+      [0, 1],
+      [1, 4],
+      [0, 2, 3, 4],
+      [size - 2, size - 1],
+    ]) {
+      const code = type.encode(value, "");
+      expect(code).toBeGreaterThanOrEqual(0);
+      expect(code).toBeLessThan(type.size);
+      expect(type.decode(code)).toEqual(value);
+    }
+    expect(() => type.encode([1], "s")).toThrow("s: [1] is not in subsets of");
+  }
 });

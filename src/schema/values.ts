@@ -1,6 +1,7 @@
 /** Immutable values of finite domains: integers, node ids, names, flags, options, sequences, subsets. */
 
-import { type AnyType, bitCount, OutOfRange, Scalar, show, type ValueOf } from "./type.ts";
+import { SharedLists, sharedStart } from "./shared-list.ts";
+import { type AnyType, OutOfRange, Scalar, show, type ValueOf } from "./type.ts";
 import type { Unit } from "./unit.ts";
 
 /** Integers from `low` to `high`, both included. */
@@ -9,10 +10,12 @@ export class RangeType extends Scalar<number> {
   readonly high: number;
 
   constructor(low: number, high: number, domain = `${low}..${high}`) {
-    if (!Number.isInteger(low) || !Number.isInteger(high) || high < low) {
+    if (!Number.isSafeInteger(low) || !Number.isSafeInteger(high) || high < low) {
       const missing = [low, high].includes(undefined!)
         ? " (is it a bound that the model does not have?)"
-        : "";
+        : [low, high].some((end) => Math.abs(end) > Number.MAX_SAFE_INTEGER)
+          ? ` (they are exact up to ${Number.MAX_SAFE_INTEGER})`
+          : "";
       throw new RangeError(`a range needs two integers, the lower first: ${low}..${high}${missing}`);
     }
     super(high - low + 1, domain);
@@ -25,6 +28,19 @@ export class RangeType extends Scalar<number> {
       throw new OutOfRange(path, value, this.domain);
     }
     return value - this.low;
+  }
+
+  protected override copied(value: number, path: string): number {
+    if (!Number.isSafeInteger(value)) throw new OutOfRange(path, value, "the whole numbers");
+    return value;
+  }
+
+  protected override order(a: number, b: number): number {
+    return a - b;
+  }
+
+  override isTaken(value: number): boolean {
+    return this.isBoundless && Number.isSafeInteger(value);
   }
 
   protected make(code: number): number {
@@ -80,6 +96,20 @@ export class EnumerationType<N extends string> extends Scalar<N> {
     const code = this.names.indexOf(value);
     if (code < 0) throw new OutOfRange(path, value, this.domain);
     return code;
+  }
+
+  protected override copied(value: N, path: string): N {
+    if (typeof value !== "string") throw new OutOfRange(path, value, "the names");
+    return value;
+  }
+
+  protected override order(a: N, b: N): number {
+    if (a === b) return 0;
+    return this.names.indexOf(a) - this.names.indexOf(b) || (a < b ? -1 : 1);
+  }
+
+  override isTaken(value: N): boolean {
+    return this.isBoundless && typeof value === "string";
   }
 
   protected make(code: number): N {
@@ -144,6 +174,15 @@ export class OptionType<V> extends Scalar<V | null> {
     return value === null ? 0 : 1 + this.some.encode(value, path);
   }
 
+  protected override copied(value: V | null, path: string): V | null {
+    return value === null ? null : this.some.taken(value, path);
+  }
+
+  protected override order(a: V | null, b: V | null): number {
+    if (a === null || b === null) return Number(a !== null) - Number(b !== null);
+    return this.some.compareValues(a, b);
+  }
+
   protected make(code: number): V | null {
     return code === 0 ? null : this.some.decode(code - 1);
   }
@@ -162,6 +201,8 @@ export class OptionType<V> extends Scalar<V | null> {
       return code < 0 ? -1 : 1 + code;`;
   }
 }
+
+const lists = new WeakMap<object, SharedLists<unknown>>();
 
 /** At most `max` values in order, as a frozen array; initially empty. Replace it whole: `s.log = [...s.log, entry]`. */
 export class SequenceType<V> extends Scalar<readonly V[]> {
@@ -186,6 +227,31 @@ export class SequenceType<V> extends Scalar<readonly V[]> {
       digits = digits * this.item.size + this.item.encode(value[i]!, `${path}[${i}]`);
     }
     return this.#shorter[value.length]! + digits;
+  }
+
+  override get initial(): readonly V[] {
+    return this.isBoundless ? this.#lists.of([]) : super.initial;
+  }
+
+  protected override copied(value: readonly V[], path: string): readonly V[] {
+    if (!Array.isArray(value)) throw new OutOfRange(path, value, this.domain);
+    return this.#lists.of(value);
+  }
+
+  protected override order(a: readonly V[], b: readonly V[]): number {
+    if (a === b || a.length !== b.length) return a.length - b.length;
+    for (let i = sharedStart(a, b); i < a.length; i++) {
+      const order = this.item.compareValues(a[i]!, b[i]!);
+      if (order !== 0) return order;
+    }
+    return 0;
+  }
+
+  /** What makes lists of values without codes. Types with the same items share it, and so do their values. */
+  get #lists(): SharedLists<V> {
+    const known = lists.get(this.item) ?? new SharedLists((item: V, i) => this.item.taken(item, `[${i}]`));
+    lists.set(this.item, known as SharedLists<unknown>);
+    return known as SharedLists<V>;
   }
 
   protected make(code: number): readonly V[] {
@@ -219,62 +285,6 @@ export class SequenceType<V> extends Scalar<readonly V[]> {
         digits = digits * ${this.item.size} + digit;
       }
       return ${shorter}[value.length] + digits;`;
-  }
-}
-
-/** Subsets of a domain as frozen ascending arrays, those of at least `atLeast` elements. */
-export class SubsetType<V> extends Scalar<readonly V[]> {
-  readonly of: Scalar<V>;
-  /** Bit masks over the codes of the elements, one a subset. */
-  readonly #masks: readonly number[];
-  readonly #codes: ReadonlyMap<number, number>;
-
-  constructor(of: Scalar<V>, atLeast: number, atMost: number) {
-    if (of.size > 16) throw new RangeError(`subsets of ${of.domain}: more than 16 elements are too many`);
-    const masks = Array.from({ length: 2 ** of.size }, (_, mask) => mask).filter((mask) => {
-      const count = bitCount(mask);
-      return count >= atLeast && count <= atMost;
-    });
-    const domain = `subsets of ${of.domain} with ${atLeast}..${atMost} elements`;
-    if (masks.length === 0) throw new RangeError(`${domain}: there is no value`);
-    super(masks.length, domain);
-    this.of = of;
-    this.#masks = masks;
-    this.#codes = new Map(masks.map((mask, code) => [mask, code]));
-  }
-
-  encode(value: readonly V[], path: string): number {
-    if (!Array.isArray(value)) throw new OutOfRange(path, value, this.domain);
-    const mask = value.reduce((bits, element) => bits | (1 << this.of.encode(element, path)), 0);
-    const code = this.#codes.get(mask);
-    if (code === undefined) throw new OutOfRange(path, value, this.domain);
-    return code;
-  }
-
-  protected make(code: number): readonly V[] {
-    const mask = this.#masks[code]!;
-    return Object.freeze(this.of.values().filter((_, bit) => (mask >>> bit) & 1));
-  }
-
-  override get inner(): readonly Scalar<unknown>[] {
-    return [this.of];
-  }
-
-  print(value: readonly V[]): string {
-    return `{${value.map((element) => this.of.print(element)).join(", ")}}`;
-  }
-
-  encoderSource(unit: Unit): string {
-    return `
-      if (!Array.isArray(value)) return -1;
-      let mask = 0;
-      for (let i = 0; i < value.length; i++) {
-        const bit = ${unit.encoder(this.of)}(value[i]);
-        if (bit < 0) return -1;
-        mask |= 1 << bit;
-      }
-      const code = ${unit.bind(this.#codes, "codes")}.get(mask);
-      return code === undefined ? -1 : code;`;
   }
 }
 

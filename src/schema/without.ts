@@ -2,10 +2,27 @@
 
 /** `elements` less one copy for each of `others`. */
 export function without(elements: readonly string[], others: readonly string[]): string[] {
-  const left = [...others];
+  const left = new Map<string, number>();
+  for (const other of others) left.set(other, (left.get(other) ?? 0) + 1);
   return elements.filter((element) => {
-    const at = left.indexOf(element);
-    if (at >= 0) left.splice(at, 1);
-    return at < 0;
+    const copies = left.get(element) ?? 0;
+    if (copies > 0) left.set(element, copies - 1);
+    return copies === 0;
   });
+}
+
+/** Two lists less what both begin and end with. */
+export function unlike<T>(was: readonly T[], is: readonly T[]): readonly [readonly T[], readonly T[]] {
+  const least = Math.min(was.length, is.length);
+  let start = 0;
+  while (start < least && was[start] === is[start]) start++;
+  let end = 0;
+  while (end < least - start && was.at(-1 - end) === is.at(-1 - end)) end++;
+  return [was.slice(start, was.length - end), is.slice(start, is.length - end)];
+}
+
+/** Whether `after` begins with what is left of `before` without its first `gone` items. */
+export function isKept(before: readonly string[], after: readonly string[], gone: number): boolean {
+  for (let i = gone; i < before.length; i++) if (before[i] !== after[i - gone]) return false;
+  return true;
 }

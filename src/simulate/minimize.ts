@@ -1,7 +1,7 @@
 /** Makes a way to a finding as short and as plain as can be: fewest steps, then fewest faults, then fewest switches. */
 
 import fc from "fast-check";
-import type { NamedStep } from "../explore/enabled-steps.ts";
+import type { NamedStep } from "../explore/steps/enabled-steps.ts";
 import { carryOut, type Finding, type Given, GivenWalk, type Goal, type Walk, Walks } from "./walk.ts";
 import type { Walker, Way } from "./walker.ts";
 

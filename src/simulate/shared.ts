@@ -1,6 +1,6 @@
 /** What the threads of a simulation have in common. */
 
-import { activityWords } from "../explore/activity.ts";
+import { activityWords } from "../explore/steps/activity.ts";
 
 /** What threads tell each other while they work. */
 export interface Shared {

@@ -1,12 +1,13 @@
 /** A simulation: threads that walk at random, and what they found between them. */
 
-import { Activity } from "../explore/activity.ts";
 import { EndlessWatch } from "../explore/endless.ts";
 import { type ModelTask, modelTask } from "../explore/model-task.ts";
 import { addEvents } from "../explore/report.ts";
+import { Activity } from "../explore/steps/activity.ts";
 import { workerPool } from "../explore/worker-pool.ts";
 import type { Instance } from "../model/instance.ts";
 import type { ModelReference } from "../model/load.ts";
+import { type Crew, WORKER } from "./crew.ts";
 import { CountAt, type Shared, SharedAt, startControl, startThread } from "./shared.ts";
 import type { FoundPath, SimulationFault, SimulationOptions, SimulationReport } from "./simulation.ts";
 
@@ -15,6 +16,8 @@ export interface ParallelSimulationOptions extends SimulationOptions {
   readonly reference: ModelReference;
   /** How long a step or a question may take; a model of which one takes longer is at fault. */
   readonly stepSeconds: number;
+  /** Whose thread does it, where there is one worker; without a crew, threads are started and ended. */
+  readonly crew?: Crew;
   /** Called now and then. */
   readonly onProgress?: (progress: SimulationProgress) => void;
   /** Its abort ends the simulation; a reason of `"time"` is the time limit, anything else an interrupt. */
@@ -64,13 +67,13 @@ export async function simulate(instance: Instance, options: SimulationOptions): 
 /** Simulates on a pool of worker threads that each build the model again; this thread only watches. */
 export async function simulateParallel(
   instance: Instance,
-  { workers, reference, stepSeconds, onProgress, signal, ...options }: ParallelSimulationOptions,
+  { workers, reference, stepSeconds, crew, onProgress, signal, ...options }: ParallelSimulationOptions,
 ): Promise<SimulationResult> {
   const control = startControl(options.from);
   const threads = Array.from({ length: workers }, () => startThread(instance.words));
   const counts = threads.map((thread) => thread.counts);
-  const module = new URL("./worker.js", import.meta.url);
-  const pool = await workerPool({ module, threads: workers });
+  const pool = await (crew?.take() ?? workerPool({ module: WORKER, threads: workers }));
+  let isAtRest = false;
   const onAbort = (): void => {
     const reason = signal?.reason === "time" ? STOP.time : STOP.interrupted;
     Atomics.compareExchange(control, SharedAt.stop, 0, reason);
@@ -99,7 +102,10 @@ export async function simulateParallel(
     });
     const ended = await Promise.race([Promise.all(tasks), endless.outcome]);
     if (ended === "given up") return cut();
-    if (!("fault" in ended)) return summarize(ended, control, counts);
+    if (!("fault" in ended)) {
+      isAtRest = true;
+      return summarize(ended, control, counts);
+    }
     const { message, step, state } = ended.fault;
     const run = counts[ended.worker]![CountAt.run]!;
     return cut({ message, step, state: instance.root.load(state, instance.address), run });
@@ -107,7 +113,7 @@ export async function simulateParallel(
     clearInterval(watch);
     signal?.removeEventListener("abort", onAbort);
     await endless.end();
-    await pool.destroy();
+    await (isAtRest && crew ? crew.giveBack(pool) : pool.destroy());
   }
 }
 

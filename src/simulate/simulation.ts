@@ -1,10 +1,10 @@
 /** Random walks, run after run, until a property is violated or the budget is spent: the work of one thread. */
 
 import fc from "fast-check";
-import { Activity } from "../explore/activity.ts";
-import { faultOf } from "../explore/fault.ts";
 import { withOutcomes } from "../explore/report.ts";
-import type { Instance } from "../model/instance.ts";
+import { Activity } from "../explore/steps/activity.ts";
+import { faultOf } from "../explore/steps/fault.ts";
+import { type Instance, propertiesNamed } from "../model/instance.ts";
 import { steps } from "../model/plain.ts";
 import { witnessesOf } from "../model/property.ts";
 import { type MinimizeOptions, minimize } from "./minimize.ts";
@@ -24,6 +24,8 @@ export interface SimulationOptions {
   /** The runs to do, by number; the end may be Infinity. */
   readonly from: number;
   readonly to: number;
+  /** Whether ways to findings are left as they are, and not shrunk. */
+  readonly isRaw?: boolean;
 }
 
 /** What one thread found. Everything in it can be sent between threads. */
@@ -95,12 +97,19 @@ export class Simulation {
       if (first >= Math.min(this.#options.to, this.#leastRun)) break;
       if (first + BATCH_RUNS > this.#options.from) this.#batch(batch);
     }
+    if (!this.#isBroken) {
+      const properties = propertiesNamed(this.#instance, this.#options.properties);
+      this.#guard(this.#options.from, () => {
+        this.#walker.inspect(properties);
+        return true;
+      });
+    }
     this.#activity.rest();
     const fired = [...this.#walker.fired];
     const { events } = this.#walker.watch;
     return {
       fired,
-      events: withOutcomes(this.#instance, this.#options.properties, { fired, events }),
+      events: withOutcomes(this.#instance, this.#options.properties, { fired, events }).events,
       violation: this.#violation,
       witnesses: [...this.#witnesses.values()],
       fault: this.#fault,
@@ -180,11 +189,9 @@ export class Simulation {
   #shrunk(found: Finding, run: number, options: Pick<MinimizeOptions, "goal" | "attempts">): FoundPath {
     const { root, address, words, transitions } = this.#instance;
     const isStopped = (): boolean => this.#isStopped();
-    const { property, way } = minimize(this.#shrinker, found, {
-      ...options,
-      seed: run,
-      isStopped,
-    });
+    const { property, way } = this.#options.isRaw
+      ? found
+      : minimize(this.#shrinker, found, { ...options, seed: run, isStopped });
     return {
       property,
       run,

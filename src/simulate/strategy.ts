@@ -20,6 +20,11 @@ type Strategy = (random: Random, walk: { readonly steps: number; readonly agents
 
 /** Of this many steps, one goes to another agent than the one before, where it can be helped. */
 const STEPS_WITHOUT_SWITCH = 12;
+/** How many degrees of patience there are with what a step has made possible: half of the turns, three quarters, … */
+const MOST_PATIENCE = 4;
+/** How many degrees of odds an action can have, and how much rarer each makes it. */
+const RAREST = 3;
+const RARER = 4;
 /** How often the priorities of a walk change. */
 const PRIORITY_CHANGES = 3;
 
@@ -27,14 +32,32 @@ const PRIORITY_CHANGES = 3;
 const uniform: Strategy = (random) => (offer) => any(random, offer.count);
 
 /** Each enabled action is as likely as the others, then each of its choices. */
-const actions: Strategy = (random) => (offer) => {
-  const starts = [];
-  for (let i = 0; i < offer.count; i++) {
-    if (i === 0 || offer.action(i) !== offer.action(i - 1)) starts.push(i);
-  }
-  const pick = any(random, starts.length);
-  const [start, end] = [starts[pick]!, starts[pick + 1] ?? offer.count];
-  return start + any(random, end - start);
+const actions: Strategy = (random) => (offer) => among(random, offer, () => true);
+
+/**
+ * Mostly goes on with what the last step made possible, so that rounds of a protocol come to an end before others begin:
+ * an agent can do something in more ways than a turn before. Otherwise an action is drawn by odds that the walk has to itself.
+ */
+const consequences: Strategy = (random, { agents }) => {
+  const patience = 1 - 2 ** -(1 + any(random, MOST_PATIENCE));
+  const odds = new Map<number, number>();
+  const oddsOf = (action: number): number => {
+    const known = odds.get(action) ?? RARER ** -any(random, RAREST);
+    odds.set(action, known);
+    return known;
+  };
+  let before = new Map<number, number>();
+  return (offer) => {
+    const ways = new Map<number, number>();
+    const kindOf = (i: number): number => offer.action(i) * agents + offer.agent(i);
+    const kinds = Array.from({ length: offer.count }, (_, i) => kindOf(i));
+    for (const kind of kinds) ways.set(kind, (ways.get(kind) ?? 0) + 1);
+    const known = before;
+    before = ways;
+    const goesOn = random.nextDouble() < patience;
+    const isNew = (i: number): boolean => ways.get(kinds[i]!)! > (known.get(kinds[i]!) ?? 0);
+    return among(random, offer, (i) => !goesOn || isNew(i), oddsOf);
+  };
 };
 
 /** An agent goes on as long as it can, mostly. */
@@ -92,6 +115,7 @@ const priorities: Strategy = (random, { steps, agents }) => {
 const PURE = {
   uniform,
   actions,
+  consequences,
   "few-switches": fewSwitches,
   "faults-early": faultsEarly,
   "faults-late": faultsLate,
@@ -104,13 +128,14 @@ export type StrategyName = keyof typeof PURE | "mixed";
 /** All of them. */
 export const STRATEGIES = ["mixed", ...Object.keys(PURE)] as StrategyName[];
 
-/** The way of choosing for one walk; `mixed` draws one of the others, for a model without faults one that needs none. */
+/** The way of choosing for one walk; `mixed` draws `consequences` for every other, else any that the model has a use for. */
 export function chooser(
   name: StrategyName,
   random: Random,
   walk: { readonly steps: number; readonly agents: number; readonly hasFaults: boolean },
 ): Choose {
   if (name !== "mixed") return PURE[name](random, walk);
+  if (any(random, 2) === 0) return consequences(random, walk);
   const all = Object.entries(PURE).filter(([other]) => walk.hasFaults || !other.startsWith("faults"));
   return all[any(random, all.length)]![1](random, walk);
 }
@@ -120,11 +145,26 @@ function any(random: Random, count: number): number {
   return count < 2 ? 0 : random.nextInt(0, count - 1);
 }
 
-/** One of the steps that `isWanted` wants, or any where there is none. */
-function among(random: Random, { count }: Offer, isWanted: (i: number) => boolean): number {
-  let wanted = 0;
-  for (let i = 0; i < count; i++) if (isWanted(i)) wanted++;
-  if (wanted === 0) return any(random, count);
-  let left = any(random, wanted);
-  for (let i = 0; ; i++) if (isWanted(i) && left-- === 0) return i;
+/**
+ * One of the steps that `isWanted` wants, or of all where there is none: first an action is drawn, as likely as `oddsOf` has
+ * it, and then one of its choices, so that actions with many choices do not crowd out the others.
+ */
+function among(
+  random: Random,
+  offer: Offer,
+  isWanted: (i: number) => boolean,
+  oddsOf: (action: number) => number = () => 1,
+): number {
+  const all = Array.from({ length: offer.count }, (_, i) => i);
+  const wanted = all.filter(isWanted);
+  const steps = wanted.length > 0 ? wanted : all;
+  const starts = steps.flatMap((step, i) =>
+    i === 0 || offer.action(step) !== offer.action(steps[i - 1]!) ? [i] : [],
+  );
+  const odds = starts.map((start) => oddsOf(offer.action(steps[start]!)));
+  let left = random.nextDouble() * odds.reduce((sum, one) => sum + one, 0);
+  let pick = 0;
+  while (pick < odds.length - 1 && left >= odds[pick]!) left -= odds[pick++]!;
+  const [start, end] = [starts[pick]!, starts[pick + 1] ?? steps.length];
+  return steps[start + any(random, end - start)]!;
 }

@@ -1,7 +1,8 @@
 /** Walks through a model: a state in hand, the steps on offer there, and what the properties say of each of them. */
 
-import type { Activity } from "../explore/activity.ts";
-import { EnabledSteps, type NamedStep } from "../explore/enabled-steps.ts";
+import { inspectState } from "../explore/inspection.ts";
+import type { Activity } from "../explore/steps/activity.ts";
+import { EnabledSteps, type NamedStep } from "../explore/steps/enabled-steps.ts";
 import { type Instance, pack } from "../model/instance.ts";
 import { initialStates } from "../model/plain.ts";
 import { Agents } from "./agents.ts";
@@ -22,6 +23,8 @@ export interface Way {
 
 /** States whose steps are taken twice at first, to see whether bodies are functions of the state. */
 const AUDITED_STATES = 1024;
+/** States of the last walk in which misspelt fields are looked for. */
+const INSPECTED_STATES = 16;
 
 /**
  * Every step that is enabled where the walk stands is asked about, not only the one it takes: they are known anyway, and
@@ -96,6 +99,17 @@ export class Walker implements Offer {
     return this.agents.of(this.action(i), before, after, this.#moves[i]! * before.length);
   }
 
+  /** Looks at states from all parts of the last walk for what misreads them.  @throws ActionError or Breach */
+  inspect(properties: Instance["properties"]): void {
+    const { before } = this.#steps;
+    const parts = Math.min(INSPECTED_STATES, this.#length + 1);
+    for (let part = 0; part < parts; part++) {
+      const at = Math.floor((part * (this.#length + 1)) / parts) * before.length;
+      before.set(this.#states.subarray(at, at + before.length));
+      inspectState(this.instance, before, properties);
+    }
+  }
+
   /** Begins a walk. */
   begin(first: number): void {
     const { before } = this.#steps;
@@ -107,7 +121,6 @@ export class Walker implements Offer {
     const found = this.watch.first(before);
     if (found !== undefined) this.hasEnded = this.onFound(found, this.#way());
     if (!this.hasEnded) this.#look();
-    this.#steps.audit();
   }
 
   /** Takes the i-th step on offer. */

@@ -1,8 +1,8 @@
 /** Asks properties about the states and steps that walks come across, and tells at once what they found. */
 
-import type { Activity } from "../explore/activity.ts";
-import { Checks } from "../explore/checks.ts";
-import type { Question } from "../explore/questions.ts";
+import { Checks } from "../explore/properties/checks.ts";
+import type { Activity } from "../explore/steps/activity.ts";
+import type { Question } from "../explore/steps/questions.ts";
 import { type Instance, propertiesNamed } from "../model/instance.ts";
 
 /** Answers about this many states and steps are kept; then they are forgotten, for a long run has no end of them. */

@@ -3,13 +3,14 @@
 import type { Transition } from "../model/instance.ts";
 import { CellsPlace, RowsPlace } from "../schema/array.ts";
 import { RecordPlace } from "../schema/record.ts";
+import { isSame } from "../schema/same.ts";
 import type { AnyType } from "../schema/type.ts";
 import { NodeType } from "../schema/values.ts";
 import { areChannels } from "./networks.ts";
 
-/** The printed names of all nodes that have a part of the state. */
+/** The printed names of all nodes that have a part of the state, and then of the objects that they share. */
 export function nodesOf(type: AnyType): string[] {
-  return [...new Set(partsByNode(type, (value) => value).map(({ node }) => node))];
+  return [...new Set(partsOf(type).map(({ node }) => node))];
 }
 
 /** The nodes that a step's parameters name, then those whose part of the state it changes. */
@@ -20,23 +21,57 @@ export function actingNodes(
   [before, after]: readonly [object, object],
 ): string[] {
   const named = parameters.flatMap(([name, domain]) => domain.nodesIn(choice[name]));
-  const changed = partsByNode(type, (value) => value).flatMap(({ node, read }) =>
-    JSON.stringify(read(before)) === JSON.stringify(read(after)) ? [] : [node],
+  const changed = partsOf(type).flatMap(({ node, read }) =>
+    isSame(read(before), read(after)) ? [] : [node],
   );
   return [...new Set([...named, ...changed])];
+}
+
+/**
+ * Of the nodes that take a step, the one that a network is nearest to: where a state has systems within it, each has nodes and
+ * networks of its own.
+ */
+export function nearestTo(type: AnyType): (network: string, nodes: readonly string[]) => string | null {
+  const parts = partsOf(type);
+  const distance = (network: string, node: string): number => {
+    const fields = network.split(".");
+    const shared = parts
+      .filter((part) => part.node === node)
+      .map(({ path }) => fields.findIndex((field, i) => field !== path[i]));
+    return -Math.max(0, ...shared);
+  };
+  return (network, nodes) =>
+    nodes.length < 2
+      ? (nodes[0] ?? null)
+      : nodes.toSorted((a, b) => distance(network, a) - distance(network, b))[0]!;
 }
 
 /** A part of the state that belongs to a node. */
 interface PartOfNode {
   readonly node: string;
+  /** The fields that it stands in. */
+  readonly path: readonly string[];
+  readonly isObject: boolean;
   read(state: unknown): unknown;
 }
 
-function partsByNode(type: AnyType, read: (state: unknown) => unknown): PartOfNode[] {
+/** Nodes first: it is they who act. */
+function partsOf(type: AnyType): PartOfNode[] {
+  const parts = partsByNode(type, [], (value) => value);
+  return [...parts.filter(({ isObject }) => !isObject), ...parts.filter(({ isObject }) => isObject)];
+}
+
+function partsByNode(
+  type: AnyType,
+  path: readonly string[],
+  read: (state: unknown) => unknown,
+): PartOfNode[] {
   if (type instanceof RecordPlace) {
     return type.fields.flatMap(([name, field]) => {
       const readField = (state: unknown): unknown => (read(state) as { [field: string]: unknown })[name];
-      return type.isByNode ? [{ node: name, read: readField }] : partsByNode(field, readField);
+      return type.isByNode
+        ? [{ node: name, path, isObject: type.areObjects, read: readField }]
+        : partsByNode(field, [...path, name], readField);
     });
   }
   if (!(type instanceof RowsPlace || type instanceof CellsPlace) || areChannels(type)) return [];
@@ -44,6 +79,8 @@ function partsByNode(type: AnyType, read: (state: unknown) => unknown): PartOfNo
   if (!(index instanceof NodeType)) return [];
   return index.values().map((value, i) => ({
     node: index.print(value),
+    path,
+    isObject: false,
     read: (state) => (read(state) as readonly unknown[])[i],
   }));
 }

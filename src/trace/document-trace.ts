@@ -1,13 +1,15 @@
 /** From a finding of a run to the document of its trace. */
 
-import type { Instance, Transition } from "../model/instance.ts";
+import { type Breakable, finish } from "../explore/breakable.ts";
+import { type Instance, internedTypes, type Transition } from "../model/instance.ts";
 import { draftOf } from "../model/plain.ts";
 import type { CacheTree, Property } from "../model/property.ts";
 import { changedFields, printedFields } from "../schema/fields.ts";
+import { PlainCopies } from "../schema/plain-copy.ts";
 import { shapeOf } from "../schema/shape.ts";
 import type { AnyType } from "../schema/type.ts";
 import type { PropertyResult, Trace } from "../verdict/run.ts";
-import { actingNodes, nodesOf } from "./acting-nodes.ts";
+import { actingNodes, nearestTo, nodesOf } from "./acting-nodes.ts";
 import { type Mailbox, mailboxesOf } from "./networks.ts";
 import { type DocumentedStep, TRACE_FORMAT, TRACE_VERSION, type TraceDocument } from "./trace-document.ts";
 import { Transfers } from "./transfers.ts";
@@ -34,6 +36,11 @@ export function findingsOf(results: readonly PropertyResult[]): Finding[] {
 
 /** The document of a finding on `instance`; what it holds is plain data. */
 export function documentTrace(instance: Instance, finding: Finding, origin: Origin): TraceDocument {
+  return finish(documenting(instance, finding, origin));
+}
+
+/** Does what {@link documentTrace} does. */
+export function* documenting(instance: Instance, finding: Finding, origin: Origin): Breakable<TraceDocument> {
   const { name, kind, verdict, why, trace } = finding;
   const { root, bounds, budgets } = instance;
   const property = propertyNamed(instance, name);
@@ -41,35 +48,64 @@ export function documentTrace(instance: Instance, finding: Finding, origin: Orig
     (property?.kind === "refines" &&
       property.specification.tree?.(property.view(draftOf(instance, { state })))) ||
     null;
+  const objectsOf = (state: object): Pick<DocumentedStep, "objects"> => {
+    const objects = instance.drawObjects(draftOf(instance, { state }));
+    return objects.length === 0 ? {} : { objects: copy(objects) };
+  };
   const messenger = new Messenger(instance, trace.first.state);
+  const copies = new PlainCopies();
+  const copy = <T>(value: T): T => copies.of(value) as T;
+  // States are plain data already, but for values that only the model knows; copying long ones takes long.
+  const isPlain = internedTypes(instance).length === 0;
+  const copyState = (state: object): object => (isPlain ? state : copy(state));
   let before = trace.first.state;
-  const first = { ...trace.first, fields: printedFields(root, before), tree: treeOf(before) };
-  const steps = trace.steps.map((step): DocumentedStep => {
-    const fields = changedFields(root, before, step.state);
-    const passage = messenger.passage(step.action, step.choice, before, step.state);
-    before = step.state;
-    return { ...step, fields, tree: treeOf(before), ...passage };
-  });
-  const document: TraceDocument = {
+  const { state, ...start } = trace.first;
+  const first = {
+    ...{ state: copyState(state), ...copy(start) },
+    ...{ fields: printedFields(root, before), tree: copy(treeOf(before)) },
+    ...objectsOf(before),
+  };
+  const steps: DocumentedStep[] = [];
+  for (const step of trace.steps) {
+    yield;
+    const { action, choice, label, state, ...told } = step;
+    const fields = changedFields(root, before, state);
+    const passage = messenger.passage(action, choice, before, state);
+    before = state;
+    steps.push({
+      ...copy({ action, choice, label }),
+      ...{ state: copyState(state), ...copy(told) },
+      ...{ fields, tree: copy(treeOf(state)), ...objectsOf(state), ...passage },
+    });
+  }
+  return {
     format: TRACE_FORMAT,
     version: TRACE_VERSION,
-    tool: origin.tool,
+    tool: copy(origin.tool),
     target: origin.target,
-    bounds,
-    faults: budgets,
+    bounds: copy(bounds),
+    faults: copy(budgets),
     seed: origin.seed ?? null,
-    property: { name, kind, verdict, why },
+    property: {
+      ...{ name, kind, verdict, why },
+      ...(verdict === "violated" && instance.model.expected === "violated" && { isExpected: true }),
+    },
     repeat: origin.repeat,
     nodes: nodesOf(root),
-    shape: shapeOf(root),
-    trace: { first, steps },
+    shape: copy(shapeOf(root)),
+    trace: { first, steps, ...(trace.loop && { loop: copy(trace.loop) }) },
   };
-  return JSON.parse(JSON.stringify(document)) as TraceDocument;
 }
+
+/** What a run is seen through whose model has no property for that. */
+export const ANY_STATE: Instance["properties"][number] = [
+  "any state",
+  { kind: "always", parts: 1, isStable: true, test: () => true },
+];
 
 /** The property of that name, or for `name/event` the refinement whose event is to be seen. */
 export function propertyNamed({ properties }: Instance, name: string): Property<unknown> | undefined {
-  const named = (wanted: string) => properties.find(([known]) => known === wanted)?.[1];
+  const named = (wanted: string) => [...properties, ANY_STATE].find(([known]) => known === wanted)?.[1];
   return named(name) ?? named(name.slice(0, Math.max(0, name.lastIndexOf("/"))));
 }
 
@@ -78,6 +114,7 @@ class Messenger {
   readonly #instance: Instance;
   readonly #mailboxes: readonly Mailbox[];
   readonly #transfers: Transfers;
+  readonly #nearest: ReturnType<typeof nearestTo>;
   /** Mailboxes that some action takes a message from as its parameter; looking something up there is no receipt. */
   readonly #delivered: ReadonlySet<AnyType>;
 
@@ -85,6 +122,7 @@ class Messenger {
     this.#instance = instance;
     this.#mailboxes = mailboxesOf(instance.root);
     this.#transfers = new Transfers(this.#mailboxes, first);
+    this.#nearest = nearestTo(instance.root);
     const drawn = instance.transitions.flatMap(({ parameters }) =>
       parameters.flatMap(([, { within }]) => (within === undefined ? [] : [within])),
     );
@@ -105,7 +143,7 @@ class Messenger {
       before,
       after,
       isFault,
-      node: nodes[0] ?? null,
+      nodeAt: ({ network }) => this.#nearest(network, nodes),
       taken: (mailbox) => [
         ...(mailbox.kind === "channel" ? [] : parametersFrom(mailbox, transition, choice)),
         ...(found.get(mailbox.within) ?? []).map(mailbox.print),

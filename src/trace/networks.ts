@@ -1,6 +1,7 @@
 /** Where messages are while they are on their way: the sets, bags and channels of a state. */
 
 import { RowsPlace } from "../schema/array.ts";
+import { printedElements } from "../schema/fields.ts";
 import { ListPlace } from "../schema/list.ts";
 import { RecordPlace } from "../schema/record.ts";
 import { RecordValueType, VariantType } from "../schema/record-values.ts";
@@ -56,7 +57,7 @@ function inRecord(
       within: field,
       from: null,
       to: null,
-      read: (state) => (readField(state) as readonly unknown[]).map(print),
+      read: (state) => printedElements(item, readField(state) as readonly unknown[]),
       print,
     };
     return [mailbox];
@@ -84,7 +85,7 @@ function channelsIn(
         within: all,
         from: nodeName(all.index, from),
         to: nodeName(row.index, to),
-        read: (state) => readAll(state)[i]![j]!.map(print),
+        read: (state) => printedElements(item, readAll(state)[i]![j]!),
         print,
       };
     }),

@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { theoremsOf } from "../language/load.ts";
 import { instantiate } from "../model/instance.ts";
 import { type Model, model, system } from "../model/model.ts";
 import { elementOf } from "../schema/received.ts";
@@ -126,6 +127,28 @@ describe("a trace that is run again", () => {
     });
     const renamed = replay(instantiate(counter({ name: "increase" })), violation);
     expect([renamed.step, renamed.refusal]).toEqual([1, { kind: "no action", action: "add" }]);
+  });
+
+  test("says where a client of a repaired program stands, and no word of parameters", () => {
+    const program = (form: string): Model => {
+      const read = theoremsOf(
+        "counter.ado",
+        `ADO Counter { shared n : int := 0; method add(x) { this.n := this.n + x; return this.n; } }
+DApp Counting(counter: Counter) { proc add(x) { return counter.add(x)${form}; } }
+theorem t: Counting implements Counter given clients = 1, each add(1), times = 3, lost = 1;`,
+      );
+      if ("errors" in read) throw new Error("the program is wrong");
+      return read.entries[0]!.model;
+    };
+    const twice = documentsOf(program("+")).get("linearizable")!;
+    expect(replay(instantiate(program("!")), twice)).toMatchObject({
+      outcome: "diverges",
+      refusal: {
+        kind: "no choice",
+        parameter: "move",
+        standing: ["clients.c1: in add() before counter.push()"],
+      },
+    });
   });
 
   test("diverges where an action has other parameters than it had, and names them", () => {

@@ -1,10 +1,22 @@
 /** A trace run again: step by step by the names of its steps, on the plain implementation of a model as it is now. */
 
-import type { Instance, Transition } from "../model/instance.ts";
+import { reasonOf } from "../liveness/describe-run.ts";
+import { examine } from "../liveness/endless-run.ts";
+import { Constraints } from "../liveness/fairness.ts";
+import { inspect } from "../model/inspect.ts";
+import { type Instance, type Transition, wholeOf } from "../model/instance.ts";
 import type { Model } from "../model/model.ts";
-import { type Attempt, attempts, draftOf, initialStates, isSameState, openChoices } from "../model/plain.ts";
-import { eventIn, isWitness, type Property } from "../model/property.ts";
-import { type PrintedField, printedFields } from "../schema/fields.ts";
+import {
+  type Attempt,
+  attempts,
+  draftOf,
+  initialStates,
+  isSameState,
+  openChoices,
+  type PlainStep,
+} from "../model/plain.ts";
+import { eventIn, isOfRuns, isWitness, type Property } from "../model/property.ts";
+import { fieldLine, type PrintedField, printedFields } from "../schema/fields.ts";
 import { without } from "../schema/without.ts";
 import { eventsOf, violationAt } from "../verdict/describe-path.ts";
 import { propertyNamed } from "./document-trace.ts";
@@ -36,7 +48,10 @@ export interface Replay {
   readonly outcome: "fails" | "holds" | "diverges";
   /** The step at which it fails or diverges, 0 for the first state; `null` where it holds. */
   readonly step: number | null;
-  /** What is wrong there, if anything is; a witness that is one still has nothing wrong. */
+  /**
+   * What is wrong there, if anything is; a witness that is one still has nothing wrong. Of a run that never ends and holds: why
+   * it no longer violates the property.
+   */
   readonly why: string | null;
   /** Why a step cannot be taken, where the trace diverges. */
   readonly refusal: Refusal | null;
@@ -62,12 +77,33 @@ export type Refusal =
       readonly label: string;
       readonly parameter: string;
       readonly choices: readonly string[];
+      /** Where the value names who acts (`c2: …`): what the state has of that one, each as `path: value`. */
+      readonly standing?: readonly string[];
     }
   /** The body answers `false`; before that it read these fields, each as `path: value`. */
   | { readonly kind: "guard"; readonly label: string; readonly read: readonly string[] };
 
-/** @throws ActionError where a body throws; RangeError if the model has no such property. */
+/** Steps of a trace at which it is looked for what misreads the state. */
+const INSPECTED_STEPS = 64;
+
+/** @throws ActionError where a body throws; Misread where the property misreads a state; RangeError if the model has no such property. */
 export function replay(instance: Instance, document: TraceDocument): Replay {
+  return replayOnEither(instance, document).answer;
+}
+
+/** The trace run again, and the instance that it was run on: that with all steps, if only it can follow.  @throws as `replay` does */
+export function replayOnEither(
+  instance: Instance,
+  document: TraceDocument,
+): { readonly answer: Replay; readonly instance: Instance } {
+  const found = { answer: follow(instance, document), instance };
+  const whole = found.answer.outcome === "diverges" ? wholeOf(instance) : undefined;
+  if (whole === undefined) return found;
+  const answer = follow(whole, document);
+  return answer.outcome === "diverges" ? found : { answer, instance: whole };
+}
+
+function follow(instance: Instance, document: TraceDocument): Replay {
   const { first, steps } = document.trace;
   const property = propertyNamed(instance, document.property.name);
   if (property === undefined) throw new RangeError(`the model has no property ${document.property.name}`);
@@ -85,17 +121,27 @@ export function replay(instance: Instance, document: TraceDocument): Replay {
   let state = start;
   const wrong = shownAt(question, 0, undefined, start);
   if (wrong !== undefined) return { ...UNANSWERED, outcome: "fails", step: 0, why: wrong, difference };
+  const taken: PlainStep[] = [];
   for (const [i, step] of steps.entries()) {
-    const taken = take(instance, state, step);
-    if ("kind" in taken) {
-      return { ...UNANSWERED, outcome: "diverges", step: i + 1, refusal: taken, difference };
+    if (i < INSPECTED_STEPS) inspect(instance, state, [[document.property.name, property]]);
+    const next = take(instance, state, step);
+    if ("kind" in next) {
+      return { ...UNANSWERED, outcome: "diverges", step: i + 1, refusal: next, difference };
     }
     const before = state;
-    state = taken.after;
-    const other = recorded.compare(i + 1, step, state);
-    difference ??= other;
+    taken.push(next);
+    state = next.after;
+    difference ??= recorded.compare(i + 1, step, state);
     const why = shownAt(question, i + 1, { state: before, action: step.action }, state);
     if (why !== undefined) return { ...UNANSWERED, outcome: "fails", step: i + 1, why, difference };
+  }
+  if (isOfRuns(property)) {
+    const loopSteps = steps.length - (document.trace.loop?.from ?? steps.length);
+    const path = { first: start, steps: taken };
+    const run = examine(instance, new Constraints(instance), property, path, loopSteps);
+    if (typeof run === "string") return { ...UNANSWERED, outcome: "holds", why: run, difference };
+    const why = reasonOf(run);
+    return { ...UNANSWERED, outcome: "fails", step: steps.length, why, difference };
   }
   return { ...UNANSWERED, outcome: "holds", difference };
 }
@@ -117,7 +163,7 @@ function shownAt(
 ): string | null | undefined {
   const { name, verdict } = document.property;
   if (verdict === "violated") {
-    if (property.kind === "sometimes") return undefined;
+    if (property.kind === "sometimes" || isOfRuns(property)) return undefined;
     return violationAt(instance, property, { before: before?.state, after });
   }
   if (number < document.trace.steps.length) return undefined;
@@ -129,11 +175,11 @@ function shownAt(
   return eventsOf(instance, property, action, { before: state, after }).includes(event) ? null : undefined;
 }
 
-function take(instance: Instance, state: object, step: DocumentedStep): Refusal | { readonly after: object } {
+function take(instance: Instance, state: object, step: DocumentedStep): Refusal | PlainStep {
   const transition = instance.transitions.find(({ name }) => name === step.action);
   if (transition === undefined) return { kind: "no action", action: step.action };
   const named = [...attempts(instance, state, transition)].filter(({ label }) => label.text === step.label);
-  const enabled = named.flatMap(({ after }) => (after === undefined ? [] : [{ after }]));
+  const enabled = named.flatMap(({ label, after }) => (after === undefined ? [] : [{ label, after }]));
   const taken = enabled.find(({ after }) => isSameState(after, step.state)) ?? enabled[0];
   if (taken !== undefined) return taken;
   const [refused] = named;
@@ -151,11 +197,13 @@ function otherParameters({ parameters }: Transition, { label }: DocumentedStep):
     : { kind: "other parameters", label, missing, unknown };
 }
 
-/** The names before the values of a label such as `send(to: n1, message: vote{ballot: 1})`. */
+/** The names before the values of a label such as `send(to: n1, message: vote{ballot: 1})`. A value may have a colon, too. */
 function parametersIn(label: string): string[] {
   const names: string[] = [];
   let depth = 0;
-  for (const [part, name] of label.matchAll(/"(?:[^"\\]|\\.)*"|[([{]|[)\]}]|([^\s,:"()[\]{}]+): /g)) {
+  for (const [part, name] of label.matchAll(
+    /"(?:[^"\\]|\\.)*"|[([{]|[)\]}]|(?<=\(|, )([^\s,:"()[\]{}]+): /g,
+  )) {
     if (/^[([{]/.test(part)) depth++;
     else if (/^[)\]}]/.test(part)) depth--;
     else if (name !== undefined && depth === 1) names.push(name);
@@ -164,7 +212,12 @@ function parametersIn(label: string): string[] {
 }
 
 /** What a body reads before it answers. */
-function readBy(instance: Instance, state: object, { body }: Transition, { label }: Attempt): string[] {
+export function readBy(
+  instance: Instance,
+  state: object,
+  { body }: Transition,
+  { label }: Attempt,
+): string[] {
   const read = new Map<string, string>();
   const draft = watchedDraft(instance, { state }, { read: (path, value) => read.set(path, value) });
   body(draft, label.choice);
@@ -188,7 +241,18 @@ function missingChoice(
     );
   };
   const [parameter, choices] = open.find((entry, i) => !isOpen(entry, i)) ?? open[0] ?? ["", []];
-  return { kind: "no choice", label, parameter, choices };
+  const standing = standingOf(instance, state, label, parameter);
+  return { kind: "no choice", label, parameter, choices, ...(standing.length > 0 && { standing }) };
+}
+
+/** The fields of who acts in a step, where its parameter says so: `move: c2: …`. */
+function standingOf(instance: Instance, state: object, label: string, parameter: string): string[] {
+  const value = label.slice(label.indexOf(`${parameter}: `) + parameter.length + 2);
+  const actor = /^(\w+): /.exec(value)?.[1];
+  if (actor === undefined) return [];
+  return printedFields(instance.root, state)
+    .filter(({ path }) => path.split(/[.[\]]+/).includes(actor))
+    .map(fieldLine);
 }
 
 /** The states of the trace as printed, which can be compared with those of another model. */
@@ -202,10 +266,10 @@ class RecordedStates {
     this.#property = property;
   }
 
-  /** How the state after a step differs from the recorded one; `null` if it does not. Must be asked in order. */
+  /** How the state after a step differs from the recorded one; `null` if it does not. Must be asked in order, up to the first that does. */
   compare(step: number, { fields, state, view }: DocumentedState, now: object): Replay["difference"] {
-    const differences = this.differences(fields, now);
-    if (!isSameState(state, now)) return { step, fields: differences };
+    if (!isSameState(state, now)) return { step, fields: this.differences(fields, now) };
+    for (const field of fields) this.#fields.set(field.path, field);
     const seen = this.#seenOtherwise(view, now);
     return seen.length === 0 ? null : { step, fields: seen };
   }

@@ -29,7 +29,8 @@ export function documentsOf(
 ): Map<string, TraceDocument> {
   const instance = instantiate(checked, bounds);
   const properties = instance.defaultProperties;
-  const run = judge(instance, explore(instance), {
+  // A process that has reserved much memory may not be able to start another one.
+  const run = judge(instance, explore(instance, { maxBytes: 2 ** 26 }), {
     target: checked.name,
     workers: 1,
     seconds: 0,

@@ -48,9 +48,9 @@ describe("a trace file", () => {
   });
 
   test("of a newer version is refused by its number", () => {
-    const said = complaint(changed((copy) => (copy.version = 2)));
+    const said = complaint(changed((copy) => (copy.version = 3)));
     expect(said).toBe(
-      "a trace of version 2; this Muchado reads version 1 and no later one: use a newer Muchado",
+      "a trace of version 3; this Muchado reads version 2 and no later one: use a newer Muchado",
     );
   });
 
@@ -66,7 +66,11 @@ describe("a trace file", () => {
 
   test.each<[string, Damage, string]>([
     ["a part is missing", (copy) => delete copy.repeat, "the document must have required property 'repeat'"],
-    ["a version that never was", (copy) => (copy.version = 0), "/version must be equal to constant"],
+    [
+      "a version that never was",
+      (copy) => (copy.version = 0),
+      "/version must be equal to one of the allowed values",
+    ],
     [
       "a part is of another sort",
       (copy) => (copy.trace.steps[0].label = 3),

@@ -5,8 +5,9 @@ import type { ErrorObject, ValidateFunction } from "ajv/dist/2020.js";
 import type { Packr } from "msgpackr";
 import type { Shape } from "../schema/shape.ts";
 import { jsonText } from "../verdict/json-text.ts";
+import { LONG_VERSION, restored, type StoredTrace, stored } from "./stored-trace.ts";
 import schema from "./trace.schema.json" with { type: "json" };
-import { TRACE_FORMAT, TRACE_VERSION, type TraceDocument } from "./trace-document.ts";
+import { TRACE_FORMAT, type TraceDocument } from "./trace-document.ts";
 
 /** MessagePack is smaller; JSON can be read by people. */
 export type TraceEncoding = "msgpack" | "json";
@@ -36,8 +37,8 @@ function validator(): ValidateFunction {
 
 /** The bytes of a trace file. */
 export function encodeTrace(document: TraceDocument, encoding: TraceEncoding): Uint8Array {
-  if (encoding === "msgpack") return packer().pack(document);
-  return new TextEncoder().encode(jsonText(document));
+  if (encoding === "msgpack") return packer().pack(stored(document));
+  return new TextEncoder().encode(jsonText(stored(document)));
 }
 
 /** @throws UnreadableTrace */
@@ -47,19 +48,31 @@ export function decodeTrace(bytes: Uint8Array): TraceDocument {
   if (typeof decoded !== "object" || decoded === null || !("format" in decoded)) throw noTrace();
   const { format, version } = decoded as { format: unknown; version?: unknown };
   if (format !== TRACE_FORMAT) throw noTrace();
-  if (typeof version === "number" && version > TRACE_VERSION) {
-    const known = `this Muchado reads version ${TRACE_VERSION} and no later one`;
+  if (typeof version === "number" && version > LONG_VERSION) {
+    const known = `this Muchado reads version ${LONG_VERSION} and no later one`;
     throw new UnreadableTrace(`a trace of version ${version}; ${known}: use a newer Muchado`);
   }
   const validate = validator();
   if (!validate(decoded)) throw damaged(firstProblem(validate.errors!));
-  const document = decoded as unknown as TraceDocument;
-  const { first, steps } = document.trace;
+  const document = whole(decoded as unknown as StoredTrace);
+  const { first, steps, loop } = document.trace;
+  if (loop !== undefined && loop.from > steps.length)
+    throw damaged(`it goes on after step ${loop.from}, and has ${steps.length}`);
+  const fitting: Fitting = new Map();
   for (const [i, { state }] of [first, ...steps].entries()) {
-    const misfit = misfitIn(document.shape, state, "");
+    const misfit = misfitIn(document.shape, state, "", fitting);
     if (misfit !== undefined) throw damaged(`in the state after step ${i}, ${misfit}`);
   }
   return document;
+}
+
+function whole(document: StoredTrace): TraceDocument {
+  try {
+    return restored(document);
+  } catch (error) {
+    if (error instanceof RangeError) throw damaged(error.message);
+    throw error;
+  }
 }
 
 function noTrace(): UnreadableTrace {
@@ -90,12 +103,25 @@ function firstProblem(errors: readonly ErrorObject[]): string {
   return `${instancePath || "the document"} ${message}`;
 }
 
+/** Values that are known to be of a shape: states of a long trace share most of theirs. */
+type Fitting = Map<Shape, WeakSet<object>>;
+
 /** What in a value is not of its shape, in words. */
-function misfitIn(shape: Shape, value: unknown, path: string): string | undefined {
+function misfitIn(shape: Shape, value: unknown, path: string, fitting: Fitting): string | undefined {
+  if (typeof value !== "object" || value === null) return misfitOf(shape, value, path, fitting);
+  const known = fitting.get(shape) ?? new WeakSet();
+  fitting.set(shape, known);
+  if (known.has(value)) return undefined;
+  const misfit = misfitOf(shape, value, path, fitting);
+  if (misfit === undefined) known.add(value);
+  return misfit;
+}
+
+function misfitOf(shape: Shape, value: unknown, path: string, fitting: Fitting): string | undefined {
   const wrong = (isRight: boolean, what: string): string | undefined =>
     isRight ? undefined : `${path || "it"} is not ${what}`;
   const each = (of: Shape, values: readonly unknown[]): string | undefined =>
-    firstDefined(values, (element, i) => misfitIn(of, element, `${path}[${i}]`));
+    firstDefined(values, (element, i) => misfitIn(of, element, `${path}[${i}]`, fitting));
   switch (shape.kind) {
     case "integer":
     case "node":
@@ -107,7 +133,7 @@ function misfitIn(shape: Shape, value: unknown, path: string): string | undefine
     case "any":
       return undefined;
     case "option":
-      return value === null ? undefined : misfitIn(shape.of, value, path);
+      return value === null ? undefined : misfitIn(shape.of, value, path, fitting);
     case "sequence":
     case "set":
     case "bag":
@@ -126,11 +152,12 @@ function misfitIn(shape: Shape, value: unknown, path: string): string | undefine
           field,
           Object.hasOwn(record, name) ? record[name] : undefined,
           `${path}.${name}`.replace(/^\./, ""),
+          fitting,
         ),
       );
     }
     case "variant": {
-      const isOne = shape.of.some((variant) => misfitIn(variant, value, path) === undefined);
+      const isOne = shape.of.some((variant) => misfitIn(variant, value, path, fitting) === undefined);
       return wrong(isOne, "one of the messages it can be");
     }
   }

@@ -1,6 +1,6 @@
 /** A trace as a file: all that is needed to read it without its model, and to run it again with it. */
 
-import type { CacheTree, Property } from "../model/property.ts";
+import type { CacheTree, DrawnObject, Property } from "../model/property.ts";
 import type { PrintedField } from "../schema/fields.ts";
 import type { Shape } from "../schema/shape.ts";
 import type { FirstState, Trace, TraceState, TraceStep } from "../verdict/run.ts";
@@ -27,6 +27,8 @@ export interface TraceDocument {
     readonly verdict: "violated" | "holds";
     /** What is wrong, in a sentence; `null` for a witness. */
     readonly why: string | null;
+    /** Only where the model is there to be violated. */
+    readonly isExpected?: true;
   };
   /** The command that finds the trace again. */
   readonly repeat: string;
@@ -35,6 +37,11 @@ export interface TraceDocument {
   /** What a state is made of: how to read `state`. */
   readonly shape: Shape;
   readonly trace: DocumentedTrace;
+}
+
+/** Whether a trace is there to be followed, and neither violates nor witnesses anything: the run that explains a log. */
+export function isJustRun({ property: { name, kind, verdict } }: Pick<TraceDocument, "property">): boolean {
+  return verdict === "holds" && kind !== "sometimes" && !name.includes("/");
 }
 
 export interface DocumentedTrace extends Trace {
@@ -48,6 +55,8 @@ export interface DocumentedState extends TraceState {
   readonly fields: readonly PrintedField[];
   /** The abstract state as a tree, where the property has one. */
   readonly tree: CacheTree | null;
+  /** The abstract objects that a program runs on; only where it has some. */
+  readonly objects?: readonly DrawnObject[];
 }
 
 /** A step with what a diagram of nodes and messages shows of it. */

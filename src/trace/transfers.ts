@@ -1,6 +1,6 @@
 /** What the steps of a trace do to messages: sent, received, lost, duplicated, each message with a number of its own. */
 
-import { without } from "../schema/without.ts";
+import { isKept, unlike, without } from "../schema/without.ts";
 import type { Mailbox } from "./networks.ts";
 import type { Transfer } from "./trace-document.ts";
 
@@ -9,8 +9,8 @@ export interface Passage {
   readonly before: object;
   readonly after: object;
   readonly isFault: boolean;
-  /** The node that takes the step, if the model tells. */
-  readonly node: string | null;
+  /** The node that takes the step at a mailbox, if the model tells. */
+  nodeAt(mailbox: Mailbox): string | null;
   /** The messages of a mailbox, as printed, that the step takes as a parameter or reads there. */
   taken(mailbox: Mailbox): readonly string[];
 }
@@ -39,7 +39,8 @@ export class Transfers {
   }
 
   #ofMailbox(mailbox: Mailbox, numbers: Numbers, passage: Passage): Transfer[] {
-    const { isFault, node, taken } = passage;
+    const { isFault, taken } = passage;
+    const node = passage.nodeAt(mailbox);
     const { gone, come } = changes(mailbox, passage);
     const { network, from, to } = mailbox;
     const read = taken(mailbox);
@@ -96,14 +97,15 @@ function changes(
   { before, after, isFault }: Passage,
 ): { gone: readonly string[]; come: readonly string[] } {
   const [was, is] = [read(before), read(after)];
+  if (was === is) return { gone: [], come: [] };
   if (kind === "channel" && !isFault) {
     for (let received = 0; received < was.length; received++) {
-      const kept = was.slice(received);
-      if (kept.every((message, i) => message === is[i]))
-        return { gone: was.slice(0, received), come: is.slice(kept.length) };
+      if (isKept(was, is, received))
+        return { gone: was.slice(0, received), come: is.slice(was.length - received) };
     }
   }
-  return { gone: without(was, is), come: without(is, was) };
+  const [old, fresh] = unlike(was, is);
+  return { gone: without(old, fresh), come: without(fresh, old) };
 }
 
 const unique = (items: readonly string[]): string[] => [...new Set(items)];

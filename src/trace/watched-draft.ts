@@ -3,10 +3,12 @@
 import type { Instance } from "../model/instance.ts";
 import { draftOf } from "../model/plain.ts";
 import { CellsPlace, elementPath, RowsPlace } from "../schema/array.ts";
+import { entry } from "../schema/entry.ts";
 import { type ListDraft, ListPlace } from "../schema/list.ts";
 import { RecordPlace } from "../schema/record.ts";
 import { type SetDraft, SetPlace } from "../schema/set.ts";
 import { type AnyType, join, Scalar } from "../schema/type.ts";
+import type { RangeType } from "../schema/values.ts";
 
 export interface Watcher {
   /** A part of the state was read: its path, and its value as printed. */
@@ -54,28 +56,44 @@ function watchRows(
   draft: readonly unknown[],
   { path, watcher }: Place,
 ): unknown {
-  const rows = index
-    .values()
-    .map((value, i) => watch(row, draft[value], { path: elementPath(path, index, i), watcher }));
-  return Object.freeze([...new Array(index.low).fill(undefined), ...rows]);
+  const watched = new Map<unknown, unknown>();
+  return watchElements(draft, index, (part, i) =>
+    entry(watched, part, () => watch(row, part, { path: elementPath(path, index, i), watcher })),
+  );
 }
 
-type Cells = {
-  get(index: number): unknown;
-  set(index: number, value: unknown): void;
-  values(): unknown[];
-};
-
-function watchCells({ index, item }: CellsPlace<unknown>, draft: Cells, { path, watcher }: Place): Cells {
+function watchCells({ index, item }: CellsPlace<unknown>, draft: Cells, { path, watcher }: Place): unknown {
   const tell = (value: unknown, i: number): unknown => {
     watcher.read?.(elementPath(path, index, i), item.print(value));
     return value;
   };
-  return {
+  const methods: Pick<Cells, "get" | "values"> = {
     get: (at) => tell(draft.get(at), index.encode(at, path)),
-    set: (at, value) => draft.set(at, value),
     values: () => draft.values().map(tell),
   };
+  return watchElements(draft as never, index, tell, methods);
+}
+
+interface Cells {
+  get(index: number): unknown;
+  values(): unknown[];
+}
+
+/** An array that gives what `look` makes of its elements, and has some methods of its own. */
+function watchElements(
+  draft: readonly unknown[],
+  { low, size }: RangeType,
+  look: (element: unknown, i: number) => unknown,
+  methods: object = {},
+): unknown {
+  return new Proxy(draft, {
+    get(target, name) {
+      if (Object.hasOwn(methods, name)) return methods[name as never];
+      const value: unknown = Reflect.get(target, name);
+      const i = typeof name === "string" && /^\d+$/.test(name) ? Number(name) - Math.max(0, low) : -1;
+      return i >= 0 && i < size ? look(value, i) : value;
+    },
+  });
 }
 
 function watchSet(

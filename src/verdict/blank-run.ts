@@ -50,3 +50,9 @@ export function blankRun(
     repeat,
   };
 }
+
+/** A search with its theorem, which rests on all that is checked of the model by default: without one, if some of that is not. */
+export function withTheorem(run: Run, { defaultProperties }: Instance, checked: readonly string[]): Run {
+  const isWhole = checked.length > 0 && defaultProperties.every((name) => checked.includes(name));
+  return isWhole ? run : { ...run, theorem: null };
+}

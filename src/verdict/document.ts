@@ -2,6 +2,7 @@
 
 import type { Composed } from "./compose.ts";
 import type { Run, Verdict } from "./run.ts";
+import { inDifferences, isLong } from "./told-trace.ts";
 
 export interface Document {
   readonly tool: { readonly name: string; readonly version: string };
@@ -10,4 +11,19 @@ export interface Document {
   readonly runs: readonly Run[];
   /** What follows from some of the runs together, if anything does. */
   readonly composed?: readonly Composed[];
+}
+
+/** A run as its document tells it: in a long trace, states are differences. */
+export function toldRun(run: Run): object {
+  const properties = run.properties.map((result) => {
+    const { trace } = result;
+    if (trace === null || !isLong(trace)) return result;
+    return { ...result, trace: { ...trace, steps: inDifferences(trace, ["state", "view"]) } };
+  });
+  return { ...run, properties };
+}
+
+/** Likewise of all runs of a document. */
+export function toldDocument<D extends { readonly runs: readonly Run[] }>(document: D): object {
+  return { ...document, runs: document.runs.map(toldRun) };
 }

@@ -3,9 +3,11 @@
 import { explain } from "../history/explain.ts";
 import type { Operation } from "../history/history.ts";
 import type { RecordedHistory } from "../history/history-file.ts";
-import { type Linearizability, linearize } from "../history/linearize.ts";
+import type { FailedCall } from "../history/history-recorder.ts";
+import { type Linearizability, linearize, type Progress } from "../history/linearize.ts";
 import type { SearchLimits } from "../history/search.ts";
 import type { Specification } from "../history/specifications.ts";
+import { failedSourceOf, initialValueFrom } from "../history/suspects.ts";
 import type { Value } from "../history/value.ts";
 
 export interface HistoryJudgement {
@@ -19,6 +21,16 @@ export interface HistoryJudgement {
   /** Every operation that took effect, in an order that explains all results; `null` where there is none. */
   readonly linearization: readonly number[] | null;
   readonly explanation: HistoryExplanation | null;
+  /** How far the search came where it was ended before the verdict was known, else `null`. */
+  readonly progress: HistoryProgress | null;
+}
+
+export interface HistoryProgress {
+  /** Objects or parts of them that are independent, and how many of them are linearizable for certain. */
+  readonly parts: number;
+  readonly decided: number;
+  /** Some order explains all answers before this line, of the first part that is undecided; `null` if not even one. */
+  readonly line: number | null;
 }
 
 export type HistoryLimit = "configurations" | "memory" | "time";
@@ -55,6 +67,19 @@ export interface HistoryExplanation {
   readonly operations: readonly number[];
   /** Partial linearizations that got furthest, the longest first. */
   readonly attempts: readonly HistoryAttempt[];
+  /** The value that was answered though nobody had written it by then, if that is why. */
+  readonly unwritten: Value | undefined;
+  /** A call recorded as failed that may have written what was answered. */
+  readonly failed: HistoryFailedCall | null;
+  /** The value with which the object may have begun, so that the answer would be right. */
+  readonly initial: Value | undefined;
+}
+
+export interface HistoryFailedCall {
+  readonly client: string;
+  readonly method: string;
+  readonly args: readonly Value[];
+  readonly line: number;
 }
 
 export interface HistoryAttempt {
@@ -67,7 +92,7 @@ export interface HistoryAttempt {
 
 /** Judges a history within limits; an explanation is looked for within the same ones. */
 export function judgeHistory(
-  { history, lines }: RecordedHistory,
+  { history, lines, failed = [] }: RecordedHistory,
   specification: Specification,
   limits: Partial<SearchLimits>,
 ): HistoryJudgement {
@@ -96,13 +121,30 @@ export function judgeHistory(
     })),
     linearization: answer.kind === "linearizable" ? answer.linearization : null,
     explanation: answer.kind === "not-linearizable" ? explanationOf(answer) : null,
+    progress: answer.kind === "unknown" ? progressOf(answer.progress) : null,
   };
+
+  function failedCallOf({ client, method, args, invoked }: FailedCall): HistoryFailedCall {
+    return { client, method, args, line: lines[invoked]! };
+  }
+
+  function progressOf({ parts, decided, furthest }: Progress): HistoryProgress {
+    return { parts, decided, line: lines[furthest] ?? null };
+  }
 
   function explanationOf(
     refuted: Extract<Linearizability, { kind: "not-linearizable" }>,
   ): HistoryExplanation {
     const explanation = explain(calls, object, refuted, limits);
-    return { ...explanation, part: refuted.part.name, line: lines[explanation.position]! };
+    const source = failedSourceOf(explanation, history, failed, object);
+    return {
+      ...explanation,
+      part: refuted.part.name,
+      line: lines[explanation.position]!,
+      unwritten: refuted.unwritten?.value,
+      failed: source === undefined ? null : failedCallOf(source),
+      initial: initialValueFrom(explanation, calls, specification),
+    };
   }
 }
 

@@ -1,15 +1,15 @@
 /** From what a simulation found to a verdict, which is never that a property holds. */
 
-import { followPath } from "../explore/trace.ts";
+import type { Breakable } from "../explore/breakable.ts";
+import { following } from "../explore/trace.ts";
 import type { Instance } from "../model/instance.ts";
-import { type Property, witnessesOf } from "../model/property.ts";
+import { isOfRuns, type Property, witnessesOf } from "../model/property.ts";
 import type { SimulationResult } from "../simulate/simulate.ts";
-import type { FoundPath } from "../simulate/simulation.ts";
 import { blankRun, type Circumstances } from "./blank-run.ts";
 import { cover } from "./coverage.ts";
-import { describePath } from "./describe-path.ts";
-import { failureIn, judgeAll, reason } from "./judge.ts";
-import type { PropertyResult, Run, SimulationFigures } from "./run.ts";
+import { describing } from "./describe-path.ts";
+import { failureIn, type Judged, judgeAll, reason, withTrace } from "./judge.ts";
+import type { Run, SimulationFigures } from "./run.ts";
 import { findVacuity, missing } from "./vacuity.ts";
 
 /** What the simulation does not know of a run. */
@@ -17,13 +17,18 @@ export interface SimulationCircumstances extends Circumstances {
   readonly simulation: Pick<SimulationFigures, "seed" | "strategy" | "maxSteps">;
 }
 
-export function judgeSimulation(
+/** The verdict of random runs. Where it is broken off, it stands, and the ways that are not known yet are missing. */
+export function* judgeSimulation(
   instance: Instance,
   result: SimulationResult,
   circumstances: SimulationCircumstances,
-): Run {
+): Breakable<Run> {
   const { ending, fault, violation, fired, taken, runs, longest, events } = result;
-  const { results, failure: disagreement } = judgeAll(instance, circumstances, (name, property) =>
+  const {
+    results,
+    failure: disagreement,
+    limit,
+  } = yield* judgeAll(instance, circumstances, (name, property) =>
     resultsOf(instance, result, name, property),
   );
   const failure = fault ? failureIn(instance, fault) : disagreement;
@@ -34,7 +39,7 @@ export function judgeSimulation(
     ...blankRun(instance, circumstances),
     theorem: null,
     verdict: isViolated ? "violated" : "inconclusive",
-    limit: ending === "violation" || ending === "fault" ? null : ending,
+    limit: ending === "violation" || ending === "fault" ? limit : ending,
     failure,
     properties: results,
     states: taken + runs,
@@ -58,25 +63,43 @@ export function judgeSimulation(
   };
 }
 
-function resultsOf(
+function* resultsOf(
   instance: Instance,
   { violation, witnesses }: SimulationResult,
   name: string,
   property: Property<unknown>,
-): PropertyResult[] {
-  const witnessOf = (key: string): PropertyResult => {
+): Breakable<readonly Judged[]> {
+  const results: Judged[] = [];
+  if (property.kind !== "sometimes") {
+    const common = { name, kind: property.kind };
+    if (violation?.property !== name || isOfRuns(property))
+      results.push({ result: { ...common, verdict: "inconclusive", why: null, trace: null } });
+    else {
+      const violated = { ...common, verdict: "violated", why: null } as const;
+      results.push(
+        yield* withTrace(violated, violation.states.length - 1, function* () {
+          const path = yield* following(instance, violation.states, violation.actions);
+          return {
+            why: reason(instance, path, property),
+            trace: yield* describing(instance, path, property),
+          };
+        }),
+      );
+    }
+  }
+  for (const key of witnessesOf(name, property)) {
     const found = witnesses.find((witness) => witness.property === key);
-    const trace = found ? describePath(instance, follow(instance, found), property) : null;
-    return { name: key, kind: "sometimes", verdict: found ? "holds" : "inconclusive", why: null, trace };
-  };
-  const rest = witnessesOf(name, property).map(witnessOf);
-  if (property.kind === "sometimes") return rest;
-  const common = { name, kind: property.kind };
-  if (violation?.property !== name)
-    return [{ ...common, verdict: "inconclusive", why: null, trace: null }, ...rest];
-  const path = follow(instance, violation);
-  const why = reason(instance, path, property);
-  return [{ ...common, verdict: "violated", why, trace: describePath(instance, path, property) }, ...rest];
+    const common = { name: key, kind: "sometimes", why: null } as const;
+    if (found === undefined) {
+      results.push({ result: { ...common, verdict: "inconclusive", trace: null } });
+      continue;
+    }
+    results.push(
+      yield* withTrace({ ...common, verdict: "holds" }, found.states.length - 1, function* () {
+        const path = yield* following(instance, found.states, found.actions);
+        return { trace: yield* describing(instance, path, property) };
+      }),
+    );
+  }
+  return results;
 }
-
-const follow = (instance: Instance, { states, actions }: FoundPath) => followPath(instance, states, actions);

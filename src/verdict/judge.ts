@@ -1,19 +1,24 @@
 /** From what a search found to a verdict: traces rebuilt and re-executed, reasons put in words, vacuity looked for. */
 
+import { type Breakable, BrokenOff, finish } from "../explore/breakable.ts";
 import type { Exploration } from "../explore/explore.ts";
-import type { Fault } from "../explore/fault.ts";
 import { growingFields } from "../explore/growing.ts";
-import { namesOf } from "../explore/symmetry.ts";
-import { Disagreement, type Path, retrace } from "../explore/trace.ts";
+import type { Finding } from "../explore/properties/finding.ts";
+import { namesOf } from "../explore/reduce/symmetry.ts";
+import type { Fault } from "../explore/steps/fault.ts";
+import { Disagreement, type Path, Paths } from "../explore/trace.ts";
 import { type Instance, propertiesNamed } from "../model/instance.ts";
 import { ActionError } from "../model/plain.ts";
-import { type Property, witnessesOf } from "../model/property.ts";
+import { isOfRuns, type Property, type StepProperty, witnessesOf } from "../model/property.ts";
 import { blankRun, type Circumstances } from "./blank-run.ts";
 import { cover } from "./coverage.ts";
-import { describePath, violationAt } from "./describe-path.ts";
+import { describing, violationAt } from "./describe-path.ts";
+import { idsAskedAsTruth } from "./ids-as-truth.ts";
+import { judgeRuns } from "./judge-runs.ts";
 import {
   bareFailure,
   type Failure,
+  type Limit,
   type PropertyResult,
   type Reduction,
   type Run,
@@ -26,18 +31,33 @@ import { findVacuity } from "./vacuity.ts";
  * trace that does not come out again, is thrown.
  */
 export function judge(instance: Instance, exploration: Exploration, circumstances: Circumstances): Run {
-  const { ending, events, states, transitions, bytes, memory, groups } = exploration;
+  return finish(judging(instance, exploration, circumstances));
+}
+
+/** Does what {@link judge} does. Where it is broken off, the verdict stands, and the ways that are not known yet are missing. */
+export function* judging(
+  instance: Instance,
+  exploration: Exploration,
+  circumstances: Circumstances,
+): Breakable<Run> {
+  const { ending, events, states, transitions, bytes, memory, groups, violations, witnesses } = exploration;
   const isComplete = ending === "complete";
   const coverage = cover(instance, exploration);
-  const { results, failure: disagreement } = judgeAll(instance, circumstances, (name, property) => {
-    const witnesses = witnessesOf(name, property).map((key) =>
-      judgeWitness(instance, exploration, key, property),
-    );
-    if (property.kind === "sometimes") return witnesses;
-    return [judgeProperty(instance, exploration, name, property), ...witnesses];
+  const paths = new Paths(instance, exploration, [...violations, ...witnesses]);
+  const answers = yield* judgeAll(instance, circumstances, function* (name, property) {
+    const results: Judged[] = [];
+    if (isOfRuns(property)) results.push(yield* judgeRuns(instance, exploration, name, property));
+    else if (property.kind !== "sometimes")
+      results.push(yield* judgeProperty(instance, exploration, paths, name, property));
+    for (const key of witnessesOf(name, property))
+      results.push(yield* judgeWitness(instance, exploration, paths, key, property));
+    return results;
   });
-  const failure = explainFault(instance, exploration) ?? disagreement;
+  const { results, failure: disagreement } = answers;
+  const failure = (yield* explainFault(instance, exploration)) ?? disagreement;
   const verdict = overall(results, isComplete && failure === null);
+  const account = accountOf(instance, exploration);
+  const remarks = [...(account?.remarks ?? []), ...idsAskedAsTruth(instance)];
   const growing = verdict === "inconclusive" ? growingFields(instance, memory) : [];
   const isCut = !isComplete && ending !== "violation" && ending !== "fault";
   return {
@@ -45,13 +65,20 @@ export function judge(instance: Instance, exploration: Exploration, circumstance
     reductions: reductionsOf(exploration),
     interchangeable: groups.map((group) => namesOf(instance, group)),
     verdict,
-    limit: isCut ? ending : null,
+    limit: isCut ? ending : verdict === "holds" ? null : answers.limit,
     ...(growing.length > 0 && { growing }),
     vacuous: isComplete
-      ? [...noFirstState(exploration), ...findVacuity(instance, { coverage, events }, results)]
+      ? [
+          ...noFirstState(exploration),
+          ...findVacuity(instance, { coverage, events }, results),
+          ...(account?.vacuous ?? []),
+        ]
       : [],
     failure,
     properties: results,
+    ...((account !== undefined || remarks.length > 0) && { remarks }),
+    ...(account?.usedUp?.length && { usedUp: account.usedUp }),
+    ...(account?.unchanged?.length && { unchanged: account.unchanged }),
     states,
     transitions,
     // A search that is stopped before its first state has not even that.
@@ -61,27 +88,57 @@ export function judge(instance: Instance, exploration: Exploration, circumstance
   };
 }
 
+/** What is said of a property; `limit` is what kept its way from being made. */
+export interface Judged {
+  readonly result: PropertyResult;
+  readonly limit?: Limit;
+}
+
+/** All that is said of the properties that were checked. */
+interface Answers {
+  readonly results: readonly PropertyResult[];
+  readonly failure: Failure | null;
+  /** What kept some way from being made. */
+  readonly limit: Limit | null;
+}
+
 /** What `judgeOne` says of each property that was checked, or why nothing can be said: its traces do not come out again. */
-export function judgeAll(
+export function* judgeAll(
   instance: Instance,
   { properties }: Pick<Circumstances, "properties">,
-  judgeOne: (name: string, property: Property<unknown>) => readonly PropertyResult[],
-): { readonly results: readonly PropertyResult[]; readonly failure: Failure | null } {
-  const results: PropertyResult[] = [];
+  judgeOne: (name: string, property: Property<unknown>) => Breakable<readonly Judged[]>,
+): Breakable<Answers> {
+  const judged: Judged[] = [];
+  const failed = (failure: Failure): Answers => ({ results: [], failure, limit: null });
   for (const [name, property] of propertiesNamed(instance, properties)) {
     try {
-      results.push(...judgeOne(name, property));
+      judged.push(...(yield* judgeOne(name, property)));
     } catch (error) {
       if (error instanceof ActionError) {
         const { message, label, state } = error;
-        return { results: [], failure: failureIn(instance, { message, step: label.text, state }) };
+        return failed(failureIn(instance, { message, step: label.text, state }));
       }
       if (!(error instanceof Disagreement)) throw error;
       const message = `${error.message}; is some action or property not a function of the state?`;
-      return { results: [], failure: bareFailure(`property ${name}: ${message}`) };
+      return failed(bareFailure(`property ${name}: ${message}`));
     }
   }
-  return { results, failure: null };
+  const limit = judged.find((one) => one.limit !== undefined)?.limit ?? null;
+  return { results: judged.map(({ result }) => result), failure: null, limit };
+}
+
+/** A result with the trace that `describe` makes; where that is broken off, with how many `steps` it would have had. */
+export function* withTrace(
+  result: Omit<PropertyResult, "trace">,
+  steps: number,
+  describe: () => Breakable<Pick<PropertyResult, "trace"> & Partial<PropertyResult>>,
+): Breakable<Judged> {
+  try {
+    return { result: { ...result, ...(yield* describe()) } };
+  } catch (error) {
+    if (!(error instanceof BrokenOff)) throw error;
+    return { result: { ...result, trace: null, missingSteps: steps }, limit: error.limit };
+  }
 }
 
 /** What failed in a state, with the state in words. */
@@ -95,77 +152,120 @@ export function failureIn(
   return { message, step, state, fields, way };
 }
 
+/** What the model has to say of a run of which every step was taken and told what it had to. */
+function accountOf(
+  { account }: Instance,
+  { ending, told, order }: Exploration,
+): ReturnType<NonNullable<Instance["account"]>> | undefined {
+  return ending === "complete" && order === undefined && told[""] === 0 ? account?.(told) : undefined;
+}
+
 function noFirstState({ states }: Exploration): string[] {
   return states === 0 ? ["there is no first state"] : [];
 }
 
 function overall(results: readonly PropertyResult[], isComplete: boolean): Verdict {
   if (results.some(({ verdict }) => verdict === "violated")) return "violated";
-  return isComplete ? "holds" : "inconclusive";
+  const isDecided = results.every(({ verdict }) => verdict !== "inconclusive");
+  return isComplete && isDecided ? "holds" : "inconclusive";
 }
 
-function judgeProperty(
+function* judgeProperty(
   instance: Instance,
-  exploration: Exploration,
+  { ending, violations, ends }: Exploration,
+  paths: Paths,
   name: string,
-  property: Exclude<Property<unknown>, { kind: "sometimes" }>,
-): PropertyResult {
-  const { ending, violations } = exploration;
+  property: StepProperty<unknown>,
+): Breakable<Judged> {
   const common = { name, kind: property.kind };
   const violation = violations.find((finding) => finding.property === name);
-  if (violation !== undefined) {
-    const path = retrace(instance, exploration, violation);
-    const why = reason(instance, path, property);
-    return { ...common, verdict: "violated", why, trace: describePath(instance, path, property) };
+  if (violation === undefined) {
+    const verdict = ending === "complete" ? "holds" : "inconclusive";
+    const remark =
+      verdict === "holds" && ends[name] === 0
+        ? { remark: "nothing ever ends here, so it was asked of no state and says nothing" }
+        : {};
+    return { result: { ...common, verdict, why: null, trace: null, ...remark } };
   }
-  return { ...common, verdict: ending === "complete" ? "holds" : "inconclusive", why: null, trace: null };
+  const violated = { ...common, verdict: "violated", why: null } as const;
+  const judged = yield* withTrace(violated, stepsTo(violation), function* () {
+    const path = yield* paths.to(violation);
+    return {
+      why: reason(instance, path, property),
+      trace: yield* describing(instance, path, property),
+    };
+  });
+  const { result, limit } = judged;
+  return limit === undefined
+    ? judged
+    : { limit, result: { ...result, why: reasonAt(instance, violation, property) } };
 }
 
 /** Whether what should happen sometimes did, and a shortest way to it; `property`, which asks for it, is described along the way. */
-function judgeWitness(
+function* judgeWitness(
   instance: Instance,
-  exploration: Exploration,
+  { ending, witnesses }: Exploration,
+  paths: Paths,
   name: string,
   property: Property<unknown>,
-): PropertyResult {
-  const { ending, witnesses } = exploration;
+): Breakable<Judged> {
   const common = { name, kind: "sometimes" as const };
   const witness = witnesses.find((finding) => finding.property === name);
   if (witness !== undefined) {
-    const trace = describePath(instance, retrace(instance, exploration, witness), property);
-    return { ...common, verdict: "holds", why: null, trace };
+    return yield* withTrace({ ...common, verdict: "holds", why: null }, stepsTo(witness), function* () {
+      return { trace: yield* describing(instance, yield* paths.to(witness), property) };
+    });
   }
-  if (ending !== "complete") return { ...common, verdict: "inconclusive", why: null, trace: null };
-  return { ...common, verdict: "vacuous", why: "no reachable state or step is a witness", trace: null };
+  if (ending !== "complete")
+    return { result: { ...common, verdict: "inconclusive", why: null, trace: null } };
+  const why = "no reachable state or step is a witness";
+  return { result: { ...common, verdict: "vacuous", why, trace: null } };
+}
+
+const stepsTo = ({ depth, step }: Finding): number => depth + (step === undefined ? 0 : 1);
+
+/** Why a property is violated, asked of the state or step alone that was found. */
+function reasonAt(
+  instance: Instance,
+  { state, step }: Finding,
+  property: StepProperty<unknown>,
+): string | null {
+  const found = instance.root.load(state, instance.address);
+  const arrival =
+    step === undefined
+      ? { before: undefined, after: found }
+      : { before: found, after: instance.root.load(step.after, instance.address) };
+  return violationAt(instance, property, arrival) ?? null;
 }
 
 /** Why the end of a path violates a property, asked again of the plain states.  @throws Disagreement if it does not. */
-export function reason(
-  instance: Instance,
-  path: Path,
-  property: Exclude<Property<unknown>, { kind: "sometimes" }>,
-): string {
+export function reason(instance: Instance, path: Path, property: StepProperty<unknown>): string {
   const states = [path.first, ...path.steps.map(({ after }) => after)];
   const why = violationAt(instance, property, { before: states.at(-2), after: states.at(-1)! });
   if (why !== undefined) return why;
   throw new Disagreement("the property is violated on packed states and holds on plain ones");
 }
 
-function explainFault(instance: Instance, exploration: Exploration): Failure | null {
+function* explainFault(instance: Instance, exploration: Exploration): Breakable<Failure | null> {
   const { fault } = exploration;
   if (fault === undefined) return null;
   const state = instance.root.load(fault.state, instance.address);
-  return failureIn(instance, { ...fault, state }, wayTo(instance, exploration, fault));
+  return failureIn(instance, { ...fault, state }, yield* wayTo(instance, exploration, fault));
 }
 
-function wayTo(instance: Instance, exploration: Exploration, { state, depth }: Fault): Failure["way"] {
+function* wayTo(
+  instance: Instance,
+  exploration: Exploration,
+  { state, depth }: Fault,
+): Breakable<Failure["way"]> {
   if (depth < 0) return null;
   for (const at of [depth, depth + 1]) {
+    const goal = { depth: at, state, step: undefined };
     try {
-      const { steps } = retrace(instance, exploration, { depth: at, state, step: undefined });
+      const { steps } = yield* new Paths(instance, exploration, [goal]).to(goal);
       return steps.map(({ label }) => label.text);
     } catch {
-      // What is at fault may be so on the way too.
+      // What is at fault may be so on the way too, or there is no time left.
     }
   }
   return null;

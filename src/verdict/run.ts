@@ -1,6 +1,7 @@
 /** The answer of a run, as data. Everything that prints, prints this. */
 
 import type { Growing } from "../explore/growing.ts";
+import type { Loop } from "../liveness/describe-run.ts";
 import type { Property } from "../model/property.ts";
 import { FAULT, gravest, INCONCLUSIVE, VACUOUS, VIOLATED } from "./exit-codes.ts";
 
@@ -31,18 +32,24 @@ export function endAt(limit: Limit | null): string {
 export interface PropertyResult {
   readonly name: string;
   readonly kind: Property<unknown>["kind"];
-  /** A `sometimes` property that a complete run never witnessed is `vacuous`. */
+  /** After a complete run, a `sometimes` property that was never witnessed is `vacuous`, and a `leadsTo` that never began. */
   readonly verdict: Verdict | "vacuous";
   /** What is wrong, in a sentence; `null` where nothing is. */
   readonly why: string | null;
   /** A way to the violation, or to the witness of a `sometimes` property: a shortest one, but for `order` and simulations. */
   readonly trace: Trace | null;
+  /** What is to be known beside the verdict: that it says nothing, since there was nothing to ask about. */
+  readonly remark?: string;
+  /** Only where `trace` is missing since the run was cut while it was made: how many steps it has. */
+  readonly missingSteps?: number;
 }
 
 /** A way through the state space. States are plain data; printed forms stand beside them. */
 export interface Trace {
   readonly first: FirstState;
   readonly steps: readonly TraceStep[];
+  /** Only of a run that never ends: where it goes round. */
+  readonly loop?: Loop;
 }
 
 export interface TraceState {
@@ -65,6 +72,18 @@ export interface TraceStep extends TraceState {
   readonly changes: readonly string[];
   /** Abstract events that explain the step; empty for a stutter. */
   readonly events: readonly string[];
+}
+
+/**
+ * What a search that ended at a violation did not decide; for the events of a refinement the refinement speaks.
+ */
+export function undecided({ verdict, properties }: Pick<Run, "verdict" | "properties">): readonly string[] {
+  if (verdict !== "violated") return [];
+  const isEvent = (name: string): boolean =>
+    properties.some((other) => other.kind === "refines" && name.startsWith(`${other.name}/`));
+  return properties.flatMap((one) =>
+    one.verdict === "inconclusive" && !isEvent(one.name) ? [one.name] : [],
+  );
 }
 
 /** The tool or the model failed: an exception in an action or property, a body that broke its contract. */
@@ -112,6 +131,17 @@ export interface SimulationFigures {
   readonly unseen: readonly string[];
 }
 
+/** What there is to say of a log. */
+export interface LogFigures {
+  /** Events that had to be explained. */
+  readonly events: number;
+  /** Events that are none of the model's. */
+  readonly others: number;
+  readonly explained: number;
+  /** Steps that the log does not show. */
+  readonly filled: number;
+}
+
 /** What a search, or random runs, of one model came to: what `--json` prints for it. */
 export interface Run {
   readonly target: string;
@@ -136,6 +166,12 @@ export interface Run {
   readonly vacuous: readonly string[];
   readonly failure: Failure | null;
   readonly properties: readonly PropertyResult[];
+  /** What is to be known of a complete run beside its verdict. */
+  readonly remarks?: readonly string[];
+  /** The bounds that a complete run used up: with larger ones there may be more to see. Absent where there are none. */
+  readonly usedUp?: readonly string[];
+  /** What the claim reads and no step of a complete run changed. Absent where there is nothing. */
+  readonly unchanged?: readonly string[];
   /** Distinct states; of a simulation, those that were visited, many of them several times. */
   readonly states: number;
   readonly transitions: number;
@@ -146,6 +182,10 @@ export interface Run {
   /** What states and table occupied; the heaps of the engine come on top. */
   readonly bytes: number;
   readonly coverage: Coverage;
+  /** Only where nothing was searched: a certificate says what it came to when it was, and nothing has changed since. */
+  readonly isRecalled?: true;
+  /** Only where no model was searched, but a log held against it: how many events it has, and what became of them. */
+  readonly log?: LogFigures;
   /** Only where the run is a simulation. */
   readonly simulation?: SimulationFigures;
   /** The command that repeats the run. */

@@ -11,6 +11,7 @@ export const missing = {
   fault: (name: string) => `fault ${name} never happened`,
   event: (name: string) => `event ${name} was never seen`,
   witness: (name: string) => `${name} was never witnessed`,
+  beginning: (name: string) => `${name} never began: no reachable state passes its first test`,
 };
 
 export function findVacuity(
@@ -31,8 +32,8 @@ export function findVacuity(
       .filter((event) => !seen[eventName(name, event)])
       .map(missing.event);
   });
-  const unwitnessed = results.flatMap(({ name, verdict }) =>
-    verdict === "vacuous" ? [missing.witness(name)] : [],
+  const unwitnessed = results.flatMap(({ name, kind, verdict }) =>
+    verdict === "vacuous" ? [missing[kind === "leadsTo" ? "beginning" : "witness"](name)] : [],
   );
   const hasNoCounterexample =
     instance.model.expected === "violated" && results.every(({ verdict }) => verdict !== "violated");

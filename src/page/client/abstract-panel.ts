@@ -1,6 +1,6 @@
 /** The abstract level: the tree of caches, the log that is committed, and the abstract state in words. */
 
-import type { CacheTree } from "../../model/property.ts";
+import type { CacheTree, DrawnObject } from "../../model/property.ts";
 import { type PlacedCache, treeLayout } from "../tree-layout.ts";
 import { classes, h, svg } from "./dom.ts";
 import type { Story } from "./story.ts";
@@ -15,22 +15,30 @@ const MARGIN = 8;
 
 export class AbstractPanel {
   readonly element: HTMLElement;
+  readonly #title = h("h2", { id: "abstract-title" });
   readonly #content = h("div", {});
 
   constructor() {
     this.element = h(
       "section",
       { class: "panel abstract", "aria-labelledby": "abstract-title" },
-      h("h2", { id: "abstract-title" }, "Abstract level"),
+      this.#title,
       this.#content,
     );
   }
 
   show(story: Story, at: number): void {
-    const { view, tree } = story.stateAt(at);
+    const { view, tree, objects } = story.stateAt(at);
     const before = at === 0 ? undefined : story.stateAt(at - 1);
-    this.element.hidden = view === null;
-    if (view === null) return;
+    this.element.hidden = view === null && objects === undefined;
+    this.#title.textContent = view === null ? "Objects" : "Abstract level";
+    if (view === null) {
+      const known = new Map(before?.objects?.map((object) => [object.name, object]));
+      this.#content.replaceChildren(
+        ...(objects ?? []).map((object) => objectPart(object, known.get(object.name) ?? object)),
+      );
+      return;
+    }
     this.#content.replaceChildren(
       tree === null || tree.caches.length === 0 ? "" : drawing(tree, before?.tree ?? tree, view),
       tree === null ? "" : log(tree, before?.tree ?? tree),
@@ -45,11 +53,33 @@ export class AbstractPanel {
   }
 }
 
-function log({ log }: CacheTree, before: CacheTree): HTMLElement {
+/** One of the objects of a program: who owns it, what is committed, and what stands on that. */
+function objectPart({ name, owner, tree }: DrawnObject, before: DrawnObject): HTMLElement {
+  const owned = owner === null ? "nobody owns it" : `owned by ${owner}`;
+  return h(
+    "section",
+    { class: "object", "aria-label": `Object ${name}` },
+    h(
+      "h3",
+      {},
+      name,
+      " ",
+      h(
+        "span",
+        { class: classes("tag", owner !== null && "node", owner !== before.owner && "changed") },
+        owned,
+      ),
+    ),
+    log(tree, before.tree, "committed"),
+    tree.caches.length === 0 ? null : drawing(tree, before.tree, [`${name}, ${owned}`]),
+  );
+}
+
+function log({ log }: CacheTree, before: CacheTree, caption = "committed log"): HTMLElement {
   return h(
     "p",
     { class: "log" },
-    h("span", { class: "caption" }, "committed log"),
+    h("span", { class: "caption" }, caption),
     ...(log.length === 0 ? [h("span", { class: "nothing" }, "empty")] : []),
     ...log.map((method, i) =>
       h("span", { class: classes("method", before.log[i] !== method && "changed") }, method),
@@ -122,7 +152,8 @@ function draw(
   { x, y, isChanged, isLatest }: { x: number; y: number; isChanged: boolean; isLatest: boolean },
 ): SVGElement {
   const { kind, isCommitted, round, owner, label, id } = cache;
-  const about = `${kind === "election" ? `round ${round}, owned by ${owner}` : `${label} at ${id}`}${isCommitted ? ", committed" : ""}${from === null ? ", on a branch that is not there" : ""}`;
+  const name = label === "" ? `round ${round}` : label;
+  const about = `${kind === "election" ? `${name}, owned by ${owner}` : `${label} at ${id}`}${isCommitted ? ", committed" : ""}${from === null ? ", on a branch that is not there" : ""}`;
   const group = svg(
     "g",
     {
@@ -141,7 +172,7 @@ function draw(
     group.append(
       svg("circle", { cx: x, cy: y, r: ELECTION_RADIUS }),
       svg("text", { x, y: y + 4 }, owner),
-      svg("text", { class: "round", x, y: y + ELECTION_RADIUS + 11 }, `round ${round}`),
+      svg("text", { class: "round", x, y: y + ELECTION_RADIUS + 11 }, name),
     );
   } else {
     const width = widthOf(label);

@@ -20,6 +20,7 @@ export class Diagram {
   #layout: DiagramLayout | undefined;
   #at = 0;
   #isDue = false;
+  #isPrinted = false;
 
   constructor(onSelect: (step: number) => void) {
     this.#onSelect = onSelect;
@@ -47,6 +48,13 @@ export class Diagram {
       this.#scroller,
     );
     new ResizeObserver(() => this.#measure()).observe(this.#scroller);
+    // On paper, all rows are in view.
+    const print = (isPrinted: boolean) => () => {
+      this.#isPrinted = isPrinted;
+      this.#draw();
+    };
+    addEventListener("beforeprint", print(true));
+    addEventListener("afterprint", print(false));
   }
 
   show(story: Story): void {
@@ -89,7 +97,9 @@ export class Diagram {
   #draw(): void {
     const [story, layout] = [this.#story, this.#layout];
     if (story === undefined || layout === undefined) return;
-    const { scrollTop, clientHeight } = this.#scroller;
+    const { scrollTop, clientHeight } = this.#isPrinted
+      ? { scrollTop: 0, clientHeight: (story.length + 1) * ROW }
+      : this.#scroller;
     const first = Math.max(0, Math.floor(scrollTop / ROW) - MARGIN_ROWS);
     const last = Math.min(story.length, Math.ceil((scrollTop + clientHeight) / ROW) + MARGIN_ROWS);
     const steps = Array.from({ length: last - first + 1 }, (_, i) => first + i);
@@ -107,15 +117,18 @@ export class Diagram {
     else this.#scroller.removeAttribute("aria-activedescendant");
   }
 
-  #drawHeads(story: Story, { lanes }: DiagramLayout): void {
+  #drawHeads(story: Story, { lanes, laneWidth }: DiagramLayout): void {
     const latest = story.stateAt(this.#at).tree?.caches.findLast(({ kind }) => kind === "election");
     const heads = lanes.map(({ node, x }) => {
       const owned = node !== null && latest?.owner === node ? latest.round : undefined;
       const head = h(
         "span",
         { class: classes("head", owned !== undefined && "owner", node === null && "nobody") },
-        node ?? NOBODY,
+        h("span", { class: "lane-name" }, node ?? NOBODY),
       );
+      // Beside each other, long names would run into one.
+      head.style.setProperty("--lane-width", `${laneWidth}px`);
+      if (node !== null) head.title = node;
       if (owned !== undefined) {
         head.title = `${node} owns the latest round, ${owned}`;
         head.append(h("small", {}, `round ${owned}`));
@@ -130,7 +143,8 @@ export class Diagram {
     const step = story.stepAt(number);
     const mark = story.markAt(number);
     const isCurrent = number === this.#at;
-    const parameters = step === undefined ? "" : step.label.slice(step.action.length).replace(/^\(|\)$/g, "");
+    // A client's move says by itself what it is.
+    const parameters = step?.label.slice(step.action.length).replace(/^\((move: )?|\)$/g, "") ?? "";
     const row = h(
       "div",
       {
@@ -183,6 +197,6 @@ export class Diagram {
 }
 
 /** What a mark looks like beside its step. */
-const signs = { good: "✓", bad: "violated", plain: "·" } as const;
+const signs = { good: "✓", bad: "violated", plain: "·", loop: "↻ here" } as const;
 
 const rowId = (step: number): string => `step-${step}`;

@@ -5,7 +5,7 @@ import { without } from "../../schema/without.ts";
 import type { Story } from "./story.ts";
 
 export type Difference =
-  | { readonly kind: "value"; readonly path: string; readonly before: string; readonly after: string }
+  | ({ readonly kind: "value"; readonly path: string } & ChangedPart)
   | {
       readonly kind: "elements";
       readonly path: string;
@@ -27,10 +27,55 @@ export function differences(story: Story, at: number): Difference[] {
 function difference(before: PrintedField, after: PrintedField): Difference {
   const { path } = after;
   if ("text" in before && "text" in after) {
-    return { kind: "value", path, before: before.text, after: after.text };
+    return { kind: "value", path, ...changedPart(before.text, after.text) };
   }
   const [was, is] = [elementsOf(before), elementsOf(after)];
   return { kind: "elements", path, gone: without(was, is), come: without(is, was) };
+}
+
+/** What two texts have in common around the part in which they differ. */
+export interface ChangedPart {
+  readonly start: string;
+  readonly before: string;
+  readonly after: string;
+  readonly end: string;
+}
+
+const wordsOf = (text: string): readonly string[] =>
+  text.match(/[\p{L}\p{N}_.]+|\s+|[^\p{L}\p{N}_.\s]/gu) ?? [];
+
+/** Compares whole words, and shorter texts whole: `idle → holding` says more than what the two words share. */
+export function changedPart(before: string, after: string): ChangedPart {
+  const [was, is] = [wordsOf(before), wordsOf(after)];
+  const shorter = Math.min(was.length, is.length);
+  let start = 0;
+  while (start < shorter && was[start] === is[start]) start++;
+  let end = 0;
+  while (end < shorter - start && was.at(-1 - end) === is.at(-1 - end)) end++;
+  const excess = (): number =>
+    excessOf(was.slice(start, was.length - end)) || excessOf(is.slice(start, is.length - end));
+  // Nothing is cut at a bracket that opens or closes in one part alone: `Some(1)` is a value, and `1)` is none.
+  while (start > 0 && excess() < 0) start--;
+  while (end > 0 && excess() > 0) end--;
+  while (start > 0 && was[start] === "(" && /[\p{L}\p{N}]$/u.test(was[start - 1]!)) start--;
+  const part = (words: readonly string[], from: number, to: number): string => words.slice(from, to).join("");
+  return {
+    start: part(is, 0, start),
+    before: part(was, start, was.length - end),
+    after: part(is, start, is.length - end),
+    end: part(is, is.length - end, is.length),
+  };
+}
+
+/** Less than 0 where a bracket closes that did not open, more where one opens that does not close. */
+function excessOf(words: readonly string[]): number {
+  let depth = 0;
+  for (const word of words) {
+    if ("([{".includes(word)) depth++;
+    if (")]}".includes(word)) depth--;
+    if (depth < 0) break;
+  }
+  return depth;
 }
 
 const elementsOf = (field: PrintedField): readonly string[] =>

@@ -89,7 +89,7 @@ describeInBrowser("the explorer", () => {
     expect(await page.locator(".step .why").textContent()).toContain("PullPre");
     await page.keyboard.press("ArrowLeft");
     await expect.poll(() => page.locator(".move.bad .tag.bad").first().textContent()).toBe("violates");
-    expect(await page.locator(".step .tag.good").last().textContent()).toBe("refines-ado holds");
+    expect(await page.locator(".step .tag.good").last().textContent()).toBe("refines-ado: holds here");
     await page.getByLabel("watch").selectOption("");
     await expect.poll(() => page.locator(".move.bad").count()).toBe(0);
     await page

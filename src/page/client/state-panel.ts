@@ -4,6 +4,7 @@ import type { PrintedField } from "../../schema/fields.ts";
 import { type FieldTable, fieldTables } from "../field-tables.ts";
 import { type Difference, differences } from "./differences.ts";
 import { type Child, classes, h } from "./dom.ts";
+import { valueChange } from "./step-panel.ts";
 import type { Story } from "./story.ts";
 
 export class StatePanel {
@@ -95,7 +96,7 @@ function cell(field: PrintedField, change: Difference | undefined): HTMLElement 
 function content(field: PrintedField, change: Difference | undefined): Child[] {
   if ("text" in field) {
     if (change?.kind !== "value") return [field.text];
-    return [h("del", {}, change.before), " ", h("ins", {}, change.after)];
+    return valueChange(change);
   }
   const { gone, come } = change?.kind === "elements" ? change : { gone: [], come: [] };
   if (field.elements.length + gone.length === 0) return [h("span", { class: "nothing" }, "∅")];

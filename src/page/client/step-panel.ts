@@ -1,7 +1,7 @@
 /** The step that is looked at: who did what, what it is on the abstract level, what is wrong with it, what it changed. */
 
 import { guardInWords } from "../../ado/guards.ts";
-import { type Difference, differences } from "./differences.ts";
+import { type ChangedPart, type Difference, differences } from "./differences.ts";
 import { type Child, classes, h } from "./dom.ts";
 import { settled } from "./settled.ts";
 import type { Story } from "./story.ts";
@@ -75,11 +75,22 @@ export function complaint(why: string): HTMLElement {
   );
 }
 
+/** A value with the part of it that changed, before and after. */
+export function valueChange({ start, before, after, end }: ChangedPart): Child[] {
+  return [
+    start,
+    before === "" ? null : h("del", {}, before),
+    before === "" || after === "" ? null : " → ",
+    after === "" ? null : h("ins", {}, after),
+    end,
+  ];
+}
+
 function changeText(change: Difference): Child[] {
   const path = h("span", { class: "path" }, change.path);
   switch (change.kind) {
     case "value":
-      return [path, " ", h("del", {}, change.before), " → ", h("ins", {}, change.after)];
+      return [path, " ", ...valueChange(change)];
     case "elements":
       return [
         path,

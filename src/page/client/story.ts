@@ -1,6 +1,7 @@
 /** What a page tells: a way through the state space, and what is to be said of each state on it. */
 
 import type { PrintedField } from "../../schema/fields.ts";
+import { returnTo } from "../../trace/loop-words.ts";
 import type { DocumentedState, DocumentedStep, TraceDocument } from "../../trace/trace-document.ts";
 import type { Mark } from "../page-data.ts";
 
@@ -31,7 +32,11 @@ export class Story {
       tone: property.verdict === "holds" ? "good" : "bad",
       text: property.why ?? `${property.name} is witnessed`,
     };
-    return new Story(trace, nodes, [...trace.steps.map(() => null), last]);
+    const marks = trace.steps.map((_, number): Mark | null => {
+      const [text] = returnTo(trace, number);
+      return text === undefined ? null : { tone: "loop", text };
+    });
+    return new Story(trace, nodes, [...marks, last]);
   }
 
   /** How many steps there are. */

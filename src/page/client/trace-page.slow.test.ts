@@ -1,8 +1,8 @@
-import { readFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { beforeAll, expect, test } from "vitest";
-import { PageFile } from "../../cli/page-file.ts";
+import { PageFile } from "../../cli/files/page-file.ts";
 import { folder, muchado } from "../../cli/test-command.ts";
 import { documentsOf, unreliable } from "../../trace/test-documents.ts";
 import type { TraceDocument } from "../../trace/trace-document.ts";
@@ -18,6 +18,13 @@ import {
 const MUTANT = "multi-paxos/adopts-lowest";
 const STEPS = 2000;
 
+const PROGRAM = `ADO Counter {
+  shared count : int := 0;
+  method add() { this.count := this.count + 1; }
+}
+theorem few: always Counter count < 1 given clients = 1, each add(), times = 1;
+`;
+
 let place: string;
 const urlOf = (name: string): string => pathToFileURL(join(place, name)).href;
 
@@ -32,6 +39,8 @@ beforeAll(async () => {
   const words = ["check", MUTANT, "--property", "refines-ado", "--html", "mutant.html", "--quiet"];
   const { exitCode } = await muchado(words, { cwd: place });
   expect(exitCode).toBe(1);
+  writeFileSync(join(place, "counter.ado"), PROGRAM);
+  await muchado(["check", "counter.ado", "--html", "program.html", "--quiet"], { cwd: place });
   await write("faults.html", [...documentsOf(unreliable).values()]);
   await write("long.html", [documentsOf(ring, { laps: STEPS }).get("endless")!]);
 }, PREPARATION_MILLISECONDS);
@@ -137,8 +146,27 @@ describeInBrowser("the page of a trace", () => {
     expect(await page.locator(".changes li").allTextContents()).toContain(
       "nodes[n2].role candidate → leader",
     );
-    expect(await page.locator("td.changed").allTextContents()).toContain("candidate leader");
+    expect(await page.locator("td.changed").allTextContents()).toContain("candidate → leader");
     expect(await page.locator(".head.owner").textContent()).toBe("n2round 2");
+  });
+
+  test("shows the objects of a program beside its clients, with what is committed and who owns them", async () => {
+    const opened = await openPage(urlOf("program.html"));
+    const { page } = opened;
+    const [client, object] = await page.locator(".lane-name").allTextContents();
+    expect(client).toBe("c1");
+    expect(await page.locator(".object h3").textContent()).toBe(`${object} nobody owns it`);
+    expect(await page.locator(".object .log .method").textContent()).toBe("count = 1");
+    await page.keyboard.press("ArrowLeft");
+    expect(await page.locator(".object h3").textContent()).toBe(`${object} owned by c1`);
+    expect(await page.locator(".object .cache").count()).toBe(2);
+    expectSilence(opened);
+  });
+
+  test("prints all steps, however many are in view", async () => {
+    const { page } = await openPage(urlOf("mutant.html"), { viewport: { width: 900, height: 300 } });
+    await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
+    expect(await page.locator(".row").count()).toBe(12);
   });
 
   test(`scrolls through ${STEPS} steps without stalling, with only those in view made`, async () => {

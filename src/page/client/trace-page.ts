@@ -1,6 +1,7 @@
 /** The page of a trace: it begins where the trace ends, for that is what one came to see. */
 
-import type { TraceDocument } from "../../trace/trace-document.ts";
+import { fairnessOf } from "../../trace/loop-words.ts";
+import { restored, type StoredTrace } from "../../trace/stored-trace.ts";
 import { DATA_ID, type TracePage } from "../page-data.ts";
 import { h } from "./dom.ts";
 import { settled } from "./settled.ts";
@@ -12,7 +13,7 @@ import { Viewer } from "./viewer.ts";
 /** Browsers take only so many changes of the address in a while. */
 const ADDRESS_MILLISECONDS = 300;
 
-const { traces, answer } = JSON.parse(document.getElementById(DATA_ID)!.textContent!) as TracePage;
+const { traces, answer, undecided } = JSON.parse(document.getElementById(DATA_ID)!.textContent!) as TracePage;
 const viewer = new Viewer({
   onSelect: settled(ADDRESS_MILLISECONDS, (step: number) => history.replaceState(null, "", `#${step}`)),
 });
@@ -22,14 +23,18 @@ document.body.append(heading, viewer.main, viewer.player);
 const chooser = h(
   "select",
   { "aria-label": "Trace", change: () => show(traces[chooser.selectedIndex]!, undefined) },
-  ...traces.map(({ target, property }) => h("option", {}, `${target}: ${property.name}`)),
+  ...traces.map(({ target, property: { name } }) =>
+    h("option", {}, traces.every((other) => other.target === target) ? name : `${target}: ${name}`),
+  ),
 );
 const theme = themeButton();
 
 /** Shows a trace at a step, or at its end. */
-function show(trace: TraceDocument, step: number | undefined): void {
+function show(trace: StoredTrace, step: number | undefined): void {
   const { target, bounds, faults, seed, property, repeat, tool } = trace;
   const isBad = property.verdict === "violated";
+  const isExpected = property.isExpected === true;
+  const standing = isExpected ? "refuted, as it should be" : isBad ? "violated" : "witness";
   const facts = [
     ...Object.entries({ ...bounds, ...faults }).map(([name, value]) => `${name} = ${value}`),
     ...(seed === null ? [] : [`seed = ${seed}`]),
@@ -39,7 +44,7 @@ function show(trace: TraceDocument, step: number | undefined): void {
       "div",
       { class: "title" },
       h("h1", {}, target),
-      h("span", { class: isBad ? "tag bad" : "tag good" }, isBad ? "violated" : "witness"),
+      h("span", { class: isBad && !isExpected ? "tag bad" : "tag good" }, standing),
       h(
         "ul",
         { class: "facts", "aria-label": "Bounds and faults" },
@@ -52,10 +57,11 @@ function show(trace: TraceDocument, step: number | undefined): void {
       { class: "verdict" },
       h("p", { class: "property" }, property.name),
       property.why === null ? h("p", {}, "A way to what should be seen sometimes.") : complaint(property.why),
+      ...[...fairnessOf(trace.trace), ...undecided].map((line) => h("p", { class: "remark" }, line)),
       h("p", { class: "repeat" }, `${tool.name} ${tool.version}, found by `, h("code", {}, repeat)),
     ),
   );
-  const story = Story.of(trace);
+  const story = Story.of(restored(trace));
   viewer.show(story, Math.min(step ?? story.length, story.length));
 }
 

@@ -1,0 +1,50 @@
+/** Writes what it takes to search compiled code into README.md beside this file: Multi-Paxos in C, and the same protocol in TypeScript. */
+
+import { readFileSync, writeFileSync } from "node:fs";
+import { loadCatalog } from "../models/catalog.ts";
+import { NodeRunner } from "../src/compiled/node-runner.ts";
+import { NodeSteps } from "../src/compiled/node-steps.ts";
+import { explore, instantiate } from "../src/index.ts";
+import { root } from "./contenders.ts";
+import { startCpuClock } from "./cpu-clock.ts";
+import { insert, machine } from "./report.ts";
+
+/** How often the search asked what a handler makes of a state, and how often the code was run for that. */
+const calls = { asked: 0, made: 0 };
+const { take } = NodeSteps.prototype;
+NodeSteps.prototype.take = function (...words) {
+  calls.asked++;
+  return take.apply(this, words);
+};
+const { call } = NodeRunner.prototype;
+NodeRunner.prototype.call = function (...words) {
+  calls.made++;
+  return call.apply(this, words);
+};
+
+const whole = (value: number): string => Math.round(value).toLocaleString("en");
+
+/** A complete search with one worker, with all properties of the model or without any. */
+async function row(name: string, isChecked: boolean): Promise<string> {
+  const { model } = (await loadCatalog(name)).find(({ model }) => model.name === name)!;
+  const instance = instantiate(model);
+  Object.assign(calls, { asked: 0, made: 0 });
+  const secondsSoFar = startCpuClock();
+  const properties = isChecked ? instance.defaultProperties : [];
+  const { states, transitions, ending } = explore(instance, { properties });
+  if (ending !== "complete") throw new Error(`${name}: ${ending}`);
+  const seconds = secondsSoFar();
+  const asked = calls.asked === 0 ? ["", ""] : [whole(calls.asked / seconds), whole(calls.made)];
+  const cells = [name, isChecked ? "all" : "none", whole(states), whole(transitions), seconds.toFixed(1)];
+  return `| ${[...cells, ...asked].join(" | ")} |`;
+}
+
+const rows = [
+  "| model | properties | states | steps | CPU s | calls a second | calls that ran code |",
+  "| --- | --- | ---: | ---: | ---: | ---: | ---: |",
+];
+for (const isChecked of [false, true])
+  for (const name of ["multi-paxos-c", "multi-paxos"]) rows.push(await row(name, isChecked));
+const file = `${root}bench/README.md`;
+const figures = `${machine(1)}\n\n${rows.join("\n")}`;
+writeFileSync(file, insert(readFileSync(file, "utf8"), figures, "implementations"));

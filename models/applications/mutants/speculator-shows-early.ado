@@ -1,0 +1,36 @@
+// Mutant: the user sees what was computed before it is known to last.
+
+// A file that remembers which lengths it has had.
+ADO File {
+  shared length : int := 0;
+  shared had : [bool] := [];
+  method append() {
+    this.length := this.length + 1;
+    this.had[this.length] := true;
+    return this.length;
+  }
+}
+
+DApp Speculator(file: File) {
+  var length : int := 0;    // as the client's programs see it, be it certain or not
+  var shown : int := 0;     // what its user has seen last
+  proc edit() {
+    checkpoint := this.length;
+    if (this.file.pull() == FAIL) { return; }
+    for i in 0..2 {
+      length := this.file.append();
+      if (length == FAIL) { this.length := checkpoint; return; }
+      this.length := length;
+      this.shown := length;
+    }
+    // Some of it may have lasted, and not the rest.
+    certain := this.file.push();
+    if (certain == FAIL) { this.length := checkpoint; return; }
+    this.length := certain;
+    this.shown := certain;
+  }
+}
+
+counterexample Speculator_shows_what_lasts: always Speculator
+    forall c: c.shown > 0 ==> file.had[c.shown]
+  given clients = 2, each edit(), calls = 2, times = 3, lost = 1;

@@ -1,0 +1,68 @@
+/**
+ * History that a protocol keeps in its state, so that a state can be seen as rounds of the ADO: where the owner of a round
+ * continued, how many methods it invoked, and how many are committed. Of it, actions read what an owner or its client knows.
+ */
+
+import { refinesSmr } from "../../properties/refines-smr.ts";
+import { sortsToAdo21 } from "../../properties/sorts-to-ado-21.ts";
+import {
+  type AdoView,
+  type HeldLog,
+  type Method,
+  matchesBranch,
+  persist,
+  type Round,
+  range,
+  record,
+  type State,
+  type Vocabulary,
+} from "../../src/index.ts";
+
+/** What is kept of each of some rounds, whose owners invoke at most so many methods. */
+export function historyFields(rounds: number, methods: number) {
+  const index = range(0, methods);
+  return {
+    parent: record({ round: range(0, rounds), index }),
+    invoked: index,
+    /** How many methods are committed; −1 if not even what was adopted. */
+    committed: range(-1, methods),
+  };
+}
+
+type History = State<ReturnType<typeof historyFields>>;
+
+/** What the `index`-th method of a round is called, counted from 1, where it need not say more. */
+export const methodName = (round: number, index: number): string => `m${round}.${index}`;
+
+export function roundOf(
+  { parent, invoked, committed }: History,
+  { round, owner }: { readonly round: number; readonly owner: number },
+  method: (round: number, index: number) => Method = methodName,
+): Round {
+  return {
+    round,
+    owner,
+    parent: { round: parent.round, index: parent.index },
+    methods: Array.from({ length: invoked }, (_, i) => method(round, i + 1)),
+    committed,
+  };
+}
+
+/** Log match, as {@link matchesBranch} has it; only the rounds on the way to the position are read. */
+export function matchesHistory(
+  roundAt: (round: number) => Round,
+  held: HeldLog,
+  replay: (methods: readonly Method[]) => unknown = (methods) => methods,
+): true | string {
+  const rounds: Round[] = [];
+  for (let { round } = held.at; round > 0; { round } = rounds[0]!.parent) rounds.unshift(roundAt(round));
+  return matchesBranch(rounds, held, replay);
+}
+
+/** What follows from the refinement of the ADO, checked by itself where it is asked for. */
+export function consequences<S>(refines: Vocabulary<S>["refines"], view: (s: S) => AdoView) {
+  return {
+    "sorts-to-ado-21": refines(sortsToAdo21, view),
+    "refines-smr": refines(refinesSmr, (s) => persist(view(s).rounds)),
+  };
+}

@@ -1,0 +1,139 @@
+/** Condensed objects of which there is one for all that are equal, between their plain values and what operations work on. */
+
+import { entry } from "../schema/entry.ts";
+import { type CacheId, extend, NO_OWNER, parentOf, timeOf } from "./ado-21.ts";
+import type { Method } from "./ado-r.ts";
+import type { Claim, Condensed } from "./condensed.ts";
+import type { Known, KnownValues } from "./known-values.ts";
+import { type Branch, type KnownPlace, type Place, type Pruning, SharedCaches } from "./shared-caches.ts";
+import { clientsIn, spotsOf } from "./spots.ts";
+
+/** An object between an operation and what is left of it. */
+export interface Loose extends Pick<Pruning, "owner" | "open" | "canPush" | "rank"> {
+  readonly committed: Known;
+  readonly left: number;
+  readonly root: Place;
+  readonly invokers: readonly number[];
+  readonly invoked: Condensed["invoked"];
+}
+
+/** A condensed object; its times are as they are. */
+export interface Shared extends Loose {
+  readonly root: KnownPlace;
+  readonly plain: Condensed;
+}
+
+type Parts = Omit<Shared, "plain" | "canPush" | "rank">;
+
+const asItIs = (time: number): number => time;
+
+export class ObjectStore {
+  /** Whether only the owner of the latest time has a place in the tree. */
+  readonly hasOwnersOnly: boolean;
+  readonly #caches = new SharedCaches();
+  readonly #objects = new Map<string, Shared>();
+  #known = new WeakMap<Condensed, Shared>();
+
+  constructor(hasOwnersOnly: boolean) {
+    this.hasOwnersOnly = hasOwnersOnly;
+  }
+
+  get values(): KnownValues {
+    return this.#caches.values;
+  }
+
+  /** Gives up all objects: what is equal to one of them will be another object. */
+  forget(): void {
+    this.#caches.forget();
+    this.#objects.clear();
+    this.#known = new WeakMap();
+  }
+
+  /** What is left of an object when `client` may still do what `claim` says. */
+  condense(object: Loose, client: number, claim: Claim): Shared {
+    const { committed, left, open, rank } = object;
+    const isDropped = claim === "gone" || claim === "none";
+    const owner = claim === "gone" && object.owner === client ? 0 : object.owner;
+    const others = object.invokers.filter((other) => other !== client);
+    const all = claim === "invoke" ? [...others, client].sort((a, b) => a - b) : others;
+    const invokers = this.hasOwnersOnly ? all.filter((other) => other === owner) : all;
+    const root = this.#caches.prune(object.root, committed, {
+      owner,
+      canPush: object.canPush && !(isDropped && client === object.owner),
+      invokers,
+      dropped: isDropped ? client : 0,
+      open,
+      hasTimesLeft: left > 0,
+      rank,
+    });
+    const clients = clientsIn(root);
+    const isOwned = owner > 0 && (open > 0 || clients.includes(owner));
+    return this.#shared({
+      committed,
+      left,
+      open,
+      owner: isOwned ? owner : 0,
+      root,
+      invokers: invokers.filter((other) => clients.includes(other)),
+      invoked: object.invoked.filter(([other]) => clients.includes(other)),
+    });
+  }
+
+  #shared(parts: Parts): Shared {
+    const { committed, left, open, owner, root, invokers, invoked } = parts;
+    const above = root.above.map(({ number }) => number).join();
+    const key = `${committed.number} ${left} ${open} ${owner} ${above} ${root.next.join()} ${invokers.join()} ${invoked.join()}`;
+    return entry(this.#objects, key, () => {
+      const shared = { ...parts, canPush: true, rank: asItIs, plain: plainOf(parts) };
+      this.#known.set(shared.plain, shared);
+      return shared;
+    });
+  }
+
+  /** The object of a plain value. */
+  of(object: Condensed): Shared {
+    const known = this.#known.get(object);
+    if (known !== undefined) return known;
+    const { committed, left, ado, invokers, invoked } = object;
+    const { values } = this.#caches;
+    const placeAt = (at: CacheId): Place => ({
+      above: ado.tree
+        .filter(({ id }) => id !== "" && parentOf(id) === at)
+        .map(({ id, method }): Branch => {
+          const [state, answer] = method as readonly [Method, Method];
+          const owner = Math.max(0, Number(id.slice(id.lastIndexOf("/") + 1, id.lastIndexOf(":"))));
+          const [one, other] = [values.of(state), values.of(answer)];
+          return { time: timeOf(id), owner, state: one, answer: other, ...placeAt(id) };
+        }),
+      next: ado.next.flatMap(([client, id]) => (parentOf(id) === at ? [[client, timeOf(id)] as const] : [])),
+    });
+    const owner = Math.max(0, ado.owners.at(-1)?.[1] ?? 0);
+    const open = ado.owners.length - (owner > 0 ? 1 : 0);
+    const loose = { committed: values.of(committed), left, open, owner, canPush: true, rank: asItIs };
+    const shared = this.condense({ ...loose, root: placeAt(""), invokers, invoked }, 0, "push");
+    this.#known.set(object, shared);
+    return shared;
+  }
+}
+
+function plainOf(object: Parts): Condensed {
+  const { committed, left, open, owner, root, invokers, invoked } = object;
+  const next: (readonly [number, CacheId])[] = [];
+  const spots = spotsOf({ committed, root });
+  for (const spot of spots)
+    for (const [client, time] of spot.next) next.push([client, extend(spot.id, client, time)]);
+  const owners = Array.from({ length: open }, (_, i) => [i + 1, NO_OWNER] as const);
+  const tree = spots.slice(1).map(({ id, state, answer }) => ({ id, method: [state.value, answer!.value] }));
+  return {
+    committed: committed.value,
+    left,
+    ado: {
+      persist: [],
+      tree,
+      next: next.sort(([a], [b]) => a - b),
+      owners: owner > 0 ? [...owners, [open + 1, owner]] : owners,
+    },
+    invokers,
+    invoked,
+  };
+}

@@ -1,0 +1,50 @@
+import { describe, expect, test } from "vitest";
+import { folder, muchado } from "../test-command.ts";
+import { estimated, unbounded } from "../test-estimates.ts";
+
+/** Neither reduction is possible with one hand, and no search comes to its end. */
+const refusing = `
+import { array, model, node, range, system } from "muchado";
+
+export default model({
+  name: "few",
+  about: "hands and a counter that goes far",
+  bounds: { hands: { default: 3, min: 1, max: 3, about: "hands" } },
+  system({ hands }: { hands: number }) {
+    const hand = node(hands, "h");
+    const state = { hands: array(hand, range(0, 1)), count: range(0, 2000000000) };
+    return system(state, ({ action, always, step }) => ({
+      actions: {
+        move: action({ hand }, (s, { hand }) => { s.hands.set(hand, 1 - s.hands.get(hand)); }),
+        count: action({}, (s) => { s.count++; }),
+      },
+      properties: { fine: hands === 1 ? step(() => true) : always(() => true) },
+    }));
+  },
+});
+`;
+
+describe.concurrent("muchado estimate", () => {
+  test("tells what a check will cost, from smaller bounds", async () => {
+    const words = ["two-phase-commit", "--bound", "participants=8", "--max-seconds", "6"];
+    const { states, atLeast } = await estimated(words, folder());
+    expect(states.value / 1_745_408).toBeGreaterThan(0.5);
+    expect(states.value / 1_745_408).toBeLessThan(2);
+    expect(states.low).toBeGreaterThanOrEqual(atLeast);
+  });
+
+  test("leaves out what smaller bounds refuse to be reduced by", async () => {
+    const words = ["few.ts", "--max-seconds", "1", "--reduce", "symmetry,order"];
+    expect(await estimated(words, folder({ "few.ts": refusing }))).toMatchObject({ states: null });
+  });
+
+  test("ends when it is interrupted", async () => {
+    const words = ["estimate", "unbounded.ts", "--max-seconds", "60", "--json"];
+    const { exitCode, stdout } = await muchado(words, {
+      cwd: folder({ "unbounded.ts": unbounded.replaceAll("5000", "1000000") }),
+      meanwhile: (child) => child.stderr!.once("data", () => setTimeout(() => child.kill("SIGINT"), 1000)),
+    });
+    expect(exitCode).toBe(130);
+    expect(JSON.parse(stdout).error.message).toBe("interrupted before there was an answer");
+  });
+});

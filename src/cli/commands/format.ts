@@ -1,0 +1,30 @@
+/** `muchado format`: programs in the layout of the house, comments included. */
+
+import { readFileSync } from "node:fs";
+import { extname } from "node:path";
+import { formatProgram } from "../../language/syntax/format.ts";
+import { VIOLATED } from "../../verdict/exit-codes.ts";
+import { readText } from "../files/text-file.ts";
+import { writeWhole } from "../files/whole-file.ts";
+import type { Typed } from "../options/command-line.ts";
+import { print } from "../process/streams.ts";
+import { UsageError } from "../process/usage-error.ts";
+
+/** Names each file that it changes, or would change.  @returns the exit code.  @throws UsageError */
+export function format(typed: Typed): number {
+  if (typed.targets.length === 0)
+    throw new UsageError("format needs a program, such as `muchado format lock.ado`");
+  const changed = typed.targets.flatMap((file) => {
+    if (extname(file) !== ".ado") throw new UsageError(`${file}: only programs in .ado are formatted`);
+    const formatted = formatProgram(readText(file));
+    if (formatted === undefined)
+      throw new UsageError(
+        `${file}: it has characters that mean nothing; \`muchado check ${file}\` names them`,
+      );
+    return formatted === readFileSync(file, "utf8") ? [] : [{ file, formatted }];
+  });
+  const isOnlyAsked = typed.has("check");
+  if (!isOnlyAsked) for (const { file, formatted } of changed) writeWhole(file, formatted);
+  print(changed.map(({ file }) => `${file}\n`).join(""));
+  return isOnlyAsked && changed.length > 0 ? VIOLATED : 0;
+}

@@ -1,0 +1,176 @@
+/** `muchado language-server`: what editors ask about programs in `.ado`, on standard input and output. */
+
+import { once } from "node:events";
+import { fileURLToPath } from "node:url";
+import { completionsIn } from "../../language/editor/completion.ts";
+import type { Program } from "../../language/syntax/ast.ts";
+import { formatProgram } from "../../language/syntax/format.ts";
+import { tokenize } from "../../language/syntax/lexer.ts";
+import { words } from "../../language/syntax/tokens.ts";
+import { allowOtherEnds } from "../process/ending.ts";
+import { UsageError } from "../process/usage-error.ts";
+import { OpenPrograms } from "./open-programs.ts";
+
+/** The parts of the two packages that are used here: they are optional, and the project compiles without them. */
+interface Packages {
+  createConnection(input: NodeJS.ReadableStream, output: NodeJS.WritableStream): Connection;
+  readonly TextDocuments: new (documents: unknown) => Documents;
+  readonly TextDocument: unknown;
+}
+
+interface Connection {
+  onInitialize(answer: () => object): void;
+  onDefinition(answer: Ask): void;
+  onHover(answer: Ask): void;
+  onCompletion(answer: Ask): void;
+  onCodeLens(answer: Ask): void;
+  onDocumentFormatting(answer: Ask): void;
+  onRequest(method: string, answer: Ask): void;
+  sendDiagnostics(diagnostics: object): void;
+  listen(): void;
+}
+
+type Ask = (about: {
+  readonly textDocument: { readonly uri: string };
+  readonly position: Position;
+}) => unknown;
+
+interface Position {
+  readonly line: number;
+  readonly character: number;
+}
+
+interface Document {
+  readonly uri: string;
+  getText(): string;
+  offsetAt(position: Position): number;
+  positionAt(offset: number): Position;
+}
+
+interface Documents {
+  get(uri: string): Document | undefined;
+  all(): Document[];
+  onDidChangeContent(listen: (change: { readonly document: Document }) => void): void;
+  onDidClose(listen: (change: { readonly document: Document }) => void): void;
+  listen(connection: Connection): void;
+}
+
+/** The kinds of token that an editor colours, in the order in which it is told of them. */
+const TOKENS = ["keyword", "string", "number", "variable"] as const;
+
+/** Serves until the input ends.  @returns the exit code.  @throws UsageError where a package is not installed */
+export async function languageServer(): Promise<number> {
+  const { createConnection, TextDocuments, TextDocument } = await loadPackages();
+  const ended = once(process.stdin, "close");
+  allowOtherEnds();
+  const connection = createConnection(process.stdin, process.stdout);
+  const documents = new TextDocuments(TextDocument);
+  const programs = new OpenPrograms(documents);
+  const about =
+    (answer: (document: Document, position: Position) => unknown): Ask =>
+    ({ textDocument, position }) => {
+      const document = documents.get(textDocument.uri);
+      return document === undefined ? null : answer(document, position);
+    };
+  connection.onInitialize(() => ({
+    capabilities: {
+      textDocumentSync: 1,
+      definitionProvider: true,
+      hoverProvider: true,
+      completionProvider: { triggerCharacters: ["."] },
+      codeLensProvider: {},
+      documentFormattingProvider: true,
+      semanticTokensProvider: { full: true, legend: { tokenTypes: TOKENS, tokenModifiers: [] } },
+    },
+  }));
+  documents.onDidChangeContent(({ document }) => {
+    for (const one of programs.concernedBy(document))
+      connection.sendDiagnostics({ uri: one.uri, diagnostics: programs.diagnosticsOf(one) });
+  });
+  documents.onDidClose(({ document }) => connection.sendDiagnostics({ uri: document.uri, diagnostics: [] }));
+  connection.onDefinition(
+    about((document, position) => programs.definitionAt(document, document.offsetAt(position)) ?? null),
+  );
+  connection.onHover(
+    about((document, position) => {
+      const text = programs.declarationAt(document, document.offsetAt(position));
+      if (text === undefined) return null;
+      return { contents: { kind: "markdown", value: `\`\`\`ado\n${firstLines(text)}\n\`\`\`` } };
+    }),
+  );
+  connection.onCompletion(
+    about((document) => completionsIn(programs.programIn(document).source).map((label) => ({ label }))),
+  );
+  connection.onCodeLens(about((document) => lensesOf(document, programs.programIn(document))));
+  connection.onDocumentFormatting(
+    about((document) => {
+      const newText = formatProgram(document.getText());
+      const end = document.positionAt(document.getText().length);
+      return newText === undefined ? [] : [{ range: { start: { line: 0, character: 0 }, end }, newText }];
+    }),
+  );
+  connection.onRequest(
+    "textDocument/semanticTokens/full",
+    about((document) => ({ data: coloursOf(document.getText()) })),
+  );
+  documents.listen(connection);
+  connection.listen();
+  await ended;
+  return 0;
+}
+
+/** "check" above each theorem: the editor runs it. */
+function lensesOf(document: Document, { declarations }: Program): object[] {
+  return declarations.flatMap((one) => {
+    if (one.kind !== "theorem") return [];
+    const target = `${fileURLToPath(document.uri)}:${one.name.text}`;
+    const command = { title: "check", command: "muchado.check", arguments: [target] };
+    const { start, end } = one.name.span;
+    return [{ range: { start: document.positionAt(start), end: document.positionAt(end) }, command }];
+  });
+}
+
+const MOST_LINES = 12;
+
+function firstLines(text: string): string {
+  const lines = text.split("\n");
+  return lines.length <= MOST_LINES ? text : [...lines.slice(0, MOST_LINES), "…"].join("\n");
+}
+
+/** Five numbers a token, as the protocol wants them: lines and columns from the one before, length, kind, nothing. */
+function coloursOf(source: string): number[] {
+  const data: number[] = [];
+  let [line, column] = [1, 1];
+  const { tokens } = tokenize(source, () => {});
+  for (const [i, { kind, text, span }] of tokens.entries()) {
+    const isImport = text === "import" && tokens[i + 1]?.kind === "string";
+    const type = words.has(kind) || isImport ? "keyword" : kind === "name" ? "variable" : kind;
+    const at = TOKENS.indexOf(type as (typeof TOKENS)[number]);
+    if (at < 0) continue;
+    data.push(
+      span.line - line,
+      span.line === line ? span.column - column : span.column - 1,
+      text.length,
+      at,
+      0,
+    );
+    [line, column] = [span.line, span.column];
+  }
+  return data;
+}
+
+const PACKAGES = ["vscode-languageserver/node", "vscode-languageserver-textdocument"];
+
+async function loadPackages(): Promise<Packages> {
+  try {
+    const [server, documents] = await Promise.all(PACKAGES.map((name) => import(name) as Promise<object>));
+    const { default: named = server } = server as { readonly default?: object };
+    return { ...named, ...documents } as Packages;
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== "ERR_MODULE_NOT_FOUND") throw error;
+    const names = "vscode-languageserver vscode-languageserver-textdocument";
+    throw new UsageError(
+      `muchado language-server needs packages that are not installed: npm install ${names}`,
+    );
+  }
+}

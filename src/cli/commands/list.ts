@@ -1,0 +1,13 @@
+/** `muchado list`: what can be checked by name. */
+
+import type { LoadCatalog } from "../../model/catalog.ts";
+import { listDocument, listText } from "../../report/listing.ts";
+import type { Typed } from "../options/command-line.ts";
+import { print, terminalWidth } from "../process/streams.ts";
+
+/** @returns the exit code. */
+export async function list(typed: Typed, loadCatalog: LoadCatalog): Promise<number> {
+  const catalog = await loadCatalog();
+  print(typed.has("json") ? listDocument(catalog) : listText(catalog, terminalWidth()));
+  return 0;
+}

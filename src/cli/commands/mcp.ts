@@ -1,0 +1,82 @@
+/** `muchado mcp`: a server of the Model Context Protocol, for assistants, on standard input and output. */
+
+import { once } from "node:events";
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { launch } from "../../embed/launch.ts";
+import { USAGE } from "../../verdict/exit-codes.ts";
+import { readTool } from "../process/tool.ts";
+import { UsageError } from "../process/usage-error.ts";
+import { TOOLS, type Tool } from "./mcp-tools.ts";
+
+/** What an assistant can take in at once. */
+const MOST_CHARACTERS = 20_000;
+
+/** The part of the SDK that is used here: it is an optional dependency, and the project compiles without it. */
+interface Sdk {
+  readonly McpServer: new (info: { readonly name: string; readonly version: string }) => Server;
+  fromJsonSchema(schema: object): unknown;
+  serveStdio(makeServer: () => Server): { close(): Promise<void> };
+}
+
+interface Server {
+  registerTool(
+    name: string,
+    about: { readonly description: string; readonly inputSchema: unknown },
+    call: (fields: never, context: { readonly mcpReq: { readonly signal: AbortSignal } }) => Promise<Answer>,
+  ): void;
+}
+
+interface Answer {
+  readonly content: readonly { readonly type: "text"; readonly text: string }[];
+  readonly isError: boolean;
+}
+
+/** Serves until the input ends.  @returns the exit code.  @throws UsageError where the SDK is not installed */
+export async function mcp(): Promise<number> {
+  const { McpServer, fromJsonSchema, serveStdio } = await loadSdk();
+  const folder = mkdtempSync(join(tmpdir(), "muchado-mcp-"));
+  process.on("exit", () => rmSync(folder, { recursive: true, force: true }));
+  const ended = once(process.stdin, "close");
+  const connection = serveStdio(() => {
+    const server = new McpServer(readTool());
+    for (const tool of TOOLS) {
+      const { name, description } = tool;
+      const inputSchema = fromJsonSchema(tool.inputSchema);
+      server.registerTool(name, { description, inputSchema }, (fields, { mcpReq }) =>
+        call(tool, fields, { folder, signal: mcpReq.signal }),
+      );
+    }
+    return server;
+  });
+  await ended;
+  await connection.close();
+  return 0;
+}
+
+async function call(
+  tool: Tool,
+  fields: never,
+  { folder, signal }: { readonly folder: string; readonly signal: AbortSignal },
+): Promise<Answer> {
+  const { exitCode, stdout, stderr } = await launch(tool.words(fields, folder), signal);
+  const text = stdout + stderr;
+  const rest = text.length - MOST_CHARACTERS;
+  const told =
+    rest <= 0
+      ? text
+      : `${text.slice(0, MOST_CHARACTERS)}\n… ${rest} more characters: ask for fewer steps, or for one field`;
+  return { content: [{ type: "text", text: told }], isError: exitCode === null || exitCode >= USAGE };
+}
+
+const SDK = "@modelcontextprotocol/server";
+
+async function loadSdk(): Promise<Sdk> {
+  try {
+    return { ...(await import(SDK)), ...(await import(`${SDK}/stdio`)) } as Sdk;
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== "ERR_MODULE_NOT_FOUND") throw error;
+    throw new UsageError(`muchado mcp needs a package that is not installed: npm install ${SDK}`);
+  }
+}

@@ -1,0 +1,66 @@
+/** `muchado mutants`: whether the checker would notice, tried on models with one known defect each. */
+
+import { type Fate, fateOf, surprises, type TriedMutant } from "../../gate/mutants.ts";
+import { outcomeCode } from "../../gate/outcome.ts";
+import type { LoadCatalog } from "../../model/catalog.ts";
+import { plural } from "../../report/figures.ts";
+import { matrixDocument, matrixText } from "../../report/kill-matrix.ts";
+import { painter } from "../../report/paint.ts";
+import { INTERRUPTED } from "../../verdict/exit-codes.ts";
+import { checkOptions } from "../options/check-options.ts";
+import type { Typed } from "../options/command-line.ts";
+import { chosenMutants, planPlaces } from "../plan/planned-mutants.ts";
+import { targetOf } from "../plan/targets.ts";
+import { watchForInterrupts } from "../process/interrupts.ts";
+import { hasColor, print } from "../process/streams.ts";
+import { carryOut } from "../run/one-run.ts";
+import { ProgressDisplay } from "../run/progress-display.ts";
+import { type Job, sideBySide } from "../run/side-by-side.ts";
+
+/** @returns the exit code: 3 if a mutant is not caught as its model says.  @throws UsageError */
+export async function mutants(typed: Typed, loadCatalog: LoadCatalog): Promise<number> {
+  const interrupts = watchForInterrupts();
+  const options = checkOptions(typed);
+  const chosen = chosenMutants(await loadCatalog(), options.targets);
+  const planned = chosen.map((entry) => planPlaces(targetOf(entry), entry.mutant!, options));
+  const jobs = planned
+    .flatMap(({ plans }) => plans)
+    .map(({ plan }): Job => ({ plan, carryOut: (turn) => carryOut(plan, options, turn) }));
+  const { workers, isSequential, limits } = options;
+  const answers = sideBySide(jobs, {
+    ...{ workers, isSequential, maxBytes: limits.maxBytes, signal: interrupts.signal },
+    display: new ProgressDisplay(process.stderr, options.isQuiet),
+  });
+  const tried: TriedMutant[] = [];
+  for (const { mutant, plans } of planned) {
+    const runs = [];
+    for (const { at } of plans) {
+      const { value: run } = await answers.next();
+      if (run !== undefined) runs.push({ at, run });
+    }
+    if (interrupts.signal.aborted) break;
+    tried.push({ mutant, runs });
+    if (!options.isJson) print(matrixText(tried.at(-1)!, painter(hasColor(options.isPlain))));
+  }
+  if (options.isJson) print(matrixDocument(tried));
+  else print(summary(tried, planned.length));
+  return interrupts.signal.aborted
+    ? INTERRUPTED
+    : outcomeCode({ runs: [], mutants: tried, failures: tried.flatMap(surprises) });
+}
+
+const DECIDED: readonly Fate[] = ["killed", "survives"];
+
+function summary(tried: readonly TriedMutant[], planned: number): string {
+  const killed = tried.filter(({ runs }) => fateOf(runs[0]!.run) === "killed").length;
+  const unexpected = tried.flatMap(surprises);
+  const open = tried.filter(({ runs }) => runs.some(({ run }) => !DECIDED.includes(fateOf(run)))).length;
+  const rest =
+    unexpected.length > 0
+      ? `${unexpected.length} unexpected`
+      : open > 0
+        ? `${open} without an answer`
+        : "all as expected";
+  const end = tried.length < planned ? `interrupted, ${planned - tried.length} not tried` : rest;
+  return `\n${plural(tried.length, "mutant")}: ${killed} killed, ${tried.length - killed} not; ${end}\n`;
+}

@@ -1,0 +1,99 @@
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, test } from "vitest";
+import { counting, folder, muchado } from "../test-command.ts";
+import { keptIn } from "../test-kept.ts";
+
+describe.concurrent("muchado simulate", () => {
+  test("exits with 130 on Ctrl-C and tells what was found", async () => {
+    const far =
+      'far: sometimes((s) => { if (s.hands.get(0) > 2) console.log("far"); return s.hands.get(0) > 2; })';
+    const cwd = folder({ "model.ts": counting({ top: 500, properties: far }) });
+    const { exitCode, stdout } = await muchado(["simulate", "model.ts", "--max-seconds", "60"], {
+      cwd,
+      meanwhile(child) {
+        let isFar = false;
+        child.stderr!.on("data", (text) => {
+          if (isFar || !String(text).startsWith("far")) return;
+          isFar = true;
+          setTimeout(() => child.kill("SIGINT"), 500);
+        });
+      },
+    });
+    expect(stdout).toMatch(/^inconclusive model\.ts .*\n {2}interrupted: nothing is violated so far/);
+    expect(stdout).toMatch(/\n {2}witnessed: far \(after \d+ steps\)\n/);
+    expect(exitCode).toBe(130);
+  });
+
+  test("exits with 70 and the step where an action throws", async () => {
+    const actions = "leap: action({ hand }, (s, { hand }) => { s.hands.set(hand, 9); })";
+    const cwd = folder({ "model.ts": counting({ actions }) });
+    const { exitCode, stdout } = await muchado(["simulate", "model.ts"], { cwd });
+    expect(stdout).toContain("\n  at the step: leap(hand: h1)\n");
+    expect(stdout).toMatch(/--seed \d+ --steps 100 --strategy mixed --path 0\n/);
+    expect(exitCode).toBe(70);
+  });
+
+  test.each([
+    [
+      "step",
+      {
+        actions: "leap: action({ hand }, (s) => { while (s.hands.get(0) === 1); return false; })",
+      },
+      "leap(hand: h1)",
+    ],
+    [
+      "property",
+      { properties: "calm: always((s) => { while (s.hands.get(0) === 1); return true; })" },
+      "property calm",
+    ],
+  ])("exits with 70 and the %s that does not end", async (_what, parts, name) => {
+    const cwd = folder({ "model.ts": counting(parts) });
+    const { exitCode, stdout } = await muchado(["simulate", "model.ts", "--step-seconds", "1"], { cwd });
+    expect(stdout).toContain(`\n  ${name} did not end within 1 s\n`);
+    expect(stdout).toMatch(/\n {2}in the state:\n {4}hands: \[h1: 1, h2: \d\]\n/);
+    expect(stdout).toMatch(/--seed \d+ --steps 100 --strategy mixed --path \d+\n/);
+    expect(exitCode).toBe(70);
+  });
+
+  test.each([
+    ["--path 3", /--path names a run of a seed: give --seed as well/],
+    ["--path 3 --seed 1 --runs 4", /--path names one run/],
+    ["--steps 0", /--steps: "0" is not a whole number from 1/],
+    ["--max-states 7", /unknown option --max-states/],
+  ])("exits with 64 for %s", async (words, message) => {
+    const cwd = folder({ "model.ts": counting() });
+    const { exitCode, stdout, stderr } = await muchado(["simulate", "model.ts", ...words.split(" ")], {
+      cwd,
+    });
+    expect(stderr).toMatch(message);
+    expect([exitCode, stdout]).toEqual([64, ""]);
+  });
+});
+
+describe.concurrent("muchado simulate --keep", () => {
+  const properties = 'small: always((s) => s.hands.get(1) < 5 || "h2 went too far")';
+
+  test("says that the model is at fault where it is", async () => {
+    const actions = "leap: action({ hand }, (s, { hand }) => s.hands.set(hand, 99))";
+    const cwd = folder({ "model.ts": counting({ actions }) });
+    const { exitCode, stderr } = await muchado(
+      ["simulate", "model.ts", "--keep", "all", "--out", "runs", "--seed", "1"],
+      { cwd },
+    );
+    expect(stderr).toMatch(/^muchado: the model is at fault: leap\(hand: h\d\) threw OutOfRange/);
+    expect(exitCode).toBe(70);
+  });
+
+  test("writes what can be followed again, and has the same steps in ITF", async () => {
+    const cwd = folder({ "model.ts": counting({ properties }) });
+    await muchado(["simulate", "model.ts", "--runs", "1", "--seed", "3", "--keep", "all", "--out", "."], {
+      cwd,
+    });
+    const [itf, trace] = readdirSync(cwd).filter((name) => name.includes("-run1."));
+    const { states } = JSON.parse(readFileSync(join(cwd, itf!), "utf8"));
+    expect(states).toHaveLength(keptIn(cwd)[0]!.length + 1);
+    const again = await muchado(["replay", trace!], { cwd });
+    expect(again.stdout).toMatch(/^can be followed: /);
+  });
+});

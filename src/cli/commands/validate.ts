@@ -1,0 +1,118 @@
+/** `muchado validate`: whether the log of a real system is a run of a model. */
+
+import { BrokenOff } from "../../explore/breakable.ts";
+import type { LoadCatalog } from "../../model/catalog.ts";
+import { ActionError } from "../../model/plain.ts";
+import { painter } from "../../report/paint.ts";
+import { printableLines } from "../../report/printable.ts";
+import { type ValidationCircumstances, validationDocument, validationText } from "../../report/validation.ts";
+import { Misread } from "../../schema/type.ts";
+import { documentRun } from "../../trace/run-document.ts";
+import { encodeTrace } from "../../trace/trace-bytes.ts";
+import { defaultLimits, type SearchLimits } from "../../validate/limits.ts";
+import type { Validation } from "../../validate/validate.ts";
+import { FAULT, INCONCLUSIVE, INTERRUPTED, VIOLATED } from "../../verdict/exit-codes.ts";
+import { jsonText } from "../../verdict/json-text.ts";
+import { writeWhole } from "../files/whole-file.ts";
+import { checkWritable } from "../files/writable.ts";
+import type { Typed } from "../options/command-line.ts";
+import { assignments, MOST_SECONDS, seconds, wholeNumber } from "../options/option-values.ts";
+import { type PlannedLog, planLog } from "../plan/planned-logs.ts";
+import { watchForInterrupts } from "../process/interrupts.ts";
+import { noAnswer } from "../process/no-answer.ts";
+import { hasColor, print } from "../process/streams.ts";
+import { readTool } from "../process/tool.ts";
+import { UsageError } from "../process/usage-error.ts";
+import { nameOfLog, validateFiles } from "../run/validate-files.ts";
+
+/** @returns the exit code.  @throws UsageError */
+export async function validateLog(typed: Typed, loadCatalog: LoadCatalog): Promise<number> {
+  const interrupts = watchForInterrupts();
+  const plan = await planTyped(typed, loadCatalog);
+  const { target, repeat } = plan;
+  const out = typed.value("out");
+  if (out !== undefined) checkWritable(`--out ${out}`, out);
+  const start = performance.now();
+  let validation: Validation;
+  try {
+    validation = await validateFiles(plan, { signal: interrupts.signal, isQuiet: typed.has("quiet") });
+  } catch (error) {
+    if (error instanceof BrokenOff)
+      return error.limit === "time"
+        ? noAnswer(INCONCLUSIVE, "stopped at the limit of time while the log was read for the first time")
+        : noAnswer(INTERRUPTED, "interrupted before there was an answer");
+    if (!(error instanceof ActionError || error instanceof Misread)) throw error;
+    return noAnswer(FAULT, `the model is at fault: ${printableLines(error.message).join("\n")}`);
+  }
+  const tool = readTool();
+  const document =
+    out === undefined
+      ? undefined
+      : documentRun(
+          validation.instance,
+          validation.run,
+          { tool, target: target.name, repeat },
+          validation.violations[0],
+        );
+  if (document !== undefined)
+    writeWhole(out!, encodeTrace(document, out!.endsWith(".json") ? "json" : "msgpack"));
+  const circumstances: ValidationCircumstances = {
+    ...{ tool, repeat, log: nameOfLog(plan.files), target: target.name },
+    seconds: (performance.now() - start) / 1000,
+    exitCode: exitCodeOf(validation, typed.value("inconclusive") === "warn"),
+    file: document && out,
+  };
+  print(
+    typed.has("json")
+      ? jsonText(validationDocument(validation, circumstances))
+      : validationText(validation, circumstances, painter(hasColor(typed.has("no-color")))),
+  );
+  return circumstances.exitCode;
+}
+
+function exitCodeOf({ verdict, limit, violations }: Validation, isWarned: boolean): number {
+  if (limit === "interrupted") return INTERRUPTED;
+  if (verdict === "not explained" || violations.length > 0) return VIOLATED;
+  return verdict === "inconclusive" && !isWarned ? INCONCLUSIVE : 0;
+}
+
+async function planTyped(typed: Typed, loadCatalog: LoadCatalog): Promise<PlannedLog> {
+  if (typed.targets.length === 0)
+    throw new UsageError("say which log is meant: files of JSON lines, or - for standard input");
+  const options = {
+    ...limitsOf(typed),
+    bounds: assignments("bound", typed.values("bound")),
+    faults: assignments("faults", typed.values("faults")),
+    ...(typed.values("property").length > 0 && { properties: typed.values("property") }),
+  };
+  const target = typed.value("target");
+  if (target === undefined)
+    throw new UsageError("say which model explains the log: --target multi-paxos, or a file");
+  const mapping = typed.value("mapping");
+  if (mapping === undefined)
+    throw new UsageError(
+      "say what the events are to the model: --mapping FILE.ts, as docs/validation.md shows",
+    );
+  const time = typed.value("max-seconds");
+  return planLog(
+    { files: typed.targets, target, mapping },
+    {
+      options,
+      seconds: time === undefined ? undefined : seconds("max-seconds", time, { max: MOST_SECONDS }),
+    },
+    { loadCatalog },
+  );
+}
+
+function limitsOf(typed: Typed): SearchLimits {
+  const limit = (option: string, standard: number, min = 0): number => {
+    const text = typed.value(option);
+    return text === undefined ? standard : wholeNumber(option, text, { min, max: 2 ** 30 });
+  };
+  return {
+    fill: limit("fill", defaultLimits.fill),
+    back: limit("back", defaultLimits.back),
+    skew: limit("skew", defaultLimits.skew),
+    places: limit("max-states", defaultLimits.places, 1),
+  };
+}

@@ -1,0 +1,73 @@
+/** `muchado worker`: takes part in the simulations of a queue, one after another. */
+
+import { hostname } from "node:os";
+import type { LoadCatalog } from "../../model/catalog.ts";
+import { plural } from "../../report/figures.ts";
+import { printable } from "../../report/printable.ts";
+import { Crew } from "../../simulate/crew.ts";
+import { FAULT, INTERRUPTED } from "../../verdict/exit-codes.ts";
+import { workersOf } from "../options/check-options.ts";
+import type { Typed } from "../options/command-line.ts";
+import type { PlannedRun } from "../plan/plan.ts";
+import { preparing, watchForInterrupts } from "../process/interrupts.ts";
+import { noAnswer } from "../process/no-answer.ts";
+import { remark } from "../process/streams.ts";
+import { UsageError } from "../process/usage-error.ts";
+import { type Announcement, planAnnounced, refusalsOf } from "../queue/announcement.ts";
+import { Noticeboard } from "../queue/noticeboard.ts";
+import { Server } from "../queue/server.ts";
+import { type Participant, takePart } from "../queue/take-part.ts";
+
+/** Works until it is interrupted, or the server is gone.  @returns the exit code.  @throws UsageError */
+export async function worker(typed: Typed, loadCatalog: LoadCatalog): Promise<number> {
+  const url = typed.value("queue");
+  if (url === undefined)
+    throw new UsageError("say whom to work for: `muchado worker --queue redis://HOST:PORT`");
+  const by = { name: `worker ${process.pid} on ${hostname()}`, threads: workersOf(typed) };
+  const server = await preparing(() => Server.connect("--queue", url));
+  const interrupts = watchForInterrupts();
+  const ending = AbortSignal.any([interrupts.signal, server.lost]);
+  const tell = typed.has("quiet") ? () => {} : (text: string) => remark(printable(text));
+  const board = await Noticeboard.of(server);
+  tell(`waits for simulations at ${server.name} with ${plural(by.threads, "thread")}; Ctrl-C ends it`);
+  while (!ending.aborted) {
+    const announcement = await board.next(ending);
+    if (announcement === undefined) break;
+    const plan = await planOrRefuse(announcement, loadCatalog, server, by);
+    if (plan === undefined) continue;
+    const { id, target, seed } = announcement;
+    tell(`takes part in the simulation of ${target} with seed ${seed}`);
+    const over = board.endOf(id);
+    const signal = AbortSignal.any([ending, over]);
+    const crew = new Crew();
+    let done = 0;
+    const onDone = (runs: number): void => {
+      done += runs;
+    };
+    await takePart(server, announcement, plan, { by, crew, signal, onDone });
+    await crew.dismiss();
+    // Who looked for jobs once more after the end has left a trace at the server.
+    if (over.aborted && !server.lost.aborted) await server.remove(id).catch(() => {});
+    tell(`did ${plural(done, "run")} of ${target}`);
+  }
+  if (interrupts.signal.aborted) return INTERRUPTED;
+  return noAnswer(FAULT, (server.lost.reason as Error).message);
+}
+
+/** The run that was announced; nothing where this machine cannot do the same one, which is said here and there. */
+async function planOrRefuse(
+  announcement: Announcement,
+  loadCatalog: LoadCatalog,
+  server: Server,
+  { name }: Participant,
+): Promise<PlannedRun | undefined> {
+  try {
+    return await planAnnounced(announcement, loadCatalog);
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    const why = error.message;
+    remark(printable(`takes no part in the simulation of ${announcement.target}: ${why}`));
+    server.say(refusalsOf(announcement.id), { worker: name, why });
+    return undefined;
+  }
+}

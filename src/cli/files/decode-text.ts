@@ -1,0 +1,52 @@
+/** From the bytes of a file to its text, however it was saved. */
+
+import { isUtf8 } from "node:buffer";
+import { gunzipSync } from "node:zlib";
+
+const SAMPLE_BYTES = 1000;
+
+/** The text in `bytes`: UTF-8 or UTF-16, with or without a byte-order mark, perhaps packed by gzip. A mark is left out.
+ *  @throws Error that says why it is no text, and perhaps what to do */
+export function decodeText(bytes: Uint8Array, { mostBytes }: { readonly mostBytes: number }): string {
+  if (bytes[0] === 0x1f && bytes[1] === 0x8b) return decodeText(unpacked(bytes, mostBytes), { mostBytes });
+  const encoding = encodingOf(bytes);
+  if (encoding !== "utf-8") return new TextDecoder(encoding).decode(bytes);
+  if (!isUtf8(bytes)) throw new Error(`line ${firstOther(bytes)} is not UTF-8`);
+  return new TextDecoder().decode(bytes);
+}
+
+function unpacked(bytes: Uint8Array, mostBytes: number): Uint8Array {
+  try {
+    return gunzipSync(bytes, { maxOutputLength: mostBytes });
+  } catch (error) {
+    const isLarge = (error as NodeJS.ErrnoException).code === "ERR_BUFFER_TOO_LARGE";
+    throw new Error(isLarge ? tooLarge(mostBytes) : "it cannot be unpacked: it is cut or damaged");
+  }
+}
+
+/** What is wrong with a file that has more bytes. */
+export function tooLarge(mostBytes: number): string {
+  return `it has more than ${mostBytes / 2 ** 20} MiB`;
+}
+
+/** By its mark, or else by the zeros that UTF-16 has beside each common character. */
+function encodingOf(bytes: Uint8Array): "utf-8" | "utf-16le" | "utf-16be" {
+  const [first, second] = bytes;
+  if (first === 0xff && second === 0xfe) return "utf-16le";
+  if (first === 0xfe && second === 0xff) return "utf-16be";
+  const sample = bytes.subarray(0, SAMPLE_BYTES);
+  const hasZeros = (from: number): boolean =>
+    sample.length > 1 && sample.every((byte, at) => at % 2 !== from || byte === 0);
+  if (hasZeros(1)) return "utf-16le";
+  return hasZeros(0) ? "utf-16be" : "utf-8";
+}
+
+/** The number of the first line that is not UTF-8. A newline is a byte of its own, so lines can be looked at one by one. */
+function firstOther(bytes: Uint8Array): number {
+  let line = 1;
+  for (let start = 0; ; line++) {
+    const end = bytes.indexOf(10, start);
+    if (end < 0 || !isUtf8(bytes.subarray(start, end))) return line;
+    start = end + 1;
+  }
+}

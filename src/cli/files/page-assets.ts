@@ -1,0 +1,40 @@
+/** The script and the style of a page, each as one text. */
+
+import { existsSync } from "node:fs";
+import { readFile } from "node:fs/promises";
+import { fileURLToPath } from "node:url";
+
+export interface PageAssets {
+  readonly script: string;
+  readonly style: string;
+}
+
+const client = new URL("../../page/client/", import.meta.url);
+const styles = new URL("../../../../src/page/client/", import.meta.url);
+
+/** @param script which of the pages' scripts. */
+export async function pageAssets(script: "trace-page" | "explorer-page"): Promise<PageAssets> {
+  const [code, style] = [new URL(`${script}.js`, client), new URL("page.css", client)];
+  // In `lib` they are joined already: after a large search there may be no memory left to start another process.
+  if (existsSync(style))
+    return { script: await readFile(code, "utf8"), style: await readFile(style, "utf8") };
+  return { script: await joinPart(code), style: await joinPart(new URL("page.css", styles)) };
+}
+
+/** A script or a style with all that it imports. */
+export async function joinPart(entry: URL): Promise<string> {
+  const { build } = await import("esbuild");
+  const { outputFiles } = await build({
+    entryPoints: [fileURLToPath(entry)],
+    write: false,
+    bundle: true,
+    minify: true,
+    format: "iife",
+    target: "es2023",
+    // The text stands between tags of HTML.
+    supported: { "inline-script": false },
+    legalComments: "none",
+    logLevel: "silent",
+  });
+  return outputFiles[0]!.text.trim();
+}

@@ -1,0 +1,19 @@
+/** What can stand at the end of a command line that is being typed, for the completion of a shell. */
+
+import type { LoadCatalog } from "../../model/catalog.ts";
+import { type CommandInfo, commands, commandWord, isCommand } from "./commands.ts";
+
+/** Nothing where a file, or any value, can stand: the shell completes files by itself. */
+export async function completions(
+  words: readonly string[],
+  loadCatalog: LoadCatalog,
+): Promise<readonly string[]> {
+  const before = words.slice(0, -1);
+  const command = commandWord(before);
+  if (!isCommand(command)) return Object.keys(commands);
+  const { options, operand }: CommandInfo = commands[command];
+  if ((words.at(-1) ?? "").startsWith("-")) return Object.keys(options).map((option) => `--${option}`);
+  const last = before.at(-1) ?? "";
+  if (last.startsWith("--") && options[last.slice(2)]?.value !== undefined) return [];
+  return operand?.name === "target" ? (await loadCatalog()).map(({ model }) => model.name) : [];
+}

@@ -1,0 +1,89 @@
+/** What `muchado ci` was told, on its command line and by its configuration. */
+
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { CertificateFolder } from "../files/certificate-folder.ts";
+import { type Asked, Reporters } from "../files/reporters.ts";
+import { type Part, partOf } from "../files/suite-parts.ts";
+import { workersOf } from "../options/check-options.ts";
+import type { Typed } from "../options/command-line.ts";
+import { nearest } from "../process/stack.ts";
+import { UsageError } from "../process/usage-error.ts";
+import { type ConfigFile, readConfig } from "./config-file.ts";
+
+export interface CiOptions {
+  readonly file: ConfigFile;
+  readonly reporters: Reporters;
+  /** Where certificates are kept; none where they are not asked for. */
+  readonly certificates: CertificateFolder | undefined;
+  /** Whether certificates that do not stand are written again. */
+  readonly isCertifying: boolean;
+  /** The part of the suite that is to be run, if not all of it. */
+  readonly part: Part | undefined;
+  /** The folder where parts are written, or read if they are to be put together. */
+  readonly parts: string;
+  readonly isMerging: boolean;
+  /** Whether to search again what is certified and has not changed. */
+  readonly isFresh: boolean;
+  readonly workers: number;
+  readonly isQuiet: boolean;
+  readonly isPlain: boolean;
+}
+
+/** Where certificates are kept if the configuration does not say. */
+const STANDARD_FOLDER = "results/certificates";
+const STANDARD_PARTS = "muchado-parts";
+
+/** @throws UsageError */
+export async function ciOptions(typed: Typed): Promise<CiOptions> {
+  if (typed.targets.length > 0) {
+    throw new UsageError(
+      `unexpected argument ${JSON.stringify(typed.targets[0])}: the configuration names the runs`,
+    );
+  }
+  const file = await readConfig(typed.value("config"));
+  const isCertifying = typed.has("certify");
+  const [shard, merged] = [typed.value("shard"), typed.value("merge")];
+  if (shard !== undefined && merged !== undefined)
+    throw new UsageError("--shard runs a part and --merge puts parts together: write one of them");
+  if (shard !== undefined && isCertifying)
+    throw new UsageError(
+      "certificates are written where all parts are put together: write --certify with --merge",
+    );
+  return {
+    file,
+    reporters: new Reporters(reportersAsked(typed, file), process.env.GITHUB_STEP_SUMMARY),
+    certificates: openCertificates(file, isCertifying),
+    isCertifying,
+    part: shard === undefined ? undefined : partOf(shard),
+    parts: merged ?? typed.value("parts") ?? STANDARD_PARTS,
+    isMerging: merged !== undefined,
+    isFresh: typed.has("fresh"),
+    workers: workersOf(typed, file.config.workers),
+    isQuiet: typed.has("quiet"),
+    isPlain: typed.has("no-color"),
+  };
+}
+
+/** Those of the command line, or else those of the configuration. */
+function reportersAsked(typed: Typed, { config, folder, place }: ConfigFile): Asked[] {
+  const words = [...typed.values("reporter"), ...(typed.has("json") ? ["json"] : [])];
+  if (words.length > 0) return words.map((text) => ({ text, folder: ".", by: "--reporter" }));
+  return (config.reporters ?? []).map((text, i) => ({ text, folder, by: place(["reporters", i]) }));
+}
+
+function openCertificates(
+  { config, folder, place }: ConfigFile,
+  isCertifying: boolean,
+): CertificateFolder | undefined {
+  if (config.certificates === false) {
+    if (isCertifying)
+      throw new UsageError(`${place(["certificates"])}: no certificates are kept, so --certify has no use`);
+    return undefined;
+  }
+  const path = nearest(join(folder, config.certificates ?? STANDARD_FOLDER));
+  if (config.certificates === undefined && !isCertifying && !existsSync(path)) return undefined;
+  const certificates = new CertificateFolder(path);
+  if (isCertifying) certificates.checkWritable();
+  return certificates;
+}

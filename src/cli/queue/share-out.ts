@@ -1,0 +1,157 @@
+/**
+ * A simulation whose runs are shared out: they are put into a queue in stretches, and done by this process and all others that
+ * take some. What fails first is run again here, and shrunk once, so the answer is the one that this process would find alone.
+ */
+
+import { randomUUID } from "node:crypto";
+import { setTimeout as wait } from "node:timers/promises";
+import { printable } from "../../report/printable.ts";
+import { Crew } from "../../simulate/crew.ts";
+import { type SimulationResult, simulateParallel } from "../../simulate/simulate.ts";
+import type { Total } from "../../simulate/tally.ts";
+import type { SimulateOptions } from "../options/simulate-options.ts";
+import type { PlannedRun } from "../plan/plan.ts";
+import { remark } from "../process/streams.ts";
+import { type Announcement, announce, type Refusal, refusalsOf, SIMULATIONS } from "./announcement.ts";
+import { Jobs } from "./jobs.ts";
+import type { Server } from "./server.ts";
+import { aborted, takePart } from "./take-part.ts";
+
+const ANNOUNCEMENT_MILLISECONDS = 1000;
+/** How long what is left on the server may take to be cleared away. */
+const CLEARING_MILLISECONDS = 2000;
+/** How long runs may take that are done again when time is up; each takes a moment, but a machine may be busy. */
+const LATE_MILLISECONDS = 10_000;
+
+export interface SharedResult {
+  readonly result: SimulationResult;
+  /** Threads that took part, of all processes. */
+  readonly workers: number;
+}
+
+export interface SharingOptions {
+  readonly signal: AbortSignal;
+  /** Called now and then, with the runs that all have done and the threads that took part. */
+  readonly onProgress: (runs: number, workers: number) => void;
+}
+
+/** Shares out the runs of a plan when it is called. */
+export type Share = (sharing: SharingOptions) => Promise<SharedResult>;
+
+/** @throws UsageError for a model that others would not find */
+export async function planToShare(
+  plan: PlannedRun,
+  options: SimulateOptions,
+  server: Server,
+): Promise<Share> {
+  const announcement = await announce(randomUUID(), plan, options);
+  return (sharing) => shareOut(announcement, plan, options, server, sharing);
+}
+
+/** @throws where the server goes away, or a job cannot be done */
+async function shareOut(
+  announcement: Announcement,
+  plan: PlannedRun,
+  options: SimulateOptions,
+  server: Server,
+  sharing: SharingOptions,
+): Promise<SharedResult> {
+  const crew = new Crew();
+  try {
+    const jobs = new Jobs(server, announcement.id, options, plan.instance.transitions.length);
+    await gather(announcement, plan, { jobs, crew, server, threads: options.workers }, sharing);
+    const again = runAgain(plan, options, crew, sharing.signal);
+    return { result: await withWays(jobs.tally.finish(), again, sharing.signal), workers: jobs.workers };
+  } finally {
+    await crew.dismiss();
+  }
+}
+
+interface Gathering {
+  readonly jobs: Jobs;
+  readonly crew: Crew;
+  readonly server: Server;
+  readonly threads: number;
+}
+
+/** Has all who hear of it do the jobs, this process among them, until all is known or time is up. */
+async function gather(
+  announcement: Announcement,
+  plan: PlannedRun,
+  { jobs, crew, server, threads }: Gathering,
+  { signal, onProgress }: SharingOptions,
+): Promise<void> {
+  const { id } = announcement;
+  const refusals = refusalsOf(id);
+  await server.listen(refusals, (message) => {
+    const { worker, why } = message as Refusal;
+    remark(printable(`${worker} takes no part in this: ${why}`));
+  });
+  const announceAgain = (): void => server.say(SIMULATIONS, announcement);
+  announceAgain();
+  const tell = setInterval(() => {
+    announceAgain();
+    jobs.look();
+    onProgress(jobs.tally.runs, jobs.workers);
+  }, ANNOUNCEMENT_MILLISECONDS);
+  const over = new AbortController();
+  const own = takePart(server, announcement, plan, { by: { name: id, threads }, crew, signal: over.signal });
+  try {
+    await Promise.race([jobs.done, aborted(AbortSignal.any([signal, server.lost]))]);
+    server.lost.throwIfAborted();
+  } finally {
+    clearInterval(tell);
+    server.say(SIMULATIONS, { over: id });
+    server.leave(refusals);
+    over.abort();
+    await own;
+    const removed = jobs.remove().catch(() => {});
+    await Promise.race([removed, wait(CLEARING_MILLISECONDS, undefined, { ref: false })]);
+  }
+}
+
+type Again = (run: number) => Promise<SimulationResult>;
+
+/** Does one run on this machine; what it finds is shrunk as long as there is time. */
+function runAgain(
+  { instance, reference, properties }: PlannedRun,
+  { seed, strategy, steps, stepSeconds }: SimulateOptions,
+  crew: Crew,
+  signal: AbortSignal,
+): Again {
+  const options = { properties, seed, strategy, steps, stepSeconds, reference, crew, workers: 1 };
+  let late: AbortSignal | undefined;
+  return async function again(run): Promise<SimulationResult> {
+    const isLate = signal.aborted;
+    // What was found is told, though there is no time to shrink it.
+    if (isLate) late ??= AbortSignal.timeout(LATE_MILLISECONDS);
+    const result = await simulateParallel(instance, {
+      ...options,
+      ...{ from: run, to: run + 1, isRaw: isLate },
+      signal: late ?? signal,
+    });
+    const isCut = !isLate && signal.aborted && result.runs === 0;
+    return isCut ? again(run) : result;
+  };
+}
+
+/** A total with the ways to what was found. */
+async function withWays(total: Total, again: Again, signal: AbortSignal): Promise<SimulationResult> {
+  const { runs, taken, longest, fired, events, failing, witnesses } = total;
+  const failed = failing === null ? undefined : await again(failing.run);
+  if (failing !== null && !failed?.violation && !failed?.fault)
+    throw new Error(
+      `run ${failing.run} failed on a worker (${failing.why}), and does not here: what it does depends on more than its seed`,
+    );
+  const ways = [];
+  for (const run of new Set(witnesses.values())) {
+    const found = run === failing?.run ? failed! : await again(run);
+    ways.push(...found.witnesses.filter(({ property }) => witnesses.get(property) === run));
+  }
+  const { violation, fault } = failed ?? {};
+  const limit = signal.reason === "time" ? "time" : "interrupted";
+  return {
+    ...{ runs, taken, longest, fired, events, violation, fault, witnesses: ways },
+    ending: fault ? "fault" : violation ? "violation" : signal.aborted ? limit : "runs",
+  };
+}

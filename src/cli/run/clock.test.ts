@@ -1,0 +1,13 @@
+import { getEventListeners } from "node:events";
+import { expect, test } from "vitest";
+import { withGrace } from "./clock.ts";
+
+test("However many runs wait for a signal a moment longer, it is listened to once", async () => {
+  const controller = new AbortController();
+  const signals = Array.from({ length: 20 }, () => withGrace(controller.signal));
+  expect(getEventListeners(controller.signal, "abort")).toHaveLength(1);
+
+  controller.abort("time");
+  expect(signals[0]!.aborted).toBe(false);
+  await expect.poll(() => signals.every(({ aborted, reason }) => aborted && reason === "time")).toBe(true);
+});

@@ -1,0 +1,44 @@
+/**
+ * What handlers made of the states that they were called for. A node is in the same state in many states of the system, and a
+ * handler is a function of that and its input, so most of its calls need not be made again.
+ */
+
+/** Outcomes that are kept; then all are forgotten, since no search comes back to many of them. */
+const MOST = 1_000_000;
+
+/** By handler, then by input. */
+export type Calls<Outcome> = Map<string, Map<unknown, Outcome>>;
+type Trie = Map<number, unknown>;
+
+export class CallMemo<Outcome> {
+  #states: Trie = new Map();
+  #kept = 0;
+
+  /** The outcomes known for a state, which is given by some numbers, always as many. */
+  callsFor(state: readonly number[]): Calls<Outcome> {
+    let level = this.#states;
+    for (const number of state) {
+      let next = level.get(number) as Trie | undefined;
+      if (next === undefined) {
+        next = new Map();
+        level.set(number, next);
+      }
+      level = next;
+    }
+    return level as unknown as Calls<Outcome>;
+  }
+
+  keep(
+    calls: Calls<Outcome>,
+    { handler, input }: { handler: string; input: unknown },
+    outcome: Outcome,
+  ): void {
+    if (++this.#kept > MOST) {
+      this.#states = new Map();
+      this.#kept = 0;
+    }
+    const known = calls.get(handler);
+    if (known) known.set(input, outcome);
+    else calls.set(handler, new Map([[input, outcome]]));
+  }
+}

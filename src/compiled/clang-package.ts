@@ -1,0 +1,55 @@
+/** A process that compiles with the package `@yowasp/clang`: a {@link Compilation} comes in as JSON, a file is written. */
+
+import { readFileSync, writeFileSync } from "node:fs";
+import { setFlagsFromString } from "node:v8";
+
+interface Task {
+  readonly texts: { readonly [file: string]: string };
+  readonly command: readonly string[];
+  /** The name of the file that the command makes, and where it is to be written. */
+  readonly made: string;
+  readonly out: string;
+}
+
+type Tree = { [name: string]: Tree | string | Uint8Array };
+
+const PACKAGE = "@yowasp/clang";
+
+// The compiler is itself a module of 75 MB, and runs for a moment: to optimize it takes three times as long as that.
+setFlagsFromString("--wasm-lazy-compilation");
+setFlagsFromString("--liftoff-only");
+
+const { texts, command, made, out } = JSON.parse(readFileSync(0, "utf8")) as Task;
+const files: Tree = {};
+for (const [path, text] of Object.entries(texts)) {
+  const folders = path.split("/");
+  const name = folders.pop()!;
+  let tree = files;
+  for (const folder of folders) {
+    tree[folder] ??= {};
+    tree = tree[folder] as Tree;
+  }
+  tree[name] = text;
+}
+
+const messages: Uint8Array[] = [];
+const stderr = (bytes: Uint8Array | null): void => {
+  if (bytes) messages.push(bytes.slice());
+};
+try {
+  // Neither its types nor its presence can be relied on: it is an optional package.
+  const { runClang } = (await import(PACKAGE)) as {
+    runClang(command: readonly string[], files: Tree, options: object): Promise<Tree>;
+  };
+  const result = await runClang(["clang", ...command], files, { stdout: stderr, stderr, fetchProgress() {} });
+  writeFileSync(out, result[made] as Uint8Array);
+} catch (error) {
+  const isMissing = (error as { code?: unknown }).code === "ERR_MODULE_NOT_FOUND";
+  const said = Buffer.concat(messages).toString("utf8");
+  process.stderr.write(
+    isMissing
+      ? `there is no compiler: \`clang\` cannot make wasm32-wasi here, and the package ${PACKAGE} is not installed (npm install --save-dev ${PACKAGE})`
+      : said || String(error),
+  );
+  process.exitCode = 1;
+}

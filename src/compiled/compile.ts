@@ -1,0 +1,221 @@
+/** Compiles C to WebAssembly, with a compiler of the machine's or the one that npm has, and keeps what came of it. */
+
+import { spawnSync } from "node:child_process";
+import { createHash } from "node:crypto";
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { homedir, tmpdir } from "node:os";
+import { dirname, join, relative, resolve, sep } from "node:path";
+import { fileURLToPath } from "node:url";
+
+export interface Sources {
+  /** C files, as URLs or paths; what they include in quotes is found beside them. */
+  readonly files: readonly (string | URL)[];
+  /** Macros: `{ NODES: 3 }` is `-DNODES=3`. */
+  readonly defines?: { readonly [name: string]: string | number };
+  /** Text to be replaced before it is compiled: how the same code is tried with a defect. */
+  readonly replace?: readonly Replacement[];
+  /** More options for the compiler: `["-std=c99"]`. */
+  readonly options?: readonly string[];
+}
+
+/** Text that stands in one place of the sources, and what is to stand there. */
+export interface Replacement {
+  readonly text: string;
+  readonly by: string;
+}
+
+/** Code that does not compile, or that there is no compiler for; the message has what the compiler said. */
+export class CompileError extends Error {
+  override readonly name = "CompileError";
+}
+
+/** What the compiler is given. Names of files are relative to `folder`. */
+export interface Compilation {
+  readonly folder: string;
+  readonly texts: { readonly [file: string]: string };
+  readonly command: readonly string[];
+}
+
+const SUPPORT = "muchado-support.c";
+const OUT = "muchado-out.wasm";
+
+/** A failed assertion tells the host what it asserted. */
+const SUPPORT_TEXT = `
+__attribute__((import_module("muchado"), import_name("failed_assertion")))
+void muchado_failed_assertion(const char *text);
+void __assert_fail(const char *text, const char *file, int line, const char *function) {
+  muchado_failed_assertion(text);
+  __builtin_trap();
+}
+`;
+
+/**
+ * Checks that a build for tests has anyway; the stack comes first in memory, so that what overflows it traps. The level of optimization
+ * is for the compiler alone: clang would have `wasm-opt` do more, if that is in the PATH, and no line would be where it says.
+ */
+const OPTIONS = [
+  "-mexec-model=reactor",
+  "-mmutable-globals",
+  ...["-Xclang", "-O2"],
+  "-g",
+  "-gdwarf-4",
+  "-Wall",
+  "-fsanitize=undefined",
+  "-fsanitize-trap=undefined",
+  "-fno-exceptions",
+  "-fvisibility=default",
+  "-Wl,--export-dynamic,--allow-undefined,--stack-first,-z,stack-size=65536",
+  ...["__stack_pointer", "__data_end", "__heap_base"].map((name) => `-Wl,--export-if-defined=${name}`),
+];
+
+/** Each check has an instruction of its own, which says what failed in which line; older compilers have one for a function. */
+const PRECISE = ["-fno-sanitize-merge"];
+
+/**
+ * The module that sources compile to, from the cache if they were compiled before.
+ * @throws CompileError
+ */
+export function compile(sources: Sources): Uint8Array {
+  const compilation = compilationOf(sources);
+  const { texts, command } = compilation;
+  const digest = createHash("sha256")
+    .update(JSON.stringify([texts, OPTIONS, PRECISE, command]))
+    .digest("hex");
+  const kept = join(cacheFolder(), `${digest}.wasm`);
+  if (existsSync(kept)) return readFileSync(kept);
+  const module = compileWithClang(compilation) ?? compileWithPackage(compilation);
+  // Others may compile the same at the same time: each writes a file of its own and gives it the name.
+  const own = `${kept}.${process.pid}`;
+  writeFileSync(own, module);
+  renameSync(own, kept);
+  return module;
+}
+
+function compilationOf({ files, defines = {}, options = [], replace = [] }: Sources): Compilation {
+  const paths = files.map(sourceAt);
+  const found = new Map<string, string>();
+  for (const path of paths) readWithIncludes(path, found);
+  const folder = commonFolder([...found.keys()]);
+  const named = (path: string): string => relative(folder, path).split(sep).join("/");
+  for (const one of replace) replaceIn(found, one);
+  const texts = Object.fromEntries([...found].map(([path, text]) => [named(path), text]));
+  const macros = Object.entries(defines).map(([name, value]) => `-D${name}=${value}`);
+  const command = [...macros, ...options, "-o", OUT, ...paths.map(named), SUPPORT];
+  return { folder, texts: { ...texts, [SUPPORT]: SUPPORT_TEXT }, command };
+}
+
+/** A model that was built into `dist` or `lib` finds its sources where they were written. */
+function sourceAt(file: string | URL): string {
+  const path = String(file).startsWith("file:") ? fileURLToPath(file) : resolve(String(file));
+  const written = path.replace(/([\\/])(?:dist|lib)[\\/]/, "$1");
+  return existsSync(path) || !existsSync(written) ? path : written;
+}
+
+/** Reads a file and what it includes in quotes, as far as that is there: the rest is the compiler's. */
+function readWithIncludes(path: string, found: Map<string, string>): void {
+  if (found.has(path)) return;
+  let text: string;
+  try {
+    text = readFileSync(path, "utf8");
+  } catch {
+    throw new CompileError(`${path} cannot be read`);
+  }
+  found.set(path, text);
+  for (const [, name] of text.matchAll(/^\s*#\s*include\s*"([^"]+)"/gm)) {
+    const included = join(dirname(path), name!);
+    if (existsSync(included)) readWithIncludes(included, found);
+  }
+}
+
+/** @throws CompileError if the text does not stand in just one place */
+function replaceIn(texts: Map<string, string>, { text, by }: Replacement): void {
+  const places = [...texts].flatMap(([path, whole]) =>
+    whole
+      .split(text)
+      .slice(1)
+      .map(() => path),
+  );
+  if (places.length !== 1)
+    throw new CompileError(
+      `${JSON.stringify(text)} is to be replaced, and stands in ${places.length} places of the code`,
+    );
+  texts.set(
+    places[0]!,
+    texts.get(places[0]!)!.replace(text, () => by),
+  );
+}
+
+function commonFolder(paths: readonly string[]): string {
+  const [first, ...others] = paths.map((path) => dirname(path).split(sep));
+  const isShared = (count: number): boolean =>
+    others.every((parts) => first!.slice(0, count).every((part, i) => part === parts[i]));
+  let count = first!.length;
+  while (!isShared(count)) count--;
+  return first!.slice(0, count).join(sep) || sep;
+}
+
+/** With the `clang` of the machine; `undefined` if there is none that makes WebAssembly with a C library. */
+function compileWithClang({ texts, command }: Compilation): Uint8Array | undefined {
+  return inFolder((folder) => {
+    const clang = (options: readonly string[]) =>
+      spawnSync("clang", ["--target=wasm32-wasi", ...OPTIONS, ...options], {
+        cwd: folder,
+        encoding: "utf8",
+        maxBuffer: 2 ** 26,
+      });
+    writeFileSync(
+      join(folder, "probe.c"),
+      "#include <string.h>\nvoid *probe(void *p) { return memset(p, 0, 9); }\n",
+    );
+    const known = [PRECISE, []].find((more) => clang([...more, "-o", OUT, "probe.c"]).status === 0);
+    if (known === undefined) return undefined;
+    for (const [file, text] of Object.entries(texts)) {
+      mkdirSync(dirname(join(folder, file)), { recursive: true });
+      writeFileSync(join(folder, file), text);
+    }
+    const { status, stderr } = clang([...known, ...command]);
+    if (status !== 0) throw new CompileError(stderr.trim());
+    return readFileSync(join(folder, OUT));
+  });
+}
+
+/** With `@yowasp/clang`, in a process of its own: a model is made at once, and the package cannot be waited for. */
+function compileWithPackage({ texts, command }: Compilation): Uint8Array {
+  return inFolder((folder) => {
+    const script = fileURLToPath(new URL("./clang-package.js", import.meta.url));
+    const out = join(folder, OUT);
+    const input = JSON.stringify({ texts, command: [...OPTIONS, ...PRECISE, ...command], made: OUT, out });
+    const { status, stderr, error } = spawnSync(process.execPath, [script], {
+      input,
+      encoding: "utf8",
+      maxBuffer: 2 ** 26,
+    });
+    if (error !== undefined) throw new CompileError(`the compiler cannot be started: ${error.message}`);
+    if (status !== 0) throw new CompileError(stderr.trim());
+    return readFileSync(out);
+  });
+}
+
+function inFolder<T>(use: (folder: string) => T): T {
+  const folder = mkdtempSync(join(tmpdir(), "muchado-"));
+  try {
+    return use(folder);
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
+}
+
+/** Where modules are kept between runs; a machine that has no such place compiles for each process anew. */
+function cacheFolder(): string {
+  const places = [process.env.XDG_CACHE_HOME || join(homedir(), ".cache"), tmpdir()];
+  for (const place of places) {
+    try {
+      const folder = join(place, "muchado");
+      mkdirSync(folder, { recursive: true });
+      return folder;
+    } catch {}
+  }
+  throw new CompileError(
+    `there is no place to keep compiled code: neither ${places.join(" nor ")} can be written`,
+  );
+}

@@ -1,0 +1,388 @@
+/**
+ * A system whose nodes run compiled code. Its state has the fields of their structs by the names that they have in the
+ * code; its actions are the functions that the code exports.
+ */
+
+import {
+  type Action,
+  type Fault,
+  type Parameters,
+  type Parts,
+  type State,
+  type System,
+  system,
+  type Vocabulary,
+} from "../model/model.ts";
+import { asDomain, received } from "../schema/received.ts";
+import { type RecordPlace, Volatile } from "../schema/record.ts";
+import type { RecordValueType } from "../schema/record-values.ts";
+import {
+  array,
+  type Bags,
+  type Fields,
+  interned,
+  type Messages,
+  type MessageTypes,
+} from "../schema/schema.ts";
+import type { SetPlace } from "../schema/set.ts";
+import { type AnyType, OutOfRange } from "../schema/type.ts";
+import type { NodeType } from "../schema/values.ts";
+import { unwrapped } from "../schema/wide.ts";
+import { compile, type Sources } from "./compile.ts";
+import type { Host } from "./machine.ts";
+import { bitsBehind, NodePlace } from "./node-place.ts";
+import { type Effect, type HandlerCall, NOTHING, type NodeDrafts, NodeRunner } from "./node-runner.ts";
+import { NodeSteps } from "./node-steps.ts";
+import { Trap } from "./trap.ts";
+
+export type { Replacement, Sources } from "./compile.ts";
+
+/** What a system of compiled nodes is made of. */
+export interface CompiledNodes<F extends Fields, M extends MessageTypes> {
+  /** C sources, or a module of another language. */
+  readonly code: Sources | Uint8Array;
+  readonly nodes: NodeType;
+  /** The name of the struct that is the state of a node; `node` without it. */
+  readonly struct?: string;
+  /** Its fields. Those marked `volatile` are lost in a crash. */
+  readonly state: F;
+  /** Fields that are the same all the time: `{ id: (node) => node }`. */
+  readonly fixed?: { readonly [field: string]: (node: number) => number };
+  /**
+   * Messages by the names of their structs. A field `to` that the struct does not have is the first argument of the function
+   * that sends; a field `from` that it does not have is told to the handler after the message.
+   */
+  readonly network: Messages<M> | Bags<M>;
+  /** By the name of a function that the code calls to send: what it sends. Without it, `send_vote` sends a `vote`. */
+  readonly senders?: { readonly [name: string]: keyof M & string };
+  /** The function that stores part of the state, given its place and size; `persist` without it. */
+  readonly persist?: string;
+  /** Other functions that the code calls: of their arguments alone. */
+  readonly host?: Host;
+}
+
+/** The fields of a state of compiled nodes. */
+export type CompiledFields<F extends Fields, M extends MessageTypes> = {
+  readonly nodes: ReturnType<typeof array<RecordPlace<object, State<F>>>>;
+  /** What is stored of each node. */
+  readonly disk: ReturnType<typeof array<RecordPlace<object, State<F>>>>;
+  readonly network: Messages<M>;
+  /** What the code did that it must not; no text before that. */
+  readonly trap: ReturnType<typeof interned<string>>;
+};
+
+type CompiledState<F extends Fields, M extends MessageTypes> = State<CompiledFields<F, M>>;
+
+/** The words of an ordinary system, and those for functions of the code. The action has the name of the function. */
+export interface CompiledVocabulary<D, M extends MessageTypes> extends Vocabulary<D> {
+  /** Called with each message of a type that arrives. */
+  receives(type: keyof M & string): Action<D>;
+  /** Called at any time, for any node and with any of the given arguments. */
+  called<const P extends Parameters>(parameters?: P): Action<D>;
+  /** A crash at any point, after which the node begins again with a call of `restart`. By default once in a run. */
+  crash(restart: string, options?: { budget?: number }): Fault<D>;
+}
+
+/** An action that is a call; its body is made when its name is known. */
+interface Call extends Action<never> {
+  bodyOf(name: string): Action<never>["body"];
+  /** What the function is called with after the state, and how many of the last ones it need not take. */
+  readonly given: readonly string[];
+  readonly optional: number;
+}
+
+/** A draft of the state, whatever the fields. */
+interface Draft {
+  readonly nodes: readonly object[];
+  readonly disk?: readonly object[];
+  readonly network: {
+    readonly [type: string]: { send(message: object): void; take(message: object): void; values(): object[] };
+  };
+  trap: string;
+}
+
+type Choice = { readonly [parameter: string]: unknown };
+
+export function compiledSystem<const F extends Fields, const M extends MessageTypes>(
+  compiled: CompiledNodes<F, M>,
+  parts: (words: CompiledVocabulary<CompiledState<F, M>, M>) => Parts<CompiledState<F, M>>,
+): System<CompiledState<F, M>> {
+  const nodes = new CompiledNodeActions(compiled as unknown as CompiledNodes<Fields, MessageTypes>);
+  return system(nodes.fields as never, (words: Vocabulary<never>) => {
+    const made = parts({ ...words, ...nodes.words(words as never) } as never);
+    return nodes.complete(made as never, words) as never;
+  }) as never;
+}
+
+class CompiledNodeActions {
+  readonly fields: Fields;
+  readonly #runner: NodeRunner;
+  readonly #steps: NodeSteps;
+  readonly #nodes: NodeType;
+  /** What is stored of a node. */
+  readonly #durable: RecordPlace<object, unknown>;
+  /** Crashes between two calls. */
+  readonly #idlePoints: readonly CrashPoint[];
+  readonly #network: Messages<MessageTypes>;
+  readonly #messages: { readonly [type: string]: { readonly [field: string]: AnyType } };
+  /** Whether a message that was received is gone. */
+  readonly #isTaken: boolean;
+  #calls: [string, Call][] = [];
+
+  constructor({
+    code,
+    nodes,
+    struct = "node",
+    state,
+    fixed = {},
+    network,
+    senders = {},
+    persist = "persist",
+    host = {},
+  }: CompiledNodes<Fields, MessageTypes>) {
+    const node = new NodePlace(state);
+    const durable = new NodePlace(durableFields(state));
+    this.#durable = durable;
+    const hasDisk = durable.fields.length > 0;
+    this.#nodes = nodes;
+    this.#idlePoints = nodes.values().map((at) => ({ at, node: nodes.print(at) }));
+    this.#network = network as Messages<MessageTypes>;
+    const sets = this.#network.fields as unknown as readonly [string, SetPlace<object, never>][];
+    this.#isTaken = sets.some(([, { isBag }]) => isBag);
+    this.#messages = Object.fromEntries(
+      sets.map(([type, { item }]) => [
+        type,
+        Object.fromEntries((unwrapped(item) as RecordValueType<object>).fields),
+      ]),
+    );
+    this.fields = {
+      nodes: array(nodes, node),
+      ...(hasDisk && { disk: array(nodes, durable) }),
+      network: this.#network,
+      trap: interned("", { capacity: 1024, print: (text) => text || "none" }),
+    };
+    const types = Object.entries(this.#messages).map(([type, fields]) => {
+      const named = Object.keys(senders).filter((name) => senders[name] === type);
+      return [type, { fields, senders: named.length > 0 ? named : [`send_${type}`] }] as const;
+    });
+    this.#runner = new NodeRunner({
+      module: code instanceof Uint8Array ? code : compile(code),
+      struct,
+      state: node,
+      durable: hasDisk ? durable : undefined,
+      fixed,
+      messages: Object.fromEntries(types),
+      persist: [persist],
+      host,
+    });
+    this.#steps = new NodeSteps(this.#runner);
+  }
+
+  words({ chosen, fault }: Vocabulary<unknown>): object {
+    return {
+      receives: (type: string): Call => {
+        const fields = this.#messages[type];
+        if (fields === undefined)
+          throw new TypeError(
+            `there are no messages ${type}; there are ${Object.keys(this.#messages).join(", ")}`,
+          );
+        const message = received(this.#network, type);
+        const from = this.#runner.tellsSender(type) ? ["from"] : [];
+        return this.#call(
+          { message, ...(!("to" in fields) && { at: this.#nodes }) },
+          ["message", ...from],
+          from.length,
+        );
+      },
+      called: (parameters: Parameters = {}): Call =>
+        this.#call({ at: this.#nodes, ...parameters }, Object.keys(parameters)),
+      crash: (restart: string, options?: { budget?: number }) => {
+        this.#runner.machine.requireHandler(restart);
+        const point = Object.assign(
+          chosen((s) => this.#crashPoints(s as Draft), showPoint),
+          { nodesIn: ({ node }: CrashPoint) => [node] },
+        );
+        return fault(
+          { point },
+          (s, choice) => this.#crash(s as Draft, restart, choice.point as CrashPoint),
+          options,
+        );
+      },
+    };
+  }
+
+  /** Gives calls their bodies, and adds the property that the code does nothing that it must not. */
+  complete(made: Parts<unknown>, { always }: Vocabulary<unknown>): Parts<unknown> {
+    this.#calls = Object.entries(made.actions).filter(
+      (entry): entry is [string, Call] => "bodyOf" in entry[1],
+    );
+    const calls = this.#calls.map(([name, { bodyOf, given, optional, ...action }]) => {
+      this.#runner.machine.requireHandler(name, given, optional);
+      return [name, { ...action, body: bodyOf(name) }];
+    });
+    return {
+      ...made,
+      ...(made.init && this.#durable.fields.length > 0 && { init: this.#storing(made.init) }),
+      actions: { ...made.actions, ...Object.fromEntries(calls) },
+      properties: {
+        "no-trap": always((s) => (s as Draft).trap === "" || (s as Draft).trap),
+        ...made.properties,
+      },
+    };
+  }
+
+  /** What nodes are given at first, they have stored too, unless `init` says otherwise. */
+  #storing(init: NonNullable<Parts<unknown>["init"]>): NonNullable<Parts<unknown>["init"]> {
+    const fields = this.#durable.fields;
+    return {
+      ...init,
+      body: (s, choice) => {
+        const answer = init.body(s, choice);
+        const { nodes, disk } = s as { readonly [part: string]: readonly { [field: string]: unknown }[] };
+        for (const at of this.#nodes.values())
+          for (const [name, type] of fields)
+            if (JSON.stringify(disk![at]![name]) === JSON.stringify(type.initial))
+              disk![at]![name] = nodes![at]![name];
+        return answer;
+      },
+    };
+  }
+
+  #call(parameters: Parameters, given: readonly string[], optional = 0): Call {
+    return {
+      parameters,
+      given,
+      optional,
+      body: () => false,
+      bodyOf: (handler) => {
+        const callOf = callsOf(handler, parameters);
+        return (s: unknown, choice: unknown) => {
+          const call = callOf(choice as Choice);
+          return call !== undefined && (s as Draft).trap === "" && this.#settle(s as Draft, call, false);
+        };
+      },
+    };
+  }
+
+  /** Takes a step of a node, and sends what it sends. Where the code traps, the state says so. */
+  #settle(s: Draft, call: HandlerCall, isRestart: boolean): boolean {
+    const { handler, message } = call;
+    try {
+      const effects = this.#steps.take(draftsOf(s, call.at), call, isRestart);
+      const isTaken = message !== undefined && this.#isTaken;
+      if (isTaken) s.network[message.type]!.take(message);
+      for (const effect of effects) if (effect.kind === "send") this.#send(s, handler, effect);
+      return effects !== NOTHING || isTaken;
+    } catch (error) {
+      if (!(error instanceof Trap)) throw error;
+      s.trap = error.message;
+      return true;
+    }
+  }
+
+  #send(s: Draft, handler: string, { type, message }: Effect & { kind: "send" }): void {
+    try {
+      s.network[type]!.send(message);
+    } catch (error) {
+      if (error instanceof OutOfRange) throw new Trap(`${handler} sends a ${type} in which ${error.message}`);
+      throw error;
+    }
+  }
+
+  /**
+   * Where nodes can crash so that it matters: between two calls, and within one before it has stored everything that it stores,
+   * once it has sent or stored something. A crash after that is one between calls whose last messages were lost.
+   */
+  #crashPoints(s: Draft): readonly CrashPoint[] {
+    if (s.trap !== "") return [];
+    if (!isPlain(s) && !this.#steps.storesLate) return this.#idlePoints;
+    const points = [...this.#idlePoints];
+    for (const [handler, { parameters }] of this.#calls) {
+      const callOf = callsOf(handler, parameters);
+      for (const choice of this.#choices(s, Object.entries(parameters))) {
+        const call = callOf(choice);
+        if (call === undefined) continue;
+        const effects = this.#runner.probe(s.nodes[call.at], call, isPlain(s));
+        // What is sent after everything was stored may as well be lost: that is a crash between calls.
+        const last = effects.findLastIndex(({ kind }) => kind === "persist");
+        for (let done = 1; done <= last; done++) {
+          const during = { call, message: this.#print(call), effects: effects.slice(0, done) };
+          points.push({ at: call.at, node: this.#nodes.print(call.at), during });
+        }
+      }
+    }
+    return points;
+  }
+
+  *#choices(s: Draft, parameters: readonly (readonly [string, Parameters[string]])[]): Generator<Choice> {
+    const [first, ...rest] = parameters;
+    if (first === undefined) return yield {};
+    const domain = asDomain(first[1]);
+    const type = this.#network.fields.find(([, place]) => place === domain.within)?.[0];
+    const values = domain.choices(type && s.network[type]!.values(), s);
+    for (const value of values)
+      for (const others of this.#choices(s, rest)) yield { [first[0]]: value, ...others };
+  }
+
+  #print({ message }: HandlerCall): string {
+    if (message === undefined) return "";
+    const place = this.#network.fields.find(([type]) => type === message.type)![1] as SetPlace<object, never>;
+    return place.item.print(message);
+  }
+
+  #crash(s: Draft, restart: string, { at, during }: CrashPoint): boolean {
+    const drafts = draftsOf(s, at);
+    for (const effect of during?.effects ?? [])
+      if (effect.kind === "send") this.#send(s, during!.call.handler, effect);
+    if (during) this.#runner.store(drafts.disk, during.effects);
+    const call = { handler: restart, at, values: [] };
+    const isChanged = this.#settle(s, call, true);
+    return isChanged || during !== undefined;
+  }
+}
+
+/** Where a node crashes. */
+interface CrashPoint {
+  readonly at: number;
+  readonly node: string;
+  /** In the middle of a call: what it had done by then. */
+  readonly during?: {
+    readonly call: HandlerCall;
+    readonly message: string;
+    readonly effects: readonly Effect[];
+  };
+}
+
+function showPoint({ node, during }: CrashPoint): string {
+  if (during === undefined) return node;
+  const { call, message, effects } = during;
+  const done = effects.map((effect) => (effect.kind === "send" ? `sends ${effect.type}` : "persists"));
+  return `${node} in ${call.handler}(${[message, ...call.values].filter((text) => text !== "").join(", ")}) once it ${done.join(", ")}`;
+}
+
+/** Makes calls of choices of an action's parameters; none where a node would be sent a message of its own. */
+function callsOf(handler: string, parameters: Parameters): (choice: Choice) => HandlerCall | undefined {
+  const names = Object.keys(parameters).filter((name) => name !== "at");
+  if (!("message" in parameters))
+    return (choice) => ({
+      handler,
+      at: choice.at as number,
+      values: names.map((name) => Number(choice[name])),
+    });
+  return ({ at, ...choice }) => {
+    const message = choice.message as { readonly type: string };
+    const to = "to" in message ? message.to : at;
+    if ("from" in message && message.from === to) return undefined;
+    return { handler, at: to as number, message, values: NO_VALUES };
+  };
+}
+
+const NO_VALUES: readonly number[] = [];
+
+const draftsOf = ({ nodes, disk }: Draft, at: number): NodeDrafts => ({ node: nodes[at]!, disk: disk?.[at] });
+
+/** Whether a draft is one of plain data, on which few steps are taken: each can be looked at closely. */
+const isPlain = ({ nodes }: Draft): boolean => bitsBehind(nodes[0]!) === undefined;
+
+const durableFields = (state: Fields): Fields =>
+  Object.fromEntries(Object.entries(state).filter(([, type]) => !(type instanceof Volatile)));

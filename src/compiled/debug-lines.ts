@@ -1,0 +1,68 @@
+/** Which line of which file an instruction comes from: the program of `.debug_line` (DWARF 4, section 6.2). */
+
+import { ByteReader } from "./byte-reader.ts";
+
+export interface Line {
+  /** Where its code begins, counted from the contents of the code section. */
+  readonly address: number;
+  /** Without its folder. */
+  readonly file: string;
+  readonly line: number;
+}
+
+/** Lines in the order of their addresses. */
+export function linesOf(section: Uint8Array): Line[] {
+  const reader = new ByteReader(section);
+  const lines: Line[] = [];
+  while (!reader.isAtEnd) {
+    const end = reader.u32() + reader.at;
+    const version = reader.u16();
+    if (version <= 4) readUnit(reader, end, lines);
+    reader.at = end;
+  }
+  return lines.sort((a, b) => a.address - b.address);
+}
+
+function readUnit(reader: ByteReader, end: number, lines: Line[]): void {
+  const program = reader.u32() + reader.at;
+  const least = reader.u8();
+  reader.skip(2); // operations of an instruction, and whether lines are statements at first
+  const lineBase = reader.i8();
+  const lineRange = reader.u8();
+  const firstSpecial = reader.u8();
+  const operands = Array.from({ length: firstSpecial - 1 }, () => reader.u8());
+  while (reader.text() !== ""); // folders
+  const files = [""];
+  for (let name = reader.text(); name !== ""; name = reader.text()) {
+    files.push(name.replace(/^.*[\\/]/, ""));
+    for (let i = 0; i < 3; i++) reader.unsigned();
+  }
+  reader.at = program;
+
+  let [address, file, line] = [0, 1, 1];
+  // Code that the linker removed has addresses that no code has.
+  const add = (): void => {
+    if (address < 2 ** 31) lines.push({ address, file: files[file] ?? "", line });
+  };
+  while (reader.at < end) {
+    const code = reader.u8();
+    if (code >= firstSpecial) {
+      const step = code - firstSpecial;
+      address += Math.floor(step / lineRange) * least;
+      line += lineBase + (step % lineRange);
+      add();
+    } else if (code === 0) {
+      const next = reader.unsigned() + reader.at;
+      const kind = reader.u8();
+      if (kind === 1) [address, file, line] = [0, 1, 1];
+      if (kind === 2) address = reader.u32();
+      reader.at = next;
+    } else if (code === 1) add();
+    else if (code === 2) address += reader.unsigned() * least;
+    else if (code === 3) line += reader.signed();
+    else if (code === 4) file = reader.unsigned();
+    else if (code === 8) address += Math.floor((255 - firstSpecial) / lineRange) * least;
+    else if (code === 9) address += reader.u16();
+    else for (let left = operands[code - 1]!; left > 0; left--) reader.unsigned();
+  }
+}

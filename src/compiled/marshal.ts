@@ -1,0 +1,351 @@
+/**
+ * The fields of a state and the bytes of a C struct: sources of functions that write the ones and read the others. What the
+ * schema says and what the compiler made of the struct are compared once, and the error names the field.
+ */
+
+import { CellsPlace, RowsPlace } from "../schema/array.ts";
+import { RecordPlace } from "../schema/record.ts";
+import { RecordValueType } from "../schema/record-values.ts";
+import { SubsetType } from "../schema/subset.ts";
+import { type AnyType, OutOfRange, Scalar } from "../schema/type.ts";
+import { EnumerationType, FlagType, RangeType, SequenceType } from "../schema/values.ts";
+import { unwrapped } from "../schema/wide.ts";
+import type { CField, CStruct, CType } from "./c-type.ts";
+
+/** What stands past the end of a buffer's contents: no code is to look at it. */
+const STALE = 0xa5;
+
+/** Writes a value as the struct at `place`; all its bytes are set. */
+export type Write = (memory: DataView, place: number, value: unknown) => void;
+/** The value that the struct at `place` has. Ranges are looked at by whoever stores it. */
+export type Read = (memory: DataView, place: number) => unknown;
+/**
+ * Gives a draft the fields that differ between the structs at `place` and at `before`.
+ * @throws OutOfRange
+ */
+export type Update = (memory: DataView, place: number, before: number, draft: unknown) => void;
+
+/** Fields of a struct that the schema leaves out, or any. */
+export type Omitted = readonly string[] | "any";
+
+/** Bytes of a struct. */
+export interface Span {
+  readonly offset: number;
+  readonly size: number;
+}
+
+interface Pair {
+  readonly path: string;
+  readonly type: AnyType;
+  readonly c: CType;
+  /** For a sequence: the field that says how long it is. */
+  readonly length?: CField;
+  readonly offset: number;
+}
+
+export class Marshal {
+  readonly #bound: unknown[] = [];
+
+  write(type: AnyType, struct: CStruct, omitted: Omitted = []): Write {
+    const source = this.#pairs(type, struct, omitted)
+      .map(({ name, ...pair }) => this.#write(pair, `p + ${pair.offset}`, `value.${name}`))
+      .join("\n");
+    return this.#evaluate(`(m, p, value) => { clear(m, p, ${struct.size}); ${source} }`);
+  }
+
+  read(type: AnyType, struct: CStruct, omitted: Omitted = []): Read {
+    const fields = this.#pairs(type, struct, omitted).map(
+      ({ name, ...pair }) => `${name}: ${this.#read(pair, `p + ${pair.offset}`)}`,
+    );
+    return this.#evaluate(`(m, p) => ({ ${fields.join(", ")} })`);
+  }
+
+  update(type: RecordPlace<object, unknown>, struct: CStruct, omitted: Omitted = []): Update {
+    const source = this.#pairs(type, struct, omitted).map(({ name, ...pair }) => {
+      const differs = [
+        pair,
+        ...(pair.length ? [{ offset: pair.length.offset, c: pair.length.type }] : []),
+      ].map(({ offset, c }) => `differs(m, p + ${offset}, before + ${offset}, ${c.size})`);
+      return `if (${differs.join(" || ")}) { ${this.#assign(pair, `p + ${pair.offset}`, `draft.${name}`)} }`;
+    });
+    return this.#evaluate(`(m, p, before, draft) => { ${source.join("\n")} }`);
+  }
+
+  /** The bytes of the fields of a record, in a struct that has more. */
+  spans(type: AnyType, struct: CStruct): Span[] {
+    return this.#pairs(type, struct, "any").flatMap(({ offset, c, length }) => [
+      { offset, size: c.size },
+      ...(length ? [{ offset: length.offset, size: length.type.size }] : []),
+    ]);
+  }
+
+  /** Writes one number. */
+  writeField(struct: CStruct, name: string): Write {
+    const field = struct.fields.find((one) => one.name === name);
+    if (field === undefined) throw new TypeError(`struct ${struct.name} has no field ${name}`);
+    if (field.type.kind !== "integer" && field.type.kind !== "enum")
+      throw new TypeError(
+        `struct ${struct.name}.${name} is ${nameOf(field.type)} in the code, and a number in the model`,
+      );
+    return this.#evaluate(`(m, p, value) => { ${store(field.type, `p + ${field.offset}`, "value")} }`);
+  }
+
+  /** @throws TypeError that names a field which only one side has, or has otherwise */
+  #pairs(
+    type: AnyType,
+    struct: CStruct,
+    omitted: Omitted,
+    path = `struct ${struct.name}`,
+  ): (Pair & { name: string })[] {
+    const fields = fieldsOf(type).map(([name, field]) => [name, unwrapped(field)] as const);
+    const used = new Set(omitted === "any" ? [] : omitted);
+    const pairs = fields.map(([name, field]) => {
+      const found = struct.fields.find((one) => one.name === name);
+      if (found === undefined)
+        throw new TypeError(
+          `${path} has no field ${name}; it has ${struct.fields.map((one) => one.name).join(", ")}`,
+        );
+      used.add(name);
+      const length = field instanceof SequenceType ? lengthFieldOf(struct, name, path) : undefined;
+      if (length) used.add(length.name);
+      return {
+        name,
+        path: `${path}.${name}`,
+        type: field,
+        c: found.type,
+        offset: found.offset,
+        ...(length && { length }),
+      };
+    });
+    const stray = struct.fields.find(({ name }) => !used.has(name));
+    if (stray && omitted !== "any")
+      throw new TypeError(`${path} has a field ${stray.name} that the model does not have`);
+    return pairs;
+  }
+
+  #write({ path, type, c, length, offset }: Pair, place: string, value: string): string {
+    if (type instanceof SequenceType) {
+      const { item, room } = this.#items(path, type, c);
+      const i = this.#name();
+      const items = `for (let ${i} = 0; ${i} < ${value}.length; ${i}++) { ${this.#write(item, `${place} + ${i} * ${item.c.size}`, `${value}[${i}]`)} }`;
+      const from = `${value}.length * ${item.c.size}`;
+      const at = `(${place}) - ${offset} + ${length!.offset}`;
+      return `${items} for (let j = ${from}; j < ${room * item.c.size}; j++) m.setUint8(${place} + j, ${STALE});
+        ${store(length!.type, at, `${value}.length`)}`;
+    }
+    if (type instanceof CellsPlace || type instanceof RowsPlace) {
+      const { low, item, size } = this.#elements(path, type, c);
+      const i = this.#name();
+      const element = type instanceof CellsPlace ? `${value}.get(${i} + ${low})` : `${value}[${i} + ${low}]`;
+      return `for (let ${i} = 0; ${i} < ${size}; ${i}++) { ${this.#write(item, `${place} + ${i} * ${item.c.size}`, element)} }`;
+    }
+    if (type instanceof RecordPlace || type instanceof RecordValueType) {
+      const inner = this.#pairs(type, asStruct(path, c), [], path);
+      return inner
+        .map(({ name, ...pair }) => this.#write(pair, `${place} + ${pair.offset}`, `${value}.${name}`))
+        .join("\n");
+    }
+    return store(c, place, this.#number(path, type, c, value));
+  }
+
+  /** Source of a value as the number that stands for it. */
+  #number(path: string, type: AnyType, c: CType, value: string): string {
+    requireNumber(path, type, c);
+    if (type instanceof FlagType) return `(${value} ? 1 : 0)`;
+    if (type instanceof EnumerationType)
+      return `${this.#bind(new Map(namesOf(path, type, c)))}.get(${value})`;
+    if (type instanceof SubsetType) return `maskOf(${value})`;
+    return value;
+  }
+
+  #read({ path, type, c, length, offset }: Pair, place: string): string {
+    if (type instanceof SequenceType) {
+      const { item, room } = this.#items(path, type, c);
+      const count = load(length!.type, `(${place}) - ${offset} + ${length!.offset}`);
+      const one = `(p) => ${this.#read({ ...item, offset: 0 }, "p")}`;
+      return `items(m, ${place}, ${count}, ${room}, ${item.c.size}, ${one}, ${JSON.stringify(length!.name)})`;
+    }
+    if (type instanceof RecordPlace || type instanceof RecordValueType) {
+      const inner = this.#pairs(type, asStruct(path, c), [], path);
+      const fields = inner.map(
+        ({ name, ...pair }) => `${name}: ${this.#read(pair, `${place} + ${pair.offset}`)}`,
+      );
+      return `({ ${fields.join(", ")} })`;
+    }
+    requireNumber(path, type, c);
+    const number = load(c, place);
+    if (type instanceof FlagType) return `flagOf(${number})`;
+    if (type instanceof EnumerationType) {
+      const names = this.#bind(new Map(namesOf(path, type, c).map(([name, code]) => [code, name])));
+      return `(${names}.get(${number}) ?? ${number})`;
+    }
+    if (type instanceof SubsetType) return `elementsOf(${number})`;
+    return number;
+  }
+
+  /** Source that gives the part `draft` of a draft what is at `place`. */
+  #assign(pair: Pair, place: string, draft: string): string {
+    const { path, type, c } = pair;
+    if (type instanceof CellsPlace || type instanceof RowsPlace) {
+      const { low, item, size } = this.#elements(path, type, c);
+      const i = this.#name();
+      const at = `${place} + ${i} * ${item.c.size}`;
+      const assign =
+        type instanceof CellsPlace
+          ? `${draft}.set(${i} + ${low}, ${this.#read(item, at)});`
+          : this.#assign(item, at, `${draft}[${i} + ${low}]`);
+      return `for (let ${i} = 0; ${i} < ${size}; ${i}++) { ${assign} }`;
+    }
+    if (type instanceof RecordPlace) {
+      return this.#pairs(type, asStruct(path, c), [], path)
+        .map(({ name, ...inner }) => this.#assign(inner, `${place} + ${inner.offset}`, `${draft}.${name}`))
+        .join("\n");
+    }
+    return `${draft} = ${this.#read(pair, place)};`;
+  }
+
+  #items(path: string, type: SequenceType<unknown>, c: CType): { item: Pair; room: number } {
+    if (c.kind !== "array")
+      throw new TypeError(`${path} is a sequence in the model, and ${nameOf(c)} in the code`);
+    if (c.length < type.max)
+      throw new TypeError(`${path} has room for ${c.length} in the code, and up to ${type.max} in the model`);
+    return { item: { path: `${path}[]`, type: type.item, c: c.item, offset: 0 }, room: c.length };
+  }
+
+  #elements(
+    path: string,
+    type: CellsPlace<unknown> | RowsPlace<unknown, unknown>,
+    c: CType,
+  ): { low: number; item: Pair; size: number } {
+    const { low, size } = type.index;
+    if (c.kind !== "array" || c.length !== size)
+      throw new TypeError(`${path} is an array of ${size} in the model, and ${nameOf(c)} in the code`);
+    const inner = unwrapped(type instanceof CellsPlace ? type.item : (type.row as AnyType));
+    return { low, size, item: { path: `${path}[]`, type: inner, c: c.item, offset: 0 } };
+  }
+
+  #name(): string {
+    return `i${this.#bind(undefined).slice(6, -1)}`;
+  }
+
+  #bind(value: unknown): string {
+    return `bound[${this.#bound.push(value) - 1}]`;
+  }
+
+  #evaluate<F>(source: string): F {
+    const names = Object.keys(SUPPORT);
+    return new Function("bound", ...names, `return ${source};`)(this.#bound, ...Object.values(SUPPORT)) as F;
+  }
+}
+
+/** What generated functions call. */
+const SUPPORT = {
+  clear(memory: DataView, place: number, size: number): void {
+    let at = place;
+    for (; at + 4 <= place + size; at += 4) memory.setInt32(at, 0, true);
+    for (; at < place + size; at++) memory.setUint8(at, 0);
+  },
+  differs(memory: DataView, a: number, b: number, size: number): boolean {
+    let i = 0;
+    for (; i + 4 <= size; i += 4)
+      if (memory.getInt32(a + i, true) !== memory.getInt32(b + i, true)) return true;
+    for (; i < size; i++) if (memory.getUint8(a + i) !== memory.getUint8(b + i)) return true;
+    return false;
+  },
+  items(
+    _memory: DataView,
+    place: number,
+    count: number,
+    room: number,
+    size: number,
+    read: (place: number) => unknown,
+    name: string,
+  ): unknown[] {
+    if (count > room) throw new OutOfRange(name, count, `0..${room}`);
+    return Array.from({ length: count }, (_, i) => read(place + i * size));
+  },
+  flagOf: (number: number): unknown => (number === 0 ? false : number === 1 ? true : number),
+  maskOf: (elements: readonly number[]): number =>
+    elements.reduce((mask, element) => mask | (1 << element), 0),
+  elementsOf(mask: number): number[] {
+    const elements = [];
+    for (let element = 0; element < 32; element++) if ((mask >>> element) & 1) elements.push(element);
+    return elements;
+  },
+};
+
+function fieldsOf(type: AnyType): readonly (readonly [string, AnyType])[] {
+  if (type instanceof RecordPlace || type instanceof RecordValueType) return type.fields;
+  throw new TypeError("only a record can be a struct");
+}
+
+/** The names under which C has the length of the buffer `name`. */
+const lengthNames = (name: string): string[] => [
+  ...["length", "count", "size", "len"].map((word) => `${name}_${word}`),
+  ...["n", "num"].map((word) => `${word}_${name}`),
+];
+
+function lengthFieldOf(struct: CStruct, name: string, path: string): CField {
+  const names = lengthNames(name);
+  const found = struct.fields.find((field) => names.includes(field.name));
+  if (found === undefined)
+    throw new TypeError(
+      `${path}.${name} is a sequence in the model, and its length is not beside it: name it ${names.slice(0, 2).join(" or ")}`,
+    );
+  return found;
+}
+
+function asStruct(path: string, c: CType): CStruct {
+  if (c.kind !== "struct")
+    throw new TypeError(`${path} is a record in the model, and ${nameOf(c)} in the code`);
+  return c;
+}
+
+function nameOf(c: CType): string {
+  if (c.kind === "integer")
+    return `${c.isSigned ? "" : "un"}signed number of ${8 * c.size} bits`.replace(
+      /^/,
+      c.isSigned ? "a " : "an ",
+    );
+  if (c.kind === "array") return `an array of ${c.length}`;
+  if (c.kind === "struct") return `a struct ${c.name}`;
+  return c.kind === "enum" ? "an enum" : c.what;
+}
+
+/** @throws TypeError where a value of the type is no number in the code, or one that does not fit. */
+function requireNumber(path: string, type: AnyType, c: CType): void {
+  const isKnown = [FlagType, EnumerationType, SubsetType, RangeType].some((kind) => type instanceof kind);
+  if (!isKnown || !(type instanceof Scalar))
+    throw new TypeError(
+      `${path} has a type in the model that no field of a struct can have: use numbers, names, records, sequences and arrays`,
+    );
+  if (c.kind !== "integer" && c.kind !== "enum")
+    throw new TypeError(`${path} is ${type.domain} in the model, and ${nameOf(c)} in the code`);
+  if (!(type instanceof RangeType)) return;
+  const bits = 8 * c.size - (c.isSigned ? 1 : 0);
+  const [low, high] = [c.isSigned ? -(2 ** bits) : 0, 2 ** bits - 1];
+  if (type.low < low || type.high > high)
+    throw new TypeError(`${path} is ${type.domain} in the model, and the code has room for ${low}..${high}`);
+}
+
+/** The names of an enumeration with their numbers; those of a plain number are counted from 0. */
+function namesOf(path: string, { names }: EnumerationType<string>, c: CType): [string, number][] {
+  if (c.kind !== "enum") return names.map((name, i) => [name, i]);
+  const stray = [...names].find((name) => !c.names.some((one) => one.name === name));
+  if (stray !== undefined || c.names.length !== names.length)
+    throw new TypeError(
+      `${path} is ${names.join(" | ")} in the model, and ${c.names.map(({ name }) => name).join(" | ")} in the code`,
+    );
+  return c.names.map(({ name, value }) => [name, value]);
+}
+
+const accessor = (c: CType): string => {
+  const isSigned = (c.kind === "integer" || c.kind === "enum") && c.isSigned;
+  return `${isSigned ? "Int" : "Uint"}${8 * c.size}`;
+};
+const store = (c: CType, place: string, value: string): string =>
+  c.size === 8
+    ? `m.setBigInt64(${place}, BigInt(${value}), true);`
+    : `m.set${accessor(c)}(${place}, ${value}, true);`;
+const load = (c: CType, place: string): string =>
+  c.size === 8 ? `Number(m.getBig${accessor(c)}(${place}, true))` : `m.get${accessor(c)}(${place}, true)`;

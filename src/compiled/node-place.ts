@@ -1,0 +1,67 @@
+/** The state of a node as a record whose bits can be read and written all at once, as the key of what is known of it. */
+
+import { part, RecordPlace } from "../schema/record.ts";
+import type { Address } from "../schema/type.ts";
+import type { Unit } from "../schema/unit.ts";
+
+/** Where the bits of a record stand in the words of a state. */
+export interface NodeBits {
+  readonly words: readonly number[];
+  readonly masks: readonly number[];
+  /** Copies the bits, one number for each word. */
+  load(into: number[], from: number): void;
+  store(bits: readonly number[], from: number): void;
+}
+
+const bitsOf = new WeakMap<object, NodeBits>();
+
+/** The bits behind the draft of a {@link NodePlace}; `undefined` if it is one of plain data. */
+export const bitsBehind = (draft: object): NodeBits | undefined => bitsOf.get(draft);
+
+export class NodePlace extends RecordPlace<object, unknown> {
+  override accessor(unit: Unit): string {
+    const record = super.accessor(unit);
+    const notes = (note: (word: string, mask: string) => string): string =>
+      note("this.words[i]", "this.masks[i]");
+    const bits = unit.define(
+      bitsOf,
+      "bits",
+      (name) => `class ${name} {
+        constructor(words, masks) { this.words = words; this.masks = masks; }
+        load(into, from) {
+          for (let i = 0; i < this.words.length; i++) {
+            ${notes(unit.touch)}
+            into[from + i] = w[this.words[i]] & this.masks[i];
+          }
+        }
+        store(bits, from) {
+          for (let i = 0; i < this.words.length; i++) {
+            ${unit.writes({
+              note: notes,
+              write: "w[this.words[i]] = (w[this.words[i]] & ~this.masks[i]) | bits[from + i];",
+            })}
+          }
+        }
+      }`,
+    );
+    const [all, spans] = [unit.bind(bitsOf, "bitsOf"), unit.bind(this, "type")];
+    return unit.define(
+      [this],
+      "node",
+      (name) => `function ${name}(path, address) {
+        const draft = ${record}(path, address);
+        const { words, masks } = ${spans}.spans(address, w.length);
+        ${all}.set(draft, new ${bits}(words, masks));
+        return draft;
+      }`,
+    );
+  }
+
+  /** The words that have bits of the record at `address`, and which. */
+  spans(address: Address, length: number): Pick<NodeBits, "words" | "masks"> {
+    const mask = new Int32Array(length);
+    for (const [name, type] of this.fields) type.mark(mask, part(address, name));
+    const words = [...mask.keys()].filter((word) => mask[word] !== 0);
+    return { words, masks: words.map((word) => mask[word]!) };
+  }
+}

@@ -1,0 +1,301 @@
+/** Nodes whose steps are calls of compiled code: takes a node's fields to its struct, calls, and takes them back. */
+
+import { RecordPlace } from "../schema/record.ts";
+import type { AnyType } from "../schema/type.ts";
+import { OutOfRange } from "../schema/type.ts";
+import type { CStruct } from "./c-type.ts";
+import { type Host, ImpureCode, Machine } from "./machine.ts";
+import { Marshal, type Read, type Span, type Update, type Write } from "./marshal.ts";
+import { structNamed } from "./struct-layouts.ts";
+import { Trap } from "./trap.ts";
+
+/** What code did besides changing its state, in order. */
+export type Effect =
+  | { readonly kind: "send"; readonly type: string; readonly message: object }
+  /** Bytes of the struct that are stored from then on. */
+  | { readonly kind: "persist"; readonly offset: number; readonly bytes: Uint8Array };
+
+/** What a handler makes of a state and an input. */
+interface Made {
+  /** The struct before and after, one behind the other, if it changed. */
+  readonly change: DataView | undefined;
+  readonly effects: readonly Effect[];
+  /** What the code did that it must not. */
+  readonly trap: Trap | undefined;
+}
+
+export interface MessageType {
+  /** Fields of the struct, and what the host knows of the message: `from` and `to`, where the struct has none. */
+  readonly fields: { readonly [name: string]: AnyType };
+  /** The functions that the code calls to send it. */
+  readonly senders: readonly string[];
+}
+
+export interface RunnerOptions {
+  readonly module: Uint8Array;
+  /** The struct of a node, and its fields; those that outlive a crash among them. */
+  readonly struct: string;
+  readonly state: RecordPlace<object, unknown>;
+  readonly durable: RecordPlace<object, unknown> | undefined;
+  /** Fields that each node has as they are, which the state leaves out. */
+  readonly fixed: { readonly [field: string]: (node: number) => number };
+  readonly messages: { readonly [type: string]: MessageType };
+  /** The functions that the code calls to store part of the state. */
+  readonly persist: readonly string[];
+  readonly host: Host;
+}
+
+/** A draft of a node, and one of what is stored of it. */
+export interface NodeDrafts {
+  readonly node: object;
+  readonly disk: object | undefined;
+}
+
+/** A call of a handler. */
+export interface HandlerCall {
+  readonly handler: string;
+  readonly at: number;
+  readonly message?: { readonly type: string };
+  /** Arguments after the state and the message. */
+  readonly values: readonly number[];
+}
+
+interface MessageStruct {
+  readonly write: Write;
+  readonly read: Read;
+  readonly size: number;
+  readonly isFor: boolean;
+  readonly isFrom: boolean;
+}
+
+/** A field that each node has as it is. */
+interface FixedField {
+  readonly name: string;
+  readonly write: Write;
+  readonly of: (node: number) => number;
+  readonly offset: number;
+  readonly size: number;
+}
+
+export class NodeRunner {
+  readonly machine: Machine;
+  readonly #write: Write;
+  readonly #update: Update;
+  readonly #writeDisk: Write | undefined;
+  readonly #updateDisk: Update | undefined;
+  readonly #messages = new Map<string, MessageStruct>();
+  /** Of the struct, in whole words. */
+  readonly #size: number;
+  readonly #durable: readonly Span[];
+  readonly #fixed: readonly FixedField[];
+  /** What is stored, and behind it what was stored before. */
+  readonly #disk: DataView;
+  readonly #diskBytes: Uint8Array;
+  /** The struct of a node that has never run. */
+  readonly #initial: Uint8Array;
+  /** Of the call in hand. */
+  #effects: Effect[] = [];
+  #at = 0;
+
+  constructor(options: RunnerOptions) {
+    const { module, struct, state, durable, fixed, messages, persist } = options;
+    const marshal = new Marshal();
+    const host: { [name: string]: Host[string] } = { ...options.host };
+    for (const name of persist) host[name] = (place, size) => this.#persist(place!, size);
+    for (const [type, { senders }] of Object.entries(messages)) {
+      for (const name of senders) host[name] = (...values) => this.#send(type, values);
+    }
+    let inputSize = 0;
+    this.machine = new Machine(
+      module,
+      (debug) => {
+        for (const [type, { fields }] of Object.entries(messages)) {
+          const layout = structNamed(debug, type);
+          inputSize = Math.max(inputSize, layout.size);
+          this.#messages.set(type, messageStruct(marshal, layout, fields));
+        }
+        return { struct: structNamed(debug, struct), inputSize };
+      },
+      host,
+    );
+    const layout = structNamed(this.machine.debug, struct);
+    this.#size = this.machine.stateSize;
+    this.#write = marshal.write(state, layout, Object.keys(fixed));
+    this.#update = marshal.update(state, layout, Object.keys(fixed));
+    this.#writeDisk = durable && marshal.write(durable, layout, "any");
+    this.#updateDisk = durable && marshal.update(durable, layout, "any");
+    this.#durable = durable ? marshal.spans(durable, layout) : [];
+    this.#fixed = Object.entries(fixed).map(([name, of]) => {
+      const write = marshal.writeField(layout, name);
+      const { offset, type } = layout.fields.find((field) => field.name === name)!;
+      return { name, write, of, offset, size: type.size };
+    });
+    this.#disk = new DataView(new ArrayBuffer(2 * this.#size));
+    this.#diskBytes = new Uint8Array(this.#disk.buffer);
+    this.#initial = new Uint8Array(this.#size);
+    const first = state.plain({ get: () => state.initial, set() {} }, "");
+    this.#write(new DataView(this.#initial.buffer), 0, first);
+  }
+
+  /** Whether a handler is told who sent a message of that type, since its struct does not say it. */
+  tellsSender(type: string): boolean {
+    return this.#messages.get(type)!.isFrom;
+  }
+
+  /**
+   * Calls a handler; the drafts are given what it leaves. Messages are the caller's to send.
+   * @param isWatched whether the call is to be made and looked at in any case
+   * @throws Trap, with the drafts perhaps changed in part
+   */
+  call(drafts: NodeDrafts, call: HandlerCall, isWatched: boolean): readonly Effect[] {
+    this.#place(drafts.node, call.at);
+    return this.#apply(drafts, call.handler, this.#run(call, isWatched));
+  }
+
+  /** The same for a node that crashed, and begins again with what is stored. */
+  restart(drafts: NodeDrafts, call: HandlerCall, isWatched: boolean): readonly Effect[] {
+    const size = this.#size;
+    this.#place(drafts.node, call.at);
+    const { memory, self } = this.machine;
+    const bytes = new Uint8Array(memory.buffer, self, size);
+    const change = new Uint8Array(2 * size);
+    change.set(bytes);
+    bytes.set(this.#initial);
+    for (const { write, of } of this.#fixed) write(memory, self, of(call.at));
+    this.#writeDisk?.(this.#disk, 0, drafts.disk);
+    for (const { offset, size } of this.#durable)
+      bytes.set(this.#diskBytes.subarray(offset, offset + size), offset);
+    const outcome = this.#run(call, isWatched);
+    if (outcome.change) change.set(new Uint8Array(outcome.change.buffer, size), size);
+    else change.set(new Uint8Array(this.machine.memory.buffer, self, size), size);
+    const isChanged = Buffer.compare(change.subarray(0, size), change.subarray(size)) !== 0;
+    return this.#apply(drafts, call.handler, {
+      ...outcome,
+      change: isChanged ? new DataView(change.buffer) : undefined,
+    });
+  }
+
+  /** What a handler does, in order; the drafts stay as they are. */
+  probe(node: unknown, call: HandlerCall, isWatched: boolean): readonly Effect[] {
+    this.#place(node, call.at);
+    return this.#run(call, isWatched).effects;
+  }
+
+  /** Gives a draft of what is stored what some effects store. */
+  store(disk: unknown, effects: readonly Effect[]): void {
+    if (!effects.some(({ kind }) => kind === "persist")) return;
+    this.#writeDisk!(this.#disk, 0, disk);
+    this.#diskBytes.copyWithin(this.#size, 0, this.#size);
+    for (const effect of effects)
+      if (effect.kind === "persist") this.#diskBytes.set(effect.bytes, effect.offset);
+    this.#updateDisk!(this.#disk, 0, this.#size, disk);
+  }
+
+  /** Puts the struct of a node where handlers find it. */
+  #place(node: unknown, at: number): void {
+    const { memory, self } = this.machine;
+    this.#write(memory, self, node);
+    for (const { write, of } of this.#fixed) write(memory, self, of(at));
+  }
+
+  #run({ handler, at, message, values }: HandlerCall, isWatched: boolean): Made {
+    const { machine } = this;
+    let all = values;
+    if (message) {
+      const { write, isFrom } = this.#messages.get(message.type)!;
+      write(machine.memory, machine.input, message);
+      all = [machine.input, ...(isFrom ? [(message as unknown as { from: number }).from] : []), ...values];
+    }
+    this.#effects = [];
+    this.#at = at;
+    let first: Effect[] | undefined;
+    const again = (): void => {
+      first = this.#effects;
+      this.#effects = [];
+    };
+    try {
+      machine.call(handler, all, isWatched, again);
+    } catch (error) {
+      if (!(error instanceof Trap)) throw error;
+      return { change: undefined, effects: this.#effects, trap: error };
+    }
+    if (first && JSON.stringify(first) !== JSON.stringify(this.#effects))
+      throw new ImpureCode(
+        `${handler} does not send or store the same twice: it reads a variable that was never set`,
+      );
+    const change = machine.change();
+    if (change) this.#requireFixed(handler, change);
+    return { change, effects: this.#effects, trap: undefined };
+  }
+
+  /** @throws ImpureCode where a handler wrote a field that the state leaves out */
+  #requireFixed(handler: string, change: DataView): void {
+    for (const { name, offset, size } of this.#fixed) {
+      for (let at = offset; at < offset + size; at++) {
+        if (change.getUint8(at) === change.getUint8(this.#size + at)) continue;
+        throw new ImpureCode(`${handler} changes ${name}, which is \`fixed\`: put it under \`state\``);
+      }
+    }
+  }
+
+  #apply(drafts: NodeDrafts, handler: string, { change, effects, trap }: Made): readonly Effect[] {
+    if (trap) throw trap;
+    try {
+      if (change) this.#update(change, this.#size, 0, drafts.node);
+      this.store(drafts.disk, effects);
+    } catch (error) {
+      if (error instanceof OutOfRange) throw new Trap(`${handler} leaves ${error.message}`);
+      throw error;
+    }
+    return change || effects.length > 0 ? effects : NOTHING;
+  }
+
+  #send(type: string, values: readonly number[]): void {
+    const { read, isFor, isFrom } = this.#messages.get(type)!;
+    if (values.length !== (isFor ? 2 : 1))
+      throw new TypeError(
+        `the function that sends a ${type} takes ${values.length} arguments in the code, and ${isFor ? "a node and the message" : "the message alone"} in the model: a message that is sent to one node has a field \`to\` there`,
+      );
+    const place = values[isFor ? 1 : 0]!;
+    const message = {
+      ...(read(this.machine.memory, place) as object),
+      ...(isFor && { to: values[0] }),
+      ...(isFrom && { from: this.#at }),
+    };
+    this.#effects.push({ kind: "send", type, message });
+  }
+
+  #persist(place: number, size = this.#size): void {
+    const { self, memory } = this.machine;
+    const offset = place - self;
+    if (this.#writeDisk === undefined)
+      throw new TypeError("the code stores part of its state, and the model marks every field as volatile");
+    if (offset < 0 || offset + size > this.#size)
+      throw new TypeError(
+        "the code stores what is no part of the state of its node, from which a restart could not begin",
+      );
+    const bytes = new Uint8Array(memory.buffer, place, size).slice();
+    this.#effects.push({ kind: "persist", offset, bytes });
+  }
+}
+
+/** The effects of a call that changed nothing either. */
+export const NOTHING: readonly Effect[] = Object.freeze([]);
+
+function messageStruct(
+  marshal: Marshal,
+  struct: CStruct,
+  fields: { readonly [name: string]: AnyType },
+): MessageStruct {
+  const isOwn = (name: string): boolean => struct.fields.some((field) => field.name === name);
+  const [isFor, isFrom] = ["to", "from"].map((name) => name in fields && !isOwn(name));
+  const own = Object.entries(fields).filter(([name]) => isOwn(name) || (name !== "to" && name !== "from"));
+  const record = new RecordPlace<object, unknown>(Object.fromEntries(own));
+  return {
+    write: marshal.write(record, struct),
+    read: marshal.read(record, struct),
+    size: struct.size,
+    isFor: isFor!,
+    isFrom: isFrom!,
+  };
+}

@@ -1,0 +1,54 @@
+/** The structs of a module: as its compiler described them, or as it tells itself where its language has no debug information. */
+
+import type { CField, CStruct, CType } from "./c-type.ts";
+import type { DebugInfo } from "./debug-info.ts";
+
+/** The function that tells them: it returns the place of a text in JSON that ends in 0, `{"node": {"count": "u32 @ 4"}}`. */
+const TELLS = "structs";
+
+/** @throws TypeError where the code has no such struct */
+export function structNamed(debug: DebugInfo | undefined, name: string): CStruct {
+  const struct = debug?.structs.get(name);
+  if (struct !== undefined) return struct;
+  if (debug === undefined)
+    throw new TypeError(
+      `the module has no debug information, which says how its structs are laid out: compile it with -g, or have it export a function ${TELLS}, as docs/implementations.md describes it`,
+    );
+  const known = [...debug.structs.keys()].join(", ");
+  throw new TypeError(`the code uses no struct ${name}; it has ${known || "none"}`);
+}
+
+/** What a module tells of its structs; `undefined` if it tells nothing.  @throws TypeError */
+export function toldStructs(
+  exports: { readonly [name: string]: unknown },
+  textAt: (place: number) => string,
+): DebugInfo | undefined {
+  const tell = exports[TELLS];
+  if (typeof tell !== "function") return undefined;
+  const text = textAt((tell as () => number)());
+  let told: { readonly [struct: string]: { readonly [field: string]: string } };
+  try {
+    told = JSON.parse(text);
+  } catch {
+    throw new TypeError(`the function ${TELLS} of the code does not tell JSON, but ${text.slice(0, 80)}`);
+  }
+  const structs = Object.entries(told).map(([name, fields]): [string, CStruct] => {
+    const placed = Object.entries(fields).map(([field, text]) => fieldOf(`${name}.${field}`, field, text));
+    const size = Math.max(0, ...placed.map(({ offset, type }) => offset + type.size));
+    return [name, { kind: "struct", name, size, fields: placed }];
+  });
+  return { structs: new Map(structs), variables: [], functions: [], lines: [] };
+}
+
+/** A number, `i16 @ 2`, or some of them, `u8[3] @ 4`. */
+function fieldOf(path: string, name: string, text: string): CField {
+  const [, sign, bits, count, offset] = /^([iu])(8|16|32|64)(?:\[(\d+)\])? @ (\d+)$/.exec(text) ?? [];
+  if (offset === undefined)
+    throw new TypeError(
+      `the code tells that ${path} is ${JSON.stringify(text)}; write it like "u32 @ 4" or "u8[3] @ 4"`,
+    );
+  const item: CType = { kind: "integer", size: Number(bits) / 8, isSigned: sign === "i" };
+  const length = Number(count);
+  const type: CType = count === undefined ? item : { kind: "array", size: length * item.size, item, length };
+  return { name, offset: Number(offset), type };
+}

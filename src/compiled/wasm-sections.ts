@@ -1,0 +1,30 @@
+/** The sections of a WebAssembly module. */
+
+import { ByteReader } from "./byte-reader.ts";
+
+export interface Section {
+  readonly id: number;
+  /** Of a custom section. */
+  readonly name: string;
+  /** Where its contents begin and end in the module, after its name. */
+  readonly start: number;
+  readonly end: number;
+}
+
+export const SECTION = { custom: 0, import: 2, global: 6, export: 7, code: 10 } as const;
+
+const HEADER = 8;
+
+export function sectionsOf(module: Uint8Array): Section[] {
+  const reader = new ByteReader(module, HEADER);
+  const sections: Section[] = [];
+  while (!reader.isAtEnd) {
+    const id = reader.u8();
+    const size = reader.unsigned();
+    const end = reader.at + size;
+    const name = id === SECTION.custom ? reader.name() : "";
+    sections.push({ id, name, start: reader.at, end });
+    reader.at = end;
+  }
+  return sections;
+}

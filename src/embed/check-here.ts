@@ -1,0 +1,58 @@
+/** A check of a model in hand, on the thread that asks for it. */
+
+import { inspect } from "node:util";
+import { explore } from "../explore/explore.ts";
+import { findOrder } from "../explore/order.ts";
+import { findSymmetry } from "../explore/reduce/interchangeable.ts";
+import { chosenProperties, strayProperty } from "../model/chosen-properties.ts";
+import { type Instance, instantiate } from "../model/instance.ts";
+import type { Model } from "../model/model.ts";
+import { withTheorem } from "../verdict/blank-run.ts";
+import { judge } from "../verdict/judge.ts";
+import { REDUCTIONS, type Run } from "../verdict/run.ts";
+import type { CheckOptions } from "./check.ts";
+
+/** @throws BoundsError, RangeError, NoSymmetry or NoOrder for what the model cannot have */
+export function checkHere(model: Model, options: CheckOptions): Run {
+  const { bounds, faults, properties: asked = [], reduce = "none", all = false, maxSeconds } = options;
+  const { maxStates, maxDepth, maxBytes } = options;
+  const start = performance.now();
+  const instance = instantiate(model, defined(bounds), defined(faults));
+  const stray = strayProperty(instance, asked);
+  if (stray !== undefined) throw new RangeError(`${model.name} ${stray}`);
+  const properties = chosenProperties(instance, asked);
+  const reductions = reduce.split(",");
+  const unknown = reductions.find((name) => name !== "none" && !REDUCTIONS.some((known) => known === name));
+  if (unknown !== undefined)
+    throw new RangeError(`${JSON.stringify(unknown)} is no reduction; there are ${REDUCTIONS.join(" and ")}`);
+  const groups = reductions.includes("symmetry") ? findSymmetry(instance, properties) : [];
+  const exploration = explore(instance, {
+    ...{ properties, groups, pastViolations: all },
+    ...(reductions.includes("order") && { order: findOrder(instance, properties, groups) }),
+    ...(maxStates !== undefined && { maxStates }),
+    ...(maxDepth !== undefined && { maxDepth }),
+    ...(maxBytes !== undefined && { maxBytes }),
+    ...(maxSeconds !== undefined && { until: start + maxSeconds * 1000 }),
+  });
+  const run = judge(instance, exploration, {
+    ...{ target: model.name, workers: 1, properties },
+    seconds: (performance.now() - start) / 1000,
+    repeat: repeat(instance, options),
+  });
+  return withTheorem(run, instance, properties);
+}
+
+/** Without what is there in name only: `{ nodes: undefined }` asks for nothing. */
+function defined(values: { readonly [name: string]: number | undefined } = {}): { [name: string]: number } {
+  return Object.fromEntries(
+    Object.entries(values).flatMap(([name, value]) => (value === undefined ? [] : [[name, value]])),
+  );
+}
+
+/** The call that repeats the run. Bounds and budgets are spelt out, so that it means the same when the defaults change. */
+function repeat({ bounds, budgets }: Instance, { bounds: _, faults: __, ...others }: CheckOptions): string {
+  const all = Object.entries({ bounds, faults: budgets, ...others });
+  const told = all.filter(([, value]) => value !== undefined && inspect(value) !== "{}");
+  const text = inspect(Object.fromEntries(told), { breakLength: Infinity, depth: Infinity });
+  return `check(model, ${text})`;
+}

@@ -1,0 +1,30 @@
+/** What a check came to, as a test or a program has it: data that prints itself as `muchado check` does. */
+
+import { inspect } from "node:util";
+import { painter } from "../report/paint.ts";
+import { runText } from "../report/run-text.ts";
+import type { PropertyResult, Run, Trace } from "../verdict/run.ts";
+
+export interface CheckResult extends Run {
+  /** The first property that is violated, with the way there. */
+  readonly counterexample: Counterexample | undefined;
+  /** The text that `muchado check` prints: the verdict, the figures, and each counterexample step by step. */
+  toString(): string;
+}
+
+export interface Counterexample extends PropertyResult {
+  readonly verdict: "violated";
+  /** `null` only where a limit was met before the way was known. */
+  readonly trace: Trace | null;
+}
+
+/** The text is beside the data, so that the result is compared, copied and written as JSON without it. */
+export function checkResult(run: Run): CheckResult {
+  const text = (): string => runText(run, { width: undefined, paint: painter(false), hasCoverage: false });
+  const hidden = (value: unknown): PropertyDescriptor => ({ value, enumerable: false });
+  return Object.defineProperties({ ...run } as CheckResult, {
+    counterexample: hidden(run.properties.find(({ verdict }) => verdict === "violated")),
+    toString: hidden(text),
+    [inspect.custom]: hidden(text),
+  });
+}

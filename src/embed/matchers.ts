@@ -1,0 +1,63 @@
+/** What tests expect of a check, for `expect.extend` of vitest and jest. */
+
+import type { Run } from "../verdict/run.ts";
+import type { CheckResult } from "./check-result.ts";
+
+interface Outcome {
+  readonly pass: boolean;
+  message(): string;
+}
+
+/** What a test runner gives a matcher as `this`. */
+interface Situation {
+  readonly isNot?: boolean;
+}
+
+/**
+ * Passes if all that was checked holds, and what should happen did. With `.not` it passes only for a violation: a run that was
+ * cut short, failed or came to nothing shows neither.
+ */
+export function toHold(this: Situation, result: CheckResult): Outcome {
+  requireResult("toHold", result);
+  const isPassed = this.isNot === true ? !isViolated(result) : holds(result);
+  return {
+    pass: isPassed,
+    message: () => (this.isNot === true ? `expected a violation\n\n${result}` : `${result}`),
+  };
+}
+
+/** Passes if a property, or the one of that name, is violated. */
+export function toViolate(this: Situation, result: CheckResult, property?: string): Outcome {
+  requireResult("toViolate", result);
+  const found = result.properties.find(({ name }) => name === property);
+  if (property !== undefined && found === undefined) {
+    const known = result.properties.map(({ name }) => name).join(", ") || "none";
+    throw new TypeError(
+      `toViolate: the property ${JSON.stringify(property)} was not checked; checked were ${known}`,
+    );
+  }
+  const verdict = property === undefined ? result.verdict : found!.verdict;
+  // What was not decided is neither violated nor not.
+  const pass =
+    this.isNot === true
+      ? result.failure !== null || verdict !== "holds"
+      : isViolated(result) && verdict === "violated";
+  const what = property ?? "some property";
+  const expected = `expected ${what} ${this.isNot === true ? "to hold" : "to be violated"}`;
+  return { pass, message: () => `${expected}\n\n${result}` };
+}
+
+function holds({ verdict, vacuous, failure }: Run): boolean {
+  return verdict === "holds" && vacuous.length === 0 && failure === null;
+}
+
+function isViolated({ verdict, failure }: Run): boolean {
+  return verdict === "violated" && failure === null;
+}
+
+/** @throws TypeError for what is no result: mostly a promise */
+function requireResult(matcher: string, value: unknown): void {
+  if (value instanceof Promise) throw new TypeError(`${matcher}: write expect(await check(…)).${matcher}()`);
+  if (!Array.isArray((value as Partial<Run> | null | undefined)?.properties))
+    throw new TypeError(`${matcher} takes what check(…) gives`);
+}

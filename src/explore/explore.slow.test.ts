@@ -1,0 +1,3 @@
+import { describePackedSearches } from "./test-packed-search.ts";
+
+describePackedSearches(200);

@@ -1,0 +1,85 @@
+/**
+ * Finds bodies that keep answers: a guard that asks a `Map` by less than what its answer depends on loses steps, and with them what
+ * they lead to. A function of the state reads the same when it is run again at once; one that keeps answers reads more when it
+ * makes one. So this has to come first, where nothing is kept yet.
+ */
+
+import type { Instance } from "../model/instance.ts";
+import { choices } from "../model/plain.ts";
+import { noHabits } from "../schema/replaced.ts";
+import { Unit } from "../schema/unit.ts";
+import { Breach, type Fault, KEEPS_ANSWERS } from "./steps/fault.ts";
+
+const KEEPS = `looked at other parts of the state when it was run again: ${KEEPS_ANSWERS}`;
+
+/** States whose steps are tried, and how many choices in all. */
+const STATES = 16;
+const CHOICES = 300;
+
+/** What is wrong with a body that was found to keep answers, in the first states of a search. */
+export function findKeeping(instance: Instance): Fault | undefined {
+  const { root, address, transitions } = instance;
+  const [state, read, wrote, added] = Array.from({ length: 4 }, () => new Int32Array(instance.words)) as [
+    Int32Array,
+    Int32Array,
+    Int32Array,
+    Int32Array,
+  ];
+  // An element that a body assigns is to be copied, and not to stand in the draft from then on.
+  const habits = { ...noHabits(), assignsElements: true };
+  const unit = new Unit(state, { read, written: { wrote, added } }, habits);
+  const draft: unknown = unit.evaluate(
+    `${root.accessor(unit)}("", ${unit.bind(address as object, "address")})`,
+  );
+  const queue: Int32Array[] = [];
+  const seen = new Set<string>();
+  const meet = (words: Int32Array): void => {
+    const key = words.join();
+    if (!seen.has(key) && seen.size < STATES) queue.push(words.slice());
+    seen.add(key);
+  };
+  root.store(state, address, root.initial, "");
+  let tried = 0;
+  /** Tries all steps of `transition` from `from`.  @throws Breach */
+  const tryAll = (transition: Instance["init"], from: Int32Array): void => {
+    const plain = root.load(from, address);
+    const show = (): unknown => {
+      state.set(from);
+      return draft;
+    };
+    /** What `look` answers, and must read twice. */
+    const twice = <R>(look: () => R): R => {
+      read.fill(0);
+      const answer = look();
+      const first = read.slice();
+      read.fill(0);
+      look();
+      if (read.some((bits, i) => bits !== first[i])) throw new Breach(`action ${transition.name} ${KEEPS}`);
+      return answer;
+    };
+    for (const choice of twice(() => [...choices({ root, state: plain, show }, transition, plain)])) {
+      if (tried++ > CHOICES) return;
+      if (twice(() => transition.body(show(), choice)) !== false) meet(state);
+    }
+  };
+  const begin = state.slice();
+  const attempt = (transition: Instance["init"], from: Int32Array): Fault | undefined => {
+    try {
+      tryAll(transition, from);
+    } catch (error) {
+      // What else goes wrong is for the search to report.
+      if (error instanceof Breach) return { message: error.message, step: null, state: from, depth: -1 };
+    }
+    return undefined;
+  };
+  const fault = attempt(instance.init, begin);
+  if (fault !== undefined) return fault;
+  for (const from of queue) {
+    for (const transition of transitions) {
+      const found = attempt(transition, from);
+      if (found !== undefined) return found;
+    }
+    if (tried > CHOICES) break;
+  }
+  return undefined;
+}

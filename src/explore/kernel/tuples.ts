@@ -1,0 +1,164 @@
+/**
+ * A dictionary of tuples of words that all workers share. Tuples are numbered as they appear, from 1 on, and stay for the whole
+ * search. Nearly all that are asked for are there already: those are found without synchronization, and who adds one claims
+ * its slot, so that there is no lock that others wait for.
+ */
+
+import { LINE, shared } from "../steps/words.ts";
+
+export interface Tuples {
+  /** Words of a tuple. */
+  readonly width: number;
+  /** The words of each tuple, at its number times the width. */
+  readonly entries: Int32Array;
+  /** Slots with the numbers of tuples, by their hashes: 0 where empty. */
+  readonly places: Int32Array;
+  /** See {@link Count}. */
+  readonly counts: Int32Array;
+}
+
+const Count = {
+  /** Tuples that have a number. */
+  tuples: 0,
+  /** log2 of the slots. */
+  bits: LINE,
+  length: 2 * LINE,
+} as const;
+
+const FIRST_BITS = 12;
+/** More slots have numbers that are slower to reckon with. */
+const MOST_BITS = 30;
+/** In a slot while its tuple is being written. */
+const CLAIMED = -1;
+/** How full the slots get before they are doubled, and when nothing is added any more before they are. */
+const CROWDED = 0.5;
+const FULL = 0.75;
+/** Threads that may each add a tuple at the same time. */
+const MOST_WORKERS = 1024;
+
+/** Room for as many tuples as `bytes` can hold. */
+export function reserveTuples(width: number, bytes: number): Tuples {
+  const wanted = Math.ceil(Math.log2(bytes / (4 * width + 4 / CROWDED) / CROWDED));
+  const slots = 2 ** Math.min(MOST_BITS, Math.max(FIRST_BITS, wanted));
+  const counts = shared(Count.length);
+  counts[Count.bits] = FIRST_BITS;
+  return {
+    width,
+    entries: shared(Math.min(slots * CROWDED * width, 2 ** 31)),
+    places: shared(slots),
+    counts,
+  };
+}
+
+/** Source of a hash of some words. It needs a variable `h`. */
+export function hashSource(words: readonly string[]): string {
+  const rounds = words.map((word) => `h = Math.imul(h ^ ${word}, 0x9e3779b1), h ^= h >>> 15`);
+  return `(h = 0x2545f491, ${rounds.join(", ")}, h = Math.imul(h, 0x85ebca6b), h ^ (h >>> 13))`;
+}
+
+/** Source of the slot of a tuple in a dictionary whose counts have that name. */
+export function placeSource(words: readonly string[], counts: string): string {
+  return `${hashSource(words)} & ${maskSource(counts)}`;
+}
+
+export function maskSource(counts: string): string {
+  return `((1 << ${counts}[${Count.bits}]) - 1)`;
+}
+
+type PlaceOf = (counts: Int32Array, words: Int32Array, at: number) => number;
+
+/** Finds the slots of tuples that stand in an array, by their width. */
+const places = new Map<number, PlaceOf>();
+
+function placeOf({ width }: Tuples): PlaceOf {
+  const known = places.get(width);
+  if (known !== undefined) return known;
+  const words = Array.from({ length: width }, (_, i) => `words[at + ${i}]`);
+  const text = `let h; return ${placeSource(words, "counts")};`;
+  const found = new Function("counts", "words", "at", text) as PlaceOf;
+  places.set(width, found);
+  return found;
+}
+
+/**
+ * The number of a tuple, a new one if it was not seen before. Where there is no room for more, `makeRoom` is called, which
+ * tells whether it made some; if not, the answer is 0.
+ */
+export function numberTuple(store: Tuples, tuple: Int32Array, makeRoom: () => boolean): number {
+  const { width, entries, places, counts } = store;
+  for (let at = placeOf(store)(counts, tuple, 0); ; ) {
+    const found = Atomics.load(places, at);
+    if (found > 0) {
+      if (isAt(store, found, tuple)) return found;
+      at = (at + 1) & (slotsOf(store) - 1);
+    } else if (found === 0 && isFull(store)) {
+      return makeRoom() ? numberTuple(store, tuple, makeRoom) : 0;
+    } else if (found === 0 && Atomics.compareExchange(places, at, 0, CLAIMED) === 0) {
+      const number = Atomics.add(counts, Count.tuples, 1) + 1;
+      for (let i = 0; i < width; i++) entries[number * width + i] = tuple[i]!;
+      Atomics.store(places, at, number);
+      return number;
+    }
+  }
+}
+
+function isAt({ entries, width }: Tuples, number: number, tuple: Int32Array): boolean {
+  for (let i = 0; i < width; i++) if (entries[number * width + i] !== tuple[i]) return false;
+  return true;
+}
+
+function slotsOf({ counts }: Tuples): number {
+  return 1 << counts[Count.bits]!;
+}
+
+/** Tuples that have a number. */
+export function countTuples({ counts }: Tuples): number {
+  return counts[Count.tuples]!;
+}
+
+/** The words of the first `count` tuples; these never change once they are written. */
+export function wordsOfTuples({ entries, width }: Tuples, count: number): Int32Array {
+  return entries.subarray(width, width * (count + 1));
+}
+
+/** Takes `count` tuples for its own, after they were written to {@link wordsOfTuples}.  @returns whether there was room */
+export function refillTuples(store: Tuples, count: number, bytes: number): boolean {
+  store.counts[Count.tuples] = count;
+  return growPlaces(store, bytes);
+}
+
+function isFull(store: Tuples): boolean {
+  const count = countTuples(store);
+  return count > FULL * slotsOf(store) || (count + MOST_WORKERS) * store.width > store.entries.length;
+}
+
+/** Whether there should be more slots before more tuples are added. */
+export function areCrowded(store: Tuples): boolean {
+  return countTuples(store) > CROWDED * slotsOf(store) || isFull(store);
+}
+
+/**
+ * Makes slots for more tuples, in `bytes` at the most, while nobody looks for one.
+ * @returns whether there was room.
+ */
+export function growPlaces(store: Tuples, bytes: number): boolean {
+  const { entries, places, counts, width } = store;
+  const count = countTuples(store);
+  let slots = slotsOf(store);
+  while (count > CROWDED * slots) slots *= 2;
+  if (slots > places.length || 4 * (slots - slotsOf(store)) > bytes) return false;
+  counts[Count.bits] = Math.log2(slots);
+  places.fill(0, 0, slots);
+  const find = placeOf(store);
+  for (let number = 1; number <= count; number++) {
+    let at = find(counts, entries, number * width);
+    while (places[at] !== 0) at = (at + 1) & (slots - 1);
+    places[at] = number;
+  }
+  return !isFull(store);
+}
+
+/** Bytes that tuples and slots take. */
+export function bytesOfTuples(store: Tuples): number {
+  return countTuples(store) * store.width * 4 + slotsOf(store) * 4;
+}

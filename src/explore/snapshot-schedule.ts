@@ -1,0 +1,51 @@
+/** Takes snapshots of a search that goes on, one after another. */
+
+import type { SearchReport } from "./report.ts";
+import type { Snapshot } from "./snapshot.ts";
+import type { WorkerGroup } from "./worker-group.ts";
+
+export interface SnapshotOptions {
+  readonly everySeconds: number;
+  /** Keeps a snapshot while the search goes on; the next one is not taken before it is done. Never rejects. */
+  keep(snapshot: Snapshot): Promise<void>;
+}
+
+export class SnapshotSchedule {
+  readonly #keep: SnapshotOptions["keep"];
+  readonly #workers: WorkerGroup;
+  readonly #take: (reports: readonly SearchReport[]) => Snapshot;
+  readonly #looksBetween: number;
+  #looks = 0;
+  #keeping: Promise<void> | undefined;
+  #isAsked = false;
+
+  constructor(
+    { keep, everySeconds }: SnapshotOptions,
+    workers: WorkerGroup,
+    looksPerSecond: number,
+    take: (reports: readonly SearchReport[]) => Snapshot,
+  ) {
+    this.#keep = keep;
+    this.#workers = workers;
+    this.#take = take;
+    this.#looksBetween = everySeconds * looksPerSecond;
+  }
+
+  /** To be called as often as the constructor was told; asks for a snapshot when it is time. */
+  look(): void {
+    if (this.#keeping !== undefined || this.#isAsked || ++this.#looks < this.#looksBetween) return;
+    this.#looks = 0;
+    this.#isAsked = true;
+    this.#workers.rest((reports) => {
+      this.#isAsked = false;
+      this.#keeping = this.#keep(this.#take(reports)).finally(() => {
+        this.#keeping = undefined;
+      });
+    });
+  }
+
+  /** Resolves when no snapshot is being kept any longer. */
+  async done(): Promise<void> {
+    await this.#keeping;
+  }
+}

@@ -1,0 +1,41 @@
+/** States as checkpoints of the first release have them: all their words, one state after another, in blocks. */
+
+import { fold } from "./kernel/folding.ts";
+import { BLOCK, type Memory } from "./kernel/memory.ts";
+
+/** Takes these words piece by piece, as an array would, and keeps the states in a memory whose blocks are known. */
+export class UnfoldedStates {
+  readonly BYTES_PER_ELEMENT = 4;
+  readonly length: number;
+  readonly byteLength: number;
+  readonly #memory: Memory;
+  readonly #makeRoom: () => boolean;
+  /** The state that is not whole yet. */
+  readonly #state: Int32Array;
+
+  /** @param makeRoom has the memory take more, or throws. */
+  constructor(memory: Memory, blocks: number, makeRoom: () => boolean) {
+    this.#memory = memory;
+    this.#makeRoom = makeRoom;
+    this.#state = new Int32Array(memory.words);
+    this.length = blocks * BLOCK * memory.words;
+    this.byteLength = 4 * this.length;
+  }
+
+  /** Pieces have to come in order. */
+  set(piece: ArrayLike<number>, offset = 0): void {
+    const { words } = this.#memory;
+    for (let i = 0, at = offset % words; i < piece.length; i++) {
+      this.#state[at++] = piece[i]!;
+      if (at < words) continue;
+      this.#keep((offset + i + 1) / words - 1);
+      at = 0;
+    }
+  }
+
+  #keep(index: number): void {
+    const { arena, fill, tuples } = this.#memory;
+    if (index % BLOCK >= fill[Math.floor(index / BLOCK)]!) return;
+    arena.set(fold(tuples, this.#state, this.#makeRoom)!, 2 * index);
+  }
+}

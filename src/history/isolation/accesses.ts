@@ -1,0 +1,82 @@
+import { isList, type Value } from "../value.ts";
+import { identityOf, type Transaction } from "./transaction.ts";
+
+/** What transactions did to one key, in the order of their invocations; transactions are indices. */
+export interface Accesses {
+  readonly key: Value;
+  readonly writes: Write[];
+  /** By committed transactions; what others read is not known. */
+  readonly reads: Access[];
+  readonly hasAppends: boolean;
+  readonly hasWrites: boolean;
+}
+
+export interface Write {
+  readonly transaction: number;
+  readonly value: Value;
+  /** How many writes of the key the transaction made before. */
+  readonly number: number;
+  /** Whether the transaction wrote the key once more. */
+  isOverwritten: boolean;
+}
+
+export interface Access {
+  readonly transaction: number;
+  readonly value: Value;
+  /** How many of the writes of the key came before, by invocation; the last `own` of them are the transaction's. */
+  readonly writesBefore: number;
+  readonly own: number;
+}
+
+class Collected implements Accesses {
+  readonly writes: Write[] = [];
+  readonly reads: Access[] = [];
+  hasAppends = false;
+  hasWrites = false;
+  readonly key: Value;
+
+  constructor(key: Value) {
+    this.key = key;
+  }
+
+  write(transaction: number, value: Value): void {
+    const number = this.#ownOf(transaction);
+    if (number > 0) this.writes.at(-1)!.isOverwritten = true;
+    this.writes.push({ transaction, value, number, isOverwritten: false });
+  }
+
+  read(transaction: number, value: Value): void {
+    const own = this.#ownOf(transaction);
+    this.reads.push({ transaction, value, writesBefore: this.writes.length, own });
+  }
+
+  #ownOf(transaction: number): number {
+    const last = this.writes.at(-1);
+    return last?.transaction === transaction ? last.number + 1 : 0;
+  }
+}
+
+/** The accesses to each key. */
+export function accessesOf(transactions: readonly Transaction[]): readonly Accesses[] {
+  const keys = new Map<string | number, Collected>();
+  for (const [index, { steps, outcome }] of transactions.entries()) {
+    for (const { kind, key, value } of steps) {
+      const identity = identityOf(key);
+      let accesses = keys.get(identity);
+      if (accesses === undefined) {
+        accesses = new Collected(key);
+        keys.set(identity, accesses);
+      }
+      if (kind === "append") accesses.hasAppends = true;
+      if (kind === "write") accesses.hasWrites = true;
+      if (kind !== "read") accesses.write(index, value);
+      else if (outcome === "committed") accesses.read(index, value);
+    }
+  }
+  return [...keys.values()];
+}
+
+/** Whether the key holds a list that only grows. One that nobody wrote does if a list was read. */
+export function isAppended({ hasAppends, hasWrites, reads }: Accesses): boolean {
+  return hasAppends || (!hasWrites && reads.some(({ value }) => isList(value)));
+}

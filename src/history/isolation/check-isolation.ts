@@ -1,0 +1,137 @@
+import type { Value } from "../value.ts";
+import { accessesOf, isAppended } from "./accesses.ts";
+import { explainOrder, type Link } from "./explain-order.ts";
+import { type Demands, demandsOf, type IsolationLevel } from "./isolation-level.ts";
+import { listVersions } from "./list-versions.ts";
+import { lostUpdates } from "./lost-updates.ts";
+import { orderTransactions } from "./order-transactions.ts";
+import { registerVersions } from "./register-versions.ts";
+import { leastOf, type Part, restrict } from "./restrict.ts";
+import type { Transaction } from "./transaction.ts";
+import type { Anomaly, Doubt, KeyFindings, Versions } from "./versions.ts";
+
+export interface IsolationOptions {
+  readonly level: IsolationLevel;
+  /** What a key reads as that nobody has written; null unless given. Lists are empty at first. */
+  readonly initial?: Value;
+  /** How many steps the search for an order may take. */
+  readonly maxSteps?: number;
+  /** Whether to go on, asked now and then. */
+  readonly keepGoing?: () => boolean;
+}
+
+/** The answer of `checkIsolation`. Transactions are indices. */
+export type Isolation =
+  | {
+      readonly kind: "satisfied";
+      /** All that can have committed, in an order that explains what they read. */
+      readonly order: readonly number[];
+    }
+  | {
+      readonly kind: "violated";
+      readonly anomalies: readonly Anomaly[];
+      readonly conflicts: readonly Conflict[];
+    }
+  | {
+      readonly kind: "unknown";
+      /** Why it cannot be told from what was recorded; empty where a limit was met. */
+      readonly doubts: readonly Doubt[];
+      readonly limit: "steps" | "time" | null;
+    };
+
+/** Transactions that no order explains. */
+export interface Conflict {
+  readonly transactions: readonly number[];
+  /** A cycle of them, each of which comes before the next; empty if each order has another cycle. */
+  readonly cycle: readonly Link[];
+}
+
+export const defaultSteps = 4_000_000;
+/** How many conflicts are told. */
+const MOST_CONFLICTS = 10;
+/** How many transactions of a conflict are looked at for why it is one. */
+const MOST_EXPLAINED = 30;
+/** How many steps go into each attempt to make a conflict smaller. */
+const STEPS_TO_SHRINK = 10_000;
+
+/** Whether transactions were kept apart as `level` has it: whether an order of all that committed, and of pending ones as
+ *  need be, explains what each of them read (Adya 1999; Crooks et al. 2017). What follows from reads by themselves is
+ *  found in linear time (Kingsbury & Alvaro 2020); where they leave the order of writes open, it is searched for. */
+export function checkIsolation(transactions: readonly Transaction[], options: IsolationOptions): Isolation {
+  const { level, initial = null, maxSteps = defaultSteps, keepGoing = () => true } = options;
+  const demands = demandsOf[level];
+  const findings = accessesOf(transactions).map(
+    (accesses): KeyFindings =>
+      accesses.hasAppends && accesses.hasWrites
+        ? mixed(accesses.key, accesses.writes)
+        : isAppended(accesses)
+          ? listVersions(accesses, transactions, demands)
+          : registerVersions(accesses, transactions, { initial, ...demands }),
+  );
+  const versions = findings.flatMap((finding) => finding.versions ?? []);
+  const lost = demands.hasSnapshots ? lostUpdates(versions) : [];
+  const anomalies = [...findings.flatMap((finding) => finding.anomalies), ...lost];
+  const whole: Part = { transactions, versions, originals: [...transactions.keys()] };
+  const took = transactions.flatMap(({ outcome }, index) => (outcome === "failed" ? [] : [index]));
+  if (anomalies.length > 0) return { kind: "violated", anomalies, conflicts: [] };
+
+  const part = restrict(whole, took);
+  const ordering = orderTransactions(part, demands, (steps) => steps < maxSteps && keepGoing());
+  switch (ordering.kind) {
+    case "cut":
+      return { kind: "unknown", doubts: [], limit: ordering.steps < maxSteps ? "time" : "steps" };
+    case "impossible": {
+      const groups = ordering.groups.slice(0, MOST_CONFLICTS);
+      return {
+        kind: "violated",
+        anomalies,
+        conflicts: groups.map((group) => conflictOf(part, group, demands, keepGoing)),
+      };
+    }
+    case "ordered": {
+      const doubts = findings.flatMap(({ doubt }) => doubt ?? []);
+      if (doubts.length > 0) return { kind: "unknown", doubts, limit: null };
+      return { kind: "satisfied", order: ordering.order.map((index) => part.originals[index]!) };
+    }
+  }
+}
+
+function mixed(key: Value, writes: readonly { readonly transaction: number }[]): KeyFindings {
+  const writers = [...new Set(writes.map(({ transaction }) => transaction))];
+  return { anomalies: [], doubt: { kind: "mixed-writes", key, value: null, transactions: writers } };
+}
+
+/** The least part of a group that no order explains, and why. */
+function conflictOf(
+  whole: Part,
+  group: readonly number[],
+  demands: Demands,
+  keepGoing: () => boolean,
+): Conflict {
+  const part = restrict(whole, withSources(group, whole.versions));
+  const isImpossible = (members: readonly number[]): boolean =>
+    orderTransactions(restrict(part, members), demands, (steps) => steps < STEPS_TO_SHRINK && keepGoing())
+      .kind === "impossible";
+  const all = [...part.transactions.keys()];
+  const members = leastOf(all, isImpossible);
+  // A limit can have kept it from being the one that is meant.
+  const least = restrict(part, isImpossible(members) ? members : all);
+  const links = least.transactions.length > MOST_EXPLAINED ? [] : (explainOrder(least, demands) ?? []);
+  const original = (link: Link): Link => ({
+    ...link,
+    from: least.originals[link.from]!,
+    to: least.originals[link.to]!,
+    ...(link.witness !== undefined && { witness: least.originals[link.witness]! }),
+    ...(link.because && { because: link.because.map(original) }),
+  });
+  return { transactions: least.originals, cycle: links.map(original) };
+}
+
+/** The transactions, and those that wrote what they read. */
+function withSources(group: readonly number[], versions: readonly Versions[]): number[] {
+  const members = new Set(group);
+  const sources = versions.flatMap(({ reads }) =>
+    reads.filter(({ transaction }) => members.has(transaction)).flatMap((read) => read.sources),
+  );
+  return [...new Set([...group, ...sources.filter((source) => source >= 0)])];
+}

@@ -1,0 +1,205 @@
+import type { Value } from "../value.ts";
+import { type Moments, momentsOf } from "./events.ts";
+import type { Demands } from "./isolation-level.ts";
+import type { Part } from "./restrict.ts";
+import { INITIAL, type Read } from "./versions.ts";
+
+/** Why one transaction comes before another one. */
+export interface Link {
+  readonly from: number;
+  readonly to: number;
+  readonly kind: /** `to` read what `from` wrote. */
+    | "read"
+    /** `to` wrote the key after `from` did. */
+    | "replaced"
+    /** `from` read the key as it was before `to` wrote it. */
+    | "missed"
+    /** `from` had returned when `to` was called. */
+    | "time"
+    /** Both wrote the key, so one of them saw what the other had written. */
+    | "apart";
+  /** `null` where time alone decides. */
+  readonly key: Value;
+  /** What was read, if something was. */
+  readonly value: Value;
+  /** If it does not follow from the two alone: of "missed", who wrote what was read, which `because` leads from there to `to`;
+   *  of "replaced", who read what `to` wrote, to which `because` leads from `from`. */
+  readonly witness?: number;
+  /** From what it follows that the writes of the key came in this order. */
+  readonly because?: readonly Link[];
+}
+
+/** A cycle of few transactions, each of which comes before the next, and the last before the first. `undefined` if none
+ *  is found, since each order of some writes has one of its own. Cost grows with the cube of the part. */
+export function explainOrder(part: Part, demands: Demands): readonly Link[] | undefined {
+  const links = new Links(momentsOf(part.transactions.length, demands.isSplit));
+  addKnown(links, part, demands);
+  for (;;) {
+    const cycle = links.shortestCycle();
+    if (cycle !== undefined || !demands.hasSnapshots) return cycle;
+    if (!addMissed(links, part) && !addReplaced(links, part) && !(demands.isSplit && addApart(links, part)))
+      return undefined;
+  }
+}
+
+/** What is known of each two transactions by themselves. */
+function addKnown(
+  links: Links,
+  { transactions, versions }: Part,
+  { hasSnapshots, keepsTime }: Demands,
+): void {
+  for (const { key, chain, loose, reads } of versions) {
+    for (const { transaction, sources, value } of reads)
+      if (sources.length === 1 && sources[0] !== INITIAL)
+        links.follows({ from: sources[0]!, to: transaction, kind: "read", key, value });
+    const known = (from: number, to: number): void =>
+      links.follows({ from, to, kind: "replaced", key, value: null });
+    for (const [at, writer] of chain.entries()) {
+      for (const later of chain.slice(at + 1)) known(writer, later);
+      for (const later of loose) known(writer, later);
+    }
+    if (!hasSnapshots) continue;
+    for (const { transaction, sources, after, value } of reads) {
+      if (sources.length > 1) continue;
+      const later = chain.length > 0 || sources[0] === INITIAL ? [...chain.slice(after), ...loose] : [];
+      for (const writer of later) links.misses({ from: transaction, to: writer, kind: "missed", key, value });
+    }
+  }
+  if (!keepsTime) return;
+  for (const [from, { returned }] of transactions.entries())
+    for (const [to, { invoked }] of transactions.entries())
+      if (returned < invoked) links.follows({ from, to, kind: "time", key: null, value: null });
+}
+
+/** Reads of registers whose writer is known. */
+function* readsOfRegisters({
+  versions,
+}: Part): Iterable<{ key: Value; read: Read; loose: readonly number[] }> {
+  for (const { key, chain, loose, reads } of versions)
+    for (const read of reads)
+      if (chain.length === 0 && read.sources.length === 1 && read.sources[0] !== INITIAL)
+        yield { key, read, loose };
+}
+
+/** Who wrote a key after what was read had been written also wrote after the read. Each of these functions answers
+ *  whether there was anything new. */
+function addMissed(links: Links, part: Part): boolean {
+  const { change } = links.moments;
+  const found: Link[] = [];
+  for (const { key, read, loose } of readsOfRegisters(part)) {
+    const { transaction: from, value } = read;
+    const witness = read.sources[0]!;
+    for (const to of loose) {
+      const because = to === witness || to === from ? undefined : links.way(change(witness), change(to));
+      if (because !== undefined) found.push({ from, to, kind: "missed", key, value, witness, because });
+    }
+  }
+  return links.addAll(found, (link) => links.misses(link));
+}
+
+/** Who wrote a key before a read had also written before what was read was written. */
+function addReplaced(links: Links, part: Part): boolean {
+  const { see, change } = links.moments;
+  const found: Link[] = [];
+  for (const { key, read, loose } of readsOfRegisters(part)) {
+    const { transaction: witness, value } = read;
+    const to = read.sources[0]!;
+    for (const from of loose) {
+      const because = from === to || from === witness ? undefined : links.way(change(from), see(witness));
+      if (because !== undefined) found.push({ from, to, kind: "replaced", key, value, witness, because });
+    }
+  }
+  return links.addFirst(found, (link) => links.replaces(link));
+}
+
+/** Of two transactions that wrote the same key, one began after the other had committed. */
+function addApart(links: Links, { versions }: Part): boolean {
+  const { see, change } = links.moments;
+  const found: Link[] = [];
+  for (const { key, loose } of versions) {
+    for (const from of loose) {
+      for (const to of loose) {
+        const because = from === to ? undefined : links.way(see(from), change(to));
+        if (because !== undefined) found.push({ from, to, kind: "apart", key, value: null, because });
+      }
+    }
+  }
+  return links.addFirst(found, (link) => links.follows(link));
+}
+
+class Links {
+  readonly moments: Moments;
+  #count = 0;
+  readonly #next: Map<number, Link | undefined>[];
+
+  constructor(moments: Moments) {
+    this.moments = moments;
+    this.#next = Array.from({ length: moments.events }, () => new Map());
+    if (moments.isSplit)
+      for (let index = 0; 2 * index < moments.events; index++)
+        this.#next[moments.see(index)]!.set(moments.change(index), undefined);
+  }
+
+  follows(link: Link): void {
+    this.#add(this.moments.change(link.from), this.moments.see(link.to), link);
+  }
+
+  misses(link: Link): void {
+    this.#add(this.moments.see(link.from), this.moments.change(link.to), link);
+  }
+
+  replaces(link: Link): void {
+    this.#add(this.moments.change(link.from), this.moments.change(link.to), link);
+  }
+
+  #add(from: number, to: number, link: Link): void {
+    if (from === to || this.#next[from]!.has(to)) return;
+    this.#next[from]!.set(to, link);
+    this.#count++;
+  }
+
+  /** Whether any of the links says what was not known. */
+  addAll(links: readonly Link[], add: (link: Link) => void): boolean {
+    const before = this.#count;
+    for (const link of links) add(link);
+    return this.#count > before;
+  }
+
+  /** Adds the first link that says what was not known; others may then follow in a simpler way. */
+  addFirst(links: readonly Link[], add: (link: Link) => void): boolean {
+    return links.some((link) => this.addAll([link], add));
+  }
+
+  shortestCycle(): readonly Link[] | undefined {
+    let shortest: readonly Link[] | undefined;
+    for (const event of this.#next.keys()) {
+      const cycle = this.way(event, event);
+      if (cycle !== undefined && (shortest === undefined || cycle.length < shortest.length)) shortest = cycle;
+    }
+    return shortest;
+  }
+
+  /** The shortest way from one event to another one. */
+  way(from: number, to: number): readonly Link[] | undefined {
+    const cameFrom = new Map<number, number>();
+    const reached = [from];
+    for (const event of reached) {
+      for (const next of this.#next[event]!.keys()) {
+        if (cameFrom.has(next)) continue;
+        cameFrom.set(next, event);
+        reached.push(next);
+      }
+      if (cameFrom.has(to)) break;
+    }
+    if (!cameFrom.has(to)) return undefined;
+    const links: Link[] = [];
+    let event = to;
+    do {
+      const before = cameFrom.get(event)!;
+      const link = this.#next[before]!.get(event);
+      if (link !== undefined) links.push(link);
+      event = before;
+    } while (event !== from);
+    return links.reverse();
+  }
+}

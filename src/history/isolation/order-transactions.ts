@@ -1,0 +1,139 @@
+import { type Moments, momentsOf, precedenceOf } from "./events.ts";
+import type { Demands } from "./isolation-level.ts";
+import { OrderSearch } from "./order-search.ts";
+import { componentsOf, type Precedence, sorted } from "./precedence.ts";
+import { Requirements } from "./requirements.ts";
+import type { Part } from "./restrict.ts";
+import type { Transaction } from "./transaction.ts";
+
+/** Whether some order of the transactions explains what all of them read. */
+export type Ordering =
+  | {
+      readonly kind: "ordered";
+      /** All transactions, in the order in which their writes are seen. */
+      readonly order: readonly number[];
+      readonly steps: number;
+    }
+  /** Each of the groups cannot be put in order. */
+  | { readonly kind: "impossible"; readonly groups: readonly (readonly number[])[]; readonly steps: number }
+  | { readonly kind: "cut"; readonly steps: number };
+
+/** Puts transactions in an order; `keepGoing` is asked after each step of a search, and told how many there were. */
+export function orderTransactions(
+  part: Part,
+  demands: Demands,
+  keepGoing: (steps: number) => boolean,
+): Ordering {
+  const moments = momentsOf(part.transactions.length, demands.isSplit);
+  const graph = precedenceOf(part, moments, demands);
+  const byTime = sorted(graph, inTime(part.transactions, moments));
+  if (byTime === undefined) return { kind: "impossible", groups: cyclesIn(graph, moments), steps: 0 };
+  // Most systems keep time even where they need not, and then there is little to search for.
+  const steps = STEPS_IN_TIME * part.transactions.length;
+  const inTimeToo = { ...demands, keepsTime: true };
+  const timed = demands.keepsTime ? undefined : precedenceOf(part, moments, inTimeToo);
+  const timedOrder = timed && sorted(timed, byTime);
+  if (timed !== undefined && timedOrder !== undefined) {
+    const ordering = searchOrder(
+      part,
+      inTimeToo,
+      moments,
+      new OrderSearch(timed, timedOrder),
+      (taken) => taken < steps && keepGoing(taken),
+    );
+    if (ordering.kind === "ordered") return ordering;
+  }
+  return searchOrder(part, demands, moments, new OrderSearch(graph, byTime), keepGoing);
+}
+
+/** How many steps for each transaction the search for an order that keeps time may take, where none has to. */
+const STEPS_IN_TIME = 4;
+
+function searchOrder(
+  { transactions, versions }: Part,
+  demands: Demands,
+  moments: Moments,
+  search: OrderSearch,
+  keepGoing: (steps: number) => boolean,
+): Ordering {
+  const requirements = new Requirements(transactions.length, versions, moments, demands);
+  for (;;) {
+    const answer = search.solve(() => keepGoing(search.steps));
+    const { steps } = search;
+    if (answer === undefined) return { kind: "cut", steps };
+    if (!answer) return { kind: "impossible", groups: [transactionsIn(search.obstacles, moments)], steps };
+    const clauses = requirements.unmet(search);
+    if (clauses.length === 0)
+      return { kind: "ordered", order: orderOf(search, moments, transactions), steps };
+    for (const clause of clauses) search.add(clause);
+    search.steps++;
+    if (!keepGoing(search.steps)) return { kind: "cut", steps: search.steps };
+  }
+}
+
+/** Events by when transactions returned, each transaction as if it were alone. Pending ones come when somebody has seen
+ *  them, or last. */
+function* inTime(transactions: readonly Transaction[], moments: Moments): Iterable<number> {
+  const committed = [...transactions.keys()].filter((index) => transactions[index]!.returned < Infinity);
+  for (const index of committed.sort((a, b) => transactions[a]!.returned - transactions[b]!.returned)) {
+    yield moments.see(index);
+    yield moments.change(index);
+  }
+}
+
+function orderOf({ order }: OrderSearch, moments: Moments, transactions: readonly Transaction[]): number[] {
+  const placeOf = (transaction: number): number => order.rank[moments.change(transaction)]!;
+  return [...transactions.keys()].sort((a, b) => placeOf(a) - placeOf(b));
+}
+
+function transactionsIn(events: Iterable<number>, moments: Moments): number[] {
+  const transactions = new Set<number>();
+  for (const event of events) {
+    const transaction = moments.transactionOf(event);
+    if (transaction !== undefined) transactions.add(transaction);
+  }
+  return [...transactions];
+}
+
+/** For each strong component, the transactions of a short cycle; the shortest ones first. */
+function cyclesIn(graph: Precedence, moments: Moments): number[][] {
+  return componentsOf(graph)
+    .map((component) => transactionsIn(shortCycle(graph, component, moments), moments))
+    .sort((a, b) => a.length - b.length);
+}
+
+/** How many edges are followed in looking for a shorter cycle. */
+const MOST_EDGES = 1_000_000;
+
+/** Of the cycles in a strong component one with few transactions: the fewest, if the component is not large. */
+function shortCycle(graph: Precedence, component: readonly number[], moments: Moments): readonly number[] {
+  const members = new Set(component);
+  let best: readonly number[] = component;
+  let edges = 0;
+  for (const start of component) {
+    if (moments.transactionOf(start) === undefined) continue;
+    if (edges > MOST_EDGES) break;
+    const cameFrom = new Map<number, number>();
+    // Events of transactions cost a step, those between them none.
+    let current = [start];
+    for (let length = 1; current.length > 0 && length < best.length && !cameFrom.has(start); length++) {
+      const next: number[] = [];
+      for (const event of current) {
+        for (let at = graph.successorsAt[event]!; at < graph.successorsAt[event + 1]!; at++) {
+          const successor = graph.successors[at]!;
+          edges++;
+          if (!members.has(successor) || cameFrom.has(successor)) continue;
+          cameFrom.set(successor, event);
+          (moments.transactionOf(successor) === undefined ? current : next).push(successor);
+        }
+      }
+      current = next;
+    }
+    if (!cameFrom.has(start)) continue;
+    const cycle = [start];
+    for (let event = cameFrom.get(start)!; event !== start; event = cameFrom.get(event)!) cycle.push(event);
+    const length = (events: readonly number[]): number => transactionsIn(events, moments).length;
+    if (best === component || length(cycle) < length(best)) best = cycle;
+  }
+  return best;
+}

@@ -1,0 +1,103 @@
+import { isSame, type Value } from "../value.ts";
+import type { Access, Accesses } from "./accesses.ts";
+import { identityOf, type Transaction } from "./transaction.ts";
+import { type Anomaly, INITIAL, type KeyFindings, type Read } from "./versions.ts";
+
+export interface ReadingOptions {
+  /** What a key that nobody wrote reads as. */
+  readonly initial: Value;
+  /** Whether a transaction reads the same twice as long as it does not write. */
+  readonly hasSnapshots: boolean;
+}
+
+/** The versions of a key that each write replaces. Who wrote a value is known by the value; in which order, is not. */
+export function registerVersions(
+  accesses: Accesses,
+  transactions: readonly Transaction[],
+  { initial, hasSnapshots }: ReadingOptions,
+): KeyFindings {
+  const { key, writes } = accesses;
+  const anomalies: Anomaly[] = [];
+  const reads: Read[] = [];
+  const writersOf = writersByValue(accesses, transactions, initial);
+  const loose = writes.flatMap(({ transaction, isOverwritten }) =>
+    isOverwritten || transactions[transaction]!.outcome === "failed" ? [] : [transaction],
+  );
+
+  let previous: Access | undefined;
+  for (const read of accesses.reads) {
+    const { transaction, value, own, writesBefore } = read;
+    const expected = own > 0 ? writes[writesBefore - 1]!.value : undefined;
+    if (expected !== undefined) {
+      if (!isSame(value, expected))
+        anomalies.push({
+          kind: "unseen-own-write",
+          transactions: [transaction],
+          key,
+          value,
+          other: expected,
+        });
+      continue;
+    }
+    const isAgain = previous?.transaction === transaction;
+    const before = previous?.value ?? null;
+    previous = read;
+    if (isAgain && isSame(value, before)) continue;
+    if (isAgain && hasSnapshots) {
+      anomalies.push({ kind: "unrepeatable-read", transactions: [transaction], key, value, other: before });
+      continue;
+    }
+    const writers = writersOf.get(identityOf(value)) ?? nobody;
+    const isInitial = isSame(value, initial);
+    const sources = isInitial && writers === nobody ? AT_FIRST : withoutReader(writers.final, transaction);
+    if (sources.length > 0) reads.push({ transaction, sources, after: 0, value });
+    else anomalies.push(unwritten(transaction, value, writers));
+  }
+  return { anomalies, versions: { key, chain: [], loose, reads } };
+
+  function unwritten(transaction: number, value: Value, { intermediate, failed }: Writers): Anomaly {
+    const other = intermediate.find((writer) => writer !== transaction);
+    if (other !== undefined)
+      return { kind: "intermediate-read", transactions: [transaction, other], key, value, other: value };
+    if (failed.length > 0)
+      return { kind: "aborted-read", transactions: [transaction, failed[0]!], key, value, other: value };
+    return { kind: "garbage-read", transactions: [transaction], key, value, other: value };
+  }
+}
+
+/** Who wrote a value: as the last one of a transaction that can have committed, as another one, or in vain. */
+interface Writers {
+  readonly final: number[];
+  readonly intermediate: number[];
+  readonly failed: number[];
+}
+
+const AT_FIRST: readonly number[] = [INITIAL];
+/** Above this many, all who read a value share one list of its writers, the reader included. */
+const MOST_COPIED = 8;
+
+function withoutReader(writers: readonly number[], reader: number): readonly number[] {
+  return writers.length > MOST_COPIED ? writers : writers.filter((writer) => writer !== reader);
+}
+
+const nobody: Writers = { final: [], intermediate: [], failed: [] };
+
+function writersByValue(
+  { writes }: Accesses,
+  transactions: readonly Transaction[],
+  initial: Value,
+): ReadonlyMap<string | number, Writers> {
+  const byValue = new Map<string | number, Writers>();
+  for (const { transaction, value, isOverwritten } of writes) {
+    const identity = identityOf(value);
+    let writers = byValue.get(identity);
+    if (writers === undefined) {
+      writers = { final: [], intermediate: [], failed: [] };
+      byValue.set(identity, writers);
+    }
+    if (transactions[transaction]!.outcome === "failed") writers.failed.push(transaction);
+    else (isOverwritten ? writers.intermediate : writers.final).push(transaction);
+  }
+  byValue.get(identityOf(initial))?.final.push(INITIAL);
+  return byValue;
+}

@@ -1,0 +1,130 @@
+import type { Moments } from "./events.ts";
+import type { Demands } from "./isolation-level.ts";
+import type { Clause, Literal, OrderSearch } from "./order-search.ts";
+import { INITIAL, type Read, type Versions } from "./versions.ts";
+
+const MOST_LISTED = 8;
+
+/** What transactions saw and wrote, held against a whole order of them. What the order does not explain becomes clauses
+ *  that every right order satisfies; so only those are made that the search needs. */
+export class Requirements {
+  readonly #versions: readonly Versions[];
+  readonly #moments: Moments;
+  readonly #demands: Demands;
+  /** By transaction, what it read and which keys it wrote: pairs of a key and, for reads, the read. */
+  readonly #reads: (readonly [key: number, read: Read])[][];
+  readonly #writes: number[][];
+  /** Which of its sources a read has, one choice for each. */
+  readonly #choices = new Map<Read, ReadonlyMap<number, Literal>>();
+  readonly #sets = new Map<readonly number[], ReadonlySet<number>>();
+
+  constructor(transactions: number, versions: readonly Versions[], moments: Moments, demands: Demands) {
+    this.#versions = versions;
+    this.#moments = moments;
+    this.#demands = demands;
+    this.#reads = Array.from({ length: transactions }, () => []);
+    this.#writes = Array.from({ length: transactions }, () => []);
+    for (const [key, { chain, loose, reads }] of versions.entries()) {
+      for (const read of reads) this.#reads[read.transaction]!.push([key, read]);
+      for (const writer of chain) this.#writes[writer]!.push(key);
+      for (const writer of loose) this.#writes[writer]!.push(key);
+    }
+  }
+
+  /** What the order of the search does not satisfy; nothing if it explains everything. */
+  unmet(search: OrderSearch): Clause[] {
+    const { hasSnapshots } = this.#demands;
+    const { rank } = search.order;
+    const events = new Int32Array(rank.length);
+    for (let event = 0; event < rank.length; event++) events[rank[event]!] = event;
+    const writers = new Int32Array(this.#versions.length).fill(INITIAL);
+    const clauses: Clause[] = [];
+    for (const event of events) {
+      const transaction = this.#moments.transactionOf(event);
+      if (transaction === undefined) continue;
+      if (event === this.#moments.see(transaction)) {
+        for (const [key, read] of this.#reads[transaction]!) {
+          if (!hasSnapshots) this.#requireSource(search, read, clauses);
+          else if (!this.#has(read.sources, writers[key]!))
+            this.#requireRead(search, read, writers[key]!, clauses);
+        }
+      }
+      if (event !== this.#moments.change(transaction)) continue;
+      for (const key of this.#writes[transaction]!) {
+        const before = writers[key]!;
+        writers[key] = transaction;
+        if (this.#moments.isSplit && before !== INITIAL)
+          this.#requireApart(search, before, transaction, clauses);
+      }
+    }
+    return clauses;
+  }
+
+  #has(sources: readonly number[], writer: number): boolean {
+    if (sources.length <= MOST_LISTED) return sources.includes(writer);
+    const set = this.#sets.get(sources) ?? new Set(sources);
+    this.#sets.set(sources, set);
+    return set.has(writer);
+  }
+
+  /** Somebody who wrote what was read came before. */
+  #requireSource(search: OrderSearch, { transaction, sources }: Read, clauses: Clause[]): void {
+    const { rank } = search.order;
+    const came = (source: number): boolean => source === INITIAL || rank[source]! < rank[transaction]!;
+    if (sources.some(came)) return;
+    const others = sources.filter((source) => source !== transaction);
+    clauses.push(others.map((source) => search.before(source, transaction)));
+  }
+
+  /** Nobody wrote between who wrote what was read and the read: neither did `intruder`. */
+  #requireRead(search: OrderSearch, read: Read, intruder: number, clauses: Clause[]): void {
+    const { transaction, sources } = read;
+    if (sources.length === 1) {
+      clauses.push(this.#outOfTheWay(search, transaction, sources[0]!, intruder));
+      return;
+    }
+    const choices = this.#choices.get(read);
+    if (choices === undefined) {
+      this.#choose(search, read, clauses);
+      return;
+    }
+    for (const [source, choice] of choices)
+      if (search.isTrue(choice))
+        clauses.push([choice ^ 1, ...this.#outOfTheWay(search, transaction, source, intruder)]);
+  }
+
+  /** `intruder` wrote before `source` did, or after `reader` read what that had written. */
+  #outOfTheWay(search: OrderSearch, reader: number, source: number, intruder: number): Clause {
+    const { see, change } = this.#moments;
+    if (intruder === INITIAL) return [search.before(change(source), see(reader))];
+    const after = search.before(see(reader), change(intruder));
+    return source === INITIAL ? [after] : [search.before(change(intruder), change(source)), after];
+  }
+
+  /** One of those who wrote the value wrote what was read; those that stand nearest before the reader come first. */
+  #choose(search: OrderSearch, read: Read, clauses: Clause[]): void {
+    const { see, change } = this.#moments;
+    const { rank } = search.order;
+    const reader = see(read.transaction);
+    const distance = (source: number): number => {
+      const lead = rank[reader]! - (source === INITIAL ? -1 : rank[change(source)]!);
+      return lead > 0 ? lead : rank.length - lead;
+    };
+    const sources = read.sources
+      .filter((source) => source !== read.transaction)
+      .sort((a, b) => distance(a) - distance(b));
+    const choices = new Map(sources.map((source) => [source, search.choice()]));
+    this.#choices.set(read, choices);
+    clauses.push([...choices.values()]);
+    for (const [source, choice] of choices)
+      if (source !== INITIAL) clauses.push([choice ^ 1, search.before(change(source), reader)]);
+  }
+
+  /** Of two transactions that wrote the same key, one saw what the other had written. */
+  #requireApart(search: OrderSearch, first: number, second: number, clauses: Clause[]): void {
+    const { see, change } = this.#moments;
+    const { rank } = search.order;
+    if (rank[change(first)]! < rank[see(second)]!) return;
+    clauses.push([search.before(change(first), see(second)), search.before(change(second), see(first))]);
+  }
+}

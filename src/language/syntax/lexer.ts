@@ -1,0 +1,207 @@
+import type { Span } from "./ast.ts";
+import type { Report } from "./errors.ts";
+import { changingSigns, foreignQuotes, foreignSigns } from "./foreign-signs.ts";
+import { signs, type Token, words } from "./tokens.ts";
+
+/** What a text is made of. */
+export interface Lexed {
+  /** The last one is a `stop`. */
+  readonly tokens: readonly Token[];
+  /** Lines with something that means nothing here: what else is wrong with them mostly follows from that. */
+  readonly damaged: ReadonlySet<number>;
+}
+
+/** Takes a program apart, in time linear in its length. What is not of the language is reported, and stands for what it seems
+ *  to mean, if anything. */
+export function tokenize(source: string, report: Report): Lexed {
+  return new Lexer(source, report).run();
+}
+
+const escaped = (text: string): string => text.replace(/[^\w\s]/g, "\\$&");
+const everySign = [...signs, "…", ...foreignSigns.keys(), ...changingSigns].sort(
+  (a, b) => b.length - a.length,
+);
+
+const blanks = /\s+/y;
+const sign = new RegExp(everySign.map(escaped).join("|"), "y");
+const number = /[0-9]+/y;
+const name = /[A-Za-z_][A-Za-z0-9_]*/y;
+/** A name that may have other letters than names have. */
+const anyName = /[\p{L}\p{M}\p{N}_]+/uy;
+
+class Lexer {
+  readonly #source: string;
+  readonly #report: Report;
+  readonly #tokens: Token[] = [];
+  readonly #damaged = new Set<number>();
+  readonly #foreignNames = new Set<string>();
+  /** Quotes of other languages that nothing closes, and the line that was searched for it last. */
+  readonly #unclosed = new Map<string, number>();
+  #at = 0;
+  #line = 1;
+  #lineStart = 0;
+  /** Characters that mean nothing, up to here. */
+  #strange: Span | undefined;
+
+  constructor(source: string, report: Report) {
+    this.#source = source;
+    this.#report = report;
+  }
+
+  run(): Lexed {
+    while (this.#at < this.#source.length) {
+      const strange = this.#strange;
+      this.#strange = undefined;
+      const isKnown =
+        this.#readBlank() ||
+        this.#readComment() ||
+        this.#readString() ||
+        this.#readWord(name) ||
+        this.#readWord(number) ||
+        this.#readSign();
+      if (!isKnown) {
+        this.#strange = { ...(strange ?? this.#here(1)), end: this.#at + 1 };
+        this.#at++;
+      } else if (strange !== undefined) this.#reportStrange(strange);
+    }
+    if (this.#strange !== undefined) this.#reportStrange(this.#strange);
+    this.#tokens.push({ kind: "stop", text: "", span: this.#here(0) });
+    return { tokens: this.#tokens, damaged: this.#damaged };
+  }
+
+  #reportStrange(at: Span): void {
+    this.#damaged.add(at.line);
+    this.#report(
+      at,
+      "these characters mean nothing here",
+      "take them out, or put them in quotes or a comment",
+    );
+  }
+
+  #here(length: number): Span {
+    const start = this.#at;
+    return { start, end: start + length, line: this.#line, column: start - this.#lineStart + 1 };
+  }
+
+  /** What `pattern` matches right here. */
+  #match(pattern: RegExp): string | undefined {
+    pattern.lastIndex = this.#at;
+    return pattern.exec(this.#source)?.[0];
+  }
+
+  /** Goes on to `end`, counting lines. */
+  #pass(end: number): true {
+    const source = this.#source;
+    for (let at = this.#at; at < end; at++) {
+      const code = source.charCodeAt(at);
+      if (code !== LINE_FEED && (code !== CARRIAGE_RETURN || source.charCodeAt(at + 1) === LINE_FEED))
+        continue;
+      this.#line++;
+      this.#lineStart = at + 1;
+    }
+    this.#at = end;
+    return true;
+  }
+
+  #push(kind: string, length: number, text = this.#source.slice(this.#at, this.#at + length)): true {
+    this.#tokens.push({ kind, text, span: this.#here(length) });
+    this.#at += length;
+    return true;
+  }
+
+  #readBlank(): boolean {
+    const found = this.#match(blanks);
+    return found !== undefined && this.#pass(this.#at + found.length);
+  }
+
+  #readComment(): boolean {
+    const source = this.#source;
+    if (source.startsWith("//", this.#at)) return this.#pass(this.#endOfLine());
+    if (source[this.#at] === "#") return this.#readForeignComment();
+    if (!source.startsWith("/*", this.#at)) return false;
+    const end = source.indexOf("*/", this.#at + 2);
+    if (end < 0) this.#report(this.#here(2), "this comment never ends", "close it with `*/`");
+    return this.#pass(end < 0 ? source.length : end + 2);
+  }
+
+  #readForeignComment(): true {
+    const before = this.#tokens.at(-1);
+    if (before?.span.line === this.#line && ![";", "{", "}"].includes(before.kind))
+      this.#damaged.add(this.#line);
+    const hint = "a comment begins with `//`, and not equal is `!=`";
+    this.#report(this.#here(1), "`#` means nothing here", hint);
+    return this.#pass(this.#endOfLine());
+  }
+
+  #endOfLine(): number {
+    let end = this.#at;
+    while (end < this.#source.length && !isLineBreak(this.#source.charCodeAt(end))) end++;
+    return end;
+  }
+
+  #readString(): boolean {
+    const source = this.#source;
+    const quote = source[this.#at]!;
+    const closing = quote === '"' ? quote : foreignQuotes.get(quote);
+    if (closing === undefined || this.#unclosed.get(quote) === this.#line) return false;
+    let end = this.#at + 1;
+    while (end < source.length && !isLineBreak(source.charCodeAt(end)) && !closing.includes(source[end]!)) {
+      end += source[end] === "\\" && !isLineBreak(source.charCodeAt(end + 1)) ? 2 : 1;
+    }
+    const isClosed = end < source.length && closing.includes(source[end]!);
+    const inner = source.slice(this.#at + 1, end);
+    const length = Math.min(end + (isClosed ? 1 : 0), source.length) - this.#at;
+    if (quote !== '"') {
+      // An apostrophe by itself is no quote.
+      if (!isClosed) this.#unclosed.set(quote, this.#line);
+      if (!isClosed) return false;
+      const hint = `write \`"${shortened(inner)}"\``;
+      this.#report(this.#here(length), 'a string stands between straight double quotes, `"`', hint);
+    } else if (!isClosed) {
+      this.#damaged.add(this.#line);
+      this.#report(this.#here(length), "this string does not end on its line", 'close it with `"`');
+    }
+    return this.#push("string", length, `"${inner}"`);
+  }
+
+  #readWord(pattern: RegExp): boolean {
+    const text = this.#match(pattern) ?? "";
+    if (this.#source.charCodeAt(this.#at + text.length) > LAST_ASCII) {
+      const foreign = this.#match(anyName) ?? "";
+      if (foreign.length > text.length) return this.#readForeignName(foreign);
+    }
+    if (text === "") return false;
+    return this.#push(pattern === number ? "number" : words.has(text) ? text : "name", text.length, text);
+  }
+
+  /** A name with other letters than names have is told once, and is a name. */
+  #readForeignName(text: string): boolean {
+    if (!this.#foreignNames.has(text)) {
+      const hint = "names are ASCII letters, digits and `_`";
+      this.#report(this.#here(text.length), "this name has other letters than names may", hint);
+    }
+    this.#foreignNames.add(text);
+    return this.#push("name", text.length, text);
+  }
+
+  #readSign(): boolean {
+    const text = this.#match(sign);
+    if (text === undefined) return false;
+    const meant = foreignSigns.get(text);
+    if (meant !== undefined) {
+      this.#report(this.#here(text.length), `\`${text}\` is no operator`, `write \`${meant}\``);
+    }
+    return this.#push(text === "…" ? "..." : (meant ?? text), text.length);
+  }
+}
+
+const LINE_FEED = 10;
+const CARRIAGE_RETURN = 13;
+const LAST_ASCII = 127;
+
+const isLineBreak = (code: number): boolean => code === LINE_FEED || code === CARRIAGE_RETURN;
+
+/** So much of a text as a hint can show. */
+export function shortened(text: string): string {
+  return text.length <= 40 ? text : `${text.slice(0, 39)}…`;
+}

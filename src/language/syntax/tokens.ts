@@ -1,0 +1,51 @@
+import type { Span } from "./ast.ts";
+
+/** One word, sign or value of a program. */
+export interface Token {
+  /** A word or sign of the language is its own kind. `stop` is what ends a text: of a declaration, the beginning of the next. */
+  readonly kind: string;
+  /** As it is written. */
+  readonly text: string;
+  readonly span: Span;
+}
+
+/** The words that no name can be. Those of theorems (`given`, `each`, …) are ordinary names elsewhere. */
+export const words: ReadonlySet<string> = new Set([
+  ...[
+    "ADO",
+    "DApp",
+    "enum",
+    "record",
+    "const",
+    "shared",
+    "method",
+    "var",
+    "proc",
+    "theorem",
+    "counterexample",
+  ],
+  ...["if", "else", "while", "for", "in", "break", "continue", "return", "this", "true", "false", "None"],
+  ...["Some", "FAIL", "me", "request", "any", "option", "forall", "exists"],
+]);
+
+/** The signs of the language. */
+export const signs: readonly string[] = [
+  ...["{", "}", "(", ")", "[", "]", ";", ",", ":=", ":", "...", "..", "."],
+  ...["==>", "==", "!=", "<=", ">=", "<", ">", "=", "||", "&&", "|", "!!", "!", "?", "+", "-", "*", "/", "%"],
+];
+
+/** The words that begin a declaration. */
+export const declarationWords = ["ADO", "DApp", "enum", "record", "const", "theorem", "counterexample"];
+
+/** A kind of token as messages name it. */
+export function labelOf(kind: string): string {
+  return { name: "a name", number: "a number", string: "a string" }[kind] ?? `\`${kind}\``;
+}
+
+/** A token taken for one of another kind. */
+export function as(kind: string, { text, span }: Token): Token {
+  return { kind, text, span };
+}
+
+/** Which numbers there are, written or computed: those of which every one has a value of its own. */
+export const numberRange = `numbers go from -${Number.MAX_SAFE_INTEGER} to ${Number.MAX_SAFE_INTEGER}`;

@@ -1,0 +1,150 @@
+import { ranOut } from "./account.ts";
+import type { Kind } from "./attempts.ts";
+import type { Cells, Moves } from "./moves.ts";
+
+/** Steps that a call may hope for. Those that help come first. */
+const kinds: readonly Kind[] = ["push", "invoke", "pull", "call", "pushFails", "pullFails"];
+
+const outOfTimes = ranOut("times");
+
+/** How often something may still go wrong that is counted. */
+export interface Budget {
+  readonly fails: number;
+  readonly lost: number;
+}
+
+/** States that one question may look at. */
+const MAX_STATES = 2_000_000;
+/** Where times never run out, states may go on for ever; then it is soon enough to give up. */
+const MAX_STATES_WITHOUT_CLOCK = 20_000;
+
+/** A state on a way, and the one before it. */
+interface Visit {
+  readonly cells: Cells;
+  readonly budget: Budget;
+  readonly key: string;
+  readonly before: Visit | undefined;
+}
+
+/** Whether calls can still return, be it by failures that may still happen: a question about all that is reachable from a
+ *  state, answered at once for every state looked at. */
+export class Returning {
+  readonly #moves: Moves;
+  /** One object for all that are equal, and its number. */
+  readonly #parts = new Map<string, { readonly part: object; readonly number: number }>();
+  readonly #known = new WeakMap<object, { readonly part: object; readonly number: number }>();
+  /** By client, then by state: whether its call can return. */
+  readonly #answers: readonly Map<string, boolean>[];
+  /** The same question where times never run out: asked for those that cannot return in the times left. */
+  readonly #withoutClock: Returning | undefined;
+
+  constructor(moves: Moves, hasClock = true) {
+    this.#moves = moves;
+    this.#withoutClock = hasClock ? new Returning(moves, false) : undefined;
+    this.#answers = moves.clients.map(() => new Map());
+  }
+
+  /** `true`, or which call is stuck. States in which an object has no time left are not judged.
+   *  @throws RangeError if too many states would have to be looked at */
+  judge(cells: Cells, budget: Budget): true | string {
+    if (cells.objects.some(({ left }) => left === 0)) return true;
+    for (const [i, state] of cells.clients.entries()) {
+      if (state.kind !== "calling" || this.#canReturn(i, cells, budget)) continue;
+      const canLater = this.#withoutClock!.#canReturn(i, cells, budget);
+      if (canLater === false) return `c${i + 1}'s ${state.procedure} can never return from here`;
+      if (canLater === undefined)
+        return `c${i + 1}'s ${state.procedure} cannot return from here in the times left`;
+    }
+    return true;
+  }
+
+  /** `undefined` if there are too many states. The client is tried alone first: where that does it, few are looked at. */
+  #canReturn(client: number, cells: Cells, budget: Budget): boolean | undefined {
+    const start = this.#visit(cells, budget);
+    const answers = this.#answers[client]!;
+    const known = answers.get(start.key);
+    if (known !== undefined) return known;
+    const isOnlyOne = this.#moves.clients.length === 1;
+    if (isOnlyOne || this.#search(client, start, true) !== "found") this.#search(client, start, false);
+    return answers.get(start.key);
+  }
+
+  /** Looks for the end of the client's call, last in first out, and keeps what it finds out. */
+  #search(client: number, start: Visit, isAlone: boolean): "found" | "none" {
+    const answers = this.#answers[client]!;
+    const seen = new Set([start.key]);
+    const waiting = [start];
+    for (let visit = waiting.pop(); visit !== undefined; visit = waiting.pop()) {
+      if (answers.get(visit.key) === true || this.#hasReturned(client, start, visit)) {
+        for (let on: Visit | undefined = visit.before; on !== undefined; on = on.before)
+          answers.set(on.key, true);
+        return "found";
+      }
+      for (const next of this.#successors(client, visit, isAlone).reverse()) {
+        if (seen.has(next.key) || answers.get(next.key) === false) continue;
+        seen.add(next.key);
+        waiting.push(next);
+      }
+      if (this.#withoutClock === undefined && seen.size > MAX_STATES_WITHOUT_CLOCK) return "none";
+      if (seen.size > MAX_STATES) {
+        throw new RangeError(
+          `whether calls can return is not decided within ${MAX_STATES} states; give lower bounds`,
+        );
+      }
+    }
+    if (!isAlone) for (const key of seen) answers.set(key, false);
+    return "none";
+  }
+
+  #hasReturned(client: number, start: Visit, { cells }: Visit): boolean {
+    const [before, now] = [start, { cells }].map((visit) => visit.cells.clients[client]!);
+    return now!.kind !== "calling" || (before!.kind === "calling" && now!.call !== before!.call);
+  }
+
+  #successors(client: number, before: Visit, isAlone: boolean): Visit[] {
+    const { fails, lost } = before.budget;
+    return [
+      ...this.#after(client, before, isAlone, kinds, before.budget),
+      ...(fails > 0 ? this.#after(client, before, isAlone, ["fails"], { fails: fails - 1, lost }) : []),
+      ...(lost > 0 ? this.#after(client, before, isAlone, ["lost"], { fails, lost: lost - 1 }) : []),
+    ];
+  }
+
+  #after(client: number, before: Visit, isAlone: boolean, kinds: readonly Kind[], budget: Budget): Visit[] {
+    return this.#moves.of(kinds, before.cells).flatMap((move) => {
+      const [index, state] = move.client;
+      // That times run out is the bound's doing, and no failure that a call may hope for.
+      if ((isAlone && index !== client) || move.told.includes(outOfTimes)) return [];
+      // What a program comes to that goes wrong is not for this property to say.
+      const after = move.broken === undefined ? state : this.#moves.clients[index]!.crashed(state);
+      const objects = [...before.cells.objects];
+      for (const [i, object] of move.objects) objects[i] = object;
+      const clients = before.cells.clients.with(index, after);
+      return [this.#visit({ objects, clients }, budget, before)];
+    });
+  }
+
+  #visit(cells: Cells, budget: Budget, before?: Visit): Visit {
+    const hasClock = this.#withoutClock !== undefined;
+    const objects = cells.objects.map((object) => this.#entry(hasClock ? object : { ...object, left: 1 }));
+    const clients = cells.clients.map((client) => this.#entry(client));
+    const numbers = [...objects, ...clients].map(({ number }) => number);
+    return {
+      cells: { objects: objects.map(({ part }) => part), clients: clients.map(({ part }) => part) },
+      budget,
+      key: [budget.fails, budget.lost, ...numbers].join(" "),
+      before,
+    };
+  }
+
+  #entry<P extends object>(part: P): { readonly part: P; readonly number: number } {
+    let entry = this.#known.get(part);
+    if (entry === undefined) {
+      const text = JSON.stringify(part);
+      entry = this.#parts.get(text) ?? { part, number: this.#parts.size };
+      this.#parts.set(text, entry);
+      this.#known.set(part, entry);
+    }
+    return entry as { readonly part: P; readonly number: number };
+  }
+}

@@ -1,0 +1,299 @@
+import type { Method } from "../../ado/ado-r.ts";
+import { signOf, unordered } from "../../ado/client-signs.ts";
+import { type Condensed, untouched } from "../../ado/condensed.ts";
+import type { Renaming, SharedObjects } from "../../ado/shared-objects.ts";
+import type { Over } from "../../model/implementation.ts";
+import {
+  type Bound,
+  BoundsError,
+  type Model,
+  model,
+  type System,
+  system,
+  type Vocabulary,
+} from "../../model/model.ts";
+import { entry } from "../../schema/entry.ts";
+import { type IdsWithin, InternedType } from "../../schema/interned.ts";
+import { byNode, byObject, node } from "../../schema/schema.ts";
+import type { NodeType } from "../../schema/values.ts";
+import { drawObject } from "../compile/draw-object.ts";
+import type { CompiledAdo } from "../compile/flow.ts";
+import { toleratesLateAnswers } from "../compile/late-answers.ts";
+import { printObject } from "../compile/print-state.ts";
+import type { Value } from "../compile/values.ts";
+import { MOST_TIMES } from "../syntax/ast.ts";
+import { accessTo } from "./access.ts";
+import { accountOf } from "./account.ts";
+import type { Kind } from "./attempts.ts";
+import { fairActions, isOfRuns, withoutClock } from "./calls-return.ts";
+import { type Observed, type Outlook, propertiesOf } from "./claim.ts";
+import { type Client, clientsOf } from "./client.ts";
+import type { Restate } from "./client-names.ts";
+import { type CompiledTheorem, withAllSteps } from "./compile-theorem.ts";
+import { type Cells, type Move, Moves } from "./moves.ts";
+import { networkSystem, protocolBounds } from "./network-model.ts";
+import { type Budget, Returning } from "./returning.ts";
+import { actionsOf, kindsIn, product } from "./workload.ts";
+
+/** Values of a part of the state, at the most. */
+const MOST_VALUES = 2 ** 20;
+
+/** What bodies and properties hold of a state: each part is read and replaced whole. */
+interface Draft extends Observed {
+  readonly objects: { [name: string]: Condensed };
+  /** How much is spent of the budgets of faults that may happen. */
+  readonly spent?: { readonly [fault: string]: number };
+}
+
+/**
+ * The system that a theorem speaks of, at the bounds that it gives. `over` is the protocol that it runs over, if it runs over
+ * one and there is such a one; what is wrong with it is said when the system is built.
+ */
+export function theoremModel(theorem: CompiledTheorem, over?: Over): Model {
+  const { bounds, application, workloads, protocol } = theorem;
+  const fixed = (value: number, about: string): Bound => ({ default: value, min: value, max: value, about });
+  const calls = Math.max(...workloads.map(({ length }) => length));
+  const about = theorem.text;
+  const common = {
+    name: theorem.name,
+    about,
+    ...(theorem.expected === "holds" ? { theorem: about } : { expected: "violated" as const }),
+  };
+  const ours: Model["bounds"] = {
+    clients: fixed(bounds.clients, "clients"),
+    calls: fixed(calls, "calls of a client"),
+    ...(bounds.methods !== undefined && {
+      methods: fixed(bounds.methods, "methods that a client invokes from one pull to the next"),
+    }),
+  };
+  if (protocol !== undefined) {
+    const implementation = over?.kind === "implementation" ? over.implementation : undefined;
+    return model({
+      ...common,
+      bounds: { ...ours, ...(implementation && protocolBounds(protocol, implementation)) },
+      system(all) {
+        if (implementation === undefined)
+          throw new BoundsError(`${theorem.name}: ${refusal(protocol.name, over)}`);
+        const { clients: _, calls: __, methods: ___, ...given } = all;
+        return networkSystem(theorem, implementation, given);
+      },
+    });
+  }
+  const whole = withAllSteps(theorem);
+  return model({
+    ...common,
+    ...(whole !== theorem && { whole: () => theoremModel(whole) }),
+    ...(composes(theorem) && { composes: "program" }),
+    get asymmetry() {
+      const names = theorem.clientNames();
+      return typeof names === "string" ? names : undefined;
+    },
+    bounds: {
+      ...ours,
+      times: {
+        default: bounds.times ?? 1,
+        min: 1,
+        max: MOST_TIMES,
+        about: `logical times of each object of ${application.name}`,
+      },
+    },
+    system: ({ times }, budgets = {}) => systemOf(theorem, times!, budgets),
+  });
+}
+
+/** Whether the theorem holds over every protocol that refines the ADO: a promise that nothing bad happens, come answers late
+ *  or not, by a program that does not depend on what a leader says who was deposed. */
+function composes({ claim, expected, trustsPushesOnly, application }: CompiledTheorem): boolean {
+  if (expected !== "holds" || !trustsPushesOnly) return false;
+  switch (claim.kind) {
+    case "implements":
+      return true;
+    case "always":
+    case "never":
+      return toleratesLateAnswers(
+        claim.predicate.term,
+        claim.kind === "never",
+        application.procedures.values(),
+      );
+    default:
+      return false;
+  }
+}
+
+/** Why nothing can run over a protocol. */
+function refusal(protocol: string, over: Over | undefined): string {
+  return over?.kind === "refused"
+    ? `nothing runs over ${protocol}: ${over.why}`
+    : `there is no protocol called ${protocol} that programs can run over`;
+}
+
+function systemOf(
+  theorem: CompiledTheorem,
+  times: number,
+  budgets: { readonly [fault: string]: number },
+): System<unknown> {
+  const { application, bounds } = theorem;
+  const clients = clientsOf(theorem);
+  const budget = { fails: bounds.fails ?? 0, lost: bounds.lost, ...budgets };
+  const moves = new Moves(theorem, clients, budget.fails > 0);
+  const starts = product(application.objects.map(({ type }) => type.initialStates));
+  const firstObjects = starts.map((states) => states.map((state) => untouched(state as Method, times)));
+
+  const names = theorem.clientNames();
+  const restatesOf = typeof names === "string" ? undefined : names;
+  const ids = restatesOf && node(clients.length, "c");
+  const objectTypes = new Map(
+    application.objects.map(({ name, type }, i) => {
+      const restate = restatesOf?.(name);
+      return [type, objectType(type, firstObjects[0]![i]!, moves.objects, ids, restate)];
+    }),
+  );
+  const clientNames = clients.map(({ me }) => `c${me}`);
+  const clientType = (client: Client) => new Part(client.first, { print: (state) => client.print(state) });
+  // Clients that are interchangeable print alike.
+  const shared = ids && clientType(clients[0]!);
+  const clientTypes = clients.map((client) => shared ?? clientType(client));
+  const { observer } = moves;
+  const fields = {
+    objects: byObject(
+      Object.fromEntries(application.objects.map(({ name, type }) => [name, objectTypes.get(type)!])),
+    ),
+    clients: byNode(Object.fromEntries(clientNames.map((name, i) => [name, clientTypes[i]!])), ids),
+    ...(observer !== undefined && {
+      seen: new Part(observer.first, {
+        print: (seen) => observer.print(seen),
+        ...(ids && {
+          ids: {
+            of: ids,
+            rename: (seen, image) => observer.renamed(seen, nameIn(image)),
+            signOf: (seen, id) => observer.signOf(seen, id + 1),
+          },
+        }),
+      }),
+    }),
+  };
+  const objectNames = application.objects.map(({ name }) => name);
+  const { read, write } = accessTo<Draft>(objectNames, clientNames, observer !== undefined);
+  const returning = new Returning(moves);
+  // What cannot happen is not counted.
+  const left = (s: Draft, fault: keyof Budget) =>
+    budget[fault] === 0 ? 0 : budget[fault] - s.spent![fault]!;
+  const outlook: Outlook<Draft> = {
+    committed: (s, object) => s.objects[objectNames[object]!]!.committed as readonly Value[],
+    returns: (s) => returning.judge(read(s), { fails: left(s, "fails"), lost: left(s, "lost") }),
+  };
+  // Where runs go on for ever, times must not run out.
+  const hasNoClock = isOfRuns(theorem.claim);
+  const take = (s: Draft, move: Move): void => {
+    if (move.broken !== undefined) throw new Error(move.broken);
+    write(s, hasNoClock ? withoutClock(move, times) : move);
+  };
+
+  return system(fields, (words) => {
+    const { action, fault, chosen } = words as unknown as Vocabulary<Draft>;
+    const move = (find: (cells: Cells) => readonly Move[]) => ({
+      move: chosen(
+        (s) => find(read(s)),
+        ({ text }) => text(),
+      ),
+    });
+    const tells = ({ move: { told } }: { readonly move: Move }) => told;
+    const step = (...kinds: Kind[]) => ({
+      ...action(
+        move((cells) => moves.of(kinds, cells)),
+        (s, choice) => take(s, choice.move),
+      ),
+      tells,
+    });
+    const failure = (kind: Kind, budget: number) => ({
+      ...fault(
+        move((cells) => moves.of([kind], cells)),
+        (s, choice) => take(s, choice.move),
+        { budget },
+      ),
+      tells,
+    });
+    const start = {
+      start: chosen(
+        () => firstObjects,
+        (objects) =>
+          objects.map((object, i) => printObject(application.objects[i]!.type.fields, object)).join(", "),
+      ),
+    };
+    return {
+      init: action(start, (s, choice) => {
+        for (const [i, name] of objectNames.entries()) s.objects[name] = choice.start[i]!;
+      }),
+      actions: hasNoClock
+        ? fairActions(words as unknown as Vocabulary<Draft>, node(clients.length, "c"), moves, read, take)
+        : actionsOf(theorem, kindsIn(theorem), step),
+      faults: {
+        crash: fault(
+          move((cells) => moves.crashes(cells)),
+          (s, choice) => take(s, choice.move),
+          {
+            budget: bounds.crashes,
+          },
+        ),
+        lost: failure("lost", bounds.lost),
+        ...(bounds.fails !== undefined && { fails: failure("fails", bounds.fails) }),
+      },
+      properties: propertiesOf(theorem, outlook, words as unknown as Vocabulary<Draft>),
+      objects: (s: Draft) =>
+        application.objects.map(({ name, type }) => drawObject(name, type.fields, s.objects[name]!)),
+      isPure: true,
+      // How runs without end go on is not for those to say that have an end.
+      ...(!hasNoClock && {
+        account: (told) => accountOf(theorem, [{ bound: "times", value: times, max: MOST_TIMES }], told),
+      }),
+      // Ways that spend more times than they need look as if it depended on that.
+      cost: (state) => -Object.values((state as Draft).objects).reduce((sum, { left }) => sum + left, 0),
+    };
+  }) as System<unknown>;
+}
+
+/** A part of the state whose values are made here: they are plain, and nobody changes them, so that this is not looked at. */
+class Part<V> extends InternedType<V> {
+  constructor(first: V, { print, ids }: { print: (value: V) => string; ids?: IdsWithin<V> }) {
+    super(first, MOST_VALUES, print, ids);
+  }
+
+  protected override plain(value: V): V {
+    return value;
+  }
+}
+
+/** Objects of one type share their dictionary. `restate` renames the clients `ids` in its states, if they are interchangeable. */
+function objectType(
+  { fields }: CompiledAdo,
+  first: Condensed,
+  objects: SharedObjects,
+  ids: NodeType | undefined,
+  restate: Restate | undefined,
+) {
+  const renamings = new Map<string, Renaming>();
+  const renamingOf = (image: readonly number[]): Renaming => {
+    const nameOf = nameIn(image);
+    return { nameOf, restate: (state) => restate!(state as readonly Value[], nameOf) as Method };
+  };
+  const rename = (object: Condensed, image: readonly number[]): Condensed =>
+    objects.renamed(
+      object,
+      entry(renamings, image.join(), () => renamingOf(image)),
+    );
+  const signs = Array.from({ length: ids?.size ?? 0 }, (_, id) => {
+    const nameOf = nameIn(Array.from({ length: ids!.size }, (_, other) => (other === id ? 0 : 1)));
+    const known = new Map<Method, number>();
+    return (state: Method): number =>
+      entry(known, state, () => unordered(restate!(state as readonly Value[], nameOf)));
+  });
+  return new Part(first, {
+    print: (object) => printObject(fields, object),
+    ...(ids && { ids: { of: ids, rename, signOf: (object, id) => signOf(object, id + 1, signs[id]!) } }),
+  });
+}
+
+/** What each client is called after a renaming of ids, which count from 0; 0 is nobody. */
+function nameIn(image: readonly number[]): (client: number) => number {
+  return (client) => (client > 0 ? image[client - 1]! + 1 : client);
+}

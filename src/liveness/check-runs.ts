@@ -1,0 +1,95 @@
+/** Whether a property of runs holds, decided when all states are known. `docs/liveness.md` says what a fair run is. */
+
+import type { Breakable } from "../explore/breakable.ts";
+import type { Exploration } from "../explore/explore.ts";
+import { Paths } from "../explore/trace.ts";
+import type { Instance } from "../model/instance.ts";
+import type { RunProperty } from "../model/property.ts";
+import { type EndlessRun, follow } from "./endless-run.ts";
+import { FairComponents, Mark } from "./fair-components.ts";
+import { FairLoop, type GraphStep } from "./fair-loop.ts";
+import { nothingStays } from "./forward-pass.ts";
+import { pursuitOf } from "./pursuit.ts";
+import { graphOf } from "./state-graph.ts";
+import { UsedUpBounds } from "./used-up-bounds.ts";
+import { WayIn } from "./way-in.ts";
+
+/** That nothing can be said: all violating runs stop, or go round, only because a bound is used up. */
+export interface CutOff {
+  /** Which one, and what could happen otherwise. */
+  readonly why: string;
+}
+
+/** States between two moments at which looking at all of them can be broken off. */
+const STATES_AT_ONCE = 4096;
+
+type Searched = Pick<Exploration, "ending" | "memory" | "groups" | "order">;
+
+/**
+ * A fair run that violates a property, run again on plain data; `undefined` if there is none. The same for any number of workers.
+ * @param searched a search that is complete, and was not reduced
+ * @throws RangeError for another; Disagreement if the plain implementation cannot follow
+ */
+export function* findViolatingRun(
+  instance: Instance,
+  searched: Searched,
+  property: RunProperty<unknown>,
+): Breakable<EndlessRun | CutOff | undefined> {
+  const { ending, groups, order } = searched;
+  if (ending !== "complete" || groups.length > 0 || order !== undefined)
+    throw new RangeError("runs are judged after a search that is complete and was not reduced");
+  const run = yield* searchRuns(instance, searched, property);
+  if (run === undefined) return undefined;
+  const bounds = new UsedUpBounds(instance);
+  const why = bounds.on(run);
+  if (why === undefined) return run;
+  const other = yield* searchRuns(instance, searched, property, (state) => bounds.in(state));
+  return other === undefined || bounds.on(other) !== undefined ? { why } : other;
+}
+
+/** Whether some state that a complete search found passes the first test of a `leadsTo`, so that something was asked. */
+export function* everBegins(
+  instance: Instance,
+  { memory }: Pick<Searched, "memory">,
+  property: RunProperty<unknown>,
+): Breakable<boolean> {
+  const graph = graphOf(instance, memory);
+  const { isStart } = pursuitOf(instance, property);
+  let looked = 0;
+  for (const index of graph.indices()) {
+    if (isStart(graph.look(index))) return true;
+    if (++looked % STATES_AT_ONCE === 0) yield;
+  }
+  return false;
+}
+
+/** @param isCutOff tells states in which what is enabled is not to be relied on, so that no run can stay there. */
+function* searchRuns(
+  instance: Instance,
+  searched: Searched,
+  property: RunProperty<unknown>,
+  isCutOff?: (state: Int32Array) => boolean,
+): Breakable<EndlessRun | undefined> {
+  const graph = graphOf(instance, searched.memory);
+  const pursuit = pursuitOf(instance, property);
+  if (yield* nothingStays(graph, pursuit)) return undefined;
+  const components = new FairComponents(graph, pursuit, isCutOff);
+  yield* components.search();
+  const { found, marks } = components;
+  if (found.size === 0) return undefined;
+  // That nothing has to happen says little where something else is wrong.
+  const telling = new Set([...found].filter((mark) => mark !== Mark.rest));
+  const sought = telling.size > 0 ? telling : found;
+  const way = yield* new WayIn(instance, graph, pursuit, { marks, sought }).find();
+  const last = way.at(-1)!;
+  const loop: readonly GraphStep[] =
+    marks[last]! <= Mark.component ? yield* new FairLoop(graph, pursuit, marks).from(last) : [];
+  const [start, ...rest] = way.map((index) => graph.look(index).slice());
+  const goal = { depth: graph.depthOf(way[0]!), state: start!, step: undefined };
+  const steps = [
+    ...rest.map((state) => ({ state, constraint: undefined })),
+    ...loop.map(({ to, constraint }) => ({ state: graph.look(to).slice(), constraint })),
+  ];
+  const path = yield* new Paths(instance, searched, [goal]).to(goal);
+  return yield* follow(instance, graph.fairness, property, { path, steps, loopSteps: loop.length });
+}

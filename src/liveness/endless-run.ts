@@ -1,0 +1,142 @@
+/** A run that never ends, as a way and a loop on plain data, where it is made sure that it is fair and violates a property. */
+
+import type { Breakable } from "../explore/breakable.ts";
+import { Disagreement, type Path } from "../explore/trace.ts";
+import type { Instance, Transition } from "../model/instance.ts";
+import type { Fairness } from "../model/model.ts";
+import { draftOf, isSameState, type PlainStep, steps as stepsIn } from "../model/plain.ts";
+import { type Answer, isFine, type RunProperty } from "../model/property.ts";
+import type { Constraints } from "./fairness.ts";
+
+export interface EndlessRun {
+  /** The way to the loop, and once round it. */
+  readonly path: Path;
+  /** Steps of the loop; none where the last state lasts. */
+  readonly loopSteps: number;
+  /** A step by which some action could change the last state. */
+  readonly undone: string | undefined;
+  /** What the property answers in the loop, where that is wrong. */
+  readonly answer: Answer;
+  readonly constraints: readonly MetConstraint[];
+}
+
+/** How the loop of a run is fair to an action. */
+export interface MetConstraint {
+  readonly name: string;
+  readonly kind: Fairness;
+  /** Taken in the loop, or not enabled in some state of it, or in none. */
+  readonly is: "taken" | "interrupted" | "never enabled";
+}
+
+/** A run by the states that follow the end of a path. */
+interface Packed {
+  readonly path: Path;
+  readonly steps: readonly {
+    readonly state: Int32Array;
+    /** The constraint that the step meets; −1 for none, `undefined` where that does not matter. */
+    readonly constraint: number | undefined;
+  }[];
+  /** The last ones of them. */
+  readonly loopSteps: number;
+}
+
+/** Runs on plain data what was found on packed.  @throws Disagreement if it is no fair run that violates the property */
+export function* follow(
+  instance: Instance,
+  constraints: Constraints,
+  property: RunProperty<unknown>,
+  { path, steps, loopSteps }: Packed,
+): Breakable<EndlessRun> {
+  const { root, address } = instance;
+  const taken: PlainStep[] = [...path.steps];
+  let state = taken.at(-1)?.after ?? path.first;
+  for (const { state: packed, constraint } of steps) {
+    yield;
+    const next = changes(instance, constraints, state).find(
+      ({ step, met }) =>
+        (constraint === undefined || met === constraint) &&
+        isSameState(step.after, root.load(packed, address)),
+    );
+    if (next === undefined)
+      throw new Disagreement("the plain implementation cannot go on as the packed one did");
+    taken.push(next.step);
+    state = next.step.after;
+  }
+  const run = examine(instance, constraints, property, { first: path.first, steps: taken }, loopSteps);
+  if (typeof run === "string") throw new Disagreement(`on plain data, ${run}`);
+  return run;
+}
+
+/** A path whose last steps are a loop, as a fair run that violates the property; or why it is none. */
+export function examine(
+  instance: Instance,
+  constraints: Constraints,
+  property: RunProperty<unknown>,
+  path: Path,
+  loopSteps: number,
+): EndlessRun | string {
+  const states = [path.first, ...path.steps.map(({ after }) => after)];
+  if (!isSameState(states[states.length - 1 - loopSteps]!, states.at(-1)!))
+    return "it does not come back to where its loop began";
+  const loop = states.slice(states.length - Math.max(1, loopSteps));
+  const answer = failure(instance, property, states, loop);
+  if (answer === undefined) return "the property holds on it";
+  const taken = path.steps.slice(path.steps.length - loopSteps);
+  const met = new Set(taken.map((step) => metBy(instance, constraints, step)));
+  const open = loop.map((state) => changes(instance, constraints, state));
+  const standing = constraints.all.map(({ name, kind }, constraint) => {
+    const times = open.filter((steps) => steps.some((step) => step.met === constraint)).length;
+    const is = met.has(constraint) ? "taken" : times === 0 ? "never enabled" : "interrupted";
+    const isOwed = is === "interrupted" && (kind === "strong" || times === loop.length);
+    return { name, kind, is, isOwed } as const;
+  });
+  const owed = standing.find(({ isOwed }) => isOwed);
+  if (owed !== undefined) return `its loop is not fair to ${owed.name}`;
+  return {
+    path,
+    loopSteps,
+    undone: open.at(-1)!.find(({ step }) => transitionOf(instance, step).budget === undefined)?.step.label
+      .text,
+    answer,
+    constraints: standing.map(({ name, kind, is }) => ({ name, kind, is })),
+  };
+}
+
+/** What the property answers where the run violates it; `undefined` if it does not. */
+function failure(
+  instance: Instance,
+  property: RunProperty<unknown>,
+  states: readonly object[],
+  loop: readonly object[],
+): Answer | undefined {
+  const draft = (state: object): unknown => draftOf(instance, { state });
+  const wrong = (some: readonly object[]): Answer[] =>
+    some.map((state) => property.test(draft(state))).filter((answer) => !isFine(answer));
+  const answers = wrong(loop);
+  const told = answers.find((answer) => typeof answer === "string" && answer !== "") ?? false;
+  if (property.kind === "stable") return answers.length > 0 ? told : undefined;
+  if (answers.length < loop.length) return undefined;
+  if (property.kind === "infinitelyOften") return told;
+  if (property.kind === "eventually") return wrong(states).length === states.length ? told : undefined;
+  const last = states.findLastIndex((state) => isFine(property.test(draft(state))));
+  return states.slice(last + 1).some((state) => isFine(property.from(draft(state)))) ? told : undefined;
+}
+
+/** The steps that change a state, each with the constraint that it meets. */
+function changes(
+  instance: Instance,
+  constraints: Constraints,
+  state: object,
+): { readonly step: PlainStep; readonly met: number }[] {
+  return [...stepsIn(instance, state)].flatMap((step) =>
+    isSameState(step.after, state) ? [] : [{ step, met: metBy(instance, constraints, step) }],
+  );
+}
+
+function metBy(instance: Instance, constraints: Constraints, step: PlainStep): number {
+  return constraints.metBy(instance.transitions.indexOf(transitionOf(instance, step)), step.label.choice);
+}
+
+function transitionOf({ transitions }: Instance, { label }: PlainStep): Transition {
+  return transitions.find(({ name }) => name === label.action)!;
+}

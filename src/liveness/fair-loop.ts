@@ -1,0 +1,129 @@
+/** A short loop through a fair component on which every constraint is met that is due. */
+
+import type { Breakable } from "../explore/breakable.ts";
+import type { Pursuit } from "./pursuit.ts";
+import { Stack } from "./stack.ts";
+import type { StateGraph } from "./state-graph.ts";
+
+/** A step to a state, with the constraint it meets. */
+export interface GraphStep {
+  readonly to: number;
+  readonly constraint: number;
+}
+
+const SLICE = 256;
+
+/**
+ * Walks from a state to whatever is nearest that is still owed: a step that meets a constraint, or a state where a weak one is not
+ * enabled; and when nothing is owed, back to where it began. It depends on no order but that of steps.
+ */
+export class FairLoop {
+  readonly #graph: StateGraph;
+  readonly #pursuit: Pursuit;
+  readonly #marks: Int32Array;
+  /** Weak constraints that were enabled in all states so far, strong ones that were in one; less those that were met. */
+  #weak = new Set<number>();
+  readonly #strong = new Set<number>();
+  readonly #met = new Set<number>();
+  #lacksWanted: boolean;
+  /** Of each state that was come to, one more than the index of the one before, and the constraint that the step met. */
+  readonly #cameFrom: Int32Array;
+  readonly #cameBy: Int32Array;
+
+  constructor(graph: StateGraph, pursuit: Pursuit, marks: Int32Array) {
+    this.#graph = graph;
+    this.#pursuit = pursuit;
+    this.#marks = marks;
+    this.#lacksWanted = pursuit.isWanted !== undefined;
+    this.#cameFrom = new Int32Array(graph.size);
+    this.#cameBy = new Int32Array(graph.size);
+  }
+
+  *from(start: number): Breakable<readonly GraphStep[]> {
+    const loop: GraphStep[] = [];
+    const enabled = this.#enabledIn(start);
+    this.#weak = new Set(enabled.filter((constraint) => this.#kindOf(constraint) === "weak"));
+    this.#pass(start);
+    while (loop.length === 0 || loop.at(-1)!.to !== start || this.#isOwed()) {
+      const part = yield* this.#nearest(loop.at(-1)?.to ?? start, start);
+      for (const step of part) {
+        if (step.constraint >= 0) this.#meet(step.constraint);
+        this.#pass(step.to);
+      }
+      loop.push(...part);
+    }
+    return loop;
+  }
+
+  #kindOf(constraint: number): string {
+    return this.#graph.fairness.all[constraint]!.kind;
+  }
+
+  #isOwed(): boolean {
+    return this.#weak.size + this.#strong.size > 0 || this.#lacksWanted;
+  }
+
+  #meet(constraint: number): void {
+    this.#met.add(constraint);
+    this.#weak.delete(constraint);
+    this.#strong.delete(constraint);
+  }
+
+  /** Notes what a state of the loop is good for, and what it makes due. */
+  #pass(index: number): void {
+    const enabled = this.#enabledIn(index);
+    for (const constraint of this.#weak) if (!enabled.includes(constraint)) this.#weak.delete(constraint);
+    for (const constraint of enabled)
+      if (this.#kindOf(constraint) === "strong" && !this.#met.has(constraint)) this.#strong.add(constraint);
+    if (this.#pursuit.isWanted?.(this.#graph.look(index))) this.#lacksWanted = false;
+  }
+
+  #enabledIn(index: number): readonly number[] {
+    this.#graph.expand(index);
+    const { constraints, count } = this.#graph;
+    return [...new Set(constraints.subarray(0, count))].filter((constraint) => constraint >= 0);
+  }
+
+  /** The shortest way in the component to something that is owed, or else to `start`. */
+  *#nearest(from: number, start: number): Breakable<readonly GraphStep[]> {
+    const component = this.#marks[from]!;
+    const queue = new Stack();
+    this.#cameFrom.fill(0);
+    queue.push(from);
+    for (let i = 0; i < queue.length; i++) {
+      if (i % SLICE === 0) yield;
+      const index = queue.items[i]!;
+      this.#graph.expand(index);
+      const { targets, constraints, count } = this.#graph;
+      for (let step = 0; step < count; step++) {
+        const [to, constraint] = [targets[step]!, constraints[step]!];
+        if (this.#marks[to] !== component) continue;
+        const isSought = this.#isOwed()
+          ? this.#weak.has(constraint) || this.#strong.has(constraint)
+          : to === start;
+        if (isSought) return [...this.#wayTo(index, from), { to, constraint }];
+        if (this.#cameFrom[to] !== 0 || to === from) continue;
+        this.#cameFrom[to] = index + 1;
+        this.#cameBy[to] = constraint;
+        queue.push(to);
+      }
+      if (i > 0 && this.#pays(index)) return this.#wayTo(index, from);
+    }
+    throw new RangeError("a fair component has no fair loop");
+  }
+
+  #wayTo(end: number, from: number): GraphStep[] {
+    const way: GraphStep[] = [];
+    for (let to = end; to !== from; to = this.#cameFrom[to]! - 1)
+      way.push({ to, constraint: this.#cameBy[to]! });
+    return way.reverse();
+  }
+
+  /** Whether a state, expanded just now, is one that is owed. */
+  #pays(index: number): boolean {
+    const { constraints, count } = this.#graph;
+    const enabled = constraints.subarray(0, count);
+    for (const constraint of this.#weak) if (!enabled.includes(constraint)) return true;
+    return this.#lacksWanted && this.#pursuit.isWanted!(this.#graph.look(index));
+  }
+}

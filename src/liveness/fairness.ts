@@ -1,0 +1,70 @@
+/** The fairness constraints of a model: what runs owe to an action, or to each choice of the parameters that it names. */
+
+import type { Instance, Transition } from "../model/instance.ts";
+import type { Fairness } from "../model/model.ts";
+import type { Domain } from "../schema/received.ts";
+
+export interface Constraint {
+  /** Index of the instance's transition. */
+  readonly action: number;
+  readonly kind: Fairness;
+  /** `deliver(to: n2)`: the action, with the values that it is fair for. */
+  readonly name: string;
+}
+
+/** All constraints of an instance, numbered. */
+export class Constraints {
+  readonly all: readonly Constraint[];
+  readonly #numbers: readonly (NumberOf | undefined)[];
+
+  constructor(instance: Instance) {
+    const all: Constraint[] = [];
+    this.#numbers = instance.transitions.map((transition, action) => {
+      if (transition.fairness === undefined) return undefined;
+      const { kind } = transition.fairness;
+      const first = all.length;
+      const { names, numberOf } = valuesOf(transition);
+      all.push(...names.map((name) => ({ action, kind, name })));
+      return (choice) => first + numberOf(choice);
+    });
+    this.all = all;
+  }
+
+  /** The constraint that a step meets; −1 where there is none. */
+  metBy(action: number, choice: Choice): number {
+    return this.#numbers[action]?.(choice) ?? -1;
+  }
+}
+
+type Choice = { readonly [parameter: string]: unknown };
+type NumberOf = (choice: Choice) => number;
+
+/** The choices that an action is fair for, numbered. */
+function valuesOf({ name, fairness, parameters }: Transition): {
+  readonly names: readonly string[];
+  readonly numberOf: NumberOf;
+} {
+  const named = parameters.filter(([parameter]) => fairness!.per.includes(parameter));
+  let texts = [""];
+  const indices = named.map(([parameter, domain]) => {
+    // Whoever built the instance made sure that they can be told apart, and are few.
+    const { count, value } = domain.numbering!;
+    const values = Array.from({ length: count }, (_, i) => value(i));
+    texts = texts.flatMap((text) =>
+      values.map((value) => `${text}${text && ", "}${parameter}: ${domain.print(value)}`),
+    );
+    const numbers = new Map(values.map((value, i) => [keyOf(domain, value), i]));
+    return { parameter, domain, count, numbers };
+  });
+  return {
+    names: texts.map((text) => (text === "" ? name : `${name}(${text})`)),
+    numberOf: (choice) =>
+      indices.reduce((number, { parameter, domain, count, numbers }) => {
+        return number * count + numbers.get(keyOf(domain, choice[parameter]))!;
+      }, 0),
+  };
+}
+
+/** What tells a value from others. */
+const keyOf = (domain: Domain<unknown>, value: unknown): unknown =>
+  typeof value === "object" ? domain.print(value) : value;

@@ -1,0 +1,201 @@
+/** The states that a search found as a graph: the steps of each are taken again when they are asked for, and none is stored. */
+
+import { locateTinyStates } from "../explore/kernel/index-states.ts";
+import { KernelSource } from "../explore/kernel/kernel-source.ts";
+import { homeOf, isMarked, markOf, ownerOf, SIZE, stateAt } from "../explore/kernel/lookup-source.ts";
+import { BLOCK, Control, type Memory, shareWords } from "../explore/kernel/memory.ts";
+import { readState } from "../explore/kernel/read-state.ts";
+import { every } from "../explore/steps/word-source.ts";
+import { offHeap } from "../explore/steps/words.ts";
+import { Disagreement } from "../explore/trace.ts";
+import type { Instance } from "../model/instance.ts";
+import { Unit } from "../schema/unit.ts";
+import { Constraints } from "./fairness.ts";
+
+const FIRST_CAPACITY = 64;
+/** Successors whose indices are remembered: steps of different nodes often meet again soon. */
+const RECENT = 8192;
+
+/** One for each memory, since it takes a while to compile. */
+const graphs = new WeakMap<Memory, StateGraph>();
+
+/** @param memory of a search that saw everything, and is not to go on */
+export function graphOf(instance: Instance, memory: Memory): StateGraph {
+  const known = graphs.get(memory);
+  if (known !== undefined) return known;
+  if (instance.isTiny) locateTinyStates(memory);
+  const graph = new StateGraph(instance, memory, new Constraints(instance));
+  graphs.set(memory, graph);
+  return graph;
+}
+
+export class StateGraph {
+  readonly fairness: Constraints;
+  /** Steps of the state in hand that change it. */
+  count = 0;
+  /** Of each, the index of the state it leads to, and the constraint it meets, or −1. */
+  targets = new Int32Array(FIRST_CAPACITY);
+  constraints = new Int32Array(FIRST_CAPACITY);
+  /** Of each, the tag and what is kept of the state it leads to, by which generated code finds its index. */
+  tags = new Int32Array(FIRST_CAPACITY);
+  parts: Int32Array;
+  /** Whether some of them is no fault. */
+  hasAction = false;
+  /** Finds the steps of the state of that index, in the order of actions and choices. */
+  readonly expand: (index: number) => void;
+  /** One more than the greatest index. */
+  readonly size: number;
+  readonly #memory: Memory;
+  readonly #looked: Int32Array;
+
+  constructor(instance: Instance, memory: Memory, constraints: Constraints) {
+    this.fairness = constraints;
+    this.parts = new Int32Array(FIRST_CAPACITY * memory.kept);
+    this.#memory = memory;
+    this.#looked = new Int32Array(memory.words);
+    this.size = memory.control[Control.blocks]! * BLOCK;
+    this.expand = compile(instance, memory, constraints, this);
+  }
+
+  /** The indices of the states at a depth, or of all. */
+  *indices(depth?: number): Generator<number> {
+    const { control, fill, levels } = this.#memory;
+    const [from, to] =
+      depth === undefined ? [0, control[Control.blocks]!] : [levels[depth]!, levels[depth + 1]!];
+    for (let block = from; block < to; block++)
+      for (let index = block * BLOCK, end = index + fill[block]!; index < end; index++) yield index;
+  }
+
+  /** The words of a state, until the next one is looked at. */
+  look(index: number): Int32Array {
+    return readState(this.#memory, index, this.#looked);
+  }
+
+  /** Less than or equal to the indices of all states at a depth, and greater than those of states before. */
+  firstOf(depth: number): number {
+    return this.#memory.levels[depth]! * BLOCK;
+  }
+
+  /** How far the farthest states are from the first ones. */
+  get depth(): number {
+    return this.#memory.control[Control.depth]!;
+  }
+
+  /** How far a state is from the first ones. */
+  depthOf(index: number): number {
+    const { control, levels } = this.#memory;
+    const block = Math.floor(index / BLOCK);
+    let [depth, above] = [0, control[Control.depth]! + 1];
+    while (above - depth > 1) {
+      const middle = (depth + above) >>> 1;
+      if (levels[middle]! <= block) depth = middle;
+      else above = middle;
+    }
+    return depth;
+  }
+
+  /** Makes room for more steps; called by generated code. */
+  grow(): void {
+    for (const part of ["targets", "constraints", "tags", "parts"] as const) {
+      const longer = new Int32Array(2 * this[part].length);
+      longer.set(this[part]);
+      this[part] = longer;
+    }
+  }
+}
+
+function compile(
+  instance: Instance,
+  memory: Memory,
+  constraints: Constraints,
+  graph: StateGraph,
+): StateGraph["expand"] {
+  const { words, transitions } = instance;
+  const { workers, kept, slotWords } = memory;
+  const unit = new Unit(offHeap(words), undefined, instance.habits, true);
+  const found = unit.bind(graph, "graph");
+  const numbers = unit.bind(constraints, "constraints");
+  const source = new KernelSource(unit, instance, {
+    s: unit.bind(offHeap(words), "before"),
+    fired: unit.bind(new Float64Array(transitions.length), "fired"),
+    edgeMask: "",
+    stateMask: "",
+    listener: "",
+    edges: "none",
+    canonicalize: "",
+    note(action, choice) {
+      const { budget, fairness } = transitions[action]!;
+      const one = constraints.metBy(action, {});
+      const met = fairness?.per.length ? `${numbers}.metBy(${action}, ${choice})` : one;
+      return `met = ${met}; ${budget === undefined ? "hasAction = true;" : ""}`;
+    },
+  });
+  const actions = source.actions(false);
+  const draft = instance.root.accessor(unit);
+  const address = unit.bind(instance.address as object, "address");
+  const sources = source.kept(memory);
+  const home = `${ownerOf("tag", workers)} * ${shareWords(memory)} + ${homeOf(memory, "tag")}`;
+  return unit.evaluate(`(() => {
+    const draft = ${draft}("", ${address});
+    const arena = ${unit.bind(memory.arena, "arena")}, table = ${unit.bind(memory.table, "table")};
+    const offHeap = ${unit.bind(offHeap, "offHeap")};
+    const control = ${unit.bind(memory.control, "control")};
+    ${SIZE}
+    let met = -1, count = 0, hasAction = false, touched = 0;
+    let { targets, constraints, tags, parts } = ${found};
+    const recentTags = new Int32Array(${RECENT}), recent = new Int32Array(${RECENT});
+    ${source.folding(memory, lost)}
+    function emit() {
+      ${source.identify(memory)}
+      if (count === targets.length) {
+        ${found}.grow();
+        ({ targets, constraints, tags, parts } = ${found});
+      }
+      const part = count * ${kept};
+      ${sources.map((word, i) => `parts[part + ${i}] = ${word};`).join(" ")}
+      tags[count] = tag;
+      constraints[count++] = met;
+    }
+    // The slots are touched one after another first, so that the cache misses overlap.
+    function findAll() {
+      for (let i = 0; i < count; i++) {
+        const tag = tags[i], slot = tag >>> ${32 - Math.log2(RECENT)};
+        if (recentTags[slot] !== tag) touched ^= table[${home}];
+      }
+      for (let i = 0; i < count; i++) {
+        const tag = tags[i], slot = tag >>> ${32 - Math.log2(RECENT)};
+        if (recentTags[slot] !== tag || !isAt(recent[slot] * ${kept}, i * ${kept})) {
+          recent[slot] = find(tag, i * ${kept});
+          recentTags[slot] = tag;
+        }
+        targets[i] = recent[slot];
+      }
+    }
+    function isAt(state, part) { return ${every(kept, (i) => `arena[state + ${i}] === parts[part + ${i}]`)}; }
+    function find(tag, part) {
+      const mark = ${markOf(memory, "tag")};
+      for (let at = ${home}; ; at += ${slotWords}) {
+        const entry = table[at];
+        if (entry === 0) ${unit.bind(lost, "lost")}();
+        if (!(${isMarked(memory, "entry", "mark")})) continue;
+        const state = ${stateAt(memory, "entry")};
+        if (isAt(state, part)) return state / ${kept};
+      }
+    }
+    ${actions.functions}
+    return (index) => {
+      checks.names = false;
+      count = 0;
+      hasAction = false;
+      ${source.load(memory, "index")}
+      ${actions.calls}
+      findAll();
+      ${found}.count = count;
+      ${found}.hasAction = hasAction;
+    };
+  })()`);
+}
+
+function lost(): never {
+  throw new Disagreement("a step leads to a state that the search did not find");
+}

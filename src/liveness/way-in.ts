@@ -1,0 +1,109 @@
+/** The shortest way on which a violating run comes to where it can stay. */
+
+import type { Breakable } from "../explore/breakable.ts";
+import { compareStates, type Instance } from "../model/instance.ts";
+import { Mark } from "./fair-components.ts";
+import type { Pursuit } from "./pursuit.ts";
+import { Stack } from "./stack.ts";
+import type { StateGraph } from "./state-graph.ts";
+
+/** What became of all states, and the marks of those that are looked for. */
+export interface Marked {
+  readonly marks: Int32Array;
+  readonly sought: ReadonlySet<number>;
+}
+
+/** States between two moments at which the search can be broken off. */
+const SLICE = 256;
+
+/**
+ * From a start on, in order: states inside up to one that is sought. Of all such ways, the shortest from a first state on, and of
+ * those the one with the least states, counted from the end: the same for any number of workers.
+ */
+export class WayIn {
+  readonly #instance: Instance;
+  readonly #graph: StateGraph;
+  readonly #pursuit: Pursuit;
+  readonly #marked: Marked;
+  readonly #arrived: Uint8Array;
+  /** States come to, by how many steps it takes from a first state. */
+  readonly #levels: Stack[] = [];
+
+  constructor(instance: Instance, graph: StateGraph, pursuit: Pursuit, marked: Marked) {
+    this.#instance = instance;
+    this.#graph = graph;
+    this.#pursuit = pursuit;
+    this.#marked = marked;
+    this.#arrived = new Uint8Array(graph.size);
+  }
+
+  *find(): Breakable<readonly number[]> {
+    const { marks, sought } = this.#marked;
+    for (;;) {
+      const level = yield* this.#nextLevel();
+      const ends = this.#among(level, (index) => sought.has(marks[index]!));
+      if (ends !== undefined) return yield* this.#back(ends);
+    }
+  }
+
+  *#nextLevel(): Breakable<Stack> {
+    const [level, depth] = [new Stack(), this.#levels.length];
+    const { starts } = this.#pursuit;
+    const before = starts === "all" ? undefined : this.#levels.at(-1);
+    for (let i = 0; i < (before?.length ?? 0); i++) {
+      if (i % SLICE === 0) yield;
+      this.#graph.expand(before!.items[i]!);
+      const { count, targets } = this.#graph;
+      for (let step = 0; step < count; step++) this.#arrive(targets[step]!, level);
+    }
+    if (depth <= this.#graph.depth && (depth === 0 || starts !== "first states"))
+      for (const index of this.#graph.indices(depth)) if (this.#isStart(index)) this.#arrive(index, level);
+    this.#levels.push(level);
+    return level;
+  }
+
+  #arrive(index: number, level: Stack): void {
+    const isInside = ![Mark.unseen, Mark.outside].includes(this.#marked.marks[index] as 0);
+    if (!isInside || this.#arrived[index] === 1) return;
+    this.#arrived[index] = 1;
+    level.push(index);
+  }
+
+  #isStart(index: number): boolean {
+    const { isInside, isStart, starts } = this.#pursuit;
+    if (starts === "first states" && this.#graph.depthOf(index) > 0) return false;
+    const state = this.#graph.look(index);
+    return isInside(state) && isStart(state);
+  }
+
+  /** From the end of the way to its start, then turned round. */
+  *#back(end: number): Breakable<readonly number[]> {
+    const way = [end];
+    for (let depth = this.#levels.length - 1; ; depth--) {
+      const [last] = way.slice(-1);
+      if (this.#graph.depthOf(last!) === depth && this.#isStart(last!)) return way.reverse();
+      yield;
+      way.push(this.#among(this.#levels[depth - 1]!, (index) => this.#leadsTo(index, last!))!);
+    }
+  }
+
+  #leadsTo(index: number, next: number): boolean {
+    this.#graph.expand(index);
+    return this.#graph.targets.subarray(0, this.#graph.count).includes(next);
+  }
+
+  /** The least of the states that pass. */
+  #among({ items, length }: Stack, passes: (index: number) => boolean): number | undefined {
+    let least: number | undefined;
+    let state: Int32Array | undefined;
+    for (let i = 0; i < length; i++) {
+      const index = items[i]!;
+      if (!passes(index)) continue;
+      const other = this.#graph.look(index);
+      if (state !== undefined && compareStates(this.#instance, other, state) >= 0) continue;
+      least = index;
+      state = other.slice();
+    }
+    return least;
+  }
+}

@@ -1,0 +1,87 @@
+/** Looks at states for what misreads them: steps and properties are tried on drafts that notice it. */
+
+import { strictValues } from "../schema/strict-values.ts";
+import { Misread } from "../schema/type.ts";
+import type { Instance } from "./instance.ts";
+import { ActionError, choices, labelOf, Stage } from "./plain.ts";
+import type { Property } from "./property.ts";
+import { thrownText } from "./thrown.ts";
+import { type Twins, twinsIn } from "./twins.ts";
+import { listen } from "./unheard.ts";
+
+const COMPARED =
+  "parts of the state are never the same object: compare them by equal(a, b), which muchado exports, not by ===";
+
+/** Choices of an action with which it is looked in one state for such comparisons: it takes as long as all the rest. */
+const MOST_COMPARED = 2;
+
+/**
+ * Tries every step of a state, and asks `properties` about it, looking for what misreads it: a misspelt field, say. What else
+ * goes wrong is no matter here.
+ * @returns how many steps were tried
+ * @throws ActionError where a body does; Misread where a property does
+ */
+export function inspect(instance: Instance, state: object, properties: Instance["properties"]): number {
+  return listen((check) => inspectAll(instance, state, properties, check));
+}
+
+/** @param check throws if an answer was heard by nobody. */
+function inspectAll(
+  instance: Instance,
+  state: object,
+  properties: Instance["properties"],
+  check: () => void,
+): number {
+  let tried = 0;
+  const stage = new Stage(instance, {});
+  const values = strictValues(instance.root);
+  const twins = twinsIn(instance, state);
+  for (const transition of instance.transitions) {
+    let compared = 0;
+    try {
+      for (const choice of choices(stage, transition, state)) {
+        tried++;
+        try {
+          transition.body(stage.show(state), values.within(choice));
+          check();
+          if (
+            compared++ < MOST_COMPARED &&
+            twins?.tellApart((draft) => transition.body(draft, choice) === false)
+          )
+            throw new Misread(COMPARED);
+        } catch (cause) {
+          if (cause instanceof Misread) throw new ActionError(labelOf(transition, choice), state, cause);
+        }
+      }
+    } catch (error) {
+      if (error instanceof ActionError && error.cause instanceof Misread) throw error;
+    }
+  }
+  for (const [name, property] of properties) inspectProperty(name, property, stage.show(state), twins, check);
+  return tried;
+}
+
+/** Asks a property about a state, as far as one is enough. */
+function inspectProperty(
+  name: string,
+  property: Property<unknown>,
+  draft: unknown,
+  twins: Twins | undefined,
+  check: () => void,
+): void {
+  const ask = (shown: unknown): unknown => {
+    if (property.kind === "always")
+      return Array.from({ length: property.parts }, (_, part) => property.test(shown, part));
+    if (property.kind === "step") return property.test(shown, shown);
+    if (property.kind === "leadsTo") return [property.from(shown), property.test(shown)];
+    return property.kind === "refines" ? property.view(shown) : property.test(shown);
+  };
+  try {
+    ask(draft);
+    check();
+    if (twins?.tellApart(ask)) throw new Misread(COMPARED);
+  } catch (error) {
+    if (error instanceof Misread)
+      throw new Misread(`property ${name} threw ${thrownText(error)}`, { cause: error });
+  }
+}

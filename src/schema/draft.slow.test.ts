@@ -1,0 +1,3 @@
+import { describeRandomDrafts } from "./test-random-drafts.ts";
+
+describeRandomDrafts(300);

@@ -1,0 +1,7 @@
+/** 32 bits of a text: the same in every run. */
+export function hashText(text: string): number {
+  let h = 0;
+  for (let i = 0; i < text.length; i++) h = Math.imul(h ^ text.charCodeAt(i), 0x01000193);
+  h ^= h >>> 15;
+  return Math.imul(h, 0x85ebca6b) ^ (h >>> 13);
+}

@@ -1,0 +1,79 @@
+/** What can be received from channels: the first message of each. */
+
+import type { RowsPlace } from "./array.ts";
+import type { Fifo, ListPlace } from "./list.ts";
+import type { Domain } from "./received.ts";
+import { RecordValueType } from "./record-values.ts";
+import type { Address, Scalar } from "./type.ts";
+import type { Unit } from "./unit.ts";
+import { NodeType, type RangeType } from "./values.ts";
+
+/** The first message of a channel, with the channel's ends. */
+export interface Head<V> {
+  readonly from: number;
+  readonly to: number;
+  readonly message: V;
+}
+
+/** The first message of each channel that is not empty. */
+export class Heads<V> implements Domain<Head<V>> {
+  readonly numbering = undefined;
+  readonly within: RowsPlace<readonly (readonly V[])[], readonly Fifo<V>[]>;
+
+  constructor(channels: RowsPlace<readonly (readonly V[])[], readonly Fifo<V>[]>) {
+    this.within = channels;
+  }
+
+  get type(): Scalar<Head<V>> {
+    const { fifo, from, to } = this.#parts;
+    return new RecordValueType(Object.entries({ from, to, message: fifo.item }));
+  }
+
+  loopSource(
+    unit: Unit,
+    words: string,
+    address: Address,
+    body: (code: string, value: string) => string,
+  ): string {
+    const { fifo, from, to } = this.#parts;
+    const decode = (code: string): string => fifo.item.decoderSource(unit, code);
+    return (address as readonly Address[])
+      .flatMap((row, i) =>
+        (row as readonly Address[]).map((channel, j) => {
+          const pair = i * to.size + j;
+          return fifo.headSource(words, channel, (head) => {
+            const ends = `from: ${from.decode(i)}, to: ${to.decode(j)}`;
+            return body(
+              `(${head} * ${from.size * to.size} + ${pair})`,
+              `{ ${ends}, message: ${decode(head)} }`,
+            );
+          });
+        }),
+      )
+      .join("\n");
+  }
+
+  choices(current: unknown): readonly Head<V>[] {
+    const { from, to } = this.#parts;
+    return (current as readonly (readonly (readonly V[])[])[]).flatMap((row, i) =>
+      row.flatMap((channel, j) =>
+        channel.length === 0 ? [] : [{ from: from.decode(i), to: to.decode(j), message: channel[0]! }],
+      ),
+    );
+  }
+
+  print({ from, to, message }: Head<V>): string {
+    const parts = this.#parts;
+    return `${parts.from.print(from)}→${parts.to.print(to)} ${parts.fifo.item.print(message)}`;
+  }
+
+  nodesIn({ to }: Head<V>): readonly string[] {
+    const receiver = this.#parts.to;
+    return receiver instanceof NodeType ? [receiver.print(to)] : [];
+  }
+
+  get #parts(): { from: RangeType; to: RangeType; fifo: ListPlace<V, Fifo<V>> } {
+    const row = this.within.row as unknown as RowsPlace<readonly V[], Fifo<V>>;
+    return { from: this.within.index, to: row.index, fifo: row.row as ListPlace<V, Fifo<V>> };
+  }
+}

@@ -1,0 +1,3 @@
+import { describeIdioms } from "./test-idioms.ts";
+
+describeIdioms(60);

@@ -1,0 +1,119 @@
+/** Long sorted lists of plain states: adding an element copies a piece of the list and not all of it. */
+
+/** Arrays up to this length are copied whole. */
+const SHORT = 2048;
+const PIECE = 256;
+
+/** A list that is never changed, with the methods of arrays that sets are read by. */
+export class LongList<V> {
+  readonly pieces: readonly (readonly V[])[];
+  readonly length: number;
+  /** How many elements stand before each piece. */
+  readonly #starts: Int32Array;
+
+  constructor(pieces: readonly (readonly V[])[]) {
+    this.pieces = pieces;
+    this.#starts = new Int32Array(pieces.length);
+    let length = 0;
+    for (let i = 0; i < pieces.length; i++) {
+      this.#starts[i] = length;
+      length += pieces[i]!.length;
+    }
+    this.length = length;
+  }
+
+  at(i: number): V | undefined {
+    const number = this.#find(i);
+    return this.pieces[number]?.[i - this.#starts[number]!];
+  }
+
+  /** The number of the elements that come before others, if those do that `isBefore` says it of. */
+  count(isBefore: (value: V) => boolean): number {
+    const number = Math.max(0, countFirst(this.pieces.length, (i) => isBefore(this.pieces[i]![0]!)) - 1);
+    const piece = this.pieces[number]!;
+    return this.#starts[number]! + countFirst(piece.length, (i) => isBefore(piece[i]!));
+  }
+
+  toSpliced(at: number, gone: number, ...come: V[]): LongList<V> {
+    const number = this.#find(at);
+    const piece = this.pieces[number]!.toSpliced(at - this.#starts[number]!, gone, ...come);
+    const halves = piece.length <= PIECE ? [piece] : [piece.slice(0, PIECE / 2), piece.slice(PIECE / 2)];
+    return new LongList(this.pieces.toSpliced(number, 1, ...halves.filter(({ length }) => length > 0)));
+  }
+
+  slice(from: number, to: number): V[] {
+    return Array.from({ length: to - from }, (_, i) => this.at(from + i)!);
+  }
+
+  some(test: (value: V) => boolean): boolean {
+    return this.pieces.some((piece) => piece.some(test));
+  }
+
+  every(test: (value: V) => boolean): boolean {
+    return this.pieces.every((piece) => piece.every(test));
+  }
+
+  find(test: (value: V) => boolean): V | undefined {
+    for (const piece of this.pieces) for (const value of piece) if (test(value)) return value;
+    return undefined;
+  }
+
+  filter(test: (value: V) => boolean): V[] {
+    return this.pieces.flatMap((piece) => piece.filter(test));
+  }
+
+  [Symbol.iterator](): Iterator<V> {
+    return this.pieces.flat()[Symbol.iterator]();
+  }
+
+  /** Elsewhere it is an array like any other. */
+  toJSON(): readonly V[] {
+    return this.pieces.flat();
+  }
+
+  /** The number of the piece with the i-th element; one that would come last belongs to the last piece. */
+  #find(i: number): number {
+    return Math.max(0, countFirst(this.pieces.length, (number) => this.#starts[number]! <= i) - 1);
+  }
+}
+
+/** For how many of the first numbers from 0 on a test holds, which holds for none after one for which it does not. */
+export function countFirst(numbers: number, test: (i: number) => boolean): number {
+  let [low, high] = [0, numbers];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (test(middle)) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+/** `elements` with changes, as an array while it is short. */
+export function spliced<V>(
+  elements: readonly V[],
+  at: number,
+  gone: number,
+  ...come: readonly V[]
+): readonly V[] {
+  if (elements.length < SHORT || !Array.isArray(elements)) return elements.toSpliced(at, gone, ...come);
+  const pieces = Array.from({ length: Math.ceil(elements.length / PIECE) }, (_, i) =>
+    elements.slice(i * PIECE, (i + 1) * PIECE),
+  );
+  return new LongList(pieces).toSpliced(at, gone, ...come) as unknown as readonly V[];
+}
+
+/** A plain value in which all lists are arrays; what has no other kind stays as it is. */
+export function withArrays<V>(value: V, known: WeakMap<object, unknown>): V {
+  if (typeof value !== "object" || value === null) return value;
+  if (Array.isArray(value) && typeof value[0] !== "object") return value;
+  if (value instanceof LongList && !known.has(value)) known.set(value, value.toJSON());
+  if (!known.has(value)) {
+    const parts = Object.entries(value).map(([name, part]) => [name, part, withArrays(part, known)] as const);
+    const isSame = parts.every(([, was, is]) => was === is);
+    const copy = Array.isArray(value)
+      ? parts.map(([, , part]) => part)
+      : Object.fromEntries(parts.map(([name, , part]) => [name, part]));
+    known.set(value, isSame ? value : copy);
+  }
+  return known.get(value) as V;
+}

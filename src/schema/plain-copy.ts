@@ -1,0 +1,27 @@
+/** Copies values as JSON would have them; what several values share, their copies share too. */
+export class PlainCopies {
+  readonly #known = new WeakMap<object, unknown>();
+
+  /** What JSON makes of a value; `undefined` where it has nothing for it. */
+  of(value: unknown): unknown {
+    if (typeof value !== "object" || value === null) return roundTrip(value);
+    if (this.#known.has(value)) return this.#known.get(value);
+    const copy = "toJSON" in value ? roundTrip(value) : this.#copy(value);
+    this.#known.set(value, copy);
+    return copy;
+  }
+
+  #copy(value: object): unknown {
+    if (Array.isArray(value)) return Array.from(value, (element) => this.of(element) ?? null);
+    if (value instanceof Number || value instanceof String || value instanceof Boolean)
+      return roundTrip(value);
+    const fields = Object.entries(value).map(([name, field]) => [name, this.of(field)] as const);
+    return Object.fromEntries(fields.filter(([, field]) => field !== undefined));
+  }
+}
+
+function roundTrip(value: unknown): unknown {
+  if (typeof value === "string" || typeof value === "boolean" || value === null) return value;
+  const text = JSON.stringify(value) as string | undefined;
+  return text === undefined ? undefined : JSON.parse(text);
+}

@@ -1,0 +1,44 @@
+import type { Place, Slot } from "./type.ts";
+
+/**
+ * A part of plain data that is changed where it stands, and can be replaced whole. Whoever holds the draft from before that
+ * keeps what it was, so that two parts can be exchanged. A draft is made when it is first asked for: most never are.
+ */
+export class PlainPart<V, D> {
+  readonly #type: Place<V, D>;
+  readonly #slot: Slot<V>;
+  readonly #path: string;
+  /** The present draft, with what it reads and writes. */
+  #shown: { readonly draft: D; readonly place: { slot: Slot<V> } } | undefined;
+
+  constructor(type: Place<V, D>, slot: Slot<V>, path: string) {
+    this.#type = type;
+    this.#slot = slot;
+    this.#path = path;
+  }
+
+  get draft(): D {
+    if (this.#shown === undefined) {
+      const place = { slot: this.#slot };
+      const slot = { get: () => place.slot.get(), set: (value: V) => place.slot.set(value) };
+      this.#shown = { draft: this.#type.plain(slot, this.#path), place };
+    }
+    return this.#shown.draft;
+  }
+
+  /** @throws TypeError or OutOfRange where `given` is no value of the type */
+  replace(given: unknown): void {
+    const next = this.#type.from(given, this.#path);
+    if (this.#shown !== undefined) {
+      let kept = this.#slot.get();
+      this.#shown.place.slot = {
+        get: () => kept,
+        set: (value) => {
+          kept = value;
+        },
+      };
+      this.#shown = undefined;
+    }
+    this.#slot.set(next);
+  }
+}

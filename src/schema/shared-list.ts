@@ -1,0 +1,201 @@
+/**
+ * Lists of which many versions live, as those of a replicated log do: in each server, and in each message that has it. Lists that
+ * begin alike share their items, so that a version costs no more than what it adds. Each is an array to whoever has it, and never
+ * changes.
+ */
+
+/** Items that several lists begin with. They only become more, so no list changes. */
+export class Trunk {
+  /** All but the last piece are full, and can be those of other trunks too. */
+  readonly #pieces: unknown[][];
+  length = 0;
+  /** How many items were taken for items of a type, and who takes them. */
+  taken = 0;
+  readonly taker: object;
+
+  constructor(taker: object, pieces: unknown[][] = [[]]) {
+    this.taker = taker;
+    this.#pieces = pieces;
+  }
+
+  at(i: number): unknown {
+    return this.#pieces[i >> PIECE_BITS]![i & LAST_IN_PIECE];
+  }
+
+  replace(i: number, item: unknown): void {
+    this.#pieces[i >> PIECE_BITS]![i & LAST_IN_PIECE] = item;
+  }
+
+  push(item: unknown): void {
+    this.#pieces.at(-1)!.push(item);
+    if ((++this.length & LAST_IN_PIECE) === 0) this.#pieces.push([]);
+  }
+
+  /** Another trunk with the first items of this one. */
+  branch(length: number): Trunk {
+    const full = length >> PIECE_BITS;
+    const last = this.#pieces[full]!.slice(0, length & LAST_IN_PIECE);
+    const other = new Trunk(this.taker, [...this.#pieces.slice(0, full), last]);
+    other.length = length;
+    other.taken = Math.min(this.taken, length);
+    return other;
+  }
+
+  first(length: number): unknown[] {
+    return this.#pieces.flat().slice(0, length);
+  }
+
+  /** How many items two trunks surely begin with together. */
+  common(other: Trunk): number {
+    if (this === other) return this.length;
+    let full = 0;
+    while (full < this.#pieces.length && this.#pieces[full] === other.#pieces[full]) full++;
+    return full << PIECE_BITS;
+  }
+}
+
+const PIECE_BITS = 8;
+const LAST_IN_PIECE = 2 ** PIECE_BITS - 1;
+
+/** Where an array tells which part of a trunk it is. */
+const SHARED = Symbol("shared list");
+
+/** The first `length` items of a trunk, as an array. */
+class SharedList implements ProxyHandler<unknown[]> {
+  readonly trunk: Trunk;
+  readonly length: number;
+
+  constructor(trunk: Trunk, length: number) {
+    this.trunk = trunk;
+    this.length = length;
+  }
+
+  get(target: unknown[], name: string | symbol): unknown {
+    if (name === "length") return this.length;
+    if (name === SHARED) return this;
+    if (typeof name === "string" && name <= LAST_INDEX) return this.#at(Number(name));
+    if (name === "at") return (i: number) => this.#at(i < 0 ? this.length + i : i);
+    if (name === "concat")
+      return (...more: unknown[]) => this.#with(more.some(Array.isArray) ? more.flat() : more);
+    const method: unknown = Reflect.get(target, name);
+    if (typeof method !== "function" || name === "constructor") return method;
+    return (...given: unknown[]) => method.apply(this.#whole(), given);
+  }
+
+  has(target: unknown[], name: string | symbol): boolean {
+    return this.#isIndex(name) || Reflect.has(target, name);
+  }
+
+  ownKeys(): string[] {
+    return [...Array.from({ length: this.length }, (_, i) => String(i)), "length"];
+  }
+
+  getOwnPropertyDescriptor(target: unknown[], name: string | symbol): PropertyDescriptor | undefined {
+    if (this.#isIndex(name)) return { value: this.#at(Number(name)), enumerable: true, configurable: true };
+    return name === "length"
+      ? { ...Reflect.getOwnPropertyDescriptor(target, name), value: this.length }
+      : undefined;
+  }
+
+  set(): boolean {
+    return false;
+  }
+
+  defineProperty(): boolean {
+    return false;
+  }
+
+  deleteProperty(): boolean {
+    return false;
+  }
+
+  preventExtensions(): boolean {
+    return false;
+  }
+
+  #isIndex(name: string | symbol): boolean {
+    return typeof name === "string" && /^\d+$/.test(name) && Number(name) < this.length;
+  }
+
+  #at(i: number): unknown {
+    return Number.isInteger(i) && i >= 0 && i < this.length ? this.trunk.at(i) : undefined;
+  }
+
+  #whole(): readonly unknown[] {
+    return Object.freeze(this.trunk.first(this.length));
+  }
+
+  /** The list with more items: on this trunk, unless that went on with others. */
+  #with(more: readonly unknown[]): readonly unknown[] {
+    const length = this.length + more.length;
+    let { trunk } = this;
+    for (let i = 0; i < more.length; i++) {
+      const at = this.length + i;
+      if (at < trunk.length && !isEqual(trunk.at(at), more[i])) trunk = trunk.branch(at);
+      if (at === trunk.length) trunk.push(more[i]);
+    }
+    return arrayOf(trunk, length);
+  }
+}
+
+/** The last character that an index can begin with: names of methods come after it. */
+const LAST_INDEX = ":";
+
+const arrayOf = (trunk: Trunk, length: number): readonly unknown[] =>
+  new Proxy([], new SharedList(trunk, length));
+
+/** Which part of a trunk an array is; `undefined` if it is an ordinary one. */
+export const sharedPart = (array: object): { readonly trunk: Trunk; readonly length: number } | undefined =>
+  (array as { readonly [SHARED]?: SharedList })[SHARED];
+
+/** How many items two arrays surely have in common at their beginning, without looking at them. */
+export function sharedStart(a: readonly unknown[], b: readonly unknown[]): number {
+  const [one, other] = [sharedPart(a), sharedPart(b)];
+  if (one === undefined || other === undefined) return 0;
+  return Math.min(one.length, other.length, one.trunk.common(other.trunk));
+}
+
+/** Trunks of one type that are looked through for the items of an ordinary array. */
+const FEW = 4;
+
+/** Makes the lists of a type. */
+export class SharedLists<V> {
+  /** The latest trunks, the last one used first. */
+  #trunks: Trunk[] = [];
+  readonly #take: (item: V, i: number) => V;
+
+  /** @param take an item as the type has it; throws where it is none */
+  constructor(take: (item: V, i: number) => V) {
+    this.#take = take;
+  }
+
+  /** The list that has the items of an array. */
+  of(array: readonly V[]): readonly V[] {
+    const part = sharedPart(array);
+    if (part !== undefined && part.trunk.taker === this) {
+      this.#takeUpTo(part.trunk, part.length);
+      return array;
+    }
+    const trunk = this.#trunks.find((known) => startsAlike(known, array)) ?? new Trunk(this);
+    for (let i = trunk.length; i < array.length; i++) trunk.push(array[i]);
+    this.#trunks = [trunk, ...this.#trunks.filter((other) => other !== trunk)].slice(0, FEW);
+    this.#takeUpTo(trunk, array.length);
+    return arrayOf(trunk, array.length) as readonly V[];
+  }
+
+  /** Items are taken once. */
+  #takeUpTo(trunk: Trunk, length: number): void {
+    for (; trunk.taken < length; trunk.taken++)
+      trunk.replace(trunk.taken, this.#take(trunk.at(trunk.taken) as V, trunk.taken));
+  }
+}
+
+/** Whether a trunk begins with an array, or that with it. What differs is most often at the end. */
+function startsAlike(trunk: Trunk, array: readonly unknown[]): boolean {
+  for (let i = Math.min(trunk.length, array.length) - 1; i >= 0; i--)
+    if (!isEqual(trunk.at(i), array[i])) return false;
+  return true;
+}
+
+const isEqual = (a: unknown, b: unknown): boolean =>
+  a === b || (typeof a === "object" && typeof b === "object" && JSON.stringify(a) === JSON.stringify(b));

@@ -1,0 +1,66 @@
+/** What is seen of a real system, beside the state of a model. */
+
+import { isDeepStrictEqual } from "node:util";
+import { CellsPlace, elementPath, RowsPlace } from "../schema/array.ts";
+import { RecordPlace } from "../schema/record.ts";
+import { SetPlace } from "../schema/set.ts";
+import { type AnyType, join, kindOf, noField, show } from "../schema/type.ts";
+import { without } from "../schema/without.ts";
+
+/**
+ * The first difference between a state and what is seen of it, which may be some of its fields only; a set may be seen as an array in
+ * any order, or a `Set`.
+ * @throws TypeError if something is seen that the state does not have
+ */
+export function differenceOf(type: AnyType, expected: unknown, seen: unknown, path = ""): string | undefined {
+  const where = path || "what is observed";
+  if (type instanceof RecordPlace) {
+    if (typeof seen !== "object" || seen === null) {
+      const fields = `an object with some of ${type.names.join(", ")}`;
+      throw new TypeError(`${where} is ${kindOf(seen)}: the model's state has ${fields}`);
+    }
+    for (const [name, value] of Object.entries(seen)) {
+      const field = type.fields.find(([known]) => known === name)?.[1];
+      if (field === undefined)
+        throw noField(path, name, path ? "the record" : "the model's state", type.names);
+      const inner = (expected as { readonly [field: string]: unknown })[name];
+      const difference = differenceOf(field, inner, value, join(path, name));
+      if (difference !== undefined) return difference;
+    }
+    return undefined;
+  }
+  if (type instanceof RowsPlace || type instanceof CellsPlace) {
+    const element = type instanceof RowsPlace ? type.row : type.item;
+    const elements = expected as readonly unknown[];
+    if (!Array.isArray(seen) || seen.length !== elements.length)
+      return differ(where, `${elements.length} elements`, seen);
+    for (const [i, value] of seen.entries()) {
+      const difference = differenceOf(element, elements[i], value, elementPath(path, type.index, i));
+      if (difference !== undefined) return difference;
+    }
+    return undefined;
+  }
+  if (type instanceof SetPlace && (seen instanceof Set || Array.isArray(seen))) {
+    const [inModel, inSystem] = [expected as readonly unknown[], [...seen]].map((elements) =>
+      elements.map((element) => JSON.stringify(element)),
+    );
+    const isSame = [without(inModel!, inSystem!), without(inSystem!, inModel!)].every(
+      ({ length }) => length === 0,
+    );
+    return isSame ? undefined : differ(where, type.print(expected as never), [...seen]);
+  }
+  return isDeepStrictEqual(expected, seen ?? null) ? undefined : differ(where, type.print(expected), seen);
+}
+
+/** Whether something is seen that {@link differenceOf} compares, and not only records without fields. */
+export function hasValues(type: AnyType, seen: unknown): boolean {
+  if (!(type instanceof RecordPlace)) return true;
+  return type.fields.some(
+    ([name, field]) =>
+      Object.hasOwn(seen as object, name) &&
+      hasValues(field, (seen as { readonly [field: string]: unknown })[name]),
+  );
+}
+
+const differ = (where: string, expected: string, seen: unknown): string =>
+  `${where} is ${expected} in the model, and ${show(seen)} in the system`;

@@ -1,0 +1,60 @@
+/** A trace document as it is written: of a long one, states and what is shown of them are differences. Pages have it too. */
+
+import type { Loop } from "../liveness/describe-run.ts";
+import type { PrintedField } from "../schema/fields.ts";
+import { inDifferences, inWhole, isLong, type Told } from "../verdict/told-trace.ts";
+import type { DocumentedStep, DocumentedTrace, TraceDocument } from "./trace-document.ts";
+
+const PARTS = ["state", "view", "tree", "fields", "objects"] as const;
+
+/** The version of a trace whose states are differences. */
+export const LONG_VERSION = 2;
+
+/** A patch for each step, of an object with the parts `state`, `view`, `tree`, `objects` and `fields`, which has all fields. */
+export interface LongTrace extends Omit<TraceDocument, "version" | "trace"> {
+  readonly version: typeof LONG_VERSION;
+  readonly trace: {
+    readonly first: DocumentedTrace["first"];
+    readonly steps: readonly Told<DocumentedStep, (typeof PARTS)[number]>[];
+    readonly loop?: Loop;
+  };
+}
+
+export type StoredTrace = TraceDocument | LongTrace;
+
+export function stored(document: TraceDocument): StoredTrace {
+  if (!isLong(document.trace)) return document;
+  const { first, steps, ...rest } = document.trace;
+  let fields = first.fields;
+  const whole = steps.map((step) => {
+    fields = withChanges(fields, step.fields);
+    return { ...step, fields };
+  });
+  return {
+    ...document,
+    version: LONG_VERSION,
+    trace: { first, steps: inDifferences({ first, steps: whole }, PARTS), ...rest },
+  };
+}
+
+/** @throws RangeError if a patch does not fit */
+export function restored(document: StoredTrace): TraceDocument {
+  if (document.version === 1) return document;
+  const { first, steps, ...rest } = document.trace;
+  let before = first.fields;
+  const whole = inWhole<DocumentedStep, (typeof PARTS)[number]>({ first, steps }, PARTS).map((step) => {
+    const fields = step.fields.filter((field, i) => field !== before[i]);
+    before = step.fields;
+    return { ...step, fields };
+  });
+  return { ...document, version: 1, trace: { first, steps: whole, ...rest } };
+}
+
+function withChanges(
+  all: readonly PrintedField[],
+  changed: readonly PrintedField[],
+): readonly PrintedField[] {
+  if (changed.length === 0) return all;
+  const now = new Map(changed.map((field) => [field.path, field]));
+  return all.map((field) => now.get(field.path) ?? field);
+}

@@ -1,0 +1,134 @@
+/**
+ * What a mapping answers, as far as it makes sense. The less is known of an event, the more easily it is explained: so nothing
+ * that was meant to be known is passed over.
+ */
+
+import { thrownText } from "../model/thrown.ts";
+import { didYouMean } from "../schema/suggestion.ts";
+import { kindOf } from "../schema/type.ts";
+import type { LoggedEvent } from "./log.ts";
+import { type Known, type Mapping, MappingError } from "./mapping.ts";
+
+const PARTS = ["event", "node", "time", "clock", "bounds", "logged"] satisfies (keyof Mapping)[];
+const KNOWN = ["action", "with", "after"] satisfies (keyof Known)[];
+
+/** @throws MappingError for a part that there is not, or that is no function */
+export function requireMapping(mapping: Mapping): void {
+  for (const [name, part] of Object.entries(mapping)) {
+    if (!PARTS.includes(name as keyof Mapping))
+      throw new MappingError(`the mapping has ${noPart(name, PARTS)}`);
+    if (name === "logged") {
+      if (Array.isArray(part) && part.every((action) => typeof action === "string")) continue;
+      throw new MappingError(`the mapping's logged is ${told(part)}: write a list of actions`);
+    }
+    if (typeof part !== "function")
+      throw new MappingError(`the mapping's ${name} is ${told(part)}: write a function, or leave it out`);
+  }
+}
+
+/** What a function of the mapping returns.  @throws MappingError naming the event that it throws at, or has a promise for */
+export function asked<T>(event: LoggedEvent, name: string, ask: () => T): T {
+  let answer: T;
+  try {
+    answer = ask();
+  } catch (error) {
+    const { value } = event;
+    const isObject = typeof value === "object" && value !== null && !Array.isArray(value);
+    const found = Array.isArray(value) ? "a list" : kindOf(value);
+    const why = isObject ? "" : `; the event is ${found}, and no object`;
+    throw wrong(event, `${name} threw ${thrownText(error)}${why}`);
+  }
+  if (!(answer instanceof Promise)) return answer;
+  // It may fail later, when nobody waits for it.
+  answer.catch(() => undefined);
+  throw wrong(event, `${name} returned a promise: it cannot be async`);
+}
+
+/** What the mapping says that an event can be; its functions are asked with the same care.  @throws MappingError */
+export function knownOf(mapping: Mapping, event: LoggedEvent): readonly Known[] | null {
+  const answer: unknown = asked(event, "event", () => mapping.event(event.value));
+  if (answer === null) return null;
+  if (!Array.isArray(answer)) return [knownIn(answer, event)];
+  if (answer.length === 0)
+    throw wrong(event, "event returned an empty list: return null for an event that is none of the model's");
+  return answer.map((one) => knownIn(one, event));
+}
+
+function knownIn(one: unknown, event: LoggedEvent): Known {
+  if (typeof one !== "object" || one === null || Array.isArray(one))
+    throw wrong(
+      event,
+      `event returned ${told(one)}: return null for an event that is none of the model's, and else such as { action: "…" }`,
+    );
+  for (const [name, part] of Object.entries(one)) {
+    if (!KNOWN.includes(name as keyof Known))
+      throw wrong(event, `event returned an object with ${noPart(name, KNOWN)}`);
+    if (part === undefined) throw unknown(event, name);
+  }
+  const { action, with: given, after } = one as { readonly [K in keyof Known]: unknown };
+  const names: readonly unknown[] = Array.isArray(action) ? action : [action];
+  const stray = names.find((name) => typeof name !== "string");
+  if (action === null && given !== undefined) throw wrong(event, "with has values, but there is no action");
+  if (action !== undefined && action !== null && (stray !== undefined || names.includes(undefined)))
+    throw wrong(event, `action is ${told(stray)}: return the name of an action, or a list of names`);
+  if (given !== undefined && !isPlain(given))
+    throw wrong(event, `with is ${told(given)}: return values by the names of parameters`);
+  if (after !== undefined && typeof after !== "function")
+    throw wrong(event, `after is ${told(after)}: return a function of the state after the step`);
+  return {
+    ...(action !== undefined && { action: action as NonNullable<Known["action"]> | null }),
+    ...(given !== undefined && { with: patternIn(given, "with", event) as NonNullable<Known["with"]> }),
+    ...(after !== undefined && { after: (state) => answerAfter(event, () => after(state)) }),
+  };
+}
+
+function answerAfter(event: LoggedEvent, ask: () => unknown): boolean | string {
+  const answer = asked(event, "after", ask);
+  if (typeof answer === "boolean" || typeof answer === "string") return answer;
+  throw wrong(event, `after returned ${kindOf(answer)}: return true, false, or what is wrong`);
+}
+
+/** What is known of a value, whose functions answer `true` or `false`. */
+function patternIn(pattern: unknown, path: string, event: LoggedEvent): unknown {
+  if (pattern === undefined) throw unknown(event, path);
+  if (typeof pattern === "function")
+    return (value: unknown): boolean => {
+      const answer: unknown = asked(event, path, () => pattern(value));
+      if (typeof answer === "boolean") return answer;
+      throw wrong(event, `${path} returned ${kindOf(answer)}: return whether the value fits, true or false`);
+    };
+  if (typeof pattern !== "object" || pattern === null) return pattern;
+  if (Array.isArray(pattern)) return pattern.map((part, i) => patternIn(part, `${path}[${i}]`, event));
+  if (!isPlain(pattern))
+    throw wrong(
+      event,
+      `${path} is ${told(pattern)}: return a plain value, or a function that says what fits`,
+    );
+  return Object.fromEntries(
+    Object.entries(pattern).map(([name, part]) => [name, patternIn(part, `${path}.${name}`, event)]),
+  );
+}
+
+/** Whether a value is an object with nothing but fields: no list, set, date or promise. */
+function isPlain(value: unknown): value is object {
+  if (typeof value !== "object" || value === null || Array.isArray(value)) return false;
+  const prototype: unknown = Object.getPrototypeOf(value);
+  return prototype === null || Object.getPrototypeOf(prototype) === null;
+}
+
+const noPart = (name: string, names: readonly string[]): string =>
+  `no part \`${name}\`: ${didYouMean(name, names) ?? `there are ${names.join(", ")}`}`;
+
+/** A value that makes no sense, in words. */
+export function told(value: unknown): string {
+  if (value === undefined || Number.isNaN(value)) return String(value);
+  if (Array.isArray(value)) return "a list";
+  const name: unknown = typeof value === "object" && value !== null ? value.constructor?.name : undefined;
+  return typeof name === "string" && name !== "Object" ? `a ${name}` : kindOf(value);
+}
+
+const unknown = (event: LoggedEvent, name: string): MappingError =>
+  wrong(event, `${name} is undefined: does the event have what it is read from? Leave out what is not known`);
+
+export const wrong = ({ place }: LoggedEvent, what: string): MappingError =>
+  new MappingError(`${place}: the mapping's ${what}`);

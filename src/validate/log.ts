@@ -1,0 +1,178 @@
+/** Logs as events of a model: what there is in one, and the events of each node in their order. */
+
+import type { Breakable } from "../explore/breakable.ts";
+import { kindOf } from "../schema/type.ts";
+import { asked, knownOf, told, wrong } from "./answers.ts";
+import { FirstAnswers } from "./first-answers.ts";
+import { type Known, type Logged, type Mapping, MappingError } from "./mapping.ts";
+
+/** An event with where it stands: `server.log:17`. */
+export interface LoggedEvent {
+  readonly value: Logged;
+  readonly place: string;
+  /** The file it is in, where there are several. */
+  readonly file?: string;
+}
+
+/** An event that has to be explained. */
+export interface ModelEvent extends LoggedEvent {
+  /** What it can be. */
+  readonly known: readonly Known[];
+  /** Index of its node. */
+  readonly node: number;
+  /** Its place in the log, among those that have to be explained. */
+  readonly number: number;
+  readonly time: number | undefined;
+  readonly clock: { readonly [node: string]: number } | undefined;
+}
+
+/** What a first reading of a log tells. */
+export interface Survey {
+  /** Events that have to be explained. */
+  readonly events: number;
+  /** Events that are none of the model's. */
+  readonly others: number;
+  /** How many events each node has. */
+  readonly nodes: ReadonlyMap<string, number>;
+  /** The largest of the bounds that events need. */
+  readonly bounds: { readonly [bound: string]: number };
+  /** What each event was, and whose. */
+  readonly answers: FirstAnswers;
+}
+
+/** Events that are read at once. */
+const MANY = 1000;
+
+/** Reads a log for the first time.  @throws MappingError */
+export function* survey(
+  log: Iterable<LoggedEvent>,
+  mapping: Mapping,
+  onRead?: (events: number) => void,
+): Breakable<Survey> {
+  const nodes = new Map<string, number>();
+  const bounds: { [bound: string]: number } = {};
+  const answers = new FirstAnswers();
+  let [events, others] = [0, 0];
+  for (const event of log) {
+    if ((events + others) % MANY === 0) {
+      yield;
+      onRead?.(events + others);
+    }
+    const known = knownOf(mapping, event);
+    if (known === null) {
+      answers.add(null);
+      others++;
+      continue;
+    }
+    events++;
+    const node = nodeOf(mapping, event);
+    answers.add([known, node]);
+    nodes.set(node, (nodes.get(node) ?? 0) + 1);
+    const needed = asked(event, "bounds", () => mapping.bounds?.(event.value)) ?? {};
+    for (const [name, value] of Object.entries(needed)) {
+      if (value === undefined) continue;
+      if (!Number.isSafeInteger(value))
+        throw wrong(event, `bounds has ${name}: ${kindOf(value)}, no whole number`);
+      bounds[name] = Math.max(bounds[name] ?? value, value);
+    }
+  }
+  return { events, others, nodes, bounds, answers };
+}
+
+/** The events of a log by node. They are read as they are asked for, and forgotten when they are told to be. */
+export class Streams {
+  readonly names: readonly string[];
+  readonly #counts: readonly number[];
+  readonly #mapping: Mapping;
+  readonly #log: Iterator<LoggedEvent>;
+  readonly #queues: ModelEvent[][];
+  /** How many events of each queue were forgotten. */
+  readonly #gone: number[];
+  readonly #latest: number[];
+  readonly #answers: FirstAnswers;
+  /** How many events were read, those that are none of the model's included. */
+  #readEvents = 0;
+  #number = 0;
+
+  constructor(log: Iterable<LoggedEvent>, mapping: Mapping, { nodes, answers }: Survey) {
+    this.#answers = answers;
+    this.names = [...nodes.keys()];
+    this.#counts = [...nodes.values()];
+    this.#mapping = mapping;
+    this.#log = log[Symbol.iterator]();
+    this.#queues = this.names.map(() => []);
+    this.#gone = this.names.map(() => 0);
+    this.#latest = this.names.map(() => -Infinity);
+  }
+
+  /** The event that comes after `i` others of a node; `undefined` at the end. */
+  at(node: number, i: number): ModelEvent | undefined {
+    if (i >= this.#counts[node]!) return undefined;
+    const place = i - this.#gone[node]!;
+    while (this.#queues[node]!.length <= place) this.#read();
+    return this.#queues[node]![place];
+  }
+
+  /** Forgets the events before a cut. */
+  forget(cut: readonly number[]): void {
+    for (const [node, count] of cut.entries()) {
+      this.#queues[node]!.splice(0, count - this.#gone[node]!);
+      this.#gone[node] = count;
+    }
+  }
+
+  /** Whether the log says that `a` happened before `b`, which is of another node. */
+  isBefore(a: ModelEvent, b: ModelEvent, skew: number): boolean {
+    const [own, others] = [a.clock?.[this.names[a.node]!], b.clock?.[this.names[a.node]!]];
+    if (own !== undefined && others !== undefined && own <= others) return true;
+    return a.time !== undefined && b.time !== undefined && a.time + skew < b.time;
+  }
+
+  #read(): void {
+    const { done, value: event } = this.#log.next();
+    if (done) throw new MappingError("the log has fewer events than when it was read first: was it changed?");
+    const known = knownOf(this.#mapping, event);
+    const name = known && nodeOf(this.#mapping, event);
+    if (!this.#answers.isSame(this.#readEvents++, known && [known, name]))
+      throw new MappingError(
+        `the mapping answers differently when it is asked again about ${event.place}: it must depend on the event alone`,
+      );
+    if (known === null) return;
+    const node = this.names.indexOf(name!);
+    this.#queues[node]!.push({
+      ...event,
+      known,
+      node,
+      number: this.#number++,
+      time: this.#timeOf(event, node),
+      clock: clockOf(this.#mapping, event),
+    });
+  }
+
+  /** The time of an event; where a clock was set back, that of the event before it. */
+  #timeOf(event: LoggedEvent, node: number): number | undefined {
+    if (this.#mapping.time === undefined) return undefined;
+    const time = asked(event, "time", () => this.#mapping.time!(event.value));
+    if (typeof time !== "number" || Number.isNaN(time))
+      throw wrong(event, `time is ${told(time)}: return milliseconds, such as Date.parse(event.time)`);
+    this.#latest[node] = Math.max(this.#latest[node]!, time);
+    return this.#latest[node];
+  }
+}
+
+function nodeOf(mapping: Mapping, event: LoggedEvent): string {
+  if (mapping.node === undefined) return event.file ?? "";
+  const node: unknown = asked(event, "node", () => mapping.node!(event.value));
+  if (typeof node === "string" || typeof node === "number") return String(node);
+  throw wrong(event, `node is ${told(node)}: return a name or a number`);
+}
+
+function clockOf(mapping: Mapping, event: LoggedEvent): ModelEvent["clock"] {
+  if (mapping.clock === undefined) return undefined;
+  const clock: unknown = asked(event, "clock", () => mapping.clock!(event.value));
+  if (typeof clock !== "object" || clock === null)
+    throw wrong(event, `clock is ${told(clock)}: return numbers by the names of nodes`);
+  for (const [name, count] of Object.entries(clock))
+    if (typeof count !== "number") throw wrong(event, `clock has ${name}: ${told(count)}, no number`);
+  return clock as ModelEvent["clock"];
+}

@@ -1,0 +1,73 @@
+/** Messages that were sent long ago: a log that goes on for hours would fill the memory with them. */
+
+import type { Instance, Transition } from "../model/instance.ts";
+import { partWithin } from "../model/plain.ts";
+import type { Domain } from "../schema/received.ts";
+import { RecordPlace } from "../schema/record.ts";
+import { SetPlace } from "../schema/set.ts";
+import type { AnyType } from "../schema/type.ts";
+
+/**
+ * A state without the messages that an older one had, but for those in `needed`. Only those of networks are left out that nobody looks into: nothing can come
+ * of such a message but its receipt.
+ */
+export function withoutOld(
+  { root, transitions }: Instance,
+  state: object,
+  older: object,
+  needed?: ReadonlySet<unknown>,
+): object {
+  const received = new Set(
+    transitions.flatMap(({ parameters }) => parameters.map(([, { within }]) => within)),
+  );
+  const thin = (type: AnyType, value: unknown, old: unknown): unknown => {
+    if (value === undefined || old === undefined) return value;
+    if (type instanceof SetPlace) {
+      if (!received.has(type) || type.isLookedInto) return value;
+      const known = new Set(old as Iterable<unknown>);
+      return (value as readonly unknown[]).filter((message) => !known.has(message) || needed?.has(message));
+    }
+    if (!(type instanceof RecordPlace)) return value;
+    const fields = type.fields.map(([name, field]) => {
+      const [is, was] = [value, old].map((record) => (record as { readonly [name: string]: unknown })[name]);
+      return [name, thin(field, is, was)];
+    });
+    return Object.fromEntries(fields);
+  };
+  return thin(root, state, older) as object;
+}
+
+/** What can be done with messages that an older state did not have. */
+export function withRecent(
+  root: Instance["root"],
+  transitions: readonly Transition[],
+  older: object,
+): readonly Transition[] {
+  const recent = (domain: Domain<unknown>): Domain<unknown> => {
+    const { within } = domain;
+    if (!(within instanceof SetPlace) || within.isLookedInto) return domain;
+    const old = new Set(partWithin(root, older, within) as Iterable<unknown>);
+    return onPlainData(domain, (current, draft) =>
+      domain.choices(
+        (current as readonly unknown[]).filter((message) => !old.has(message)),
+        draft,
+      ),
+    );
+  };
+  return transitions.map((transition) => ({
+    ...transition,
+    parameters: transition.parameters.map(([name, domain]) => [name, recent(domain)] as const),
+  }));
+}
+
+/** A domain with other choices, for plain data alone. */
+export function onPlainData(domain: Domain<unknown>, choices: Domain<unknown>["choices"]): Domain<unknown> {
+  return {
+    ...{ within: domain.within, type: domain.type, numbering: undefined, choices },
+    loopSource: () => {
+      throw new TypeError("a domain that is known in part is for plain data");
+    },
+    print: (value) => domain.print(value),
+    nodesIn: (value) => domain.nodesIn(value),
+  };
+}

@@ -1,0 +1,124 @@
+/** What a mapping knows of values: a value, some fields of it, or a function that says whether it fits. */
+
+import { InternedType } from "../schema/interned.ts";
+import { countFirst } from "../schema/long-list.ts";
+import type { Domain } from "../schema/received.ts";
+import { RecordValueType, VariantType } from "../schema/record-values.ts";
+import { isSame } from "../schema/same.ts";
+import { SetPlace } from "../schema/set.ts";
+import { SubsetType } from "../schema/subset.ts";
+import { join, OutOfRange, type Scalar } from "../schema/type.ts";
+import { EnumerationType, NodeType, OptionType, SequenceType } from "../schema/values.ts";
+import { MappingError } from "./mapping.ts";
+import { onPlainData } from "./old-messages.ts";
+
+/**
+ * What is known of a value, as the type of its domain has it.
+ * @throws MappingError that begins with `path` and names the part that no value of the domain can have
+ */
+export function typed({ type, within }: Domain<unknown>, pattern: unknown, path: string): unknown {
+  if (type === undefined) return pattern;
+  try {
+    return new Typing(within === undefined).part(type, pattern, path);
+  } catch (error) {
+    throw new MappingError((error as Error).message);
+  }
+}
+
+class Typing {
+  /** Whether numbers are in the ranges of their types: those in a state without limits need not be. */
+  readonly #hasRanges: boolean;
+
+  constructor(hasRanges: boolean) {
+    this.#hasRanges = hasRanges;
+  }
+
+  part(type: Scalar<unknown>, pattern: unknown, path: string): unknown {
+    if (typeof pattern === "function") return pattern;
+    if (type instanceof OptionType) return pattern === null ? null : this.part(type.some, pattern, path);
+    if (Array.isArray(pattern)) {
+      const items = (item: Scalar<unknown>): unknown[] =>
+        pattern.map((value, i) => this.part(item, value, `${path}[${i}]`));
+      if (type instanceof SubsetType) return items(type.of).sort((a, b) => type.of.compareValues(a, b));
+      // A list without limits can have more names than its type.
+      if (type instanceof SequenceType)
+        return type.item instanceof EnumerationType ? pattern : items(type.item);
+    } else if (typeof pattern === "object" && pattern !== null) {
+      if (type instanceof RecordValueType) return this.#fields(type, pattern, path);
+      if (type instanceof VariantType) return this.#variant(type, pattern, path);
+    }
+    if (type instanceof RecordValueType || type instanceof VariantType)
+      throw new OutOfRange(path, pattern, type.domain);
+    if (type instanceof InternedType) return pattern;
+    const isLimited = this.#hasRanges || type instanceof EnumerationType || type instanceof NodeType;
+    return isLimited ? type.decode(type.encode(pattern as never, path)) : type.taken(pattern, path);
+  }
+
+  #fields(type: RecordValueType<object>, pattern: object, path: string): object {
+    const wrong = type.misnamed(pattern, path);
+    if (wrong !== undefined) throw wrong;
+    const types = new Map(type.fields);
+    const fields = Object.entries(pattern).map(([name, value]) => {
+      const field = types.get(name);
+      return [name, field === undefined ? value : this.part(field, value, join(path, name))];
+    });
+    return Object.fromEntries(fields);
+  }
+
+  /** The message may be of any type that has such fields. */
+  #variant({ variants }: VariantType<{ readonly type: string }>, pattern: object, path: string): object {
+    const given = "type" in pattern && typeof pattern.type !== "function" ? pattern.type : undefined;
+    const possible = [...variants].filter(([type]) => given === undefined || type === given);
+    if (possible.length === 0)
+      throw new OutOfRange(join(path, "type"), given, [...variants.keys()].join(" | "));
+    let wrong: unknown;
+    for (const [, { record }] of possible) {
+      try {
+        return this.#fields(record, pattern, path);
+      } catch (error) {
+        wrong ??= error;
+      }
+    }
+    throw wrong;
+  }
+}
+
+/** A domain without the values that are not as they are known to be. */
+export function narrow(domain: Domain<unknown>, pattern: unknown): Domain<unknown> {
+  const { within } = domain;
+  return onPlainData(domain, (current, draft) => {
+    // Of a long list of messages, few are looked at.
+    const few =
+      within instanceof SetPlace ? range(within.item, current as readonly unknown[], pattern) : current;
+    return domain.choices(few, draft).filter((value) => fits(pattern, value));
+  });
+}
+
+/** Whether a value is as much as is known of it. */
+function fits(pattern: unknown, value: unknown): boolean {
+  if (typeof pattern === "function") return pattern(value) !== false;
+  if (typeof pattern !== "object" || pattern === null) return isSame(pattern, value);
+  if (typeof value !== "object" || value === null || Array.isArray(pattern) !== Array.isArray(value))
+    return false;
+  if (Array.isArray(pattern) && pattern.length !== (value as readonly unknown[]).length) return false;
+  return Object.entries(pattern).every(([name, part]) =>
+    fits(part, (value as { readonly [name: string]: unknown })[name]),
+  );
+}
+
+/** The elements of a sorted list whose first fields are as they are known to be, as far as these are plain values. */
+function range(type: Scalar<unknown>, elements: readonly unknown[], pattern: unknown): readonly unknown[] {
+  if (!(type instanceof RecordValueType) || typeof pattern !== "object" || pattern === null) return elements;
+  let [from, to] = [0, elements.length];
+  for (const [name, field] of type.fields) {
+    const sought = (pattern as { readonly [name: string]: unknown })[name];
+    if (sought === undefined || typeof sought === "object" || typeof sought === "function") break;
+    const order = (i: number): number =>
+      field.compareValues((elements[i] as { readonly [name: string]: unknown })[name], sought);
+    const start = from;
+    from += countFirst(to - start, (i) => order(start + i) < 0);
+    const next = from;
+    to = next + countFirst(to - next, (i) => order(next + i) <= 0);
+  }
+  return elements.slice(from, to);
+}

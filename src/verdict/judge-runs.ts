@@ -1,0 +1,44 @@
+/** What is said of a property of whole runs. */
+
+import { type Breakable, BrokenOff } from "../explore/breakable.ts";
+import type { Exploration } from "../explore/explore.ts";
+import { everBegins, findViolatingRun } from "../liveness/check-runs.ts";
+import { loopOf, reasonOf } from "../liveness/describe-run.ts";
+import type { Instance } from "../model/instance.ts";
+import type { RunProperty } from "../model/property.ts";
+import { describing } from "./describe-path.ts";
+import type { Judged } from "./judge.ts";
+
+/** Runs are judged when all states are known; where that is broken off, or cannot begin, nothing is known of them. */
+export function* judgeRuns(
+  instance: Instance,
+  exploration: Exploration,
+  name: string,
+  property: RunProperty<unknown>,
+): Breakable<Judged> {
+  const undecided = { name, kind: property.kind, verdict: "inconclusive", why: null, trace: null } as const;
+  if (exploration.ending !== "complete") return { result: undecided };
+  try {
+    const run = yield* findViolatingRun(instance, exploration, property);
+    if (run !== undefined && "why" in run) return { result: { ...undecided, why: run.why } };
+    if (
+      run === undefined &&
+      property.kind === "leadsTo" &&
+      !(yield* everBegins(instance, exploration, property))
+    )
+      return {
+        result: { ...undecided, verdict: "vacuous", why: "no reachable state passes its first test" },
+      };
+    if (run === undefined) return { result: { ...undecided, verdict: "holds", ...remarkOn(instance) } };
+    const trace = { ...(yield* describing(instance, run.path)), loop: loopOf(run) };
+    return { result: { ...undecided, verdict: "violated", why: reasonOf(run), trace } };
+  } catch (error) {
+    if (!(error instanceof BrokenOff)) throw error;
+    return { result: undecided, limit: error.limit };
+  }
+}
+
+function remarkOn({ transitions }: Instance): { readonly remark?: string } {
+  if (transitions.some(({ fairness }) => fairness !== undefined)) return {};
+  return { remark: "no action is fair, so it holds whatever is put off for ever" };
+}
