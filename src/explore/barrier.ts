@@ -61,6 +61,16 @@ export class Barrier {
     return false;
   }
 
+  /**
+   * Waits for all workers, so that the dictionaries grow. Others may fill them again before this one wakes up; then it asks again.
+   * @returns `false` only if the search has stopped, since the caller then drops its states.
+   */
+  makeRoom(): boolean {
+    const { memory, dropsFrom } = this.#options;
+    this.wait(true);
+    return Atomics.load(memory.control, Control.stop) < dropsFrom;
+  }
+
   /** Waits until it is this worker's turn to take part. */
   join(): void {
     const { memory, worker } = this.#options;

@@ -3,6 +3,7 @@ import { instantiate } from "../model/instance.ts";
 import { loadModel } from "../model/load.ts";
 import { exploreParallel } from "./explore.ts";
 import { agreedAnswer, commit, crowd, maxBytes, moduleOf, run } from "./test-parallel.ts";
+import { STATES } from "./test-scatter.ts";
 import { searchPlainly } from "./test-search.ts";
 
 describe("two-phase commit has the counts that TLC gives for the specification TwoPhase", () => {
@@ -28,6 +29,12 @@ test("Any number of workers finds the same states, steps and witnesses", async (
 });
 
 describe("several workers", () => {
+  test("lose no state where they fill the dictionaries of folding as fast as these grow", async () => {
+    const scatter = { module: moduleOf("./test-scatter.js"), export: "default" };
+    const { ending, states } = await run(scatter, {}, { workers: 5 });
+    expect([ending, states]).toEqual(["complete", STATES]);
+  });
+
   test("all stop when one of them meets an error", async () => {
     const { ending, fault } = await run(crowd, { broken: 12 });
     expect(ending).toBe("fault");

@@ -22,7 +22,6 @@ import {
   stop,
   takeBlock,
 } from "./kernel/memory.ts";
-import { areCrowded } from "./kernel/tuples.ts";
 import { Checks } from "./properties/checks.ts";
 import { SymmetryTest } from "./reduce/interchangeable.ts";
 import { type Order, StubbornSteps } from "./reduce/stubborn.ts";
@@ -276,8 +275,7 @@ export class Search implements Listener {
   }
 
   makeRoom(): boolean {
-    this.#barrier.wait(true);
-    return !this.#memory.tuples.some(areCrowded);
+    return this.#barrier.makeRoom();
   }
 
   waitForRoom(): void {

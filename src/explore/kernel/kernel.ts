@@ -30,7 +30,7 @@ export interface Listener {
   state(): void;
   /** Room for another {@link BLOCK} states: the number of a block, or −1 if memory is used up. */
   nextBlock(): number;
-  /** Has the dictionaries that states are folded with grow; returns whether there is room. */
+  /** Has the dictionaries that states are folded with grow; `false` if the search has stopped instead. */
   makeRoom(): boolean;
   /** Called after each batch. */
   batchDone(): void;
