@@ -199,7 +199,8 @@ const odd = {
 const counted = "if (x.push() != FAIL) { this.n := this.n + 1; }";
 const committed = "sometimes A exists c: c.n == 1 && x.v == 1";
 
-/** Programs whose clients go on where they had stopped: after a pull that failed, and from one call to the next. */
+/** Programs whose clients go on where they had stopped (after a pull that failed, and from one call to the next), and one whose
+ *  call can return only with more times than its theorem gives. */
 export const oddPrograms: readonly string[] = [
   text({
     ...odd,
@@ -212,5 +213,13 @@ export const oddPrograms: readonly string[] = [
     operations: [counted, "x.pull();", "x.set(1);", "y.pull();"],
     claim: committed,
     workload: "client 1 p() then p(), client 2 q()",
+  }),
+  text({
+    ...odd,
+    operations: ["x.set(1)!;", "x.set(1)!;"],
+    claim: "A returns",
+    workload: "each p() | q()",
+    times: 1,
+    fails: 0,
   }),
 ];
