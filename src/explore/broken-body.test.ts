@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { instantiate } from "../model/instance.ts";
 import { model, system } from "../model/model.ts";
-import { majority, node, option, range, record } from "../schema/schema.ts";
+import { array, flag, majority, node, option, range, record } from "../schema/schema.ts";
 import { explore } from "./explore.ts";
 import { findOrder } from "./order.ts";
 import { counters, type Draft, run } from "./test-counters.ts";
@@ -13,15 +13,20 @@ interface Quorums {
 }
 
 describe("a broken body", () => {
-  test.each([0, 9000])(
-    "that writes before it returns false ends the run as a fault of its action, after %i steps too",
-    (from) => {
+  test.each([
+    [0, 1],
+    [9000, 1],
+    [0, 400],
+    [9000, 400],
+  ])(
+    "that writes before it returns false ends the run as a fault of its action, after %i steps and beside %i flags",
+    (from, flags) => {
       const eager = model({
         name: "eager",
         about: "writes too soon",
         bounds: {},
         system: () =>
-          system({ x: range(0, 9999), y: range(0, 299) }, ({ action }) => ({
+          system({ x: range(0, 9999), y: range(0, 299), flags: array(flags, flag()) }, ({ action }) => ({
             actions: {
               up: action({}, (s) => {
                 if (s.x === 9999) return false;

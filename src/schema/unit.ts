@@ -40,6 +40,9 @@ interface Write {
   readonly kind?: "wrote" | "added";
 }
 
+/** Up to this many words, comparing two states is as cheap as marking writes. */
+const MOST_NARROW_WORDS = 8;
+
 export class Unit {
   /** What accessors look at that takes time, until it is switched off: whether messages have names that are no fields. */
   readonly checks = { names: true };
@@ -51,9 +54,11 @@ export class Unit {
   readonly opensArrays: boolean;
   /** Those that they were given; whoever takes steps closes them after each body. */
   readonly opened = new OpenArrays();
+  /** Whether every write sets `dirty.is`, so that a wide state which nobody wrote to need not be compared. */
+  readonly marksWrites: boolean;
   readonly #habits: Habits;
   readonly #constants = new Map<unknown, string>();
-  readonly #definitions = new Map<object, string>();
+  readonly #definitions = new Map<object | string, string>();
   readonly #source: string[] = [];
   readonly #guarded: { readonly path: string; readonly array: unknown[]; readonly parts: unknown[] }[] = [];
   #fresh = 0;
@@ -69,8 +74,10 @@ export class Unit {
     this.#habits = habits;
     this.replaced = new Replaced(habits);
     this.opensArrays = canOpen && habits[notes === undefined ? "indexesArrays" : "readsElements"];
+    this.marksWrites = notes === undefined && words.length > MOST_NARROW_WORDS;
     this.#constants
       .set(words, "w")
+      .set({ is: 1 }, "dirty")
       .set(this.checks, "checks")
       .set(this.replaced, "replaced")
       .set(this.opened, "opened")
@@ -108,7 +115,7 @@ export class Unit {
   }
 
   /** Adds a definition once per `key` and returns its name. */
-  define(key: object, hint: string, source: (name: string) => string): string {
+  define(key: object | string, hint: string, source: (name: string) => string): string {
     const known = this.#definitions.get(key);
     if (known !== undefined) return known;
     const name = `${hint.replaceAll(/\W/g, "_")}$$${this.#definitions.size}`;
@@ -140,9 +147,14 @@ export class Unit {
    * asked for) and `write` need.
    */
   writes({ prepare = "", note, write, kind = "wrote" }: Write): string {
-    if (this.#notes === undefined) return `${prepare} ${write}`;
+    if (this.#notes === undefined) return `${prepare} ${this.markWrite} ${write}`;
     if (this.#notes.written === undefined) return "readonly();";
     return `${prepare} ${note((word, mask) => `${kind}[${word}] |= ${mask};`)} ${write}`;
+  }
+
+  /** Source that marks the state in hand as written to. */
+  get markWrite(): string {
+    return this.marksWrites ? "dirty.is = 1;" : "";
   }
 
   /** Source that runs where an element of an array of values is read or written by its index. */
@@ -163,8 +175,21 @@ export class Unit {
 
   /** Source that refuses what a function which only chooses wrote: `w` is to be as the words called `before` are. */
   unwritten(before: string): string {
-    const changed = Array.from({ length: this.#length }, (_, i) => `w[${i}] !== ${before}[${i}]`);
-    return `${this.closing} if (${changed.join(" || ")}) choosing();`;
+    return `${this.closing} if (${this.differsFrom(before)}) choosing();`;
+  }
+
+  /** Source of whether `w` differs from the words called `before`, which it was copied from. */
+  differsFrom(before: string): string {
+    const differs = Array.from({ length: this.#length }, (_, i) => `w[${i}] !== ${before}[${i}]`).join(
+      " || ",
+    );
+    if (!this.marksWrites) return differs;
+    return `dirty.is === 1 && ${this.shared("differs", `if (${differs}) return true; dirty.is = 0; return false;`)}`;
+  }
+
+  /** Source of a call of a function with these statements, which the unit has once however often it is asked for. */
+  shared(hint: string, statements: string): string {
+    return `${this.define(statements, hint, (name) => `function ${name}() { ${statements} }`)}()`;
   }
 
   /**

@@ -49,11 +49,14 @@ export class KernelSource {
   readonly #unit: Unit;
   readonly #instance: Instance;
   readonly #names: Names;
+  /** Where an audited step led when it was taken first. */
+  readonly #firstOutcome: Int32Array;
 
   constructor(unit: Unit, instance: Instance, names: Names) {
     this.#unit = unit;
     this.#instance = instance;
     this.#names = names;
+    this.#firstOutcome = new Int32Array(instance.words);
     this.secondRuns = new SecondRuns(unit, instance, true);
   }
 
@@ -97,7 +100,7 @@ export class KernelSource {
       const { chosen } = ${steps}, { found, after } = ${moves};
       for (let j = 0; j < chosen.length; j++) {
         const at = chosen[j] * ${words}, action = ${this.#unit.bind(actions, "actions")}[found[chosen[j]]];
-        ${each(words, (i) => `w[${i}] = after[at + ${i}];`)}
+        ${each(words, (i) => `w[${i}] = after[at + ${i}];`)} ${this.#unit.markWrite}
         ${this.#step("action", "true", false)}
       }
     }`;
@@ -122,17 +125,13 @@ export class KernelSource {
     { tell = "", note = "" }: { readonly tell?: string; readonly note?: string | undefined } = {},
   ): string {
     const { s, fired, edgeMask, listener, edges } = this.#names;
-    const words = this.#words;
-    const restore = each(words, (i) => `w[${i}] = ${s}[${i}];`);
-    const changed = some(words, (i) => `w[${i}] !== ${s}[${i}]`);
+    const restore = this.#copy(s, "w") + (this.#unit.marksWrites ? "dirty.is = 0;" : "");
+    const changed = this.#unit.differsFrom(s);
     const wrote = `${listener}.breach(${index}, "${BROKEN.wrote}", ${s});`;
     if (index === -1)
       return `let given; if (${call} !== false) { ${this.#again(index, call)} ${listener}.taken(-1); emitFirst(); ${restore} } else if (${changed}) ${wrote}`;
-    const report = {
-      none: "",
-      changes: `if (${this.#differsUnder(edgeMask)}) ${listener}.edge(${index});`,
-      all: `${listener}.edge(${index});`,
-    }[edges];
+    const ifRead = edges === "changes" ? `if (${this.#differsUnder(edgeMask)})` : "";
+    const report = edges === "none" ? "" : `${ifRead} ${listener}.edge(${index});`;
     return `let given;
     if (${call} !== false) {
       ${isAudited ? `${this.#again(index, call)} ${listener}.taken(${index});` : ""}
@@ -147,16 +146,27 @@ export class KernelSource {
 
   /** A second run of a body that was enabled: it must do the same. */
   #again(index: number | "action", call: string): string {
-    const words = this.#words;
-    const first = this.#unit.bind(new Int32Array(words), "first");
+    const first = this.#unit.bind(this.#firstOutcome, "first");
+    const differs = this.#expression(some(this.#words, (i) => `w[${i}] !== ${first}[${i}]`));
     const { listener } = this.#names;
-    return `${each(words, (i) => `${first}[${i}] = w[${i}]; w[${i}] = ${this.s}[${i}];`)}
+    return `${this.#copy("w", first)} ${this.#copy(this.s, "w")}
       const answer = ${call};
       ${answerSource("answer", (what) => `${listener}.breach(${index}, "${what}");`)}
-      if (answer === false || ${some(words, (i) => `w[${i}] !== ${first}[${i}]`)}) {
+      if (answer === false || ${differs}) {
         ${listener}.breach(${index}, "${BROKEN.differs}", ${first});
-        ${each(words, (i) => `w[${i}] = ${first}[${i}];`)}
+        ${this.#copy(first, "w")}
       }`;
+  }
+
+  /** Source that copies a state. All steps share one function for a wide one, which leaves V8 less to compile. */
+  #copy(from: string, to: string): string {
+    const copy = each(this.#words, (i) => `${to}[${i}] = ${from}[${i}];`);
+    return this.#unit.marksWrites ? `${this.#unit.shared("copy", copy)};` : copy;
+  }
+
+  /** An expression over all words of a state, shared likewise. */
+  #expression(source: string): string {
+    return this.#unit.marksWrites ? this.#unit.shared("test", `return ${source};`) : source;
   }
 
   /** Source of whether the state in `w` differs from the one that the step is taken from in a bit of `mask`. */
@@ -165,7 +175,7 @@ export class KernelSource {
       { length: this.#words },
       (_, i) => `((w[${i}] ^ ${this.s}[${i}]) & ${mask}[${i}])`,
     );
-    return `(${bits.join(" | ")}) !== 0`;
+    return this.#expression(`(${bits.join(" | ")}) !== 0`);
   }
 
   /** Functions that send the state in `w` to be looked up, and a first state, which no parent can speak for. */

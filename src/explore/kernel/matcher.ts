@@ -50,10 +50,10 @@ function compile(
   groups: readonly IdGroup[],
 ): (index: number, targets: Int32Array, hits: Uint8Array) => boolean {
   const { words, transitions } = instance;
-  const after = new Int32Array(words);
+  const after = offHeap(words);
   const unit = new Unit(after, undefined, instance.habits);
   const source = new KernelSource(unit, instance, {
-    s: unit.bind(new Int32Array(words), "before"),
+    s: unit.bind(offHeap(words), "before"),
     fired: unit.bind(new Float64Array(transitions.length), "fired"),
     edgeMask: "",
     stateMask: "",

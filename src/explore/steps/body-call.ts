@@ -27,7 +27,7 @@ export function bodyCall(runs: SecondRuns, transition: Transition, choice: strin
     const readAll = each(instance.words, (i) => unit.touch(String(i), "-1"));
     return `function ${name}(answer, turn, choice, before) {
       if (!${second}.isNeeded(answer, w, turn, choice, before)) return answer;
-      ${readAll}
+      ${readAll} ${unit.markWrite}
       return ${second}.answer;
     }`;
   });

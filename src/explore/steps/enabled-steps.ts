@@ -6,7 +6,7 @@ import { Unit } from "../../schema/unit.ts";
 import { bodyCall, SecondRuns } from "./body-call.ts";
 import { choiceLoops } from "./choice-loops.ts";
 import { answerSource, BROKEN, breach, breachSource } from "./contract.ts";
-import { each, some } from "./word-source.ts";
+import { each } from "./word-source.ts";
 import { offHeap } from "./words.ts";
 
 /** An action with the values of its parameters: what a step is called, whatever state it is taken in. */
@@ -66,7 +66,7 @@ export class EnabledSteps {
     const complain = breachSource(unit, instance);
     const runs = new SecondRuns(unit, instance);
     const restore = each(words, (i) => `w[${i}] = ${before}[${i}];`);
-    const changed = some(words, (i) => `w[${i}] !== ${before}[${i}]`);
+    const changed = unit.differsFrom(before);
     const loops = (action: number, visit: (choice: string) => string): string =>
       choiceLoops(
         unit,
