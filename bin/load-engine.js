@@ -23,7 +23,9 @@ function compile() {
   const source = `(function (${parameters}) {${text}\n})`;
   const script = new Script(source, { filename: file, cachedData });
   const isKept = cachedData !== undefined && !script.cachedDataRejected;
-  if (!isKept && isMainThread && process.argv[2] === "check") process.on("exit", () => keep(script));
+  // These two run under different flags, so each has a file of its own.
+  const keeps = isMainThread && ["check", "linearize"].includes(process.argv[2]);
+  if (!isKept && keeps) process.on("exit", () => keep(script));
   return script.runInThisContext();
 }
 

@@ -1,3 +1,4 @@
+import { entry } from "../schema/entry.ts";
 import type { Operation } from "./history.ts";
 import type { SequentialObject } from "./sequential-object.ts";
 import { StepTable, UNKNOWN } from "./step-table.ts";
@@ -8,6 +9,9 @@ export const ILLEGAL = -1;
 
 /** Steps after which it is looked whether the state before is as it was. */
 const WATCHED_STEPS = 512;
+
+/** Where operations fall into more classes, few are alike, and finding those costs more than sharing their steps saves. */
+const MOST_SHARED_CLASSES = 512;
 
 /** A sequential object as seen by some operations, in small integers: states are numbered as they are met,
  *  and a step that was computed once is remembered. */
@@ -38,7 +42,7 @@ export class Automaton<State> {
     return this.#steps.bytes + 4 * this.#keyUnits + 200 * this.#states.length;
   }
 
-  /** The class of an operation: those with the same method, arguments and result have the same one. */
+  /** The class of an operation. Those of one class have the same method, arguments and result; equal pending ones share theirs. */
   classOf(operation: number): number {
     return this.#classOf[operation]!;
   }
@@ -94,15 +98,19 @@ export class Automaton<State> {
 
   #classify(operations: readonly Operation[]): Int32Array {
     const classes = new Map<string, number>();
-    return Int32Array.from(operations, (operation) => {
+    const classOf = new Int32Array(operations.length);
+    for (let i = 0; i < operations.length; i++) {
+      const operation = operations[i]!;
       const result = operation.kind === "complete" ? operation.result : undefined;
-      const answer = result === undefined ? "" : distinctText(result);
-      const text = `${operation.method}${distinctText(operation.args)}${answer}`;
-      const known = classes.get(text);
-      if (known !== undefined) return known;
-      classes.set(text, classes.size);
-      this.#results.push(result);
-      return classes.size - 1;
-    });
+      const fresh = this.#results.length;
+      const isAlone = result !== undefined && classes.size >= MOST_SHARED_CLASSES;
+      classOf[i] = isAlone ? fresh : entry(classes, textOf(operation, result), () => fresh);
+      if (classOf[i] === fresh) this.#results.push(result);
+    }
+    return classOf;
   }
+}
+
+function textOf({ method, args }: Operation, result: Value | undefined): string {
+  return `${method}${distinctText(args)}${result === undefined ? "" : distinctText(result)}`;
 }

@@ -32,8 +32,10 @@ export function readSettled<Read>(cursor: TextCursor, read: (reader: EdnReader) 
   return settled === undefined ? found : read(new EdnReader(cursor, settled));
 }
 
-/** The fields of a record whose values the history is about. Names elsewhere are for people, or are known. */
-const CONTENTS: ReadonlySet<string> = new Set(["value", "key", "args", "result"]);
+/** Whether the history is about the value of this field of a record. Names elsewhere are for people, or are known. */
+function isContent(field: string): boolean {
+  return field === "value" || field === "key" || field === "args" || field === "result";
+}
 
 const words: ReadonlyMap<string, Value> = new Map([
   ["nil", null],
@@ -128,7 +130,7 @@ export class EdnReader {
       const keyAt = cursor.at;
       const name = this.#keyAsBefore(number) ?? this.#key(opened);
       this.#keys[number] = name;
-      this.#isContent = CONTENTS.has(name);
+      this.#isContent = isContent(name);
       const value = this.value();
       this.#isContent = false;
       if (!addField(fields, name, value)) cursor.fail(`the key ${name} twice`, "leave one out", keyAt);

@@ -50,8 +50,8 @@ export class EventList {
   #link(operations: readonly Operation[], events: readonly Event[]): void {
     let lastComplete = FIRST;
     let lastPending = this.firstPending;
-    for (const [index, event] of events.entries()) {
-      const entry = index + 1;
+    for (let entry = 1; entry <= events.length; entry++) {
+      const event = events[entry - 1]!;
       this.positionAt[entry] = event.position;
       if (event.isCall) this.operationAt[entry] = event.operation;
       (event.isCall ? this.callOf : this.returnOf)[event.operation] = entry;
@@ -89,12 +89,11 @@ interface Event {
 }
 
 function sortedEvents(operations: readonly Operation[]): Event[] {
-  const events: Event[] = [];
-  for (const [index, operation] of operations.entries()) {
-    events.push({ position: operation.invoked, operation: index, isCall: true });
-    if (operation.kind === "complete") {
-      events.push({ position: operation.returned, operation: index, isCall: false });
-    }
+  // Calls and returns are each nearly in order already, which makes sorting them a merge.
+  const events = operations.map(({ invoked }, operation) => ({ position: invoked, operation, isCall: true }));
+  for (let operation = 0; operation < operations.length; operation++) {
+    const call = operations[operation]!;
+    if (call.kind === "complete") events.push({ position: call.returned, operation, isCall: false });
   }
   return events.sort((a, b) => a.position - b.position);
 }

@@ -65,7 +65,8 @@ export function requireWellFormed(history: History): void {
 function requireDistinctPositions(history: History): void {
   // Sorting numbers is quicker than remembering who has which, which only matters where two are the same.
   const positions = new Float64Array(2 * history.length);
-  for (const [index, operation] of history.entries()) {
+  for (let index = 0; index < history.length; index++) {
+    const operation = history[index]!;
     const end = endOf(operation);
     positions[2 * index] = operation.invoked;
     positions[2 * index + 1] = end === Number.POSITIVE_INFINITY ? Number.NaN : end;

@@ -5,6 +5,8 @@ import { canonicalText, distinctText, isList, isSame, type Value } from "./value
 /** The keys, as canonical text and sorted, with values other than the absent one. */
 type Entries = readonly (readonly [key: string, value: Value])[];
 
+const ARITIES = new Map(Object.entries({ get: 1, put: 2, append: 2, delete: 1, cas: 3 }));
+
 /** A store of values by key: get, put, append, delete, and compare-and-set, which says whether it wrote. A
  *  key that is not there has the value `absent`. */
 export function keyValueStore(absent: Value = null): SequentialObject<Entries> {
@@ -19,22 +21,20 @@ export function keyValueStore(absent: Value = null): SequentialObject<Entries> {
     return name;
   };
   const apply = (entries: Entries, method: string, args: readonly Value[]): readonly [Entries, Value] => {
-    const [key, first, second] = args;
-    const name = nameOf(key);
+    const name = nameOf(args[0]);
     const entry = entries[0]?.[0] === name ? entries[0] : entries.find((candidate) => candidate[0] === name);
     const old = entry === undefined ? absent : entry[1];
-    const replaceBy = (value: Value) => withValue(entries, name, value, absent);
-    switch (`${method}/${args.length}`) {
-      case "get/1":
+    switch (ARITIES.get(method) === args.length && method) {
+      case "get":
         return [entries, old];
-      case "put/2":
-        return [replaceBy(first!), null];
-      case "append/2":
-        return [replaceBy(appended(entry === undefined ? null : old, first!)), null];
-      case "delete/1":
-        return [replaceBy(absent), null];
-      case "cas/3":
-        return isSame(old, first!) ? [replaceBy(second!), true] : [entries, false];
+      case "put":
+        return [withValue(entries, name, args[1]!, absent), null];
+      case "append":
+        return [withValue(entries, name, appended(entry === undefined ? null : old, args[1]!), absent), null];
+      case "delete":
+        return [withValue(entries, name, absent, absent), null];
+      case "cas":
+        return isSame(old, args[1]!) ? [withValue(entries, name, args[2]!, absent), true] : [entries, false];
       default:
         throw new RangeError(
           `a key-value store has no ${method} of ${args.length} arguments; it has get(key), put(key, value), ` +
@@ -48,8 +48,9 @@ export function keyValueStore(absent: Value = null): SequentialObject<Entries> {
     key: (entries) => textOf(entries, distinctText),
     describe: (entries) => textOf(entries, canonicalText),
     partition: (operation) => nameOf(operation.args[0]),
-    isReadOnly: ({ method, ...operation }) =>
-      method === "get" || (method === "cas" && operation.kind === "complete" && operation.result === false),
+    isReadOnly: (operation) =>
+      operation.method === "get" ||
+      (operation.method === "cas" && operation.kind === "complete" && operation.result === false),
   };
   return withOrigins(object, {
     initial: [absent],

@@ -118,13 +118,11 @@ export function linearize<State>(
 /** One order from those of the parts: each operation takes effect as early as it can after those before it
  *  in its part. */
 function mergedInRealTime(history: History, orders: readonly (readonly number[])[]): number[] {
-  const moments: { operation: number; moment: number }[] = [];
+  const moments = new Float64Array(history.length);
   for (const order of orders) {
     let moment = Number.NEGATIVE_INFINITY;
-    for (const operation of order) {
-      moment = Math.max(moment, history[operation]!.invoked);
-      moments.push({ operation, moment });
-    }
+    for (const operation of order)
+      moments[operation] = moment = Math.max(moment, history[operation]!.invoked);
   }
-  return moments.sort((a, b) => a.moment - b.moment).map(({ operation }) => operation);
+  return orders.flat().sort((a, b) => moments[a]! - moments[b]!);
 }

@@ -15,8 +15,8 @@ export interface Part {
  *  (Herlihy & Wing 1990), parts of one instance by P-compositionality (Horn & Kroening 2015). */
 export function partsOf(history: History, object: SequentialObject<unknown>): Part[] {
   const parts = new Map<string, number[]>();
-  for (const [index, operation] of history.entries()) {
-    const name = partName(operation, object);
+  for (let index = 0; index < history.length; index++) {
+    const name = partName(history[index]!, object);
     const part = parts.get(name);
     if (part === undefined) parts.set(name, [index]);
     else part.push(index);
@@ -27,7 +27,8 @@ export function partsOf(history: History, object: SequentialObject<unknown>): Pa
   }));
 }
 
-function partName(operation: Operation, object: SequentialObject<unknown>): string {
+/** The name of the part that an operation belongs to. */
+export function partName(operation: Operation, object: SequentialObject<unknown>): string {
   const { instance } = operation;
   const part = object.partition?.(operation);
   return instance === undefined || part === undefined ? (instance ?? part ?? "") : `${instance} ${part}`;

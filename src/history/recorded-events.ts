@@ -93,17 +93,18 @@ class CallReading {
     const [key, value] = this.#split(call, method);
     const given = this.#argsOf(recorded, method, value, key);
     const isArgument = this.#recording.key === "argument";
-    const args = isArgument ? [key ?? null, ...given] : given;
+    const args = isArgument ? given.toSpliced(0, 0, key ?? null) : given;
     const instance = isArgument || key === undefined ? undefined : nameOfKey(key);
     if (end !== undefined) this.#requireKey(end, end.fields.key, key);
-    const of =
-      instance === undefined
-        ? { client, method: method.method, args, invoked }
-        : { client, instance, method: method.method, args, invoked };
+    const name = method.method;
     if (end?.type === "ok") {
       const result = this.#resultOf(end, method, given, key);
-      return { kind: "complete", ...of, returned: ended!, result };
+      // Nearly all calls end here, and a spread takes several times as long as a literal.
+      return instance === undefined
+        ? { kind: "complete", client, method: name, args, invoked, returned: ended!, result }
+        : { kind: "complete", client, instance, method: name, args, invoked, returned: ended!, result };
     }
+    const of = { client, ...(instance !== undefined && { instance }), method: name, args, invoked };
     return ended === undefined ? { kind: "pending", ...of } : { kind: "pending", ...of, abandoned: ended };
   }
 

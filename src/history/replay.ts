@@ -1,5 +1,5 @@
 import type { History } from "./history.ts";
-import { partsOf } from "./parts.ts";
+import { partName } from "./parts.ts";
 import type { SequentialObject } from "./sequential-object.ts";
 import { canonicalText, isSame } from "./value.ts";
 
@@ -15,10 +15,10 @@ export function refutationOf(
 }
 
 function wrongOperations(order: readonly number[], history: History): string | undefined {
-  const present = new Set(order);
-  if (present.size < order.length) return "an operation takes effect twice";
+  const taken = new Uint8Array(history.length);
+  if (order.some((index) => taken[index]!++ > 0)) return "an operation takes effect twice";
   const lacking = history.findIndex(
-    (operation, index) => operation.kind === "complete" && !present.has(index),
+    (operation, index) => operation.kind === "complete" && taken[index] === 0,
   );
   return lacking < 0 ? undefined : `operation ${lacking} returned but never takes effect`;
 }
@@ -40,19 +40,16 @@ function wrongResult(
   history: History,
   object: SequentialObject<unknown>,
 ): string | undefined {
-  const place = new Int32Array(history.length).fill(-1);
-  for (const [index, operation] of order.entries()) place[operation] = index;
-  for (const part of partsOf(history, object)) {
-    let state = object.initial;
-    const taken = part.operations.filter((operation) => place[operation] !== -1);
-    for (const index of taken.sort((a, b) => place[a]! - place[b]!)) {
-      const operation = history[index]!;
-      const [after, result] = object.apply(state, operation.method, operation.args);
-      if (operation.kind === "complete" && !isSame(result, operation.result)) {
-        return `operation ${index} returned ${canonicalText(operation.result)}, but would return ${canonicalText(result)}`;
-      }
-      state = after;
+  const states = new Map<string, unknown>();
+  for (const index of order) {
+    const operation = history[index]!;
+    const part = partName(operation, object);
+    const state = states.has(part) ? states.get(part) : object.initial;
+    const [after, result] = object.apply(state, operation.method, operation.args);
+    if (operation.kind === "complete" && !isSame(result, operation.result)) {
+      return `operation ${index} returned ${canonicalText(operation.result)}, but would return ${canonicalText(result)}`;
     }
+    states.set(part, after);
   }
   return undefined;
 }

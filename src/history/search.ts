@@ -98,8 +98,8 @@ class Search<State> {
     this.#events = new EventList(operations);
     this.#completeCount = operations.filter((operation) => operation.kind === "complete").length;
     this.#linearized = new LinearizedSet(this.#completeCount, count - this.#completeCount);
-    this.#isReadOnly = Uint8Array.from(operations, (operation) =>
-      Number(object.isReadOnly?.(operation) ?? false),
+    this.#isReadOnly = new Uint8Array(
+      operations.map((operation) => (object.isReadOnly?.(operation) ? 1 : 0)),
     );
     this.#previousTwin = previousTwins(this.#automaton, this.#completeCount, count);
     this.#order = new Int32Array(count);
