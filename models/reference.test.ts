@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from "vitest";
 import * as tree from "../src/ado/ado-21.ts";
-import { searchPlainly } from "../src/explore/test-search.ts";
+import { searchPlainly } from "../src/explore/test-plain-search.ts";
 import { explore, exploreParallel, instantiate } from "../src/index.ts";
 import { catalog } from "./catalog.ts";
 

@@ -11,12 +11,12 @@ import {
   type Mutant,
 } from "../src/index.ts";
 import { pageHtml } from "../src/page/page-html.ts";
-import { itfText } from "../src/report/export-itf.ts";
-import { mermaidText } from "../src/report/export-mermaid.ts";
-import { svgText } from "../src/report/export-svg.ts";
-import { painter } from "../src/report/paint.ts";
-import { showText } from "../src/report/show-text.ts";
-import { itfSchema, mermaidProblem, xmlProblem } from "../src/report/test-exports.ts";
+import { itfText } from "../src/report/exports/export-itf.ts";
+import { mermaidText } from "../src/report/exports/export-mermaid.ts";
+import { svgText } from "../src/report/exports/export-svg.ts";
+import { itfSchema, mermaidProblem, xmlProblem } from "../src/report/exports/test-exports.ts";
+import { showText } from "../src/report/runs/show-text.ts";
+import { painter } from "../src/report/text/paint.ts";
 import { boundsOn, faultsOn, type Replay, replay } from "../src/trace/replay.ts";
 import { layOut } from "../src/trace/space-time.ts";
 import type { TraceDocument } from "../src/trace/trace-document.ts";

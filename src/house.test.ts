@@ -59,6 +59,9 @@ const ROOMS = [
 ];
 /** Folders of the large rooms, likewise; what stands in the room itself comes last. */
 const FOLDERS: { readonly [room: string]: readonly string[] } = {
+  schema: ["plain", "drafts", "types"],
+  history: ["operations", "formats", "objects", "linearizability", "isolation"],
+  report: ["text", "traces", "runs", "exports", "histories", "pipeline"],
   explore: ["steps", "reduce", "kernel", "properties"],
   language: ["syntax", "types", "compile", "theorem", "editor"],
   cli: ["process", "files", "options", "plan", "run", "queue", "commands"],
@@ -73,6 +76,8 @@ const DOORS = [
 /** What the package exports beside them, for test runners. */
 const MATCHERS = ["src/embed/vitest.ts", "src/embed/jest.ts"];
 const LONGEST_FILE_LINES = 400;
+/** Of a folder, without its tests. */
+const MOST_FILES = 25;
 
 describe("the house", () => {
   test("has only the rooms of its plan", () => {
@@ -161,6 +166,14 @@ describe("the house", () => {
     const models = [...filesIn("models", ".ts"), ...filesIn("properties", ".ts")];
     const long = [...sources, ...models].filter((file) => read(file).split("\n").length > LONGEST_FILE_LINES);
     expect(long).toEqual([]);
+  });
+
+  test("has no folder with more files than a reader can scan", () => {
+    const folders = engine.map((file) => dirname(file));
+    const crowded = folders.filter(
+      (folder) => folders.filter((other) => other === folder).length > MOST_FILES,
+    );
+    expect([...new Set(crowded)]).toEqual([]);
   });
 
   test("has no open ends", () => {

@@ -37,19 +37,28 @@ export {
   type ConfiguredRun,
   defineConfig,
 } from "./gate/config.ts";
-export { type Explanation as HistoryExplanation, explain } from "./history/explain.ts";
-export type { History, Operation } from "./history/history.ts";
-export { type HistoryFileOptions, parseHistory, type RecordedHistory } from "./history/history-file.ts";
-export { HistoryRecorder } from "./history/history-recorder.ts";
-export { type Linearizability, linearize } from "./history/linearize.ts";
-export { type Recording, recordingOf, type Shape as RecordedShape, shapes } from "./history/recording.ts";
-export type { SequentialObject } from "./history/sequential-object.ts";
+export {
+  type HistoryFileOptions,
+  parseHistory,
+  type RecordedHistory,
+} from "./history/formats/history-file.ts";
+export { HistoryFileError } from "./history/formats/text-cursor.ts";
+export { type Explanation as HistoryExplanation, explain } from "./history/linearizability/explain.ts";
+export { type Linearizability, linearize } from "./history/linearizability/linearize.ts";
 export {
   builtInSpecifications,
   type Specification as HistorySpecification,
-} from "./history/specifications.ts";
-export { HistoryFileError } from "./history/text-cursor.ts";
-export { canonicalText, type Value } from "./history/value.ts";
+} from "./history/objects/specifications.ts";
+export type { History, Operation } from "./history/operations/history.ts";
+export { HistoryRecorder } from "./history/operations/history-recorder.ts";
+export {
+  type Recording,
+  recordingOf,
+  type Shape as RecordedShape,
+  shapes,
+} from "./history/operations/recording.ts";
+export type { SequentialObject } from "./history/operations/sequential-object.ts";
+export { canonicalText, type Value } from "./history/operations/value.ts";
 export type { CatalogEntry, Mutant, PinnedRun } from "./model/catalog.ts";
 export type { AdoImplementation, Cluster, Election, Leadership, Over } from "./model/implementation.ts";
 export { type Instance, instantiate } from "./model/instance.ts";
@@ -77,11 +86,11 @@ export {
   matchesBranch,
   type RefinesAdoOptions,
 } from "./refine/refines-ado.ts";
-export { isBoundless } from "./schema/boundless.ts";
+export { isBoundless } from "./schema/drafts/boundless.ts";
+export { OutOfRange, type Scalar } from "./schema/drafts/type.ts";
 export { equal } from "./schema/equal.ts";
 export type { Head } from "./schema/heads.ts";
 export { type Domain, elementOf, received } from "./schema/received.ts";
-export { forget } from "./schema/record.ts";
 export {
   array,
   bags,
@@ -102,7 +111,7 @@ export {
   subset,
   volatile,
 } from "./schema/schema.ts";
-export { OutOfRange, type Scalar } from "./schema/type.ts";
+export { forget } from "./schema/types/record.ts";
 export { type SimulationResult, simulate } from "./simulate/simulate.ts";
 export type { SimulationOptions } from "./simulate/simulation.ts";
 export { STRATEGIES, type StrategyName } from "./simulate/strategy.ts";

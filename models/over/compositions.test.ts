@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { explore, instantiate, judge } from "../../src/index.ts";
 import { theoremsOf } from "../../src/language/load.ts";
-import { objectLines } from "../../src/report/tree-text.ts";
+import { objectLines } from "../../src/report/traces/tree-text.ts";
 import { documentsOf } from "../../src/trace/test-documents.ts";
 import { loadCatalog, overOf } from "../catalog.ts";
 import { paxosRules } from "../protocols/paxos-rules.ts";

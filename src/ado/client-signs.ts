@@ -1,6 +1,6 @@
 /** What condensed objects say of a client, whatever clients are called: it tells apart those that are interchangeable. */
 
-import { hashText } from "../schema/hash-text.ts";
+import { hashText } from "../schema/plain/hash-text.ts";
 import type { CacheId } from "./ado-21.ts";
 import type { Method } from "./ado-r.ts";
 import { type Condensed, countOf, ownerOf } from "./condensed.ts";

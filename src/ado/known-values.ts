@@ -1,4 +1,4 @@
-import { entry } from "../schema/entry.ts";
+import { entry } from "../schema/plain/entry.ts";
 import type { Method } from "./ado-r.ts";
 
 /** A value that is the same object wherever it comes up. */

@@ -1,6 +1,6 @@
 /** Condensed objects of which there is one for all that are equal, between their plain values and what operations work on. */
 
-import { entry } from "../schema/entry.ts";
+import { entry } from "../schema/plain/entry.ts";
 import { type CacheId, extend, NO_OWNER, parentOf, timeOf } from "./ado-21.ts";
 import type { Method } from "./ado-r.ts";
 import type { Claim, Condensed } from "./condensed.ts";

@@ -3,7 +3,7 @@
  * `condensed.ts` says what may be forgotten and why; times are counted as there, by how many open ones lie at or before them.
  */
 
-import { entry } from "../schema/entry.ts";
+import { entry } from "../schema/plain/entry.ts";
 import { type Known, KnownValues } from "./known-values.ts";
 
 /** Clients whose next cache stands somewhere, in ascending order, with its time. */

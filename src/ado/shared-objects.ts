@@ -3,7 +3,7 @@
  * object, so that nothing is compared or written out twice. Objects go in and come out as plain values, equal ones as one.
  */
 
-import { entry } from "../schema/entry.ts";
+import { entry } from "../schema/plain/entry.ts";
 import type { CacheId } from "./ado-21.ts";
 import type { Method } from "./ado-r.ts";
 import type { Claim, Condensed } from "./condensed.ts";

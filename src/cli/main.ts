@@ -2,7 +2,7 @@
 
 import type { LoadCatalog } from "../model/catalog.ts";
 import { thrownText } from "../model/thrown.ts";
-import { printable, printableLines } from "../report/printable.ts";
+import { printable, printableLines } from "../report/text/printable.ts";
 import { FAULT, USAGE } from "../verdict/exit-codes.ts";
 import type { Typed } from "./options/command-line.ts";
 import type { Command } from "./options/commands.ts";

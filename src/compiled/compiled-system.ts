@@ -13,9 +13,8 @@ import {
   system,
   type Vocabulary,
 } from "../model/model.ts";
+import { type AnyType, OutOfRange } from "../schema/drafts/type.ts";
 import { asDomain, received } from "../schema/received.ts";
-import { type RecordPlace, Volatile } from "../schema/record.ts";
-import type { RecordValueType } from "../schema/record-values.ts";
 import {
   array,
   type Bags,
@@ -24,10 +23,11 @@ import {
   type Messages,
   type MessageTypes,
 } from "../schema/schema.ts";
-import type { SetPlace } from "../schema/set.ts";
-import { type AnyType, OutOfRange } from "../schema/type.ts";
-import type { NodeType } from "../schema/values.ts";
-import { unwrapped } from "../schema/wide.ts";
+import { type RecordPlace, Volatile } from "../schema/types/record.ts";
+import type { RecordValueType } from "../schema/types/record-values.ts";
+import type { SetPlace } from "../schema/types/set.ts";
+import type { NodeType } from "../schema/types/values.ts";
+import { unwrapped } from "../schema/types/wide.ts";
 import { compile, type Sources } from "./compile.ts";
 import type { Host } from "./machine.ts";
 import { bitsBehind, NodePlace } from "./node-place.ts";

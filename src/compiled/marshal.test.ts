@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { RecordPlace } from "../schema/record.ts";
 import { array, type Fields, flag, node, oneOf, option, range, record, sequence } from "../schema/schema.ts";
+import { RecordPlace } from "../schema/types/record.ts";
 import type { CStruct, CType } from "./c-type.ts";
 import { Marshal } from "./marshal.ts";
 

@@ -3,13 +3,13 @@
  * schema says and what the compiler made of the struct are compared once, and the error names the field.
  */
 
-import { CellsPlace, RowsPlace } from "../schema/array.ts";
-import { RecordPlace } from "../schema/record.ts";
-import { RecordValueType } from "../schema/record-values.ts";
-import { SubsetType } from "../schema/subset.ts";
-import { type AnyType, OutOfRange, Scalar } from "../schema/type.ts";
-import { EnumerationType, FlagType, RangeType, SequenceType } from "../schema/values.ts";
-import { unwrapped } from "../schema/wide.ts";
+import { type AnyType, OutOfRange, Scalar } from "../schema/drafts/type.ts";
+import { CellsPlace, RowsPlace } from "../schema/types/array.ts";
+import { RecordPlace } from "../schema/types/record.ts";
+import { RecordValueType } from "../schema/types/record-values.ts";
+import { SubsetType } from "../schema/types/subset.ts";
+import { EnumerationType, FlagType, RangeType, SequenceType } from "../schema/types/values.ts";
+import { unwrapped } from "../schema/types/wide.ts";
 import type { CField, CStruct, CType } from "./c-type.ts";
 
 /** What stands past the end of a buffer's contents: no code is to look at it. */

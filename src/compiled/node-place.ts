@@ -1,8 +1,8 @@
 /** The state of a node as a record whose bits can be read and written all at once, as the key of what is known of it. */
 
-import { part, RecordPlace } from "../schema/record.ts";
-import type { Address } from "../schema/type.ts";
-import type { Unit } from "../schema/unit.ts";
+import type { Address } from "../schema/drafts/type.ts";
+import type { Unit } from "../schema/drafts/unit.ts";
+import { part, RecordPlace } from "../schema/types/record.ts";
 
 /** Where the bits of a record stand in the words of a state. */
 export interface NodeBits {

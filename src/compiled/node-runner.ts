@@ -1,8 +1,8 @@
 /** Nodes whose steps are calls of compiled code: takes a node's fields to its struct, calls, and takes them back. */
 
-import { RecordPlace } from "../schema/record.ts";
-import type { AnyType } from "../schema/type.ts";
-import { OutOfRange } from "../schema/type.ts";
+import type { AnyType } from "../schema/drafts/type.ts";
+import { OutOfRange } from "../schema/drafts/type.ts";
+import { RecordPlace } from "../schema/types/record.ts";
 import type { CStruct } from "./c-type.ts";
 import { type Host, ImpureCode, Machine } from "./machine.ts";
 import { Marshal, type Read, type Span, type Update, type Write } from "./marshal.ts";

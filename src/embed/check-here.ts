@@ -2,7 +2,7 @@
 
 import { inspect } from "node:util";
 import { explore } from "../explore/explore.ts";
-import { findOrder } from "../explore/order.ts";
+import { findIndependence } from "../explore/order.ts";
 import { findSymmetry } from "../explore/reduce/interchangeable.ts";
 import { chosenProperties, strayProperty } from "../model/chosen-properties.ts";
 import { type Instance, instantiate } from "../model/instance.ts";
@@ -28,7 +28,7 @@ export function checkHere(model: Model, options: CheckOptions): Run {
   const groups = reductions.includes("symmetry") ? findSymmetry(instance, properties) : [];
   const exploration = explore(instance, {
     ...{ properties, groups, pastViolations: all },
-    ...(reductions.includes("order") && { order: findOrder(instance, properties, groups) }),
+    ...(reductions.includes("order") && { order: findIndependence(instance, properties, groups) }),
     ...(maxStates !== undefined && { maxStates }),
     ...(maxDepth !== undefined && { maxDepth }),
     ...(maxBytes !== undefined && { maxBytes }),

@@ -1,8 +1,8 @@
 /** What a check came to, as a test or a program has it: data that prints itself as `muchado check` does. */
 
 import { inspect } from "node:util";
-import { painter } from "../report/paint.ts";
-import { runText } from "../report/run-text.ts";
+import { runText } from "../report/runs/run-text.ts";
+import { painter } from "../report/text/paint.ts";
 import type { PropertyResult, Run, Trace } from "../verdict/run.ts";
 
 export interface CheckResult extends Run {

@@ -1,7 +1,7 @@
 /** One call that checks a model, for a test or a program. */
 
 import type { Model } from "../model/model.ts";
-import { didYouMean } from "../schema/suggestion.ts";
+import { didYouMean } from "../schema/plain/suggestion.ts";
 import type { Reduction } from "../verdict/run.ts";
 import type { CheckResult } from "./check-result.ts";
 

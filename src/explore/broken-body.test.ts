@@ -3,7 +3,7 @@ import { instantiate } from "../model/instance.ts";
 import { model, system } from "../model/model.ts";
 import { array, flag, majority, node, option, range, record } from "../schema/schema.ts";
 import { explore } from "./explore.ts";
-import { findOrder } from "./order.ts";
+import { findIndependence } from "./order.ts";
 import { counters, type Draft, run } from "./test-counters.ts";
 import { retrace } from "./trace.ts";
 
@@ -91,7 +91,7 @@ describe("a broken body", () => {
         "reset(to: …) threw TypeError: `where` and `chosen` only look: write to the state in the body";
       expect(run(broken)).toMatchObject({ ending: "fault", fault: { message } });
       const instance = instantiate(broken);
-      const order = findOrder(instance);
+      const order = findIndependence(instance);
       expect(explore(instance, { order, maxBytes: 2 ** 24 })).toMatchObject({
         ending: "fault",
         fault: { message },

@@ -4,8 +4,8 @@ import { instantiate } from "../model/instance.ts";
 import { loadModel } from "../model/load.ts";
 import { planned } from "./test-models.ts";
 import { agreedAnswer, commit, crowd, moduleOf, run } from "./test-parallel.ts";
+import { searchPlainly } from "./test-plain-search.ts";
 import { modelPlans } from "./test-plans.ts";
-import { searchPlainly } from "./test-search.ts";
 
 describe("two-phase commit has the counts that TLC gives for the specification TwoPhase", () => {
   // As among the fast tests, with more participants.

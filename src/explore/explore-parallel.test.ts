@@ -3,8 +3,8 @@ import { instantiate } from "../model/instance.ts";
 import { loadModel } from "../model/load.ts";
 import { exploreParallel } from "./explore.ts";
 import { agreedAnswer, commit, crowd, maxBytes, moduleOf, run } from "./test-parallel.ts";
+import { searchPlainly } from "./test-plain-search.ts";
 import { STATES } from "./test-scatter.ts";
-import { searchPlainly } from "./test-search.ts";
 
 describe("two-phase commit has the counts that TLC gives for the specification TwoPhase", () => {
   // github.com/tlaplus/Examples, specifications/transaction_commit; TLC counts the first state as one more step.

@@ -18,7 +18,7 @@ import {
 import { readState } from "./kernel/read-state.ts";
 import { modelTask } from "./model-task.ts";
 import type { Finding } from "./properties/finding.ts";
-import type { Order } from "./reduce/stubborn.ts";
+import type { Independence } from "./reduce/stubborn.ts";
 import type { IdGroup } from "./reduce/symmetry.ts";
 import { type SearchReport, unite, withOutcomes } from "./report.ts";
 import { type Limits, Search, type SearchOptions } from "./search.ts";
@@ -34,8 +34,8 @@ export interface ExploreOptions extends Partial<Limits> {
   readonly properties?: readonly string[];
   /** Ids to take for interchangeable, as `findSymmetry` finds them; none unless given. */
   readonly groups?: readonly IdGroup[];
-  /** How steps depend on each other, as `findOrder` observes it: then only some orders of those that do not are searched. */
-  readonly order?: Order | undefined;
+  /** How steps depend on each other, as `findIndependence` observes it: then only some orders of those that do not are searched. */
+  readonly order?: Independence | undefined;
 }
 
 /** Of a search on the thread that asks for it. */
@@ -118,7 +118,7 @@ export interface Exploration {
   /** Ids that were taken for interchangeable. */
   readonly groups: readonly IdGroup[];
   /** How steps were taken to depend on each other, if not all orders of them were searched. */
-  readonly order: Order | undefined;
+  readonly order: Independence | undefined;
 }
 
 const GIBIBYTE = 2 ** 30;

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { instantiate } from "../model/instance.ts";
 import { model, system } from "../model/model.ts";
-import type { Cells } from "../schema/array.ts";
-import { forget } from "../schema/record.ts";
 import { array, node, range, record, volatile } from "../schema/schema.ts";
+import type { Cells } from "../schema/types/array.ts";
+import { forget } from "../schema/types/record.ts";
 import { explore } from "./explore.ts";
 
 const nodes = node(3);

@@ -2,7 +2,7 @@
 
 import { inspect } from "../model/inspect.ts";
 import { type Instance, propertiesNamed } from "../model/instance.ts";
-import { Misread } from "../schema/type.ts";
+import { Misread } from "../schema/drafts/type.ts";
 import { BLOCK, Control, type Memory } from "./kernel/memory.ts";
 import { readState } from "./kernel/read-state.ts";
 import { Breach } from "./steps/fault.ts";

@@ -6,8 +6,8 @@
 
 import type { Instance } from "../model/instance.ts";
 import { choices } from "../model/plain.ts";
-import { noHabits } from "../schema/replaced.ts";
-import { Unit } from "../schema/unit.ts";
+import { noHabits } from "../schema/drafts/replaced.ts";
+import { Unit } from "../schema/drafts/unit.ts";
 import { Breach, type Fault, KEEPS_ANSWERS } from "./steps/fault.ts";
 
 const KEEPS = `looked at other parts of the state when it was run again: ${KEEPS_ANSWERS}`;

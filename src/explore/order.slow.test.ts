@@ -3,7 +3,7 @@ import { catalog } from "../../models/catalog.ts";
 import paxos from "../../models/protocols/paxos.ts";
 import { instantiate } from "../model/instance.ts";
 import { explore } from "./explore.ts";
-import { findOrder, NoOrder } from "./order.ts";
+import { findIndependence, NoOrder } from "./order.ts";
 import { findSymmetry, NoSymmetry } from "./reduce/interchangeable.ts";
 import { compare, compareOnRandomModels } from "./test-order.ts";
 
@@ -14,11 +14,11 @@ describe("a search reduced by partial order", () => {
 
   test("of Paxos with three ballots has 91,533 states of 185,369, and with symmetry 8,830", () => {
     const instance = instantiate(paxos, { ballots: 3 });
-    const order = findOrder(instance);
+    const order = findIndependence(instance);
     expect(explore(instance, { order })).toMatchObject({ ending: "complete", states: 91_533, depth: 24 });
     const groups = findSymmetry(instance);
     const both = explore(instance, {
-      order: findOrder(instance, instance.defaultProperties, groups),
+      order: findIndependence(instance, instance.defaultProperties, groups),
       groups,
     });
     expect(both).toMatchObject({ ending: "complete", states: 8_830 });
@@ -26,16 +26,16 @@ describe("a search reduced by partial order", () => {
 
   test("of Paxos with four ballots has less than half the states, and with symmetry in nodes a fourteenth", () => {
     const instance = instantiate(paxos, { ballots: 4 });
-    const order = findOrder(instance);
+    const order = findIndependence(instance);
     expect(explore(instance, { order })).toMatchObject({ ending: "complete", states: 3_596_575, depth: 32 });
     const groups = findSymmetry(instance);
     const all = instance.defaultProperties;
     const nodes = groups.filter(({ sort }) => sort.startsWith("a"));
     expect(nodes).toHaveLength(1);
     expect(
-      explore(instance, { order: findOrder(instance, all, nodes), groups: nodes }).states,
+      explore(instance, { order: findIndependence(instance, all, nodes), groups: nodes }).states,
     ).toBeLessThanOrEqual(660_000);
-    expect(explore(instance, { order: findOrder(instance, all, groups), groups })).toMatchObject({
+    expect(explore(instance, { order: findIndependence(instance, all, groups), groups })).toMatchObject({
       ending: "complete",
       states: 314_370,
     });
@@ -48,11 +48,14 @@ describe("a search reduced by partial order", () => {
       const full = explore(instance, { maxStates: 200_000, maxBytes: 2 ** 30 });
       if (full.ending === "states") continue;
       try {
-        const order = findOrder(instance);
+        const order = findIndependence(instance);
         compare(instance, full, { order });
         decided.push(model.name);
         const groups = findSymmetry(instance);
-        compare(instance, full, { order: findOrder(instance, instance.defaultProperties, groups), groups });
+        compare(instance, full, {
+          order: findIndependence(instance, instance.defaultProperties, groups),
+          groups,
+        });
       } catch (error) {
         if (!(error instanceof NoSymmetry || error instanceof NoOrder)) throw error;
       }

@@ -3,7 +3,7 @@ import { instantiate } from "../model/instance.ts";
 import { model, system, type Vocabulary } from "../model/model.ts";
 import { array, flag, messages, node, range, record, set } from "../schema/schema.ts";
 import { explore } from "./explore.ts";
-import { findOrder, NoOrder } from "./order.ts";
+import { findIndependence, NoOrder } from "./order.ts";
 import { findSymmetry } from "./reduce/interchangeable.ts";
 import { compare, compareOnRandomModels } from "./test-order.ts";
 
@@ -45,7 +45,7 @@ describe("a search reduced by partial order", () => {
         })),
     });
     const instance = instantiate(late);
-    const order = findOrder(instance);
+    const order = findIndependence(instance);
     const less = compare(instance, explore(instance), { order });
     expect(less.violations).toHaveLength(1);
     expect(less.order!.footprints).not.toEqual(order.footprints);
@@ -86,7 +86,7 @@ describe("a search reduced by partial order", () => {
     });
     const instance = instantiate(late);
     const groups = findSymmetry(instance);
-    const reductions = { order: findOrder(instance, ["fixed"], groups), groups };
+    const reductions = { order: findIndependence(instance, ["fixed"], groups), groups };
     expect(compare(instance, explore(instance), reductions).violations).toHaveLength(1);
     expect(() => explore(instance, { ...reductions, groups: [] })).toThrow("not observed for the ids");
   });
@@ -116,7 +116,7 @@ describe("a search reduced by partial order", () => {
         })),
     });
     const instance = instantiate(chain);
-    compare(instance, explore(instance), { order: findOrder(instance) });
+    compare(instance, explore(instance), { order: findIndependence(instance) });
   });
 
   test("does not put a step off for ever while others go round in a circle", () => {
@@ -136,7 +136,7 @@ describe("a search reduced by partial order", () => {
         })),
     });
     const instance = instantiate(circle);
-    const less = compare(instance, explore(instance), { order: findOrder(instance) });
+    const less = compare(instance, explore(instance), { order: findIndependence(instance) });
     expect(less.violations).toHaveLength(1);
   });
 
@@ -170,28 +170,28 @@ describe("a search reduced by partial order", () => {
         })),
     });
     const instance = instantiate(race);
-    const less = compare(instance, explore(instance), { order: findOrder(instance) });
+    const less = compare(instance, explore(instance), { order: findIndependence(instance) });
     expect(less.states).toBe(5);
   });
 
   test("is refused where a property looks at every step", () => {
     const instance = instantiate(grabbing((words) => ({ stays: words.step(() => true) })));
-    expect(() => findOrder(instance)).toThrow(NoOrder);
-    expect(() => findOrder(instance)).toThrow(
+    expect(() => findIndependence(instance)).toThrow(NoOrder);
+    expect(() => findIndependence(instance)).toThrow(
       /^\w+: --reduce order is not possible with stays, a property of steps; choose other properties with --property$/,
     );
   });
 
   test("is refused where a property looks at last states", () => {
     const instance = instantiate(grabbing((words) => ({ ends: words.atEnd(() => true) })));
-    expect(() => findOrder(instance)).toThrow(/with ends, a property of last states;/);
+    expect(() => findIndependence(instance)).toThrow(/with ends, a property of last states;/);
   });
 
   test("is refused where a property is not as stable as it is said to be", () => {
     const instance = instantiate(
       grabbing((words) => ({ free: words.always((s) => s.taken.size === 0, { isStable: true }) })),
     );
-    expect(() => findOrder(instance)).toThrow(
+    expect(() => findIndependence(instance)).toThrow(
       /--reduce order is not possible with free, which is said to be stable, but a step by drop can repair a violation; declare it/,
     );
   });

@@ -7,7 +7,7 @@ import { type Instance, internedTypes, pack, propertiesNamed } from "../model/in
 import { initialStates } from "../model/plain.ts";
 import { type Always, isWitness, type Property } from "../model/property.ts";
 import { explore } from "./explore.ts";
-import { type Order, StubbornSteps } from "./reduce/stubborn.ts";
+import { type Independence, StubbornSteps } from "./reduce/stubborn.ts";
 import type { IdGroup } from "./reduce/symmetry.ts";
 import { EnabledSteps } from "./steps/enabled-steps.ts";
 import { sample, stepsOf } from "./steps/sample.ts";
@@ -42,11 +42,11 @@ export class NoOrder extends Error {
  * interchangeable.
  * @throws NoOrder if a property looks at every step, or at where there is none, or is not as stable as it is said to be.
  */
-export function findOrder(
+export function findIndependence(
   instance: Instance,
   properties: readonly string[] = instance.defaultProperties,
   groups: readonly IdGroup[] = [],
-): Order {
+): Independence {
   const checked = propertiesNamed(instance, properties);
   const refusal = `${instance.model.name}: --reduce order is not possible`;
   for (const [name, { kind }] of checked) {
@@ -120,7 +120,7 @@ function requireStable(
   instance: Instance,
   name: string,
   property: Always<unknown>,
-  { states, steps, order }: { states: readonly Int32Array[]; steps: EnabledSteps; order: Order },
+  { states, steps, order }: { states: readonly Int32Array[]; steps: EnabledSteps; order: Independence },
 ): void {
   const view = new View(instance);
   const { growing } = new StubbornSteps(instance, order);

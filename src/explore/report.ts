@@ -2,9 +2,9 @@
 
 import { type Instance, propertiesNamed } from "../model/instance.ts";
 import { eventName } from "../model/property.ts";
-import type { Habits } from "../schema/replaced.ts";
+import type { Habits } from "../schema/drafts/replaced.ts";
 import { endsOf, type Findings, leastFindings, toldAs } from "./properties/finding.ts";
-import { type Order, uniteOrders } from "./reduce/stubborn.ts";
+import { type Independence, uniteIndependence } from "./reduce/stubborn.ts";
 import type { Fault } from "./steps/fault.ts";
 
 type Events = Findings["events"];
@@ -16,7 +16,7 @@ export interface SearchReport {
   readonly findings: Findings;
   readonly fault: Fault | undefined;
   /** What is known by now of how steps depend on each other, if the search was reduced by that. */
-  readonly order: Order | undefined;
+  readonly order: Independence | undefined;
   /** What bodies were seen to do. */
   readonly habits: Habits;
   /** What a search that goes on from here starts with. */
@@ -47,7 +47,7 @@ export function unite(instance: Instance, reports: readonly SearchReport[]): Sea
       events: addEvents(reports.map(({ findings }) => findings.events)),
     },
     fault: faults.sort((a, b) => a.depth - b.depth)[0],
-    order: uniteOrders(reports.flatMap(({ order }) => order ?? [])),
+    order: uniteIndependence(reports.flatMap(({ order }) => order ?? [])),
     habits: {
       assignsElements: reports.some(({ habits }) => habits.assignsElements),
       replacesRecords: reports.some(({ habits }) => habits.replacesRecords),

@@ -2,9 +2,9 @@
 
 import { type Instance, internedTypes, propertiesNamed } from "../model/instance.ts";
 import { initialStates, steps } from "../model/plain.ts";
-import { DictionaryFull, type InternedType } from "../schema/interned.ts";
-import { forgetMany } from "../schema/one-object.ts";
-import { areProvidedFor, type Habits, Unforeseen } from "../schema/replaced.ts";
+import { areProvidedFor, type Habits, Unforeseen } from "../schema/drafts/replaced.ts";
+import { forgetMany } from "../schema/plain/one-object.ts";
+import { DictionaryFull, type InternedType } from "../schema/types/interned.ts";
 import { Barrier } from "./barrier.ts";
 import { DeterminismCheck } from "./determinism-check.ts";
 import { HeapWatch } from "./heap.ts";
@@ -24,7 +24,7 @@ import {
 } from "./kernel/memory.ts";
 import { Checks } from "./properties/checks.ts";
 import { SymmetryTest } from "./reduce/interchangeable.ts";
-import { type Order, StubbornSteps } from "./reduce/stubborn.ts";
+import { type Independence, StubbornSteps } from "./reduce/stubborn.ts";
 import type { IdGroup } from "./reduce/symmetry.ts";
 import { SymmetryWatch } from "./reduce/symmetry-watch.ts";
 import type { SearchReport } from "./report.ts";
@@ -60,7 +60,7 @@ export interface SearchOptions {
   /** Ids that are taken for interchangeable. */
   readonly groups: readonly IdGroup[];
   /** What is known of how steps depend on each other, if not all orders of them are to be searched. */
-  readonly order: Order | undefined;
+  readonly order: Independence | undefined;
 }
 
 /** States whose steps are taken twice at first, shared out among the workers, to see whether bodies are functions of the state. */

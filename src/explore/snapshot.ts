@@ -4,8 +4,8 @@
  */
 
 import { type Instance, internedTypes } from "../model/instance.ts";
-import type { Dictionary } from "../schema/interned.ts";
-import { noHabits } from "../schema/replaced.ts";
+import { noHabits } from "../schema/drafts/replaced.ts";
+import type { Dictionary } from "../schema/types/interned.ts";
 import { indexStates } from "./kernel/index-states.ts";
 import { BLOCK, bytesUsed, Control, levelInHand, type Memory } from "./kernel/memory.ts";
 import { countTuples, growPlaces, refillTuples, wordsOfTuples } from "./kernel/tuples.ts";

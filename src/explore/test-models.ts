@@ -2,9 +2,9 @@
 
 import { type Model, model, system } from "../model/model.ts";
 import type { Specification } from "../model/property.ts";
+import type { AnyType } from "../schema/drafts/type.ts";
 import { asDomain, elementOf } from "../schema/received.ts";
 import { array, list, range, set } from "../schema/schema.ts";
-import type { AnyType } from "../schema/type.ts";
 import type { ActionPlan, FieldPlan, GuardPlan, ModelPlan, TermPlan } from "./test-plans.ts";
 
 type Draft = { [field: string]: unknown };

@@ -5,12 +5,12 @@ import { expect } from "vitest";
 import type { Instance } from "../model/instance.ts";
 import { judge } from "../verdict/judge.ts";
 import { type Exploration, type ExploreOptions, explore } from "./explore.ts";
-import { findOrder } from "./order.ts";
+import { findIndependence } from "./order.ts";
 import { findSymmetry, NoSymmetry } from "./reduce/interchangeable.ts";
 import type { IdGroup } from "./reduce/symmetry.ts";
 import { EnabledSteps } from "./steps/enabled-steps.ts";
 import { orderedInstance } from "./test-ordered-models.ts";
-import { statesOf } from "./test-search.ts";
+import { statesOf } from "./test-plain-search.ts";
 
 const MOST_STATES = 3_000;
 
@@ -21,11 +21,14 @@ export function compareOnRandomModels(models: number): number {
   const property = fc.property(orderedInstance, (instance) => {
     const full = explore(instance, { maxStates: MOST_STATES, maxBytes: 2 ** 24 });
     fc.pre(full.ending === "complete" || full.ending === "violation");
-    const order = findOrder(instance);
+    const order = findIndependence(instance);
     const less = compare(instance, full, { order });
     const groups = groupsOf(instance);
     if (groups.length > 0)
-      compare(instance, full, { order: findOrder(instance, instance.defaultProperties, groups), groups });
+      compare(instance, full, {
+        order: findIndependence(instance, instance.defaultProperties, groups),
+        groups,
+      });
     compared++;
     if (full.ending === "complete" && less.states < full.states) smaller++;
   });

@@ -4,7 +4,6 @@ import fc from "fast-check";
 import { type Instance, instantiate } from "../model/instance.ts";
 import { model, type Parts, system, type Vocabulary } from "../model/model.ts";
 import { elementOf, received } from "../schema/received.ts";
-import { forget } from "../schema/record.ts";
 import {
   array,
   channels,
@@ -20,6 +19,7 @@ import {
   set,
   volatile,
 } from "../schema/schema.ts";
+import { forget } from "../schema/types/record.ts";
 
 // biome-ignore lint/suspicious/noExplicitAny: steps are put together at random
 type Draft = any;

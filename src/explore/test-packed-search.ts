@@ -7,8 +7,8 @@ import { isSameState } from "../model/plain.ts";
 import { explore } from "./explore.ts";
 import type { Finding } from "./properties/finding.ts";
 import { holds, noLeaps, planned, view } from "./test-models.ts";
+import { look, type PlainEdge, type PlainSearch, searchPlainly, statesIn } from "./test-plain-search.ts";
 import { type ModelPlan, modelPlans, PADDINGS } from "./test-plans.ts";
-import { look, type PlainEdge, type PlainSearch, searchPlainly, statesIn } from "./test-search.ts";
 
 const maxBytes = 2 ** 22;
 

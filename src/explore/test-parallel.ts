@@ -4,7 +4,7 @@ import { expect } from "vitest";
 import { type Instance, instantiate } from "../model/instance.ts";
 import { loadModel, type ModelReference } from "../model/load.ts";
 import { type Exploration, explore, exploreParallel, type ParallelOptions } from "./explore.ts";
-import { statesIn } from "./test-search.ts";
+import { statesIn } from "./test-plain-search.ts";
 
 export const maxBytes = 2 ** 26;
 export const moduleOf = (path: string): string => new URL(path, import.meta.url).href;

@@ -6,7 +6,7 @@ import { type Exploration, exploreParallel, type ParallelOptions } from "./explo
 import { BLOCK, type Memory } from "./kernel/memory.ts";
 import { readState } from "./kernel/read-state.ts";
 import { partsToFill, restore, type Snapshot } from "./snapshot.ts";
-import { statesIn } from "./test-search.ts";
+import { statesIn } from "./test-plain-search.ts";
 
 const maxBytes = 2 ** 26;
 export const moduleOf = (path: string): string => new URL(path, import.meta.url).href;

@@ -8,7 +8,7 @@ import type { Run } from "../verdict/run.ts";
 import { type Exploration, explore } from "./explore.ts";
 import { findSymmetry } from "./reduce/interchangeable.ts";
 import { allGroups, Canonicalizer, type IdGroup } from "./reduce/symmetry.ts";
-import { statesOf } from "./test-search.ts";
+import { statesOf } from "./test-plain-search.ts";
 import { symmetricInstance } from "./test-symmetric-models.ts";
 
 const MOST_STATES = 2_000;

@@ -4,11 +4,11 @@ import type { Instance } from "../model/instance.ts";
 import { isSameState, type PlainStep, steps, stepsOf } from "../model/plain.ts";
 import { type Breakable, finish } from "./breakable.ts";
 import type { Memory } from "./kernel/memory.ts";
+import { PathsBack, type Place } from "./paths-back.ts";
 import { shortened } from "./reduce/shortened.ts";
 import { Canonicalizer, type IdGroup } from "./reduce/symmetry.ts";
 import { EnabledSteps } from "./steps/enabled-steps.ts";
 import { Breach } from "./steps/fault.ts";
-import { type Place, WaysBack } from "./ways-back.ts";
 
 /** A shortest way to a state, as plain data. */
 export interface Path {
@@ -57,7 +57,7 @@ export class Paths {
   readonly #instance: Instance;
   readonly #groups: readonly IdGroup[];
   readonly #places: ReadonlyMap<Goal, Place>;
-  readonly #waysBack: WaysBack;
+  readonly #waysBack: PathsBack;
   readonly #visits = new Map<Place, Visit>();
   readonly #words: Int32Array;
   #canonicalizer: Canonicalizer | undefined;
@@ -70,7 +70,7 @@ export class Paths {
     this.#places = new Map(
       goals.map((goal) => [goal, { state: goal.state, depth: goal.depth, before: undefined }]),
     );
-    this.#waysBack = new WaysBack(instance, searched, [...this.#places.values()]);
+    this.#waysBack = new PathsBack(instance, searched, [...this.#places.values()]);
   }
 
   /** The path to one of the goals.  @throws Disagreement if the plain implementation cannot follow. */

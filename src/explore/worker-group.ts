@@ -5,7 +5,7 @@ import { MessageChannel, type MessagePort } from "node:worker_threads";
 import type { Piscina } from "piscina";
 import { buffersOf, Control, type Memory, type MemoryBuffers } from "./kernel/memory.ts";
 import type { ModelTask } from "./model-task.ts";
-import type { Order } from "./reduce/stubborn.ts";
+import type { Independence } from "./reduce/stubborn.ts";
 import type { IdGroup } from "./reduce/symmetry.ts";
 import type { SearchReport } from "./report.ts";
 import type { Limits } from "./search.ts";
@@ -21,7 +21,7 @@ export interface WorkerTask extends ModelTask {
   readonly unsettled: readonly number[];
   /** Ids that are taken for interchangeable. */
   readonly groups: readonly IdGroup[];
-  readonly order: Order | undefined;
+  readonly order: Independence | undefined;
   /** Where the worker reports when it rests; without it, it never does. */
   readonly port: MessagePort | undefined;
 }
@@ -32,7 +32,7 @@ export interface WorkerGroupOptions {
   readonly properties: readonly string[];
   readonly unsettled: readonly number[];
   readonly groups: readonly IdGroup[];
-  readonly order: Order | undefined;
+  readonly order: Independence | undefined;
   /** What each worker may take for itself, besides the memory they share. */
   readonly heapBytes: number;
   /** Whether the workers can be made to rest. */

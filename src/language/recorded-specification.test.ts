@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
-import { explain } from "../history/explain.ts";
-import { parseHistory } from "../history/history-file.ts";
-import { linearize } from "../history/linearize.ts";
-import type { Value } from "../history/value.ts";
+import { parseHistory } from "../history/formats/history-file.ts";
+import { explain } from "../history/linearizability/explain.ts";
+import { linearize } from "../history/linearizability/linearize.ts";
+import type { Value } from "../history/operations/value.ts";
 import { NoSpecification, specificationIn } from "./recorded-specification.ts";
 import { recordedForm } from "./recorded-value.ts";
 import { typedProgram } from "./test-typed-program.ts";

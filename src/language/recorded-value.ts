@@ -1,4 +1,4 @@
-import { canonicalText, type Value as HistoryValue, isList } from "../history/value.ts";
+import { canonicalText, type Value as HistoryValue, isList } from "../history/operations/value.ts";
 import { emptyMap, isKind, type MapValue, nothingValue, type Value, withEntry } from "./compile/values.ts";
 import type { Signature, TypedProgram } from "./types/typed.ts";
 import type { Type } from "./types/types.ts";

@@ -1,7 +1,7 @@
 /** An object of a program, as one of its clients works on it: a log that all of them share, and what this one has invoked. */
 
 import type { CompiledAdo } from "./compile/flow.ts";
-import { type Fault, type Invoked, type Request, runRequests } from "./compile/run.ts";
+import { type Fault, type Invoked, type Request, runRequests } from "./compile/run-procedure.ts";
 import { fail, type Value } from "./compile/values.ts";
 
 type Invocation = Invoked["request"];

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
-import { parseHistory } from "../history/history-file.ts";
-import { linearize } from "../history/linearize.ts";
+import { parseHistory } from "../history/formats/history-file.ts";
+import { linearize } from "../history/linearizability/linearize.ts";
 import { theoremsOf } from "./load.ts";
 import { specificationIn } from "./recorded-specification.ts";
 import type { ReplicatedLog } from "./replicated-object.ts";

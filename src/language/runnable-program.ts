@@ -1,7 +1,7 @@
 /** From a theorem to a system: the application that it speaks of, run by clients on objects that are replicated logs. */
 
-import { canonicalText, type Value as Recorded } from "../history/value.ts";
-import { beginCall, type Fault, requestAt, resume } from "./compile/run.ts";
+import { canonicalText, type Value as Recorded } from "../history/operations/value.ts";
+import { beginCall, type Fault, requestAt, resume } from "./compile/run-procedure.ts";
 import { isFail, type Value } from "./compile/values.ts";
 import { formsOf, type MethodForms } from "./recorded-value.ts";
 import { type ReplicatedLog, ReplicatedObject } from "./replicated-object.ts";

@@ -20,10 +20,10 @@ import {
   untriedTimes,
 } from "../ado/ado-21.ts";
 import type { Method } from "../ado/ado-r.ts";
-import { HistoryRecorder } from "../history/history-recorder.ts";
-import { linearize } from "../history/linearize.ts";
-import type { Value as HistoryValue } from "../history/value.ts";
-import { type Request, runMethod } from "./compile/run.ts";
+import { linearize } from "../history/linearizability/linearize.ts";
+import { HistoryRecorder } from "../history/operations/history-recorder.ts";
+import type { Value as HistoryValue } from "../history/operations/value.ts";
+import { type Request, runMethod } from "./compile/run-procedure.ts";
 import { callOf, specificationOf } from "./compile/specification.ts";
 import { fail, isFail, type Value } from "./compile/values.ts";
 import { Client, type ClientState, type Intent } from "./theorem/client.ts";

@@ -9,7 +9,7 @@ import { every } from "../explore/steps/word-source.ts";
 import { offHeap } from "../explore/steps/words.ts";
 import { Disagreement } from "../explore/trace.ts";
 import type { Instance } from "../model/instance.ts";
-import { Unit } from "../schema/unit.ts";
+import { Unit } from "../schema/drafts/unit.ts";
 import { Constraints } from "./fairness.ts";
 
 const FIRST_CAPACITY = 64;

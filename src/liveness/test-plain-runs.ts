@@ -4,7 +4,7 @@
  * changes; what remains is where it fails.
  */
 
-import { look, searchPlainly } from "../explore/test-search.ts";
+import { look, searchPlainly } from "../explore/test-plain-search.ts";
 import type { Instance } from "../model/instance.ts";
 import { stepsOf } from "../model/plain.ts";
 import type { RunProperty } from "../model/property.ts";

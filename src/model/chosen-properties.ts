@@ -1,6 +1,6 @@
 /** Which properties of a model a run checks: those that are asked for by name, or else those that the model has by default. */
 
-import { didYouMean } from "../schema/suggestion.ts";
+import { didYouMean } from "../schema/plain/suggestion.ts";
 import { type Instance, propertiesNamed } from "./instance.ts";
 
 /** Their names, in the order in which the model has them. */

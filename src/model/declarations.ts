@@ -1,6 +1,6 @@
 /** What is wrong with a model that was not written through the types. */
 
-import { kindOf, noField } from "../schema/type.ts";
+import { kindOf, noField } from "../schema/drafts/type.ts";
 import type { Action, Bound, Fault, Model, System } from "./model.ts";
 import type { Property } from "./property.ts";
 

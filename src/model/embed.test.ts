@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { explore } from "../explore/explore.ts";
-import { searchPlainly } from "../explore/test-search.ts";
+import { searchPlainly } from "../explore/test-plain-search.ts";
 import { received } from "../schema/received.ts";
 import { messages, node, range, record } from "../schema/schema.ts";
 import { embedded } from "./embed.ts";

@@ -5,7 +5,7 @@
  * nothing else: what they do is known to the program alone.
  */
 
-import type { RecordPlace } from "../schema/record.ts";
+import type { RecordPlace } from "../schema/types/record.ts";
 import type { ModelReference } from "./load.ts";
 import type { Action, Bound } from "./model.ts";
 import type { CacheTree } from "./property.ts";

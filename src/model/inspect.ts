@@ -1,7 +1,7 @@
 /** Looks at states for what misreads them: steps and properties are tried on drafts that notice it. */
 
+import { Misread } from "../schema/drafts/type.ts";
 import { strictValues } from "../schema/strict-values.ts";
-import { Misread } from "../schema/type.ts";
 import type { Instance } from "./instance.ts";
 import { ActionError, choices, labelOf, Stage } from "./plain.ts";
 import type { Property } from "./property.ts";

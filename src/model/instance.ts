@@ -1,13 +1,13 @@
 /** A model at given bounds and fault budgets: what is explored. */
 
-import { boundlessly } from "../schema/boundless.ts";
-import type { InternedType } from "../schema/interned.ts";
+import { boundlessly } from "../schema/drafts/boundless.ts";
+import { type Habits, noHabits } from "../schema/drafts/replaced.ts";
+import { type Address, Allocator, type AnyType } from "../schema/drafts/type.ts";
 import { internedIn } from "../schema/parts.ts";
 import { asDomain, type Domain } from "../schema/received.ts";
-import { part, RecordPlace } from "../schema/record.ts";
-import { type Habits, noHabits } from "../schema/replaced.ts";
-import { type Address, Allocator, type AnyType } from "../schema/type.ts";
-import { RangeType } from "../schema/values.ts";
+import type { InternedType } from "../schema/types/interned.ts";
+import { part, RecordPlace } from "../schema/types/record.ts";
+import { RangeType } from "../schema/types/values.ts";
 import type { Assignments } from "./assignments.ts";
 import { checkDeclarations } from "./declarations.ts";
 import { type Action, BoundsError, type Fairness, type Fault, type Model, type System } from "./model.ts";

@@ -3,10 +3,10 @@
  * is a function of its bounds; everything else follows from them.
  */
 
+import { type AnyType, show, type ValueOf } from "../schema/drafts/type.ts";
 import { asDomain, Chosen, type Domain, Where } from "../schema/received.ts";
-import { RecordPlace } from "../schema/record.ts";
 import type { Fields, RecordDraft } from "../schema/schema.ts";
-import { type AnyType, show, type ValueOf } from "../schema/type.ts";
+import { RecordPlace } from "../schema/types/record.ts";
 import type {
   Always,
   Answer,

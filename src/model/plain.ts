@@ -4,12 +4,12 @@
  */
 
 import { attentive, type Reading } from "../schema/attentive.ts";
+import { type AnyType, Misread } from "../schema/drafts/type.ts";
+import { choosing } from "../schema/drafts/unit.ts";
+import { isSame } from "../schema/plain/same.ts";
 import type { Domain } from "../schema/received.ts";
-import { RecordPlace } from "../schema/record.ts";
-import { isSame } from "../schema/same.ts";
 import { strictValues } from "../schema/strict-values.ts";
-import { type AnyType, Misread } from "../schema/type.ts";
-import { choosing } from "../schema/unit.ts";
+import { RecordPlace } from "../schema/types/record.ts";
 import type { Instance, Transition } from "./instance.ts";
 import { thrownText } from "./thrown.ts";
 

@@ -1,6 +1,6 @@
 /** What should be true: of every state, of every last one, of every step, of its abstraction, or of the run as a whole. */
 
-import { kindOf } from "../schema/type.ts";
+import { kindOf } from "../schema/drafts/type.ts";
 
 /** `true`, or what is wrong in words; `false` where there is nothing to add. */
 export type Answer = boolean | string;

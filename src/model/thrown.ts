@@ -1,4 +1,4 @@
-import { show } from "../schema/type.ts";
+import { show } from "../schema/drafts/type.ts";
 
 /** Anything that was thrown, as text; some of it cannot be turned into any. */
 export function thrownText(thrown: unknown): string {

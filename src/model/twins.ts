@@ -4,11 +4,11 @@
  * array are left alone: `peer !== me` asks which one it is.
  */
 
-import { CellsPlace, RowsPlace } from "../schema/array.ts";
-import { ListPlace } from "../schema/list.ts";
-import { RecordPlace } from "../schema/record.ts";
-import { SetPlace } from "../schema/set.ts";
-import { type AnyType, Scalar } from "../schema/type.ts";
+import { type AnyType, Scalar } from "../schema/drafts/type.ts";
+import { CellsPlace, RowsPlace } from "../schema/types/array.ts";
+import { ListPlace } from "../schema/types/list.ts";
+import { RecordPlace } from "../schema/types/record.ts";
+import { SetPlace } from "../schema/types/set.ts";
 import type { Instance } from "./instance.ts";
 import { Stage } from "./plain.ts";
 

@@ -4,7 +4,7 @@
  */
 
 import { promiseHooks } from "node:v8";
-import { Misread } from "../schema/type.ts";
+import { Misread } from "../schema/drafts/type.ts";
 
 const FOR_EACH =
   "forEach does nothing with what its function returns: write every(…) or some(…), or a loop, for (const … of …)";

@@ -6,14 +6,14 @@ import type { Instance } from "../model/instance.ts";
 import { ActionError, draftOf, initialStates, isSameState, type PlainStep, stepsOf } from "../model/plain.ts";
 import { isFine, isOfRuns, isWitness, type Property } from "../model/property.ts";
 import { thrownText } from "../model/thrown.ts";
-import { plural } from "../report/figures.ts";
-import { refusalLines } from "../report/replay-text.ts";
+import { refusalLines } from "../report/runs/replay-text.ts";
+import { plural } from "../report/text/figures.ts";
 import { diff } from "../schema/diff.ts";
 import { documentTrace, type Origin, propertyNamed } from "../trace/document-trace.ts";
 import { replay } from "../trace/replay.ts";
 import type { DocumentedStep, TraceDocument } from "../trace/trace-document.ts";
 import { type Arrival, describePath, violationAt } from "../verdict/describe-path.ts";
-import type { Enabled, Mark, Retraced, Way, WayStory } from "./page-data.ts";
+import type { ChoicePath, Enabled, Mark, PathStory, Retraced } from "./page-data.ts";
 
 /** A way that the model does not have; the message says where it ends. */
 export class NoSuchWay extends RangeError {
@@ -46,7 +46,7 @@ export class Explorer {
   }
 
   /** The story of a way; `watched` names a property, or is empty.  @throws NoSuchWay */
-  story(way: Way, watched: string): WayStory {
+  story(way: ChoicePath, watched: string): PathStory {
     const places = way.map((_, i) => this.#placeAt(way.slice(0, i + 1)));
     const path: Path = {
       first: places[0]!.state,
@@ -68,7 +68,7 @@ export class Explorer {
   }
 
   /** The enabled steps at the end of a way, in the order that ways number them.  @throws NoSuchWay */
-  moves(way: Way, watched: string): Enabled {
+  moves(way: ChoicePath, watched: string): Enabled {
     const { state } = this.#placeAt(way);
     const { steps, fault } = this.#stepsAt(state);
     const moves = steps.map(({ label, after }) => ({
@@ -115,7 +115,7 @@ export class Explorer {
   }
 
   /** The enabled step of the name of another; the one that leads to the same state, if there are several. */
-  #follow({ label, state }: DocumentedStep, way: Way): number | undefined {
+  #follow({ label, state }: DocumentedStep, way: ChoicePath): number | undefined {
     const enabled = this.#stepsAt(this.#placeAt(way).state).steps;
     const named = [...enabled.entries()].filter(([, step]) => step.label.text === label);
     const [next] = named.find(([, { after }]) => isSameState(after, state)) ?? named[0] ?? [];
@@ -136,7 +136,7 @@ export class Explorer {
     return `The trace begins in another state: it is of ${target} with ${assignmentsText({ ...bounds, ...faults })}, and this is ${this.#origin.target} with ${own}.`;
   }
 
-  #placeAt(way: Way): Place {
+  #placeAt(way: ChoicePath): Place {
     const key = way.join(".");
     const known = this.#places.get(key);
     if (known !== undefined) return known;
@@ -146,7 +146,7 @@ export class Explorer {
     return place;
   }
 
-  #walkTo(way: Way): Place {
+  #walkTo(way: ChoicePath): Place {
     const choice = way.at(-1) ?? 0;
     if (way.length <= 1) {
       const state = this.#firsts[choice];

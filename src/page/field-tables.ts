@@ -1,6 +1,6 @@
 /** Fields of a state put into tables: what all nodes have stands side by side. */
 
-import { entry } from "../schema/entry.ts";
+import { entry } from "../schema/plain/entry.ts";
 
 /** A table with a column for each index: the cell of a row and a column is the field at `paths[column]`. */
 export interface FieldTable {

@@ -27,7 +27,7 @@ export interface ExplorerPage extends Pick<TraceDocument, "tool" | "target" | "b
  * A way from a first state, as numbers: which first state, then which of the enabled steps, each time. The order of
  * both is a contract of the engine, so a way means the same again as long as the model is the same.
  */
-export type Way = readonly number[];
+export type ChoicePath = readonly number[];
 
 /** What a property says of a step and of the state it leads to. */
 export interface Mark {
@@ -37,7 +37,7 @@ export interface Mark {
 }
 
 /** The story of a way. */
-export interface WayStory extends DocumentedTrace {
+export interface PathStory extends DocumentedTrace {
   readonly nodes: readonly string[];
   /** One for each state, where a property is watched. */
   readonly marks: readonly Mark[];
@@ -64,7 +64,7 @@ export interface Enabled {
 
 /** A trace found again in the model: as far as it goes. */
 export interface Retraced {
-  readonly way: Way;
+  readonly way: ChoicePath;
   /** Why it goes no further, or leads elsewhere; `null` if all of it is there. */
   readonly remark: string | null;
 }

@@ -1,7 +1,7 @@
 /** A concrete state seen as an ADO: what a protocol's view makes of it. */
 
 import { type AdoR, type Method, type Position, type Round, showPosition } from "../ado/ado-r.ts";
-import { show } from "../schema/type.ts";
+import { show } from "../schema/drafts/type.ts";
 
 /** The rounds of a cluster, and what its clients were told. */
 export interface AdoView {

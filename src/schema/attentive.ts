@@ -4,11 +4,11 @@
  * states, and wherever a step is taken again.
  */
 
-import { beginsLate, CellsPlace, elementPath, RowsPlace } from "./array.ts";
-import { refusal } from "./collection.ts";
-import { RecordPlace } from "./record.ts";
+import { refusal } from "./drafts/collection.ts";
+import { type AnyType, join, Misread, noField, OutOfRange, Scalar } from "./drafts/type.ts";
 import { ASKED_BY_ALL, type Method, type StrictValues, strictValues } from "./strict-values.ts";
-import { type AnyType, join, Misread, noField, OutOfRange, Scalar } from "./type.ts";
+import { beginsLate, CellsPlace, elementPath, RowsPlace } from "./types/array.ts";
+import { RecordPlace } from "./types/record.ts";
 
 /** The last read at an index that an array does not have: `undefined` and no error, unless something throws because of it. */
 export interface Reading {

@@ -1,16 +1,16 @@
 /** What changed between two values of a type, part by part, down to the parts of immutable values. */
 
-import { CellsPlace, elementPath, RowsPlace } from "./array.ts";
-import { InternedType } from "./interned.ts";
-import { ListPlace } from "./list.ts";
-import { RecordPlace } from "./record.ts";
-import { RecordValueType, VariantType } from "./record-values.ts";
-import { SetPlace } from "./set.ts";
-import { SubsetType } from "./subset.ts";
-import { type AnyType, join } from "./type.ts";
-import { OptionType, SequenceType } from "./values.ts";
-import { WideType } from "./wide.ts";
-import { isKept, unlike, without } from "./without.ts";
+import { type AnyType, join } from "./drafts/type.ts";
+import { isKept, unlike, without } from "./plain/without.ts";
+import { CellsPlace, elementPath, RowsPlace } from "./types/array.ts";
+import { InternedType } from "./types/interned.ts";
+import { ListPlace } from "./types/list.ts";
+import { RecordPlace } from "./types/record.ts";
+import { RecordValueType, VariantType } from "./types/record-values.ts";
+import { SetPlace } from "./types/set.ts";
+import { SubsetType } from "./types/subset.ts";
+import { OptionType, SequenceType } from "./types/values.ts";
+import { WideType } from "./types/wide.ts";
 
 /**
  * One line a changed part: `acceptors[n1].promised: 0 → 1`, `sent.promise: + promise{from: n1, ballot: 1}`,

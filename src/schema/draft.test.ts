@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 
 import { attentive } from "./attentive.ts";
+import type { DraftOf } from "./drafts/type.ts";
 import {
   array,
   channels,
@@ -16,7 +17,6 @@ import {
 } from "./schema.ts";
 import { Packed, Plain } from "./test-packed.ts";
 import { describeRandomDrafts } from "./test-random-drafts.ts";
-import type { DraftOf } from "./type.ts";
 
 describeRandomDrafts(20);
 

@@ -1,4 +1,4 @@
-import { elementsOf } from "./collection.ts";
+import { elementsOf } from "./drafts/collection.ts";
 
 /**
  * Whether two values are equal, part by part: parts of a state, plain data, or one of each. Records are equal where their fields

@@ -6,16 +6,16 @@
  * exchanging them changes nothing, sorting finds the one state that stands for all that differ in the ids only.
  */
 
-import { CellsPlace, RowsPlace } from "./array.ts";
-import { InternedType } from "./interned.ts";
-import { ListPlace } from "./list.ts";
+import { type Address, type AnyType, type Position, Scalar } from "./drafts/type.ts";
+import type { Unit } from "./drafts/unit.ts";
 import { internedIn } from "./parts.ts";
-import { part, RecordPlace } from "./record.ts";
 import { exchanging, imageOf, mentions, rename, type Sort, sortOf } from "./renaming.ts";
-import { SetPlace } from "./set.ts";
-import { type Address, type AnyType, type Position, Scalar } from "./type.ts";
-import type { Unit } from "./unit.ts";
-import { WideType } from "./wide.ts";
+import { CellsPlace, RowsPlace } from "./types/array.ts";
+import { InternedType } from "./types/interned.ts";
+import { ListPlace } from "./types/list.ts";
+import { part, RecordPlace } from "./types/record.ts";
+import { SetPlace } from "./types/set.ts";
+import { WideType } from "./types/wide.ts";
 
 /** Scalars with more values than this are rewritten by decoding them. */
 const LARGEST_TABLE = 2 ** 16;

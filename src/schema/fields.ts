@@ -1,10 +1,10 @@
 /** A value as printed fields: what a table of a state shows. */
 
-import { CellsPlace, elementPath, RowsPlace } from "./array.ts";
-import { RecordPlace } from "./record.ts";
-import { isSame } from "./same.ts";
-import { SetPlace } from "./set.ts";
-import { type AnyType, join } from "./type.ts";
+import { type AnyType, join } from "./drafts/type.ts";
+import { isSame } from "./plain/same.ts";
+import { CellsPlace, elementPath, RowsPlace } from "./types/array.ts";
+import { RecordPlace } from "./types/record.ts";
+import { SetPlace } from "./types/set.ts";
 
 /** A part that is printed in one piece, or a set or network with each element by itself. */
 export type PrintedField =

@@ -1,12 +1,12 @@
 /** What can be received from channels: the first message of each. */
 
-import type { RowsPlace } from "./array.ts";
-import type { Fifo, ListPlace } from "./list.ts";
+import type { Address, Scalar } from "./drafts/type.ts";
+import type { Unit } from "./drafts/unit.ts";
 import type { Domain } from "./received.ts";
-import { RecordValueType } from "./record-values.ts";
-import type { Address, Scalar } from "./type.ts";
-import type { Unit } from "./unit.ts";
-import { NodeType, type RangeType } from "./values.ts";
+import type { RowsPlace } from "./types/array.ts";
+import type { Fifo, ListPlace } from "./types/list.ts";
+import { RecordValueType } from "./types/record-values.ts";
+import { NodeType, type RangeType } from "./types/values.ts";
 
 /** The first message of a channel, with the channel's ends. */
 export interface Head<V> {

@@ -1,12 +1,12 @@
 /** Parts of a state, looked at in the ways in which plain data are, against plain data. */
 
 import { expect, test } from "vitest";
-import type { Cells } from "./array.ts";
 import { attentive } from "./attentive.ts";
 import { equal } from "./equal.ts";
-import { RecordPlace } from "./record.ts";
 import { array, range } from "./schema.ts";
 import { describeIdioms, drafts } from "./test-idioms.ts";
+import type { Cells } from "./types/array.ts";
+import { RecordPlace } from "./types/record.ts";
 
 test.each(Object.entries(drafts))(
   "an array that begins above 0 cannot be gone through from 0 on, in %s",

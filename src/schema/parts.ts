@@ -1,12 +1,12 @@
 /** What a type is made of. */
 
-import { CellsPlace, RowsPlace } from "./array.ts";
-import { InternedType } from "./interned.ts";
-import { ListPlace } from "./list.ts";
-import { RecordPlace } from "./record.ts";
-import { SetPlace } from "./set.ts";
-import { type AnyType, Scalar } from "./type.ts";
-import { WideType } from "./wide.ts";
+import { type AnyType, Scalar } from "./drafts/type.ts";
+import { CellsPlace, RowsPlace } from "./types/array.ts";
+import { InternedType } from "./types/interned.ts";
+import { ListPlace } from "./types/list.ts";
+import { RecordPlace } from "./types/record.ts";
+import { SetPlace } from "./types/set.ts";
+import { WideType } from "./types/wide.ts";
 
 /** The types in a type that are of any of its parts, itself included. */
 export function typesIn(type: AnyType): AnyType[] {

@@ -1,17 +1,17 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { RowsPlace } from "./array.ts";
+import type { Address, AnyType } from "./drafts/type.ts";
+import { Unit } from "./drafts/unit.ts";
 import type { Head } from "./heads.ts";
-import { ListPlace } from "./list.ts";
 import { asDomain, Chosen, type Domain, elementOf, received, Where } from "./received.ts";
-import { part, RecordPlace } from "./record.ts";
 import { bags, channels, node, range, record, set } from "./schema.ts";
-import { SetPlace } from "./set.ts";
 import { Packed, Plain } from "./test-packed.ts";
 import { scalars } from "./test-scalars.ts";
 import { states } from "./test-states.ts";
-import type { Address, AnyType } from "./type.ts";
-import { Unit } from "./unit.ts";
+import { RowsPlace } from "./types/array.ts";
+import { ListPlace } from "./types/list.ts";
+import { part, RecordPlace } from "./types/record.ts";
+import { SetPlace } from "./types/set.ts";
 
 /** The choices that the generated loop runs through, each with its code. */
 function looped(packed: Packed, domain: Domain<unknown>, address: Address): [code: number, value: unknown][] {

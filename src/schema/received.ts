@@ -1,13 +1,13 @@
 /** What an action's parameter can range over besides the values of a type: what is now in a network or a set. */
 
-import { RowsPlace } from "./array.ts";
+import { type Address, type AnyType, kindOf, MOST_CODES, type Position, type Scalar } from "./drafts/type.ts";
+import type { Unit } from "./drafts/unit.ts";
 import { type Head, Heads } from "./heads.ts";
-import { RecordPlace } from "./record.ts";
 import type { AnyMessage, Bags, Channels, Message, Messages, MessageTypes } from "./schema.ts";
-import { type Elements, SetPlace } from "./set.ts";
-import { type Address, type AnyType, kindOf, MOST_CODES, type Position, type Scalar } from "./type.ts";
-import type { Unit } from "./unit.ts";
-import { asScalar, NodeType } from "./values.ts";
+import { RowsPlace } from "./types/array.ts";
+import { RecordPlace } from "./types/record.ts";
+import { type Elements, SetPlace } from "./types/set.ts";
+import { asScalar, NodeType } from "./types/values.ts";
 
 /** The values a parameter takes in a state, in a fixed order. */
 export interface Domain<V> {

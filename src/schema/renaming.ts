@@ -1,12 +1,12 @@
 /** Interchangeable ids: which sorts of them a state has, and what a value becomes when ids are exchanged. */
 
-import { InternedType } from "./interned.ts";
+import type { AnyType, Scalar } from "./drafts/type.ts";
 import { partsOf } from "./parts.ts";
-import { RecordValueType, VariantType } from "./record-values.ts";
-import { SubsetType } from "./subset.ts";
-import type { AnyType, Scalar } from "./type.ts";
-import { InterchangeableType, NodeType, OptionType, SequenceType } from "./values.ts";
-import { WideType } from "./wide.ts";
+import { InternedType } from "./types/interned.ts";
+import { RecordValueType, VariantType } from "./types/record-values.ts";
+import { SubsetType } from "./types/subset.ts";
+import { InterchangeableType, NodeType, OptionType, SequenceType } from "./types/values.ts";
+import { WideType } from "./types/wide.ts";
 
 /** Ids that a schema says are interchangeable (a *scalarset*; Ip & Dill, "Better verification through symmetry", 1996). */
 export interface Sort {

@@ -1,9 +1,9 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { part } from "./record.ts";
+import { Allocator } from "./drafts/type.ts";
 import { Packed } from "./test-packed.ts";
 import { states } from "./test-states.ts";
-import { Allocator } from "./type.ts";
+import { part } from "./types/record.ts";
 
 const stateAndValue = states.chain((state) => fc.tuple(fc.constant(state), state.value));
 

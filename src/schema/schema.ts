@@ -1,13 +1,13 @@
 /** The vocabulary of a state: how its types are written down. */
 
-import { CellsPlace, RowsPlace } from "./array.ts";
-import { type IdsWithin, InternedType } from "./interned.ts";
-import { type Fifo, type ListDraft, ListPlace } from "./list.ts";
-import { RecordPlace, Volatile } from "./record.ts";
-import { RecordValueType, VariantType } from "./record-values.ts";
-import { type Bag, type Sent, type SetDraft, type SetOptions, SetPlace } from "./set.ts";
-import { SubsetType } from "./subset.ts";
-import { type AnyType, type DraftOf, type Place, Scalar, show, type ValueOf } from "./type.ts";
+import { type AnyType, type DraftOf, type Place, Scalar, show, type ValueOf } from "./drafts/type.ts";
+import { CellsPlace, RowsPlace } from "./types/array.ts";
+import { type IdsWithin, InternedType } from "./types/interned.ts";
+import { type Fifo, type ListDraft, ListPlace } from "./types/list.ts";
+import { RecordPlace, Volatile } from "./types/record.ts";
+import { RecordValueType, VariantType } from "./types/record-values.ts";
+import { type Bag, type Sent, type SetDraft, type SetOptions, SetPlace } from "./types/set.ts";
+import { SubsetType } from "./types/subset.ts";
 import {
   asScalar,
   EnumerationType,
@@ -17,7 +17,7 @@ import {
   OptionType,
   RangeType,
   SequenceType,
-} from "./values.ts";
+} from "./types/values.ts";
 
 export type Fields = { readonly [name: string]: AnyType | Volatile<AnyType> };
 type Unmarked<T> = T extends Volatile<infer U> ? U : T;

@@ -1,13 +1,13 @@
 /** What a type is made of, as plain data: enough to read its values without the model. */
 
-import { CellsPlace, RowsPlace } from "./array.ts";
-import { ListPlace } from "./list.ts";
-import { RecordPlace } from "./record.ts";
-import { RecordValueType, VariantType } from "./record-values.ts";
-import { SetPlace } from "./set.ts";
-import { SubsetType } from "./subset.ts";
-import type { AnyType } from "./type.ts";
-import { EnumerationType, FlagType, NodeType, OptionType, RangeType, SequenceType } from "./values.ts";
+import type { AnyType } from "./drafts/type.ts";
+import { CellsPlace, RowsPlace } from "./types/array.ts";
+import { ListPlace } from "./types/list.ts";
+import { RecordPlace } from "./types/record.ts";
+import { RecordValueType, VariantType } from "./types/record-values.ts";
+import { SetPlace } from "./types/set.ts";
+import { SubsetType } from "./types/subset.ts";
+import { EnumerationType, FlagType, NodeType, OptionType, RangeType, SequenceType } from "./types/values.ts";
 
 /** How the plain data of a state are to be read, as JSON that a program without the model understands. */
 export type Shape =

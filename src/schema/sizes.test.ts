@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { Allocator } from "./drafts/type.ts";
 import {
   array,
   channels,
@@ -14,7 +15,6 @@ import {
   set,
 } from "./schema.ts";
 import { gaugeOf } from "./sizes.ts";
-import { Allocator } from "./type.ts";
 
 const member = node(3);
 const large = range(10, 1000);

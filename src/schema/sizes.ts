@@ -1,14 +1,14 @@
 /** How large those parts of a state are that can become large: numbers, collections, and values of any size. */
 
-import { CellsPlace, RowsPlace } from "./array.ts";
-import { InternedType } from "./interned.ts";
-import { ListPlace } from "./list.ts";
-import { part, RecordPlace } from "./record.ts";
-import { RecordValueType, VariantType } from "./record-values.ts";
-import { SetPlace } from "./set.ts";
-import { type Address, type AnyType, join } from "./type.ts";
-import { NodeType, OptionType, RangeType, SequenceType } from "./values.ts";
-import { WideType } from "./wide.ts";
+import { type Address, type AnyType, join } from "./drafts/type.ts";
+import { CellsPlace, RowsPlace } from "./types/array.ts";
+import { InternedType } from "./types/interned.ts";
+import { ListPlace } from "./types/list.ts";
+import { part, RecordPlace } from "./types/record.ts";
+import { RecordValueType, VariantType } from "./types/record-values.ts";
+import { SetPlace } from "./types/set.ts";
+import { NodeType, OptionType, RangeType, SequenceType } from "./types/values.ts";
+import { WideType } from "./types/wide.ts";
 
 /** Something that every value of a type has a size of, or several if it stands in several places. */
 export interface Measure {

@@ -3,10 +3,10 @@
  * comparing. Where drafts are looked at closely, records and messages are shown as views that refuse such a name.
  */
 
-import { isOneObject } from "./one-object.ts";
+import { type AnyType, Misread, noField } from "./drafts/type.ts";
 import { typesIn } from "./parts.ts";
-import { RecordValueType } from "./record-values.ts";
-import { type AnyType, Misread, noField } from "./type.ts";
+import { isOneObject } from "./plain/one-object.ts";
+import { RecordValueType } from "./types/record-values.ts";
 
 /** Names that libraries ask any object for, to find out what it is. */
 export const ASKED_BY_ALL: readonly string[] = [

@@ -3,13 +3,13 @@
 import { isDeepStrictEqual } from "node:util";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { CellsPlace, RowsPlace } from "./array.ts";
 import { attentive } from "./attentive.ts";
+import { type AnyType, Scalar } from "./drafts/type.ts";
 import { equal } from "./equal.ts";
-import { RecordPlace } from "./record.ts";
 import { Packed, Plain } from "./test-packed.ts";
 import { kindsOfStates } from "./test-states.ts";
-import { type AnyType, Scalar } from "./type.ts";
+import { CellsPlace, RowsPlace } from "./types/array.ts";
+import { RecordPlace } from "./types/record.ts";
 
 const idioms: { readonly [idiom: string]: (part: object) => unknown } = {
   "{ ...part }": (part) => ({ ...part }),

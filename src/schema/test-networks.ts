@@ -1,9 +1,8 @@
 /** For tests: random networks. */
 
 import fc from "fast-check";
-import type { Fifo } from "./list.ts";
+import type { AnyType, Scalar } from "./drafts/type.ts";
 import { bags, channels, type MessageTypes, messages, node } from "./schema.ts";
-import type { Elements, SetPlace } from "./set.ts";
 import {
   arrayOf,
   asking,
@@ -18,8 +17,9 @@ import {
   writes,
 } from "./test-operations.ts";
 import { scalars, valuesOf, valuesOrOdd, type Written, written } from "./test-scalars.ts";
-import type { AnyType, Scalar } from "./type.ts";
-import { asScalar } from "./values.ts";
+import type { Fifo } from "./types/list.ts";
+import type { Elements, SetPlace } from "./types/set.ts";
+import { asScalar } from "./types/values.ts";
 
 /** Up to three types of messages with up to two fields each. */
 const messageTypes: fc.Arbitrary<Written<MessageTypes>> = fc

@@ -1,12 +1,12 @@
 /** For tests: what can be done to the draft of a type, as values. */
 
 import fc from "fast-check";
-import type { Fifo } from "./list.ts";
-import { RecordValueType } from "./record-values.ts";
-import type { Elements, SetPlace } from "./set.ts";
+import type { AnyType, Scalar } from "./drafts/type.ts";
 import { valuesOf, valuesOrOdd, type Written } from "./test-scalars.ts";
-import type { AnyType, Scalar } from "./type.ts";
-import { WideType } from "./wide.ts";
+import type { Fifo } from "./types/list.ts";
+import { RecordValueType } from "./types/record-values.ts";
+import type { Elements, SetPlace } from "./types/set.ts";
+import { WideType } from "./types/wide.ts";
 
 /** Something done to a draft: it gives a result, or throws. */
 export interface Operation {

@@ -1,8 +1,8 @@
 /** For tests: one state of a type, in words and as plain data. */
 
-import { noHabits } from "./replaced.ts";
-import { type Address, Allocator, type Place } from "./type.ts";
-import { Unit } from "./unit.ts";
+import { noHabits } from "./drafts/replaced.ts";
+import { type Address, Allocator, type Place } from "./drafts/type.ts";
+import { Unit } from "./drafts/unit.ts";
 
 /** A state in words, at first the initial one. */
 export class Packed {

@@ -1,12 +1,12 @@
 /** For tests: random types of immutable values. */
 
 import fc from "fast-check";
-import { RecordValueType } from "./record-values.ts";
+import { MOST_CODES, type Scalar } from "./drafts/type.ts";
 import { flag, node, oneOf, option, range, record, sequence, subset } from "./schema.ts";
-import { SubsetType } from "./subset.ts";
-import { MOST_CODES, type Scalar } from "./type.ts";
-import { OptionType, type RangeType, SequenceType } from "./values.ts";
-import { plainIn, WideType } from "./wide.ts";
+import { RecordValueType } from "./types/record-values.ts";
+import { SubsetType } from "./types/subset.ts";
+import { OptionType, type RangeType, SequenceType } from "./types/values.ts";
+import { plainIn, WideType } from "./types/wide.ts";
 
 // The same types each time: what a test finds, it finds again.
 fc.configureGlobal({ seed: 20 });

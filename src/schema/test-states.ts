@@ -1,11 +1,8 @@
 /** For tests: random types of whole states, with random values and random things to do to their drafts. */
 
 import fc from "fast-check";
-import type { Cells } from "./array.ts";
-import type { ListDraft } from "./list.ts";
-import { forget } from "./record.ts";
+import { type AnyType, type Place, Scalar } from "./drafts/type.ts";
 import { array, list, range, record, set, volatile } from "./schema.ts";
-import type { SetDraft } from "./set.ts";
 import { links, multisets, networks } from "./test-networks.ts";
 import {
   arrayOf,
@@ -22,7 +19,10 @@ import {
   writes,
 } from "./test-operations.ts";
 import { nodes, scalars, shortRanges, valuesOf, valuesOrOdd, written } from "./test-scalars.ts";
-import { type AnyType, type Place, Scalar } from "./type.ts";
+import type { Cells } from "./types/array.ts";
+import type { ListDraft } from "./types/list.ts";
+import { forget } from "./types/record.ts";
+import type { SetDraft } from "./types/set.ts";
 
 export type RecordSample = Sample<ReturnType<typeof record>>;
 

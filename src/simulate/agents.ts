@@ -1,10 +1,10 @@
 /** Who takes a step. A model does not say; what a step changes does. */
 
 import type { Instance } from "../model/instance.ts";
-import { CellsPlace, RowsPlace } from "../schema/array.ts";
-import { part, RecordPlace } from "../schema/record.ts";
-import type { Address, AnyType } from "../schema/type.ts";
-import { NodeType } from "../schema/values.ts";
+import type { Address, AnyType } from "../schema/drafts/type.ts";
+import { CellsPlace, RowsPlace } from "../schema/types/array.ts";
+import { part, RecordPlace } from "../schema/types/record.ts";
+import { NodeType } from "../schema/types/values.ts";
 
 /**
  * The agents of a model are its nodes, its faults, and each action that changes nothing that belongs to a node. A step

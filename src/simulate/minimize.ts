@@ -3,7 +3,7 @@
 import fc from "fast-check";
 import type { NamedStep } from "../explore/steps/enabled-steps.ts";
 import { carryOut, type Finding, type Given, GivenWalk, type Goal, type Walk, Walks } from "./walk.ts";
-import type { Walker, Way } from "./walker.ts";
+import type { PackedPath, Walker } from "./walker.ts";
 
 export interface MinimizeOptions {
   readonly goal: Goal;
@@ -81,14 +81,14 @@ function survives(walker: Walker, walk: Walk): boolean {
 }
 
 /** Negative where `a` is the better way. */
-function compare(walker: Walker, a: Way, b: Way): number {
+function compare(walker: Walker, a: PackedPath, b: PackedPath): number {
   const [x, y] = [rate(walker, a), rate(walker, b)];
   const different = x.findIndex((value, i) => value !== y[i]);
   return different < 0 ? 0 : x[different]! - y[different]!;
 }
 
 /** Steps, faults, and how often another agent's turn comes. */
-export function rate({ instance, agents }: Walker, { states, actions }: Way): number[] {
+export function rate({ instance, agents }: Walker, { states, actions }: PackedPath): number[] {
   const { words, transitions } = instance;
   const turns = Array.from(actions, (action, i) =>
     agents.of(action, states.subarray(i * words, (i + 1) * words), states, (i + 1) * words),
@@ -101,7 +101,7 @@ export function rate({ instance, agents }: Walker, { states, actions }: Way): nu
 }
 
 /** Ways that differ from one in a few steps, the likeliest to be better first. */
-function* variations(walker: Walker, way: Way): Generator<Given> {
+function* variations(walker: Walker, way: PackedPath): Generator<Given> {
   const { first } = way;
   const steps = walker.nameSteps(way);
   for (const isLoose of [false, true]) {

@@ -7,7 +7,7 @@ import { Activity } from "../explore/steps/activity.ts";
 import { workerPool } from "../explore/worker-pool.ts";
 import type { Instance } from "../model/instance.ts";
 import type { ModelReference } from "../model/load.ts";
-import { type Crew, WORKER } from "./crew.ts";
+import { type IdleThreads, WORKER } from "./idle-threads.ts";
 import { CountAt, type Shared, SharedAt, startControl, startThread } from "./shared.ts";
 import type { FoundPath, SimulationFault, SimulationOptions, SimulationReport } from "./simulation.ts";
 
@@ -16,8 +16,8 @@ export interface ParallelSimulationOptions extends SimulationOptions {
   readonly reference: ModelReference;
   /** How long a step or a question may take; a model of which one takes longer is at fault. */
   readonly stepSeconds: number;
-  /** Whose thread does it, where there is one worker; without a crew, threads are started and ended. */
-  readonly crew?: Crew;
+  /** Whose thread does it, where there is one worker; without them, threads are started and ended. */
+  readonly idleThreads?: IdleThreads;
   /** Called now and then. */
   readonly onProgress?: (progress: SimulationProgress) => void;
   /** Its abort ends the simulation; a reason of `"time"` is the time limit, anything else an interrupt. */
@@ -67,12 +67,12 @@ export async function simulate(instance: Instance, options: SimulationOptions): 
 /** Simulates on a pool of worker threads that each build the model again; this thread only watches. */
 export async function simulateParallel(
   instance: Instance,
-  { workers, reference, stepSeconds, crew, onProgress, signal, ...options }: ParallelSimulationOptions,
+  { workers, reference, stepSeconds, idleThreads, onProgress, signal, ...options }: ParallelSimulationOptions,
 ): Promise<SimulationResult> {
   const control = startControl(options.from);
   const threads = Array.from({ length: workers }, () => startThread(instance.words));
   const counts = threads.map((thread) => thread.counts);
-  const pool = await (crew?.take() ?? workerPool({ module: WORKER, threads: workers }));
+  const pool = await (idleThreads?.take() ?? workerPool({ module: WORKER, threads: workers }));
   let isAtRest = false;
   const onAbort = (): void => {
     const reason = signal?.reason === "time" ? STOP.time : STOP.interrupted;
@@ -113,7 +113,7 @@ export async function simulateParallel(
     clearInterval(watch);
     signal?.removeEventListener("abort", onAbort);
     await endless.end();
-    await (isAtRest && crew ? crew.giveBack(pool) : pool.destroy());
+    await (isAtRest && idleThreads ? idleThreads.giveBack(pool) : pool.destroy());
   }
 }
 

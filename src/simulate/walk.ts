@@ -6,12 +6,12 @@
 import fc from "fast-check";
 import type { NamedStep } from "../explore/steps/enabled-steps.ts";
 import { type Choose, chooser, type StrategyName } from "./strategy.ts";
-import type { Walker, Way } from "./walker.ts";
+import type { PackedPath, Walker } from "./walker.ts";
 
 /** A way to a step that a property does not allow, or to what witnesses one. */
 export interface Finding {
   readonly property: string;
-  readonly way: Way;
+  readonly way: PackedPath;
 }
 
 /** A walk that can be carried out again and again, always in the same way. */

@@ -10,7 +10,7 @@ import type { Offer } from "./strategy.ts";
 import { type Found, Watch } from "./watch.ts";
 
 /** A way through the states, packed. */
-export interface Way {
+export interface PackedPath {
   /** Index of the first state. */
   readonly first: number;
   /** The state before each step, and the last one, `words` each. */
@@ -37,7 +37,7 @@ export class Walker implements Offer {
   /** Steps asked about, by transition. */
   readonly fired: Float64Array;
   /** Called where properties are violated or witnessed: `way` leads there. Returns whether the walk ends. */
-  onFound: (found: Found, way: Way) => boolean = () => false;
+  onFound: (found: Found, way: PackedPath) => boolean = () => false;
   /** Whether `onFound` has ended the walk. */
   hasEnded = false;
   readonly #activity: Activity;
@@ -153,7 +153,7 @@ export class Walker implements Offer {
    * What the steps of a way are called that have to be taken; a last one may come to light where they lead. The walk in
    * hand is given up.
    */
-  nameSteps({ actions, states, taken }: Way): NamedStep[] {
+  nameSteps({ actions, states, taken }: PackedPath): NamedStep[] {
     const { words } = this.instance;
     return Array.from(actions.subarray(0, taken), (action, i) => {
       this.#steps.before.set(states.subarray(i * words, (i + 1) * words));
@@ -162,7 +162,7 @@ export class Walker implements Offer {
   }
 
   /** What else could have been done in a way instead of its i-th step. The walk in hand is given up. */
-  stepsAt({ states }: Way, i: number): NamedStep[] {
+  stepsAt({ states }: PackedPath, i: number): NamedStep[] {
     const { words } = this.instance;
     const steps = this.#steps;
     steps.before.set(states.subarray(i * words, (i + 1) * words));
@@ -211,7 +211,7 @@ export class Walker implements Offer {
   }
 
   /** The steps taken, and the last `more` that are noted. */
-  #way(more = 0): Way {
+  #way(more = 0): PackedPath {
     const length = this.#length + more;
     return {
       first: this.#first,

@@ -1,11 +1,11 @@
 /** What is seen of a real system, beside the state of a model. */
 
 import { isDeepStrictEqual } from "node:util";
-import { CellsPlace, elementPath, RowsPlace } from "../schema/array.ts";
-import { RecordPlace } from "../schema/record.ts";
-import { SetPlace } from "../schema/set.ts";
-import { type AnyType, join, kindOf, noField, show } from "../schema/type.ts";
-import { without } from "../schema/without.ts";
+import { type AnyType, join, kindOf, noField, show } from "../schema/drafts/type.ts";
+import { without } from "../schema/plain/without.ts";
+import { CellsPlace, elementPath, RowsPlace } from "../schema/types/array.ts";
+import { RecordPlace } from "../schema/types/record.ts";
+import { SetPlace } from "../schema/types/set.ts";
 
 /**
  * The first difference between a state and what is seen of it, which may be some of its fields only; a set may be seen as an array in

@@ -1,11 +1,11 @@
 /** Which nodes a state knows of, and which of them take a step. */
 
 import type { Transition } from "../model/instance.ts";
-import { CellsPlace, RowsPlace } from "../schema/array.ts";
-import { RecordPlace } from "../schema/record.ts";
-import { isSame } from "../schema/same.ts";
-import type { AnyType } from "../schema/type.ts";
-import { NodeType } from "../schema/values.ts";
+import type { AnyType } from "../schema/drafts/type.ts";
+import { isSame } from "../schema/plain/same.ts";
+import { CellsPlace, RowsPlace } from "../schema/types/array.ts";
+import { RecordPlace } from "../schema/types/record.ts";
+import { NodeType } from "../schema/types/values.ts";
 import { areChannels } from "./networks.ts";
 
 /** The printed names of all nodes that have a part of the state, and then of the objects that they share. */

@@ -1,13 +1,13 @@
 /** Where messages are while they are on their way: the sets, bags and channels of a state. */
 
-import { RowsPlace } from "../schema/array.ts";
+import { type AnyType, join } from "../schema/drafts/type.ts";
 import { printedElements } from "../schema/fields.ts";
-import { ListPlace } from "../schema/list.ts";
-import { RecordPlace } from "../schema/record.ts";
-import { RecordValueType, VariantType } from "../schema/record-values.ts";
-import { SetPlace } from "../schema/set.ts";
-import { type AnyType, join } from "../schema/type.ts";
-import { NodeType, type RangeType } from "../schema/values.ts";
+import { RowsPlace } from "../schema/types/array.ts";
+import { ListPlace } from "../schema/types/list.ts";
+import { RecordPlace } from "../schema/types/record.ts";
+import { RecordValueType, VariantType } from "../schema/types/record-values.ts";
+import { SetPlace } from "../schema/types/set.ts";
+import { NodeType, type RangeType } from "../schema/types/values.ts";
 
 /** A part of the state that holds messages. */
 export interface Mailbox {

@@ -17,7 +17,7 @@ import {
 } from "../model/plain.ts";
 import { eventIn, isOfRuns, isWitness, type Property } from "../model/property.ts";
 import { fieldLine, type PrintedField, printedFields } from "../schema/fields.ts";
-import { without } from "../schema/without.ts";
+import { without } from "../schema/plain/without.ts";
 import { eventsOf, violationAt } from "../verdict/describe-path.ts";
 import { propertyNamed } from "./document-trace.ts";
 import type { DocumentedState, DocumentedStep, TraceDocument } from "./trace-document.ts";

@@ -1,6 +1,6 @@
 /** What the steps of a trace do to messages: sent, received, lost, duplicated, each message with a number of its own. */
 
-import { isKept, unlike, without } from "../schema/without.ts";
+import { isKept, unlike, without } from "../schema/plain/without.ts";
 import type { Mailbox } from "./networks.ts";
 import type { Transfer } from "./trace-document.ts";
 

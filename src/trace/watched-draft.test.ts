@@ -2,10 +2,10 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { Instance } from "../model/instance.ts";
 import { draftOf } from "../model/plain.ts";
+import type { DraftOf } from "../schema/drafts/type.ts";
 import { array, bags, channels, flag, node, option, range, record, set } from "../schema/schema.ts";
 import { outcome } from "../schema/test-operations.ts";
 import { kindsOfStates } from "../schema/test-states.ts";
-import type { DraftOf } from "../schema/type.ts";
 import { watchedDraft } from "./watched-draft.ts";
 
 describe("a watched draft", () => {

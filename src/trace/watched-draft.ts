@@ -2,13 +2,13 @@
 
 import type { Instance } from "../model/instance.ts";
 import { draftOf } from "../model/plain.ts";
-import { CellsPlace, elementPath, RowsPlace } from "../schema/array.ts";
-import { entry } from "../schema/entry.ts";
-import { type ListDraft, ListPlace } from "../schema/list.ts";
-import { RecordPlace } from "../schema/record.ts";
-import { type SetDraft, SetPlace } from "../schema/set.ts";
-import { type AnyType, join, Scalar } from "../schema/type.ts";
-import type { RangeType } from "../schema/values.ts";
+import { type AnyType, join, Scalar } from "../schema/drafts/type.ts";
+import { entry } from "../schema/plain/entry.ts";
+import { CellsPlace, elementPath, RowsPlace } from "../schema/types/array.ts";
+import { type ListDraft, ListPlace } from "../schema/types/list.ts";
+import { RecordPlace } from "../schema/types/record.ts";
+import { type SetDraft, SetPlace } from "../schema/types/set.ts";
+import type { RangeType } from "../schema/types/values.ts";
 
 export interface Watcher {
   /** A part of the state was read: its path, and its value as printed. */

@@ -4,8 +4,8 @@
  */
 
 import { thrownText } from "../model/thrown.ts";
-import { didYouMean } from "../schema/suggestion.ts";
-import { kindOf } from "../schema/type.ts";
+import { kindOf } from "../schema/drafts/type.ts";
+import { didYouMean } from "../schema/plain/suggestion.ts";
 import type { LoggedEvent } from "./log.ts";
 import { type Known, type Mapping, MappingError } from "./mapping.ts";
 

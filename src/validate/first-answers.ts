@@ -1,6 +1,6 @@
 /** What a mapping answered when a log was read first, as a number for each event: enough to notice that it answers differently. */
 
-import { hashText } from "../schema/hash-text.ts";
+import { hashText } from "../schema/plain/hash-text.ts";
 
 export class FirstAnswers {
   #numbers = new Int32Array(1024);

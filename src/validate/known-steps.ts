@@ -2,14 +2,14 @@
 
 import type { Instance, Transition } from "../model/instance.ts";
 import { attempts, type PlainStep, Stage, type StepLabel, stepsOf } from "../model/plain.ts";
-import { didYouMean } from "../schema/suggestion.ts";
+import { didYouMean } from "../schema/plain/suggestion.ts";
 import type { ModelEvent } from "./log.ts";
 import { type Known, MappingError } from "./mapping.ts";
 import { withRecent } from "./old-messages.ts";
 import { narrow, typed } from "./patterns.ts";
 
 /** An action that something known can be. */
-export interface Way {
+export interface Candidate {
   readonly transition: Transition;
   /** The same with the known values alone. */
   readonly only: Transition;
@@ -22,7 +22,7 @@ export const NO_STEP: StepLabel = { action: "", choice: {}, text: "" };
 export class KnownSteps {
   readonly instance: Instance;
   readonly #stage: Stage;
-  readonly #ways = new WeakMap<Known, readonly Way[]>();
+  readonly #candidates = new WeakMap<Known, readonly Candidate[]>();
   #older: object | undefined;
   /** What can be filled in. */
   readonly #unlogged: readonly Transition[];
@@ -43,7 +43,7 @@ export class KnownSteps {
         if (this.answerAfter(one, state) === true) yield { label: NO_STEP, after: state };
         continue;
       }
-      for (const { only } of this.waysOf(one, place)) {
+      for (const { only } of this.candidatesOf(one, place)) {
         for (const { label, after } of attempts(this.instance, state, only)) {
           if (after !== undefined && this.answerAfter(one, after) === true) yield { label, after };
         }
@@ -62,19 +62,20 @@ export class KnownSteps {
   }
 
   /** The actions and faults that something known can be.  @throws MappingError if there is none of the name, or with such parameters */
-  waysOf(known: Known, place: string): readonly Way[] {
-    const ways = this.#ways.get(known) ?? this.#find(known, place);
-    this.#ways.set(known, ways);
-    return ways;
+  candidatesOf(known: Known, place: string): readonly Candidate[] {
+    const candidates = this.#candidates.get(known) ?? this.#find(known, place);
+    this.#candidates.set(known, candidates);
+    return candidates;
   }
 
-  #find({ action, with: given = {} }: Known, place: string): readonly Way[] {
+  #find({ action, with: given = {} }: Known, place: string): readonly Candidate[] {
     const { transitions, model } = this.instance;
-    const wayOf = (transition: Transition): Way => ({
+    const candidateOf = (transition: Transition): Candidate => ({
       transition,
       only: narrowed(transition, valuesOf(transition, given, place)),
     });
-    if (action !== undefined) return [action ?? []].flat().map((name) => wayOf(this.#named(name, place)));
+    if (action !== undefined)
+      return [action ?? []].flat().map((name) => candidateOf(this.#named(name, place)));
     const wanted = Object.keys(given);
     const having = transitions.filter(({ parameters }) =>
       wanted.every((name) => parameters.some(([parameter]) => parameter === name)),
@@ -88,17 +89,17 @@ export class KnownSteps {
       throw new MappingError(`${place}: no action of ${model.name} has ${what}; ${hint}`);
     }
     // In some of them, a parameter of the name can be something else.
-    const ways: Way[] = [];
+    const candidates: Candidate[] = [];
     let wrong: unknown;
     for (const transition of having) {
       try {
-        ways.push(wayOf(transition));
+        candidates.push(candidateOf(transition));
       } catch (error) {
         wrong ??= error;
       }
     }
-    if (ways.length === 0) throw wrong;
-    return ways;
+    if (candidates.length === 0) throw wrong;
+    return candidates;
   }
 
   #named(name: string, place: string): Transition {

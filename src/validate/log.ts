@@ -1,7 +1,7 @@
 /** Logs as events of a model: what there is in one, and the events of each node in their order. */
 
 import type { Breakable } from "../explore/breakable.ts";
-import { kindOf } from "../schema/type.ts";
+import { kindOf } from "../schema/drafts/type.ts";
 import { asked, knownOf, told, wrong } from "./answers.ts";
 import { FirstAnswers } from "./first-answers.ts";
 import { type Known, type Logged, type Mapping, MappingError } from "./mapping.ts";

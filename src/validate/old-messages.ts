@@ -2,10 +2,10 @@
 
 import type { Instance, Transition } from "../model/instance.ts";
 import { partWithin } from "../model/plain.ts";
+import type { AnyType } from "../schema/drafts/type.ts";
 import type { Domain } from "../schema/received.ts";
-import { RecordPlace } from "../schema/record.ts";
-import { SetPlace } from "../schema/set.ts";
-import type { AnyType } from "../schema/type.ts";
+import { RecordPlace } from "../schema/types/record.ts";
+import { SetPlace } from "../schema/types/set.ts";
 
 /**
  * A state without the messages that an older one had, but for those in `needed`. Only those of networks are left out that nobody looks into: nothing can come

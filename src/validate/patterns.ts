@@ -1,14 +1,14 @@
 /** What a mapping knows of values: a value, some fields of it, or a function that says whether it fits. */
 
-import { InternedType } from "../schema/interned.ts";
-import { countFirst } from "../schema/long-list.ts";
+import { join, OutOfRange, type Scalar } from "../schema/drafts/type.ts";
+import { countFirst } from "../schema/plain/long-list.ts";
+import { isSame } from "../schema/plain/same.ts";
 import type { Domain } from "../schema/received.ts";
-import { RecordValueType, VariantType } from "../schema/record-values.ts";
-import { isSame } from "../schema/same.ts";
-import { SetPlace } from "../schema/set.ts";
-import { SubsetType } from "../schema/subset.ts";
-import { join, OutOfRange, type Scalar } from "../schema/type.ts";
-import { EnumerationType, NodeType, OptionType, SequenceType } from "../schema/values.ts";
+import { InternedType } from "../schema/types/interned.ts";
+import { RecordValueType, VariantType } from "../schema/types/record-values.ts";
+import { SetPlace } from "../schema/types/set.ts";
+import { SubsetType } from "../schema/types/subset.ts";
+import { EnumerationType, NodeType, OptionType, SequenceType } from "../schema/types/values.ts";
 import { MappingError } from "./mapping.ts";
 import { onPlainData } from "./old-messages.ts";
 

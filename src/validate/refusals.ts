@@ -3,7 +3,7 @@
 import type { Instance } from "../model/instance.ts";
 import { attempts, openChoices, type PlainStep } from "../model/plain.ts";
 import { type Refusal, readBy } from "../trace/replay.ts";
-import { KnownSteps, NO_STEP, type Way } from "./known-steps.ts";
+import { type Candidate, KnownSteps, NO_STEP } from "./known-steps.ts";
 import type { ModelEvent } from "./log.ts";
 import type { Known } from "./mapping.ts";
 
@@ -33,7 +33,7 @@ export function refusalsOf(
     refusals: event.known.flatMap((known) =>
       known.action === null
         ? otherState(steps, { label: NO_STEP, after: state }, known)
-        : steps.waysOf(known, event.place).map((way) => refusalOf(steps, state, way, known)),
+        : steps.candidatesOf(known, event.place).map((way) => refusalOf(steps, state, way, known)),
     ),
   }));
 }
@@ -41,7 +41,7 @@ export function refusalsOf(
 function refusalOf(
   steps: KnownSteps,
   state: object,
-  { transition, only }: Way,
+  { transition, only }: Candidate,
   known: Known,
 ): Refusal | OtherState {
   const { instance } = steps;

@@ -5,7 +5,7 @@
 
 import type { Breakable } from "../explore/breakable.ts";
 import { isSameState, type PlainStep, type StepLabel } from "../model/plain.ts";
-import { isSame } from "../schema/same.ts";
+import { isSame } from "../schema/plain/same.ts";
 import type { KnownSteps } from "./known-steps.ts";
 import type { SearchLimits } from "./limits.ts";
 import type { ModelEvent, Streams } from "./log.ts";

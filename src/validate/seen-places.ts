@@ -1,8 +1,8 @@
 /** Which places of a search were come to: a cut of the log, and a state there. */
 
-import { hashText } from "../schema/hash-text.ts";
-import { isSame } from "../schema/same.ts";
-import { sharedPart, type Trunk } from "../schema/shared-list.ts";
+import { hashText } from "../schema/plain/hash-text.ts";
+import { isSame } from "../schema/plain/same.ts";
+import { sharedPart, type Trunk } from "../schema/plain/shared-list.ts";
 
 /** How much of each node's events is explained, and the state that leads to. */
 export interface CutState {

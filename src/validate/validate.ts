@@ -4,7 +4,7 @@ import { type Breakable, BrokenOff, finish } from "../explore/breakable.ts";
 import { type Instance, instantiatePlainly } from "../model/instance.ts";
 import type { Model } from "../model/model.ts";
 import { ActionError, initialStates, type PlainStep } from "../model/plain.ts";
-import { withArrays } from "../schema/long-list.ts";
+import { withArrays } from "../schema/plain/long-list.ts";
 import { requireMapping } from "./answers.ts";
 import { KnownSteps, NO_STEP } from "./known-steps.ts";
 import { defaultLimits, type SearchLimits } from "./limits.ts";

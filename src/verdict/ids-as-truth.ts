@@ -4,10 +4,10 @@
  */
 
 import type { Instance } from "../model/instance.ts";
+import type { AnyType } from "../schema/drafts/type.ts";
 import { partsOf } from "../schema/parts.ts";
-import { RecordPlace } from "../schema/record.ts";
-import type { AnyType } from "../schema/type.ts";
-import { OptionType, RangeType } from "../schema/values.ts";
+import { RecordPlace } from "../schema/types/record.ts";
+import { OptionType, RangeType } from "../schema/types/values.ts";
 
 /** What leads to a field: `s.`, `s.servers[at].`. */
 const WAY = String.raw`[A-Za-z_$][\w$]*(?:\.\w+|\[[^\]\n]*\]|!)*\.`;

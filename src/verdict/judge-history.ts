@@ -1,14 +1,14 @@
 /** One recorded history judged: the answer as data. */
 
-import { explain } from "../history/explain.ts";
-import type { Operation } from "../history/history.ts";
-import type { RecordedHistory } from "../history/history-file.ts";
-import type { FailedCall } from "../history/history-recorder.ts";
-import { type Linearizability, linearize, type Progress } from "../history/linearize.ts";
-import type { SearchLimits } from "../history/search.ts";
-import type { Specification } from "../history/specifications.ts";
-import { failedSourceOf, initialValueFrom } from "../history/suspects.ts";
-import type { Value } from "../history/value.ts";
+import type { RecordedHistory } from "../history/formats/history-file.ts";
+import { explain } from "../history/linearizability/explain.ts";
+import { type Linearizability, linearize, type Progress } from "../history/linearizability/linearize.ts";
+import type { SearchLimits } from "../history/linearizability/search.ts";
+import { failedSourceOf, initialValueFrom } from "../history/linearizability/suspects.ts";
+import type { Specification } from "../history/objects/specifications.ts";
+import type { Operation } from "../history/operations/history.ts";
+import type { FailedCall } from "../history/operations/history-recorder.ts";
+import type { Value } from "../history/operations/value.ts";
 
 export interface HistoryJudgement {
   readonly verdict: Linearizability["kind"];

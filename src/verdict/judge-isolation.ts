@@ -1,6 +1,6 @@
 /** How the transactions of one recorded history were kept apart: the answer as data. */
 
-import type { RecordedHistory } from "../history/history-file.ts";
+import type { RecordedHistory } from "../history/formats/history-file.ts";
 import {
   type Conflict,
   checkIsolation,

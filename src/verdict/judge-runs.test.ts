@@ -1,12 +1,12 @@
 import { describe, expect, test } from "vitest";
 import { explore } from "../explore/explore.ts";
-import { findOrder } from "../explore/order.ts";
+import { findIndependence } from "../explore/order.ts";
 import { findSymmetry } from "../explore/reduce/interchangeable.ts";
 import { instantiate } from "../model/instance.ts";
 import { type Fairness, type Model, model, system } from "../model/model.ts";
-import { itfText } from "../report/export-itf.ts";
-import { mermaidText } from "../report/export-mermaid.ts";
-import { standingOf } from "../report/run-text.ts";
+import { itfText } from "../report/exports/export-itf.ts";
+import { mermaidText } from "../report/exports/export-mermaid.ts";
+import { standingOf } from "../report/runs/run-text.ts";
 import { array, flag, oneOf, range } from "../schema/schema.ts";
 import { documentTrace, findingsOf } from "../trace/document-trace.ts";
 import { fairnessOf } from "../trace/loop-words.ts";
@@ -173,7 +173,7 @@ describe("a property of whole runs", () => {
   test("refuses reductions that lose runs, in a sentence", () => {
     const instance = instantiate(proposer("weak"));
     const other = "choose other properties with --property";
-    expect(() => findOrder(instance)).toThrow(
+    expect(() => findIndependence(instance)).toThrow(
       `proposer: --reduce order is not possible with decides, a property of whole runs; ${other}`,
     );
     expect(() => findSymmetry(instance)).toThrow(

@@ -1,6 +1,6 @@
 /** Traces as documents have them: each state whole, or in a long trace as what differs from the one before. Pages have it too. */
 
-import { type Operation, patched, patchOf } from "../schema/json-patch.ts";
+import { type Operation, patched, patchOf } from "../schema/plain/json-patch.ts";
 import type { Trace } from "./run.ts";
 
 /** The most steps, and the most values in all states together, of a trace whose states are told whole. */

@@ -1,8 +1,8 @@
 /** `muchado ci --shard`: one part of a suite, for a machine of its own. */
 
 import { createHash } from "node:crypto";
-import { painter } from "../../report/paint.ts";
-import { runText } from "../../report/run-text.ts";
+import { runText } from "../../report/runs/run-text.ts";
+import { painter } from "../../report/text/paint.ts";
 import { INTERRUPTED } from "../../verdict/exit-codes.ts";
 import { exitCodeOf, type Run } from "../../verdict/run.ts";
 import { inPart, type Part, writePart } from "../files/suite-parts.ts";

@@ -4,7 +4,7 @@ import { parentPort, workerData } from "node:worker_threads";
 import { type CostEstimate, estimateCost, FaultyModel } from "../../estimate/estimate.ts";
 import type { ExploreOptions } from "../../explore/explore.ts";
 import { buildModel, type ModelTask } from "../../explore/model-task.ts";
-import { findOrder, NoOrder } from "../../explore/order.ts";
+import { findIndependence, NoOrder } from "../../explore/order.ts";
 import { findSymmetry, NoSymmetry } from "../../explore/reduce/interchangeable.ts";
 import type { Instance } from "../../model/instance.ts";
 import type { Reduction } from "../../verdict/run.ts";
@@ -27,7 +27,7 @@ async function work(task: EstimateTask): Promise<EstimateReply> {
       ? unlessRefused(NoSymmetry, () => findSymmetry(instance, properties))
       : undefined;
     const order = reductions.includes("order")
-      ? unlessRefused(NoOrder, () => findOrder(instance, properties, groups))
+      ? unlessRefused(NoOrder, () => findIndependence(instance, properties, groups))
       : undefined;
     return { groups: groups ?? [], order };
   };

@@ -2,7 +2,7 @@
 
 import { modelTask } from "../../explore/model-task.ts";
 import type { LoadCatalog } from "../../model/catalog.ts";
-import { type EstimatedCheck, estimateDocument, estimateText } from "../../report/estimate-text.ts";
+import { type EstimatedCheck, estimateDocument, estimateText } from "../../report/runs/estimate-text.ts";
 import { FAULT, INTERRUPTED } from "../../verdict/exit-codes.ts";
 import { checkOptions } from "../options/check-options.ts";
 import type { Typed } from "../options/command-line.ts";

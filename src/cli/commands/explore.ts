@@ -7,7 +7,7 @@ import { ActionError } from "../../model/plain.ts";
 import { Explorer } from "../../page/explorer.ts";
 import type { ExplorerPage } from "../../page/page-data.ts";
 import { pageHtml } from "../../page/page-html.ts";
-import { printable } from "../../report/printable.ts";
+import { printable } from "../../report/text/printable.ts";
 import { propertyNamed } from "../../trace/document-trace.ts";
 import { replayOnEither } from "../../trace/replay.ts";
 import type { TraceDocument } from "../../trace/trace-document.ts";

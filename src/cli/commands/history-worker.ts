@@ -1,8 +1,8 @@
 /** A worker thread that judges histories one after another, so that the main one can be interrupted. */
 
 import { parentPort, workerData } from "node:worker_threads";
-import { HistoryFileError } from "../../history/text-cursor.ts";
-import { painter } from "../../report/paint.ts";
+import { HistoryFileError } from "../../history/formats/text-cursor.ts";
+import { painter } from "../../report/text/paint.ts";
 import { INCONCLUSIVE, INTERRUPTED, VIOLATED } from "../../verdict/exit-codes.ts";
 import { readText } from "../files/text-file.ts";
 import type { Comparison } from "../plan/comparison.ts";

@@ -1,10 +1,14 @@
 /** `muchado linearize`: whether recorded histories are what a sequential object could have shown. */
 
 import { Worker } from "node:worker_threads";
-import { defaultLimits } from "../../history/linearize.ts";
-import { type AnswerAmongOthers, historiesDocument, historiesText } from "../../report/histories.ts";
-import { printableLines } from "../../report/printable.ts";
-import { shellWord } from "../../report/shell-word.ts";
+import { defaultLimits } from "../../history/linearizability/linearize.ts";
+import {
+  type AnswerAmongOthers,
+  historiesDocument,
+  historiesText,
+} from "../../report/histories/histories.ts";
+import { printableLines } from "../../report/text/printable.ts";
+import { shellWord } from "../../report/text/shell-word.ts";
 import { FAULT, gravest, INTERRUPTED, USAGE } from "../../verdict/exit-codes.ts";
 import { historyFiles, readStandardInput, STANDARD_INPUT } from "../files/history-files.ts";
 import type { Typed } from "../options/command-line.ts";

@@ -1,7 +1,7 @@
 /** `muchado list`: what can be checked by name. */
 
 import type { LoadCatalog } from "../../model/catalog.ts";
-import { listDocument, listText } from "../../report/listing.ts";
+import { listDocument, listText } from "../../report/runs/listing.ts";
 import type { Typed } from "../options/command-line.ts";
 import { print, terminalWidth } from "../process/streams.ts";
 

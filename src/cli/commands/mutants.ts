@@ -3,9 +3,9 @@
 import { type Fate, fateOf, surprises, type TriedMutant } from "../../gate/mutants.ts";
 import { outcomeCode } from "../../gate/outcome.ts";
 import type { LoadCatalog } from "../../model/catalog.ts";
-import { plural } from "../../report/figures.ts";
-import { matrixDocument, matrixText } from "../../report/kill-matrix.ts";
-import { painter } from "../../report/paint.ts";
+import { matrixDocument, matrixText } from "../../report/runs/kill-matrix.ts";
+import { plural } from "../../report/text/figures.ts";
+import { painter } from "../../report/text/paint.ts";
 import { INTERRUPTED } from "../../verdict/exit-codes.ts";
 import { checkOptions } from "../options/check-options.ts";
 import type { Typed } from "../options/command-line.ts";

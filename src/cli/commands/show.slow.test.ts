@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, describe, expect, test } from "vitest";
-import { xmlProblem } from "../../report/test-exports.ts";
+import { xmlProblem } from "../../report/exports/test-exports.ts";
 import { schemaErrors } from "../../report/test-schemas.ts";
 import { encodeTrace } from "../../trace/trace-bytes.ts";
 import type { TraceDocument } from "../../trace/trace-document.ts";

@@ -1,9 +1,9 @@
 /** `muchado show`: a trace file, step by step. */
 
-import { painter } from "../../report/paint.ts";
-import { showText } from "../../report/show-text.ts";
-import { isPartOf, pathsOf, type Selection } from "../../report/trace-selection.ts";
-import { didYouMean } from "../../schema/suggestion.ts";
+import { showText } from "../../report/runs/show-text.ts";
+import { painter } from "../../report/text/paint.ts";
+import { isPartOf, pathsOf, type Selection } from "../../report/traces/trace-selection.ts";
+import { didYouMean } from "../../schema/plain/suggestion.ts";
 import { stored } from "../../trace/stored-trace.ts";
 import type { TraceDocument } from "../../trace/trace-document.ts";
 import { jsonPieces } from "../../verdict/json-text.ts";
@@ -47,9 +47,9 @@ export async function show(typed: Typed): Promise<number> {
 }
 
 const EXPORTS = {
-  itf: async () => (await import("../../report/export-itf.ts")).itfText,
-  mermaid: async () => (await import("../../report/export-mermaid.ts")).mermaidText,
-  svg: async () => (await import("../../report/export-svg.ts")).svgText,
+  itf: async () => (await import("../../report/exports/export-itf.ts")).itfText,
+  mermaid: async () => (await import("../../report/exports/export-mermaid.ts")).mermaidText,
+  svg: async () => (await import("../../report/exports/export-svg.ts")).svgText,
 };
 
 function exportFormat(typed: Typed): keyof typeof EXPORTS | undefined {

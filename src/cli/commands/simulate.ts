@@ -3,8 +3,8 @@
 import { finishUnless } from "../../explore/breakable.ts";
 import type { LoadCatalog } from "../../model/catalog.ts";
 import { ActionError } from "../../model/plain.ts";
-import { printableLines } from "../../report/printable.ts";
-import { Misread } from "../../schema/type.ts";
+import { printableLines } from "../../report/text/printable.ts";
+import { Misread } from "../../schema/drafts/type.ts";
 import { type SimulationResult, simulateParallel } from "../../simulate/simulate.ts";
 import { brokenRun } from "../../verdict/broken-run.ts";
 import { FAULT } from "../../verdict/exit-codes.ts";

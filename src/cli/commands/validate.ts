@@ -3,10 +3,14 @@
 import { BrokenOff } from "../../explore/breakable.ts";
 import type { LoadCatalog } from "../../model/catalog.ts";
 import { ActionError } from "../../model/plain.ts";
-import { painter } from "../../report/paint.ts";
-import { printableLines } from "../../report/printable.ts";
-import { type ValidationCircumstances, validationDocument, validationText } from "../../report/validation.ts";
-import { Misread } from "../../schema/type.ts";
+import {
+  type ValidationCircumstances,
+  validationDocument,
+  validationText,
+} from "../../report/runs/validation.ts";
+import { painter } from "../../report/text/paint.ts";
+import { printableLines } from "../../report/text/printable.ts";
+import { Misread } from "../../schema/drafts/type.ts";
 import { documentRun } from "../../trace/run-document.ts";
 import { encodeTrace } from "../../trace/trace-bytes.ts";
 import { defaultLimits, type SearchLimits } from "../../validate/limits.ts";

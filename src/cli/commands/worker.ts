@@ -2,9 +2,9 @@
 
 import { hostname } from "node:os";
 import type { LoadCatalog } from "../../model/catalog.ts";
-import { plural } from "../../report/figures.ts";
-import { printable } from "../../report/printable.ts";
-import { Crew } from "../../simulate/crew.ts";
+import { plural } from "../../report/text/figures.ts";
+import { printable } from "../../report/text/printable.ts";
+import { IdleThreads } from "../../simulate/idle-threads.ts";
 import { FAULT, INTERRUPTED } from "../../verdict/exit-codes.ts";
 import { workersOf } from "../options/check-options.ts";
 import type { Typed } from "../options/command-line.ts";
@@ -39,13 +39,13 @@ export async function worker(typed: Typed, loadCatalog: LoadCatalog): Promise<nu
     tell(`takes part in the simulation of ${target} with seed ${seed}`);
     const over = board.endOf(id);
     const signal = AbortSignal.any([ending, over]);
-    const crew = new Crew();
+    const idleThreads = new IdleThreads();
     let done = 0;
     const onDone = (runs: number): void => {
       done += runs;
     };
-    await takePart(server, announcement, plan, { by, crew, signal, onDone });
-    await crew.dismiss();
+    await takePart(server, announcement, plan, { by, idleThreads, signal, onDone });
+    await idleThreads.dismiss();
     // Who looked for jobs once more after the end has left a trace at the server.
     if (over.aborted && !server.lost.aborted) await server.remove(id).catch(() => {});
     tell(`did ${plural(done, "run")} of ${target}`);

@@ -3,7 +3,7 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
 import { type Explorer, NoSuchWay } from "../../page/explorer.ts";
-import type { Way } from "../../page/page-data.ts";
+import type { ChoicePath } from "../../page/page-data.ts";
 import { decodeTrace, UnreadableTrace } from "../../trace/trace-bytes.ts";
 
 /** The only address that is listened on: nobody beyond this machine can connect to it. */
@@ -56,7 +56,7 @@ async function reply(
   if (!isFromHere(request, portOf(server))) return text(403, "only the explorer's own page may ask");
   const { pathname, searchParams } = new URL(request.url ?? "/", `http://${LOOPBACK}`);
   const watched = searchParams.get("watched") ?? "";
-  const way = (): Way => readWay(searchParams.get("way") ?? "0");
+  const way = (): ChoicePath => readWay(searchParams.get("way") ?? "0");
   switch (`${request.method} ${pathname}`) {
     case "GET /":
       return { status: 200, type: "text/html", body: page };

@@ -2,8 +2,8 @@
 
 import type { TracePage } from "../../page/page-data.ts";
 import { pageHtml } from "../../page/page-html.ts";
-import { painter } from "../../report/paint.ts";
-import { runText, undecidedLines } from "../../report/run-text.ts";
+import { runText, undecidedLines } from "../../report/runs/run-text.ts";
+import { painter } from "../../report/text/paint.ts";
 import { stored } from "../../trace/stored-trace.ts";
 import type { TraceDocument } from "../../trace/trace-document.ts";
 import type { Run } from "../../verdict/run.ts";

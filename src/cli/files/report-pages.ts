@@ -1,7 +1,7 @@
 /** The folder of `--reporter html=FOLDER`: a page that opens in any browser, and each trace for `muchado show` and `replay`. */
 
 import { join } from "node:path";
-import type { PipelineReport } from "../../report/pipeline-report.ts";
+import type { PipelineReport } from "../../report/pipeline/pipeline-report.ts";
 import { OutFolder } from "./out-folder.ts";
 import { PageFile } from "./page-file.ts";
 

@@ -2,13 +2,13 @@
 
 import { appendFileSync, existsSync, statSync } from "node:fs";
 import { resolve } from "node:path";
-import { annotations } from "../../report/annotations.ts";
-import { outcomeDocument } from "../../report/ci-json.ts";
-import { junitXml } from "../../report/junit.ts";
-import { markdownSummary } from "../../report/markdown.ts";
-import type { PipelineReport } from "../../report/pipeline-report.ts";
-import { sarifLog } from "../../report/sarif.ts";
-import { didYouMean } from "../../schema/suggestion.ts";
+import { annotations } from "../../report/pipeline/annotations.ts";
+import { outcomeDocument } from "../../report/pipeline/ci-json.ts";
+import { junitXml } from "../../report/pipeline/junit.ts";
+import { markdownSummary } from "../../report/pipeline/markdown.ts";
+import type { PipelineReport } from "../../report/pipeline/pipeline-report.ts";
+import { sarifLog } from "../../report/pipeline/sarif.ts";
+import { didYouMean } from "../../schema/plain/suggestion.ts";
 import { nearest } from "../process/stack.ts";
 import { print } from "../process/streams.ts";
 import { UsageError } from "../process/usage-error.ts";

@@ -1,6 +1,6 @@
 /** The help. It loads next to nothing, since those who ask are in a hurry. */
 
-import { wrap } from "../../report/wrap.ts";
+import { wrap } from "../../report/text/wrap.ts";
 import { optionWords } from "../process/option-words.ts";
 import { type Command, type CommandInfo, commandForm, commands, isCommand } from "./commands.ts";
 

@@ -1,7 +1,7 @@
 /** What `muchado linearize` holds histories against, from its options. */
 
 import { type IsolationLevel, isolationLevels } from "../../history/isolation/isolation-level.ts";
-import { didYouMean } from "../../schema/suggestion.ts";
+import { didYouMean } from "../../schema/plain/suggestion.ts";
 import type { Typed } from "../options/command-line.ts";
 import { UsageError } from "../process/usage-error.ts";
 import { findSpecification, type SpecificationSource } from "./specification-source.ts";

@@ -4,7 +4,7 @@ import { inspect } from "../../model/inspect.ts";
 import { type Instance, propertiesNamed } from "../../model/instance.ts";
 import { ActionError, draftOf, initialStates, steps } from "../../model/plain.ts";
 import { isOfRuns, type Property } from "../../model/property.ts";
-import { Misread } from "../../schema/type.ts";
+import { Misread } from "../../schema/drafts/type.ts";
 import { violationAt } from "../../verdict/describe-path.ts";
 import type { Failure, Run } from "../../verdict/run.ts";
 import { locate } from "../process/stack.ts";

@@ -1,9 +1,9 @@
 /** Everything that is to be run, built and validated before the first search starts. */
 
 import { STEP_SECONDS } from "../../explore/explore.ts";
-import { findOrder, NoOrder } from "../../explore/order.ts";
+import { findIndependence, NoOrder } from "../../explore/order.ts";
 import { findSymmetry, NoSymmetry } from "../../explore/reduce/interchangeable.ts";
-import type { Order } from "../../explore/reduce/stubborn.ts";
+import type { Independence } from "../../explore/reduce/stubborn.ts";
 import type { IdGroup } from "../../explore/reduce/symmetry.ts";
 import { assignmentsText } from "../../model/assignments.ts";
 import type { LoadCatalog } from "../../model/catalog.ts";
@@ -12,8 +12,8 @@ import { type Instance, instantiate } from "../../model/instance.ts";
 import type { ModelReference } from "../../model/load.ts";
 import { BoundsError, type Model } from "../../model/model.ts";
 import { thrownText } from "../../model/thrown.ts";
-import { printable } from "../../report/printable.ts";
-import { shellWord } from "../../report/shell-word.ts";
+import { printable } from "../../report/text/printable.ts";
+import { shellWord } from "../../report/text/shell-word.ts";
 import type { CheckOptions } from "../options/check-options.ts";
 import { attend } from "../process/attention.ts";
 import { hearSignals, suspendHandlers } from "../process/interrupts.ts";
@@ -40,7 +40,7 @@ export interface PlannedRun {
   /** Whether symmetry may be used though nobody asked for it: the catalog says so, or there are clients enough for it to pay. */
   readonly canReduce: boolean;
   /** How steps depend on each other, if not all orders of them are to be searched. */
-  readonly order: Order | undefined;
+  readonly order: Independence | undefined;
   /** What makes the search smaller: of what was asked for, all that the model allows. */
   readonly reductions: CheckOptions["reductions"];
   /** The command that repeats the run. */
@@ -160,7 +160,7 @@ export function planRun(target: Target, options: RunOptions, command: Command = 
           target,
           "the search for how its steps depend on each other did not end",
           options.stepSeconds,
-          () => orRefuse(target, "order", () => findOrder(instance, properties, groups)),
+          () => orRefuse(target, "order", () => findIndependence(instance, properties, groups)),
         )
       : undefined,
     reductions: options.reductions,

@@ -3,7 +3,7 @@
 import { resolve } from "node:path";
 import type { Budget, ConfiguredLog } from "../../gate/config.ts";
 import type { LoadCatalog } from "../../model/catalog.ts";
-import { shellWord } from "../../report/shell-word.ts";
+import { shellWord } from "../../report/text/shell-word.ts";
 import { defaultLimits } from "../../validate/limits.ts";
 import type { Mapping } from "../../validate/mapping.ts";
 import type { ValidateOptions } from "../../validate/validate.ts";

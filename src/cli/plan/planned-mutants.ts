@@ -2,7 +2,7 @@
 
 import { extname } from "node:path";
 import type { CatalogEntry, Mutant, PinnedRun } from "../../model/catalog.ts";
-import { didYouMean } from "../../schema/suggestion.ts";
+import { didYouMean } from "../../schema/plain/suggestion.ts";
 import { UsageError } from "../process/usage-error.ts";
 import { type PlannedRun, planRun, type RunOptions } from "./plan.ts";
 import type { Target } from "./targets.ts";

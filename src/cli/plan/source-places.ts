@@ -6,7 +6,7 @@ import { SourceMap, type SourceMapPayload } from "node:module";
 import { dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Instance } from "../../model/instance.ts";
-import type { Place } from "../../report/pipeline-report.ts";
+import type { Place } from "../../report/pipeline/pipeline-report.ts";
 import { isEngineFile } from "../process/stack.ts";
 import type { PlannedRun } from "./plan.ts";
 

@@ -2,8 +2,8 @@
 
 import { existsSync } from "node:fs";
 import { extname } from "node:path";
-import { builtInSpecifications, type Specification } from "../../history/specifications.ts";
-import { didYouMean } from "../../schema/suggestion.ts";
+import { builtInSpecifications, type Specification } from "../../history/objects/specifications.ts";
+import { didYouMean } from "../../schema/plain/suggestion.ts";
 import { readText } from "../files/text-file.ts";
 import { ProgramError, UsageError } from "../process/usage-error.ts";
 

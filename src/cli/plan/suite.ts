@@ -6,7 +6,7 @@ import type { Demands } from "../../gate/gates.ts";
 import type { CatalogEntry, LoadCatalog, PinnedRun } from "../../model/catalog.ts";
 import { type Instance, propertiesNamed } from "../../model/instance.ts";
 import { witnessesOf } from "../../model/property.ts";
-import { didYouMean } from "../../schema/suggestion.ts";
+import { didYouMean } from "../../schema/plain/suggestion.ts";
 import { REDUCTIONS } from "../../verdict/run.ts";
 import { UsageError } from "../process/usage-error.ts";
 import type { ConfigFile } from "./config-file.ts";

@@ -1,6 +1,6 @@
 /** What a command says that has no answer: a line on stderr, and with `--json` the one document on stdout that is promised. */
 
-import { failureDocument } from "../../report/failure-document.ts";
+import { failureDocument } from "../../report/runs/failure-document.ts";
 import { optionWords } from "./option-words.ts";
 import { hasPrinted, print, remark } from "./streams.ts";
 import { readTool } from "./tool.ts";

@@ -5,8 +5,8 @@
 
 import { randomUUID } from "node:crypto";
 import { setTimeout as wait } from "node:timers/promises";
-import { printable } from "../../report/printable.ts";
-import { Crew } from "../../simulate/crew.ts";
+import { printable } from "../../report/text/printable.ts";
+import { IdleThreads } from "../../simulate/idle-threads.ts";
 import { type SimulationResult, simulateParallel } from "../../simulate/simulate.ts";
 import type { Total } from "../../simulate/tally.ts";
 import type { SimulateOptions } from "../options/simulate-options.ts";
@@ -56,20 +56,20 @@ async function shareOut(
   server: Server,
   sharing: SharingOptions,
 ): Promise<SharedResult> {
-  const crew = new Crew();
+  const idleThreads = new IdleThreads();
   try {
     const jobs = new Jobs(server, announcement.id, options, plan.instance.transitions.length);
-    await gather(announcement, plan, { jobs, crew, server, threads: options.workers }, sharing);
-    const again = runAgain(plan, options, crew, sharing.signal);
+    await gather(announcement, plan, { jobs, idleThreads, server, threads: options.workers }, sharing);
+    const again = runAgain(plan, options, idleThreads, sharing.signal);
     return { result: await withWays(jobs.tally.finish(), again, sharing.signal), workers: jobs.workers };
   } finally {
-    await crew.dismiss();
+    await idleThreads.dismiss();
   }
 }
 
 interface Gathering {
   readonly jobs: Jobs;
-  readonly crew: Crew;
+  readonly idleThreads: IdleThreads;
   readonly server: Server;
   readonly threads: number;
 }
@@ -78,7 +78,7 @@ interface Gathering {
 async function gather(
   announcement: Announcement,
   plan: PlannedRun,
-  { jobs, crew, server, threads }: Gathering,
+  { jobs, idleThreads, server, threads }: Gathering,
   { signal, onProgress }: SharingOptions,
 ): Promise<void> {
   const { id } = announcement;
@@ -95,7 +95,11 @@ async function gather(
     onProgress(jobs.tally.runs, jobs.workers);
   }, ANNOUNCEMENT_MILLISECONDS);
   const over = new AbortController();
-  const own = takePart(server, announcement, plan, { by: { name: id, threads }, crew, signal: over.signal });
+  const own = takePart(server, announcement, plan, {
+    by: { name: id, threads },
+    idleThreads,
+    signal: over.signal,
+  });
   try {
     await Promise.race([jobs.done, aborted(AbortSignal.any([signal, server.lost]))]);
     server.lost.throwIfAborted();
@@ -116,10 +120,10 @@ type Again = (run: number) => Promise<SimulationResult>;
 function runAgain(
   { instance, reference, properties }: PlannedRun,
   { seed, strategy, steps, stepSeconds }: SimulateOptions,
-  crew: Crew,
+  idleThreads: IdleThreads,
   signal: AbortSignal,
 ): Again {
-  const options = { properties, seed, strategy, steps, stepSeconds, reference, crew, workers: 1 };
+  const options = { properties, seed, strategy, steps, stepSeconds, reference, idleThreads, workers: 1 };
   let late: AbortSignal | undefined;
   return async function again(run): Promise<SimulationResult> {
     const isLate = signal.aborted;

@@ -1,7 +1,7 @@
 /** One process among those that share a simulation: it takes stretches of runs from the queue and does them in its threads. */
 
 import { once } from "node:events";
-import type { Crew } from "../../simulate/crew.ts";
+import type { IdleThreads } from "../../simulate/idle-threads.ts";
 import { simulateParallel } from "../../simulate/simulate.ts";
 import { reportOf, type Stretch, type StretchReport } from "../../simulate/tally.ts";
 import type { PlannedRun } from "../plan/plan.ts";
@@ -20,7 +20,7 @@ export interface Participant {
 
 export interface Share {
   readonly by: Participant;
-  readonly crew: Crew;
+  readonly idleThreads: IdleThreads;
   /** Its abort ends the part of this process: what it has not finished is left to others. */
   readonly signal: AbortSignal;
   /** Called after each stretch, with its runs. */
@@ -32,9 +32,9 @@ export async function takePart(
   server: Server,
   { id, seed, strategy, steps, stepSeconds }: Announcement,
   { instance, reference, properties }: PlannedRun,
-  { by, crew, signal, onDone }: Share,
+  { by, idleThreads, signal, onDone }: Share,
 ): Promise<void> {
-  const options = { properties, strategy, steps, seed, stepSeconds, reference, crew, signal };
+  const options = { properties, strategy, steps, seed, stepSeconds, reference, idleThreads, signal };
   // Walks go on in threads: while this one is free, the server hears that their jobs are in hand.
   const worker = server.worker<Stretch, Answer>(id, by.threads, async ({ from, to }) => {
     const result = await simulateParallel(instance, { ...options, from, to, workers: 1, isRaw: true });

@@ -1,9 +1,9 @@
 /** What a command answers: its runs in their order, then what they come to. */
 
 import { unlessBrokenOff } from "../../explore/breakable.ts";
-import { painter } from "../../report/paint.ts";
-import { runLine } from "../../report/run-line.ts";
-import { runText, summaryText } from "../../report/run-text.ts";
+import { runLine } from "../../report/runs/run-line.ts";
+import { runText, summaryText } from "../../report/runs/run-text.ts";
+import { painter } from "../../report/text/paint.ts";
 import { documenting, findingsOf } from "../../trace/document-trace.ts";
 import { composedTheorems, partOf } from "../../verdict/compose.ts";
 import { type Document, toldDocument } from "../../verdict/document.ts";

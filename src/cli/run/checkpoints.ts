@@ -8,7 +8,7 @@ import { namesOf } from "../../explore/reduce/symmetry.ts";
 import { NoRoom, partsToFill, restore, type Snapshot } from "../../explore/snapshot.ts";
 import { type Assignments, assignmentsText } from "../../model/assignments.ts";
 import type { Instance } from "../../model/instance.ts";
-import { printable } from "../../report/printable.ts";
+import { printable } from "../../report/text/printable.ts";
 import {
   CheckpointReader,
   type Identity,

@@ -1,16 +1,16 @@
 /** How a history is judged, whatever it is held against. */
 
-import { parseHistory } from "../../history/history-file.ts";
+import { parseHistory } from "../../history/formats/history-file.ts";
+import { valueOfWord } from "../../history/formats/value-text.ts";
 import { demandsOf, type IsolationLevel } from "../../history/isolation/isolation-level.ts";
 import { transactionRecording } from "../../history/isolation/transaction.ts";
-import { CONFIGURATIONS_BETWEEN_QUESTIONS } from "../../history/search.ts";
-import { startingWith } from "../../history/specifications.ts";
-import type { Value } from "../../history/value.ts";
-import { valueOfWord } from "../../history/value-text.ts";
-import { type HistoryAnswer, historyDocument } from "../../report/history-document.ts";
-import { type HistoryTextOptions, historyText } from "../../report/history-text.ts";
-import { isolationDocument } from "../../report/isolation-document.ts";
-import { isolationText } from "../../report/isolation-text.ts";
+import { CONFIGURATIONS_BETWEEN_QUESTIONS } from "../../history/linearizability/search.ts";
+import { startingWith } from "../../history/objects/specifications.ts";
+import type { Value } from "../../history/operations/value.ts";
+import { type HistoryAnswer, historyDocument } from "../../report/histories/history-document.ts";
+import { type HistoryTextOptions, historyText } from "../../report/histories/history-text.ts";
+import { isolationDocument } from "../../report/histories/isolation-document.ts";
+import { isolationText } from "../../report/histories/isolation-text.ts";
 import { type HistoryJudgement, judgeHistory } from "../../verdict/judge-history.ts";
 import { type IsolationJudgement, judgeIsolation } from "../../verdict/judge-isolation.ts";
 import type { Comparison } from "../plan/comparison.ts";

@@ -3,9 +3,9 @@
 import { join } from "node:path";
 import { setImmediate } from "node:timers/promises";
 import type { LoadCatalog } from "../../model/catalog.ts";
-import { itfText } from "../../report/export-itf.ts";
-import { count, plural } from "../../report/figures.ts";
-import { printable } from "../../report/printable.ts";
+import { itfText } from "../../report/exports/export-itf.ts";
+import { count, plural } from "../../report/text/figures.ts";
+import { printable } from "../../report/text/printable.ts";
 import { KEEPS, keptRuns } from "../../simulate/kept-runs.ts";
 import { documentRun } from "../../trace/run-document.ts";
 import { encodeTrace } from "../../trace/trace-bytes.ts";

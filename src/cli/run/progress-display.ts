@@ -2,8 +2,8 @@
 
 import type { WriteStream } from "node:tty";
 import type { Progress } from "../../explore/explore.ts";
-import { Pace } from "../../report/pace.ts";
-import { countSentence, progressLine, progressSentence } from "../../report/progress-line.ts";
+import { Pace } from "../../report/runs/pace.ts";
+import { countSentence, progressLine, progressSentence } from "../../report/runs/progress-line.ts";
 import { beforeWriting } from "../process/streams.ts";
 
 const SECONDS_BETWEEN_LINES = 10;

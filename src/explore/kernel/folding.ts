@@ -6,7 +6,7 @@
  * words: the parts that it left alone keep the numbers that they have in the state before.
  */
 
-import type { Unit } from "../../schema/unit.ts";
+import type { Unit } from "../../schema/drafts/unit.ts";
 import { hashSource, maskSource, numberTuple, placeSource, reserveTuples, type Tuples } from "./tuples.ts";
 
 /** Words of a sheet at the most, and of a state that has no more than two sheets. */

@@ -1,7 +1,7 @@
 /** The sources of taking a state's steps: loops around the bodies of actions, and what follows from each answer. */
 
 import type { Instance } from "../../model/instance.ts";
-import type { Unit } from "../../schema/unit.ts";
+import type { Unit } from "../../schema/drafts/unit.ts";
 import type { StubbornSteps } from "../reduce/stubborn.ts";
 import { Canonicalizer, type IdGroup } from "../reduce/symmetry.ts";
 import { bodyCall, SecondRuns } from "../steps/body-call.ts";

@@ -1,13 +1,24 @@
 /**
  * The hot loop, generated for one instance: take a state, run every action for every choice, and look the results up.
  *
- * What made it fast, in the order of what it bought: successors equal to their parent are not looked up; successors are
- * collected, their table slots touched one after another so that the cache misses overlap, and only then probed; state
- * words, masks and ranges are constants of the source; nothing is allocated per step. `bench/README.md` has the figures.
+ * Read `searchPlainly` in `../test-plain-search.ts` first: it is the same search in twenty lines, and the tests hold this one
+ * to it. Here a state takes this route, which `Search` starts for each state of a level:
+ *
+ *     load     kernel-source.ts  copies the state from the arena into `before` and `w`; folding.ts unfolds a wide one
+ *     expand   kernel-source.ts  calls each body with each choice; the body changes `w` through its draft
+ *       edge   the listener      asks the properties of steps, if a bit changed that they read
+ *       emit   kernel-source.ts  drops a recent successor, applies symmetry, folds, and hashes it to a tag
+ *       send   mail-source.ts    puts it into the parcel for the worker that owns the tag; then `w` is restored
+ *     lookUp   lookup-source.ts  probes the owner's share of the table for each state of a full parcel
+ *       append kernel-source.ts  adds a new state to the arena, where the next level finds it
+ *       state  the listener      asks the properties of states, if a bit changed that they read
+ *
+ * Parcels let the cache misses of many look-ups overlap. Words, masks and ranges are constants of the source, and a step
+ * allocates nothing.
  */
 
 import { type Instance, pack } from "../../model/instance.ts";
-import { Unit } from "../../schema/unit.ts";
+import { Unit } from "../../schema/drafts/unit.ts";
 import type { StubbornSteps } from "../reduce/stubborn.ts";
 import type { IdGroup } from "../reduce/symmetry.ts";
 import { each } from "../steps/word-source.ts";

@@ -1,7 +1,7 @@
 /** Finds the states that given ones are a step away from. */
 
 import type { Instance } from "../../model/instance.ts";
-import { Unit } from "../../schema/unit.ts";
+import { Unit } from "../../schema/drafts/unit.ts";
 import type { IdGroup } from "../reduce/symmetry.ts";
 import { every } from "../steps/word-source.ts";
 import { offHeap } from "../steps/words.ts";

@@ -10,7 +10,7 @@
  */
 
 import type { Instance } from "../../model/instance.ts";
-import type { InternedType } from "../../schema/interned.ts";
+import type { InternedType } from "../../schema/types/interned.ts";
 import { activityWords } from "../steps/activity.ts";
 import { LINE, shared } from "../steps/words.ts";
 import { reserveFolding } from "./folding.ts";

@@ -12,7 +12,7 @@ import {
   type Sometimes,
   type Step,
 } from "../../model/property.ts";
-import { entry } from "../../schema/entry.ts";
+import { entry } from "../../schema/plain/entry.ts";
 import type { Activity } from "../steps/activity.ts";
 import { type Ask, type Question, Questions } from "../steps/questions.ts";
 import { endsOf, type Finding, type Findings, type Found, keep, type Seen, toldAs } from "./finding.ts";

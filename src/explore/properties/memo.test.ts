@@ -2,8 +2,8 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { instantiate, pack } from "../../model/instance.ts";
 import { holds, planned } from "../test-models.ts";
+import { look, searchPlainly } from "../test-plain-search.ts";
 import { type GuardPlan, modelPlans } from "../test-plans.ts";
-import { look, searchPlainly } from "../test-search.ts";
 import { PairMemo, StateMemo } from "./memo.ts";
 
 /** How many guards hold before the first that does not: what is read depends on what was read. */

@@ -2,7 +2,7 @@
 
 import type { Instance } from "../../model/instance.ts";
 import { explanationOf, type Refines, type Specification, STUTTER } from "../../model/property.ts";
-import { asJson } from "../../schema/json.ts";
+import { asJson } from "../../schema/plain/json.ts";
 import type { Ask } from "../steps/questions.ts";
 import type { EdgeCheck } from "./checks.ts";
 import type { Finding, Found, Seen } from "./finding.ts";

@@ -11,7 +11,7 @@ import { type Instance, pack, propertiesNamed } from "../../model/instance.ts";
 import { initialStates } from "../../model/plain.ts";
 import { explanationOf, isOfRuns, isWitness, type Property } from "../../model/property.ts";
 import { thrownText } from "../../model/thrown.ts";
-import { BrokenRename } from "../../schema/interned.ts";
+import { BrokenRename } from "../../schema/types/interned.ts";
 import { EnabledSteps } from "../steps/enabled-steps.ts";
 import { sample, stepsOf } from "../steps/sample.ts";
 import { View } from "../steps/view.ts";

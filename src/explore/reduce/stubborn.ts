@@ -10,18 +10,18 @@
  */
 
 import type { Instance } from "../../model/instance.ts";
-import { RowsPlace } from "../../schema/array.ts";
-import { part, RecordPlace } from "../../schema/record.ts";
-import { SetPlace } from "../../schema/set.ts";
-import type { Address, AnyType, Position } from "../../schema/type.ts";
-import { NodeType, RangeType } from "../../schema/values.ts";
+import type { Address, AnyType, Position } from "../../schema/drafts/type.ts";
+import { RowsPlace } from "../../schema/types/array.ts";
+import { part, RecordPlace } from "../../schema/types/record.ts";
+import { SetPlace } from "../../schema/types/set.ts";
+import { NodeType, RangeType } from "../../schema/types/values.ts";
 import { type Footprints, Moves } from "../steps/moves.ts";
 import { type Bits, Peek } from "../steps/peek.ts";
 import { add, Dependence, has, type MoveSet } from "./dependence.ts";
 import { Canonicalizer, type IdGroup } from "./symmetry.ts";
 
 /** What was observed of a model's moves, and what must be preserved: all that the sets are made of. */
-export interface Order {
+export interface Independence {
   readonly footprints: Footprints;
   /** Ids that are taken for interchangeable: what was observed of one is observed of all. */
   readonly groups: readonly IdGroup[];
@@ -32,7 +32,7 @@ export interface Order {
 }
 
 /** All that was observed, by whomever. */
-export function uniteOrders([first, ...rest]: readonly Order[]): Order | undefined {
+export function uniteIndependence([first, ...rest]: readonly Independence[]): Independence | undefined {
   return (
     first &&
     rest.reduce(
@@ -96,7 +96,7 @@ export class StubbornSteps {
   readonly #set: MoveSet;
   readonly #done: MoveSet;
 
-  constructor(instance: Instance, order: Partial<Order> = {}) {
+  constructor(instance: Instance, order: Partial<Independence> = {}) {
     const { words, root, address } = instance;
     const { groups = [] } = order;
     this.#groups = groups;
@@ -131,7 +131,7 @@ export class StubbornSteps {
   }
 
   /** What is known by now. */
-  get order(): Order {
+  get order(): Independence {
     const { footprints } = this.moves;
     return { footprints, groups: this.#groups, lowered: this.#lowered, visible: this.#visible };
   }

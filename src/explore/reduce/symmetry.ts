@@ -7,6 +7,8 @@
  */
 
 import type { Instance } from "../../model/instance.ts";
+import type { Address, AnyType, Position } from "../../schema/drafts/type.ts";
+import { Unit } from "../../schema/drafts/unit.ts";
 import {
   type Digest,
   type Exchange,
@@ -15,11 +17,9 @@ import {
   type Move,
   type Piece,
 } from "../../schema/exchange.ts";
-import { InternedType } from "../../schema/interned.ts";
-import { part, RecordPlace } from "../../schema/record.ts";
 import { type Sort, sortsOf } from "../../schema/renaming.ts";
-import type { Address, AnyType, Position } from "../../schema/type.ts";
-import { Unit } from "../../schema/unit.ts";
+import { InternedType } from "../../schema/types/interned.ts";
+import { part, RecordPlace } from "../../schema/types/record.ts";
 
 /** Ids of one sort that are interchangeable with each other: `size` of them from `first` on. */
 export interface IdGroup {

@@ -2,8 +2,8 @@
 
 import type { Instance, Transition } from "../../model/instance.ts";
 import { draftOf } from "../../model/plain.ts";
-import { Unforeseen } from "../../schema/replaced.ts";
-import type { Unit } from "../../schema/unit.ts";
+import { Unforeseen } from "../../schema/drafts/replaced.ts";
+import type { Unit } from "../../schema/drafts/unit.ts";
 import { each } from "./word-source.ts";
 
 /** Calls of each action that are looked at where they replaced a record: the first ones, then ever fewer. */

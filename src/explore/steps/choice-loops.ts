@@ -1,8 +1,8 @@
 /** How generated code goes through the choices of an action's parameters. */
 
 import { type Instance, locate, type Transition } from "../../model/instance.ts";
-import type { Address } from "../../schema/type.ts";
-import type { Unit } from "../../schema/unit.ts";
+import type { Address } from "../../schema/drafts/type.ts";
+import type { Unit } from "../../schema/drafts/unit.ts";
 
 /**
  * Source of nested loops over a transition's parameters, in the order of its choices, around what `body` makes of the

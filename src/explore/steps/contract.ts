@@ -2,7 +2,7 @@
 
 import type { Instance } from "../../model/instance.ts";
 import { diff } from "../../schema/diff.ts";
-import type { Unit } from "../../schema/unit.ts";
+import type { Unit } from "../../schema/drafts/unit.ts";
 import { Breach } from "./fault.ts";
 
 export const BROKEN = {

@@ -5,8 +5,8 @@ import { model, system } from "../../model/model.ts";
 import { steps as plainSteps } from "../../model/plain.ts";
 import { range } from "../../schema/schema.ts";
 import { planned } from "../test-models.ts";
+import { searchPlainly } from "../test-plain-search.ts";
 import { modelPlans } from "../test-plans.ts";
-import { searchPlainly } from "../test-search.ts";
 import { EnabledSteps } from "./enabled-steps.ts";
 
 describe("the enabled steps of any state of any model", () => {

@@ -1,8 +1,8 @@
 /** All steps that are enabled in a packed state, each with the state it leads to: for all but the search itself. */
 
 import type { Instance } from "../../model/instance.ts";
-import { Unforeseen } from "../../schema/replaced.ts";
-import { Unit } from "../../schema/unit.ts";
+import { Unforeseen } from "../../schema/drafts/replaced.ts";
+import { Unit } from "../../schema/drafts/unit.ts";
 import { bodyCall, SecondRuns } from "./body-call.ts";
 import { choiceLoops } from "./choice-loops.ts";
 import { answerSource, BROKEN, breach, breachSource } from "./contract.ts";

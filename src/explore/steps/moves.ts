@@ -5,9 +5,9 @@
  */
 
 import { type Instance, locate, type Transition } from "../../model/instance.ts";
+import type { Address, Position } from "../../schema/drafts/type.ts";
+import { Unit } from "../../schema/drafts/unit.ts";
 import type { Domain, Numbering } from "../../schema/received.ts";
-import type { Address, Position } from "../../schema/type.ts";
-import { Unit } from "../../schema/unit.ts";
 import { bodyCall, SecondRuns } from "./body-call.ts";
 import { answerSource, BROKEN, breachSource } from "./contract.ts";
 import { each, some } from "./word-source.ts";

@@ -1,8 +1,8 @@
 /** Asks what follows from a few bits of a state alone, whatever the others are. */
 
 import type { Instance } from "../../model/instance.ts";
-import type { Position } from "../../schema/type.ts";
-import { Unit } from "../../schema/unit.ts";
+import type { Position } from "../../schema/drafts/type.ts";
+import { Unit } from "../../schema/drafts/unit.ts";
 
 /** A run of bits. */
 export interface Bits extends Position {

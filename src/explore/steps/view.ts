@@ -1,8 +1,8 @@
 /** What a property sees of a packed state: a read-only draft that notes which bits are read. */
 
 import type { Instance } from "../../model/instance.ts";
-import type { OpenArrays } from "../../schema/open-arrays.ts";
-import { Unit } from "../../schema/unit.ts";
+import type { OpenArrays } from "../../schema/drafts/open-arrays.ts";
+import { Unit } from "../../schema/drafts/unit.ts";
 
 export class View {
   /** The state looked at: fill it before `draft` is read. */

@@ -1,4 +1,4 @@
-import { isList, type Value } from "../value.ts";
+import { isList, type Value } from "../operations/value.ts";
 import { identityOf, type Transaction } from "./transaction.ts";
 
 /** What transactions did to one key, in the order of their invocations; transactions are indices. */

@@ -1,4 +1,4 @@
-import type { Value } from "../value.ts";
+import type { Value } from "../operations/value.ts";
 import { accessesOf, isAppended } from "./accesses.ts";
 import { explainOrder, type Link } from "./explain-order.ts";
 import { type Demands, demandsOf, type IsolationLevel } from "./isolation-level.ts";

@@ -30,7 +30,7 @@ export class EventOrder {
 
   /** Puts `before` before `after`. If that cannot be, nothing changes, and the answer is the way on which `after`
    *  comes before `before`. */
-  add(before: number, after: number, label: number): Way | undefined {
+  add(before: number, after: number, label: number): EventPath | undefined {
     const { rank } = this;
     if (rank[before]! > rank[after]!) {
       const later = this.#reach(after, before);
@@ -104,7 +104,7 @@ export class EventOrder {
     for (const [index, event] of events.entries()) rank[event] = places[index]!;
   }
 
-  #wayTo(last: number): Way {
+  #wayTo(last: number): EventPath {
     const way = { events: [last], labels: [] as number[] };
     for (let event = last; this.#cameFrom[event] !== NONE; event = this.#cameFrom[event]!) {
       way.events.push(this.#cameFrom[event]!);
@@ -115,7 +115,7 @@ export class EventOrder {
 }
 
 /** Events each of which comes before the last one, and the labels of the pairs among them that were added. */
-export interface Way {
+export interface EventPath {
   readonly events: readonly number[];
   readonly labels: readonly number[];
 }

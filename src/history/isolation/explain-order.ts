@@ -1,4 +1,4 @@
-import type { Value } from "../value.ts";
+import type { Value } from "../operations/value.ts";
 import { type Moments, momentsOf } from "./events.ts";
 import type { Demands } from "./isolation-level.ts";
 import type { Part } from "./restrict.ts";

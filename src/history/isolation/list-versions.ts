@@ -1,4 +1,4 @@
-import { isList, isSame, type Value } from "../value.ts";
+import { isList, isSame, type Value } from "../operations/value.ts";
 import type { Access, Accesses, Write } from "./accesses.ts";
 import { identityOf, type Transaction } from "./transaction.ts";
 import { type Anomaly, type AnomalyKind, INITIAL, type KeyFindings, type Read } from "./versions.ts";

@@ -1,4 +1,4 @@
-import { isSame, type Value } from "../value.ts";
+import { isSame, type Value } from "../operations/value.ts";
 import type { Access, Accesses } from "./accesses.ts";
 import { identityOf, type Transaction } from "./transaction.ts";
 import { type Anomaly, INITIAL, type KeyFindings, type Read } from "./versions.ts";

@@ -1,6 +1,6 @@
 /** For tests: the levels of isolation as their definitions read, by trying every order of the transactions. */
 
-import { isSame, type Value } from "../value.ts";
+import { isSame, type Value } from "../operations/value.ts";
 import type { IsolationLevel } from "./isolation-level.ts";
 import { identityOf, type Step, type Transaction } from "./transaction.ts";
 

@@ -1,7 +1,7 @@
 /** For tests: small histories of transactions over a store that keeps them apart badly. */
 
 import fc from "fast-check";
-import type { Value } from "../value.ts";
+import type { Value } from "../operations/value.ts";
 import type { Step, Transaction } from "./transaction.ts";
 
 export interface RandomOptions {

@@ -1,6 +1,6 @@
 /** For tests: transactions in short. */
 
-import type { Value } from "../value.ts";
+import type { Value } from "../operations/value.ts";
 import type { Step, Transaction } from "./transaction.ts";
 
 const kinds = { "=": "write", "+": "append", "?": "read" } as const;

@@ -1,6 +1,6 @@
-import type { RecordedHistory } from "../history-file.ts";
-import { type Recording, recordingOf, type Shape } from "../recording.ts";
-import { canonicalText, isList, isSame, type Value } from "../value.ts";
+import type { RecordedHistory } from "../formats/history-file.ts";
+import { type Recording, recordingOf, type Shape } from "../operations/recording.ts";
+import { canonicalText, isList, isSame, type Value } from "../operations/value.ts";
 
 /** Several reads, writes and appends that a client wanted to take effect together. */
 export interface Transaction {

@@ -1,4 +1,4 @@
-import type { Value } from "../value.ts";
+import type { Value } from "../operations/value.ts";
 
 /** What is known of the versions that one key had. Each is the work of one transaction; they are indices. */
 export interface Versions {

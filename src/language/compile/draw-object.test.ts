@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { condense, invokes, pulls, pushes, untouched } from "../../ado/condensed.ts";
-import { objectLines } from "../../report/tree-text.ts";
+import { objectLines } from "../../report/traces/tree-text.ts";
 import { drawObject } from "./draw-object.ts";
 
 test("an object is drawn with its owner, what is committed, and what stands on that", () => {

@@ -1,5 +1,5 @@
 import { type Code, failTest, type Instruction, isOperation, type Operation, successorsOf } from "./code.ts";
-import { beginCall } from "./run.ts";
+import { beginCall } from "./run-procedure.ts";
 import { unset, type Value } from "./values.ts";
 
 /** What a client that stands somewhere in a procedure may still do with an object before it pulls it again. */

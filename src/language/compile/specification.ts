@@ -1,10 +1,10 @@
-import type { SequentialObject } from "../../history/sequential-object.ts";
-import { canonicalText, type Value as HistoryValue } from "../../history/value.ts";
+import type { SequentialObject } from "../../history/operations/sequential-object.ts";
+import { canonicalText, type Value as HistoryValue } from "../../history/operations/value.ts";
 import { errorAt, formatError } from "../syntax/errors.ts";
 import { type Code, partsOfTerm, type Term, termsOf } from "./code.ts";
 import type { CompiledAdo } from "./flow.ts";
 import { printState } from "./print-state.ts";
-import { runMethod } from "./run.ts";
+import { runMethod } from "./run-procedure.ts";
 import type { Value } from "./values.ts";
 
 /** Who calls a method of a specification, and as which of its calls. */

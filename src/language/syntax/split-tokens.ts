@@ -1,4 +1,4 @@
-import { nearestTo } from "../../schema/suggestion.ts";
+import { nearestTo } from "../../schema/plain/suggestion.ts";
 import { as, declarationWords, type Token } from "./tokens.ts";
 
 /** The tokens of one declaration. */

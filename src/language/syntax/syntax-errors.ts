@@ -1,4 +1,4 @@
-import { didYouMean } from "../../schema/suggestion.ts";
+import { didYouMean } from "../../schema/plain/suggestion.ts";
 import { shortened } from "./lexer.ts";
 import { declarationWords, type Token, words } from "./tokens.ts";
 

@@ -1,10 +1,10 @@
 import type { Method } from "../../ado/ado-r.ts";
 import { type Condensed, countOf, ownerOf } from "../../ado/condensed.ts";
 import type { After, SharedObjects } from "../../ado/shared-objects.ts";
-import { entry } from "../../schema/entry.ts";
+import { entry } from "../../schema/plain/entry.ts";
 import type { CompiledObject } from "../compile/flow.ts";
 import { printState } from "../compile/print-state.ts";
-import { type Request, runRequest } from "../compile/run.ts";
+import { type Request, runRequest } from "../compile/run-procedure.ts";
 import { fail, isFail, printValue, type Value } from "../compile/values.ts";
 import { noRoomFor, ranOut, toldOf } from "./account.ts";
 import { type Client, type ClientState, callText, faultText, type Intent, type Progress } from "./client.ts";

@@ -4,7 +4,7 @@ import { pushable } from "../../ado/ado-21.ts";
 import { type Condensed, ownerOf, renewed } from "../../ado/condensed.ts";
 import type { Action, Fairness, Vocabulary } from "../../model/model.ts";
 import type { RunProperty } from "../../model/property.ts";
-import type { NodeType } from "../../schema/values.ts";
+import type { NodeType } from "../../schema/types/values.ts";
 import { RETURNING, type Returning } from "../syntax/ast.ts";
 import type { Kind } from "./attempts.ts";
 import type { Observed } from "./claim.ts";

@@ -1,7 +1,14 @@
 import type { Claim } from "../../ado/condensed.ts";
 import { type Code, partsOfTerm, type Term } from "../compile/code.ts";
 import { followedBy, type Use, union, usesOf } from "../compile/ownership.ts";
-import { beginCall, type Fault, type Request, type Rest, requestAt, resume } from "../compile/run.ts";
+import {
+  beginCall,
+  type Fault,
+  type Request,
+  type Rest,
+  requestAt,
+  resume,
+} from "../compile/run-procedure.ts";
 import { printValue, type Value } from "../compile/values.ts";
 import { errorAt, formatError } from "../syntax/errors.ts";
 import type { CompiledCall, CompiledTheorem } from "./compile-theorem.ts";

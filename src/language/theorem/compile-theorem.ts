@@ -15,7 +15,7 @@ import {
 import { lowerExpression } from "../compile/lower-expression.ts";
 import { Lowering, type Owner } from "../compile/lowering.ts";
 import { hidesLateInvocations, hidesLatePulls } from "../compile/pre-empted.ts";
-import type { Fault } from "../compile/run.ts";
+import type { Fault } from "../compile/run-procedure.ts";
 import { unset, type Value } from "../compile/values.ts";
 import {
   type Expression,

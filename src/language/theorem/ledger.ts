@@ -2,7 +2,7 @@
 
 import type { CompiledAdo } from "../compile/flow.ts";
 import { printState } from "../compile/print-state.ts";
-import { type Invoked, runRequests } from "../compile/run.ts";
+import { type Invoked, runRequests } from "../compile/run-procedure.ts";
 import type { Value } from "../compile/values.ts";
 
 /** Plain and canonical, as {@link Value}s are. */

@@ -1,4 +1,4 @@
-import { entry } from "../../schema/entry.ts";
+import { entry } from "../../schema/plain/entry.ts";
 
 /** Answers that are kept by two objects, told apart as such, and a text. */
 export class Memo<V> {

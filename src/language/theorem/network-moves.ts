@@ -7,7 +7,7 @@
 import type { Cluster, Leadership } from "../../model/implementation.ts";
 import type { CompiledObject } from "../compile/flow.ts";
 import { printState } from "../compile/print-state.ts";
-import { type Request, runRequest } from "../compile/run.ts";
+import { type Request, runRequest } from "../compile/run-procedure.ts";
 import { fail, type Value } from "../compile/values.ts";
 import { noRoomFor, ranOut, toldOf } from "./account.ts";
 import {

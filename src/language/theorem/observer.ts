@@ -7,10 +7,10 @@ import {
   renameClients,
   responded,
   signOf,
-} from "../../history/possibilities.ts";
-import type { SequentialObject } from "../../history/sequential-object.ts";
-import type { Value as HistoryValue } from "../../history/value.ts";
-import { entry } from "../../schema/entry.ts";
+} from "../../history/linearizability/possibilities.ts";
+import type { SequentialObject } from "../../history/operations/sequential-object.ts";
+import type { Value as HistoryValue } from "../../history/operations/value.ts";
+import { entry } from "../../schema/plain/entry.ts";
 import type { CompiledAdo } from "../compile/flow.ts";
 import { printState } from "../compile/print-state.ts";
 import { callOf, specificationOf } from "../compile/specification.ts";

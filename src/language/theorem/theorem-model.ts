@@ -12,10 +12,10 @@ import {
   system,
   type Vocabulary,
 } from "../../model/model.ts";
-import { entry } from "../../schema/entry.ts";
-import { type IdsWithin, InternedType } from "../../schema/interned.ts";
+import { entry } from "../../schema/plain/entry.ts";
 import { byNode, byObject, node } from "../../schema/schema.ts";
-import type { NodeType } from "../../schema/values.ts";
+import { type IdsWithin, InternedType } from "../../schema/types/interned.ts";
+import type { NodeType } from "../../schema/types/values.ts";
 import { drawObject } from "../compile/draw-object.ts";
 import type { CompiledAdo } from "../compile/flow.ts";
 import { toleratesLateAnswers } from "../compile/late-answers.ts";

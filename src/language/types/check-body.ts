@@ -1,4 +1,4 @@
-import { didYouMean } from "../../schema/suggestion.ts";
+import { didYouMean } from "../../schema/plain/suggestion.ts";
 import type { Expression, Name, Procedure, Statement } from "../syntax/ast.ts";
 import { assignedNames, expressionsIn, statementsIn } from "../syntax/visit.ts";
 import type { Checking } from "./checking.ts";

@@ -1,5 +1,5 @@
 import type { Over } from "../../model/implementation.ts";
-import { didYouMean } from "../../schema/suggestion.ts";
+import { didYouMean } from "../../schema/plain/suggestion.ts";
 import type { Setting, Theorem } from "../syntax/ast.ts";
 import { errorAt, type LanguageError } from "../syntax/errors.ts";
 import type { TypedProgram } from "./typed.ts";

@@ -1,4 +1,4 @@
-import { didYouMean } from "../../schema/suggestion.ts";
+import { didYouMean } from "../../schema/plain/suggestion.ts";
 import {
   type Expression,
   type Given,

@@ -1,4 +1,4 @@
-import { didYouMean } from "../../schema/suggestion.ts";
+import { didYouMean } from "../../schema/plain/suggestion.ts";
 import type { Expression, Program, Span, TypeExpression } from "../syntax/ast.ts";
 import { errorAt, type LanguageError } from "../syntax/errors.ts";
 import type { Names } from "../syntax/names.ts";

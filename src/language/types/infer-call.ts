@@ -1,4 +1,4 @@
-import { didYouMean } from "../../schema/suggestion.ts";
+import { didYouMean } from "../../schema/plain/suggestion.ts";
 import type { Expression, OperationCall, Span } from "../syntax/ast.ts";
 import { builtInOperations, builtIns } from "../syntax/names.ts";
 import { type Checking, counted } from "./checking.ts";

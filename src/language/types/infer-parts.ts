@@ -1,4 +1,4 @@
-import { didYouMean } from "../../schema/suggestion.ts";
+import { didYouMean } from "../../schema/plain/suggestion.ts";
 import type { Expression, Name } from "../syntax/ast.ts";
 import { builtInStatuses } from "../syntax/names.ts";
 import { type Checking, counted } from "./checking.ts";

@@ -1,7 +1,7 @@
 /** What a step changed, field by field. */
 
 import type { PrintedField } from "../../schema/fields.ts";
-import { without } from "../../schema/without.ts";
+import { without } from "../../schema/plain/without.ts";
 import type { Story } from "./story.ts";
 
 export type Difference =

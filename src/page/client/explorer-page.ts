@@ -1,6 +1,6 @@
 /** The explorer: a way through a model, made step by step. Where one is stands in the address, so a link leads there. */
 
-import { DATA_ID, type ExplorerPage, type Way } from "../page-data.ts";
+import { type ChoicePath, DATA_ID, type ExplorerPage } from "../page-data.ts";
 import { h } from "./dom.ts";
 import { MovesPanel } from "./moves-panel.ts";
 import { askMoves, askStory, askTrace, Refused } from "./questions.ts";
@@ -11,7 +11,7 @@ import { Viewer } from "./viewer.ts";
 
 /** Where one is: a way, how many of its steps are looked at, and the property that is watched. */
 interface Position {
-  readonly way: Way;
+  readonly way: ChoicePath;
   readonly at: number;
   readonly watched: string;
 }
@@ -23,7 +23,7 @@ const model = JSON.parse(document.getElementById(DATA_ID)!.textContent!) as Expl
 
 let position: Position = readAddress();
 /** Where the steps on show are enabled. */
-let enabledAt: Way = position.way;
+let enabledAt: ChoicePath = position.way;
 /** Questions are answered in any order; only the last one counts. */
 let lastQuestion = 0;
 

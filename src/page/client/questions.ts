@@ -1,19 +1,21 @@
 /** What the explorer's page asks its server. */
 
-import type { Enabled, Retraced, Way, WayStory } from "../page-data.ts";
+import type { ChoicePath, Enabled, PathStory, Retraced } from "../page-data.ts";
 
 /** A question that was refused; the message is the server's. */
 export class Refused extends Error {
   override readonly name = "Refused";
 }
 
-export const askStory = (way: Way, watched: string): Promise<WayStory> => ask(`story?${query(way, watched)}`);
+export const askStory = (way: ChoicePath, watched: string): Promise<PathStory> =>
+  ask(`story?${query(way, watched)}`);
 
-export const askMoves = (way: Way, watched: string): Promise<Enabled> => ask(`moves?${query(way, watched)}`);
+export const askMoves = (way: ChoicePath, watched: string): Promise<Enabled> =>
+  ask(`moves?${query(way, watched)}`);
 
 export const askTrace = (file: Blob): Promise<Retraced> => ask("trace", { method: "POST", body: file });
 
-function query(way: Way, watched: string): string {
+function query(way: ChoicePath, watched: string): string {
   return String(new URLSearchParams({ way: way.join("."), watched }));
 }
 

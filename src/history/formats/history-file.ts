@@ -1,0 +1,79 @@
+import type { History } from "../operations/history.ts";
+import type { FailedCall } from "../operations/history-recorder.ts";
+import { readEdnRecords, readEdnValue } from "./edn-reader.ts";
+import { readJsonRecords, readJsonValue } from "./json-reader.ts";
+import { isLog, readLogRecords } from "./log-reader.ts";
+import { readWithNested } from "./nested-records.ts";
+import { fieldsOf, type RecordFile } from "./record-file.ts";
+import { type EventReadingOptions, historyOfEvents } from "./recorded-events.ts";
+import { historyOfOperations } from "./recorded-operations.ts";
+import { readTableRecords } from "./table-reader.ts";
+import { linesAt, TextCursor } from "./text-cursor.ts";
+
+/** How a file is read. */
+export interface HistoryFileOptions extends EventReadingOptions {
+  /** Name of the file, for messages. */
+  readonly file: string;
+}
+
+/** The history of a file, and where it stands there. */
+export interface RecordedHistory {
+  readonly history: History;
+  /** By position in the history, the line of that event, from 1. */
+  readonly lines: readonly number[];
+  /** What was called and certainly did not take effect; absent where there is nothing of the sort. */
+  readonly failed?: readonly FailedCall[];
+}
+
+/** The history in a file of any format that `readRecords` knows.  @throws HistoryFileError */
+export function parseHistory(text: string, options: HistoryFileOptions): RecordedHistory {
+  return historyOf(readRecords(text, options.file), options);
+}
+
+/** What a file says: EDN if its name or its beginning says so, a table or lines of Jepsen's if it has such, else JSON.
+ *  @throws HistoryFileError */
+export function readRecords(text: string, file: string): RecordFile {
+  const cursor = new TextCursor(text, file);
+  if (file.endsWith(".edn") || ednBeginning.test(text))
+    return readWithNested(cursor, { read: readEdnRecords, readValue: readEdnValue });
+  if (jsonBeginning.test(text))
+    return readWithNested(cursor, { read: readJsonRecords, readValue: readJsonValue });
+  if (isLog(text)) return readLogRecords(cursor);
+  return readTableRecords(cursor) ?? refuseFormat(text, file);
+}
+
+/** Text that says nothing is an empty file of any format. */
+function refuseFormat(text: string, file: string): RecordFile {
+  const cursor = new TextCursor(text, file);
+  if (text.trim() === "") return readJsonRecords(cursor);
+  const event = '{"process": 0, "type": "invoke", "f": "read"}';
+  const hint = `write one event a line, such as ${event}, or name process, type, f and value in the first row of a table`;
+  return cursor.fail("this is no history in a format that is known", hint, 0);
+}
+
+/** A map whose first key is a keyword, or a tagged value, perhaps in a list and after comments. */
+const ednBeginning = /^(?:\s|;[^\n]*\n)*[[(]?\s*(?:\{\s*:|#)/;
+const jsonBeginning = /^\s*[[{]/;
+
+/** One record a line, or one list of records: events as Jepsen has them (`{"process": 0, "type": "invoke",
+ *  "f": "read", "value": null}`, then `ok`, `fail` or `info`), or whole operations (`{"client": 0,
+ *  "method": "read", "args": [], "result": 1, "invoked": 10, "returned": 20}`).  @throws HistoryFileError */
+export function parseJsonLines(text: string, options: HistoryFileOptions): RecordedHistory {
+  return historyOf(readJsonRecords(new TextCursor(text, options.file)), options);
+}
+
+/** The same records in EDN, such as Jepsen's history.edn.  @throws HistoryFileError */
+export function parseEdn(text: string, options: HistoryFileOptions): RecordedHistory {
+  return historyOf(readEdnRecords(new TextCursor(text, options.file)), options);
+}
+
+function historyOf(file: RecordFile, options: HistoryFileOptions): RecordedHistory {
+  const { cursor, records, isEmpty } = file;
+  // Nobody wants to hear that a file which was cut or mixed up is linearizable.
+  if (isEmpty) cursor.fail("no event", "write one a line, or [] if nothing happened", 0);
+  const areOperations = records[0] !== undefined && fieldsOf(records[0])?.invoked !== undefined;
+  const { history, failed, offsets } = areOperations
+    ? historyOfOperations(file, options.recording)
+    : historyOfEvents(file, options);
+  return { history, lines: linesAt(cursor.text, offsets), ...(failed.length > 0 && { failed }) };
+}

@@ -1,0 +1,92 @@
+import { isList, type Value } from "../operations/value.ts";
+
+/** A time, comparable with those of the same file. */
+export type Time = number | bigint;
+
+/** A call or a return. */
+export interface Moment {
+  readonly client: string;
+  readonly isCall: boolean;
+  readonly time: Time;
+}
+
+/** The moments by time; those of each client stand in their order before. At equal times calls come before returns, so that
+ *  operations overlap where the clock cannot tell, but those of one client stay in order. */
+export function inOrderOfTime<M extends Moment>(moments: readonly M[]): M[] {
+  const phases = phasesOf(moments);
+  return Array.from(moments.keys())
+    .sort((a, b) => compareTimes(moments[a]!.time, moments[b]!.time) || phases[a]! - phases[b]! || a - b)
+    .map((index) => moments[index]!);
+}
+
+export function compareTimes(a: Time, b: Time): number {
+  return a === b ? 0 : a < b ? -1 : 1;
+}
+
+/** The order among moments of the same time. Of a client's moments at one time, each call has as phase the number of returns
+ *  before it; a return comes just before the client's next call at that time, or after everything. */
+function phasesOf(moments: readonly Moment[]): Float64Array {
+  const phases = new Float64Array(moments.length);
+  const latest = new Map<string, { time: Time; returns: number; lastReturn: number | undefined }>();
+  for (const [index, { client, isCall, time }] of moments.entries()) {
+    let at = latest.get(client);
+    if (at?.time !== time) {
+      at = { time, returns: 0, lastReturn: undefined };
+      latest.set(client, at);
+    }
+    if (isCall) {
+      if (at.lastReturn !== undefined) phases[at.lastReturn] = at.returns - 0.5;
+      phases[index] = at.returns;
+      at.lastReturn = undefined;
+    } else {
+      phases[index] = Number.MAX_VALUE;
+      at.returns++;
+      at.lastReturn = index;
+    }
+  }
+  return phases;
+}
+
+/** What files have as times, made comparable: numbers of any size and precision, and dates with a time of day. `undefined`
+ *  for what is no time. */
+export function timesOf(values: readonly (Value | undefined)[]): (Time | undefined)[] {
+  if (values.every((value) => typeof value === "number" || typeof value === "bigint" || value === undefined))
+    return values as (Time | undefined)[];
+  const decimals = values.map(decimalOfTime);
+  const least = decimals.reduce((found, decimal) => Math.min(found, decimal?.exponent ?? 0), 0);
+  return decimals.map((decimal) => decimal && decimal.digits * 10n ** BigInt(decimal.exponent - least));
+}
+
+interface Decimal {
+  readonly digits: bigint;
+  /** Of ten. */
+  readonly exponent: number;
+}
+
+/** More than that is no time, whatever its unit. */
+const MOST_EXPONENT = 40;
+
+function decimalOfTime(value: Value | undefined): Decimal | undefined {
+  if (typeof value === "number" || typeof value === "bigint") return decimalIn(String(value));
+  if (typeof value === "string") return decimalIn(secondsOf(value) ?? "");
+  if (typeof value !== "object" || value === null || isList(value)) return undefined;
+  const { "#number": number, "#inst": date } = value;
+  if (typeof number === "string") return decimalIn(number);
+  return typeof date === "string" ? decimalIn(secondsOf(date) ?? "") : undefined;
+}
+
+function decimalIn(text: string): Decimal | undefined {
+  const [, whole, fraction = "", power = "0"] = /^(-?\d+)(?:\.(\d+))?(?:e([+-]?\d+))?$/.exec(text) ?? [];
+  const exponent = Number(power) - fraction.length;
+  if (whole === undefined || Math.abs(exponent) > MOST_EXPONENT) return undefined;
+  return { digits: BigInt(whole + fraction), exponent };
+}
+
+/** `2024-05-17T09:30:00.123456789Z`, also with a blank or a comma, in seconds since 1970; without a zone it is taken to be
+ *  that of all others. */
+function secondsOf(text: string): string | undefined {
+  const [, date, time, fraction = "0", zone = "Z"] =
+    /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d)(?:[.,](\d{1,20}))?\s*(Z|[+-]\d\d:?\d\d)?$/.exec(text) ?? [];
+  const milliseconds = Date.parse(`${date}T${time}${zone.replace(/^(...)(\d\d)$/, "$1:$2")}`);
+  return Number.isNaN(milliseconds) ? undefined : `${milliseconds / 1000}.${fraction}`;
+}

@@ -1,0 +1,35 @@
+import { isList, type Value } from "../operations/value.ts";
+import type { TextCursor } from "./text-cursor.ts";
+
+/** What a file says: records one after another, whatever its format. */
+export interface RecordFile {
+  readonly cursor: TextCursor;
+  readonly records: readonly RecordedMap[];
+  /** Whether the file says nothing at all, not even that there are no records. */
+  readonly isEmpty: boolean;
+  /** Where the value of a field stands; costs as much as to read the record again. */
+  readonly placeOf: (record: RecordedMap, field: string) => number;
+}
+
+export interface RecordedMap {
+  /** Offset in the text at which it begins. */
+  readonly at: number;
+  /** By name, if it is a map. */
+  readonly fields: Value;
+}
+
+export type Fields = { readonly [name: string]: Value | undefined };
+
+/** The fields of a record; `undefined` if it is no map. */
+export function fieldsOf({ fields }: RecordedMap): Fields | undefined {
+  return typeof fields === "object" && fields !== null && !isList(fields) ? fields : undefined;
+}
+
+/** Adds a field, whatever it is called. Says whether it is a new one. */
+export function addField(fields: Record<string, Value>, name: string, value: Value): boolean {
+  if (fields[name] !== undefined && Object.hasOwn(fields, name)) return false;
+  if (name === "__proto__")
+    Object.defineProperty(fields, name, { value, enumerable: true, configurable: true, writable: true });
+  else fields[name] = value;
+  return true;
+}

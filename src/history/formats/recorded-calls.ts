@@ -1,0 +1,201 @@
+import { canonicalText, type Value } from "../operations/value.ts";
+import { compareTimes, inOrderOfTime, type Time, timesOf } from "./moments.ts";
+import { type Fields, fieldsOf, type RecordedMap, type RecordFile } from "./record-file.ts";
+
+const eventTypes = ["invoke", "ok", "fail", "info"] as const;
+type EventType = (typeof eventTypes)[number];
+
+/** One event of a client, as a file has it. */
+export interface RecordedEvent {
+  readonly record: RecordedMap;
+  readonly fields: Fields;
+  readonly client: string;
+  readonly type: EventType;
+}
+
+/** A call with its end, as a file has them, whatever the object is. */
+export interface RecordedCall {
+  readonly client: string;
+  readonly call: RecordedEvent;
+  /** Position of the invocation among the events. */
+  readonly invoked: number;
+  /** Absent if the file ends before the call does. */
+  end: RecordedEvent | undefined;
+  /** Position of that end. */
+  ended: number | undefined;
+}
+
+/** What the events of a file tell. */
+interface RecordedCalls {
+  /** By invocation. */
+  readonly calls: readonly RecordedCall[];
+  /** By position. */
+  readonly events: readonly RecordedEvent[];
+}
+
+/** Ends of calls without their beginnings: nothing is known of their order, so all calls are in flight at once. */
+export function callsOfEnds(file: RecordFile): RecordedCalls {
+  const ends = file.records.flatMap((record, i) => eventOf(record, file, String(i)) ?? []);
+  const calls = ends.map((end, i) => {
+    const { client } = end;
+    return { client, call: end, invoked: i, end, ended: ends.length + i };
+  });
+  return { calls, events: [...ends, ...ends] };
+}
+
+/** Whether a file has no event that begins a call. */
+export function hasEndsOnly({ records }: RecordFile): boolean {
+  const areEnds = records.every((record) => {
+    const type = eventTypeOf(fieldsOf(record)?.type);
+    return type !== undefined && type !== "invoke";
+  });
+  return areEnds && records.length > 0;
+}
+
+/** The calls that events tell, each of its beginning and its end.  @throws HistoryFileError */
+export function recordedCallsOf(file: RecordFile): RecordedCalls {
+  const events = inTheirOrder(eventsOf(file));
+  const calls: RecordedCall[] = [];
+  const inFlight = new Map<string, RecordedCall>();
+  const fail = (problem: string, hint: string, at: number): never => file.cursor.fail(problem, hint, at);
+  for (let position = 0; position < events.length; position++) {
+    const event = events[position]!;
+    const { client, type, record } = event;
+    const open = inFlight.get(client);
+    if (type === "invoke") {
+      if (open !== undefined && open.end === undefined) {
+        const problem = `process ${client} has two operations in flight`;
+        fail(problem, "write the ok, fail or info of its last one before it", record.at);
+      }
+      const call = { client, call: event, invoked: position, end: undefined, ended: undefined };
+      inFlight.set(client, call);
+      calls.push(call);
+    } else if (open === undefined || open.end !== undefined) {
+      const problem = `process ${client} has no operation in flight that could end in ${type}`;
+      fail(problem, "write its invoke before it", record.at);
+    } else {
+      open.end = event;
+      open.ended = position;
+      requireSameMethod(file, open);
+    }
+  }
+  return { calls, events };
+}
+
+function requireSameMethod(file: RecordFile, { client, call, end }: RecordedCall): void {
+  const f = end!.fields.f;
+  if (f === undefined || f === call.fields.f) return;
+  const [ended, called] = [nameOf(f), nameOf(call.fields.f ?? "")];
+  if (ended === called) return;
+  const problem = `${ended} ends, but process ${client} called ${called}`;
+  file.cursor.fail(problem, "write the f of the call", file.placeOf(end!.record, "f"));
+}
+
+/** The events of clients; those of Jepsen's nemesis are passed over. */
+function eventsOf(file: RecordFile): RecordedEvent[] {
+  const events: RecordedEvent[] = [];
+  for (const record of file.records) {
+    const event = eventOf(record, file);
+    if (event !== undefined) events.push(event);
+  }
+  return events;
+}
+
+/** @param otherwise the client of an event without a process, if there can be one */
+function eventOf(
+  record: RecordedMap,
+  { cursor, placeOf }: RecordFile,
+  otherwise?: string,
+): RecordedEvent | undefined {
+  const { at } = record;
+  const fields =
+    fieldsOf(record) ?? cursor.fail("this is no event", "write a map with process, type, f and value", at);
+  const { process = otherwise, type: name } = fields;
+  if (process === undefined && name === undefined) {
+    const hint = "write process, type, f and value, or client, method, args, result, invoked and returned";
+    return cursor.fail("this is neither an event nor a whole operation", hint, at);
+  }
+  if (process === undefined || process === null)
+    return cursor.fail("an event without a process", "write which client it is of", at);
+  const client = nameOf(process);
+  if (client === "nemesis") return undefined;
+  const type = eventTypes.find((candidate) => candidate === name) ?? eventTypeOf(name);
+  // Elle prints the events of transactions with `:f nil`.
+  if (type !== undefined)
+    return { record, fields: fields.f === null ? { ...fields, f: undefined } : fields, client, type };
+  const problem = name === undefined ? "an event without a type" : `an event of type ${nameOf(name)}`;
+  return cursor.fail(
+    problem,
+    "write invoke, ok, fail or info",
+    name === undefined ? at : placeOf(record, "type"),
+  );
+}
+
+function eventTypeOf(name: Value | undefined): EventType | undefined {
+  return name === undefined ? undefined : eventTypes.find((candidate) => candidate === nameOf(name));
+}
+
+/** A name that is written as a keyword, a string or a number. */
+export function nameOf(value: Value): string {
+  if (typeof value !== "string") return canonicalText(value);
+  return value.charCodeAt(0) === 58 ? value.slice(1) : value;
+}
+
+/** The events as they happened: by `index` if each has one of its own, else by `time`, else as they stand. Such a field may
+ *  mean something else: it counts only if each client's calls and returns take turns then. */
+function inTheirOrder(events: readonly RecordedEvent[]): readonly RecordedEvent[] {
+  for (const order of [byIndex, byTime]) {
+    const ordered = order(events);
+    if (ordered !== undefined && (ordered === events || isAlternating(ordered))) return ordered;
+  }
+  return events;
+}
+
+function byIndex(events: readonly RecordedEvent[]): readonly RecordedEvent[] | undefined {
+  let previous = Number.NEGATIVE_INFINITY;
+  let isSorted = true;
+  for (const { fields } of events) {
+    const { index } = fields;
+    if (typeof index !== "number") return undefined;
+    if (index <= previous) isSorted = false;
+    previous = index;
+  }
+  if (isSorted) return events;
+  const sorted = events.toSorted((a, b) => (a.fields.index as number) - (b.fields.index as number));
+  const hasTwice = sorted.some(({ fields }, i) => i > 0 && fields.index === sorted[i - 1]!.fields.index);
+  return hasTwice ? undefined : sorted;
+}
+
+function byTime(events: readonly RecordedEvent[]): readonly RecordedEvent[] | undefined {
+  if (events.some(({ fields }) => fields.time === undefined)) return undefined;
+  const times = timesOf(events.map(({ fields }) => fields.time));
+  if (times.includes(undefined)) return undefined;
+  if (isInOrder(events, times as Time[])) return events;
+  const moments = events.map((event, i) => {
+    return { event, client: event.client, isCall: event.type === "invoke", time: times[i] as Time };
+  });
+  // Of one client's events at one time, the first line comes first.
+  moments.sort((a, b) => compareTimes(a.time, b.time));
+  return inOrderOfTime(moments).map(({ event }) => event);
+}
+
+/** Whether the lines are in order of time, and none has a call behind a return of the same time, with which it overlaps. */
+function isInOrder(events: readonly RecordedEvent[], times: readonly Time[]): boolean {
+  for (let i = 1; i < events.length; i++) {
+    if (times[i - 1]! < times[i]!) continue;
+    if (times[i - 1]! > times[i]! || (events[i]!.type === "invoke" && events[i - 1]!.type !== "invoke"))
+      return false;
+  }
+  return true;
+}
+
+/** Whether each client calls, and is answered before it calls again. */
+function isAlternating(events: readonly RecordedEvent[]): boolean {
+  const calling = new Set<string>();
+  for (const { client, type } of events) {
+    if (calling.has(client) === (type === "invoke")) return false;
+    if (type === "invoke") calling.add(client);
+    else calling.delete(client);
+  }
+  return true;
+}

@@ -1,0 +1,120 @@
+import type { Value } from "../operations/value.ts";
+import { readJsonValue } from "./json-reader.ts";
+import type { RecordedMap, RecordFile } from "./record-file.ts";
+import { HistoryFileError, TextCursor } from "./text-cursor.ts";
+
+/** What spreadsheets and programs put between cells. */
+const SEPARATORS = [",", ";", "\t", "|"];
+/** How far down the names of the columns may stand. */
+const MOST_ROWS_ABOVE = 10;
+/** Columns that a table of events, or of whole operations, has at least. */
+const NEEDED = [
+  ["process", "type"],
+  ["client", "invoked"],
+];
+
+interface Row {
+  readonly at: number;
+  readonly cells: readonly Cell[];
+}
+
+interface Cell {
+  readonly at: number;
+  readonly text: string;
+  readonly isQuoted: boolean;
+}
+
+/** The records of a table (CSV, RFC 4180): the names of fields in one row, a record in each below. Cells are JSON where they
+ *  can be, else text; an empty one is null. Nothing if there is no such table. */
+export function readTableRecords(cursor: TextCursor): RecordFile | undefined {
+  for (const separator of SEPARATORS) {
+    const head = headOf(cursor, separator);
+    if (head === undefined) continue;
+    const names = head.cells.map(({ text }) => text.trim().toLowerCase());
+    const records: RecordedMap[] = [];
+    for (let row = rowAt(cursor, separator); row !== undefined; row = rowAt(cursor, separator)) {
+      if (row.cells.some(({ text }) => text.trim() !== "")) records.push(recordOf(row, names, cursor));
+    }
+    const placeOf = ({ at }: RecordedMap, field: string): number => {
+      cursor.at = at;
+      return rowAt(cursor, separator)!.cells[names.indexOf(field)]?.at ?? at;
+    };
+    return { cursor, records, isEmpty: false, placeOf };
+  }
+  return undefined;
+}
+
+/** The row with the names, behind which the cursor then is. */
+function headOf(cursor: TextCursor, separator: string): Row | undefined {
+  cursor.at = 0;
+  for (let above = 0; above <= MOST_ROWS_ABOVE; above++) {
+    const row = rowAt(cursor, separator);
+    const names = row?.cells.map(({ text }) => text.trim().toLowerCase());
+    if (names === undefined || NEEDED.some((needed) => needed.every((name) => names.includes(name))))
+      return row;
+  }
+  return undefined;
+}
+
+function recordOf({ at, cells }: Row, names: readonly string[], cursor: TextCursor): RecordedMap {
+  if (cells.length > names.length && cells.slice(names.length).some(({ text }) => text !== "")) {
+    const hint = 'write a value with commas in quotes: "[1, 2]"';
+    cursor.fail(`${cells.length} cells where there are ${names.length} columns`, hint, at);
+  }
+  const fields: Record<string, Value> = {};
+  for (const [i, name] of names.entries()) {
+    const value = cells[i] === undefined ? null : readCell(cells[i]);
+    // An empty cell says that there is no key, no index and no time.
+    if (name !== "" && (value !== null || name === "value" || name === "result")) fields[name] = value;
+  }
+  if (fields.args !== undefined && !Array.isArray(fields.args)) fields.args = [fields.args];
+  return { at, fields };
+}
+
+/** Spreadsheets write TRUE for true. */
+function readCell({ text, isQuoted }: Cell): Value {
+  const trimmed = text.trim();
+  if (trimmed === "") return isQuoted ? text : null;
+  if (trimmed === "TRUE" || trimmed === "FALSE") return trimmed === "TRUE";
+  const cursor = new TextCursor(trimmed, "");
+  try {
+    const value = readJsonValue(cursor);
+    return cursor.isAtEnd ? value : text;
+  } catch (error) {
+    if (error instanceof HistoryFileError) return text;
+    throw error;
+  }
+}
+
+/** The next row; nothing at the end. */
+function rowAt(cursor: TextCursor, separator: string): Row | undefined {
+  const { text, at } = cursor;
+  if (cursor.isAtEnd) return undefined;
+  const cells: Cell[] = [];
+  for (;;) {
+    cells.push(cellAt(cursor));
+    const next = cursor.peek();
+    cursor.at++;
+    if (next !== separator) break;
+  }
+  return { at, cells };
+
+  function cellAt(cursor: TextCursor): Cell {
+    const start = cursor.at;
+    if (cursor.peek() === '"') return quotedAt(cursor, start);
+    let end = start;
+    while (end < text.length && text[end] !== separator && text[end] !== "\n") end++;
+    cursor.at = end;
+    return { at: start, text: text.slice(start, end).replace(/\r$/, ""), isQuoted: false };
+  }
+
+  function quotedAt(cursor: TextCursor, start: number): Cell {
+    let end = text.indexOf('"', start + 1);
+    while (end >= 0 && text[end + 1] === '"') end = text.indexOf('"', end + 2);
+    if (end < 0) cursor.fail("a cell without an end", 'write " at its end', start);
+    let after = end + 1;
+    while (text[after] === " " || text[after] === "\r") after++;
+    cursor.at = after;
+    return { at: start, text: text.slice(start + 1, end).replaceAll('""', '"'), isQuoted: true };
+  }
+}

@@ -1,0 +1,18 @@
+import type { SequentialObject } from "../operations/sequential-object.ts";
+import type { Value } from "../operations/value.ts";
+
+/** A lock that one at a time can have: acquire and release, which say whether they could. Who releases it does not matter, since a
+ *  client may go on as another one after a crash. */
+export function lock(isHeld: Value = false): SequentialObject<boolean> {
+  if (typeof isHeld !== "boolean") throw new RangeError("a lock begins with true, which is held, or false");
+  return {
+    initial: isHeld,
+    apply(held, method) {
+      if (method === "acquire") return [true, !held];
+      if (method === "release") return [false, held];
+      throw new RangeError(`a lock has no ${method}; it has acquire() and release()`);
+    },
+    key: Number,
+    describe: (held) => (held ? "held" : "free"),
+  };
+}

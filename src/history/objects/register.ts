@@ -1,0 +1,29 @@
+import { withOrigins } from "../operations/origins.ts";
+import type { SequentialObject } from "../operations/sequential-object.ts";
+import { canonicalText, isSame, type Value } from "../operations/value.ts";
+
+/** A register: read, write and compare-and-set, which says whether it wrote. */
+export function register(initial: Value = null): SequentialObject<Value> {
+  const object: SequentialObject<Value> = {
+    initial,
+    apply(value, method, args) {
+      if (method === "read" && args.length === 0) return [value, value];
+      if (method === "write" && args.length === 1) return [args[0]!, null];
+      if (method === "cas" && args.length === 2) {
+        return isSame(value, args[0]!) ? [args[1]!, true] : [value, false];
+      }
+      throw new RangeError(
+        `a register has no ${method} of ${args.length} arguments; it has read(), write(value) and cas(old, new)`,
+      );
+    },
+    key: canonicalText,
+    isReadOnly: ({ method, ...operation }) =>
+      method === "read" || (method === "cas" && operation.kind === "complete" && operation.result === false),
+  };
+  return withOrigins(object, {
+    initial: [initial],
+    brings: ({ method, args }) => (method === "read" ? [] : [args.at(-1)!]),
+    shows: ({ method, args, result }) =>
+      method === "read" ? [result] : method === "cas" && result === true ? [args[0]!] : [],
+  });
+}

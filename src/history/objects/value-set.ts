@@ -1,0 +1,46 @@
+import type { SequentialObject } from "../operations/sequential-object.ts";
+import { canonicalText, isList, type Value } from "../operations/value.ts";
+import { type InternedMap, InternedMaps, ValueNumbers } from "./interned-maps.ts";
+
+/** A set of values: add, remove, contains, and read, which answers all of them as `setOf` has them. */
+export function valueSet(initial: Value = []): SequentialObject<InternedMap> {
+  const members = membersOf(initial);
+  if (members === undefined) throw new RangeError("a set begins with a list of its members");
+  const sets = new InternedMaps();
+  const numbers = new ValueNumbers();
+  const read = (set: InternedMap): Value =>
+    setOf(sets.entries(set).map(([number]) => numbers.valueOf(number)));
+  return {
+    initial: members.reduce<InternedMap>(
+      (set, member) => sets.with(set, numbers.numberOf(member), 1),
+      InternedMaps.empty,
+    ),
+    apply(set, method, [member = null]) {
+      if (method === "read") return [set, read(set)];
+      const number = numbers.numberOf(member);
+      if (method === "add") return [sets.with(set, number, 1), null];
+      if (method === "remove") return [sets.with(set, number, 0), null];
+      if (method === "contains") return [set, sets.get(set, number) === 1];
+      throw new RangeError(
+        `a set has no ${method}; it has add(value), remove(value), contains(value) and read()`,
+      );
+    },
+    key: (set) => set,
+    describe: (set) => canonicalText(read(set)),
+    isReadOnly: ({ method }) => method === "read" || method === "contains",
+  };
+}
+
+/** A set as a value: its members in one order, and as often as they are given. */
+export function setOf(members: readonly Value[]): Value {
+  const texts = members.map((member) => [canonicalText(member), member] as const);
+  return { "#set": texts.sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0)).map(([, member]) => member) };
+}
+
+/** What logs have as a set: a list, a set of EDN, or null for an empty one. */
+export function membersOf(value: Value): readonly Value[] | undefined {
+  if (value === null) return [];
+  if (isList(value)) return value;
+  const members = typeof value === "object" ? value["#set"] : undefined;
+  return members !== undefined && isList(members) ? members : undefined;
+}

@@ -1,0 +1,50 @@
+/** Several histories judged in one run. */
+
+import type { HistoryJudgement } from "../../verdict/judge-history.ts";
+import type { IsolationJudgement } from "../../verdict/judge-isolation.ts";
+import { count } from "../text/figures.ts";
+
+/** What came of one of them. */
+export type AnswerAmongOthers = { readonly file: string } & (
+  | { readonly kind: (HistoryJudgement | IsolationJudgement)["verdict"]; readonly printed: string }
+  | {
+      readonly kind: "unreadable" | "not looked at";
+      readonly exitCode: number;
+      readonly message: string;
+    }
+);
+
+const KINDS: readonly AnswerAmongOthers["kind"][] = [
+  "linearizable",
+  "not-linearizable",
+  "satisfied",
+  "violated",
+  "unknown",
+  "unreadable",
+  "not looked at",
+];
+
+/** How many came to what, in a line below their texts. */
+export function historiesText(answers: readonly AnswerAmongOthers[]): string {
+  const parts = KINDS.flatMap((kind) => {
+    const number = answers.filter((answer) => answer.kind === kind).length;
+    return number === 0 ? [] : [`${count(number)} ${kind.replace("-", " ")}`];
+  });
+  return `${count(answers.length)} histories: ${parts.join(", ")}\n`;
+}
+
+interface HistoriesAnswer {
+  readonly tool: { readonly name: string; readonly version: string };
+  readonly exitCode: number;
+  readonly answers: readonly AnswerAmongOthers[];
+}
+
+/** One document with those of all histories, each as it would be by itself. */
+export function historiesDocument({ tool, exitCode, answers }: HistoriesAnswer): string {
+  const documents = answers.map((answer) => {
+    if ("printed" in answer) return answer.printed.trimEnd();
+    const { file: history, exitCode, message } = answer;
+    return JSON.stringify({ history, exitCode, message });
+  });
+  return `{"tool": ${JSON.stringify(tool)}, "exitCode": ${exitCode}, "histories": [\n${documents.join(",\n")}\n]}\n`;
+}

@@ -1,0 +1,78 @@
+/** The JSON document that answers `muchado linearize --consistency LEVEL` for transactions. */
+
+import type { Link } from "../../history/isolation/explain-order.ts";
+import type { Value } from "../../history/operations/value.ts";
+import type { IsolationJudgement } from "../../verdict/judge-isolation.ts";
+import {
+  doubtText,
+  type Problem,
+  problemOfAnomaly,
+  problemOfConflict,
+  type Reason,
+} from "./isolation-reasons.ts";
+
+/** Everything that there is to say of how transactions were kept apart. */
+export interface IsolationAnswer {
+  readonly tool: { readonly name: string; readonly version: string };
+  readonly exitCode: number;
+  readonly file: string;
+  readonly judgement: IsolationJudgement;
+  /** What ended the search before the verdict was known; `null` where it is. */
+  readonly limit: IsolationJudgement["limit"] | "interrupted";
+  readonly seconds: number;
+  /** The command that repeats the run. */
+  readonly repeat: string;
+}
+
+/** How many anomalies the document has; more are only counted. */
+const MOST_ANOMALIES = 1000;
+
+/** The document as text, with a final newline. Integers that JSON readers would round stand as strings. */
+export function isolationDocument(answer: IsolationAnswer): string {
+  const { tool, exitCode, file, judgement, limit, seconds, repeat } = answer;
+  const { level, verdict, transactions, order, anomalies, conflicts, doubts } = judgement;
+  const lineOf = (index: number): number => transactions[index]!.line;
+  const told = (problem: Problem) => ({
+    name: problem.name,
+    transactions: problem.transactions.map((index) => {
+      const { client, steps, outcome, line } = transactions[index]!;
+      return { line, client, outcome, steps: steps.map(({ kind, key, value }) => [kind, key, value]) };
+    }),
+    reasons: problem.reasons.flatMap((reason) => sentences(reason)),
+  });
+  const document = {
+    tool,
+    consistency: level,
+    verdict,
+    exitCode,
+    limit,
+    history: file,
+    seconds,
+    committed: transactions.filter(({ outcome }) => outcome === "committed").length,
+    pending: transactions.filter(({ outcome }) => outcome === "pending").length,
+    failed: transactions.filter(({ outcome }) => outcome === "failed").length,
+    order: order?.map(lineOf) ?? null,
+    anomalyCount: anomalies.length + conflicts.length,
+    anomalies: [
+      ...anomalies.slice(0, MOST_ANOMALIES).map((anomaly) => ({
+        ...told(problemOfAnomaly(anomaly)),
+        key: anomaly.key,
+        value: anomaly.value,
+        cycle: [],
+      })),
+      ...conflicts.map((conflict) => ({
+        ...told(problemOfConflict(conflict, transactions)),
+        key: null,
+        value: null,
+        cycle: conflict.cycle.map(({ from, to, kind, key, value }: Link) => {
+          return { from: lineOf(from), to: lineOf(to), kind, key, value };
+        }),
+      })),
+    ],
+    doubts: doubts.map((doubt) => doubtText(doubt, transactions)),
+    repeat,
+  };
+  return `${JSON.stringify(document, (_, value: Value) => (typeof value === "bigint" ? String(value) : value), 2)}\n`;
+}
+
+const sentences = ({ text, because }: Reason): string[] => [text, ...because.flatMap(sentences)];

@@ -1,0 +1,120 @@
+/** What is to be said of how transactions were kept apart, as a person reads it: the verdict first, then why. */
+
+import { canonicalText } from "../../history/operations/value.ts";
+import type { IsolationJudgement } from "../../verdict/judge-isolation.ts";
+import { count, duration, plural } from "../text/figures.ts";
+import { printable } from "../text/printable.ts";
+import { shellWord } from "../text/shell-word.ts";
+import { type HistoryTextOptions, roomIn, stopped, valueText, wrapped } from "./history-text.ts";
+import type { IsolationAnswer } from "./isolation-document.ts";
+import {
+  doubtText,
+  type Problem,
+  problemOfAnomaly,
+  problemOfConflict,
+  type Reason,
+  stepsText,
+} from "./isolation-reasons.ts";
+
+/** How many anomalies and doubts are told. */
+const TOLD_PROBLEMS = 3;
+/** How deep reasons of reasons are told. */
+const TOLD_DEPTH = 4;
+
+const STANDINGS = { satisfied: "good", violated: "bad", unknown: "doubtful" } as const;
+
+/** A line with the verdict and the figures, then indented lines. */
+export function isolationText(answer: IsolationAnswer, { width, paint }: HistoryTextOptions): string {
+  const room = roomIn(width);
+  const { judgement, file, limit, repeat } = answer;
+  const { level, verdict, transactions, anomalies, conflicts, doubts } = judgement;
+  const standing = { satisfied: level, violated: `not ${level}`, unknown: "unknown" }[verdict];
+  const about = verdict === "unknown" ? ` (${level})` : "";
+  const told = [
+    ...anomalies.slice(0, TOLD_PROBLEMS).map(problemOfAnomaly),
+    ...conflicts.slice(0, TOLD_PROBLEMS).map((conflict) => problemOfConflict(conflict, transactions)),
+  ];
+  const untold = anomalies.length + conflicts.length - told.length;
+  const lines = [
+    `${paint[STANDINGS[verdict]](standing)} ${paint.strong(printable(file))}${about}: ${figures(answer)}`,
+    ...(transactions.some(({ outcome }) => outcome !== "failed")
+      ? []
+      : ["  there was nothing to decide: no transaction can have committed"]),
+    ...(limit === null ? [] : [`  ${stopped(limit)}: it may be ${level} or not`]),
+    ...doubts.slice(0, TOLD_PROBLEMS).flatMap((doubt) => wrapped(doubtText(doubt, transactions), room, "  ")),
+    ...(doubts.length > 0 ? ["  Nothing else is wrong."] : []),
+    ...told.flatMap((problem) => problemLines(problem, answer, room)),
+    ...(untold > 0 ? [`  (${plural(untold, "anomaly").replace(/ys$/, "ies")} more; --json has them)`] : []),
+    ...hintsOf(judgement).flatMap((hint) => wrapped(hint, room, "  ")),
+    paint.faint(`  repeat: ${printable(repeat)}`),
+  ];
+  return `${lines.join("\n")}\n`;
+}
+
+function figures({ judgement: { transactions }, seconds }: IsolationAnswer): string {
+  const number = (outcome: string): number => transactions.filter((one) => one.outcome === outcome).length;
+  return [
+    plural(transactions.length, "transaction"),
+    ...(number("pending") === 0 ? [] : [`${count(number("pending"))} pending`]),
+    ...(number("failed") === 0 ? [] : [`${count(number("failed"))} failed`]),
+    plural(new Set(transactions.map(({ client }) => client)).size, "client"),
+    duration(seconds),
+  ].join(", ");
+}
+
+/** What the log or the command may have got wrong. */
+function hintsOf({ anomalies }: IsolationJudgement): string[] {
+  const hints: string[] = [];
+  if (anomalies.some(({ kind }) => kind === "aborted-read"))
+    hints.push(
+      "What may have committed all the same, such as a request that timed out, has to end in info, not in fail.",
+    );
+  // A value that was read from a register is the one that nobody wrote; of a list, an element is.
+  const unwritten = anomalies.filter(({ kind, value, other }) => kind === "garbage-read" && value === other);
+  const first = unwritten[0]?.value;
+  if (first !== undefined && unwritten.every(({ value }) => value === first)) {
+    const word = shellWord(printable(canonicalText(first)));
+    hints.push(`If keys began with ${valueText(first)}, say so: --initial ${word}`);
+  }
+  return hints;
+}
+
+/** How many transactions of an anomaly are shown. */
+const TOLD_TRANSACTIONS = 12;
+
+function problemLines(
+  { name, transactions, reasons }: Problem,
+  { judgement }: IsolationAnswer,
+  room: number,
+): string[] {
+  const head =
+    transactions.length === 1
+      ? `No order explains this transaction (${name}):`
+      : `No order explains these ${count(transactions.length)} transactions (${name}):`;
+  const untold = transactions.length - TOLD_TRANSACTIONS;
+  const rows = transactions.slice(0, TOLD_TRANSACTIONS).flatMap((index, at) => {
+    const transaction = judgement.transactions[index]!;
+    const { client, line, outcome } = transaction;
+    const state = outcome === "committed" ? "" : ` (${outcome})`;
+    const text = `T${at + 1}, line ${line}, by ${printable(client)}${state}: ${stepsText(transaction)}`;
+    return hanging(text, room, "    ");
+  });
+  if (untold > 0) rows.push(`    (${plural(untold, "transaction")} more; --json has them)`);
+  return [`  ${head}`, ...rows, ...reasons.flatMap((reason) => reasonLines(reason, room, 1))];
+}
+
+function reasonLines({ text, because }: Reason, room: number, depth: number): string[] {
+  if (depth > TOLD_DEPTH) return [];
+  return [
+    ...hanging(text, room, "  ".repeat(depth)),
+    ...because.flatMap((reason) => reasonLines(reason, room, depth + 1)),
+  ];
+}
+
+/** Lines of which all but the first stand two columns further in. */
+function hanging(text: string, room: number, indent: string): string[] {
+  const [first, ...more] = wrapped(text, room, indent);
+  return more.length === 0
+    ? [first!]
+    : [first!, ...wrapped(more.map((line) => line.trim()).join(" "), room, `${indent}  `)];
+}

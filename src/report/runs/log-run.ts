@@ -1,0 +1,56 @@
+/** What a log is to a model as the run of a pipeline, beside searches. */
+
+import type { Validation } from "../../validate/validate.ts";
+import type { Run } from "../../verdict/run.ts";
+import { refusalText } from "./validation.ts";
+
+/** What is known of a log besides the answer. */
+export interface LogRunCircumstances {
+  readonly log: string;
+  readonly target: string;
+  readonly seconds: number;
+  readonly repeat: string;
+}
+
+/** The property of a log that it is a run of its model. */
+const EXPLAINED = "explained";
+
+/** The run that a validation is: each step is an event or was filled in. */
+export function runOfLog(validation: Validation, circumstances: LogRunCircumstances): Run {
+  const { verdict, limit, events, others, explained, filled, violations, instance } = validation;
+  const isViolated = verdict === "not explained" || violations.length > 0;
+  const isKnown = { explained: "holds", "not explained": "violated", inconclusive: "inconclusive" } as const;
+  return {
+    ...unreadLog(circumstances),
+    bounds: instance.bounds,
+    verdict: isViolated ? "violated" : isKnown[verdict],
+    limit: limit === "places" ? "states" : limit,
+    vacuous: events === 0 ? ["no event of the log is one of the model's"] : [],
+    properties: [
+      {
+        ...{ name: EXPLAINED, kind: "always", verdict: isKnown[verdict], trace: null },
+        why: verdict === "explained" ? null : refusalText(validation),
+      },
+      ...violations.map(({ property, why, event }) => ({
+        ...{ name: property, kind: "always" as const, verdict: "violated" as const, trace: null },
+        why: event === undefined ? `${why} (in the first state)` : `${why} (after ${event.place})`,
+      })),
+    ],
+    states: explained + filled + 1,
+    transitions: explained + filled,
+    depth: explained + filled,
+    log: { events, others, explained, filled },
+  };
+}
+
+/** The run of a log of which nothing is known. */
+export function unreadLog({ log, target, seconds, repeat }: LogRunCircumstances): Run {
+  return {
+    ...{ target: `${log} by ${target}`, theorem: `the log is a run of ${target}`, seconds, repeat },
+    ...{ bounds: {}, faults: {}, workers: 1, reductions: [], interchangeable: [] },
+    ...{ exact: true, collisionProbability: 0, verdict: "inconclusive", expected: "holds" },
+    ...{ limit: null, vacuous: [], failure: null, properties: [] },
+    ...{ states: 0, transitions: 0, depth: 0, bytes: 0 },
+    coverage: { actions: {}, faults: {}, events: {} },
+  };
+}

@@ -1,0 +1,346 @@
+/** Runs as a person reads them: the verdict first, then why, then how to see it again. */
+
+import type { Growing } from "../../explore/growing.ts";
+import { assignmentsText } from "../../model/assignments.ts";
+import type { Composed } from "../../verdict/compose.ts";
+import type { Document } from "../../verdict/document.ts";
+import {
+  type Coverage,
+  endAt,
+  type Limit,
+  type LogFigures,
+  type PropertyResult,
+  type Run,
+  undecided,
+} from "../../verdict/run.ts";
+import { bytes, count, duration, plural, rounded } from "../text/figures.ts";
+import type { Painter } from "../text/paint.ts";
+import { printable, printableLines } from "../text/printable.ts";
+import { shellWord } from "../text/shell-word.ts";
+import { wrap } from "../text/wrap.ts";
+import { traceLines } from "../traces/trace-text.ts";
+
+export interface TextOptions {
+  /** Columns of the terminal; none where lines may be of any length. */
+  readonly width: number | undefined;
+  readonly paint: Painter;
+  /** Whether to tell how often each action, fault and event happened. */
+  readonly hasCoverage: boolean;
+  /** Where traces are written, by the names of their properties. */
+  readonly traceFiles?: ReadonlyMap<string, string>;
+}
+
+/**
+ * A verdict, or what is to be said in its place: a run that failed has none, a vacuous one should not look as if it held,
+ * a counterexample that was asked for is no bad news, and where all that is claimed is that something can happen, it is false
+ * if nothing did.
+ */
+type Standing = "holds" | "refuted" | "vacuous" | "false" | "violated" | "inconclusive" | "failed";
+
+export const STANDINGS: { readonly [S in Standing]: "good" | "bad" | "doubtful" } = {
+  holds: "good",
+  refuted: "good",
+  vacuous: "doubtful",
+  false: "bad",
+  violated: "bad",
+  inconclusive: "doubtful",
+  failed: "bad",
+};
+
+/** One run: a line with the verdict and the figures, then indented lines. */
+export function runText(run: Run, options: TextOptions): string {
+  const { paint } = options;
+  const standing = standingOf(run);
+  const target = printable(run.target);
+  const head = wrap(
+    `${standing} ${target}${configuration(run)}: ${figures(run)}`,
+    options.width ?? Number.POSITIVE_INFINITY,
+    4,
+  ).join("\n");
+  const lines = [
+    head.replace(
+      `${standing} ${target}`,
+      () => `${paint[STANDINGS[standing]](standing)} ${paint.strong(target)}`,
+    ),
+    ...standingLines(run, standing, options).map((line) => `  ${line}`),
+    ...(run.isRecalled
+      ? [
+          "  as certified: neither the model nor Muchado has changed since, so nothing was searched (--fresh does it again)",
+        ]
+      : []),
+    ...run.interchangeable.map(
+      (names) => `  reduced by symmetry: ${printable(names.join(", "))} are interchangeable`,
+    ),
+    ...(run.reductions.includes("order")
+      ? ["  reduced by partial order: steps that commute are not searched in every order"]
+      : []),
+    ...violations(run.properties, run.limit, options),
+    ...(run.simulation ? simulationLines(run.simulation, run).map((line) => `  ${line}`) : []),
+    ...(options.hasCoverage ? coverageLines(run.coverage) : []),
+    paint.faint(`  repeat: ${printable(run.repeat)}`),
+  ];
+  return `${lines.join("\n")}\n`;
+}
+
+/**
+ * What several runs come to in some `seconds`, and what is not among them, then what follows from them: in a few lines, unless
+ * all is to be told. Nothing for a single run that was finished.
+ */
+export function summaryText(
+  { runs, exitCode, composed = [] }: Document,
+  planned: number,
+  seconds: number,
+  isVerbose = true,
+): string {
+  const missing = planned - runs.length;
+  if (planned === 1) return "";
+  const standings = runs.map(standingOf);
+  const parts = (Object.keys(STANDINGS) as Standing[]).flatMap((standing) => {
+    const number = standings.filter((other) => other === standing).length;
+    if (number === 0) return [];
+    return [`${count(number)} ${standing === "holds" && number > 1 ? "hold" : standing}`];
+  });
+  const notRun = missing > 0 ? `; interrupted, ${plural(missing, "run")} not begun` : "";
+  const total = `${plural(runs.length, "run")} in ${duration(seconds)}: ${parts.join(", ")}${notRun} (exit code ${exitCode})`;
+  const follows = isVerbose || composed.length <= MOST_SPELT_OUT ? composedLines : composedBriefly;
+  return ["", total, ...follows(composed), ""].join("\n");
+}
+
+/** The most theorems that follow from runs and are told whole where little is to be told. */
+const MOST_SPELT_OUT = 2;
+
+/** How many theorems follow, of what. */
+function composedBriefly(composed: readonly Composed[]): string[] {
+  const named = (names: readonly string[]): string => [...new Set(names)].map(printable).join(", ");
+  const programs = plural(new Set(composed.map(({ program }) => program)).size, "program");
+  const protocols = named(composed.map(({ protocol }) => protocol));
+  return [
+    `it follows that ${programs} keep what they promise over clusters of ${protocols} (--verbose says which)`,
+  ];
+}
+
+/** What follows from pairs of runs. */
+function composedLines(composed: readonly Composed[]): string[] {
+  if (composed.length === 0) return [];
+  return [
+    "",
+    "it follows, with each object on a cluster of its own, for every run within the bounds of both:",
+    ...composed.map(({ theorem, bounds, clusterBounds }) => {
+      return `  ${printable(theorem)} (${printable(assignmentsText(bounds))}; each cluster: ${printable(assignmentsText(clusterBounds))})`;
+    }),
+  ];
+}
+
+export function standingOf({ verdict, expected, vacuous, failure, properties }: Run): Standing {
+  if (failure !== null) return "failed";
+  if (verdict === "violated" && expected === "violated") return "refuted";
+  if (verdict !== "holds" || vacuous.length === 0) return verdict;
+  // Nothing else is amiss, such as an action that never happened.
+  const isFalse =
+    vacuous.length === properties.length &&
+    properties.every((one) => one.verdict === "vacuous" && one.kind === "sometimes");
+  return isFalse ? "false" : "vacuous";
+}
+
+/** A run of fewer states is mostly the start of its workers: a rate would say nothing. */
+const TELLING_STATES = 10_000;
+
+/** ` (nodes=3, ballots=2; faults: crash=1)` */
+export function configuration({ bounds, faults }: Pick<Run, "bounds" | "faults">): string {
+  const struck = assignmentsText(faults);
+  const parts = [assignmentsText(bounds), struck && `faults: ${struck}`].filter((part) => part !== "");
+  return parts.length === 0 ? "" : ` (${printable(parts.join("; "))})`;
+}
+
+/** `2 of 6 events, no step filled in, 1.6 s` */
+export function logFigures({ events, explained, filled }: LogFigures, seconds: number): string {
+  const all =
+    explained === events ? plural(events, "event") : `${count(explained)} of ${plural(events, "event")}`;
+  return `${all}, ${filled === 0 ? "no step" : plural(filled, "step")} filled in, ${duration(seconds)}`;
+}
+
+function figures(run: Run): string {
+  const { states, transitions, depth, seconds, bytes: used, workers, simulation, log } = run;
+  if (simulation !== undefined) {
+    return [
+      `seed ${simulation.seed}`,
+      `${plural(simulation.runs, "run")} of at most ${plural(simulation.maxSteps, "step")} (${simulation.strategy})`,
+      `${plural(states - simulation.runs, "step")} taken`,
+      `${count(transitions)} looked at`,
+      `longest run ${depth}`,
+      `${duration(seconds)} with ${plural(workers, "worker")}`,
+    ].join(", ");
+  }
+  if (log !== undefined) return logFigures(log, seconds);
+  return [
+    plural(states, "state"),
+    plural(transitions, "step"),
+    `depth ${depth}`,
+    `${duration(seconds)} with ${plural(workers, "worker")}`,
+    ...(states < TELLING_STATES ? [] : [`${rounded(states / seconds)} states/s`]),
+    bytes(used),
+  ].join(", ");
+}
+
+function standingLines(run: Run, standing: Standing, { traceFiles }: TextOptions): string[] {
+  const { failure, theorem, limit, growing = [], vacuous, properties, remarks = [] } = run;
+  switch (standing) {
+    case "failed":
+      return failureLines(failure!);
+    case "holds":
+      return [
+        ...theoremLines(theorem, properties),
+        ...properties.flatMap(({ name, remark }) =>
+          remark === undefined ? [] : [`${printable(name)}: ${remark}`],
+        ),
+        ...remarks.map(printable),
+        ...witnesses(properties, traceFiles),
+      ];
+    case "vacuous":
+      return [
+        "nothing is violated, but this run says less than it seems to:",
+        ...vacuous.map((what) => `vacuous: ${printable(what)}`),
+        ...remarks.map(printable),
+      ];
+    case "false":
+      return [
+        `false within these bounds, for no reachable state is a witness: ${printable(theorem ?? properties.map(({ name }) => name).join(", "))}`,
+        ...remarks.map(printable),
+      ];
+    case "inconclusive":
+      if (properties.some(({ why }) => why !== null)) return unsettledLines(properties);
+      return [
+        `${cutBy(limit)}: nothing is violated so far, which says nothing of the rest`,
+        ...growing.map((field) => `still growing: ${growingText(field)}`),
+      ];
+    case "refuted":
+      return ["violated, as a counterexample should be:"];
+    case "violated":
+      return undecidedLines(run);
+  }
+}
+
+/** What is not known of a run that is violated, and how to know it. */
+export function undecidedLines(run: Run): string[] {
+  const unsettled = unsettledLines(run.properties);
+  const names = undecided(run).filter((name) => !run.properties.some((one) => one.name === name && one.why));
+  if (names.length === 0) return unsettled;
+  const { limit, simulation } = run;
+  const end = limit === null ? "the search ended with the first violation; --all goes on" : cutBy(limit);
+  return simulation === undefined
+    ? [`undecided: ${names.map(printable).join(", ")} (${end})`, ...unsettled]
+    : [];
+}
+
+/** What a complete search could not decide, and why. */
+function unsettledLines(properties: readonly PropertyResult[]): string[] {
+  return properties.flatMap(({ name, verdict, why }) =>
+    verdict === "inconclusive" && why !== null ? [`undecided: ${printable(name)} (${printable(why)})`] : [],
+  );
+}
+
+function theoremLines(theorem: string | null, properties: readonly PropertyResult[]): string[] {
+  if (theorem !== null) return [`within these bounds: ${printable(theorem)}`];
+  if (properties.length === 0) return ["no property was checked: the states were only counted"];
+  const names = properties.filter(({ kind }) => kind !== "sometimes").map(({ name }) => printable(name));
+  return names.length === 0 ? [] : [`within these bounds: ${names.join(", ")}`];
+}
+
+function witnesses(properties: readonly PropertyResult[], files?: TextOptions["traceFiles"]): string[] {
+  const seen = properties.flatMap(({ name, kind, trace, missingSteps }) => {
+    const steps = trace?.steps.length ?? missingSteps;
+    if (kind !== "sometimes" || steps === undefined) return [];
+    const file = files?.get(name);
+    const where = file === undefined ? "" : `: ${printable(file)}`;
+    return [`${printable(name)} (after ${plural(steps, "step")}${where})`];
+  });
+  return seen.length === 0 ? [] : [`witnessed: ${seen.join(", ")}`];
+}
+
+/** `clock (5 at depth 5, 10 at depth 10; its range is 0..1000000)`, `log (5 elements at depth 5, 10 at depth 10; at most 500)` */
+function growingText({ field, unit, least, most, levels }: Growing): string {
+  const sizes = levels
+    .filter(({ depth }) => depth > 0)
+    .map(
+      ({ depth, size }, i) => `${size}${unit !== "number" && i === 0 ? ` ${unit}` : ""} at depth ${depth}`,
+    );
+  const declared = unit === "number" ? `; its range is ${least}..${most}` : `; at most ${most}`;
+  return `${printable(field)} (${sizes.join(", ")}${most === null ? "" : declared})`;
+}
+
+/** How a run was cut short, with the option that has a say in it. */
+function cutBy(limit: Limit | null): string {
+  if (limit === null || limit === "interrupted") return endAt(limit);
+  return `${endAt(limit)} (--${limit === "runs" ? limit : `max-${limit === "time" ? "seconds" : limit}`})`;
+}
+
+/** What random runs showed besides violations. */
+function simulationLines(
+  { failingRun, stepsBeforeShrinking, unseen }: NonNullable<Run["simulation"]>,
+  { properties }: Run,
+): string[] {
+  const shrunk =
+    stepsBeforeShrinking === null ? "" : `, after ${plural(stepsBeforeShrinking, "step")}, and shrunk`;
+  return [
+    ...(failingRun === null ? [] : [`found in run ${failingRun}${shrunk}`]),
+    ...witnesses(properties),
+    ...unseen.map((what) => `not seen: ${printable(what)}`),
+  ];
+}
+
+function failureLines({ message, step, fields, way }: NonNullable<Run["failure"]>): string[] {
+  return [
+    "the tool or the model is at fault, so there is no verdict:",
+    ...printableLines(message),
+    ...(step === null ? [] : [`at the step: ${printable(step)}`]),
+    ...(fields === null ? [] : ["in the state:", ...fields.map((field) => `  ${printable(field)}`)]),
+    ...(way === null || way.length === 0
+      ? []
+      : [
+          `reached by ${plural(way.length, "step")}:`,
+          ...way.map((label, i) => `  ${i + 1}  ${printable(label)}`),
+        ]),
+  ];
+}
+
+function violations(
+  properties: readonly PropertyResult[],
+  limit: Limit | null,
+  { paint, width, traceFiles }: TextOptions,
+): string[] {
+  return properties.flatMap(({ name, kind, verdict, why, trace, missingSteps }) => {
+    if (verdict !== "violated") return [];
+    const [reason, ...more] = printableLines(why ?? "");
+    const file = traceFiles?.get(name);
+    const broken = kind === "refines" ? reason : undefined;
+    return [
+      `  ${paint.bad(printable(name))}: ${reason}`,
+      ...more.map((line) => `    ${line}`),
+      ...(trace === null ? [] : traceLines(trace, { paint, width }, broken).map((line) => `  ${line}`)),
+      ...(missingSteps === undefined
+        ? []
+        : [`  ${cutBy(limit)}: the way there, ${plural(missingSteps, "step")} long, is not known`]),
+      ...(file === undefined
+        ? []
+        : [
+            paint.faint(`  trace: ${printable(file)}`),
+            paint.faint(`  show: muchado show ${printable(shellWord(file))}`),
+          ]),
+    ];
+  });
+}
+
+function coverageLines({ actions, faults, events }: Coverage): string[] {
+  const table = (title: string, counts: { readonly [name: string]: number }): string[] => {
+    const rows = Object.entries(counts).map(([name, number]) => [printable(name), count(number)] as const);
+    const width = Math.max(...rows.map(([, number]) => number.length));
+    return rows.length === 0
+      ? []
+      : [`  ${title}:`, ...rows.map(([name, number]) => `    ${number.padStart(width)}  ${name}`)];
+  };
+  return [
+    ...table("steps by action", actions),
+    ...table("steps by fault", faults),
+    ...table("steps by abstract event", events),
+  ];
+}

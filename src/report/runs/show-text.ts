@@ -1,0 +1,38 @@
+/** A trace file as a person reads it: what it is of, then its steps, then how to go on from there. */
+
+import { fairnessOf } from "../../trace/loop-words.ts";
+import { isJustRun, type TraceDocument } from "../../trace/trace-document.ts";
+import { plural } from "../text/figures.ts";
+import { printable, printableLines } from "../text/printable.ts";
+import { shellWord } from "../text/shell-word.ts";
+import { type Selection, select } from "../traces/trace-selection.ts";
+import { shownLines, type TraceOptions } from "../traces/trace-text.ts";
+import { configuration } from "./run-text.ts";
+
+export interface ShowOptions extends TraceOptions, Selection {
+  /** The file that the document is from. */
+  readonly file: string;
+}
+
+export function showText(document: TraceDocument, options: ShowOptions): string {
+  const { paint, file } = options;
+  const { target, property, seed, repeat, trace } = document;
+  const violated = property.isExpected ? paint.good("refuted") : paint.bad("violated");
+  const holds = isJustRun(document) ? "run" : "witness";
+  const what = property.verdict === "violated" ? violated : paint.good(holds);
+  const length = `after ${plural(trace.steps.length, "step")}`;
+  const [why, ...more] = printableLines(
+    property.why ?? (isJustRun(document) ? "not violated by this run" : `a witness ${length}`),
+  );
+  const lines = [
+    `${what} ${paint.strong(printable(target))}${configuration(document)}, ${length}`,
+    `  ${paint[property.verdict === "violated" ? "bad" : "good"](printable(property.name))}: ${why}`,
+    ...more.map((line) => `    ${line}`),
+    ...(seed === null ? [] : [`  found at random, with seed ${seed}`]),
+    ...shownLines(select(document, options), options).map((line) => `  ${line}`),
+    ...fairnessOf(trace).map((line) => `  ${printable(line)}`),
+    paint.faint(`  repeat: ${printable(repeat)}`),
+    paint.faint(`  replay: muchado replay ${printable(shellWord(file))}`),
+  ];
+  return `${lines.join("\n")}\n`;
+}

@@ -1,0 +1,114 @@
+/** What a log is to a model, as a person reads it and as a document. */
+
+import type { EventRefusal, OtherState } from "../../validate/refusals.ts";
+import type { Validation } from "../../validate/validate.ts";
+import { plural } from "../text/figures.ts";
+import type { Painter } from "../text/paint.ts";
+import { printable } from "../text/printable.ts";
+import { refusalLines } from "./replay-text.ts";
+import { configuration, logFigures } from "./run-text.ts";
+
+/** What is known of a validation besides its answer. */
+export interface ValidationCircumstances {
+  readonly tool: { readonly name: string; readonly version: string };
+  readonly log: string;
+  readonly target: string;
+  readonly seconds: number;
+  readonly exitCode: number;
+  readonly repeat: string;
+  /** Where the run was written, if it was. */
+  readonly file?: string | undefined;
+}
+
+const COLOURS = { explained: "good", "not explained": "bad", inconclusive: "doubtful" } as const;
+
+/** More of the actions that an event could have been are left out. */
+const MOST_REFUSALS = 8;
+const LONGEST_EVENT = 200;
+
+export function validationText(
+  validation: Validation,
+  { log, target, seconds, repeat, file }: ValidationCircumstances,
+  paint: Painter,
+): string {
+  const { verdict, events, others, violations, instance } = validation;
+  const violated = violations.length > 0 && verdict === "explained";
+  const head = violated ? paint.bad("explained, and violated") : paint[COLOURS[verdict]](verdict);
+  const where = `${paint.strong(printable(target))}${configuration({ bounds: instance.bounds, faults: {} })}`;
+  const lines = [
+    `${head} ${printable(log)} by ${where}: ${logFigures(validation, seconds)}`,
+    ...(others > 0 ? [`  ${plural(others, "more event")} none of the model's, as the mapping says`] : []),
+    ...(events === 0 ? ["  there was nothing to explain: does the mapping know the events?"] : []),
+    ...violations.flatMap(({ property, why, event }) => [
+      `  ${paint.bad(printable(property))}: ${printable(why)}`,
+      `    ${event === undefined ? "in the first state" : `after ${printable(event.place)}`}`,
+    ]),
+    ...endLines(validation).map((line) => `  ${line}`),
+    ...(file === undefined ? [] : [paint.faint(`  run: muchado show ${printable(file)}`)]),
+    paint.faint(`  repeat: ${printable(repeat)}`),
+  ];
+  return `${lines.join("\n")}\n`;
+}
+
+/** Why there is no run of the model, or not yet one, in lines. */
+export const refusalText = (validation: Validation): string => endLines(validation).join("\n");
+
+/** Where the run ends, and why it does. */
+function endLines({ verdict, limit, refusals, explained, limits }: Validation): string[] {
+  if (verdict === "explained") return [];
+  const [first, ...more] = refusals;
+  const ways = `at most ${plural(limits.fill, "more step")} filled in`;
+  const within = `with ${ways}, or other ways through the last ${plural(Math.min(limits.back, Math.max(1, explained)), "event")}`;
+  const ending =
+    verdict === "not explained"
+      ? `No run of the model gets further ${within}.`
+      : limit === "places"
+        ? "There were too many ways to look at all: raise --max-states, or lower --fill or --back."
+        : `It was ${limit === "time" ? "stopped at the limit of time" : "interrupted"}.`;
+  if (verdict !== "not explained" && limit !== "places") return [ending];
+  return [...eventLines(first!), ...more.flatMap(eventLines), ending];
+}
+
+function eventLines({ event, refusals }: EventRefusal): string[] {
+  const text = printable(JSON.stringify(event.value));
+  const shown = text.length > LONGEST_EVENT ? `${text.slice(0, LONGEST_EVENT)}…` : text;
+  const left = refusals.length - MOST_REFUSALS;
+  return [
+    `${printable(event.place)} cannot come next: ${shown}`,
+    ...refusals
+      .slice(0, MOST_REFUSALS)
+      .flatMap((refusal) =>
+        refusal.kind === "other state"
+          ? [`  ${otherStateText(refusal)}`]
+          : refusalLines(refusal).map((line) => `  ${line}`),
+      ),
+    ...(left > 0 ? [`  and ${plural(left, "more action")}`] : []),
+  ];
+}
+
+function otherStateText({ label, why }: OtherState): string {
+  const what =
+    label === "" ? "without a step, the state is another" : `${printable(label)} leads to another state`;
+  return `${what} than the event says${why === undefined ? "" : `: ${printable(why)}`}`;
+}
+
+/** What `muchado validate --json` prints. */
+export function validationDocument(
+  { instance, run, limits, limit, refusals, violations, ...answer }: Validation,
+  { tool, log, target, seconds, exitCode, repeat }: ValidationCircumstances,
+): object {
+  return {
+    ...{ tool, log, target, bounds: instance.bounds, verdict: answer.verdict, limit },
+    ...{ events: answer.events, others: answer.others, explained: answer.explained, filled: answer.filled },
+    end: refusals.map(({ event, refusals }) => ({ place: event.place, event: event.value, refusals })),
+    violations: violations.map(({ property, why, event }) => ({
+      property,
+      why,
+      place: event?.place ?? null,
+    })),
+    steps: run.steps.map(({ label, event }) => ({ label: label.text, place: event?.place ?? null })),
+    forgotten: run.forgotten,
+    limits: { fill: limits.fill, back: limits.back, states: limits.places, skew: limits.skew },
+    ...{ seconds, repeat, exitCode },
+  };
+}

@@ -1,0 +1,388 @@
+/** Fixed arrays, indexed by nodes, a range, or 0 … n−1. */
+
+import { elementsFrom, hide } from "../drafts/collection.ts";
+import { misshapen } from "../drafts/open-arrays.ts";
+import { PackedCodes } from "../drafts/packed-codes.ts";
+import { PlainPart } from "../drafts/plain-part.ts";
+import {
+  type Address,
+  type Allocator,
+  OutOfRange,
+  Place,
+  type Position,
+  type Scalar,
+  type Slot,
+} from "../drafts/type.ts";
+import type { Unit } from "../drafts/unit.ts";
+import { EnumerationType, FlagType, OptionType, RangeType } from "./values.ts";
+import { stored } from "./wide.ts";
+
+/** Elements of an array that is compared with what it was after each body. */
+const MOST_OPEN = 64;
+
+/** The draft of an array of values: `s.votes.get(n)`, `s.votes.set(n, "yes")`. */
+export interface Cells<V> extends Iterable<V> {
+  [index: number]: V;
+  get(index: number): V;
+  set(index: number, value: V): void;
+  /** All elements, in the order of their indices. */
+  values(): V[];
+}
+
+/** An array of values, packed one after another. */
+export class CellsPlace<V> extends Place<readonly V[], Cells<V>> {
+  readonly index: RangeType;
+  readonly item: Scalar<V>;
+  readonly #run: PackedCodes;
+
+  constructor(index: RangeType, item: Scalar<V>) {
+    super();
+    this.index = index;
+    this.item = stored(item);
+    this.#run = new PackedCodes(index.size, this.item.size);
+  }
+
+  get initial(): readonly V[] {
+    return Array.from({ length: this.index.size }, () => this.item.initial);
+  }
+
+  allocate(space: Allocator): Address {
+    return this.#run.allocate(space);
+  }
+
+  /** Where the i-th element stands. */
+  positionOf(address: Address, i: number): Position {
+    return this.#run.at(address as Position, i);
+  }
+
+  load(words: Int32Array, address: Address): readonly V[] {
+    return Array.from({ length: this.index.size }, (_, i) =>
+      this.item.decode(this.#run.read(words, address, i)),
+    );
+  }
+
+  store(words: Int32Array, address: Address, value: readonly V[], path: string): void {
+    for (const [i, item] of value.entries()) {
+      this.#run.write(words, address, i, this.item.encode(item, elementPath(path, this.index, i)));
+    }
+  }
+
+  mark(mask: Int32Array, address: Address): void {
+    this.#run.mark(mask, address);
+  }
+
+  /** Sets the bits of the i-th element in `mask`. */
+  markElement(mask: Int32Array, address: Address, i: number): void {
+    this.#run.markAt(mask, address, i);
+  }
+
+  print(value: readonly V[]): string {
+    return printElements(this.index, value, this.item);
+  }
+
+  override opensIn(unit: Unit): boolean {
+    return unit.opensArrays && this.index.size <= MOST_OPEN && isSimple(this.item);
+  }
+
+  accessor(unit: Unit): string {
+    return this.opensIn(unit) ? this.#openAccessor(unit) : this.#methodsAccessor(unit);
+  }
+
+  /** An array of the values themselves; see `open-arrays.ts`. */
+  #openAccessor(unit: Unit): string {
+    const run = this.#run;
+    const first = Math.max(0, this.index.low);
+    const codes = Array.from({ length: this.index.size }, (_, i) => i);
+    const index = unit.bind(this.index, "index");
+    const position = unit.encode(this.index, "i", "index", 'path + ".index"');
+    const encode = unit.encode(
+      this.item,
+      "code",
+      "value",
+      `${unit.bind(elementPath, "elementPath")}(path, ${index}, i)`,
+    );
+    const length = first + this.index.size;
+    return unit.define(
+      this,
+      "cells",
+      (name) => `class ${name}$Cells {
+        constructor(path, { word, shift }) {
+          this.path = path;
+          this.o = word;
+          this.b = shift;
+          this.isGiven = false;
+          this.isFresh = false;
+          this.old = [${new Array(length).fill("undefined")}];
+          const cells = this.cells = [...this.old];
+          opened.watch(path, cells);
+          hide(cells, "$path", path);
+          ${unit.bind(hideIteration, "hideIteration")}(cells, ${index});
+          hide(cells, "get", (index) => { ${position} return cells[i + ${first}]; });
+          hide(cells, "set", (index, value) => { ${unit.writes({ prepare: `${position} ${encode}`, note: () => "", write: `cells[i + ${first}] = value;` })} });
+          hide(cells, "values", () => cells.slice(${first}));
+        }
+        fill() {
+          const { cells, old } = this;
+          ${codes.map((i) => `cells[${first + i}] = old[${first + i}] = ${this.item.decoderSource(unit, run.readSource("w", "this.o", "this.b", String(i)))};`).join("\n")}
+        }
+        pack() {
+          const { cells, old } = this;
+          if (cells.length !== ${length}) ${unit.bind(misshapen, "misshapen")}(this.path, cells, ${length});
+          ${Array.from({ length: first }, (_, at) => `if (cells[${at}] !== undefined) refuse(${index}, ${at}, this.path + ".index");`).join("\n")}
+          ${codes.map((i) => `if (cells[${first + i}] !== old[${first + i}]) { this.put(${i}, cells[${first + i}]); cells[${first + i}] = old[${first + i}]; }`).join("\n")}
+        }
+        put(i, value) {
+          const { path } = this;
+          ${unit.writes({ prepare: encode, note: () => "", write: run.writeSource("this.o", "this.b", "i", "code") })}
+        }
+        note() { ${run.noteAllSource(unit.touch, "this.o", "this.b")} }
+        assign(values) { for (let i = 0; i < ${this.index.size}; i++) this.cells[${first} + i] = values[i]; }
+      }
+      function ${name}(path, address) { return new ${name}$Cells(path, address); }`,
+    );
+  }
+
+  #methodsAccessor(unit: Unit): string {
+    const position = unit.encode(this.index, "i", "index", 'this.$path + ".index"');
+    const path = `${unit.bind(elementPath, "elementPath")}(this.$path, ${unit.bind(this.index, "index")}, i)`;
+    const run = this.#run;
+    return unit.define(this, "cells", (name) => {
+      const read = run.readSource("w", "this.o", "this.b", "i");
+      const index = unit.bind(this.index, "index");
+      const elements = this.index
+        .values()
+        .map(
+          (i) =>
+            `{ get() { ${unit.noteIndexing} return this.get(${i}); }, set(value) { this.set(${i}, value); }, enumerable: true }`,
+        );
+      return `const ${name}$methods = {
+        get(index) {
+          ${position}
+          ${run.noteSource(unit.touch, "this.o", "this.b", "i")}
+          return ${this.item.decoderSource(unit, read)};
+        },
+        set(index, value) {
+          ${unit.writes({
+            prepare: `${position} ${unit.encode(this.item, "code", "value", path)}`,
+            note: (note) => run.noteSource(note, "this.o", "this.b", "i"),
+            write: run.writeSource("this.o", "this.b", "i", "code"),
+          })}
+        },
+        values() {
+          const values = [];
+          for (let i = 0; i < ${this.index.size}; i++) {
+            ${run.noteSource(unit.touch, "this.o", "this.b", "i")}
+            values.push(${this.item.decoderSource(unit, read)});
+          }
+          return values;
+        },
+      };
+      const ${name}$elements = [${elements.join(", ")}];
+      function ${name}(path, { word, shift }) {
+        const cells = [];
+        hide(cells, "$path", path); hide(cells, "o", word); hide(cells, "b", shift);
+        for (const name in ${name}$methods) hide(cells, name, ${name}$methods[name]);
+        ${unit.bind(showElements, "showElements")}(cells, ${index}, ${name}$elements);
+        return cells;
+      }`;
+    });
+  }
+
+  plain(slot: Slot<readonly V[]>, path: string): Cells<V> {
+    const methods = {
+      get: (index: number) => slot.get()[this.index.encode(index, `${path}.index`)]!,
+      set: (index: number, value: V) => {
+        const i = this.index.encode(index, `${path}.index`);
+        slot.set(slot.get().with(i, this.item.taken(value, elementPath(path, this.index, i))));
+      },
+      values: () => [...slot.get()],
+    };
+    const cells: V[] = [];
+    hide(cells, "$path", path);
+    for (const [name, method] of Object.entries(methods)) hide(cells, name, method);
+    const elements = this.index.values().map((i) => ({
+      get: () => methods.get(i),
+      set: (value: V) => methods.set(i, value),
+      enumerable: true,
+    }));
+    showElements(cells, this.index, elements);
+    return cells as unknown as Cells<V>;
+  }
+
+  from(given: unknown, path: string): readonly V[] {
+    return rowsFrom(this.index, given, path).map((item, i) =>
+      this.item.taken(item as V, elementPath(path, this.index, i)),
+    );
+  }
+}
+
+/** The drafts of an array of places. What is assigned to an element is copied there. */
+export interface Rows<D> extends ReadonlyArray<D> {
+  [index: number]: D;
+}
+
+/** An array of places: an ordinary array of their drafts, whose indices are the values of the index type. */
+export class RowsPlace<V, D> extends Place<readonly V[], Rows<D>> {
+  readonly index: RangeType;
+  readonly row: Place<V, D>;
+
+  constructor(index: RangeType, row: Place<V, D>) {
+    super();
+    if (index.low < 0) {
+      throw new RangeError(
+        `an array of records, sets or lists cannot be indexed by ${index.domain}: begin at 0 or above`,
+      );
+    }
+    this.index = index;
+    this.row = row;
+  }
+
+  get initial(): readonly V[] {
+    return Array.from({ length: this.index.size }, () => this.row.initial);
+  }
+
+  allocate(space: Allocator): Address {
+    return Array.from({ length: this.index.size }, () => this.row.allocate(space));
+  }
+
+  load(words: Int32Array, address: Address): readonly V[] {
+    return (address as readonly Address[]).map((row) => this.row.load(words, row));
+  }
+
+  store(words: Int32Array, address: Address, value: readonly V[], path: string): void {
+    for (const [i, row] of (address as readonly Address[]).entries()) {
+      this.row.store(words, row, value[i]!, elementPath(path, this.index, i));
+    }
+  }
+
+  mark(mask: Int32Array, address: Address): void {
+    for (const row of address as readonly Address[]) this.row.mark(mask, row);
+  }
+
+  /** Sets the bits of the i-th element in `mask`. */
+  markElement(mask: Int32Array, address: Address, i: number): void {
+    this.row.mark(mask, (address as readonly Address[])[i]!);
+  }
+
+  print(value: readonly V[]): string {
+    return printElements(this.index, value, this.row);
+  }
+
+  override opensIn(unit: Unit): boolean {
+    return this.row.opensIn(unit);
+  }
+
+  accessor(unit: Unit): string {
+    const row = this.row.accessor(unit);
+    const place = unit.bind(elementPath, "elementPath");
+    const index = unit.bind(this.index, "index");
+    const guard = unit.bind(unit.guard, "guard");
+    const before = new Array(this.index.low).fill("undefined");
+    const rowAt = `${row}(${place}(path, ${index}, i), address[i])`;
+    if (this.opensIn(unit))
+      return unit.define(
+        this,
+        "rows",
+        (name) => `class ${name}$Rows {
+          constructor(path, address) {
+            this.isGiven = false;
+            this.isFresh = false;
+            this.rows = address.map((_, i) => ${rowAt});
+            this.cells = ${guard}(path, [${before}].concat(this.rows.map(({ cells }) => cells)));
+          }
+          fill() { for (const row of this.rows) row.fill(); }
+          note() { for (const row of this.rows) row.note(); }
+          pack() { for (const row of this.rows) row.pack(); }
+          assign(values) { for (let i = 0; i < this.rows.length; i++) this.rows[i].assign(values[i]); }
+        }
+        function ${name}(path, address) { return new ${name}$Rows(path, address); }`,
+      );
+    return unit.define(
+      this,
+      "rows",
+      (name) => `function ${name}(path, address) {
+        const rows = [${before}];
+        for (let i = 0; i < address.length; i++) rows.push(${rowAt});
+        return ${guard}(path, rows);
+      }`,
+    );
+  }
+
+  plain(slot: Slot<readonly V[]>, path: string): Rows<D> {
+    const rows: D[] = [];
+    hide(rows, "$path", path);
+    for (const [i, place] of placesBefore(rows, this.index).entries()) Object.defineProperty(rows, i, place);
+    for (const [i, at] of this.index.values().entries()) {
+      const row = { get: () => slot.get()[i]!, set: (value: V) => slot.set(slot.get().with(i, value)) };
+      const part = new PlainPart(this.row, row, elementPath(path, this.index, i));
+      const set = (value: unknown): void => part.replace(value);
+      Object.defineProperty(rows, at, { get: () => part.draft, set, enumerable: true });
+    }
+    return Object.preventExtensions(rows);
+  }
+
+  from(given: unknown, path: string): readonly V[] {
+    return rowsFrom(this.index, given, path).map((row, i) =>
+      this.row.from(row, elementPath(path, this.index, i)),
+    );
+  }
+}
+
+/** Completes the draft of an array of values: they stand at their indices or, where these begin below 0, in their order. */
+function showElements(cells: unknown[], index: RangeType, elements: readonly PropertyDescriptor[]): void {
+  for (const element of [...placesBefore(cells, index), ...elements])
+    Object.defineProperty(cells, cells.length, element);
+  hideIteration(cells, index);
+  Object.preventExtensions(cells);
+}
+
+/** One that begins above 0 cannot be gone through from 0 on: what came of calculating with `undefined` would pass unnoticed. */
+function hideIteration(cells: unknown[], { low }: RangeType): void {
+  if (low > 0) hide(cells, Symbol.iterator, refuseToIterate);
+}
+
+function refuseToIterate(this: { readonly $path: string }): never {
+  throw new TypeError(beginsLate(this.$path));
+}
+
+/** What is said to who goes through an array from 0 on that begins above it. */
+export const beginsLate = (path: string): string =>
+  `${path} has no element 0, with which its iteration would begin: write ${path}.values()`;
+
+/** What stands before the first element of a draft: nothing, where nothing can be put. */
+function placesBefore(draft: unknown[], index: RangeType): readonly PropertyDescriptor[] {
+  const { $path: path } = draft as unknown as { readonly $path: string };
+  return Array.from({ length: Math.max(0, index.low) }, (_, i) => ({
+    get: () => undefined,
+    set: () => void index.encode(i, `${path}.index`),
+    enumerable: true,
+  }));
+}
+
+/** Whether values are no objects, which a body could change after it has put them into the state. */
+function isSimple(type: Scalar<unknown>): boolean {
+  return (
+    type instanceof RangeType ||
+    type instanceof EnumerationType ||
+    type instanceof FlagType ||
+    (type instanceof OptionType && isSimple(type.some))
+  );
+}
+
+/** The elements of what a body puts in the place of a whole array: of another array's draft, or of plain data. */
+function rowsFrom(index: RangeType, given: unknown, path: string): unknown[] {
+  const all = elementsFrom(given, path);
+  const elements = all.length === index.size ? all : all.slice(Math.max(0, index.low));
+  if (elements.length !== index.size)
+    throw new OutOfRange(`${path}.length`, elements.length, `${index.size}`);
+  return elements;
+}
+
+/** The path of the i-th element: `acceptors[n2]`. */
+export function elementPath(path: string, index: RangeType, i: number): string {
+  return `${path}[${index.print(index.decode(i))}]`;
+}
+
+function printElements<V>(index: RangeType, value: readonly V[], type: { print(item: V): string }): string {
+  return `[${value.map((item, i) => `${index.print(index.decode(i))}: ${type.print(item)}`).join(", ")}]`;
+}

@@ -1,0 +1,110 @@
+/**
+ * Values of domains that are too large for a code to be made of their parts: messages with whole logs in them, say. They are
+ * numbered as they appear, as interned values are, and checked against their domain like all others.
+ */
+
+import { type AnyType, MOST_CODES, OutOfRange, type Scalar } from "../drafts/type.ts";
+import { oneObject } from "../plain/one-object.ts";
+import { DictionaryFull, InternedType } from "./interned.ts";
+import { RecordValueType, VariantType } from "./record-values.ts";
+import { SubsetType } from "./subset.ts";
+import { OptionType, SequenceType } from "./values.ts";
+
+/** Different values of one such type in a run, at the most. */
+const MOST_VALUES = 2 ** 22;
+
+/** The numbers of those values of `domain` that appear in a run. */
+export class WideType<V> extends InternedType<V> {
+  /** The type whose values these are. */
+  readonly of: Scalar<V>;
+
+  constructor(of: Scalar<V>) {
+    super(plainIn(of, of.initial), MOST_VALUES, (value) => of.print(value), undefined, of.domain);
+    this.of = of;
+  }
+
+  override encode(value: V, path: string): number {
+    this.of?.encode(value, path);
+    const number = this.numberOf(value);
+    if (number < 0) throw new DictionaryFull("there is no room for more values");
+    return number;
+  }
+
+  /** The number of a value; −1 for what is none. */
+  override numberOf(value: V): number {
+    try {
+      return super.numberOf(value);
+    } catch (error) {
+      if (error instanceof OutOfRange || error instanceof TypeError) return -1;
+      throw error;
+    }
+  }
+
+  protected override plain(value: V): V {
+    return this.of === undefined ? value : plainIn(this.of, value);
+  }
+
+  protected override make(number: number): V {
+    return this.plain(super.make(number));
+  }
+
+  /** What {@link fits} looks for: the fields that are given, as the values that they are.  @throws what `encode` does */
+  pattern(fields: Partial<V>, path: string): readonly (readonly [string, unknown])[] {
+    const record = this.of;
+    if (!(record instanceof RecordValueType))
+      throw new TypeError(`${path}: only records and messages have fields`);
+    record.encodePattern(fields, path);
+    return record.fields.flatMap(([name, type]) => {
+      const given = fields[name as keyof V];
+      return given === undefined ? [] : [[name, plain(type, given)] as const];
+    });
+  }
+
+  /** Whether a value has the fields of a pattern. */
+  fits(value: V, pattern: readonly (readonly [string, unknown])[]): boolean {
+    return pattern.every(([name, sought]) => value[name as keyof V] === sought);
+  }
+}
+
+const wide = new WeakMap<Scalar<unknown>, WideType<unknown>>();
+
+/** The type as it is stored in a state: itself, or numbers for its values where there are too many. */
+export function stored<V>(type: Scalar<V>): Scalar<V> {
+  if (type.isBoundless || type.size <= MOST_CODES) return type;
+  const known = wide.get(type) ?? new WideType<unknown>(type);
+  wide.set(type, known);
+  return known as unknown as Scalar<V>;
+}
+
+/** The type that {@link stored} was given. */
+export const unwrapped = (type: AnyType): AnyType => (type instanceof WideType ? type.of : type);
+
+/** The one object that a value of a type is.  @throws OutOfRange or TypeError if it is no value of it */
+export function plainIn<V>(type: Scalar<V>, value: V): V {
+  return plain(type, value) as V;
+}
+
+function plain(type: Scalar<unknown>, value: unknown): unknown {
+  if (type.size <= MOST_CODES) return type.decode(type.encode(value, ""));
+  if (type instanceof OptionType) return value === null ? null : plain(type.some, value);
+  if (type instanceof VariantType) {
+    const variant = type.variants.get((value as { readonly type: string })?.type);
+    if (variant === undefined) type.encode(value as never, "");
+    return plain(variant!.record as Scalar<unknown>, value);
+  }
+  // For the error, if there is one.
+  type.encode(value, "");
+  if (type instanceof SubsetType) {
+    const codes = (value as unknown[]).map((element) => type.of.encode(element, ""));
+    const elements = [...new Set(codes)].sort((a, b) => a - b).map((code) => type.of.decode(code));
+    return oneObject(Object.freeze(elements), false);
+  }
+  if (type instanceof SequenceType)
+    return oneObject(Object.freeze((value as unknown[]).map((item) => plain(type.item, item))), false);
+  if (type instanceof RecordValueType) {
+    const one: { [name: string]: unknown } = type.tag === undefined ? {} : { type: type.tag };
+    for (const [name, field] of type.fields) one[name] = plain(field, (value as typeof one)[name]);
+    return oneObject(Object.freeze(one), false);
+  }
+  return value;
+}

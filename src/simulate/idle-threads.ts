@@ -1,0 +1,29 @@
+/** Threads that do many simulations of one instance, a thread for each at a time, and need not load its model again. */
+
+import type { Piscina } from "piscina";
+import { workerPool } from "../explore/worker-pool.ts";
+
+/** The side of a simulation that is in a thread. */
+export const WORKER = new URL("./worker.js", import.meta.url);
+
+/** A thread is started when there is none to spare, and is never ended before it has done something: it may be loading. */
+export class IdleThreads {
+  readonly #idle: Piscina[] = [];
+  #isDismissed = false;
+
+  async take(): Promise<Piscina> {
+    return this.#idle.pop() ?? workerPool({ module: WORKER, threads: 1 });
+  }
+
+  /** Takes a thread back that has nothing to do any more. */
+  async giveBack(thread: Piscina): Promise<void> {
+    if (this.#isDismissed) await thread.destroy();
+    else this.#idle.push(thread);
+  }
+
+  /** Ends all threads, those that are at work once they are given back. */
+  async dismiss(): Promise<void> {
+    this.#isDismissed = true;
+    await Promise.all(this.#idle.splice(0).map((thread) => thread.destroy()));
+  }
+}
