@@ -1,3 +1,5 @@
+/** Turns an ADO in a user's program into a specification for recorded histories. */
+
 import type { Specification } from "../history/objects/specifications.ts";
 import type { History } from "../history/operations/history.ts";
 import { recordingOf, type Shape } from "../history/operations/recording.ts";

@@ -1,3 +1,5 @@
+/** Converts between the language's typed values and the values in recorded histories. */
+
 import { canonicalText, type Value as HistoryValue, isList } from "../history/operations/value.ts";
 import { emptyMap, isKind, type MapValue, nothingValue, type Value, withEntry } from "./compile/values.ts";
 import type { Signature, TypedProgram } from "./types/typed.ts";

@@ -1,3 +1,5 @@
+/** Parses EDN, the format of Jepsen's histories, into plain values. */
+
 import { canonicalText, type Value } from "../operations/value.ts";
 import { EdnSpelling } from "./edn-spelling.ts";
 import { addField, type RecordedMap, type RecordFile } from "./record-file.ts";

@@ -1,3 +1,5 @@
+/** Keeps EDN names and numbers distinct where their JSON forms would collide. */
+
 import type { Value } from "../operations/value.ts";
 
 /** What EDN has several of where JSON has one: names as strings, keywords and symbols, and numbers as 1 and 1.0. */

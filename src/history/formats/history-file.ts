@@ -1,3 +1,5 @@
+/** Detects the format of a history file and parses the file into a history. */
+
 import type { History } from "../operations/history.ts";
 import type { FailedCall } from "../operations/history-recorder.ts";
 import { readEdnRecords, readEdnValue } from "./edn-reader.ts";

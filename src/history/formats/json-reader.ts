@@ -1,3 +1,5 @@
+/** A JSON parser that keeps large integers exact and tracks source positions. */
+
 import type { Value } from "../operations/value.ts";
 import { addField, type RecordedMap, type RecordFile } from "./record-file.ts";
 import { decimalOf, integerOf, type TextCursor } from "./text-cursor.ts";

@@ -1,3 +1,5 @@
+/** Extracts events from Jepsen's text logs and console output. */
+
 import type { Value } from "../operations/value.ts";
 import { type EdnReader, readSettled } from "./edn-reader.ts";
 import type { RecordedMap, RecordFile } from "./record-file.ts";

@@ -1,3 +1,5 @@
+/** Parses timestamps and sorts calls and returns by them. */
+
 import { isList, type Value } from "../operations/value.ts";
 
 /** A time, comparable with those of the same file. */

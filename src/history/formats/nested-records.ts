@@ -1,3 +1,5 @@
+/** Finds the list of records in a file that wraps it in test metadata. */
+
 import { isList, type Value } from "../operations/value.ts";
 import { fieldsOf, type RecordFile } from "./record-file.ts";
 import { TextCursor } from "./text-cursor.ts";

@@ -1,3 +1,5 @@
+/** The format-independent records that every reader of history files produces. */
+
 import { isList, type Value } from "../operations/value.ts";
 import type { TextCursor } from "./text-cursor.ts";
 

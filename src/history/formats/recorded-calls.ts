@@ -1,3 +1,5 @@
+/** Pairs recorded invocation and completion events into calls. */
+
 import { canonicalText, type Value } from "../operations/value.ts";
 import { compareTimes, inOrderOfTime, type Time, timesOf } from "./moments.ts";
 import { type Fields, fieldsOf, type RecordedMap, type RecordFile } from "./record-file.ts";

@@ -1,3 +1,5 @@
+/** Builds a history from Jepsen-style event records. */
+
 import type { Operation } from "../operations/history.ts";
 import type { FailedCall, HistoryInText } from "../operations/history-recorder.ts";
 import { nameOfKey, type RecordedMethod, type Recording } from "../operations/recording.ts";

@@ -1,3 +1,5 @@
+/** Reads history records from delimited tables such as CSV. */
+
 import type { Value } from "../operations/value.ts";
 import { readJsonValue } from "./json-reader.ts";
 import type { RecordedMap, RecordFile } from "./record-file.ts";

@@ -1,3 +1,5 @@
+/** The cursor, located errors and exact number parsing that the history readers share. */
+
 import type { Value } from "../operations/value.ts";
 
 /** A mistake in a history file: one line with the place, what is wrong, and what to write instead. */

@@ -1,3 +1,5 @@
+/** Parses a single value that a user typed. */
+
 import type { Value } from "../operations/value.ts";
 import { readEdnValue } from "./edn-reader.ts";
 import { readJsonValue } from "./json-reader.ts";

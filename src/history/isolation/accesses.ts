@@ -1,3 +1,5 @@
+/** Groups the reads and writes of transactions by key. */
+
 import { isList, type Value } from "../operations/value.ts";
 import { identityOf, type Transaction } from "./transaction.ts";
 

@@ -1,3 +1,5 @@
+/** Checks transactions against an isolation level and reports anomalies and conflicts. */
+
 import type { Value } from "../operations/value.ts";
 import { accessesOf, isAppended } from "./accesses.ts";
 import { explainOrder, type Link } from "./explain-order.ts";

@@ -1,3 +1,5 @@
+/** An incremental topological order with cycle detection and backtracking. */
+
 import type { Precedence } from "./precedence.ts";
 
 const NONE = -1;

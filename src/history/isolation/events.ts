@@ -1,3 +1,5 @@
+/** Builds the precedence graph over the snapshot and commit events of transactions. */
+
 import type { Demands } from "./isolation-level.ts";
 import { Precedence } from "./precedence.ts";
 import type { Part } from "./restrict.ts";

@@ -1,3 +1,5 @@
+/** Explains an isolation conflict as a dependency cycle, with a reason for each edge. */
+
 import type { Value } from "../operations/value.ts";
 import { type Moments, momentsOf } from "./events.ts";
 import type { Demands } from "./isolation-level.ts";

@@ -1,3 +1,5 @@
+/** Infers the version order of an append-only list from its reads. */
+
 import { isList, isSame, type Value } from "../operations/value.ts";
 import type { Access, Accesses, Write } from "./accesses.ts";
 import { identityOf, type Transaction } from "./transaction.ts";

@@ -1,3 +1,5 @@
+/** Detects the lost update anomaly. */
+
 import type { Anomaly, Read, Versions } from "./versions.ts";
 
 /** Each two transactions that saw the same version of a key and wrote the next: one of them wrote over what it had not seen. */

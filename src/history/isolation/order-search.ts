@@ -1,3 +1,5 @@
+/** A clause-learning solver for ordering constraints on events. */
+
 import { EventOrder } from "./event-order.ts";
 import type { Precedence } from "./precedence.ts";
 

@@ -1,3 +1,5 @@
+/** Finds an order of transactions that explains their reads, or shows that none exists. */
+
 import { type Moments, momentsOf, precedenceOf } from "./events.ts";
 import type { Demands } from "./isolation-level.ts";
 import { OrderSearch } from "./order-search.ts";

@@ -1,3 +1,5 @@
+/** Matches the reads of a register to the transactions that wrote their values. */
+
 import { isSame, type Value } from "../operations/value.ts";
 import type { Access, Accesses } from "./accesses.ts";
 import { identityOf, type Transaction } from "./transaction.ts";

@@ -1,3 +1,5 @@
+/** Generates clauses for the order search lazily, from what a candidate order violates. */
+
 import type { Moments } from "./events.ts";
 import type { Demands } from "./isolation-level.ts";
 import type { Clause, Literal, OrderSearch } from "./order-search.ts";

@@ -1,3 +1,5 @@
+/** Restricts a history to a subset of its transactions and minimizes such subsets. */
+
 import type { Transaction } from "./transaction.ts";
 import { INITIAL, type Versions } from "./versions.ts";
 

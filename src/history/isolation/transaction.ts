@@ -1,3 +1,5 @@
+/** Defines transactions and extracts them from a recorded history. */
+
 import type { RecordedHistory } from "../formats/history-file.ts";
 import { type Recording, recordingOf, type Shape } from "../operations/recording.ts";
 import { canonicalText, isList, isSame, type Value } from "../operations/value.ts";

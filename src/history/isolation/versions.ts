@@ -1,3 +1,5 @@
+/** Types for the analysis of one key: its versions, reads and anomalies. */
+
 import type { Value } from "../operations/value.ts";
 
 /** What is known of the versions that one key had. Each is the work of one transaction; they are indices. */

@@ -1,3 +1,5 @@
+/** Numbers the states of a sequential object and caches its transitions for the search. */
+
 import { entry } from "../../schema/plain/entry.ts";
 import type { Operation } from "../operations/history.ts";
 import type { SequentialObject } from "../operations/sequential-object.ts";

@@ -1,3 +1,5 @@
+/** The linked lists of calls and returns that the linearizability search backtracks over. */
+
 import type { Operation } from "../operations/history.ts";
 
 /** Entry before the calls and returns of complete operations. */

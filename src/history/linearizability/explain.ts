@@ -1,3 +1,5 @@
+/** Explains a linearizability violation by the shortest prefix of the history that fails. */
+
 import type { History, Operation } from "../operations/history.ts";
 import type { SequentialObject } from "../operations/sequential-object.ts";
 import type { Value } from "../operations/value.ts";

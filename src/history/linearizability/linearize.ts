@@ -1,3 +1,5 @@
+/** The entry point of the linearizability checker: searches each part and merges the results. */
+
 import { endOf, type History, requireWellFormed } from "../operations/history.ts";
 import { firstUnwritten, type Unwritten } from "../operations/origins.ts";
 import type { SequentialObject } from "../operations/sequential-object.ts";

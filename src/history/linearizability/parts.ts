@@ -1,3 +1,5 @@
+/** Partitions a history into parts that can be checked independently. */
+
 import type { History, Operation } from "../operations/history.ts";
 import type { SequentialObject } from "../operations/sequential-object.ts";
 import { searchOrder } from "./search.ts";

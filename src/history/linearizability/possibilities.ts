@@ -1,3 +1,5 @@
+/** An online linearizability checker that advances one event at a time. */
+
 import { entry } from "../../schema/plain/entry.ts";
 import { hashText } from "../../schema/plain/hash-text.ts";
 import type { SequentialObject } from "../operations/sequential-object.ts";

@@ -1,3 +1,5 @@
+/** Validates a claimed linearization by replaying it on the sequential object. */
+
 import type { History } from "../operations/history.ts";
 import type { SequentialObject } from "../operations/sequential-object.ts";
 import { canonicalText, isSame } from "../operations/value.ts";

@@ -1,3 +1,5 @@
+/** The memoized backtracking search for a linearization. */
+
 import type { Operation } from "../operations/history.ts";
 import type { SequentialObject } from "../operations/sequential-object.ts";
 import { Automaton, ILLEGAL } from "./automaton.ts";

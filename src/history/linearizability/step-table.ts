@@ -1,3 +1,5 @@
+/** The hash table that caches an automaton's transitions. */
+
 import { scramble } from "./linearized-set.ts";
 
 /** The answer of `StepTable.get` for a step that is not in the table. */

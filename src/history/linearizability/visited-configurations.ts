@@ -1,3 +1,5 @@
+/** The visited set that prunes the linearizability search. */
+
 import { BucketIndex, NONE } from "./bucket-index.ts";
 import { type LinearizedSet, scramble } from "./linearized-set.ts";
 

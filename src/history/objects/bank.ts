@@ -1,3 +1,5 @@
+/** The sequential specification of a bank with transfers between accounts. */
+
 import type { History } from "../operations/history.ts";
 import type { SequentialObject } from "../operations/sequential-object.ts";
 import { canonicalText, isList, type Value } from "../operations/value.ts";

@@ -1,3 +1,5 @@
+/** The sequential specification of a counter, with exact integer arithmetic. */
+
 import { integerOf } from "../formats/text-cursor.ts";
 import type { SequentialObject } from "../operations/sequential-object.ts";
 import { canonicalText, type Value } from "../operations/value.ts";

@@ -1,3 +1,5 @@
+/** Hash-consed persistent maps, which make large object states cheap to update and compare. */
+
 import { canonicalText, type Value } from "../operations/value.ts";
 
 /** Numbers from 1 for values, in the order in which they are met. */

@@ -1,3 +1,5 @@
+/** The sequential specification of a key-value store. */
+
 import { withOrigins } from "../operations/origins.ts";
 import type { SequentialObject } from "../operations/sequential-object.ts";
 import { canonicalText, distinctText, isList, isSame, type Value } from "../operations/value.ts";

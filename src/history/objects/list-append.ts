@@ -1,3 +1,5 @@
+/** The sequential specification of Elle's list-append and register transactions. */
+
 import type { SequentialObject } from "../operations/sequential-object.ts";
 import { canonicalText, isList, type Value } from "../operations/value.ts";
 import { type InternedMap, InternedMaps, ValueNumbers } from "./interned-maps.ts";

@@ -1,3 +1,5 @@
+/** The sequential specification of a mutual exclusion lock. */
+
 import type { SequentialObject } from "../operations/sequential-object.ts";
 import type { Value } from "../operations/value.ts";
 

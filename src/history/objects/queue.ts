@@ -1,3 +1,5 @@
+/** The sequential specification of a FIFO queue. */
+
 import type { SequentialObject } from "../operations/sequential-object.ts";
 import { canonicalText, isList, type Value } from "../operations/value.ts";
 import { type InternedMap, InternedMaps, ValueNumbers } from "./interned-maps.ts";

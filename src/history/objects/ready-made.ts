@@ -1,3 +1,5 @@
+/** Pairs the objects of common test workloads with the way logs record their calls. */
+
 import { recordingOf, type Shape, shapes } from "../operations/recording.ts";
 import { isSame, type Value } from "../operations/value.ts";
 import { balancesOf, bank, isTransfer, withAnswers } from "./bank.ts";

@@ -1,3 +1,5 @@
+/** The sequential specification of a compare-and-set register. */
+
 import { withOrigins } from "../operations/origins.ts";
 import type { SequentialObject } from "../operations/sequential-object.ts";
 import { canonicalText, isSame, type Value } from "../operations/value.ts";

@@ -1,3 +1,5 @@
+/** Defines named specifications and lists the built-in ones. */
+
 import type { History } from "../operations/history.ts";
 import { type Recording, recordingOf, shapes } from "../operations/recording.ts";
 import type { SequentialObject } from "../operations/sequential-object.ts";

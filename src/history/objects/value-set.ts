@@ -1,3 +1,5 @@
+/** The sequential specification of a set, and the canonical form of set values. */
+
 import type { SequentialObject } from "../operations/sequential-object.ts";
 import { canonicalText, isList, type Value } from "../operations/value.ts";
 import { type InternedMap, InternedMaps, ValueNumbers } from "./interned-maps.ts";

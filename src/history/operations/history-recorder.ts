@@ -1,3 +1,5 @@
+/** Builds a history incrementally from calls and their outcomes. */
+
 import type { History, Operation } from "./history.ts";
 import type { Value } from "./value.ts";
 

@@ -1,3 +1,5 @@
+/** Defines histories and their operations, and checks that a history is well formed. */
+
 import type { Value } from "./value.ts";
 
 /** What the clients of a system saw, in any order; the positions of the events tell what happened before

@@ -1,3 +1,5 @@
+/** Detects results that show a value nobody wrote, without a search. */
+
 import type { CompleteOperation, Operation } from "./history.ts";
 import type { SequentialObject } from "./sequential-object.ts";
 import { canonicalText, type Value } from "./value.ts";

@@ -1,3 +1,5 @@
+/** Maps the function names and values in logs to methods, arguments and results. */
+
 import { canonicalText, isList, isSame, type Value } from "./value.ts";
 
 /** How logs write the calls of an object: what a test harness calls `f` and `value` becomes method,

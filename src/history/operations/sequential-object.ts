@@ -1,3 +1,5 @@
+/** The interface that every sequential specification implements. */
+
 import type { Operation } from "./history.ts";
 import type { Value } from "./value.ts";
 

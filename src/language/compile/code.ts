@@ -1,3 +1,5 @@
+/** The compiler's intermediate representation: control-flow graphs, instructions and terms. */
+
 import type { BinaryOperator, Span } from "../syntax/ast.ts";
 import { isFail, type Value } from "./values.ts";
 

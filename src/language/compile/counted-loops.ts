@@ -1,3 +1,5 @@
+/** Removes redundant tests of the counter after a counted loop, so that fewer slots stay live. */
+
 import type { Instruction, Term } from "./code.ts";
 import type { Value } from "./values.ts";
 

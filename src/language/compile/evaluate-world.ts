@@ -1,3 +1,5 @@
+/** Evaluates the terms of predicates that inspect objects and clients across the system. */
+
 import type { Term, WorldTerm } from "./code.ts";
 import { EvaluationError, evaluate, evaluateTruth, type Surroundings } from "./evaluate.ts";
 import { isKind, type Value } from "./values.ts";

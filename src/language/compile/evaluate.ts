@@ -1,3 +1,5 @@
+/** The interpreter for compiled expressions. */
+
 import type { BinaryOperator, Span } from "../syntax/ast.ts";
 import { numberRange } from "../syntax/tokens.ts";
 import type { Access, Term } from "./code.ts";

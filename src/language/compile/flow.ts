@@ -1,3 +1,5 @@
+/** Compiles the applications and ADOs of a typed program to control-flow graphs. */
+
 import type { Ado, Dapp, Expression, InitialValue, Procedure, Variable } from "../syntax/ast.ts";
 import type { Source } from "../syntax/errors.ts";
 import { expressionsIn } from "../syntax/visit.ts";

@@ -1,3 +1,5 @@
+/** Live-variable analysis over control-flow graphs. */
+
 import { type Instruction, isOperation, partsOfTerm, successorsOf, type Term, termsOf } from "./code.ts";
 
 /** The instructions with the `live` slots of each operation filled in: those that may be read before they are set

@@ -1,3 +1,5 @@
+/** Lowers statements to instructions. */
+
 import type { Expression, Procedure, Span, Statement } from "../syntax/ast.ts";
 import { assignedNames } from "../syntax/visit.ts";
 import type { Access, Term } from "./code.ts";

@@ -1,3 +1,5 @@
+/** Lowers calls to instructions: expands calling forms and inlines procedures. */
+
 import type { CallForm, Expression, OperationCall, Procedure, Span } from "../syntax/ast.ts";
 import { assignedNames } from "../syntax/visit.ts";
 import type { Term } from "./code.ts";

@@ -1,3 +1,5 @@
+/** Lowers expressions to pure terms and emits their side effects as instructions. */
+
 import type { Expression } from "../syntax/ast.ts";
 import { appliedIn, expressionsIn } from "../syntax/visit.ts";
 import type { Term } from "./code.ts";

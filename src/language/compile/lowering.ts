@@ -1,3 +1,5 @@
+/** The state that the compiler keeps while it lowers one body. */
+
 import type { Expression, Procedure, Span } from "../syntax/ast.ts";
 import type { TypedProgram } from "../types/typed.ts";
 import type { Type } from "../types/types.ts";

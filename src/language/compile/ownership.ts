@@ -1,3 +1,5 @@
+/** A dataflow analysis of how a client may use each object before its next pull. */
+
 import { type Code, failTest, type Instruction, isOperation, type Operation, successorsOf } from "./code.ts";
 import { beginCall } from "./run-procedure.ts";
 import { unset, type Value } from "./values.ts";

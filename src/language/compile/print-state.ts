@@ -1,3 +1,5 @@
+/** Formats the states of objects for traces. */
+
 import { type Condensed, ownerOf } from "../../ado/condensed.ts";
 import { printValue, type Value } from "./values.ts";
 

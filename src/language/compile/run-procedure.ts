@@ -1,3 +1,5 @@
+/** Interprets compiled code: procedures from one operation to the next, methods to their end. */
+
 import type { Span } from "../syntax/ast.ts";
 import type { Code, Operation } from "./code.ts";
 import {

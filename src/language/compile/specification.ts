@@ -1,3 +1,5 @@
+/** Adapts a compiled ADO to the sequential object that the linearizability checker takes. */
+
 import type { SequentialObject } from "../../history/operations/sequential-object.ts";
 import { canonicalText, type Value as HistoryValue } from "../../history/operations/value.ts";
 import { errorAt, formatError } from "../syntax/errors.ts";

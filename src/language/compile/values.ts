@@ -1,3 +1,5 @@
+/** The language's runtime values and the basic operations on them. */
+
 import type { Type, Unifier } from "../types/types.ts";
 
 /** A value of the language: plain, immutable, and canonical, so that equal values have equal JSON. Numbers, truth values

@@ -1,3 +1,5 @@
+/** Locates, sorts and formats the errors of a program. */
+
 import type { Program, Span } from "./ast.ts";
 
 /** What is wrong with a program, where, and what to write instead. Carries its own source line, so that it can be

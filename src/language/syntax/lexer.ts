@@ -1,3 +1,5 @@
+/** Turns source text into tokens and reports lexical errors. */
+
 import type { Span } from "./ast.ts";
 import type { Report } from "./errors.ts";
 import { changingSigns, foreignQuotes, foreignSigns } from "./foreign-signs.ts";

@@ -1,3 +1,5 @@
+/** Builds the symbol table of top-level declarations and lists the built-in names. */
+
 import type { Ado, Constant, Dapp, Enumeration, Name, Program, RecordType, Theorem } from "./ast.ts";
 import { errorAt, fileAt, type LanguageError } from "./errors.ts";
 

@@ -1,3 +1,5 @@
+/** Limits nesting depth so that recursive passes do not overflow the stack. */
+
 import type { Declaration, Span } from "./ast.ts";
 import type { Report } from "./errors.ts";
 import type { Token } from "./tokens.ts";

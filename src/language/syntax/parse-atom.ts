@@ -1,3 +1,5 @@
+/** Parses primary expressions: literals, names, calls, records, lists and quantifiers. */
+
 import type { Binding, Expression } from "./ast.ts";
 import {
   parseArguments,

@@ -1,3 +1,5 @@
+/** Parses simple declarations and the heads and members of ADOs and DApps. */
+
 import type {
   Ado,
   Constant,

@@ -1,3 +1,5 @@
+/** Parses expressions by operator precedence. */
+
 import type { BinaryOperator, CallForm, Expression, Span } from "./ast.ts";
 import { parseAtom } from "./parse-atom.ts";
 import { spanning, type TokenReader } from "./token-reader.ts";

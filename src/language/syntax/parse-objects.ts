@@ -1,3 +1,5 @@
+/** Parses the object parameters of a DApp, with their families and initial values. */
+
 import type { InitialValue, ObjectParameter } from "./ast.ts";
 import { takeSign } from "./parse-declaration.ts";
 import { parseExpression, takeComma } from "./parse-expression.ts";

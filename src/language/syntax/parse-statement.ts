@@ -1,3 +1,5 @@
+/** Parses blocks and statements, and recovers from errors at statement boundaries. */
+
 import type { Expression, Statement } from "./ast.ts";
 import { changingSigns } from "./foreign-signs.ts";
 import { isCount, parseDomain, parseExpression } from "./parse-expression.ts";

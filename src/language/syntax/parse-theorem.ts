@@ -1,3 +1,5 @@
+/** Parses theorems with their claims, protocols, bounds and workloads. */
+
 import {
   type Claim,
   type Given,

@@ -1,3 +1,5 @@
+/** Parses type expressions. */
+
 import type { TypeExpression } from "./ast.ts";
 import { spanning, type TokenReader } from "./token-reader.ts";
 

@@ -1,3 +1,5 @@
+/** The entry point of the parser: turns source text into a syntax tree and a list of errors. */
+
 import type { Declaration, Program, Span } from "./ast.ts";
 import { errorAt, inOrder, type LanguageError, type Report } from "./errors.ts";
 import { tokenize } from "./lexer.ts";

@@ -1,3 +1,5 @@
+/** Prints expressions and types as source text. */
+
 import type { BinaryOperator, Binding, Expression, TypeExpression } from "./ast.ts";
 
 /** The expression with no more parentheses than its meaning needs. `least` is the level of what may stand here

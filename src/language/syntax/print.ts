@@ -1,3 +1,5 @@
+/** Pretty-prints programs and theorems, and compares syntax trees. */
+
 import type {
   Ado,
   Claim,

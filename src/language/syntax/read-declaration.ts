@@ -1,3 +1,5 @@
+/** Runs the parsers on one declaration and recovers from errors between its members. */
+
 import type { Ado, Dapp, Declaration, Procedure, Variable } from "./ast.ts";
 import type { Report } from "./errors.ts";
 import { isShallow } from "./nesting.ts";

@@ -1,3 +1,5 @@
+/** Splits the token stream into declarations and members, so that each is parsed on its own. */
+
 import { nearestTo } from "../../schema/plain/suggestion.ts";
 import { as, declarationWords, type Token } from "./tokens.ts";
 

@@ -1,3 +1,5 @@
+/** Composes the messages and hints for unexpected tokens. */
+
 import { didYouMean } from "../../schema/plain/suggestion.ts";
 import { shortened } from "./lexer.ts";
 import { declarationWords, type Token, words } from "./tokens.ts";

@@ -1,3 +1,5 @@
+/** The token cursor that the parsers share. */
+
 import type { Name, Span } from "./ast.ts";
 import type { Report } from "./errors.ts";
 import { complaint } from "./syntax-errors.ts";

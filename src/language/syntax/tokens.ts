@@ -1,3 +1,5 @@
+/** Defines the language's tokens, keywords and punctuation. */
+
 import type { Span } from "./ast.ts";
 
 /** One word, sign or value of a program. */

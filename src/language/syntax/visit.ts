@@ -1,3 +1,5 @@
+/** Traverses syntax trees to collect expressions, statements and names. */
+
 import type { Expression, Name, Statement } from "./ast.ts";
 
 /** Every expression in `tree`, which may be an expression, a statement, or a list of either; outer ones first. */

@@ -1,3 +1,5 @@
+/** Enumerates the possible outcomes of a client's next operation. */
+
 import type { Method } from "../../ado/ado-r.ts";
 import { type Condensed, countOf, ownerOf } from "../../ado/condensed.ts";
 import type { After, SharedObjects } from "../../ado/shared-objects.ts";

@@ -1,3 +1,5 @@
+/** Translates a theorem's claim into properties for the model checker. */
+
 import type { Vocabulary } from "../../model/model.ts";
 import type { Answer, Property } from "../../model/property.ts";
 import type { World } from "../compile/evaluate-world.ts";

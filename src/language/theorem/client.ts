@@ -1,3 +1,5 @@
+/** The state machine of a client that runs a theorem's workload. */
+
 import type { Claim } from "../../ado/condensed.ts";
 import { type Code, partsOfTerm, type Term } from "../compile/code.ts";
 import { followedBy, type Use, union, usesOf } from "../compile/ownership.ts";

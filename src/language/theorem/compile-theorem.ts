@@ -1,3 +1,5 @@
+/** Compiles the claim, workloads and bounds of a theorem. */
+
 import type { Term } from "../compile/code.ts";
 import { EvaluationError, evaluateTruth } from "../compile/evaluate.ts";
 import type { World } from "../compile/evaluate-world.ts";

@@ -1,3 +1,5 @@
+/** A memo table keyed by two object identities and a string. */
+
 import { entry } from "../../schema/plain/entry.ts";
 
 /** Answers that are kept by two objects, told apart as such, and a text. */

@@ -1,3 +1,5 @@
+/** Computes and caches the transitions of a theorem's model. */
+
 import type { Claim, Condensed } from "../../ado/condensed.ts";
 import { SharedObjects } from "../../ado/shared-objects.ts";
 import { type Attempt, Attempts, type CallEvent, type Kind } from "./attempts.ts";

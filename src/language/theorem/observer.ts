@@ -1,3 +1,5 @@
+/** Tracks whether the clients' calls remain linearizable with respect to a specification. */
+
 import {
   abandoned,
   invoked,

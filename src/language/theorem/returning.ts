@@ -1,3 +1,5 @@
+/** Searches for a path on which a client's pending call returns. */
+
 import { ranOut } from "./account.ts";
 import type { Kind } from "./attempts.ts";
 import type { Cells, Moves } from "./moves.ts";

@@ -1,3 +1,5 @@
+/** Builds the model that the checker explores for a compiled theorem. */
+
 import type { Method } from "../../ado/ado-r.ts";
 import { signOf, unordered } from "../../ado/client-signs.ts";
 import { type Condensed, untouched } from "../../ado/condensed.ts";

@@ -1,3 +1,5 @@
+/** Rejects procedures that are recursive or too large to inline. */
+
 import type { Dapp, Procedure } from "../syntax/ast.ts";
 import { expressionsIn, statementsIn } from "../syntax/visit.ts";
 import type { Checking } from "./checking.ts";

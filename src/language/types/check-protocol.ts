@@ -1,3 +1,5 @@
+/** Validates the protocols that theorems name and the bounds given for them. */
+
 import type { Over } from "../../model/implementation.ts";
 import { didYouMean } from "../../schema/plain/suggestion.ts";
 import type { Setting, Theorem } from "../syntax/ast.ts";

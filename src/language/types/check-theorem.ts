@@ -1,3 +1,5 @@
+/** Type-checks the claim, settings and workloads of a theorem. */
+
 import { didYouMean } from "../../schema/plain/suggestion.ts";
 import {
   type Expression,

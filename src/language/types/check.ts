@@ -1,3 +1,5 @@
+/** The entry point of the type checker: checks every declaration of a program. */
+
 import type {
   Ado,
   Dapp,

@@ -1,3 +1,5 @@
+/** The type checker's shared state: inferred types, deferred constraints and errors. */
+
 import { didYouMean } from "../../schema/plain/suggestion.ts";
 import type { Expression, Program, Span, TypeExpression } from "../syntax/ast.ts";
 import { errorAt, type LanguageError } from "../syntax/errors.ts";

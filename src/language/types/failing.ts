@@ -1,3 +1,5 @@
+/** A fixed-point analysis of which variables and results may be FAIL. */
+
 import type { Dapp, Expression, Procedure } from "../syntax/ast.ts";
 import { builtInOperations } from "../syntax/names.ts";
 import { expressionsIn, statementsIn } from "../syntax/visit.ts";

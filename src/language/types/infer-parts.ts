@@ -1,3 +1,5 @@
+/** Infers the types of record literals, field accesses and indexing. */
+
 import { didYouMean } from "../../schema/plain/suggestion.ts";
 import type { Expression, Name } from "../syntax/ast.ts";
 import { builtInStatuses } from "../syntax/names.ts";

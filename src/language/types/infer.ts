@@ -1,3 +1,5 @@
+/** Type inference for expressions. */
+
 import type { Expression, Span } from "../syntax/ast.ts";
 import type { Checking } from "./checking.ts";
 import { foreignValue } from "./foreign-names.ts";

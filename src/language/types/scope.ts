@@ -1,3 +1,5 @@
+/** Defines scopes and resolves names in them. */
+
 import type { Expression } from "../syntax/ast.ts";
 import type { Checking } from "./checking.ts";
 import { objectNamed, type Signature, type TypedObject } from "./typed.ts";

@@ -1,3 +1,5 @@
+/** The typed program that the type checker hands to the compiler. */
+
 import type { Ado, Dapp, Expression, InitialValue, Program, Span, Theorem } from "../syntax/ast.ts";
 import type { Names } from "../syntax/names.ts";
 import type { ObjectInstance, Type, Unifier } from "./types.ts";
