@@ -154,12 +154,13 @@ export function explore(instance: Instance, options: ExploreHereOptions = {}): E
  * @throws RangeError likewise, and where a search that `order` reduces is to have snapshots; Error where a thread dies
  */
 export async function exploreParallel(instance: Instance, options: ParallelOptions): Promise<Exploration> {
-  let { order } = options;
-  for (;;) {
-    const explored = await exploreOnce(instance, { ...options, order });
+  for (let attempt = options; ; ) {
+    const explored = await exploreOnce(instance, attempt);
     if ("ending" in explored) return explored;
     Object.assign(instance.habits, explored.habits);
-    order = explored.order;
+    // The states of a snapshot rest on what has turned out wrong, and the search may have overwritten it since.
+    const { resume: _, ...anew } = options;
+    attempt = { ...anew, order: explored.order };
   }
 }
 
@@ -197,7 +198,7 @@ async function exploreOnce(
   const schedule =
     snapshots &&
     new SnapshotSchedule(snapshots, workerGroup, LOOKS_PER_SECOND, (found) =>
-      takeSnapshot(instance, memory, all(found)),
+      isSurprised(setting) ? undefined : takeSnapshot(instance, memory, all(found)),
     );
   const growth = new GrowthWatch(instance, memory, LOOKS_PER_SECOND * SECONDS_BETWEEN_GROWTH);
   const { activity, words } = memory;

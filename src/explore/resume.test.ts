@@ -1,10 +1,26 @@
-import { describe, expect, test } from "vitest";
-import { copyOf, crowd, resumeFrom, Subject } from "./test-resume.ts";
+import { describe, expect, test, vi } from "vitest";
+import { copyOf, crowd, resumeFrom, Subject, swapper } from "./test-resume.ts";
 
 describe("a run that was cut and is gone on with", () => {
   test("comes to the same as one that was not", async () => {
     const subject = new Subject(crowd, { counters: 3 });
     expect(await subject.answerWithCuts([1, 500])).toEqual(await subject.answer());
+  });
+
+  test("reads its snapshot once, though a body then makes it begin again", async () => {
+    const subject = new Subject(swapper);
+    const [, { snapshot }] = await subject.run({ maxDepth: 50, workers: 1 });
+    const resume = vi.fn(resumeFrom(copyOf(snapshot!)));
+    expect(await subject.answer({ resume, workers: 1 })).toEqual(await subject.answer({ workers: 1 }));
+    expect(resume).toHaveBeenCalledOnce();
+  });
+
+  test("does not begin again for what it knew of its bodies before", async () => {
+    const subject = new Subject(swapper);
+    const [, { snapshot }] = await subject.run({ maxDepth: 150, workers: 1 });
+    // Only a search that goes on from the snapshot has this count.
+    const resume = resumeFrom({ ...snapshot!, header: { ...snapshot!.header, fired: [1150] } });
+    expect(await subject.answer({ resume, workers: 1 })).toMatchObject({ transitions: 1200 });
   });
 
   test("stops again at a limit of depth that it has reached", async () => {

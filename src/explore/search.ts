@@ -182,6 +182,7 @@ export class Search implements Listener {
       this.#shareStateMask();
       if (this.#barrier.wait(false)) this.#settling.settle();
       if (control[Control.resting] === 1) {
+        this.#guard(() => this.#kernel.audit(), onPlain);
         this.#onRest!(this.#report());
         this.#barrier.rest();
       }

@@ -13,7 +13,8 @@ export interface SnapshotOptions {
 export class SnapshotSchedule {
   readonly #keep: SnapshotOptions["keep"];
   readonly #workers: WorkerGroup;
-  readonly #take: (reports: readonly SearchReport[]) => Snapshot;
+  /** Gives none where the search has to begin again. */
+  readonly #take: (reports: readonly SearchReport[]) => Snapshot | undefined;
   readonly #looksBetween: number;
   #looks = 0;
   #keeping: Promise<void> | undefined;
@@ -23,7 +24,7 @@ export class SnapshotSchedule {
     { keep, everySeconds }: SnapshotOptions,
     workers: WorkerGroup,
     looksPerSecond: number,
-    take: (reports: readonly SearchReport[]) => Snapshot,
+    take: (reports: readonly SearchReport[]) => Snapshot | undefined,
   ) {
     this.#keep = keep;
     this.#workers = workers;
@@ -38,7 +39,9 @@ export class SnapshotSchedule {
     this.#isAsked = true;
     this.#workers.rest((reports) => {
       this.#isAsked = false;
-      this.#keeping = this.#keep(this.#take(reports)).finally(() => {
+      const snapshot = this.#take(reports);
+      if (snapshot === undefined) return;
+      this.#keeping = this.#keep(snapshot).finally(() => {
         this.#keeping = undefined;
       });
     });

@@ -4,7 +4,7 @@
  */
 
 import { type Instance, internedTypes } from "../model/instance.ts";
-import { noHabits } from "../schema/drafts/replaced.ts";
+import { type Habits, noHabits } from "../schema/drafts/replaced.ts";
 import type { Dictionary } from "../schema/types/interned.ts";
 import { indexStates } from "./kernel/index-states.ts";
 import { BLOCK, bytesUsed, Control, levelInHand, type Memory } from "./kernel/memory.ts";
@@ -30,6 +30,8 @@ export interface SnapshotHeader {
   readonly witnesses: readonly SavedFinding[];
   /** How many tuples each dictionary has that states are folded with; without it, they have all their words, as in the first release. */
   readonly tuples?: readonly number[];
+  /** What the search provided for; the first release does not say. */
+  readonly habits?: Habits;
   /** Texts and their characters, for each dictionary of interned values. */
   readonly dictionaries: readonly (readonly [texts: number, characters: number])[];
 }
@@ -75,6 +77,7 @@ export function takeSnapshot(instance: Instance, memory: Memory, report: SearchR
     violations: findings.violations.map(saved),
     witnesses: findings.witnesses.map(saved),
     tuples: memory.tuples.map(countTuples),
+    habits: { ...instance.habits },
     dictionaries: dictionaries.map(({ size, length }) => [size, length]),
   };
   const [small, large] = partsOf(header, memory, dictionaries);
@@ -121,6 +124,8 @@ export function restore(
 ): SearchReport {
   const { control } = memory;
   for (const [i, type] of internedTypes(instance).entries()) type.refill(...header.dictionaries[i]!);
+  // Finding a habit again would make the search begin anew. In the first release, bodies could replace records.
+  Object.assign(instance.habits, header.habits ?? { replacesRecords: true });
   control[Control.states] = header.states;
   control[Control.depth] = header.depth;
   control[Control.levelEnd] = header.levelEnd;

@@ -13,6 +13,7 @@ export const moduleOf = (path: string): string => new URL(path, import.meta.url)
 export const crowd: ModelReference = { module: moduleOf("./test-crowd.js"), export: "default" };
 export const fan: ModelReference = { module: moduleOf("./test-crowd.js"), export: "fan" };
 export const ledger: ModelReference = { module: moduleOf("./test-crowd.js"), export: "ledger" };
+export const swapper: ModelReference = { module: moduleOf("./test-swapper.js"), export: "default" };
 export const words: ModelReference = { module: moduleOf("./test-crowd.js"), export: "words" };
 
 /** As it would come back from a file. */
@@ -22,7 +23,7 @@ export function copyOf({ header, parts }: Snapshot): Snapshot {
 
 /** As the first release would have written it: all words of each state, and nothing that they are folded with. */
 export function unfolded({ header, parts }: Snapshot, memory: Memory): Snapshot {
-  const { tuples, ...older } = header;
+  const { tuples, habits, ...older } = header;
   const [fill, origin, levels, stateMask] = parts;
   const states = new Int32Array(header.blocks * BLOCK * memory.words);
   for (let index = 0; index < header.blocks * BLOCK; index++)
