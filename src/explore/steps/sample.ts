@@ -4,13 +4,28 @@ import type { EnabledSteps, Successor } from "./enabled-steps.ts";
 
 /** Steps of a random walk. */
 const WALK = 40;
+/** Walks through a small model meet the same states all the time, so they keep the steps that they find, up to this many. */
+const MOST_KEPT_STEPS = 20_000;
 
 /**
  * Up to `count` different states on random walks from `first` states, the same ones each time; none whose steps throw,
  * which is for the search to report.
  */
 export function sample(steps: EnabledSteps, first: readonly Int32Array[], count: number): Int32Array[] {
-  const seen = new Map<string, Int32Array>();
+  const seen = new Map<string, { readonly state: Int32Array; readonly next: readonly Int32Array[] }>();
+  let keptSteps = 0;
+  const successorsOf = (state: Int32Array): readonly Int32Array[] | undefined => {
+    const key = state.join();
+    const known = seen.get(key)?.next;
+    if (known !== undefined && known.length > 0) return known;
+    const next = stepsOf(steps, state)
+      ?.map(({ after }) => after)
+      .filter((after) => after.some((word, i) => word !== state[i]));
+    if (next === undefined) return undefined;
+    keptSteps += next.length;
+    seen.set(key, { state, next: keptSteps <= MOST_KEPT_STEPS ? next : [] });
+    return next;
+  };
   let seed = 1;
   const random = (below: number): number => {
     seed = (Math.imul(seed, 0x41c64e6d) + 12345) & 0x7fffffff;
@@ -19,15 +34,11 @@ export function sample(steps: EnabledSteps, first: readonly Int32Array[], count:
   for (let walk = 0; walk < count && seen.size < count; walk++) {
     let state = first[random(first.length)];
     for (let step = 0; step < WALK && state !== undefined; step++) {
-      const current: Int32Array = state;
-      const next = stepsOf(steps, current)?.filter(({ after }) =>
-        after.some((word, i) => word !== current[i]),
-      );
-      if (next !== undefined) seen.set(current.join(), current);
-      state = next?.[random(next.length)]?.after;
+      const next = successorsOf(state);
+      state = next?.[random(next.length)];
     }
   }
-  return [...seen.values()];
+  return [...seen.values()].map(({ state }) => state);
 }
 
 /** The steps of a state; `undefined` where an action throws. */

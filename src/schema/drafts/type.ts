@@ -132,6 +132,8 @@ export type Address = Position | readonly Address[] | { readonly [part: string]:
 export const MOST_CODES = 2 ** 31;
 /** Domains up to this size keep their decoded values in an array. */
 const SMALL = 2 ** 20;
+/** Places that such an array begins with: most large domains have few values in use. */
+const FIRST_KEPT = 2 ** 12;
 
 /** An immutable value of a finite domain. */
 export abstract class Scalar<V> implements Type<V> {
@@ -149,7 +151,7 @@ export abstract class Scalar<V> implements Type<V> {
   constructor(size: number, domain: string) {
     this.size = size;
     this.domain = domain;
-    this.#kept = size <= SMALL ? new Array(size) : new Map();
+    this.#kept = size <= SMALL ? new Array(Math.min(size, FIRST_KEPT)) : new Map();
     if (size > SMALL) enrol(this);
   }
 
@@ -203,8 +205,7 @@ export abstract class Scalar<V> implements Type<V> {
     const known = kept instanceof Map ? kept.get(code) : kept[code];
     if (known !== undefined) return known;
     const value = this.only(this.make(code));
-    if (kept instanceof Map) kept.set(code, value);
-    else kept[code] = value;
+    this.keep(code, value);
     return value;
   }
 
@@ -212,7 +213,11 @@ export abstract class Scalar<V> implements Type<V> {
   protected keep(code: number, value: V): void {
     const kept = this.#kept;
     if (kept instanceof Map) kept.set(code, value);
-    else kept[code] = value;
+    else {
+      // A write far past the end would turn the array into a slow dictionary.
+      if (code >= kept.length) kept.length = Math.min(this.size, 2 * code);
+      kept[code] = value;
+    }
   }
 
   /** The object that stands for all values equal to one that was made. */
