@@ -25,6 +25,8 @@ const startsProcesses = (file) => STARTING.some((folder) => file.startsWith(`dis
 const shared = {
   server: { deps: { external: [/\/dist\/(?!.*\.test\.js)/] } },
   pool: "forks",
+  // The flags that the command runs under, and fewer collections: two files at a time leave no core for V8's own threads.
+  execArgv: ["--require", "./bin/engine-flags.js", "--min-semi-space-size=32", "--single-threaded-gc"],
   globalSetup: "dist/src/cli/test-folder.js",
   setupFiles: "dist/src/cli/test-seed.js",
   // Far more than any takes alone: a busy machine is no defect.

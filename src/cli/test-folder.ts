@@ -10,6 +10,8 @@ export const TEST_FOLDER = "MUCHADO_TEST_FOLDER";
 /** Called by vitest before it begins. */
 export function setup(): void {
   process.env[TEST_FOLDER] = mkdtempSync(join(tmpdir(), "muchado-test-"));
+  // Node parses these certificates at every start, which can take longer than the command under test.
+  delete process.env.NODE_EXTRA_CA_CERTS;
 }
 
 export function teardown(): void {
