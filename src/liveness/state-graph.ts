@@ -2,9 +2,9 @@
 
 import { locateTinyStates } from "../explore/kernel/index-states.ts";
 import { KernelSource } from "../explore/kernel/kernel-source.ts";
-import { homeOf, isMarked, markOf, ownerOf, SIZE, stateAt } from "../explore/kernel/lookup-source.ts";
 import { BLOCK, Control, type Memory, shareWords } from "../explore/kernel/memory.ts";
 import { readState } from "../explore/kernel/read-state.ts";
+import { homeOf, isMarked, markOf, ownerOf, SIZE, stateAt } from "../explore/kernel/visited-table-source.ts";
 import { every } from "../explore/steps/word-source.ts";
 import { offHeap } from "../explore/steps/words.ts";
 import { Disagreement } from "../explore/trace.ts";

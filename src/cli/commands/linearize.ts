@@ -10,7 +10,7 @@ import {
 import { printableLines } from "../../report/text/printable.ts";
 import { shellWord } from "../../report/text/shell-word.ts";
 import { FAULT, gravest, INTERRUPTED, USAGE } from "../../verdict/exit-codes.ts";
-import { historyFiles, readStandardInput, STANDARD_INPUT } from "../files/history-files.ts";
+import { historyFiles, readStandardInput, STANDARD_INPUT } from "../files/find-histories.ts";
 import type { Typed } from "../options/command-line.ts";
 import { byteCount, MOST_SECONDS, seconds, wholeNumber } from "../options/option-values.ts";
 import { comparisonOf } from "../plan/comparison.ts";

@@ -3,8 +3,8 @@
  * (but for the short displacements of probing) and growing is one pass from the end to the beginning.
  */
 
-import { homeOf, SIZE, tagAt } from "./lookup-source.ts";
 import { type Memory, nextSize, SLACK, type SlotLayout, shareWords, sizeOf, slotsOf } from "./memory.ts";
+import { homeOf, SIZE, tagAt } from "./visited-table-source.ts";
 
 /** Words of the smallest page that operating systems deal in. */
 const PAGE = 1024;

@@ -1,7 +1,6 @@
 /** Builds the visited table of states that are in the arena already. */
 
 import { each } from "../steps/word-source.ts";
-import { enterSource, homeOf, isTiny, markOf, mixExact, mixTiny, ownerOf, SIZE } from "./lookup-source.ts";
 import {
   BLOCK,
   bytesUsed,
@@ -14,6 +13,16 @@ import {
   shareWords,
   tableFits,
 } from "./memory.ts";
+import {
+  enterSource,
+  homeOf,
+  isTiny,
+  markOf,
+  mixExact,
+  mixTiny,
+  ownerOf,
+  SIZE,
+} from "./visited-table-source.ts";
 
 type Index = (memory: Memory, blocks: number) => void;
 

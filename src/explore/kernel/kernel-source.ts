@@ -9,9 +9,9 @@ import { choiceLoops } from "../steps/choice-loops.ts";
 import { answerSource, BROKEN } from "../steps/contract.ts";
 import { each, every, some } from "../steps/word-source.ts";
 import { foldingSource } from "./folding.ts";
-import { entrySource, mixExact, mixTiny } from "./lookup-source.ts";
 import { sendSource } from "./mail-source.ts";
 import { BLOCK, type Memory } from "./memory.ts";
+import { entrySource, mixExact, mixTiny } from "./visited-table-source.ts";
 
 /**
  * Successors that are remembered to have been looked up: steps of different nodes often meet again soon. Of tiny ones four

@@ -9,7 +9,7 @@
  *       edge   the listener      asks the properties of steps, if a bit changed that they read
  *       emit   kernel-source.ts  drops a recent successor, applies symmetry, folds, and hashes it to a tag
  *       send   mail-source.ts    puts it into the parcel for the worker that owns the tag; then `w` is restored
- *     lookUp   lookup-source.ts  probes the owner's share of the table for each state of a full parcel
+ *     lookUp   visited-table-source.ts  probes the owner's share for each state of a full parcel
  *       append kernel-source.ts  adds a new state to the arena, where the next level finds it
  *       state  the listener      asks the properties of states, if a bit changed that they read
  *
@@ -25,9 +25,9 @@ import { each } from "../steps/word-source.ts";
 import { offHeap } from "../steps/words.ts";
 import { fold } from "./folding.ts";
 import { canonicalizeSource, type Edges, KernelSource, RECENT } from "./kernel-source.ts";
-import { lookUpSource } from "./lookup-source.ts";
 import { mailSource } from "./mail-source.ts";
 import { BATCH, BLOCK, type Memory } from "./memory.ts";
+import { lookUpSource } from "./visited-table-source.ts";
 
 /** What a kernel calls back, all of it off the hot path. The words of the states meant are in `before` and `after`. */
 export interface Listener {

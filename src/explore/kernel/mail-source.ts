@@ -7,8 +7,8 @@
  */
 
 import { LINE } from "../steps/words.ts";
-import { entryWords, type LookUpOptions, ownerOf } from "./lookup-source.ts";
 import { BATCH, Control, type Memory, parcelsEach, parcelWords } from "./memory.ts";
+import { entryWords, type LookUpOptions, ownerOf } from "./visited-table-source.ts";
 
 interface MailOptions extends LookUpOptions {
   readonly worker: number;

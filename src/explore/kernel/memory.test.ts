@@ -2,7 +2,6 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { growShare } from "./grow-table.ts";
 import { indexStates } from "./index-states.ts";
-import { homeOf, SIZE, tagAt } from "./lookup-source.ts";
 import {
   attach,
   BLOCK,
@@ -16,6 +15,7 @@ import {
   setNextSize,
   shareWords,
 } from "./memory.ts";
+import { homeOf, SIZE, tagAt } from "./visited-table-source.ts";
 
 const MEBIBYTE = 2 ** 20;
 

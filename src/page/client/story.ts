@@ -1,7 +1,7 @@
 /** What a page tells: a way through the state space, and what is to be said of each state on it. */
 
 import type { PrintedField } from "../../schema/fields.ts";
-import { returnTo } from "../../trace/loop-words.ts";
+import { returnTo } from "../../trace/describe-loop.ts";
 import type { DocumentedState, DocumentedStep, TraceDocument } from "../../trace/trace-document.ts";
 import type { Mark } from "../page-data.ts";
 

@@ -1,6 +1,6 @@
 /** The page of a trace: it begins where the trace ends, for that is what one came to see. */
 
-import { fairnessOf } from "../../trace/loop-words.ts";
+import { fairnessOf } from "../../trace/describe-loop.ts";
 import { restored, type StoredTrace } from "../../trace/stored-trace.ts";
 import { DATA_ID, type TracePage } from "../page-data.ts";
 import { h } from "./dom.ts";

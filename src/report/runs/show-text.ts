@@ -1,6 +1,6 @@
 /** A trace file as a person reads it: what it is of, then its steps, then how to go on from there. */
 
-import { fairnessOf } from "../../trace/loop-words.ts";
+import { fairnessOf } from "../../trace/describe-loop.ts";
 import { isJustRun, type TraceDocument } from "../../trace/trace-document.ts";
 import { plural } from "../text/figures.ts";
 import { printable, printableLines } from "../text/printable.ts";

@@ -1,7 +1,7 @@
 /** What of a trace is shown: all of it, some steps, one field; with whole states or just what changed. */
 
 import { fieldLine } from "../../schema/fields.ts";
-import { returnTo } from "../../trace/loop-words.ts";
+import { returnTo } from "../../trace/describe-loop.ts";
 import type { DocumentedState, DocumentedStep, TraceDocument } from "../../trace/trace-document.ts";
 import type { Shown } from "./trace-text.ts";
 import { objectLines, treeLines } from "./tree-text.ts";
