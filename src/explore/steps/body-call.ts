@@ -18,7 +18,7 @@ const FIRST_CALLS = 64;
 export function bodyCall(runs: SecondRuns, transition: Transition, choice: string, before: string): string {
   const { unit, instance } = runs;
   const body = unit.bind(transition.body, "body");
-  const close = unit.opensArrays ? "opened.count === 0 || opened.close()," : "";
+  const close = unit.afterBody;
   // A kernel that finds out that records are replaced after all begins again.
   if (runs.areLater && !instance.habits.replacesRecords)
     return close === "" ? `${body}(draft, ${choice})` : `(given = ${body}(draft, ${choice}), ${close} given)`;

@@ -9,8 +9,9 @@
  */
 
 import { collection, hide, seal } from "./collection.ts";
+import { GuardedArrays } from "./guarded-arrays.ts";
 import { OpenArrays } from "./open-arrays.ts";
-import { type Habits, noHabits, Replaced, Unforeseen } from "./replaced.ts";
+import { type Habits, noHabits, Replaced } from "./replaced.ts";
 import { bitCount, join, OutOfRange, type Scalar } from "./type.ts";
 
 /** Words of bits that accessors note. Whoever has them may clear them at any time. */
@@ -60,7 +61,7 @@ export class Unit {
   readonly #constants = new Map<unknown, string>();
   readonly #definitions = new Map<object | string, string>();
   readonly #source: string[] = [];
-  readonly #guarded: { readonly path: string; readonly array: unknown[]; readonly parts: unknown[] }[] = [];
+  readonly #guarded = new GuardedArrays();
   #fresh = 0;
 
   /**
@@ -192,25 +193,25 @@ export class Unit {
     return `${this.define(statements, hint, (name) => `function ${name}() { ${statements} }`)}()`;
   }
 
-  /**
-   * Takes care of an array of drafts. Reading a frozen array is slow, and one that notices what is assigned to its elements more
-   * so: usually it is looked after now and then.
-   */
+  /** Source that follows each call of a body whose answer is in `given`. It guards the arrays of the accessors made so far. */
+  get afterBody(): string {
+    const close = this.opensArrays ? "opened.count === 0 || opened.close()," : "";
+    if (!this.#constants.has(this.guard) || this.#habits.assignsElements) return close;
+    return `${close} given === false || ${this.bind(this.#guarded, "guarded")}.afterStep(),`;
+  }
+
+  /** Makes sure that an assignment to an element of an array of drafts is noticed. */
   readonly guard = (path: string, array: unknown[]): readonly unknown[] => {
     if (this.#notes && !this.#notes.written) return Object.freeze(array);
     if (this.#habits.assignsElements) return noticing(array, this.replaced);
-    this.#guarded.push({ path, array, parts: [...array] });
+    this.#guarded.add(path, array);
     return array;
   };
 
   /** @throws Unforeseen if a guarded array does not hold what it held; TypeError if something was added to an open one */
   readonly checkGuarded = (): void => {
     this.opened.check();
-    for (const { path, array, parts } of this.#guarded) {
-      if (array.length === parts.length && parts.every((part, i) => part === array[i])) continue;
-      array.splice(0, Infinity, ...parts);
-      throw new Unforeseen("assignsElements", `${path}: an element was assigned`);
-    }
+    this.#guarded.check();
   };
 
   /** Evaluates `expression` with all definitions in scope. */

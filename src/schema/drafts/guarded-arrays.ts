@@ -1,0 +1,40 @@
+/**
+ * Notices bodies that assign to an array of drafts, as in `s.servers[0] = s.servers[1]`. Reading a frozen array is slow, and one
+ * with setters more so. So these arrays are ordinary ones, and after every step they must hold what they held.
+ */
+
+import { Unforeseen } from "./replaced.ts";
+
+export class GuardedArrays {
+  readonly #all: { readonly path: string; readonly array: unknown[]; readonly parts: unknown[] }[] = [];
+
+  /** Does what {@link check} does, in straight code for the hot loop: a second swap would undo the first unnoticed. */
+  afterStep: () => void = () => {};
+
+  add(path: string, array: unknown[]): void {
+    this.#all.push({ path, array, parts: [...array] });
+    this.afterStep = () => {
+      this.afterStep = this.#compile();
+      this.check();
+    };
+  }
+
+  /** @throws Unforeseen if an array does not hold what it held, which it then holds again */
+  check(): void {
+    for (const { path, array, parts } of this.#all) {
+      if (array.length === parts.length && parts.every((part, i) => part === array[i])) continue;
+      array.splice(0, Infinity, ...parts);
+      throw new Unforeseen("assignsElements", `${path}: an element was assigned`);
+    }
+  }
+
+  #compile(): () => void {
+    const constants = this.#all.map(
+      ({ parts }, k) =>
+        `const a${k} = all[${k}].array, [${parts.map((_, i) => `p${k}_${i}`)}] = all[${k}].parts;`,
+    );
+    const moved = this.#all.flatMap(({ parts }, k) => parts.map((_, i) => `a${k}[${i}] !== p${k}_${i}`));
+    const source = `${constants.join("\n")} return () => { if (${moved.join(" || ") || "false"}) guarded.check(); };`;
+    return new Function("all", "guarded", source)(this.#all, this);
+  }
+}
