@@ -5,6 +5,9 @@ import { isList, type Value } from "../operations/value.ts";
 /** A time, comparable with those of the same file. */
 export type Time = number | bigint;
 
+/** What a message advises where a value is no time. */
+export const TIME_HINT = "write a number, or a date such as 2024-05-17T09:30:00.123Z";
+
 /** A call or a return. */
 export interface Moment {
   readonly client: string;
@@ -70,7 +73,7 @@ const MOST_EXPONENT = 40;
 
 function decimalOfTime(value: Value | undefined): Decimal | undefined {
   if (typeof value === "number" || typeof value === "bigint") return decimalIn(String(value));
-  if (typeof value === "string") return decimalIn(secondsOf(value) ?? "");
+  if (typeof value === "string") return decimalIn(secondsOf(value) ?? value.trim().replace(",", "."));
   if (typeof value !== "object" || value === null || isList(value)) return undefined;
   const { "#number": number, "#inst": date } = value;
   if (typeof number === "string") return decimalIn(number);
@@ -87,8 +90,10 @@ function decimalIn(text: string): Decimal | undefined {
 /** `2024-05-17T09:30:00.123456789Z`, also with a blank or a comma, in seconds since 1970; without a zone it is taken to be
  *  that of all others. */
 function secondsOf(text: string): string | undefined {
-  const [, date, time, fraction = "0", zone = "Z"] =
-    /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d)(?:[.,](\d{1,20}))?\s*(Z|[+-]\d\d:?\d\d)?$/.exec(text) ?? [];
-  const milliseconds = Date.parse(`${date}T${time}${zone.replace(/^(...)(\d\d)$/, "$1:$2")}`);
+  const [, date, time, fraction = "0", hours = "+00", minutes = "00"] =
+    /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d)(?:[.,](\d{1,20}))?\s*(?:Z|UTC|([+-]\d\d)(?::?(\d\d))?)?$/.exec(
+      text,
+    ) ?? [];
+  const milliseconds = Date.parse(`${date}T${time}${hours}:${minutes}`);
   return Number.isNaN(milliseconds) ? undefined : `${milliseconds / 1000}.${fraction}`;
 }

@@ -1,7 +1,7 @@
 /** Pairs recorded invocation and completion events into calls. */
 
 import { canonicalText, type Value } from "../operations/value.ts";
-import { compareTimes, inOrderOfTime, type Time, timesOf } from "./moments.ts";
+import { compareTimes, inOrderOfTime, TIME_HINT, type Time, timesOf } from "./moments.ts";
 import { type Fields, fieldsOf, type RecordedMap, type RecordFile } from "./record-file.ts";
 
 const eventTypes = ["invoke", "ok", "fail", "info"] as const;
@@ -56,7 +56,7 @@ export function hasEndsOnly({ records }: RecordFile): boolean {
 
 /** The calls that events tell, each of its beginning and its end.  @throws HistoryFileError */
 export function recordedCallsOf(file: RecordFile): RecordedCalls {
-  const events = inTheirOrder(eventsOf(file));
+  const events = inTheirOrder(eventsOf(file), file);
   const calls: RecordedCall[] = [];
   const inFlight = new Map<string, RecordedCall>();
   const fail = (problem: string, hint: string, at: number): never => file.cursor.fail(problem, hint, at);
@@ -145,9 +145,9 @@ export function nameOf(value: Value): string {
 
 /** The events as they happened: by `index` if each has one of its own, else by `time`, else as they stand. Such a field may
  *  mean something else: it counts only if each client's calls and returns take turns then. */
-function inTheirOrder(events: readonly RecordedEvent[]): readonly RecordedEvent[] {
+function inTheirOrder(events: readonly RecordedEvent[], file: RecordFile): readonly RecordedEvent[] {
   for (const order of [byIndex, byTime]) {
-    const ordered = order(events);
+    const ordered = order(events, file);
     if (ordered !== undefined && (ordered === events || isAlternating(ordered))) return ordered;
   }
   return events;
@@ -168,10 +168,17 @@ function byIndex(events: readonly RecordedEvent[]): readonly RecordedEvent[] | u
   return hasTwice ? undefined : sorted;
 }
 
-function byTime(events: readonly RecordedEvent[]): readonly RecordedEvent[] | undefined {
-  if (events.some(({ fields }) => fields.time === undefined)) return undefined;
-  const times = timesOf(events.map(({ fields }) => fields.time));
-  if (times.includes(undefined)) return undefined;
+function byTime(events: readonly RecordedEvent[], file: RecordFile): readonly RecordedEvent[] | undefined {
+  const name = Object.keys(events[0]?.fields ?? {}).find((field) => field.toLowerCase() === "time");
+  if (name === undefined || events.some(({ fields }) => (fields[name] ?? null) === null)) return undefined;
+  const written = events.map(({ fields }) => fields[name]!);
+  const times = timesOf(written);
+  const unread = times.indexOf(undefined);
+  if (unread >= 0) {
+    if (seemAscending(written.map(canonicalText))) return undefined;
+    const problem = `${canonicalText(written[unread]!)} is no time, and the lines seem out of order`;
+    file.cursor.fail(problem, TIME_HINT, file.placeOf(events[unread]!.record, name));
+  }
   if (isInOrder(events, times as Time[])) return events;
   const moments = events.map((event, i) => {
     return { event, client: event.client, isCall: event.type === "invoke", time: times[i] as Time };
@@ -179,6 +186,12 @@ function byTime(events: readonly RecordedEvent[]): readonly RecordedEvent[] | un
   // Of one client's events at one time, the first line comes first.
   moments.sort((a, b) => compareTimes(a.time, b.time));
   return inOrderOfTime(moments).map(({ event }) => event);
+}
+
+/** Whether each text follows the one before it, by its characters or by the numbers in it. */
+function seemAscending(texts: readonly string[]): boolean {
+  const { compare } = new Intl.Collator("en", { numeric: true });
+  return texts.every((text, i) => i === 0 || texts[i - 1]! <= text || compare(texts[i - 1]!, text) <= 0);
 }
 
 /** Whether the lines are in order of time, and none has a call behind a return of the same time, with which it overlaps. */

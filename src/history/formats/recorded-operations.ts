@@ -4,7 +4,7 @@ import { nearestTo } from "../../schema/plain/suggestion.ts";
 import { type Call, type HistoryInText, HistoryRecorder } from "../operations/history-recorder.ts";
 import { nameOfKey, type RecordedMethod, type Recording } from "../operations/recording.ts";
 import { canonicalText, isList, type Value } from "../operations/value.ts";
-import { compareTimes, inOrderOfTime, type Moment, type Time, timesOf } from "./moments.ts";
+import { compareTimes, inOrderOfTime, type Moment, TIME_HINT, type Time, timesOf } from "./moments.ts";
 import { type Fields, fieldsOf, type RecordedMap, type RecordFile } from "./record-file.ts";
 import { nameOf } from "./recorded-calls.ts";
 
@@ -22,6 +22,7 @@ export function historyOfOperations(file: RecordFile, recording: Recording): His
   const operations = records.map((record, i) =>
     reading.operationOf(record, [times[i], times[records.length + i]]),
   );
+  requireReturns(file);
   const recorder = new HistoryRecorder();
   const offsets: number[] = [];
   for (const { isCall, operation } of momentsOf(operations, file)) {
@@ -39,6 +40,18 @@ export function historyOfOperations(file: RecordFile, recording: Recording): His
     recorder.invoke(call);
   }
   return { history: recorder.history(), failed: [], offsets };
+}
+
+/** Where `returned` has another name, all operations would be pending, and any results linearizable. */
+function requireReturns({ records, cursor }: RecordFile): void {
+  if (records.some((record) => fieldsOf(record)?.returned !== undefined)) return;
+  const answered = records.find((record) => (fieldsOf(record)?.result ?? null) !== null);
+  if (answered !== undefined)
+    cursor.fail(
+      "a result, but no operation has returned",
+      "write the time of each return as returned",
+      answered.at,
+    );
 }
 
 interface RecordedOperation {
@@ -113,8 +126,7 @@ class OperationReading {
   }
 
   #refuseTime(record: RecordedMap, field: string, fields: Fields): never {
-    const hint = "write a number, or a date such as 2024-05-17T09:30:00.123Z";
-    return this.#fail(`${canonicalText(fields[field]!)} is no time`, hint, record, field);
+    return this.#fail(`${canonicalText(fields[field]!)} is no time`, TIME_HINT, record, field);
   }
 
   /** What would be passed over and change what the history says: a field that is nearly a known one, and a failure. */

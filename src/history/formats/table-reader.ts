@@ -73,11 +73,12 @@ function recordOf({ at, cells }: Row, names: readonly string[], cursor: TextCurs
   return { at, fields };
 }
 
-/** Spreadsheets write TRUE for true. */
+/** Spreadsheets write TRUE for true, and databases NULL or \N for null. */
 function readCell({ text, isQuoted }: Cell): Value {
   const trimmed = text.trim();
   if (trimmed === "") return isQuoted ? text : null;
-  if (trimmed === "TRUE" || trimmed === "FALSE") return trimmed === "TRUE";
+  if (/^(?:true|false)$/i.test(trimmed)) return trimmed.toLowerCase() === "true";
+  if (!isQuoted && (trimmed === "NULL" || trimmed === "\\N")) return null;
   const cursor = new TextCursor(trimmed, "");
   try {
     const value = readJsonValue(cursor);
