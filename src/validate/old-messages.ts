@@ -7,15 +7,20 @@ import type { Domain } from "../schema/received.ts";
 import { RecordPlace } from "../schema/types/record.ts";
 import { SetPlace } from "../schema/types/set.ts";
 
+/** A set whose messages are received. */
+export interface Network {
+  readonly isLookedInto: boolean;
+}
+
 /**
  * A state without the messages that an older one had, but for those in `needed`. Only those of networks are left out that nobody looks into: nothing can come
- * of such a message but its receipt.
+ * of such a message but its receipt. The networks that lose messages are added to `thinned`, for somebody may look into them later.
  */
 export function withoutOld(
   { root, transitions }: Instance,
   state: object,
   older: object,
-  needed?: ReadonlySet<unknown>,
+  { needed, thinned }: { readonly needed?: ReadonlySet<unknown>; readonly thinned?: Set<Network> },
 ): object {
   const received = new Set(
     transitions.flatMap(({ parameters }) => parameters.map(([, { within }]) => within)),
@@ -25,7 +30,10 @@ export function withoutOld(
     if (type instanceof SetPlace) {
       if (!received.has(type) || type.isLookedInto) return value;
       const known = new Set(old as Iterable<unknown>);
-      return (value as readonly unknown[]).filter((message) => !known.has(message) || needed?.has(message));
+      const all = value as readonly unknown[];
+      const kept = all.filter((message) => !known.has(message) || needed?.has(message));
+      if (kept.length < all.length) thinned?.add(type);
+      return kept;
     }
     if (!(type instanceof RecordPlace)) return value;
     const fields = type.fields.map(([name, field]) => {

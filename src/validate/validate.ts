@@ -10,7 +10,7 @@ import { KnownSteps, NO_STEP } from "./known-steps.ts";
 import { defaultLimits, type SearchLimits } from "./limits.ts";
 import { type LoggedEvent, type ModelEvent, Streams, survey } from "./log.ts";
 import { type Mapping, MappingError } from "./mapping.ts";
-import { withoutOld } from "./old-messages.ts";
+import { type Network, withoutOld } from "./old-messages.ts";
 import { type EventRefusal, refusalsOf } from "./refusals.ts";
 import { changesBack, type Place, Search, wayBack } from "./search.ts";
 import { type LoggedViolation, Watch } from "./watch.ts";
@@ -84,9 +84,29 @@ export function* validating(
   model: Model,
   log: Iterable<LoggedEvent>,
   mapping: Mapping,
-  options: ValidateOptions & { readonly keepsMessages?: boolean } = {},
+  options: ValidateOptions = {},
 ): Breakable<Validation> {
-  const { bounds, faults, properties, onProgress, onRead, keepsMessages = false, ...given } = options;
+  const thinned = new Set<Network>();
+  const validation = yield* following(model, log, mapping, { ...options, thinned });
+  const isMissing = thinned.size > 0 && validation.verdict === "not explained" && lacksMessage(validation);
+  if (!isMissing && !isAnyLookedInto(thinned)) return validation;
+  if (validation.limit === "time" || validation.limit === "interrupted")
+    return { ...validation, violations: [] };
+  return yield* following(model, log, mapping, options);
+}
+
+/** Whether something may have been concluded from the absence of a message that was only forgotten. */
+const isAnyLookedInto = (thinned: Iterable<Network> = []): boolean =>
+  [...thinned].some(({ isLookedInto }) => isLookedInto);
+
+/** Follows a log once. With `thinned`, old messages are forgotten, and their networks noted there. */
+function* following(
+  model: Model,
+  log: Iterable<LoggedEvent>,
+  mapping: Mapping,
+  options: ValidateOptions & { readonly thinned?: Set<Network> },
+): Breakable<Validation> {
+  const { bounds, faults, properties, onProgress, onRead, thinned, ...given } = options;
   const limits = { ...defaultLimits, ...given };
   requireMapping(mapping);
   const found = yield* survey(log, mapping, onRead);
@@ -123,9 +143,7 @@ export function* validating(
       yield;
       const [next] = search.onwards(place);
       const beyond = next ?? (yield* search.beyond(place, starts));
-      const isMissing =
-        beyond === undefined && marked.count > 0 && !keepsMessages && lacksMessage(end("not explained"));
-      if (isMissing) return yield* validating(model, log, mapping, { ...options, keepsMessages: true });
+      if (isAnyLookedInto(thinned)) return end("inconclusive");
       if (beyond === undefined) return end("not explained");
       if (beyond === "limit") return end("inconclusive", "places");
       place = beyond;
@@ -133,8 +151,8 @@ export function* validating(
         onProgress?.(place.count, found.events);
         if (found.events > MOST_STEPS) forget(place, streams, limits.back);
       }
-      if (found.events > MOST_STEPS && !keepsMessages && place.count - marked.count >= OLD_EVENTS) {
-        place = { ...place, state: withoutOld(instance, place.state, marked.state) };
+      if (found.events > MOST_STEPS && thinned !== undefined && place.count - marked.count >= OLD_EVENTS) {
+        place = { ...place, state: withoutOld(instance, place.state, marked.state, { thinned }) };
         marked = { ...place, before: undefined };
       }
       watch.look(place);
@@ -175,7 +193,10 @@ function runTo(instance: Instance, place: Place, most: number): LoggedRun {
   const received = new Set(rest.flatMap(({ step }) => Object.values(step!.label.choice)));
   const known = new WeakMap<object, unknown>();
   const told = (state: object): object =>
-    withArrays(forgotten === 0 ? state : withoutOld(instance, state, first.state, received), known);
+    withArrays(
+      forgotten === 0 ? state : withoutOld(instance, state, first.state, { needed: received }),
+      known,
+    );
   return {
     forgotten,
     first: told(first.state),
