@@ -38,3 +38,7 @@ function afterTicks(ticks: number, ...last: string[]): Validation["verdict"] {
 test("A guard sees a message that was sent long before it first looks", () => {
   expect(afterTicks(4001, "giveUp")).toBe("not explained");
 });
+
+test("A forgotten message is received though a newer one fits the event too", () => {
+  expect(afterTicks(4001, "sendOther", "read")).toBe("explained");
+});

@@ -87,11 +87,18 @@ export function* validating(
   options: ValidateOptions = {},
 ): Breakable<Validation> {
   const thinned = new Set<Network>();
-  const validation = yield* following(model, log, mapping, { ...options, thinned });
-  const isMissing = thinned.size > 0 && validation.verdict === "not explained" && lacksMessage(validation);
-  if (!isMissing && !isAnyLookedInto(thinned)) return validation;
-  if (validation.limit === "time" || validation.limit === "interrupted")
-    return { ...validation, violations: [] };
+  try {
+    const validation = yield* following(model, log, mapping, { ...options, thinned });
+    const { verdict, limit } = validation;
+    const isSound = !isAnyLookedInto(thinned);
+    if (limit === "time" || limit === "interrupted")
+      return isSound ? validation : { ...validation, violations: [] };
+    // Whatever refused an event, a forgotten message may have opened a way to it.
+    if (thinned.size === 0 || (isSound && verdict === "explained")) return validation;
+  } catch (error) {
+    // A model can rely on a message that it has sent.
+    if (thinned.size === 0) throw error;
+  }
   return yield* following(model, log, mapping, options);
 }
 
@@ -166,12 +173,8 @@ function* following(
   return end("explained");
 }
 
-/** Messages older than this can be forgotten, unless it turns out that one of them is received. */
+/** Messages older than this can be forgotten, unless it turns out that one of them may be needed. */
 const OLD_EVENTS = 2000;
-
-/** Whether an event was refused since there is no such message. */
-const lacksMessage = ({ refusals }: Validation): boolean =>
-  refusals.some(({ refusals }) => refusals.some(({ kind }) => kind === "no choice"));
 
 /** How often progress is told, and what is long ago forgotten. */
 const PAUSE_EVENTS = 256;
