@@ -63,7 +63,7 @@ export class Search {
   readonly #known: KnownSteps;
   readonly #streams: Streams;
   readonly #limits: SearchLimits;
-  /** Messages that this state has are old: no step that is filled in receives them. */
+  /** Messages that this state has are old: steps that receive them are filled in only when nothing else helps. */
   #older: object | undefined;
   /** What was filled in lately, the last one first. */
   #usual: readonly string[] = [];
@@ -117,9 +117,23 @@ export class Search {
     const longer = fill < FEW ? undefined : yield* this.#detour(way, FEW);
     if (longer !== undefined) return longer;
     const from = isWhole ? starts : [base];
+    const recent = yield* this.#widely(stuck, from, usual);
+    if (typeof recent === "object" || isWhole || fill === 0) return recent;
+    this.#older = undefined;
+    return yield* this.#widely(stuck, from, usual);
+  }
+
+  /** The searches that an answer rests on: one step filled in anywhere, all of them just here, and all of them anywhere. */
+  *#widely(
+    stuck: Place,
+    from: readonly Place[],
+    usual: readonly Place[],
+  ): Breakable<Place | "limit" | undefined> {
+    const { fill, places } = this.#limits;
+    const goal = stuck.count;
     const far = yield* this.#from(from, { goal, most: Math.min(fill, 1), places, usual });
     if (typeof far === "object") return far;
-    const more = fill > FEW ? yield* this.#from([stuck], { goal, most: fill, places, usual: [] }) : few;
+    const more = yield* this.#from([stuck], { goal, most: fill, places, usual: [] });
     if (typeof more === "object") return more;
     // In a short log or a small model, all of it can be tried everywhere.
     const all = yield* this.#from(from, {
@@ -129,7 +143,7 @@ export class Search {
       usual,
       isWithout: true,
     });
-    return typeof all === "object" ? all : (more ?? far ?? few);
+    return typeof all === "object" ? all : (more ?? far);
   }
 
   /**

@@ -42,3 +42,7 @@ test("A guard sees a message that was sent long before it first looks", () => {
 test("A forgotten message is received though a newer one fits the event too", () => {
   expect(afterTicks(4001, "sendOther", "read")).toBe("explained");
 });
+
+test.each([105, 4001])("A step that is filled in receives a message of %i events ago", (ticks) => {
+  expect(afterTicks(ticks, "finish")).toBe("explained");
+});
