@@ -46,6 +46,12 @@ export function changesBack(place: Place, events: number): Place[] {
 /** Steps that are filled in at a place before anything else is tried. */
 const FEW = 2;
 
+/** Ways through up to this many events are all looked at, or there is no answer. */
+const SHORT = 20;
+
+/** Why there is no way on: none within the limits; none from the place itself, and too many others to try all; or too many to tell even that. */
+type DeadEnd = "none" | "none here" | "limit";
+
 /** Where a way is looked for. */
 interface Region {
   /** Events that are to be surpassed. */
@@ -95,9 +101,8 @@ export class Search {
   /**
    * A way on from where all next events are refused: a place at which more events are explained than at any before. Looked for are
    * up to `fill` steps that the log does not show just there, and one further back, or other orders and choices of the events there.
-   * @returns `undefined` if there is none, `"limit"` if there are too many ways to tell
    */
-  *beyond(stuck: Place, starts: readonly Place[]): Breakable<Place | "limit" | undefined> {
+  *beyond(stuck: Place, starts: readonly Place[]): Breakable<Place | DeadEnd> {
     const { fill, back, places } = this.#limits;
     const goal = stuck.count;
     const way = changesBack(stuck, back);
@@ -117,18 +122,19 @@ export class Search {
     const longer = fill < FEW ? undefined : yield* this.#detour(way, FEW);
     if (longer !== undefined) return longer;
     const from = isWhole ? starts : [base];
-    const recent = yield* this.#widely(stuck, from, usual);
-    if (typeof recent === "object" || isWhole || fill === 0) return recent;
+    if (!isWhole && fill > 0) {
+      const recent = yield* this.#widely(stuck, { from, usual, isShort: false });
+      if (typeof recent === "object") return recent;
+    }
     this.#older = undefined;
-    return yield* this.#widely(stuck, from, usual);
+    return yield* this.#widely(stuck, { from, usual, isShort: Math.min(back, goal) <= SHORT });
   }
 
   /** The searches that an answer rests on: one step filled in anywhere, all of them just here, and all of them anywhere. */
   *#widely(
     stuck: Place,
-    from: readonly Place[],
-    usual: readonly Place[],
-  ): Breakable<Place | "limit" | undefined> {
+    { from, usual, isShort }: { from: readonly Place[]; usual: readonly Place[]; isShort: boolean },
+  ): Breakable<Place | DeadEnd> {
     const { fill, places } = this.#limits;
     const goal = stuck.count;
     const far = yield* this.#from(from, { goal, most: Math.min(fill, 1), places, usual });
@@ -139,11 +145,14 @@ export class Search {
     const all = yield* this.#from(from, {
       goal,
       most: fill,
-      places: Math.ceil(places / 20),
+      places: isShort ? places : Math.ceil(places / 20),
       usual,
       isWithout: true,
     });
-    return typeof all === "object" ? all : (more ?? far);
+    if (typeof all === "object") return all;
+    if (more === "limit" || far === "limit") return "limit";
+    if (all === undefined) return "none";
+    return isShort ? "limit" : "none here";
   }
 
   /**

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { flag, messages, model, range, received, system } from "../index.ts";
 import { logOf } from "./test-cluster.ts";
-import { type Validation, validate } from "./validate.ts";
+import { type ValidateOptions, type Validation, validate } from "./validate.ts";
 
 const mail = model({
   ...{ name: "mail", about: "a letter that is read late", bounds: {} },
@@ -45,4 +45,44 @@ test("A forgotten message is received though a newer one fits the event too", ()
 
 test.each([105, 4001])("A step that is filled in receives a message of %i events ago", (ticks) => {
   expect(afterTicks(ticks, "finish")).toBe("explained");
+});
+
+const safe = model({
+  ...{ name: "safe", about: "two dials that are set before it is closed", bounds: {} },
+  system: () =>
+    system({ left: range(0, 9), right: range(0, 9), isClosed: flag() }, ({ action, always, eventually }) => ({
+      actions: {
+        left: action({ to: range(1, 9) }, (s, { to }) => {
+          s.left = to;
+          return !s.isClosed;
+        }),
+        right: action({ to: range(1, 9) }, (s, { to }) => {
+          s.right = to;
+          return !s.isClosed;
+        }),
+        close: action({}, (s) => {
+          s.isClosed = true;
+        }),
+        open: action({}, (s) => s.left === 5 && s.right === 5),
+      },
+      properties: {
+        notOne: always((s) => s.left !== 1),
+        notFive: always((s) => s.left !== 5),
+        closes: eventually((s) => s.isClosed),
+      },
+    })),
+});
+
+const dialled = (log: readonly string[], options?: ValidateOptions): Validation =>
+  validate(safe, logOf(log), { event: (action) => ({ action }), logged: ["close", "open"] }, options);
+
+test("An answer claims no more than was searched", () => {
+  const short = ["close", "open"];
+  expect(dialled(short, { places: 400 }).verdict).toBe("explained");
+  expect(dialled(short, { places: 50 })).toMatchObject({ verdict: "inconclusive", limit: "places" });
+  expect(dialled(short, { fill: 1 })).toMatchObject({ verdict: "not explained", isExhaustive: true });
+  expect(dialled([...Array(21).fill("close"), "open"], { places: 1000 })).toMatchObject({
+    verdict: "not explained",
+    isExhaustive: false,
+  });
 });

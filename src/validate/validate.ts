@@ -34,6 +34,8 @@ export interface Validation {
   readonly verdict: "explained" | "not explained" | "inconclusive";
   /** What ended the search before it was known. */
   readonly limit: "places" | "time" | "interrupted" | null;
+  /** Whether it is not explained, and all other ways through the last events were looked at, not only some. */
+  readonly isExhaustive: boolean;
   /** Events that had to be explained. */
   readonly events: number;
   /** Events that are none of the model's. */
@@ -131,6 +133,7 @@ function* following(
     ...{
       verdict,
       limit,
+      isExhaustive: false,
       events: found.events,
       others: found.others,
       explained: place.count,
@@ -151,7 +154,8 @@ function* following(
       const [next] = search.onwards(place);
       const beyond = next ?? (yield* search.beyond(place, starts));
       if (isAnyLookedInto(thinned)) return end("inconclusive");
-      if (beyond === undefined) return end("not explained");
+      if (beyond === "none" || beyond === "none here")
+        return { ...end("not explained"), isExhaustive: beyond === "none" };
       if (beyond === "limit") return end("inconclusive", "places");
       place = beyond;
       if (place.count % PAUSE_EVENTS === 0) {

@@ -54,14 +54,17 @@ export function validationText(
 export const refusalText = (validation: Validation): string => endLines(validation).join("\n");
 
 /** Where the run ends, and why it does. */
-function endLines({ verdict, limit, refusals, explained, limits }: Validation): string[] {
+function endLines({ verdict, limit, isExhaustive, refusals, explained, limits }: Validation): string[] {
   if (verdict === "explained") return [];
   const [first, ...more] = refusals;
   const ways = `at most ${plural(limits.fill, "more step")} filled in`;
-  const within = `with ${ways}, or other ways through the last ${plural(Math.min(limits.back, Math.max(1, explained)), "event")}`;
+  const last = `the last ${plural(Math.min(limits.back, Math.max(1, explained)), "event")}`;
+  const searched = isExhaustive
+    ? `No run of the model gets further with ${ways}, or other ways through ${last}.`
+    : `This run gets no further with ${ways}. Of other ways through ${last}, only some were tried: raise --max-states, or lower --fill or --back.`;
   const ending =
     verdict === "not explained"
-      ? `No run of the model gets further ${within}.`
+      ? searched
       : limit === "places"
         ? "There were too many ways to look at all: raise --max-states, or lower --fill or --back."
         : `It was ${limit === "time" ? "stopped at the limit of time" : "interrupted"}.`;
@@ -100,6 +103,7 @@ export function validationDocument(
   return {
     ...{ tool, log, target, bounds: instance.bounds, verdict: answer.verdict, limit },
     ...{ events: answer.events, others: answer.others, explained: answer.explained, filled: answer.filled },
+    exhaustive: answer.isExhaustive,
     end: refusals.map(({ event, refusals }) => ({ place: event.place, event: event.value, refusals })),
     violations: violations.map(({ property, why, event }) => ({
       property,
