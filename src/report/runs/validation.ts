@@ -58,7 +58,8 @@ function endLines({ verdict, limit, isExhaustive, refusals, explained, limits }:
   if (verdict === "explained") return [];
   const [first, ...more] = refusals;
   const ways = `at most ${plural(limits.fill, "more step")} filled in`;
-  const last = `the last ${plural(Math.min(limits.back, Math.max(1, explained)), "event")}`;
+  const back = Math.min(limits.back, Math.max(1, explained));
+  const last = back === 1 ? "the last event" : `the last ${plural(back, "event")}`;
   const searched = isExhaustive
     ? `No run of the model gets further with ${ways}, or other ways through ${last}.`
     : `This run gets no further with ${ways}. Of other ways through ${last}, only some were tried: raise --max-states, or lower --fill or --back.`;
