@@ -123,9 +123,13 @@ export class Streams {
 
   /** Whether the log says that `a` happened before `b`, which is of another node. */
   isBefore(a: ModelEvent, b: ModelEvent, skew: number): boolean {
+    return this.isCause(a, b) || (a.time !== undefined && b.time !== undefined && a.time + skew < b.time);
+  }
+
+  /** Whether vector clocks alone say so. */
+  isCause(a: ModelEvent, b: ModelEvent): boolean {
     const [own, others] = [a.clock?.[this.names[a.node]!], b.clock?.[this.names[a.node]!]];
-    if (own !== undefined && others !== undefined && own <= others) return true;
-    return a.time !== undefined && b.time !== undefined && a.time + skew < b.time;
+    return own !== undefined && others !== undefined && own <= others;
   }
 
   #read(): void {

@@ -6,6 +6,7 @@
 import type { Breakable } from "../explore/breakable.ts";
 import { isSameState, type PlainStep, type StepLabel } from "../model/plain.ts";
 import { isSame } from "../schema/plain/same.ts";
+import { earliest } from "./earliest.ts";
 import type { KnownSteps } from "./known-steps.ts";
 import type { SearchLimits } from "./limits.ts";
 import type { ModelEvent, Streams } from "./log.ts";
@@ -85,10 +86,11 @@ export class Search {
     const heads = cut.flatMap((count, node) => this.#streams.at(node, count) ?? []);
     if (heads.length < 2) return heads;
     const { skew } = this.#limits;
-    const ready = heads.filter((b) => !heads.some((a) => a !== b && this.#streams.isBefore(a, b, skew)));
+    const first = earliest(heads, (a, b) => this.#streams.isBefore(a, b, skew));
+    // Where times contradict vector clocks, it is the times that are wrong.
+    const ready = earliest(first, (a, b) => this.#streams.isCause(a, b));
     const timeOf = ({ time = 0 }: ModelEvent): number => time;
-    // Clocks that contradict each other order nothing.
-    return (ready.length > 0 ? ready : heads).sort((a, b) => timeOf(a) - timeOf(b) || a.number - b.number);
+    return ready.sort((a, b) => timeOf(a) - timeOf(b) || a.number - b.number);
   }
 
   /** The places that the next events lead to. */

@@ -86,3 +86,26 @@ test("An answer claims no more than was searched", () => {
     isExhaustive: false,
   });
 });
+
+test("Clocks that contradict each other leave the rest of the order as it is", () => {
+  const stamps = [
+    { node: "a", time: 10, clock: { a: 1 } },
+    { node: "b", time: 9, clock: { a: 1, b: 1 } },
+    { node: "c", time: 9000, clock: { c: 1 } },
+  ];
+  const verdictOf = (...actions: string[]): string =>
+    validate(
+      mail,
+      logOf(stamps.map((stamp, i) => ({ ...stamp, action: actions[i] }))),
+      {
+        event: ({ action }) => ({ action }),
+        node: ({ node }) => node,
+        time: ({ time }) => time,
+        clock: ({ clock }) => clock,
+      },
+      { fill: 0 },
+    ).verdict;
+  expect(verdictOf("send", "read", "tick")).toBe("explained");
+  expect(verdictOf("read", "send", "tick")).toBe("not explained");
+  expect(verdictOf("read", "tick", "send")).toBe("not explained");
+});
