@@ -109,3 +109,8 @@ test("Clocks that contradict each other leave the rest of the order as it is", (
   expect(verdictOf("read", "send", "tick")).toBe("not explained");
   expect(verdictOf("read", "tick", "send")).toBe("not explained");
 });
+
+test("The violations are those of the run, and not of a way that was given up", () => {
+  const { verdict, violations } = dialled(["left", "right", "close", "open"], { fill: 0 });
+  expect([verdict, violations.map(({ property }) => property)]).toEqual(["explained", ["notFive"]]);
+});

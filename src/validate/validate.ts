@@ -158,15 +158,16 @@ function* following(
         return { ...end("not explained"), isExhaustive: beyond === "none" };
       if (beyond === "limit") return end("inconclusive", "places");
       place = beyond;
+      watch.look(place);
       if (place.count % PAUSE_EVENTS === 0) {
         onProgress?.(place.count, found.events);
         if (found.events > MOST_STEPS) forget(place, streams, limits.back);
       }
       if (found.events > MOST_STEPS && thinned !== undefined && place.count - marked.count >= OLD_EVENTS) {
-        place = { ...place, state: withoutOld(instance, place.state, marked.state, { thinned }) };
+        // It stays the same place, by which the watch knows what it has found.
+        (place as { state: object }).state = withoutOld(instance, place.state, marked.state, { thinned });
         marked = { ...place, before: undefined };
       }
-      watch.look(place);
     }
   } catch (error) {
     if (error instanceof BrokenOff) return end("inconclusive", error.limit);

@@ -18,48 +18,66 @@ export interface LoggedViolation {
 /** Every state is looked at up to this many events; then fewer and fewer, since there is more and more to look at in each. */
 const ALL_UP_TO = 1000;
 
+/** What was found on the way to a place. */
+interface Findings {
+  readonly violations: readonly LoggedViolation[];
+  /** How many places were looked at. */
+  readonly asked: number;
+  /** The events and filled-in steps up to the last of them. */
+  readonly count: number;
+  readonly filled: number;
+}
+
+const NOTHING: Findings = { violations: [], asked: 0, count: -Infinity, filled: 0 };
+
 export class Watch {
   readonly #instance: Instance;
-  readonly #open: Set<string>;
-  readonly #violations: LoggedViolation[] = [];
-  #asked = 0;
-  #last: Place | undefined;
+  readonly #properties: Instance["properties"];
+  /** By place, so that what was found on a way is given up with it. */
+  readonly #findings = new WeakMap<Place, Findings>();
 
   constructor(instance: Instance, properties: readonly string[]) {
     this.#instance = instance;
-    this.#open = new Set(properties);
+    this.#properties = propertiesNamed(instance, properties);
   }
 
-  /** Looks at the steps that led to a place since the last one. */
-  look(place: Place): void {
+  /** Looks at the steps that led to a place, from where its way leaves those that are known. */
+  look(place: Place): Findings {
     const gap = place.count <= ALL_UP_TO ? 0 : 10 * (place.count / ALL_UP_TO) ** 2;
-    if (this.#last !== undefined && gap > 1 && place.count - this.#last.count < gap) return;
     const since: Place[] = [];
+    let findings = NOTHING;
     for (const at of wayBack(place)) {
-      if (at === this.#last || (gap > 1 && since.length > 0)) break;
+      findings = this.#findings.get(at) ?? NOTHING;
+      if (findings !== NOTHING) break;
       since.push(at);
     }
-    this.#last = place;
-    for (const at of since.reverse()) this.#ask(at);
+    for (const at of since.reverse()) {
+      if (at.count <= ALL_UP_TO || at.count - findings.count >= gap) findings = this.#ask(at, findings);
+      this.#findings.set(at, findings);
+    }
+    return findings;
   }
 
-  /** What was found, once the last state was looked at too. */
-  end(place: Place): { readonly violations: readonly LoggedViolation[]; readonly asked: number } {
-    if (this.#last !== place) this.#ask(place);
-    return { violations: this.#violations, asked: this.#asked };
+  /** What was found on the way to a place, once that was looked at too. */
+  end(place: Place): Pick<Findings, "violations" | "asked"> {
+    const findings = this.look(place);
+    const isAsked = findings.count === place.count && findings.filled === place.filled;
+    const { violations, asked } = isAsked ? findings : this.#ask(place, findings);
+    return { violations, asked };
   }
 
-  #ask(place: Place): void {
-    this.#asked++;
-    for (const [name, property] of propertiesNamed(this.#instance, [...this.#open])) {
+  #ask(place: Place, before: Findings): Findings {
+    const violations = [...before.violations];
+    for (const [name, property] of this.#properties) {
+      if (violations.some((violation) => violation.property === name)) continue;
       if (property.kind !== "always" && property.kind !== "step" && property.kind !== "refines") continue;
       if (property.kind === "step" && place.step?.label === NO_STEP) continue;
       const why = violationAt(this.#instance, property, { before: place.before?.state, after: place.state });
       if (why === undefined) continue;
-      this.#open.delete(name);
       let event = place.event;
       for (const at of wayBack(place)) event ??= at.event;
-      this.#violations.push({ property: name, why, event });
+      violations.push({ property: name, why, event });
     }
+    return { violations, asked: before.asked + 1, count: place.count, filled: place.filled };
   }
 }
