@@ -114,3 +114,8 @@ test("The violations are those of the run, and not of a way that was given up", 
   const { verdict, violations } = dialled(["left", "right", "close", "open"], { fill: 0 });
   expect([verdict, violations.map(({ property }) => property)]).toEqual(["explained", ["notFive"]]);
 });
+
+test("A property that would not be looked at cannot be asked for", () => {
+  expect(() => dialled([], { properties: ["closes"] })).toThrow('a log cannot decide the property "closes"');
+  expect(() => dialled([], { properties: ["notTwo"] })).toThrow('safe has no property "notTwo"');
+});

@@ -70,7 +70,7 @@ const LAST_STEPS = 30;
 
 /**
  * Looks for a run of `model` that has the events of `log`, which is read twice.
- * @throws MappingError where the mapping makes no sense; BoundsError; ActionError where the model throws
+ * @throws MappingError where the mapping or the name of a property makes no sense; BoundsError; ActionError where the model throws
  */
 export function validate(
   model: Model,
@@ -122,7 +122,7 @@ function* following(
   const instance = instantiatePlainly(model, { ...found.bounds, ...bounds }, faults);
   const streams = new Streams(log, mapping, found);
   const search = new Search(new KnownSteps(instance, mapping.logged), streams, limits);
-  const watch = new Watch(instance, properties ?? instance.defaultProperties);
+  const watch = new Watch(instance, properties);
   const cut = streams.names.map(() => 0);
   const starts = initialStates(instance).map((state): Place => {
     return { cut, state, count: 0, filled: 0, step: undefined, event: undefined, before: undefined };

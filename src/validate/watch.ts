@@ -5,6 +5,7 @@ import { propertiesNamed } from "../model/instance.ts";
 import { violationAt } from "../verdict/describe-path.ts";
 import { NO_STEP } from "./known-steps.ts";
 import type { ModelEvent } from "./log.ts";
+import { MappingError } from "./mapping.ts";
 import { type Place, wayBack } from "./search.ts";
 
 /** A property that the run of a log violates. */
@@ -36,9 +37,11 @@ export class Watch {
   /** By place, so that what was found on a way is given up with it. */
   readonly #findings = new WeakMap<Place, Findings>();
 
-  constructor(instance: Instance, properties: readonly string[]) {
+  /** @throws MappingError for a name that is not of a property that a log can violate */
+  constructor(instance: Instance, named: readonly string[] | undefined) {
+    for (const name of named ?? []) requireWatched(instance, name);
     this.#instance = instance;
-    this.#properties = propertiesNamed(instance, properties);
+    this.#properties = propertiesNamed(instance, named ?? instance.defaultProperties);
   }
 
   /** Looks at the steps that led to a place, from where its way leaves those that are known. */
@@ -70,7 +73,7 @@ export class Watch {
     const violations = [...before.violations];
     for (const [name, property] of this.#properties) {
       if (violations.some((violation) => violation.property === name)) continue;
-      if (property.kind !== "always" && property.kind !== "step" && property.kind !== "refines") continue;
+      if (!isWatched(property)) continue;
       if (property.kind === "step" && place.step?.label === NO_STEP) continue;
       const why = violationAt(this.#instance, property, { before: place.before?.state, after: place.state });
       if (why === undefined) continue;
@@ -80,4 +83,18 @@ export class Watch {
     }
     return { violations, asked: before.asked + 1, count: place.count, filled: place.filled };
   }
+}
+
+type Property = Instance["properties"][number][1];
+
+const isWatched = (property: Property) =>
+  property.kind === "always" || property.kind === "step" || property.kind === "refines";
+
+function requireWatched({ model, properties }: Instance, name: string): void {
+  const watched = properties.filter(([, property]) => isWatched(property)).map(([other]) => other);
+  if (watched.includes(name)) return;
+  const wrong = properties.some(([other]) => other === name)
+    ? `a log cannot decide the property ${JSON.stringify(name)}: use muchado check`
+    : `${model.name} has no property ${JSON.stringify(name)}`;
+  throw new MappingError(`${wrong}; for logs, the model has ${watched.join(", ") || "none"}`);
 }
