@@ -2,7 +2,6 @@
 
 import type { Instance, Transition } from "../model/instance.ts";
 import type { Fairness } from "../model/model.ts";
-import type { Domain } from "../schema/received.ts";
 
 export interface Constraint {
   /** Index of the instance's transition. */
@@ -53,18 +52,16 @@ function valuesOf({ name, fairness, parameters }: Transition): {
     texts = texts.flatMap((text) =>
       values.map((value) => `${text}${text && ", "}${parameter}: ${domain.print(value)}`),
     );
-    const numbers = new Map(values.map((value, i) => [keyOf(domain, value), i]));
-    return { parameter, domain, count, numbers };
+    // Codes tell values apart, as their texts do not: null and "none" print alike.
+    const codeOf = (value: unknown): number => domain.type!.encode(value, parameter);
+    const numbers = new Map(values.map((value, i) => [codeOf(value), i]));
+    return { parameter, codeOf, count, numbers };
   });
   return {
     names: texts.map((text) => (text === "" ? name : `${name}(${text})`)),
     numberOf: (choice) =>
-      indices.reduce((number, { parameter, domain, count, numbers }) => {
-        return number * count + numbers.get(keyOf(domain, choice[parameter]))!;
+      indices.reduce((number, { parameter, codeOf, count, numbers }) => {
+        return number * count + numbers.get(codeOf(choice[parameter]))!;
       }, 0),
   };
 }
-
-/** What tells a value from others. */
-const keyOf = (domain: Domain<unknown>, value: unknown): unknown =>
-  typeof value === "object" ? domain.print(value) : value;

@@ -125,8 +125,9 @@ function compile(
     canonicalize: "",
     note(action, choice) {
       const { budget, fairness } = transitions[action]!;
-      const one = constraints.metBy(action, {});
-      const met = fairness?.per.length ? `${numbers}.metBy(${action}, ${choice})` : one;
+      const met = fairness?.per.length
+        ? `${numbers}.metBy(${action}, ${choice})`
+        : constraints.metBy(action, {});
       return `met = ${met}; ${budget === undefined ? "hasAction = true;" : ""}`;
     },
   });
