@@ -124,7 +124,8 @@ export class Search {
     const longer = fill < FEW ? undefined : yield* this.#detour(way, FEW);
     if (longer !== undefined) return longer;
     const from = isWhole ? starts : [base];
-    if (!isWhole && fill > 0) {
+    // Where old messages are few, a search without them saves nothing.
+    if (base.count > SHORT && fill > 0) {
       const recent = yield* this.#widely(stuck, { from, usual, isShort: false });
       if (typeof recent === "object") return recent;
     }
