@@ -360,7 +360,7 @@ function showPoint({ node, during }: CrashPoint): string {
   return `${node} in ${call.handler}(${[message, ...call.values].filter((text) => text !== "").join(", ")}) once it ${done.join(", ")}`;
 }
 
-/** Makes calls of choices of an action's parameters; none where a node would be sent a message of its own. */
+/** Makes calls of choices of an action's parameters; none where a node would hear what it sent to all. */
 function callsOf(handler: string, parameters: Parameters): (choice: Choice) => HandlerCall | undefined {
   const names = Object.keys(parameters).filter((name) => name !== "at");
   if (!("message" in parameters))
@@ -372,7 +372,7 @@ function callsOf(handler: string, parameters: Parameters): (choice: Choice) => H
   return ({ at, ...choice }) => {
     const message = choice.message as { readonly type: string };
     const to = "to" in message ? message.to : at;
-    if ("from" in message && message.from === to) return undefined;
+    if (!("to" in message) && "from" in message && message.from === at) return undefined;
     return { handler, at: to as number, message, values: NO_VALUES };
   };
 }

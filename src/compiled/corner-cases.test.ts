@@ -1,0 +1,47 @@
+import { expect, test } from "vitest";
+import { explore } from "../explore/explore.ts";
+import { type Instance, instantiate } from "../model/instance.ts";
+import { model } from "../model/model.ts";
+import { flag, messages, node, range } from "../schema/schema.ts";
+import { judge } from "../verdict/judge.ts";
+import { compiledSystem } from "./compiled-system.ts";
+
+const nodes = node(1);
+const types = { ping: { value: range(0, 1), to: nodes, from: nodes } };
+const state = { a: flag(), b: flag(), bad: flag() };
+const code = { files: [new URL("test-corners.c", import.meta.url)] };
+type PartsOf = Parameters<typeof compiledSystem<typeof state, typeof types>>[1];
+
+/** One node, which is never to set `bad`. */
+function instanceOf(parts: PartsOf, otherwise: object = {}): Instance {
+  const system = () =>
+    compiledSystem({ code, nodes, state, network: messages(types), ...otherwise }, (words) => ({
+      ...parts(words),
+      properties: { good: words.always((s) => !s.nodes[0]!.bad || "bad") },
+    }));
+  return instantiate(model({ name: "corner", about: "a corner", bounds: {}, system }));
+}
+
+/** What is wrong, and after which step; or "holds". */
+function outcomeOf(parts: PartsOf, otherwise?: object): string {
+  const instance = instanceOf(parts, otherwise);
+  const told = {
+    target: "corner",
+    workers: 1,
+    seconds: 0,
+    repeat: "",
+    properties: instance.defaultProperties,
+  };
+  const { failure, properties } = judge(instance, explore(instance), told);
+  const violated = properties.find(({ verdict }) => verdict === "violated");
+  return (
+    failure?.message ?? (violated ? `${violated.why} after ${violated.trace!.steps.at(-1)!.label}` : "holds")
+  );
+}
+
+test("a message that a node addresses to itself arrives", () => {
+  const parts: PartsOf = ({ called, receives }) => ({
+    actions: { ping_once: called(), on_ping: receives("ping") },
+  });
+  expect(outcomeOf(parts)).toContain("bad after on_ping");
+});

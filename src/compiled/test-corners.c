@@ -1,0 +1,19 @@
+/* Functions that set `bad` only in a corner that a search has to reach. */
+
+#include <stddef.h>
+#include <stdint.h>
+
+struct node { uint8_t a, b, bad; };
+struct ping { uint8_t value; };
+
+void persist(const void *place, size_t size);
+void send_ping(uint8_t to, const struct ping *message);
+
+void ping_once(struct node *self) {
+  if (self->b) return;
+  self->b = 1;
+  persist(&self->b, 1);
+  send_ping(0, &(struct ping){1});
+}
+
+void on_ping(struct node *self, const struct ping *message) { self->bad = message->value; }
