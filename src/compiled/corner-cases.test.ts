@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { explore } from "../explore/explore.ts";
 import { type Instance, instantiate } from "../model/instance.ts";
 import { model } from "../model/model.ts";
-import { flag, messages, node, range } from "../schema/schema.ts";
+import { flag, messages, node, range, sequence } from "../schema/schema.ts";
 import { judge } from "../verdict/judge.ts";
 import { compiledSystem } from "./compiled-system.ts";
 
@@ -44,4 +44,11 @@ test("a message that a node addresses to itself arrives", () => {
     actions: { ping_once: called(), on_ping: receives("ping") },
   });
   expect(outcomeOf(parts)).toContain("bad after on_ping");
+});
+
+test("a buffer of negative length is out of its range", () => {
+  const queue = { struct: "queue", state: { log: sequence(range(0, 1), 2), bad: flag() } };
+  expect(outcomeOf(({ called }) => ({ actions: { pop: called() } }), queue)).toContain(
+    "pop leaves log_length: -1 is not in 0..2",
+  );
 });

@@ -261,7 +261,7 @@ const SUPPORT = {
     read: (place: number) => unknown,
     name: string,
   ): unknown[] {
-    if (count > room) throw new OutOfRange(name, count, `0..${room}`);
+    if (count < 0 || count > room) throw new OutOfRange(name, count, `0..${room}`);
     return Array.from({ length: count }, (_, i) => read(place + i * size));
   },
   flagOf: (number: number): unknown => (number === 0 ? false : number === 1 ? true : number),

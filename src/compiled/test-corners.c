@@ -17,3 +17,6 @@ void ping_once(struct node *self) {
 }
 
 void on_ping(struct node *self, const struct ping *message) { self->bad = message->value; }
+
+struct queue { uint8_t log[2]; int8_t log_length; uint8_t bad; };
+void pop(struct queue *self) { self->log_length--; }
