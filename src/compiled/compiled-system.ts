@@ -23,12 +23,13 @@ import {
   type Messages,
   type MessageTypes,
 } from "../schema/schema.ts";
-import { type RecordPlace, Volatile } from "../schema/types/record.ts";
+import type { RecordPlace } from "../schema/types/record.ts";
 import type { RecordValueType } from "../schema/types/record-values.ts";
 import type { SetPlace } from "../schema/types/set.ts";
 import type { NodeType } from "../schema/types/values.ts";
 import { unwrapped } from "../schema/types/wide.ts";
 import { compile, type Sources } from "./compile.ts";
+import { durableFields } from "./durable-fields.ts";
 import type { Host } from "./machine.ts";
 import { bitsBehind, NodePlace } from "./node-place.ts";
 import { type Effect, type HandlerCall, NOTHING, type NodeDrafts, NodeRunner } from "./node-runner.ts";
@@ -383,6 +384,3 @@ const draftsOf = ({ nodes, disk }: Draft, at: number): NodeDrafts => ({ node: no
 
 /** Whether a draft is one of plain data, on which few steps are taken: each can be looked at closely. */
 const isPlain = ({ nodes }: Draft): boolean => bitsBehind(nodes[0]!) === undefined;
-
-const durableFields = (state: Fields): Fields =>
-  Object.fromEntries(Object.entries(state).filter(([, type]) => !(type instanceof Volatile)));

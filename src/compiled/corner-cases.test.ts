@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { explore } from "../explore/explore.ts";
 import { type Instance, instantiate } from "../model/instance.ts";
 import { model } from "../model/model.ts";
-import { flag, messages, node, range, sequence } from "../schema/schema.ts";
+import { array, flag, messages, node, range, record, sequence, volatile } from "../schema/schema.ts";
 import { judge } from "../verdict/judge.ts";
 import { compiledSystem } from "./compiled-system.ts";
 
@@ -51,4 +51,12 @@ test("a buffer of negative length is out of its range", () => {
   expect(outcomeOf(({ called }) => ({ actions: { pop: called() } }), queue)).toContain(
     "pop leaves log_length: -1 is not in 0..2",
   );
+});
+
+test("a field of which only a part is volatile is refused", () => {
+  const mixed = record({ lost: volatile(flag()) });
+  for (const a of [mixed, record({ rows: array(2, mixed) })])
+    expect(() => instanceOf(() => ({ actions: {} }), { state: { ...state, a } })).toThrow(
+      "part of a is volatile",
+    );
 });
