@@ -34,6 +34,7 @@ import type { Host } from "./machine.ts";
 import { bitsBehind, NodePlace } from "./node-place.ts";
 import { type Effect, type HandlerCall, NOTHING, type NodeDrafts, NodeRunner } from "./node-runner.ts";
 import { NodeSteps } from "./node-steps.ts";
+import { storingInit } from "./storing-init.ts";
 import { Trap } from "./trap.ts";
 
 export type { Replacement, Sources } from "./compile.ts";
@@ -223,28 +224,12 @@ class CompiledNodeActions {
     });
     return {
       ...made,
-      ...(made.init && this.#durable.fields.length > 0 && { init: this.#storing(made.init) }),
+      ...(made.init &&
+        this.#durable.fields.length > 0 && { init: storingInit(made.init, this.fields.disk as AnyType) }),
       actions: { ...made.actions, ...Object.fromEntries(calls) },
       properties: {
         "no-trap": always((s) => (s as Draft).trap === "" || (s as Draft).trap),
         ...made.properties,
-      },
-    };
-  }
-
-  /** What nodes are given at first, they have stored too, unless `init` says otherwise. */
-  #storing(init: NonNullable<Parts<unknown>["init"]>): NonNullable<Parts<unknown>["init"]> {
-    const fields = this.#durable.fields;
-    return {
-      ...init,
-      body: (s, choice) => {
-        const answer = init.body(s, choice);
-        const { nodes, disk } = s as { readonly [part: string]: readonly { [field: string]: unknown }[] };
-        for (const at of this.#nodes.values())
-          for (const [name, type] of fields)
-            if (JSON.stringify(disk![at]![name]) === JSON.stringify(type.initial))
-              disk![at]![name] = nodes![at]![name];
-        return answer;
       },
     };
   }

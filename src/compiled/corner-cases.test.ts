@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { explore } from "../explore/explore.ts";
 import { type Instance, instantiate } from "../model/instance.ts";
 import { model } from "../model/model.ts";
+import { initialStates } from "../model/plain.ts";
 import { array, flag, messages, node, range, record, sequence, volatile } from "../schema/schema.ts";
 import { judge } from "../verdict/judge.ts";
 import { compiledSystem } from "./compiled-system.ts";
@@ -59,4 +60,21 @@ test("a field of which only a part is volatile is refused", () => {
     expect(() => instanceOf(() => ({ actions: {} }), { state: { ...state, a } })).toThrow(
       "part of a is volatile",
     );
+});
+
+test("what init writes to the disk stays, also where it is the first value", () => {
+  const pair = { struct: "pair", state: { a: flag(), cells: array(2, flag()), bad: flag() } };
+  const parts: PartsOf = ({ action, called, crash }) => ({
+    init: action({}, (s) => {
+      Object.assign(s.nodes[0]!, { a: true, cells: [true, true] });
+      s.disk[0]!.a = false;
+      Reflect.get(s.disk[0]!, "cells").set(0, false);
+    }),
+    actions: { look: called() },
+    faults: { crash: crash("look") },
+  });
+  expect([...initialStates(instanceOf(parts, pair))]).toMatchObject([
+    { disk: [{ a: false, cells: [false, true] }] },
+  ]);
+  expect(outcomeOf(parts, pair)).toBe("bad after crash(point: n1)");
 });

@@ -20,3 +20,6 @@ void on_ping(struct node *self, const struct ping *message) { self->bad = messag
 
 struct queue { uint8_t log[2]; int8_t log_length; uint8_t bad; };
 void pop(struct queue *self) { self->log_length--; }
+
+struct pair { uint8_t a, cells[2], bad; };
+void look(struct pair *self) { self->bad = !self->a && !self->cells[0] && self->cells[1]; }
