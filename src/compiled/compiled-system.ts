@@ -318,6 +318,8 @@ class CompiledNodeActions {
 
   #crash(s: Draft, restart: string, { at, during }: CrashPoint): boolean {
     const drafts = draftsOf(s, at);
+    const message = during?.call.message;
+    if (message && this.#isTaken) s.network[message.type]!.take(message);
     for (const effect of during?.effects ?? [])
       if (effect.kind === "send") this.#send(s, during!.call.handler, effect);
     if (during) this.#runner.store(drafts.disk, during.effects);

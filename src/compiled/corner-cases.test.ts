@@ -3,7 +3,7 @@ import { explore } from "../explore/explore.ts";
 import { type Instance, instantiate } from "../model/instance.ts";
 import { model } from "../model/model.ts";
 import { initialStates } from "../model/plain.ts";
-import { array, flag, messages, node, range, record, sequence, volatile } from "../schema/schema.ts";
+import { array, bags, flag, messages, node, range, record, sequence, volatile } from "../schema/schema.ts";
 import { judge } from "../verdict/judge.ts";
 import { compiledSystem } from "./compiled-system.ts";
 
@@ -77,4 +77,12 @@ test("what init writes to the disk stays, also where it is the first value", () 
     { disk: [{ a: false, cells: [false, true] }] },
   ]);
   expect(outcomeOf(parts, pair)).toBe("bad after crash(point: n1)");
+});
+
+test("a message is gone from a bag when a node crashes in the call for it", () => {
+  const parts: PartsOf = ({ called, crash, receives }) => ({
+    actions: { ping_once: called(), count_ping: receives("ping") },
+    faults: { crash: crash("rest") },
+  });
+  expect(outcomeOf(parts, { network: bags(types, 2) })).toBe("holds");
 });

@@ -23,3 +23,12 @@ void pop(struct queue *self) { self->log_length--; }
 
 struct pair { uint8_t a, cells[2], bad; };
 void look(struct pair *self) { self->bad = !self->a && !self->cells[0] && self->cells[1]; }
+
+void rest(struct node *self) { (void)self; }
+
+void count_ping(struct node *self, const struct ping *message) {
+  self->bad = self->a;
+  self->a = message->value;
+  persist(&self->a, 1);
+  persist(&self->b, 1);
+}
