@@ -288,7 +288,7 @@ class CompiledNodeActions {
       for (const choice of this.#choices(s, Object.entries(parameters))) {
         const call = callOf(choice);
         if (call === undefined) continue;
-        const effects = this.#runner.probe(s.nodes[call.at], call, isPlain(s));
+        const effects = this.#steps.probe(draftsOf(s, call.at), call);
         // What is sent after everything was stored may as well be lost: that is a crash between calls.
         const last = effects.findLastIndex(({ kind }) => kind === "persist");
         for (let done = 1; done <= last; done++) {

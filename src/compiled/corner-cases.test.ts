@@ -86,3 +86,11 @@ test("a message is gone from a bag when a node crashes in the call for it", () =
   });
   expect(outcomeOf(parts, { network: bags(types, 2) })).toBe("holds");
 });
+
+test.each([
+  ["late_unset", "reads a local variable that was never set"],
+  ["late_flip", "changes the variable flipped"],
+])("%s is found out after thousands of calls", (name, message) => {
+  const counter = { struct: "counter", state: { count: range(0, 2100), bad: flag() } };
+  expect(outcomeOf(({ called }) => ({ actions: { [name]: called() } }), counter)).toContain(message);
+});

@@ -11,11 +11,8 @@ import { FailedAssertion, Trap, trapOf } from "./trap.ts";
 
 /** Rounds that all loops of one call may go together. */
 const MOST_ROUNDS = 10_000_000;
-/** Calls between two looks at the memory, and calls that are looked at one by one, and made twice, at first. */
-const WINDOW = 256;
-const CAREFUL = 2000;
 const PAGE = 65536;
-/** How much of the stack is filled before a call that is made twice, and what with. */
+/** How much of the stack is filled before each of the two runs of a call, and what with. */
 const FILLED = 16384;
 const FILLINGS = [0x00, 0xa5];
 
@@ -31,30 +28,23 @@ export interface Host {
 
 type Handler = (...values: number[]) => unknown;
 
-interface Call {
-  readonly handler: string;
-  readonly values: readonly number[];
-}
-
 export class Machine {
   readonly debug: DebugInfo | undefined;
   /** Where the state of the node in hand stands: at the end of the memory, so that what runs over it traps. */
   readonly self: number;
+  /** Where the input of a call is to be written. */
+  readonly input: number;
+  /** Where the state before the last call stands. */
+  readonly before: number;
   readonly #exports: { readonly [name: string]: unknown };
   readonly #memory: WebAssembly.Memory;
   readonly #rounds: WebAssembly.Global;
   readonly #selfSize: number;
-  readonly #stride: number;
-  /** One for each call of a window: its input, then the state before it. */
-  readonly #slots: number;
-  readonly #calls: Call[] = [];
   readonly #image: Uint8Array;
   readonly #stack: readonly [number, number];
   readonly #place: (place: number) => number;
   #view: DataView;
   #bytes: Uint8Array;
-  #made = 0;
-  #isRepeating = false;
 
   /** @param layout finds the struct of a node, and the size of the largest message */
   constructor(
@@ -82,10 +72,9 @@ export class Machine {
     this.#stack = [0, stack ?? 0];
     const { struct, inputSize } = layout(this.debug);
     this.#selfSize = struct.size;
-    this.#stride = roundUp(inputSize, 16) + roundUp(this.#selfSize, 16);
-    const needed = WINDOW * this.#stride + roundUp(this.#selfSize, 16);
-    this.#memory.grow(Math.ceil(needed / PAGE));
-    this.#slots = used;
+    this.input = used;
+    this.before = used + roundUp(inputSize, 16);
+    this.#memory.grow(Math.ceil((roundUp(inputSize, 16) + 2 * roundUp(this.#selfSize, 16)) / PAGE));
     this.#view = new DataView(this.#memory.buffer);
     this.#bytes = new Uint8Array(this.#memory.buffer);
     this.self = this.#bytes.length - roundUp(this.#selfSize, 8);
@@ -95,14 +84,6 @@ export class Machine {
   get memory(): DataView {
     return this.#view;
   }
-
-  /** Where the input of the next call is to be written. */
-  get input(): number {
-    return this.#slots + (this.#made % WINDOW) * this.#stride;
-  }
-
-  /** Where the state before the last call stands. */
-  before = 0;
 
   /** The size of the struct of a node, in whole words. */
   get stateSize(): number {
@@ -153,19 +134,12 @@ export class Machine {
 
   /**
    * Calls a handler for the state at {@link self}, which it may change.
-   * @param isWatched whether the call is to be looked at by itself, whatever came before
+   * @param onRepeat told between the two runs that each call has
    * @throws Trap where the code does what it must not; ImpureCode where it is no function of its state and input
    */
-  call(handler: string, values: readonly number[], isWatched: boolean, onRepeat: () => void): void {
-    const slot = this.#made % WINDOW;
-    this.before = this.#slots + (slot + 1) * this.#stride - roundUp(this.#selfSize, 16);
+  call(handler: string, values: readonly number[], onRepeat: () => void): void {
     this.#bytes.copyWithin(this.before, this.self, this.self + this.#selfSize);
-    this.#calls[slot] = { handler, values };
-    const isCareful = isWatched || this.#made < CAREFUL;
-    this.#made++;
-    if (isCareful) this.#callTwice(handler, values, onRepeat);
-    else this.#run(handler, values);
-    if (isCareful || slot === WINDOW - 1) this.#look(isCareful && this.#made <= CAREFUL ? slot : 0, slot);
+    this.#callTwice(handler, values, onRepeat);
   }
 
   #run(handler: string, values: readonly number[]): void {
@@ -195,6 +169,12 @@ export class Machine {
         if (!(error instanceof Trap)) throw error;
         trap = error;
       }
+      const changed = this.#difference();
+      if (changed !== undefined) {
+        this.#bytes.set(this.#image);
+        // Code that traps had no chance to put things back.
+        if (trap === undefined) throw new ImpureCode(`${handler} ${this.#describe(changed)}`);
+      }
       return { state: this.#bytes.slice(this.self, this.self + this.#selfSize), trap };
     };
     const first = outcome(FILLINGS[0]!);
@@ -216,27 +196,7 @@ export class Machine {
     if (pointer) pointer.value = this.#stack[1];
   }
 
-  /** Compares the memory with what it was at first, and where it differs, repeats calls until it is known who did it. */
-  #look(from: number, to: number): void {
-    if (this.#isRepeating || this.#difference() === undefined) return;
-    const difference = this.#difference()!;
-    this.#isRepeating = true;
-    for (let slot = from; slot <= to; slot++) {
-      const { handler, values } = this.#calls[slot]!;
-      this.#bytes.set(this.#image);
-      const before = this.#slots + (slot + 1) * this.#stride - roundUp(this.#selfSize, 16);
-      this.#bytes.copyWithin(this.self, before, before + this.#selfSize);
-      try {
-        this.#run(handler, values);
-      } catch (error) {
-        if (!(error instanceof Trap)) throw error;
-      }
-      const changed = this.#difference();
-      if (changed !== undefined) throw new ImpureCode(`${handler} ${this.#describe(changed)}`);
-    }
-    throw new ImpureCode(`a handler ${this.#describe(difference)}`);
-  }
-
+  /** The first place at which the memory is not what it was at first. */
   #difference(): number | undefined {
     const [, from] = this.#stack;
     const now = this.#bytes.subarray(from, this.#image.length);

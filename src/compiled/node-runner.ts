@@ -144,16 +144,15 @@ export class NodeRunner {
 
   /**
    * Calls a handler; the drafts are given what it leaves. Messages are the caller's to send.
-   * @param isWatched whether the call is to be made and looked at in any case
    * @throws Trap, with the drafts perhaps changed in part
    */
-  call(drafts: NodeDrafts, call: HandlerCall, isWatched: boolean): readonly Effect[] {
+  call(drafts: NodeDrafts, call: HandlerCall): readonly Effect[] {
     this.#place(drafts.node, call.at);
-    return this.#apply(drafts, call.handler, this.#run(call, isWatched));
+    return this.#apply(drafts, call.handler, this.#run(call));
   }
 
   /** The same for a node that crashed, and begins again with what is stored. */
-  restart(drafts: NodeDrafts, call: HandlerCall, isWatched: boolean): readonly Effect[] {
+  restart(drafts: NodeDrafts, call: HandlerCall): readonly Effect[] {
     const size = this.#size;
     this.#place(drafts.node, call.at);
     const { memory, self } = this.machine;
@@ -165,7 +164,7 @@ export class NodeRunner {
     this.#writeDisk?.(this.#disk, 0, drafts.disk);
     for (const { offset, size } of this.#durable)
       bytes.set(this.#diskBytes.subarray(offset, offset + size), offset);
-    const outcome = this.#run(call, isWatched);
+    const outcome = this.#run(call);
     if (outcome.change) change.set(new Uint8Array(outcome.change.buffer, size), size);
     else change.set(new Uint8Array(this.machine.memory.buffer, self, size), size);
     const isChanged = Buffer.compare(change.subarray(0, size), change.subarray(size)) !== 0;
@@ -176,9 +175,9 @@ export class NodeRunner {
   }
 
   /** What a handler does, in order; the drafts stay as they are. */
-  probe(node: unknown, call: HandlerCall, isWatched: boolean): readonly Effect[] {
+  probe(node: unknown, call: HandlerCall): readonly Effect[] {
     this.#place(node, call.at);
-    return this.#run(call, isWatched).effects;
+    return this.#run(call).effects;
   }
 
   /** Gives a draft of what is stored what some effects store. */
@@ -198,7 +197,7 @@ export class NodeRunner {
     for (const { write, of } of this.#fixed) write(memory, self, of(at));
   }
 
-  #run({ handler, at, message, values }: HandlerCall, isWatched: boolean): Made {
+  #run({ handler, at, message, values }: HandlerCall): Made {
     const { machine } = this;
     let all = values;
     if (message) {
@@ -214,7 +213,7 @@ export class NodeRunner {
       this.#effects = [];
     };
     try {
-      machine.call(handler, all, isWatched, again);
+      machine.call(handler, all, again);
     } catch (error) {
       if (!(error instanceof Trap)) throw error;
       return { change: undefined, effects: this.#effects, trap: error };

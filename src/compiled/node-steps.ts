@@ -37,7 +37,7 @@ export class NodeSteps {
     const node = bitsBehind(drafts.node);
     const disk = drafts.disk && bitsBehind(drafts.disk);
     // On plain data few steps are taken, to be sure of them: each call is made.
-    if (node === undefined) return this.#make(drafts, call, isRestart, true);
+    if (node === undefined) return this.#make(drafts, call, isRestart);
     const before = this.#free;
     load(before, call.at, node, disk);
     const calls = this.#callsFor(before);
@@ -53,7 +53,7 @@ export class NodeSteps {
     }
     let [effects, trap]: [readonly Effect[], Trap | undefined] = [NOTHING, undefined];
     try {
-      effects = this.#make(drafts, call, isRestart, false);
+      effects = this.#make(drafts, call, isRestart);
     } catch (error) {
       if (!(error instanceof Trap)) throw error;
       trap = error;
@@ -66,6 +66,17 @@ export class NodeSteps {
     this.#memo.keep(calls, { handler: call.handler, input }, outcome);
     if (trap) throw trap;
     return effects;
+  }
+
+  /** What a handler does, in order; the drafts stay as they are. */
+  probe(drafts: NodeDrafts, call: HandlerCall): readonly Effect[] {
+    const node = bitsBehind(drafts.node);
+    if (node === undefined) return this.#runner.probe(drafts.node, call);
+    load(this.#free, call.at, node, drafts.disk && bitsBehind(drafts.disk));
+    const known = this.#callsFor(this.#free)
+      .get(call.handler)
+      ?.get(call.message ?? call.values.join());
+    return known && !known.trap ? known.effects : this.#runner.probe(drafts.node, call);
   }
 
   #callsFor(before: number[]): Calls<Outcome> {
@@ -85,10 +96,8 @@ export class NodeSteps {
     return last.calls;
   }
 
-  #make(drafts: NodeDrafts, call: HandlerCall, isRestart: boolean, isWatched: boolean): readonly Effect[] {
-    const effects = isRestart
-      ? this.#runner.restart(drafts, call, isWatched)
-      : this.#runner.call(drafts, call, isWatched);
+  #make(drafts: NodeDrafts, call: HandlerCall, isRestart: boolean): readonly Effect[] {
+    const effects = isRestart ? this.#runner.restart(drafts, call) : this.#runner.call(drafts, call);
     this.storesLate ||= effects.findLastIndex(({ kind }) => kind === "persist") > 0;
     return effects;
   }

@@ -32,3 +32,17 @@ void count_ping(struct node *self, const struct ping *message) {
   persist(&self->a, 1);
   persist(&self->b, 1);
 }
+
+struct counter { uint16_t count; uint8_t bad; };
+
+void late_unset(struct counter *self) {
+  uint8_t volatile unset[8];
+  if (self->count < 2100) self->count++;
+  else self->bad = unset[3] != 0xa5;
+}
+
+static int volatile flipped;
+void late_flip(struct counter *self) {
+  if (self->count < 2100) self->count++;
+  else flipped ^= 1;
+}
