@@ -28,6 +28,7 @@ import type { RecordValueType } from "../schema/types/record-values.ts";
 import type { SetPlace } from "../schema/types/set.ts";
 import type { NodeType } from "../schema/types/values.ts";
 import { unwrapped } from "../schema/types/wide.ts";
+import { argumentCalls, type CallOf, type Choice, messageCalls } from "./choice-calls.ts";
 import { compile, type Sources } from "./compile.ts";
 import { durableFields } from "./durable-fields.ts";
 import type { Host } from "./machine.ts";
@@ -87,7 +88,7 @@ export interface CompiledVocabulary<D, M extends MessageTypes> extends Vocabular
 
 /** An action that is a call; its body is made when its name is known. */
 interface Call extends Action<never> {
-  bodyOf(name: string): Action<never>["body"];
+  callsOf(name: string): CallOf;
   /** What the function is called with after the state, and how many of the last ones it need not take. */
   readonly given: readonly string[];
   readonly optional: number;
@@ -102,8 +103,6 @@ interface Draft {
   };
   trap: string;
 }
-
-type Choice = { readonly [parameter: string]: unknown };
 
 export function compiledSystem<const F extends Fields, const M extends MessageTypes>(
   compiled: CompiledNodes<F, M>,
@@ -129,7 +128,7 @@ class CompiledNodeActions {
   readonly #messages: { readonly [type: string]: { readonly [field: string]: AnyType } };
   /** Whether a message that was received is gone. */
   readonly #isTaken: boolean;
-  #calls: [string, Call][] = [];
+  readonly #calls: { readonly parameters: Parameters; readonly callOf: CallOf }[] = [];
 
   constructor({
     code,
@@ -190,14 +189,21 @@ class CompiledNodeActions {
           );
         const message = received(this.#network, type);
         const from = this.#runner.tellsSender(type) ? ["from"] : [];
-        return this.#call(
-          { message, ...(!("to" in fields) && { at: this.#nodes }) },
-          ["message", ...from],
-          from.length,
-        );
+        return {
+          parameters: { message, ...(!("to" in fields) && { at: this.#nodes }) },
+          given: ["message", ...from],
+          optional: from.length,
+          body: () => false,
+          callsOf: messageCalls,
+        };
       },
-      called: (parameters: Parameters = {}): Call =>
-        this.#call({ at: this.#nodes, ...parameters }, Object.keys(parameters)),
+      called: (parameters: Parameters = {}): Call => ({
+        parameters: { at: this.#nodes, ...parameters },
+        given: Object.keys(parameters).filter((name) => name !== "at"),
+        optional: 0,
+        body: () => false,
+        callsOf: (name) => argumentCalls(name, parameters, this.#runner.machine.debug),
+      }),
       crash: (restart: string, options?: { budget?: number }) => {
         this.#runner.machine.requireHandler(restart);
         const point = Object.assign(
@@ -215,12 +221,18 @@ class CompiledNodeActions {
 
   /** Gives calls their bodies, and adds the property that the code does nothing that it must not. */
   complete(made: Parts<unknown>, { always }: Vocabulary<unknown>): Parts<unknown> {
-    this.#calls = Object.entries(made.actions).filter(
-      (entry): entry is [string, Call] => "bodyOf" in entry[1],
+    const named = Object.entries(made.actions).filter(
+      (entry): entry is [string, Call] => "callsOf" in entry[1],
     );
-    const calls = this.#calls.map(([name, { bodyOf, given, optional, ...action }]) => {
+    const calls = named.map(([name, { callsOf, given, optional, ...action }]) => {
       this.#runner.machine.requireHandler(name, given, optional);
-      return [name, { ...action, body: bodyOf(name) }];
+      const callOf = callsOf(name);
+      this.#calls.push({ parameters: action.parameters, callOf });
+      const body = (s: Draft, choice: Choice): boolean => {
+        const call = callOf(choice);
+        return call !== undefined && s.trap === "" && this.#settle(s, call, false);
+      };
+      return [name, { ...action, body }];
     });
     return {
       ...made,
@@ -230,22 +242,6 @@ class CompiledNodeActions {
       properties: {
         "no-trap": always((s) => (s as Draft).trap === "" || (s as Draft).trap),
         ...made.properties,
-      },
-    };
-  }
-
-  #call(parameters: Parameters, given: readonly string[], optional = 0): Call {
-    return {
-      parameters,
-      given,
-      optional,
-      body: () => false,
-      bodyOf: (handler) => {
-        const callOf = callsOf(handler, parameters);
-        return (s: unknown, choice: unknown) => {
-          const call = callOf(choice as Choice);
-          return call !== undefined && (s as Draft).trap === "" && this.#settle(s as Draft, call, false);
-        };
       },
     };
   }
@@ -283,8 +279,7 @@ class CompiledNodeActions {
     if (s.trap !== "") return [];
     if (!isPlain(s) && !this.#steps.storesLate) return this.#idlePoints;
     const points = [...this.#idlePoints];
-    for (const [handler, { parameters }] of this.#calls) {
-      const callOf = callsOf(handler, parameters);
+    for (const { parameters, callOf } of this.#calls) {
       for (const choice of this.#choices(s, Object.entries(parameters))) {
         const call = callOf(choice);
         if (call === undefined) continue;
@@ -347,25 +342,6 @@ function showPoint({ node, during }: CrashPoint): string {
   const done = effects.map((effect) => (effect.kind === "send" ? `sends ${effect.type}` : "persists"));
   return `${node} in ${call.handler}(${[message, ...call.values].filter((text) => text !== "").join(", ")}) once it ${done.join(", ")}`;
 }
-
-/** Makes calls of choices of an action's parameters; none where a node would hear what it sent to all. */
-function callsOf(handler: string, parameters: Parameters): (choice: Choice) => HandlerCall | undefined {
-  const names = Object.keys(parameters).filter((name) => name !== "at");
-  if (!("message" in parameters))
-    return (choice) => ({
-      handler,
-      at: choice.at as number,
-      values: names.map((name) => Number(choice[name])),
-    });
-  return ({ at, ...choice }) => {
-    const message = choice.message as { readonly type: string };
-    const to = "to" in message ? message.to : at;
-    if (!("to" in message) && "from" in message && message.from === at) return undefined;
-    return { handler, at: to as number, message, values: NO_VALUES };
-  };
-}
-
-const NO_VALUES: readonly number[] = [];
 
 const draftsOf = ({ nodes, disk }: Draft, at: number): NodeDrafts => ({ node: nodes[at]!, disk: disk?.[at] });
 

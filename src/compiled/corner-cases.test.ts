@@ -3,7 +3,19 @@ import { explore } from "../explore/explore.ts";
 import { type Instance, instantiate } from "../model/instance.ts";
 import { model } from "../model/model.ts";
 import { initialStates } from "../model/plain.ts";
-import { array, bags, flag, messages, node, range, record, sequence, volatile } from "../schema/schema.ts";
+import {
+  array,
+  bags,
+  flag,
+  messages,
+  node,
+  oneOf,
+  range,
+  record,
+  sequence,
+  subset,
+  volatile,
+} from "../schema/schema.ts";
 import { judge } from "../verdict/judge.ts";
 import { compiledSystem } from "./compiled-system.ts";
 
@@ -93,4 +105,19 @@ test.each([
 ])("%s is found out after thousands of calls", (name, message) => {
   const counter = { struct: "counter", state: { count: range(0, 2100), bad: flag() } };
   expect(outcomeOf(({ called }) => ({ actions: { [name]: called() } }), counter)).toContain(message);
+});
+
+test("names and sets are given to a function as they stand in fields, and other types are refused", () => {
+  const [method, mask] = [oneOf("PUT", "GET"), subset(node(2))];
+  expect(outcomeOf(({ called }) => ({ actions: { request: called({ method, mask }) } }))).toMatch(
+    /^bad after request.*PUT.*n1, n2/,
+  );
+  expect(() =>
+    instanceOf(({ called }) => ({ actions: { request: called({ method, mask: record(state) }) } })),
+  ).toThrow("the parameter mask of request has a type that no argument can have");
+  expect(
+    outcomeOf(({ called, chosen }) => ({
+      actions: { request: called({ method: chosen(() => ["PUT"]), mask }) },
+    })),
+  ).toContain("the code takes a number");
 });

@@ -23,6 +23,7 @@ export const TAG = {
 } as const;
 
 export const AT = {
+  external: 0x3f,
   location: 0x02,
   name: 0x03,
   byteSize: 0x0b,

@@ -21,6 +21,8 @@ export interface Variable {
 
 export interface DebugInfo {
   readonly structs: ReadonlyMap<string, CStruct>;
+  /** What each function takes that is not `static`. */
+  readonly parameters: ReadonlyMap<string, readonly CType[]>;
   readonly variables: readonly Variable[];
   /** Functions, and those that were compiled into them after them. */
   readonly functions: readonly CodeRange[];
@@ -42,6 +44,7 @@ export function debugInfoOf(module: Uint8Array): DebugInfo | undefined {
   });
   const ranges = contents(".debug_ranges");
   const structs = new Map<string, CStruct>();
+  const parameters = new Map<string, CType[]>();
   const variables: Variable[] = [];
   const functions: CodeRange[] = [];
   const types = new Types(entries);
@@ -65,11 +68,18 @@ export function debugInfoOf(module: Uint8Array): DebugInfo | undefined {
       const name = nameOf(entries, entry);
       for (const [low, high] of rangesOf(entry, ranges, unitLow)) functions.push({ name, low, high });
     }
+    if (tag === TAG.subprogram && entry.values.has(AT.external) && !entry.values.has(AT.declaration)) {
+      const taken = children.filter((child) => child.tag === TAG.formalParameter);
+      parameters.set(
+        nameOf(entries, entry),
+        taken.map((one) => types.of(entries.at(typeOf(entries, one)))),
+      );
+    }
     for (const child of children) visit(child, unitLow);
   };
   for (const unit of entries.units) visit(unit, Number(unit.values.get(AT.lowPc) ?? 0));
   const lines = linesOf(contents(".debug_line"));
-  return { structs, variables, functions, lines };
+  return { structs, parameters, variables, functions, lines };
 }
 
 /** Where the contents of the code section begin: addresses of code are counted from there. */

@@ -79,6 +79,11 @@ export class Marshal {
     ]);
   }
 
+  /** The number that stands for a value, as it would in a field.  @throws TypeError */
+  number(path: string, type: AnyType, c: CType): (value: unknown) => number {
+    return this.#evaluate(`(value) => ${this.#number(path, type, c, "value")}`);
+  }
+
   /** Writes one number. */
   writeField(struct: CStruct, name: string): Write {
     const field = struct.fields.find((one) => one.name === name);
@@ -312,10 +317,13 @@ function nameOf(c: CType): string {
   return c.kind === "enum" ? "an enum" : c.what;
 }
 
+/** Whether one number stands for a value of the type. */
+export const isNumber = (type: AnyType): boolean =>
+  [FlagType, EnumerationType, SubsetType, RangeType].some((kind) => type instanceof kind);
+
 /** @throws TypeError where a value of the type is no number in the code, or one that does not fit. */
 function requireNumber(path: string, type: AnyType, c: CType): void {
-  const isKnown = [FlagType, EnumerationType, SubsetType, RangeType].some((kind) => type instanceof kind);
-  if (!isKnown || !(type instanceof Scalar))
+  if (!isNumber(type) || !(type instanceof Scalar))
     throw new TypeError(
       `${path} has a type in the model that no field of a struct can have: use numbers, names, records, sequences and arrays`,
     );

@@ -37,7 +37,7 @@ export function toldStructs(
     const size = Math.max(0, ...placed.map(({ offset, type }) => offset + type.size));
     return [name, { kind: "struct", name, size, fields: placed }];
   });
-  return { structs: new Map(structs), variables: [], functions: [], lines: [] };
+  return { structs: new Map(structs), parameters: new Map(), variables: [], functions: [], lines: [] };
 }
 
 /** A number, `i16 @ 2`, or some of them, `u8[3] @ 4`. */

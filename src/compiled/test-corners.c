@@ -46,3 +46,6 @@ void late_flip(struct counter *self) {
   if (self->count < 2100) self->count++;
   else flipped ^= 1;
 }
+
+enum method { GET = 4, PUT = 9 };
+void request(struct node *self, enum method method, uint8_t mask) { self->bad = method == PUT && mask == 3; }

@@ -1,0 +1,61 @@
+/** The calls that the choices of an action's parameters stand for. */
+
+import type { Parameters } from "../model/model.ts";
+import { type AnyType, show } from "../schema/drafts/type.ts";
+import { asDomain } from "../schema/received.ts";
+import type { CType } from "./c-type.ts";
+import type { DebugInfo } from "./debug-info.ts";
+import { isNumber, Marshal } from "./marshal.ts";
+import type { HandlerCall } from "./node-runner.ts";
+
+export type Choice = { readonly [parameter: string]: unknown };
+export type CallOf = (choice: Choice) => HandlerCall | undefined;
+
+const NO_VALUES: readonly number[] = [];
+/** What a function is taken to take where its module does not say. */
+const INT: CType = { kind: "integer", size: 4, isSigned: true };
+
+/** Calls with a message; none where a node would hear what it sent to all. */
+export function messageCalls(handler: string): CallOf {
+  return (choice) => {
+    const message = choice.message as { readonly type: string };
+    if (!("to" in message) && "from" in message && message.from === choice.at) return undefined;
+    const at = ("to" in message ? message.to : choice.at) as number;
+    return { handler, at, message, values: NO_VALUES };
+  };
+}
+
+/** Calls with arguments.  @throws TypeError for a parameter that the function cannot be given */
+export function argumentCalls(handler: string, parameters: Parameters, debug: DebugInfo | undefined): CallOf {
+  const taken = debug?.parameters.get(handler);
+  const numbers = Object.keys(parameters)
+    .filter((name) => name !== "at")
+    .map((name, i) => {
+      const path = `the parameter ${name} of ${handler}`;
+      const encode = encoderOf(path, asDomain(parameters[name]!, path).type, taken?.[i + 1] ?? INT);
+      return (choice: Choice) => encode(choice[name]);
+    });
+  return (choice) => ({ handler, at: choice.at as number, values: numbers.map((of) => of(choice)) });
+}
+
+/** What is `chosen` has no type, and is looked at value by value. */
+function encoderOf(path: string, type: AnyType | undefined, c: CType): (value: unknown) => number {
+  if (type && !isNumber(type))
+    throw new TypeError(
+      `${path} has a type that no argument can have: use range, node, flag, oneOf or subset`,
+    );
+  if ((c.kind !== "integer" && c.kind !== "enum") || c.size > 4)
+    throw new TypeError(`${path} has to be an enum or a whole number of up to 32 bits in the code`);
+  const encode = type
+    ? new Marshal().number(path, type, c)
+    : (value: unknown) => (typeof value === "boolean" ? Number(value) : (value as number));
+  const count = 2 ** (8 * c.size);
+  const low = c.isSigned ? -count / 2 : 0;
+  return (value) => {
+    const number = encode(value);
+    if (Number.isInteger(number) && number >= low && number < low + count) return number;
+    throw new TypeError(
+      `${path} is ${show(value)}, and the code takes a number in ${low}..${low + count - 1}`,
+    );
+  };
+}
