@@ -30,11 +30,13 @@ import type { NodeType } from "../schema/types/values.ts";
 import { unwrapped } from "../schema/types/wide.ts";
 import { argumentCalls, type CallOf, type Choice, messageCalls } from "./choice-calls.ts";
 import { compile, type Sources } from "./compile.ts";
+import { type CrashPoint, cutsOf, showPoint } from "./crash-point.ts";
 import { durableFields } from "./durable-fields.ts";
 import type { Host } from "./machine.ts";
 import { bitsBehind, NodePlace } from "./node-place.ts";
 import { type Effect, type HandlerCall, NOTHING, type NodeDrafts, NodeRunner } from "./node-runner.ts";
 import { NodeSteps } from "./node-steps.ts";
+import { charge, RestartCrashes } from "./restart-crashes.ts";
 import { storingInit } from "./storing-init.ts";
 import { Trap } from "./trap.ts";
 
@@ -119,6 +121,9 @@ class CompiledNodeActions {
   readonly fields: Fields;
   readonly #runner: NodeRunner;
   readonly #steps: NodeSteps;
+  readonly #restarts: RestartCrashes;
+  /** The names of faults, by their parameter `point`. */
+  readonly #faultNames = new Map<unknown, string>();
   readonly #nodes: NodeType;
   /** What is stored of a node. */
   readonly #durable: RecordPlace<object, unknown>;
@@ -177,6 +182,7 @@ class CompiledNodeActions {
       host,
     });
     this.#steps = new NodeSteps(this.#runner);
+    this.#restarts = new RestartCrashes(this.#runner, durable, this.#isTaken);
   }
 
   words({ chosen, fault }: Vocabulary<unknown>): object {
@@ -207,12 +213,17 @@ class CompiledNodeActions {
       crash: (restart: string, options?: { budget?: number }) => {
         this.#runner.machine.requireHandler(restart);
         const point = Object.assign(
-          chosen((s) => this.#crashPoints(s as Draft), showPoint),
+          chosen(
+            (s) => this.#restarts.after(this.#crashPoints(s as Draft), restart, (s as Draft).disk),
+            showPoint,
+          ),
           { nodesIn: ({ node }: CrashPoint) => [node] },
         );
         return fault(
           { point },
-          (s, choice) => this.#crash(s as Draft, restart, choice.point as CrashPoint),
+          (s, choice) =>
+            charge(s as Draft, this.#faultNames.get(point), choice.point as CrashPoint) &&
+            this.#crash(s as Draft, restart, choice.point as CrashPoint),
           options,
         );
       },
@@ -221,6 +232,8 @@ class CompiledNodeActions {
 
   /** Gives calls their bodies, and adds the property that the code does nothing that it must not. */
   complete(made: Parts<unknown>, { always }: Vocabulary<unknown>): Parts<unknown> {
+    for (const [name, { parameters }] of Object.entries(made.faults ?? {}))
+      this.#faultNames.set(parameters.point, name);
     const named = Object.entries(made.actions).filter(
       (entry): entry is [string, Call] => "callsOf" in entry[1],
     );
@@ -283,11 +296,8 @@ class CompiledNodeActions {
       for (const choice of this.#choices(s, Object.entries(parameters))) {
         const call = callOf(choice);
         if (call === undefined) continue;
-        const effects = this.#steps.probe(draftsOf(s, call.at), call);
-        // What is sent after everything was stored may as well be lost: that is a crash between calls.
-        const last = effects.findLastIndex(({ kind }) => kind === "persist");
-        for (let done = 1; done <= last; done++) {
-          const during = { call, message: this.#print(call), effects: effects.slice(0, done) };
+        for (const effects of cutsOf(this.#steps.probe(draftsOf(s, call.at), call))) {
+          const during = { call, message: this.#print(call), effects };
           points.push({ at: call.at, node: this.#nodes.print(call.at), during });
         }
       }
@@ -311,36 +321,30 @@ class CompiledNodeActions {
     return place.item.print(message);
   }
 
-  #crash(s: Draft, restart: string, { at, during }: CrashPoint): boolean {
-    const drafts = draftsOf(s, at);
-    const message = during?.call.message;
-    if (message && this.#isTaken) s.network[message.type]!.take(message);
-    for (const effect of during?.effects ?? [])
-      if (effect.kind === "send") this.#send(s, during!.call.handler, effect);
-    if (during) this.#runner.store(drafts.disk, during.effects);
+  #crash(s: Draft, restart: string, { at, during, restarts }: CrashPoint): boolean {
     const call = { handler: restart, at, values: [] };
-    const isChanged = this.#settle(s, call, true);
-    return isChanged || during !== undefined;
+    try {
+      if (during) this.#cutShort(s, during.call, during.effects);
+      for (const effects of restarts ?? []) this.#cutShort(s, call, effects);
+    } catch (error) {
+      if (!(error instanceof Trap)) throw error;
+      s.trap = error.message;
+      return true;
+    }
+    return this.#settle(s, call, true) || during !== undefined || restarts !== undefined;
   }
-}
 
-/** Where a node crashes. */
-interface CrashPoint {
-  readonly at: number;
-  readonly node: string;
-  /** In the middle of a call: what it had done by then. */
-  readonly during?: {
-    readonly call: HandlerCall;
-    readonly message: string;
-    readonly effects: readonly Effect[];
-  };
-}
-
-function showPoint({ node, during }: CrashPoint): string {
-  if (during === undefined) return node;
-  const { call, message, effects } = during;
-  const done = effects.map((effect) => (effect.kind === "send" ? `sends ${effect.type}` : "persists"));
-  return `${node} in ${call.handler}(${[message, ...call.values].filter((text) => text !== "").join(", ")}) once it ${done.join(", ")}`;
+  /** Leaves what a call had done when its node crashed.  @throws Trap */
+  #cutShort(s: Draft, { handler, at, message }: HandlerCall, effects: readonly Effect[]): void {
+    if (message && this.#isTaken) s.network[message.type]!.take(message);
+    for (const effect of effects) if (effect.kind === "send") this.#send(s, handler, effect);
+    try {
+      this.#runner.store(s.disk?.[at], effects);
+    } catch (error) {
+      if (error instanceof OutOfRange) throw new Trap(`${handler} leaves ${error.message}`);
+      throw error;
+    }
+  }
 }
 
 const draftsOf = ({ nodes, disk }: Draft, at: number): NodeDrafts => ({ node: nodes[at]!, disk: disk?.[at] });

@@ -121,3 +121,20 @@ test("names and sets are given to a function as they stand in fields, and other 
     })),
   ).toContain("the code takes a number");
 });
+
+test("a node can crash in its restart, each time at the cost of a crash", () => {
+  const counter = { struct: "counter", state: { count: range(0, 9), bad: flag() } };
+  const outcomeAt = (budget: number) =>
+    outcomeOf(
+      ({ called, crash }) => ({
+        actions: { rest: called() },
+        faults: { power: crash("recover", { budget }) },
+      }),
+      counter,
+    );
+  expect([1, 2].map(outcomeAt)).toEqual(["holds", "holds"]);
+  expect(outcomeAt(3)).toBe(
+    `bad after power(point: n1${", and again in its restart once it persists".repeat(2)})`,
+  );
+  expect(outcomeAt(6)).toContain("give power a budget of 5 at most");
+});

@@ -159,11 +159,7 @@ export class NodeRunner {
     const bytes = new Uint8Array(memory.buffer, self, size);
     const change = new Uint8Array(2 * size);
     change.set(bytes);
-    bytes.set(this.#initial);
-    for (const { write, of } of this.#fixed) write(memory, self, of(call.at));
-    this.#writeDisk?.(this.#disk, 0, drafts.disk);
-    for (const { offset, size } of this.#durable)
-      bytes.set(this.#diskBytes.subarray(offset, offset + size), offset);
+    this.#placeStored(drafts.disk, call.at);
     const outcome = this.#run(call);
     if (outcome.change) change.set(new Uint8Array(outcome.change.buffer, size), size);
     else change.set(new Uint8Array(this.machine.memory.buffer, self, size), size);
@@ -177,6 +173,12 @@ export class NodeRunner {
   /** What a handler does, in order; the drafts stay as they are. */
   probe(node: unknown, call: HandlerCall): readonly Effect[] {
     this.#place(node, call.at);
+    return this.#run(call).effects;
+  }
+
+  /** The same for a node that begins again with what is stored. */
+  probeRestart(disk: unknown, call: HandlerCall): readonly Effect[] {
+    this.#placeStored(disk, call.at);
     return this.#run(call).effects;
   }
 
@@ -195,6 +197,16 @@ export class NodeRunner {
     const { memory, self } = this.machine;
     this.#write(memory, self, node);
     for (const { write, of } of this.#fixed) write(memory, self, of(at));
+  }
+
+  #placeStored(disk: unknown, at: number): void {
+    const { memory, self } = this.machine;
+    const bytes = new Uint8Array(memory.buffer, self, this.#size);
+    bytes.set(this.#initial);
+    for (const { write, of } of this.#fixed) write(memory, self, of(at));
+    this.#writeDisk?.(this.#disk, 0, disk);
+    for (const { offset, size } of this.#durable)
+      bytes.set(this.#diskBytes.subarray(offset, offset + size), offset);
   }
 
   #run({ handler, at, message, values }: HandlerCall): Made {

@@ -49,3 +49,12 @@ void late_flip(struct counter *self) {
 
 enum method { GET = 4, PUT = 9 };
 void request(struct node *self, enum method method, uint8_t mask) { self->bad = method == PUT && mask == 3; }
+
+/* Counts the restarts in a row that did not come to their end. */
+void recover(struct counter *self) {
+  self->bad = self->count == 2;
+  self->count++;
+  persist(&self->count, sizeof self->count);
+  self->count = 0;
+  persist(&self->count, sizeof self->count);
+}
