@@ -91,6 +91,17 @@ export function compile(sources: Sources): Uint8Array {
   return module;
 }
 
+/**
+ * SHA-256, in hexadecimal, of a module, or of sources with their headers, macros and options: the same in any folder and with any compiler.
+ * @throws CompileError
+ */
+export function codeDigest(code: Sources | Uint8Array): string {
+  const hash = createHash("sha256");
+  if (code instanceof Uint8Array) return hash.update(code).digest("hex");
+  const { texts, command } = compilationOf(code);
+  return hash.update(JSON.stringify([{ ...texts, [SUPPORT]: "" }, command])).digest("hex");
+}
+
 function compilationOf({ files, defines = {}, options = [], replace = [] }: Sources): Compilation {
   const paths = files.map(sourceAt);
   const found = new Map<string, string>();

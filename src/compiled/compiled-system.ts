@@ -3,6 +3,7 @@
  * code; its actions are the functions that the code exports.
  */
 
+import { noteForeignCode } from "../model/foreign-code.ts";
 import {
   type Action,
   type Fault,
@@ -29,7 +30,7 @@ import type { SetPlace } from "../schema/types/set.ts";
 import type { NodeType } from "../schema/types/values.ts";
 import { unwrapped } from "../schema/types/wide.ts";
 import { argumentCalls, type CallOf, type Choice, messageCalls } from "./choice-calls.ts";
-import { compile, type Sources } from "./compile.ts";
+import { codeDigest, compile, type Sources } from "./compile.ts";
 import { type CrashPoint, cutsOf, showPoint } from "./crash-point.ts";
 import { durableFields } from "./durable-fields.ts";
 import type { Host } from "./machine.ts";
@@ -147,6 +148,7 @@ class CompiledNodeActions {
     host = {},
   }: CompiledNodes<Fields, MessageTypes>) {
     const node = new NodePlace(state);
+    noteForeignCode(node, codeDigest(code));
     const durable = new NodePlace(durableFields(state));
     this.#durable = durable;
     const hasDisk = durable.fields.length > 0;

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { explore } from "../explore/explore.ts";
+import { foreignCodeIn } from "../model/foreign-code.ts";
 import { type Instance, instantiate } from "../model/instance.ts";
 import { model } from "../model/model.ts";
 import { initialStates } from "../model/plain.ts";
@@ -17,6 +18,7 @@ import {
   volatile,
 } from "../schema/schema.ts";
 import { judge } from "../verdict/judge.ts";
+import { codeDigest } from "./compile.ts";
 import { compiledSystem } from "./compiled-system.ts";
 
 const nodes = node(1);
@@ -137,4 +139,9 @@ test("a node can crash in its restart, each time at the cost of a crash", () => 
     `bad after power(point: n1${", and again in its restart once it persists".repeat(2)})`,
   );
   expect(outcomeAt(6)).toContain("give power a budget of 5 at most");
+});
+
+test("a state tells which code changes it, also as part of a larger one", () => {
+  const { root } = instanceOf(({ called }) => ({ actions: { rest: called() } }));
+  expect(foreignCodeIn(record({ part: root }))).toEqual([codeDigest(code)]);
 });

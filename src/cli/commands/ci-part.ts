@@ -45,8 +45,8 @@ export async function carryOutPart(
 /** A digest of each run of a suite: of its model's code, and of how it is searched. */
 export function digestsOf(suite: Suite): Promise<string[]> {
   return Promise.all(
-    runsIn(suite).map(async ({ plan: { origin, properties, repeat } }) => {
-      const how = JSON.stringify([await modelDigest(origin), properties, repeat]);
+    runsIn(suite).map(async ({ plan: { origin, instance, properties, repeat } }) => {
+      const how = JSON.stringify([await modelDigest(origin, instance), properties, repeat]);
       return createHash("sha256").update(how).digest("hex");
     }),
   );

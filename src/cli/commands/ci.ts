@@ -182,9 +182,9 @@ async function recall(
 }
 
 /** The digest of a run's model; none after an interrupt, which ends the program that bundles a model's code as well. */
-async function digestOf({ origin }: PlannedRun, signal: AbortSignal): Promise<string | undefined> {
+async function digestOf({ origin, instance }: PlannedRun, signal: AbortSignal): Promise<string | undefined> {
   try {
-    return signal.aborted ? undefined : `sha256:${await modelDigest(origin)}`;
+    return signal.aborted ? undefined : `sha256:${await modelDigest(origin, instance)}`;
   } catch (error) {
     // It may have ended before this one hears of the interrupt.
     await wait(INTERRUPT_MILLISECONDS);

@@ -1,6 +1,9 @@
 import { expect, test } from "vitest";
 import { theoremsOf } from "../../language/load.ts";
-import { modelDigest } from "./model-digest.ts";
+import { noteForeignCode } from "../../model/foreign-code.ts";
+import { instantiate } from "../../model/instance.ts";
+import { loadModel } from "../../model/load.ts";
+import { modelDigest, moduleDigest } from "./model-digest.ts";
 
 const program = `
 ADO R { shared v : int := 0; method set(n) { this.v := n; } }
@@ -10,7 +13,7 @@ theorem few: never R v == 2 given clients = 1, each set(1), times = 2;
 async function digestOf(text: string, imported = ""): Promise<string> {
   const read = theoremsOf("a.ado", text, undefined, undefined, () => imported);
   if ("errors" in read) throw new Error("the program has errors");
-  return modelDigest(read.entries[0]!.origin);
+  return moduleDigest(read.entries[0]!.origin);
 }
 
 test.each([
@@ -37,4 +40,18 @@ test("what is imported counts as if it stood in the program, whatever file it is
   ];
   const [whole, ...others] = await Promise.all(digests);
   expect(others.map((digest) => digest === whole)).toEqual([true, true, false]);
+});
+
+test("compiled code counts, and a model without any has the digest of its module", async () => {
+  const read = theoremsOf("a.ado", program);
+  if ("errors" in read) throw new Error("the program has errors");
+  const { origin } = read.entries[0]!;
+  const instance = instantiate(await loadModel(origin));
+  const digests = [await modelDigest(origin, instance)];
+  for (const code of ["one", "another"]) {
+    noteForeignCode(instance.root, code);
+    digests.push(await modelDigest(origin, instance));
+  }
+  expect(digests[0]).toBe(await moduleDigest(origin));
+  expect(new Set(digests).size).toBe(3);
 });

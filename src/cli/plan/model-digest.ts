@@ -8,6 +8,8 @@ import type { Plugin } from "esbuild";
 import { printAround } from "../../language/syntax/print.ts";
 import { compileNamed, type TheoremSource } from "../../language/theorem/load-theorem.ts";
 import { checkProgram } from "../../language/types/check.ts";
+import { foreignCodeIn } from "../../model/foreign-code.ts";
+import type { Instance } from "../../model/instance.ts";
 import type { ModelReference } from "../../model/load.ts";
 import { isEngineFile } from "../process/stack.ts";
 import { engineFiles, engineNameOf } from "../process/tool.ts";
@@ -25,12 +27,21 @@ export async function prepareDigests(): Promise<void> {
   await transform("");
 }
 
+/** SHA-256, in hexadecimal, of all that a model is made of: its module, and the compiled code that it runs at these bounds, if any. */
+export async function modelDigest(origin: ModelReference, { root }: Instance): Promise<string> {
+  const [own, foreign] = [await moduleDigest(origin), foreignCodeIn(root)];
+  if (foreign.length === 0) return own;
+  return createHash("sha256")
+    .update([own, ...foreign].join())
+    .digest("hex");
+}
+
 /**
- * SHA-256, in hexadecimal, of all that a model is made of: its module with everything that imports, and what the module is
+ * SHA-256, in hexadecimal, of the module of a model with everything that imports, and what the module is
  * told; the same whatever folder it is in and however it is spaced and commented. The engine is left out, packages count
  * by name and version, and what a module reads from files while it runs is not seen.
  */
-export async function modelDigest({ module, export: name, argument }: ModelReference): Promise<string> {
+export async function moduleDigest({ module, export: name, argument }: ModelReference): Promise<string> {
   const path = fileURLToPath(module);
   if (!codes.has(path)) codes.set(path, isEngineFile(path) ? Promise.resolve("") : codeOf(path));
   const hash = createHash("sha256");
@@ -43,7 +54,7 @@ export async function modelDigest({ module, export: name, argument }: ModelRefer
 /** What a module is told, where references to other modules say what is in those rather than where they are. */
 async function portable(argument: unknown): Promise<unknown> {
   if (typeof argument !== "object" || argument === null) return argument;
-  if ("module" in argument && "export" in argument) return modelDigest(argument as ModelReference);
+  if ("module" in argument && "export" in argument) return moduleDigest(argument as ModelReference);
   if ("program" in argument) {
     const { program, name, over } = argument as TheoremSource;
     // What a version of the engine found that let no pull skip a time is of another model.

@@ -6,10 +6,11 @@
 import { isAbsolute, resolve, sep } from "node:path";
 import { Ajv2020 } from "ajv/dist/2020.js";
 import type { LoadCatalog } from "../../model/catalog.ts";
+import { foreignCodeIn } from "../../model/foreign-code.ts";
 import type { SimulationOptions } from "../../simulate/simulation.ts";
 import { STRATEGIES } from "../../simulate/strategy.ts";
 import type { SimulateOptions } from "../options/simulate-options.ts";
-import { forgetCode, modelDigest } from "../plan/model-digest.ts";
+import { forgetCode, moduleDigest } from "../plan/model-digest.ts";
 import { type PlannedRun, planRun } from "../plan/plan.ts";
 import { findTargets, modelFileOf } from "../plan/targets.ts";
 import { nearest } from "../process/stack.ts";
@@ -23,6 +24,8 @@ export interface Announcement extends Omit<SimulationOptions, "from" | "to" | "i
   /** A name of the catalog, or a file by its path from the folder in which the simulation was started. */
   readonly target: string;
   readonly digest: string;
+  /** Digests of the compiled code that the model runs, which are known only once it is built. */
+  readonly foreignCode?: readonly string[];
   readonly bounds: { readonly [name: string]: number };
   readonly faults: { readonly [name: string]: number };
   readonly stepSeconds: number;
@@ -48,7 +51,8 @@ export async function announce(
     id,
     version: readTool().version,
     target: file === undefined ? target : pathFromHere(file) + target.slice(file.length),
-    digest: await modelDigest(origin),
+    digest: await moduleDigest(origin),
+    foreignCode: foreignCodeIn(instance.root),
     bounds: instance.bounds,
     faults: instance.budgets,
     ...{ properties, seed, strategy, steps, stepSeconds },
@@ -82,6 +86,7 @@ const isWhole = ajv.compile({
   required: ["digest", "bounds", "faults", "properties", "seed", "strategy", "steps", "stepSeconds"],
   properties: {
     digest: { type: "string" },
+    foreignCode: texts,
     bounds: counts,
     faults: counts,
     properties: texts,
@@ -115,12 +120,17 @@ export async function planAnnounced(
   const targets = await findTargets(name, loadCatalog, { stepSeconds });
   const target = targets.find((one) => one.name === name) ?? targets[0]!;
   forgetCode();
-  if ((await modelDigest(target.origin)) !== digest)
+  if ((await moduleDigest(target.origin)) !== digest)
     throw new UsageError(
       `the worker's ${name} is not the model of the simulation: bring both folders to the same state`,
     );
   const options = { bounds, faults, properties, reductions: [], limits: { typed: [] }, stepSeconds };
-  return planRun(target, options, "simulate");
+  const plan = planRun(target, options, "simulate");
+  if (foreignCodeIn(plan.instance.root).join() !== (announcement.foreignCode ?? []).join())
+    throw new UsageError(
+      `the worker's ${name} runs other compiled code than the simulation: bring both folders to the same state`,
+    );
+  return plan;
 }
 
 /** Whether a path leads to a file of the working folder's own, and not to an installed package. */

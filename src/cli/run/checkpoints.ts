@@ -137,7 +137,7 @@ export async function planCheckpoints(
     const name = names.next(stemOf({ target, bounds, faults }), ".checkpoint");
     const to = checkpoint === undefined ? undefined : placeToWrite(checkpoint, name, plans.length);
     const from = resume === undefined ? undefined : placeToRead(resume, name, plans.length);
-    const code = await modelDigest(origin);
+    const code = await modelDigest(origin, instance);
     const layout = layoutDigest(instance);
     const interchangeable = groups.map((group) => namesOf(instance, group));
     const what = { model: model.name, code, layout, bounds, faults, properties, interchangeable };
