@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
+import { BrokenOff } from "../src/explore/breakable.ts";
 import { logOf, type ServerEvent, serverEvents, serverMapping } from "../src/validate/test-cluster.ts";
-import { type ValidateOptions, type Validation, validate } from "../src/validate/validate.ts";
+import { type ValidateOptions, type Validation, validate, validating } from "../src/validate/validate.ts";
 import multiPaxos from "./protocols/multi-paxos.ts";
 import twoPhaseCommit from "./protocols/two-phase-commit.ts";
 import { elected, filledIn, methods } from "./test-silent-leader.ts";
@@ -66,6 +67,16 @@ describe("the log of a cluster", () => {
     const { verdict, refusals } = held(change(at), { fill: 2, back: 10 });
     expect(verdict).toBe("not explained");
     expect(refusals.map(({ event }) => event.place)).toContain(`log:${at + 1}`);
+  });
+
+  test("names the event that it is stuck at when time runs out", () => {
+    const at = nth("invoke", 3);
+    const work = validating(multiPaxos, logOf(changed(at, { index: 77 })), serverMapping, { properties: [] });
+    for (let turn = 0; turn < 3 * events.length; turn++) work.next();
+    expect(work.throw(new BrokenOff("time")).value).toMatchObject({
+      verdict: "inconclusive",
+      refusals: [{ event: { place: `log:${at + 1}` } }],
+    });
   });
 
   test("is not explained where an effect comes before its cause, and one more step would be needed", () => {

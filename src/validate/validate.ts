@@ -44,7 +44,7 @@ export interface Validation {
   readonly explained: number;
   /** Steps of the run that the log does not show. */
   readonly filled: number;
-  /** Where it ends: the events that could come next, and why none of them can. Empty where all are explained. */
+  /** Where it ends: the events that could come next, and why none of them can. Empty where none was refused. */
   readonly refusals: readonly EventRefusal[];
   /** Properties of the model that the run violates, each with the first event after which it does. */
   readonly violations: readonly LoggedViolation[];
@@ -129,6 +129,7 @@ function* following(
   });
   if (starts.length === 0) throw new MappingError(`${model.name} has no first state`);
   let place = starts[0]!;
+  let isStuck = false;
   const end = (verdict: Validation["verdict"], limit: Validation["limit"] = null): Validation => ({
     ...{
       verdict,
@@ -139,7 +140,7 @@ function* following(
       explained: place.count,
       filled: place.filled,
     },
-    refusals: verdict === "explained" ? [] : refusalsOf(instance, place.state, search.next(place)),
+    refusals: isStuck ? refusalsOf(instance, place.state, search.next(place)) : [],
     ...{
       ...watch.end(place),
       run: runTo(instance, place, found.events > MOST_STEPS ? LAST_STEPS : Infinity),
@@ -152,12 +153,14 @@ function* following(
     while (place.count < found.events) {
       yield;
       const [next] = search.onwards(place);
+      isStuck = next === undefined;
       const beyond = next ?? (yield* search.beyond(place, starts));
       if (isAnyLookedInto(thinned)) return end("inconclusive");
       if (beyond === "none" || beyond === "none here")
         return { ...end("not explained"), isExhaustive: beyond === "none" };
       if (beyond === "limit") return end("inconclusive", "places");
       place = beyond;
+      isStuck = false;
       watch.look(place);
       if (place.count % PAUSE_EVENTS === 0) {
         onProgress?.(place.count, found.events);

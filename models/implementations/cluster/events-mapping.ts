@@ -10,6 +10,8 @@ export default {
   node: ({ node }) => node,
   time: ({ time }) => time * 1000,
   bounds: ({ ballot, slot }) => ({ ballots: Math.max(1, ballot), entries: Math.max(1, slot) }),
+  // A server logs an election before anybody can learn of it. Else each ballot of the whole log could begin unseen, anywhere.
+  logged: ["startElection"],
   event({ action, node, ballot, slot }) {
     const at = Number(node.slice(1)) - 1;
     switch (action) {

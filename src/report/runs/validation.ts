@@ -25,6 +25,8 @@ const COLOURS = { explained: "good", "not explained": "bad", inconclusive: "doub
 /** More of the actions that an event could have been are left out. */
 const MOST_REFUSALS = 8;
 const LONGEST_EVENT = 200;
+const LOGGED_ADVICE =
+  "Far fewer steps are tried if the mapping lists the actions that the log always shows, as `logged`.";
 
 export function validationText(
   validation: Validation,
@@ -56,7 +58,6 @@ export const refusalText = (validation: Validation): string => endLines(validati
 /** Where the run ends, and why it does. */
 function endLines({ verdict, limit, isExhaustive, refusals, explained, limits }: Validation): string[] {
   if (verdict === "explained") return [];
-  const [first, ...more] = refusals;
   const ways = `at most ${plural(limits.fill, "more step")} filled in`;
   const back = Math.min(limits.back, Math.max(1, explained));
   const last = back === 1 ? "the last event" : `the last ${plural(back, "event")}`;
@@ -69,8 +70,8 @@ function endLines({ verdict, limit, isExhaustive, refusals, explained, limits }:
       : limit === "places"
         ? "There were too many ways to look at all: raise --max-states, or lower --fill or --back."
         : `It was ${limit === "time" ? "stopped at the limit of time" : "interrupted"}.`;
-  if (verdict !== "not explained" && limit !== "places") return [ending];
-  return [...eventLines(first!), ...more.flatMap(eventLines), ending];
+  const advice = verdict === "inconclusive" && refusals.length > 0 ? [LOGGED_ADVICE] : [];
+  return [...refusals.flatMap(eventLines), ending, ...advice];
 }
 
 function eventLines({ event, refusals }: EventRefusal): string[] {
