@@ -1,5 +1,6 @@
 import { readdirSync } from "node:fs";
 import { defineConfig } from "vitest/config";
+import { BaseSequencer } from "vitest/node";
 
 /** The compiled tests, by their sources: what was compiled from a file that is gone is left out. */
 const tests = ["src", "models", "properties", "bench"].flatMap((folder) =>
@@ -33,8 +34,18 @@ const shared = {
   hookTimeout: 300_000,
 };
 
+/** Files that take minutes. Without earlier timings, vitest takes short files for quick ones, and would end on one core. */
+const LONGEST = /(?:language\/agreement|client-names|order|symmetry|simulation|soundness|traces)\.slow/;
+
+class LongestFirst extends BaseSequencer {
+  async sort(files) {
+    return (await super.sort(files)).sort((a, b) => LONGEST.test(b.moduleId) - LONGEST.test(a.moduleId));
+  }
+}
+
 export default defineConfig({
   test: {
+    sequence: { sequencer: LongestFirst },
     projects: [
       {
         test: {

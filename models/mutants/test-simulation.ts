@@ -2,6 +2,7 @@
 
 import { expect } from "vitest";
 import { instantiate, type Mutant, type PinnedRun, simulate } from "../../src/index.ts";
+import { entry } from "../../src/schema/plain/entry.ts";
 import { check } from "../protocols/test-check.ts";
 
 /** The bounds that grow by one, of those that a model has. Where a log has no room for another ballot, a node is added. */
@@ -26,9 +27,16 @@ export async function expectFound(mutant: Mutant, seed: number, mostRuns = 20_00
     ...{ properties: instance.defaultProperties, strategy: "mixed", steps: 100 },
     ...{ seed, from: 0, to: mostRuns },
   });
-  // The shortest trace at the bounds of the search; with more ballots or epochs there is none that is longer.
-  const lengths = check(mutant.model, mutant.at).properties.flatMap(({ verdict, trace }) =>
-    verdict === "violated" ? [trace!.steps.length] : [],
+  expect(violation?.actions.length).toBeLessThanOrEqual(
+    1.5 * entry(shortest, mutant, () => shortestOf(mutant)),
   );
-  expect(violation?.actions.length).toBeLessThanOrEqual(1.5 * Math.min(...lengths));
+}
+
+/** One search serves all seeds. */
+const shortest = new Map<Mutant, number>();
+
+/** The length of the shortest trace at the bounds of the search; with more ballots or epochs it is no longer. */
+function shortestOf({ model, at }: Mutant): number {
+  const violated = check(model, at).properties.filter(({ verdict }) => verdict === "violated");
+  return Math.min(...violated.map(({ trace }) => trace!.steps.length));
 }
