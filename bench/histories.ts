@@ -11,7 +11,7 @@ import { insert, machine, table } from "./report.ts";
 import { median } from "./rounds.ts";
 
 const OPERATIONS = 100_000;
-const ROUNDS = 3;
+const ROUNDS = 7;
 const MEBIBYTE = 2 ** 20;
 
 const folder = mkdtempSync(join(tmpdir(), "muchado-bench-"));
