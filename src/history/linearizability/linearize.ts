@@ -5,7 +5,7 @@ import { firstUnwritten, type Unwritten } from "../operations/origins.ts";
 import type { SequentialObject } from "../operations/sequential-object.ts";
 import { type Part, partsOf } from "./parts.ts";
 import { refutationOf } from "./replay.ts";
-import { type SearchLimit, type SearchLimits, search } from "./search.ts";
+import { type SearchLimit, type SearchLimits, search, searchAhead } from "./search.ts";
 
 /** The answer of `linearize`. Operations are indices into the history. */
 export type Linearizability = (
@@ -55,6 +55,9 @@ export const defaultLimits: SearchLimits = {
  *  from nowhere. */
 const CONFIGURATIONS_BEFORE_LOOKING = 2000;
 const CONFIGURATIONS_OF_EACH = 5;
+/** With more additions, a search that looks ahead comes first, and may take so many times as long. */
+const FEW_ADDITIONS = 8;
+const AHEAD_FACTOR = 20;
 
 /** Whether `history` is linearizable with respect to `object`: each operation seems to take effect at one
  *  moment between its call and its return (Herlihy & Wing 1990). A call without return is pending: it may
@@ -79,10 +82,12 @@ export function linearize<State>(
   for (const [index, part] of parts.entries()) {
     const share = Math.ceil((maxConfigurations - configurations) / (parts.length - index));
     const operations = part.operations.map((operation) => history[operation]!);
-    const searchUpTo = (most: number) =>
-      search(operations, object, { maxConfigurations: Math.min(most, share), maxBytes, keepGoing });
+    const searchUpTo = (most: number, method = search<State>) =>
+      method(operations, object, { maxConfigurations: Math.min(most, share), maxBytes, keepGoing });
     const first = Math.max(CONFIGURATIONS_BEFORE_LOOKING, CONFIGURATIONS_OF_EACH * operations.length);
-    let outcome = searchUpTo(first);
+    const additions = operations.filter((operation) => object.growth?.isAddition(operation)).length;
+    const ahead = additions > FEW_ADDITIONS ? searchUpTo(AHEAD_FACTOR * first, searchAhead) : undefined;
+    let outcome = ahead?.kind === "found" ? ahead : searchUpTo(first);
     if (outcome.kind === "cut") {
       const unwritten = firstUnwritten(operations, object);
       if (unwritten !== undefined) {

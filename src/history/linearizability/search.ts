@@ -1,7 +1,7 @@
 /** The memoized backtracking search for a linearization. */
 
-import type { Operation } from "../operations/history.ts";
-import type { SequentialObject } from "../operations/sequential-object.ts";
+import type { CompleteOperation, Operation } from "../operations/history.ts";
+import type { Growth, SequentialObject } from "../operations/sequential-object.ts";
 import { Automaton, ILLEGAL } from "./automaton.ts";
 import { EventList, FIRST, RETURN } from "./event-list.ts";
 import { LinearizedSet } from "./linearized-set.ts";
@@ -9,6 +9,9 @@ import { VisitedConfigurations } from "./visited-configurations.ts";
 
 /** How often it is asked whether to go on. */
 export const CONFIGURATIONS_BETWEEN_QUESTIONS = 256;
+
+/** How far a search looks for the next read. */
+const MOST_EVENTS_AHEAD = 256;
 
 /** What a search may spend. */
 export interface SearchLimits {
@@ -51,6 +54,16 @@ export function search<State>(
   return new Search(operations, object, limits, observer).run();
 }
 
+/** Like {@link search}, but drops states that the next read rules out by `growth`. Only `found` says anything: the other
+ *  outcomes have not seen all dead ends, and pending operations are not reckoned with. */
+export function searchAhead<State>(
+  operations: readonly Operation[],
+  object: SequentialObject<State>,
+  limits: SearchLimits,
+): SearchOutcome {
+  return new Search(operations, object, limits, undefined, object.growth).run();
+}
+
 /** Complete operations before pending ones, each by invocation. */
 export function searchOrder(a: Operation, b: Operation): number {
   if (a.kind !== b.kind) return a.kind === "complete" ? -1 : 1;
@@ -62,6 +75,8 @@ export function searchOrder(a: Operation, b: Operation): number {
  *  Then come the other complete operations in turn, and last the pending ones: of equal pending ones the
  *  first called, since it can take the place of any other, and none whose effect the next operation undoes. */
 class Search<State> {
+  readonly #operations: readonly Operation[];
+  readonly #growth: Growth<State> | undefined;
   readonly #limits: SearchLimits;
   readonly #observer: DeadEndObserver<State> | undefined;
   readonly #automaton: Automaton<State>;
@@ -92,8 +107,11 @@ class Search<State> {
     object: SequentialObject<State>,
     limits: SearchLimits,
     observer: DeadEndObserver<State> | undefined,
+    growth?: Growth<State>,
   ) {
     const count = operations.length;
+    this.#operations = operations;
+    this.#growth = growth;
     this.#limits = limits;
     this.#observer = observer;
     this.#automaton = new Automaton(object, operations);
@@ -127,7 +145,12 @@ class Search<State> {
         continue;
       } else {
         const after = this.#automaton.step(this.#state, operation);
-        if (after !== ILLEGAL && this.#isUseful(operation, after) && !this.#isSpared(operation, after)) {
+        if (
+          after !== ILLEGAL &&
+          this.#isUseful(operation, after) &&
+          !this.#isSpared(operation, after) &&
+          !this.#isRuledOut(operation, after)
+        ) {
           this.#linearized.add(operation);
           if (this.#visited.add(this.#linearized, after)) {
             this.#take(operation, after);
@@ -206,6 +229,26 @@ class Search<State> {
     const last = this.#depth - 1;
     if (last < 0 || this.#order[last]! < this.#completeCount) return false;
     return this.#automaton.step(this.#stateBefore[last]!, operation) === after;
+  }
+
+  /** Whether the read that returns next contradicts the state after `taken`, with nothing but additions called before its return. */
+  #isRuledOut(taken: number, after: number): boolean {
+    const growth = this.#growth;
+    if (growth === undefined) return false;
+    const { next, operationAt, returnOf, end } = this.#events;
+    let read: CompleteOperation | undefined;
+    for (let entry = next[FIRST]!, until = end, looks = 0; entry < until; entry = next[entry]!) {
+      if (++looks > MOST_EVENTS_AHEAD) return false;
+      const operation = operationAt[entry]!;
+      if (operation === RETURN || operation === taken) continue;
+      if (this.#isReadOnly[operation] === 0) {
+        if (!growth.isAddition(this.#operations[operation]!)) return false;
+      } else if (returnOf[operation]! < until) {
+        until = returnOf[operation]!;
+        read = this.#operations[operation] as CompleteOperation;
+      }
+    }
+    return read !== undefined && !growth.canLeadTo(this.#automaton.stateAt(after), read);
   }
 
   #noteDeadEnd(): void {

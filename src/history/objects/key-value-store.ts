@@ -53,6 +53,15 @@ export function keyValueStore(absent: Value = null): SequentialObject<Entries> {
     isReadOnly: (operation) =>
       operation.method === "get" ||
       (operation.method === "cas" && operation.kind === "complete" && operation.result === false),
+    growth: {
+      isAddition: ({ method }) => method === "append",
+      canLeadTo(entries, { result }) {
+        const value = entries[0]?.[1];
+        return (
+          typeof value !== "string" || typeof result !== "string" || result.slice(0, value.length) === value
+        );
+      },
+    },
   };
   return withOrigins(object, {
     initial: [absent],

@@ -1,6 +1,6 @@
 /** The interface that every sequential specification implements. */
 
-import type { Operation } from "./history.ts";
+import type { CompleteOperation, Operation } from "./history.ts";
 import type { Value } from "./value.ts";
 
 /** What a history is compared with: an object whose methods run one at a time, each a function of the state
@@ -25,4 +25,15 @@ export interface SequentialObject<State> {
   /** Whether `operation` leaves every state as it is in which it can have the recorded result, such as a
    *  read or a compare-and-set that failed. Only a saving: `false` is always right. */
   isReadOnly?(operation: Operation): boolean;
+
+  /** For objects that most calls only add to. Only a saving: wrong answers cost time and change no verdict. */
+  readonly growth?: Growth<State>;
+}
+
+/** What lets a search drop an order of additions as soon as a later read contradicts it. */
+export interface Growth<State> {
+  /** Whether `operation` only adds to the state. */
+  isAddition(operation: Operation): boolean;
+  /** Whether additions can lead from `state` to one in which `read` has its recorded result. */
+  canLeadTo(state: State, read: CompleteOperation): boolean;
 }
