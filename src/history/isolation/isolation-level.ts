@@ -1,3 +1,5 @@
+/** The isolation levels, and what each one demands of a history. */
+
 /** How strongly transactions are kept apart: what `--consistency` names, from the weakest level to the strongest. */
 export const isolationLevels = ["read-committed", "snapshot", "serializable", "strict-serializable"] as const;
 

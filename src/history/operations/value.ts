@@ -1,3 +1,5 @@
+/** The values in histories, and how they are compared and written. */
+
 /** An argument or a result as a history records it: what JSON can say, and integers of any size. */
 export type Value =
   | null
