@@ -34,6 +34,22 @@ export default { ...${lamp}, name, about: about + existsSync("/") };`,
   expect([found!.model.name, found!.model.about]).toEqual(["near", "there: true"]);
 });
 
+test("a file may import JSON of a package, and CommonJS that requires modules and reads beside itself", async () => {
+  const path = place({
+    "model.ts": `${words}
+import manifest from "beside/package.json";
+import about from "./near/about.cjs";
+export default { ...${lamp}, name: manifest.name, about };`,
+    "near/about.cjs":
+      'module.exports = require("beside") + require("fs").readFileSync(require("node:path").join(__dirname, "text"));',
+    "near/text": "read",
+    "node_modules/beside/package.json": '{ "name": "beside" }',
+    "node_modules/beside/index.js": 'module.exports = "required, ";',
+  });
+  const [found] = await openModule(path);
+  expect([found!.model.name, found!.model.about]).toEqual(["beside", "required, read"]);
+});
+
 test("all models of a file are found, each once, the default one first", async () => {
   const path = place({
     "model.ts": `${words}\nexport const other = ${lamp};\nconst main = ${lamp};\nexport { main, main as again, main as default };`,

@@ -3,7 +3,7 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { basename, extname, join, resolve, sep } from "node:path";
+import { basename, dirname, extname, join, resolve, sep } from "node:path";
 import { setTimeout as wait } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 import type { BuildFailure, Plugin } from "esbuild";
@@ -138,6 +138,10 @@ export const sourcesOf = (path: string): readonly string[] => sources.get(resolv
 
 const CHATTER = ["log", "info", "debug", "dir", "table"];
 
+/** CommonJS files in a bundle require Node's modules and installed packages. */
+const requireBeside = (path: string): string =>
+  `import { createRequire as $createRequire } from "node:module"; const require = $createRequire(${JSON.stringify(path)});`;
+
 /** Bundles a module with what it imports from near it.  @returns the URL of the bundle. */
 async function bundle(path: string): Promise<string> {
   const { build } = await import("esbuild");
@@ -155,6 +159,7 @@ async function bundle(path: string): Promise<string> {
       logLevel: "silent",
       // stdout belongs to the results.
       define: Object.fromEntries(CHATTER.map((method) => [`console.${method}`, "console.error"])),
+      banner: { js: requireBeside(resolve(path)) },
       plugins: [engine, installedPackages, ownPlaces],
     });
     const files = Object.keys(metafile.inputs).filter((file) => !file.startsWith("engine:"));
@@ -198,22 +203,37 @@ const ownPlaces: Plugin = {
   setup(build) {
     build.onLoad({ filter: /\.[cm]?[jt]s$/ }, async ({ path }) => {
       const text = await readFile(path, "utf8");
-      if (!text.includes("import.meta.url")) return undefined;
-      const contents = text.replaceAll("import.meta.url", JSON.stringify(pathToFileURL(path).href));
-      return { contents, loader: /\.[cm]?ts$/.test(path) ? "ts" : "js" };
+      if (!/import\.meta\.|__dirname|__filename/.test(text)) return undefined;
+      const [file, folder] = [JSON.stringify(path), JSON.stringify(dirname(path))];
+      const transformed = build.esbuild.transform(text, {
+        loader: /\.[cm]?ts$/.test(path) ? "ts" : "js",
+        sourcefile: path,
+        sourcemap: "inline",
+        define: {
+          "import.meta.url": JSON.stringify(pathToFileURL(path).href),
+          "import.meta.filename": file,
+          "import.meta.dirname": folder,
+          __filename: file,
+          __dirname: folder,
+        },
+      });
+      return transformed.then(
+        ({ code }) => ({ contents: code }),
+        ({ errors }: BuildFailure) => ({ errors }),
+      );
     });
   },
 };
 
-/** Leaves installed packages where they are and imports them from there. */
+/** Leaves installed packages where they are and imports them from there, but for JSON, which not every Node imports. */
 const installedPackages: Plugin = {
   name: "installed-packages",
   setup(build) {
     build.onResolve({ filter: /^[^./]/ }, async ({ path, kind, resolveDir, pluginData }) => {
       if (pluginData === installedPackages || kind === "entry-point" || path.includes(":")) return undefined;
       const found = await build.resolve(path, { kind, resolveDir, pluginData: installedPackages });
-      if (!found.path.includes(`${sep}node_modules${sep}`)) return found;
-      return { path: pathToFileURL(found.path).href, external: true };
+      if (!found.path.includes(`${sep}node_modules${sep}`) || found.path.endsWith(".json")) return found;
+      return { path: kind === "require-call" ? found.path : pathToFileURL(found.path).href, external: true };
     });
   },
 };
