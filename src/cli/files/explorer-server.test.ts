@@ -4,7 +4,7 @@ import { instantiate } from "../../model/instance.ts";
 import { Explorer } from "../../page/explorer.ts";
 import { documentsOf, pinging } from "../../trace/test-documents.ts";
 import { encodeTrace } from "../../trace/trace-bytes.ts";
-import { type ExplorerServer, serveExplorer } from "./explorer-server.ts";
+import { type ExplorerServer, isFromHere, serveExplorer } from "./explorer-server.ts";
 
 const origin = { tool: { name: "muchado", version: "0" }, target: "pinging", repeat: "" };
 let server: ExplorerServer;
@@ -66,6 +66,20 @@ describe("the explorer's server", () => {
         status: 403,
       });
     }
+  });
+
+  test.each([
+    ["/", "document", 200],
+    ["/", "iframe", 403],
+    ["/moves?way=0", "document", 403],
+  ])("answers a link on another site to %s as a %s with %i", async (path, destination, status) => {
+    const headers = { "sec-fetch-site": "cross-site", "sec-fetch-dest": destination };
+    expect(await ask(path, { headers })).toMatchObject({ status });
+  });
+
+  test("takes a host without a port for its own on port 80 alone", () => {
+    const asked = { url: "/moves", headers: { host: "localhost", origin: "http://localhost" } };
+    expect([80, 8080].map((port) => isFromHere(asked, port))).toEqual([true, false]);
   });
 
   test("lets its own page in under both names of this machine", async () => {

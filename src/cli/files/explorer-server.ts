@@ -73,14 +73,23 @@ async function reply(
 
 /**
  * Whether a request is made to this server by its own page. A foreign page that has its name point here (DNS rebinding)
- * sends its own name as the host; one that just asks sends its own origin.
+ * sends its own name as the host; one that just asks sends its own origin. A link on another site may open the page,
+ * which that site cannot read.
  */
-function isFromHere({ headers }: IncomingMessage, port: number): boolean {
-  const hosts = [LOOPBACK, "localhost"].map((name) => `${name}:${port}`);
+export function isFromHere(
+  { headers, url }: Pick<IncomingMessage, "headers" | "url">,
+  port: number,
+): boolean {
+  // Browsers leave out the default port.
+  const hosts = [LOOPBACK, "localhost"].flatMap((name) => [
+    `${name}:${port}`,
+    ...(port === 80 ? [name] : []),
+  ]);
   const { host, origin, "sec-fetch-site": site } = headers;
   if (host === undefined || !hosts.includes(host)) return false;
   if (origin !== undefined && origin !== `http://${host}`) return false;
-  return site === undefined || site === "same-origin" || site === "none";
+  const opensPage = headers["sec-fetch-dest"] === "document" && url?.split("?")[0] === "/";
+  return opensPage || site === undefined || site === "same-origin" || site === "none";
 }
 
 /** @throws NoSuchWay unless `written` is numbers with dots between them. */
