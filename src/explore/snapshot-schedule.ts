@@ -1,14 +1,8 @@
 /** Takes snapshots of a search that goes on, one after another. */
 
 import type { SearchReport } from "./report.ts";
-import type { Snapshot } from "./snapshot.ts";
+import type { Snapshot, SnapshotOptions } from "./snapshot.ts";
 import type { WorkerGroup } from "./worker-group.ts";
-
-export interface SnapshotOptions {
-  readonly everySeconds: number;
-  /** Keeps a snapshot while the search goes on; the next one is not taken before it is done. Never rejects. */
-  keep(snapshot: Snapshot): Promise<void>;
-}
 
 export class SnapshotSchedule {
   readonly #keep: SnapshotOptions["keep"];

@@ -49,6 +49,12 @@ export interface Snapshot {
   readonly parts: readonly (Int32Array | Uint16Array)[];
 }
 
+export interface SnapshotOptions {
+  readonly everySeconds: number;
+  /** Keeps a snapshot while the search goes on; the next one is not taken before it is done. Never rejects. */
+  keep(snapshot: Snapshot): Promise<void>;
+}
+
 /** A snapshot that does not fit into the memory that a search may use. */
 export class NoRoom extends Error {
   /** What it takes. */
