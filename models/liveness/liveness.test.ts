@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { explore, instantiate, judge, type Model } from "../../src/index.ts";
+import { explore, instantiate, judge, type Model, model, range, system } from "../../src/index.ts";
+import twoPhaseCommit from "../protocols/two-phase-commit.ts";
 import alternatingBitDefault, { alternatingBit } from "./alternating-bit.ts";
 import duellingProposers from "./duelling-proposers.ts";
 import { mutants } from "./mutants.ts";
@@ -49,4 +50,57 @@ test.each([
 ])("%s breaks only: %s", (name, property) => {
   const { model } = mutants.find((mutant) => mutant.model.name === name)!;
   expect(Object.keys(violated(model))).toEqual([property]);
+});
+
+test("two-phase commit whose participants never hear of an abort breaks only: settles", () => {
+  const without = (lacking: string): Model => ({
+    ...twoPhaseCommit,
+    system(bounds) {
+      const whole = twoPhaseCommit.system(bounds as { participants: number });
+      const actions = Object.fromEntries(Object.entries(whole.actions).filter(([name]) => name !== lacking));
+      return {
+        ...whole,
+        actions,
+        properties: { ...whole.properties, ...whole.extraProperties },
+        extraProperties: {},
+      };
+    },
+  });
+  expect([violated(without("")), violated(without("hearAbort"))]).toEqual([{}, { settles: false }]);
+});
+
+test.each([
+  [[1, 2, 3, 4, 3], []],
+  [[2, 2, 3, 4, 3], ["starts"]],
+  [[1, 3, 3, 4, 3], ["goesOn"]],
+  [[1, 2, 3, 3, 3], ["recurs"]],
+  [[1, 2, 3, 4, 2], ["stays"]],
+])("each kind of property of runs can be broken alone: the jumps %j break %j", (jumps, broken) => {
+  const jumping = model({
+    name: "jumping",
+    about: "goes from each number to the one that stands there",
+    bounds: {},
+    system: () =>
+      system({ at: range(0, 4) }, ({ action, eventually, leadsTo, infinitelyOften, stable }) => ({
+        actions: {
+          jump: action(
+            {},
+            (s) => {
+              s.at = jumps[s.at]!;
+            },
+            { fair: "weak" },
+          ),
+        },
+        properties: {
+          starts: eventually((s) => s.at === 1),
+          goesOn: leadsTo(
+            (s) => s.at === 0,
+            (s) => s.at === 2,
+          ),
+          recurs: infinitelyOften((s) => s.at === 4),
+          stays: stable((s) => s.at >= 3),
+        },
+      })),
+  });
+  expect(Object.keys(violated(jumping))).toEqual(broken);
 });

@@ -73,6 +73,12 @@ describe.concurrent("muchado ci ends with", () => {
     expect(exitCode).toBe(2);
   });
 
+  test("2 where the budget of seconds ends a search that would take hours", async () => {
+    const files = { "huge.ts": counting({ top: 100_000 }) };
+    const { exitCode, answer } = await ci({ runs: [run("huge.ts")], budget: { seconds: 1 } }, files);
+    expect([exitCode, answer.runs[0]!.limit]).toEqual([2, "time"]);
+  });
+
   test("70 for a model that is at fault, whatever else there is", async () => {
     const { exitCode, answer } = await ci(
       { runs: [run("wrong.ts"), run("broken.ts"), run("idle.ts")] },
