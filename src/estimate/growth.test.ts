@@ -30,6 +30,21 @@ describe("an extrapolation", () => {
     expect(found.value / 1_745_408).toBeCloseTo(1, 1);
   });
 
+  test.each([2000, 10_000, 50_000, 200_000, 1_000_000])(
+    "has Raft, whose bounds multiply each other, in its range, from runs below %i states",
+    (most) => {
+      // With 2 or 3 servers, 2 or 3 terms, 1 or 2 entries and 0 or 1 crashes, counted as a binary number.
+      const states = [
+        61, 238, 125, 664, 282, 1394, 826, 5642, 1695, 8131, 7629, 46_687, 26_497, 139_437, 292_675,
+        1_873_098,
+      ];
+      const known = states.map((count) => (count < most ? count : undefined));
+      const { low, high } = extrapolate([1, 1, 1, 1], (point) => known[Number.parseInt(point.join(""), 2)])!;
+      expect(low).toBeLessThan(states.at(-1)!);
+      expect(high).toBeGreaterThan(states.at(-1)!);
+    },
+  );
+
   test("takes more than one step, and trusts it less", () => {
     const known = ([n]: Point): number | undefined => (n! <= 3 ? 10 ** n! : undefined);
     const [near, far] = [4, 6].map((n) => extrapolate([n], known)!);

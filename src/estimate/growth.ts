@@ -23,6 +23,8 @@ const MOST_COUNTED = 1e15;
 
 /** What the ways to extrapolate have in common can be wrong too: each step is trusted this far. */
 const DOUBT = 1.3;
+/** How far a factor is taken to rise in one step, at the most, where nothing is known of its trend. */
+const MOST_RISE = 5;
 
 /**
  * Extends what `measured` knows to a larger point in all ways that neighbouring smaller points allow: along one bound as a
@@ -91,7 +93,7 @@ export function extrapolate(
     if (a === undefined || b === undefined) return undefined;
     const ratio = a.value / b.value;
     const next = c === undefined ? ratio : ratio * Math.sqrt(ratio / (b.value / c.value));
-    return grown(a, next, Math.max(a.steps, b.steps) + stride);
+    return grown(a, next, Math.max(a.steps, b.steps) + stride, c === undefined);
   }
 
   /** From a smaller i-th bound, with the effect that it had where the j-th is smaller too. */
@@ -104,7 +106,7 @@ export function extrapolate(
     const [from, now, before] = [at(lowered(here, i, 1)), effect(1), effect(2)];
     if (from === undefined || now === undefined) return undefined;
     const factor = before === undefined ? now.factor : now.factor ** 2 / before.factor;
-    return grown(from, factor, Math.max(from.steps, now.steps) + 1);
+    return grown(from, factor, Math.max(from.steps, now.steps) + 1, before === undefined);
   }
 }
 
@@ -133,6 +135,13 @@ function lowered(point: Point, i: number, steps: number): Point {
   return point.with(i, point[i]! - steps);
 }
 
-function grown(from: Estimate, factor: number, steps: number): Guess {
-  return { ...scaled(from, factor), steps };
+/** A factor that was seen only once may be growing itself, as it does where two bounds multiply each other's effect. */
+function grown(from: Estimate, factor: number, steps: number, isSeenOnce: boolean): Guess {
+  const { value, low, high } = scaled(from, factor);
+  return {
+    value,
+    low,
+    high: isSeenOnce ? high * Math.min(MOST_RISE, Math.sqrt(Math.max(1, factor))) : high,
+    steps,
+  };
 }
