@@ -13,6 +13,7 @@ import type { Instance } from "../../model/instance.ts";
 import type { ModelReference } from "../../model/load.ts";
 import { isEngineFile } from "../process/stack.ts";
 import { engineFiles, engineNameOf } from "../process/tool.ts";
+import { RELEASED_DIGESTS } from "./released-digests.ts";
 
 const codes = new Map<string, Promise<string>>();
 
@@ -48,7 +49,8 @@ export async function moduleDigest({ module, export: name, argument }: ModelRefe
   for (const part of [await codes.get(path)!, name, JSON.stringify(await portable(argument ?? null))]) {
     hash.update(`${part.length}:${part}`);
   }
-  return hash.digest("hex");
+  const digest = hash.digest("hex");
+  return RELEASED_DIGESTS.get(digest) ?? digest;
 }
 
 /** What a module is told, where references to other modules say what is in those rather than where they are. */
