@@ -1,6 +1,7 @@
 /** Steps of nodes, each made by the code the first time and remembered after that. */
 
 import { CallMemo, type Calls } from "./call-memo.ts";
+import { cutsOf } from "./crash-point.ts";
 import { bitsBehind, type NodeBits } from "./node-place.ts";
 import { type Effect, type HandlerCall, NOTHING, type NodeDrafts, type NodeRunner } from "./node-runner.ts";
 import { Trap } from "./trap.ts";
@@ -98,7 +99,7 @@ export class NodeSteps {
 
   #make(drafts: NodeDrafts, call: HandlerCall, isRestart: boolean): readonly Effect[] {
     const effects = isRestart ? this.#runner.restart(drafts, call) : this.#runner.call(drafts, call);
-    this.storesLate ||= effects.findLastIndex(({ kind }) => kind === "persist") > 0;
+    this.storesLate ||= cutsOf(effects).length > 0;
     return effects;
   }
 }
