@@ -2,8 +2,9 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { ParallelOptions } from "./explore.ts";
 import type { Snapshot } from "./snapshot.ts";
+import { crowd, moduleOf } from "./test-parallel.ts";
 import { modelPlans } from "./test-plans.ts";
-import { copyOf, crowd, fan, ledger, moduleOf, resumeFrom, Subject, unfolded, words } from "./test-resume.ts";
+import { copyOf, fan, ledger, resumeFrom, Subject, unfolded, words } from "./test-resume.ts";
 
 describe("a run that was cut and is gone on with", () => {
   test.each([

@@ -1,5 +1,6 @@
 import { describe, expect, test, vi } from "vitest";
-import { copyOf, crowd, resumeFrom, Subject, swapper } from "./test-resume.ts";
+import { crowd } from "./test-parallel.ts";
+import { copyOf, resumeFrom, Subject, swapper } from "./test-resume.ts";
 
 describe("a run that was cut and is gone on with", () => {
   test("comes to the same as one that was not", async () => {

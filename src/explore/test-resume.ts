@@ -6,11 +6,9 @@ import { type Exploration, exploreParallel, type ParallelOptions } from "./explo
 import { BLOCK, type Memory } from "./kernel/memory.ts";
 import { readState } from "./kernel/read-state.ts";
 import { partsToFill, restore, type Snapshot } from "./snapshot.ts";
+import { maxBytes, moduleOf } from "./test-parallel.ts";
 import { statesIn } from "./test-plain-search.ts";
 
-const maxBytes = 2 ** 26;
-export const moduleOf = (path: string): string => new URL(path, import.meta.url).href;
-export const crowd: ModelReference = { module: moduleOf("./test-crowd.js"), export: "default" };
 export const fan: ModelReference = { module: moduleOf("./test-crowd.js"), export: "fan" };
 export const ledger: ModelReference = { module: moduleOf("./test-crowd.js"), export: "ledger" };
 export const swapper: ModelReference = { module: moduleOf("./test-swapper.js"), export: "default" };
