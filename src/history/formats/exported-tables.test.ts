@@ -41,3 +41,8 @@ test("results are refused where the time of the return has another name", () => 
     "a result, but no operation has returned",
   );
 });
+
+test("times are refused where their order depends on whether a comma groups thousands", () => {
+  expect(() => readThenWrite(["1,000", "1,001", "998", "999"])).toThrow('"1,000" is no time');
+  expect(readThenWrite(stamps("#,500", "3412"))).toBe("not-linearizable");
+});

@@ -57,9 +57,19 @@ function phasesOf(moments: readonly Moment[]): Float64Array {
 export function timesOf(values: readonly (Value | undefined)[]): (Time | undefined)[] {
   if (values.every((value) => typeof value === "number" || typeof value === "bigint" || value === undefined))
     return values as (Time | undefined)[];
-  const decimals = values.map(decimalOfTime);
+  const isUnclear = mayHaveThousands(values);
+  const decimals = values.map((value) => (isUnclear && hasComma(value) ? undefined : decimalOfTime(value)));
   const least = decimals.reduce((found, decimal) => Math.min(found, decimal?.exponent ?? 0), 0);
   return decimals.map((decimal) => decimal && decimal.digits * 10n ** BigInt(decimal.exponent - least));
+}
+
+const hasComma = (value: Value | undefined): value is string =>
+  typeof value === "string" && value.includes(",");
+
+/** Whether commas may as well group thousands, and the order depends on it: is 1,000 before 999 or after it? */
+function mayHaveThousands(values: readonly (Value | undefined)[]): boolean {
+  const areGroups = values.filter(hasComma).every((text) => /^[1-9]\d{0,2}(?:,\d{3})+$/.test(text.trim()));
+  return areGroups && values.some((value) => value !== undefined && !hasComma(value));
 }
 
 interface Decimal {

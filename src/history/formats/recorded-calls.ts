@@ -175,7 +175,7 @@ function byTime(events: readonly RecordedEvent[], file: RecordFile): readonly Re
   const times = timesOf(written);
   const unread = times.indexOf(undefined);
   if (unread >= 0) {
-    if (seemAscending(written.map(canonicalText))) return undefined;
+    if (seemAscending(written)) return undefined;
     const problem = `${canonicalText(written[unread]!)} is no time, and the lines seem out of order`;
     file.cursor.fail(problem, TIME_HINT, file.placeOf(events[unread]!.record, name));
   }
@@ -188,8 +188,10 @@ function byTime(events: readonly RecordedEvent[], file: RecordFile): readonly Re
   return inOrderOfTime(moments).map(({ event }) => event);
 }
 
-/** Whether each text follows the one before it, by its characters or by the numbers in it. */
-function seemAscending(texts: readonly string[]): boolean {
+/** Whether values are of one type and each follows the one before it, by its characters or by the numbers in it. */
+function seemAscending(values: readonly Value[]): boolean {
+  if (values.some((value) => typeof value !== typeof values[0])) return false;
+  const texts = values.map(canonicalText);
   const { compare } = new Intl.Collator("en", { numeric: true });
   return texts.every((text, i) => i === 0 || texts[i - 1]! <= text || compare(texts[i - 1]!, text) <= 0);
 }
