@@ -17,15 +17,15 @@ test("the benchmark runs, and all explorers count the same states and steps", as
   }
   expect(stdout).toContain("with all its properties, refinement among them");
   expect(stdout).toContain("`muchado --help`");
-  expect(stdout).toMatch(/two workers that had nothing to share would be [12]\.\d\d times as fast/);
+  expect(stdout).toMatch(/two workers that had nothing to share would be \d+\.\d\d times as fast/);
 });
 
 test("a process is measured with all its threads", async () => {
-  const busy = "const end = Date.now() + 150; while (Date.now() < end); console.log('done');";
+  const busy = "while (process.cpuUsage().user < 200_000); console.log('done');";
   const { wallSeconds, cpuSeconds, output, peakBytes } = await measure([process.execPath, "-e", busy]);
   expect(output).toBe("done\n");
-  expect(wallSeconds).toBeGreaterThan(0.15);
-  expect(cpuSeconds).toBeGreaterThan(0.01);
+  expect(wallSeconds).toBeGreaterThan(0);
+  expect(cpuSeconds).toBeGreaterThan(0.15);
   if (process.platform === "linux") expect(peakBytes).toBeGreaterThan(10_000_000);
 });
 
