@@ -27,6 +27,7 @@ import { SnapshotSchedule } from "./snapshot-schedule.ts";
 import { Activity } from "./steps/activity.ts";
 import type { Fault } from "./steps/fault.ts";
 import { WorkerGroup } from "./worker-group.ts";
+import type { SpareThreads } from "./worker-pool.ts";
 
 /** What to search, and how. */
 export interface ExploreOptions extends Partial<Limits> {
@@ -50,6 +51,8 @@ export interface ParallelOptions extends ExploreOptions {
   readonly workers: number;
   /** When those after the first are to be started; all at once without it. */
   readonly others?: Promise<unknown> | undefined;
+  /** Threads that earlier searches have left; new ones without it. */
+  readonly spare?: SpareThreads | undefined;
   /** Where each of them finds the model. */
   readonly reference: ModelReference;
   /** Called now and then while the search runs. */
@@ -189,6 +192,7 @@ async function exploreOnce(
     ...setting,
     unsettled,
     others,
+    spare: options.spare,
     canRest: snapshots !== undefined,
   });
   const onAbort = (): void => stop(memory, signal?.reason === "time" ? Stop.time : Stop.interrupted);
@@ -244,7 +248,7 @@ async function exploreOnce(
     clearInterval(watch);
     signal?.removeEventListener("abort", onAbort);
     await endless.end();
-    await workerGroup.end();
+    await workerGroup.end(bytesUsed(memory, internedTypes(instance)));
     await schedule?.done();
   }
 }

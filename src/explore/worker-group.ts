@@ -9,7 +9,7 @@ import type { Independence } from "./reduce/stubborn.ts";
 import type { IdGroup } from "./reduce/symmetry.ts";
 import type { SearchReport } from "./report.ts";
 import type { Limits } from "./search.ts";
-import { workerPool } from "./worker-pool.ts";
+import { type SpareThreads, workerPool } from "./worker-pool.ts";
 
 /** What a worker is sent. */
 export interface WorkerTask extends ModelTask {
@@ -39,6 +39,8 @@ export interface WorkerGroupOptions {
   readonly canRest: boolean;
   /** When the workers after the first are to be started; all at once without it. */
   readonly others: Promise<unknown> | undefined;
+  /** Where threads come from and go back to; without it, they are new and end with the run. */
+  readonly spare: SpareThreads | undefined;
 }
 
 /** Carries out the tasks of a search. */
@@ -54,27 +56,31 @@ export class WorkerGroup {
   readonly #tasks: readonly WorkerTask[];
   readonly #channels: readonly MessageChannel[];
   readonly #others: Promise<unknown> | undefined;
+  readonly #spare: SpareThreads | undefined;
   #started = 0;
+  #finished = 0;
   #hasEnded = false;
   #told: SearchReport[] = [];
   #onRest: ((reports: readonly SearchReport[]) => void) | undefined;
 
   /** As many workers as share the memory. */
   static async start(model: ModelTask, options: WorkerGroupOptions): Promise<WorkerGroup> {
-    const { heapBytes, memory } = options;
-    const pool = await workerPool({ module: WORKER, threads: memory.workers, heapBytes });
+    const { heapBytes, memory, spare } = options;
+    const wanted = { module: WORKER, threads: memory.workers, heapBytes };
+    const pool = await (spare?.take(wanted) ?? workerPool(wanted));
     return new WorkerGroup(pool, model, options);
   }
 
   private constructor(
     pool: Piscina,
     model: ModelTask,
-    { others, canRest, unsettled, memory, groups, order, limits, properties }: WorkerGroupOptions,
+    { others, spare, canRest, unsettled, memory, groups, order, limits, properties }: WorkerGroupOptions,
   ) {
     const { workers } = memory;
     this.#memory = memory;
     this.#pool = pool;
     this.#others = others;
+    this.#spare = spare;
     if (others !== undefined) memory.control[Control.awake] = 1;
     this.#channels = canRest ? Array.from({ length: workers }, () => new MessageChannel()) : [];
     for (const { port1 } of this.#channels) {
@@ -119,7 +125,11 @@ export class WorkerGroup {
 
   async #startOne(task: WorkerTask): Promise<SearchReport> {
     this.#started++;
-    return this.#pool.run(task, { transferList: task.port === undefined ? [] : [task.port] });
+    const report: SearchReport = await this.#pool.run(task, {
+      transferList: task.port === undefined ? [] : [task.port],
+    });
+    this.#finished++;
+    return report;
   }
 
   /**
@@ -134,15 +144,18 @@ export class WorkerGroup {
   /**
    * Ends the threads, whatever they are at. Node 20 cannot end one that is loading modules without ending the process, so
    * those that still do are waited for.
+   * @param bytes what the search took
    */
-  async end(): Promise<void> {
+  async end(bytes: number): Promise<void> {
     this.#hasEnded = true;
     for (let waited = 0; waited < MOST_LOADING_MILLISECONDS; waited += LOADING_MILLISECONDS) {
       if (this.hasLoaded) break;
       await wait(LOADING_MILLISECONDS);
     }
     for (const { port1 } of this.#channels) port1.close();
-    await this.#pool.destroy();
+    if (this.#spare !== undefined && this.#finished === this.#started)
+      await this.#spare.giveBack(this.#pool, bytes);
+    else await this.#pool.destroy();
   }
 
   #tell(report: SearchReport): void {

@@ -35,7 +35,7 @@ interface SearchOptions extends Pick<CheckOptions, "workers" | "limits" | "stepS
 export async function carryOut(
   plan: PlannedRun,
   { workers, limits, stepSeconds, canBeBrief = true }: SearchOptions,
-  { signal, others, maxBytes, line }: Turn,
+  { signal, others, maxBytes, line, spare }: Turn,
   checkpoints?: RunCheckpoints,
 ): Promise<Run> {
   const { instance, reference, properties, groups, order } = plan;
@@ -76,6 +76,8 @@ export async function carryOut(
         ...options,
         groups,
         ...{ workers, others, reference, stepSeconds },
+        // A model file may keep something of one run in its variables, so it gets new threads.
+        spare: plan.file === undefined || instance.account !== undefined ? spare : undefined,
         ...checkpoints?.options,
         signal: ending,
         onProgress(progress) {

@@ -3,6 +3,7 @@
  * same time is better employed on the next run. So each begins with one worker, and gets its others when processors are left.
  */
 
+import { SpareThreads } from "../../explore/worker-pool.ts";
 import type { Run } from "../../verdict/run.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import type { ProgressDisplay, ProgressLine } from "./progress-display.ts";
@@ -17,6 +18,8 @@ export interface Turn {
   /** Its share of the memory, where others go on beside it: if that is too little, the run is done again alone. */
   readonly maxBytes: number;
   readonly line: ProgressLine;
+  /** Threads that earlier runs have left. */
+  readonly spare?: SpareThreads;
 }
 
 /** A run that is planned, and how it is carried out: until it is done or the signal is aborted. */
@@ -42,10 +45,14 @@ export async function* sideBySide(
   options: SideBySideOptions,
 ): AsyncGenerator<Run, void, undefined> {
   const shift = new Shift(jobs, options);
-  for (const i of jobs.keys()) {
-    const answer = await shift.answer(i);
-    if (answer === undefined) return;
-    yield answer();
+  try {
+    for (const i of jobs.keys()) {
+      const answer = await shift.answer(i);
+      if (answer === undefined) return;
+      yield answer();
+    }
+  } finally {
+    await shift.spare.end();
   }
 }
 
@@ -59,6 +66,7 @@ interface Going {
 }
 
 class Shift {
+  readonly spare = new SpareThreads();
   readonly #jobs: readonly Job[];
   readonly #options: SideBySideOptions;
   readonly #waiting: number[];
@@ -114,7 +122,7 @@ class Shift {
     const { plan, carryOut } = this.#jobs[i]!;
     const line = this.#options.display.begin(plan.target);
     try {
-      const run = await carryOut({ ...turn, line });
+      const run = await carryOut({ ...turn, line, spare: this.spare });
       this.#answers.set(i, () => run);
       this.#leftBytes += run.bytes;
       if (run.limit === "memory" && turn.maxBytes < Infinity) {
