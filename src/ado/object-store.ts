@@ -6,7 +6,7 @@ import type { Method } from "./ado-r.ts";
 import type { Claim, Condensed } from "./condensed.ts";
 import type { Known, KnownValues } from "./known-values.ts";
 import { type Branch, type KnownPlace, type Place, type Pruning, SharedCaches } from "./shared-caches.ts";
-import { clientsIn, spotsOf } from "./spots.ts";
+import { spotsOf, standsIn } from "./spots.ts";
 
 /** An object between an operation and what is left of it. */
 export interface Loose extends Pick<Pruning, "owner" | "open" | "canPush" | "rank"> {
@@ -21,9 +21,13 @@ export interface Loose extends Pick<Pruning, "owner" | "open" | "canPush" | "ran
 export interface Shared extends Loose {
   readonly root: KnownPlace;
   readonly plain: Condensed;
+  /** What {@link ObjectStore.claimed} has answered. */
+  readonly claimed: (Shared | undefined)[];
 }
 
-type Parts = Omit<Shared, "plain" | "canPush" | "rank">;
+type Parts = Omit<Shared, "plain" | "claimed" | "canPush" | "rank">;
+
+const CLAIMS: readonly Claim[] = ["gone", "none", "push", "invoke"];
 
 const asItIs = (time: number): number => time;
 
@@ -49,6 +53,14 @@ export class ObjectStore {
     this.#known = new WeakMap();
   }
 
+  /** {@link condense} of an object that is condensed already: most operations ask for the same few. */
+  claimed(object: Condensed, client: number, claim: Claim): Shared {
+    const before = this.of(object);
+    const at = (client - 1) * CLAIMS.length + CLAIMS.indexOf(claim);
+    before.claimed[at] ??= this.condense(before, client, claim);
+    return before.claimed[at];
+  }
+
   /** What is left of an object when `client` may still do what `claim` says. */
   condense(object: Loose, client: number, claim: Claim): Shared {
     const { committed, left, open, rank } = object;
@@ -66,16 +78,15 @@ export class ObjectStore {
       hasTimesLeft: left > 0,
       rank,
     });
-    const clients = clientsIn(root);
-    const isOwned = owner > 0 && (open > 0 || clients.includes(owner));
+    const isOwned = owner > 0 && (open > 0 || standsIn(root, owner));
     return this.#shared({
       committed,
       left,
       open,
       owner: isOwned ? owner : 0,
       root,
-      invokers: invokers.filter((other) => clients.includes(other)),
-      invoked: object.invoked.filter(([other]) => clients.includes(other)),
+      invokers: invokers.filter((other) => standsIn(root, other)),
+      invoked: object.invoked.filter(([other]) => standsIn(root, other)),
     });
   }
 
@@ -84,7 +95,20 @@ export class ObjectStore {
     const above = root.above.map(({ number }) => number).join();
     const key = `${committed.number} ${left} ${open} ${owner} ${above} ${root.next.join()} ${invokers.join()} ${invoked.join()}`;
     return entry(this.#objects, key, () => {
-      const shared = { ...parts, canPush: true, rank: asItIs, plain: plainOf(parts) };
+      const plain = plainOf(parts);
+      const shared = {
+        committed,
+        left,
+        open,
+        owner,
+        root,
+        invokers,
+        invoked,
+        canPush: true,
+        rank: asItIs,
+        plain,
+        claimed: [],
+      };
       this.#known.set(shared.plain, shared);
       return shared;
     });

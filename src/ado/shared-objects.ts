@@ -70,7 +70,7 @@ export class SharedObjects {
 
   /** The object when `client` may still do what `claim` says. */
   condense(object: Condensed, client: number, claim: Claim): Condensed {
-    return this.#store.condense(this.#store.of(object), client, claim).plain;
+    return this.#store.claimed(object, client, claim).plain;
   }
 
   /**
@@ -78,7 +78,7 @@ export class SharedObjects {
    * seen is the state adopted.
    */
   pulls(object: Condensed, client: number, from = 0, to = Infinity): Won[] {
-    const before = this.#store.condense(this.#store.of(object), client, "none");
+    const before = this.#store.claimed(object, client, "none");
     const { open, owner, left } = before;
     const latest = open + (owner > 0 ? 1 : 0);
     const invoked = before.invoked.filter(([other]) => other !== client);
@@ -128,8 +128,7 @@ export class SharedObjects {
 
   /** What a request makes of a state, asked for once: `run` must depend on the two alone. */
   effectOf<E>(request: object, state: Method, run: () => E): E {
-    const effects = this.#effects.get(request) ?? new Map<Method, unknown>();
-    this.#effects.set(request, effects);
+    const effects = entry(this.#effects, request, () => new Map<Method, unknown>());
     return entry(effects, state, run) as E;
   }
 
@@ -182,8 +181,7 @@ export class SharedObjects {
     const { values } = this.#store;
     const rename = (client: number): number => (client > 0 ? nameOf(client) : 0);
     const renameAll = (next: Standing): Standing => next.map(([client, of]) => [rename(client), of] as const);
-    const states = this.#restated.get(restate) ?? new Map<Known, Known>();
-    this.#restated.set(restate, states);
+    const states = entry(this.#restated, restate, () => new Map<Known, Known>());
     const stateOf = (state: Known): Known => entry(states, state, () => values.of(restate(state.value)));
     const place = ({ above, next }: Place): Place => ({
       above: above.map((cache) => ({

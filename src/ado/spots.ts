@@ -45,11 +45,11 @@ export function replaceAt<P extends Place>(
   return { ...place, above: place.above.with(first, replaceAt(place.above[first]!, rest, change)) };
 }
 
-/** The clients whose next cache stands in the tree. */
-export function clientsIn({ above, next }: Place): number[] {
-  return [...next.map(([client]) => client), ...above.flatMap(clientsIn)];
+/** Whether the next cache of a client stands in the tree. */
+export function standsIn({ above, next }: Place, client: number): boolean {
+  return nextAmong(next, client) !== undefined || above.some((cache) => standsIn(cache, client));
 }
 
 /** The next cache of a client, if it is among some. */
 export const nextAmong = (next: Standing, client: number): Standing[number] | undefined =>
-  next.find(([other]) => other === client);
+  next.find((one) => one[0] === client);

@@ -24,10 +24,10 @@ import { type SearchReport, unite, withOutcomes } from "./report.ts";
 import { type Limits, Search, type SearchOptions } from "./search.ts";
 import { type Snapshot, type SnapshotOptions, takeSnapshot } from "./snapshot.ts";
 import { SnapshotSchedule } from "./snapshot-schedule.ts";
+import { newThreads, type SpareThreads } from "./spare-threads.ts";
 import { Activity } from "./steps/activity.ts";
 import type { Fault } from "./steps/fault.ts";
 import { WorkerGroup } from "./worker-group.ts";
-import type { SpareThreads } from "./worker-pool.ts";
 
 /** What to search, and how. */
 export interface ExploreOptions extends Partial<Limits> {
@@ -192,7 +192,7 @@ async function exploreOnce(
     ...setting,
     unsettled,
     others,
-    spare: options.spare,
+    lease: (wanted) => options.spare?.lease(wanted, instance) ?? newThreads(wanted),
     canRest: snapshots !== undefined,
   });
   const onAbort = (): void => stop(memory, signal?.reason === "time" ? Stop.time : Stop.interrupted);

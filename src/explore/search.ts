@@ -287,8 +287,8 @@ export class Search implements Listener {
     this.#determinism?.note(action, this.#kernel.after);
   }
 
-  told(action: number, choice: unknown): void {
-    for (const what of this.#instance.transitions[action]!.tells!(choice)) this.#checks.told(what);
+  told(told: readonly string[]): void {
+    for (const what of told) this.#checks.told(what);
   }
 
   breach(action: number, what: string, than?: Int32Array): void {

@@ -2,14 +2,14 @@
 
 import { setTimeout as wait } from "node:timers/promises";
 import { MessageChannel, type MessagePort } from "node:worker_threads";
-import type { Piscina } from "piscina";
 import { buffersOf, Control, type Memory, type MemoryBuffers } from "./kernel/memory.ts";
 import type { ModelTask } from "./model-task.ts";
 import type { Independence } from "./reduce/stubborn.ts";
 import type { IdGroup } from "./reduce/symmetry.ts";
 import type { SearchReport } from "./report.ts";
 import type { Limits } from "./search.ts";
-import { type SpareThreads, workerPool } from "./worker-pool.ts";
+import type { Lease } from "./spare-threads.ts";
+import type { PoolOptions } from "./worker-pool.ts";
 
 /** What a worker is sent. */
 export interface WorkerTask extends ModelTask {
@@ -39,8 +39,8 @@ export interface WorkerGroupOptions {
   readonly canRest: boolean;
   /** When the workers after the first are to be started; all at once without it. */
   readonly others: Promise<unknown> | undefined;
-  /** Where threads come from and go back to; without it, they are new and end with the run. */
-  readonly spare: SpareThreads | undefined;
+  /** Gives the threads. */
+  readonly lease: (options: PoolOptions) => Promise<Lease>;
 }
 
 /** Carries out the tasks of a search. */
@@ -51,12 +51,11 @@ const MOST_LOADING_MILLISECONDS = 10_000;
 const LOADING_MILLISECONDS = 20;
 
 export class WorkerGroup {
-  readonly #pool: Piscina;
+  readonly #threads: Lease;
   readonly #memory: Memory;
   readonly #tasks: readonly WorkerTask[];
   readonly #channels: readonly MessageChannel[];
   readonly #others: Promise<unknown> | undefined;
-  readonly #spare: SpareThreads | undefined;
   #started = 0;
   #finished = 0;
   #hasEnded = false;
@@ -65,22 +64,20 @@ export class WorkerGroup {
 
   /** As many workers as share the memory. */
   static async start(model: ModelTask, options: WorkerGroupOptions): Promise<WorkerGroup> {
-    const { heapBytes, memory, spare } = options;
-    const wanted = { module: WORKER, threads: memory.workers, heapBytes };
-    const pool = await (spare?.take(wanted) ?? workerPool(wanted));
-    return new WorkerGroup(pool, model, options);
+    const { heapBytes, memory, lease } = options;
+    const threads = await lease({ module: WORKER, threads: memory.workers, heapBytes });
+    return new WorkerGroup(threads, model, options);
   }
 
   private constructor(
-    pool: Piscina,
+    threads: Lease,
     model: ModelTask,
-    { others, spare, canRest, unsettled, memory, groups, order, limits, properties }: WorkerGroupOptions,
+    { others, canRest, unsettled, memory, groups, order, limits, properties }: WorkerGroupOptions,
   ) {
     const { workers } = memory;
     this.#memory = memory;
-    this.#pool = pool;
+    this.#threads = threads;
     this.#others = others;
-    this.#spare = spare;
     if (others !== undefined) memory.control[Control.awake] = 1;
     this.#channels = canRest ? Array.from({ length: workers }, () => new MessageChannel()) : [];
     for (const { port1 } of this.#channels) {
@@ -125,7 +122,7 @@ export class WorkerGroup {
 
   async #startOne(task: WorkerTask): Promise<SearchReport> {
     this.#started++;
-    const report: SearchReport = await this.#pool.run(task, {
+    const report: SearchReport = await this.#threads.pool.run(task, {
       transferList: task.port === undefined ? [] : [task.port],
     });
     this.#finished++;
@@ -153,9 +150,8 @@ export class WorkerGroup {
       await wait(LOADING_MILLISECONDS);
     }
     for (const { port1 } of this.#channels) port1.close();
-    if (this.#spare !== undefined && this.#finished === this.#started)
-      await this.#spare.giveBack(this.#pool, bytes);
-    else await this.#pool.destroy();
+    if (this.#finished === this.#started) await this.#threads.release(bytes);
+    else await this.#threads.pool.destroy();
   }
 
   #tell(report: SearchReport): void {

@@ -11,6 +11,7 @@ import { RangeType } from "../schema/types/values.ts";
 import type { Assignments } from "./assignments.ts";
 import { checkDeclarations } from "./declarations.ts";
 import { type Action, BoundsError, type Fairness, type Fault, type Model, type System } from "./model.ts";
+import { packedSteps } from "./packed-steps.ts";
 import type { DrawnObject, Property } from "./property.ts";
 
 /** An action with its parameters in order; a fault counts itself in the state. */
@@ -165,6 +166,7 @@ function build(
     isPure: system.isPure === true,
   };
   checkParameters(instance);
+  packedSteps.set(transitions, packedSteps.get(system));
   return instance;
 }
 

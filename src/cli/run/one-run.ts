@@ -1,5 +1,6 @@
 /** One planned run: searched, within its time limit and until interrupted, and judged. */
 
+import { setTimeout as wait } from "node:timers/promises";
 import { finishUnless } from "../../explore/breakable.ts";
 import {
   type Exploration,
@@ -15,6 +16,7 @@ import {
 } from "../../explore/explore-briefly.ts";
 import { findSymmetry, NoSymmetry } from "../../explore/reduce/interchangeable.ts";
 import type { IdGroup } from "../../explore/reduce/symmetry.ts";
+import { packedSteps } from "../../model/packed-steps.ts";
 import { type Circumstances, withTheorem } from "../../verdict/blank-run.ts";
 import { brokenRun, unbegunRun } from "../../verdict/broken-run.ts";
 import { judging } from "../../verdict/judge.ts";
@@ -30,6 +32,9 @@ interface SearchOptions extends Pick<CheckOptions, "workers" | "limits" | "stepS
   /** Whether this thread may do it, if that takes next to no time: some want to have several workers. */
   readonly canBeBrief?: boolean;
 }
+
+/** Each worker fills the tables of a program's steps for itself, which is most of a short search: so one begins alone. */
+const ALONE_MILLISECONDS = 1000;
 
 /** What breaks is the run's failure.  @throws UsageError if the run cannot go on from its checkpoint. */
 export async function carryOut(
@@ -71,13 +76,16 @@ export async function carryOut(
       const told = { ...searched(), workers: 1 };
       return withTheorem(await judged(brief, told, ending), instance, properties);
     }
+    const isProgram = packedSteps.get(instance.transitions) !== undefined;
+    const beginsAlone = canBeBrief && isProgram;
     const search = (groups: readonly IdGroup[]): Promise<Exploration> =>
       exploreParallel(instance, {
         ...options,
         groups,
-        ...{ workers, others, reference, stepSeconds },
-        // A model file may keep something of one run in its variables, so it gets new threads.
-        spare: plan.file === undefined || instance.account !== undefined ? spare : undefined,
+        ...{ workers, reference, stepSeconds },
+        others: beginsAlone ? Promise.all([others, wait(ALONE_MILLISECONDS, null, { ref: false })]) : others,
+        // A model file may keep something of one run in its variables.
+        spare: isProgram || plan.file === undefined ? spare : undefined,
         ...checkpoints?.options,
         signal: ending,
         onProgress(progress) {

@@ -1,6 +1,7 @@
 /** The sources of taking a state's steps: loops around the bodies of actions, and what follows from each answer. */
 
 import type { Instance } from "../../model/instance.ts";
+import { type PackedSteps, packedSteps } from "../../model/packed-steps.ts";
 import type { Unit } from "../../schema/drafts/unit.ts";
 import type { StubbornSteps } from "../reduce/stubborn.ts";
 import { Canonicalizer, type IdGroup } from "../reduce/symmetry.ts";
@@ -70,6 +71,9 @@ export class KernelSource {
 
   /** Functions that take all steps of a state, and calls of them. Several actions share one: see {@link TOGETHER}. */
   actions(isAudited: boolean): { functions: string; calls: string } {
+    const packed = packedSteps.get(this.#instance.transitions);
+    // Packed steps do not say by which choice they are.
+    if (packed !== undefined && this.#names.note === undefined) return this.#packed(packed(this.#instance));
     const groups: string[] = [];
     let size = Infinity;
     for (const [index, transition] of this.#instance.transitions.entries()) {
@@ -86,6 +90,15 @@ export class KernelSource {
     return {
       functions: groups.map((text, i) => `function ${names[i]}() { ${text} }`).join("\n"),
       calls: names.map((name) => `${name}();`).join(" "),
+    };
+  }
+
+  #packed(steps: PackedSteps): { functions: string; calls: string } {
+    const { listener } = this.#names;
+    const tell = listener === "" ? "" : `if (told.length > 0) ${listener}.told(told);`;
+    return {
+      functions: `function takePacked(action, told) { ${this.#unit.markWrite} ${this.#step("action", "true", false, { tell })} }`,
+      calls: `${this.#unit.bind(steps, "packed")}.expand(${this.s}, w, takePacked);`,
     };
   }
 
@@ -111,7 +124,10 @@ export class KernelSource {
   loops(transition: Instance["init"], index: number, isAudited: boolean): string {
     const { listener, note } = this.#names;
     return choiceLoops(this.#unit, this.#instance, transition, this.s, (choice) => {
-      const tell = transition.tells && listener !== "" ? `${listener}.told(${index}, ${choice});` : "";
+      const tell =
+        transition.tells && listener !== ""
+          ? `${listener}.told(${this.#unit.bind(transition, "transition")}.tells(${choice}));`
+          : "";
       const call = bodyCall(this.secondRuns, transition, choice, this.s);
       return this.#step(index, call, isAudited, { tell, note: note?.(index, choice) });
     });

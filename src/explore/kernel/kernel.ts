@@ -35,8 +35,8 @@ export interface Listener {
   edge(index: number): void;
   /** A step of a state that is audited, or a first state with −1 for the index; `after` is where it leads. */
   taken(index: number): void;
-  /** A step by a transition whose steps tell more than its name. */
-  told(index: number, choice: unknown): void;
+  /** A step tells more than the name of its transition. */
+  told(told: readonly string[]): void;
   /** A new state whose bits, as far as properties of states read them, differ from its parent's. It is in `after`. */
   state(): void;
   /** Room for another {@link BLOCK} states: the number of a block, or −1 if memory is used up. */

@@ -1,6 +1,7 @@
 /** What the steps of a theorem's system tell of its calls, and what that comes to in a complete run. */
 
 import type { Account } from "../../model/model.ts";
+import { count } from "../../schema/plain/count.ts";
 import { type Code, type Instruction, successorsOf } from "../compile/code.ts";
 import { fail, isFail, nothingValue, type Value } from "../compile/values.ts";
 import type { CompiledTheorem } from "./compile-theorem.ts";
@@ -106,5 +107,3 @@ function returnsOf({ instructions }: Code): (Instruction & { kind: "return" })[]
   for (const at of reachable) for (const next of successorsOf(instructions[at]!, at)) reachable.add(next);
   return [...reachable].map((at) => instructions[at]!).filter((one) => one.kind === "return");
 }
-
-const count = (number: number): string => number.toLocaleString("en-US");

@@ -26,9 +26,9 @@ export type Attempt = {
 export interface Taken {
   readonly client: ClientState;
   /** What becomes of an object; none for a call without operation. */
-  readonly object?: { readonly index: number; readonly after: Condensed };
+  readonly object?: { readonly index: number; readonly after: Condensed } | undefined;
   /** What a history shows of it, if a call begins or ends. */
-  readonly event?: CallEvent;
+  readonly event?: CallEvent | undefined;
   /** What there is to count of it. */
   readonly told: readonly string[];
 }
@@ -110,8 +110,7 @@ export class Attempts {
   }
 
   #reaction(client: Client, intent: Intent & { kind: "operation" }, answer: Value): Reaction {
-    const known = this.#reactions.get(intent) ?? new Map<Value, Reaction>();
-    this.#reactions.set(intent, known);
+    const known = entry(this.#reactions, intent, () => new Map<Value, Reaction>());
     return entry(known, answer, () => {
       const progress = client.after(intent, answer);
       return { progress, event: eventOf(client, intent.from, intent.began, progress) };
@@ -176,19 +175,16 @@ export function attempt(
 ): Attempt {
   if (progress.kind === "broken") return { kind, text, broken: progress.message };
   const { state, ended } = progress;
-  const more = [
-    ...(ended === undefined ? [] : [toldOf("call", event.procedure, ended)]),
-    ...changes,
-    ...progress.changes,
-  ];
-  const taken = {
+  const own = told === undefined ? [] : [told];
+  if (ended !== undefined) own.push(toldOf("call", event.procedure, ended));
+  return {
     kind,
+    text: ended === undefined ? text : () => `${text()}, ${endText(ended)}`,
     client: state,
-    ...(object !== undefined && { object }),
-    told: told === undefined ? more : [told, ...more],
+    object,
+    event: ended === undefined && event.began === undefined ? undefined : event,
+    told: own.concat(changes, progress.changes),
   };
-  if (ended === undefined) return { ...taken, text, ...(event.began !== undefined && { event }) };
-  return { ...taken, text: () => `${text()}, ${endText(ended)}`, event };
 }
 
 function endText(ended: Value): string {

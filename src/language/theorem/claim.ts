@@ -2,6 +2,7 @@
 
 import type { Vocabulary } from "../../model/model.ts";
 import type { Answer, Property } from "../../model/property.ts";
+import { entry } from "../../schema/plain/entry.ts";
 import type { World } from "../compile/evaluate-world.ts";
 import type { Value } from "../compile/values.ts";
 import { callsReturn, isOfRuns } from "./calls-return.ts";
@@ -47,7 +48,14 @@ function propertyOf<D extends Observed>(
     case "returns":
       return always((s) => outlook.returns(s));
     default: {
-      const holds = (s: D) => truth(theorem, claim.predicate, worldOf(theorem, outlook, s));
+      // A search shows all its states through one draft.
+      const worlds = new WeakMap<D, World>();
+      const holds = (s: D) =>
+        truth(
+          theorem,
+          claim.predicate,
+          entry(worlds, s, () => worldOf(theorem, outlook, s)),
+        );
       if (claim.kind === "sometimes") return sometimes(holds);
       return always(
         (s) =>

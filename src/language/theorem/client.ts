@@ -1,6 +1,7 @@
 /** The state machine of a client that runs a theorem's workload. */
 
 import type { Claim } from "../../ado/condensed.ts";
+import { entry } from "../../schema/plain/entry.ts";
 import { type Code, partsOfTerm, type Term } from "../compile/code.ts";
 import { followedBy, type Use, union, usesOf } from "../compile/ownership.ts";
 import {
@@ -150,9 +151,7 @@ export class Client {
 
   /** By object: what the client may still do there before it pulls again. */
   claims(state: ClientState): readonly Claim[] {
-    const known = this.#claims.get(state) ?? this.#claimsAt(state);
-    this.#claims.set(state, known);
-    return known;
+    return entry(this.#claims, state, () => this.#claimsAt(state));
   }
 
   #claimsAt(state: ClientState): readonly Claim[] {

@@ -39,19 +39,18 @@ interface Plan {
 /** What may come of one intent with one object; made kind by kind, when it is asked for. */
 interface Offer {
   readonly i: number;
-  readonly state: ClientState;
-  readonly attempts: (kind: Kind) => readonly Attempt[];
+  readonly make: (kind: Kind) => readonly Option[];
   /** By the place of their sort in {@link PLACES}. */
   readonly options: (readonly Option[] | undefined)[];
 }
 
 /** A move as far as the client and its object are concerned. */
-interface Option {
+export interface Option {
   readonly move: Move;
   /** What becomes of the client's claims to other objects. */
   readonly released: readonly (readonly [index: number, claim: Claim])[];
-  /** What the observer sees of it. */
-  readonly event: CallEvent | undefined;
+  /** What the observer sees of it: the beginning or end of a call, or which client crashes. */
+  readonly event: CallEvent | number | undefined;
 }
 
 /** Numbers: objects whose fields are asked for by many names are slow. */
@@ -67,7 +66,7 @@ const PLACES: { readonly [K in Kind]: number } = {
 };
 
 /** Offers that are kept: some states later nobody asks for them any more. */
-const MOST_KEPT = 2 ** 17;
+export const MOST_KEPT = 2 ** 17;
 
 /** The steps of a theorem's system. Everything is computed once for equal parts of states. */
 export class Moves {
@@ -76,8 +75,7 @@ export class Moves {
   readonly #attempts: Attempts;
   readonly observer: Observer | undefined;
   readonly #plans: readonly Map<ClientState, readonly Plan[]>[];
-  #crashed = new Memo<ClientState>();
-  #condensed = new Memo<Condensed>();
+  #crashed = new Memo<Option>();
   /** How many offers are kept. */
   #kept = 0;
   /** What the clients can do in the state that was looked at last: its steps are asked for sort by sort. */
@@ -101,40 +99,54 @@ export class Moves {
     for (const kind of kinds) {
       const place = PLACES[kind];
       for (const offer of offers) {
-        const options = offer.options[place] ?? this.#optionsOf(offer, kind);
-        for (const option of options) moves.push(this.#move(offer.i, option, cells));
+        offer.options[place] ??= offer.make(kind);
+        for (const option of offer.options[place]) moves.push(this.#move(offer.i, option, cells));
       }
     }
     return moves;
   }
 
-  #optionsOf(offer: Offer, kind: Kind): readonly Option[] {
-    const options = offer.attempts(kind).map((attempt) => this.#option(offer.i, offer.state, attempt));
-    offer.options[PLACES[kind]] = options;
-    return options;
+  /** What may come of an intent of client `i`, whose object, if it needs one, is `object`. */
+  optionsOf(
+    i: number,
+    state: ClientState,
+    intent: Intent,
+    object: Condensed | undefined,
+  ): (kind: Kind) => readonly Option[] {
+    const attempts = this.#attempts.of(this.clients[i]!, intent, object);
+    return (kind) => attempts(kind).map((attempt) => this.#option(i, state, attempt));
   }
 
   /** Clients stop for good. */
-  crashes({ objects, clients, seen }: Cells): readonly Move[] {
+  crashes(cells: Cells): readonly Move[] {
     const moves: Move[] = [];
-    for (let i = 0; i < clients.length; i++) {
-      const [client, state] = [this.clients[i]!, clients[i]!];
-      if (!client.canCrash(state)) continue;
-      const left: [number, Condensed][] = [];
-      for (let index = 0; index < objects.length; index++) {
-        const after = this.#condense(objects[index]!, client, "gone");
-        if (after !== objects[index]) left.push([index, after]);
-      }
-      moves.push({
+    for (const [i, state] of cells.clients.entries())
+      if (this.clients[i]!.canCrash(state)) moves.push(this.#move(i, this.crashOf(i, state), cells));
+    return moves;
+  }
+
+  /** Client `i` stops for good. */
+  crashOf(i: number, state: ClientState): Option {
+    const client = this.clients[i]!;
+    return this.#crashed.of(client, state, "", () => ({
+      move: {
         text: () => `c${client.me} crashes`,
         broken: undefined,
-        objects: left,
-        client: [i, this.#crashed.of(client, state, "", () => client.crashed(state))],
-        seen: seen === undefined ? undefined : this.observer!.crashed(seen, client.me),
+        objects: [],
+        client: [i, client.crashed(state)],
+        seen: undefined,
         told: [],
-      });
-    }
-    return moves;
+      },
+      released: client.claims(state).map((_, index) => [index, "gone"]),
+      event: this.observer && client.me,
+    }));
+  }
+
+  /** What the observer makes of an {@link Option.event}. */
+  seenAfter(seen: Seen, event: CallEvent | number): Seen {
+    return typeof event === "number"
+      ? this.observer!.crashed(seen, event)
+      : this.observer!.after(seen, event);
   }
 
   #offersIn(cells: Cells) {
@@ -165,20 +177,20 @@ export class Moves {
   #offerOf(i: number, state: ClientState, plan: Plan, object: Condensed | undefined): Offer {
     const known = plan.offers.get(object);
     if (known !== undefined) return known;
-    if (++this.#kept > MOST_KEPT) this.#forget();
-    const attempts = this.#attempts.of(this.clients[i]!, plan.intent, object);
-    const offer: Offer = { i, state, attempts, options: Object.values(PLACES).map(() => undefined) };
+    if (++this.#kept > MOST_KEPT) this.forget();
+    const make = this.optionsOf(i, state, plan.intent, object);
+    const offer: Offer = { i, make, options: Object.values(PLACES).map(() => undefined) };
     plan.offers.set(object, offer);
     return offer;
   }
 
-  #forget(): void {
+  /** Gives up all that was kept to save time. */
+  forget(): void {
     this.#kept = 0;
     this.objects.forget();
     this.observer?.forget();
     for (const plans of this.#plans) plans.clear();
     this.#crashed = new Memo();
-    this.#condensed = new Memo();
   }
 
   #option(i: number, state: ClientState, attempt: Attempt): Option {
@@ -189,9 +201,10 @@ export class Moves {
     }
     const client = this.clients[i]!;
     const [before, after] = [client.claims(state), client.claims(attempt.client)];
-    const released = after.flatMap((claim, index) =>
-      claim === before[index] || index === attempt.object?.index ? [] : [[index, claim] as const],
-    );
+    const released: [number, Claim][] = [];
+    for (let index = 0; index < after.length; index++)
+      if (after[index] !== before[index] && index !== attempt.object?.index)
+        released.push([index, after[index]!]);
     const { text, object, event, told } = attempt;
     const move: Move = {
       text,
@@ -218,17 +231,15 @@ export class Moves {
       broken: undefined,
       objects: after,
       client: move.client,
-      seen: seen === undefined || event === undefined ? undefined : this.observer!.after(seen, event),
+      seen: seen === undefined || event === undefined ? undefined : this.seenAfter(seen, event),
       told: move.told,
     };
   }
 
   /** What becomes of an object where a client has another claim to it; the same object where that makes no difference. */
   #condense(object: Condensed, client: Client, claim: Claim): Condensed {
-    return this.#condensed.of(object, client, claim, () => {
-      const after = this.objects.condense(object, client.me, claim);
-      return after === this.objects.same(object) ? object : after;
-    });
+    const after = this.objects.condense(object, client.me, claim);
+    return after === this.objects.same(object) ? object : after;
   }
 }
 

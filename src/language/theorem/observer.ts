@@ -27,7 +27,8 @@ export class Observer {
   readonly first: Seen;
   readonly #ado: CompiledAdo;
   readonly #object: SequentialObject<readonly Value[]>;
-  readonly #events = new Map<string, CallEvent>();
+  /** By their text, and by equal events that were met. */
+  readonly #events = new Map<string | CallEvent, CallEvent>();
   readonly #after = new Map<Seen, Map<CallEvent | number, Seen>>();
 
   constructor(ado: CompiledAdo) {
@@ -43,7 +44,7 @@ export class Observer {
   /** The event itself, or the one that it is equal to; `undefined` if it is not looked at. */
   known(event: CallEvent): CallEvent | undefined {
     return this.#ado.methods.has(event.procedure)
-      ? entry(this.#events, JSON.stringify(event), () => event)
+      ? entry(this.#events, event, () => entry(this.#events, JSON.stringify(event), () => event))
       : undefined;
   }
 

@@ -14,6 +14,7 @@ import {
   system,
   type Vocabulary,
 } from "../../model/model.ts";
+import { packedSteps } from "../../model/packed-steps.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import { byNode, byObject, node } from "../../schema/schema.ts";
 import { type IdsWithin, InternedType } from "../../schema/types/interned.ts";
@@ -34,8 +35,9 @@ import type { Restate } from "./client-names.ts";
 import { type CompiledTheorem, withAllSteps } from "./compile-theorem.ts";
 import { type Cells, type Move, Moves } from "./moves.ts";
 import { networkSystem, protocolBounds } from "./network-model.ts";
+import { PackedMoves } from "./packed-moves.ts";
 import { type Budget, Returning } from "./returning.ts";
-import { actionsOf, kindsIn, product } from "./workload.ts";
+import { actionsOf, kindsIn, kindsOfAction, product } from "./workload.ts";
 
 /** Values of a part of the state, at the most. */
 const MOST_VALUES = 2 ** 20;
@@ -191,7 +193,8 @@ function systemOf(
     write(s, hasNoClock ? withoutClock(move, times) : move);
   };
 
-  return system(fields, (words) => {
+  const possible = kindsIn(theorem);
+  const made = system(fields, (words) => {
     const { action, fault, chosen } = words as unknown as Vocabulary<Draft>;
     const move = (find: (cells: Cells) => readonly Move[]) => ({
       move: chosen(
@@ -228,7 +231,7 @@ function systemOf(
       }),
       actions: hasNoClock
         ? fairActions(words as unknown as Vocabulary<Draft>, node(clients.length, "c"), moves, read, take)
-        : actionsOf(theorem, kindsIn(theorem), step),
+        : actionsOf(theorem, possible, step),
       faults: {
         crash: fault(
           move((cells) => moves.crashes(cells)),
@@ -252,6 +255,14 @@ function systemOf(
       cost: (state) => -Object.values((state as Draft).objects).reduce((sum, { left }) => sum + left, 0),
     };
   }) as System<unknown>;
+  const kindsOf: { readonly [name: string]: Kind[] } = {
+    ...Object.fromEntries(possible.map((kind, i) => [kind, kindsOfAction(possible, i)])),
+    lost: ["lost"],
+    fails: ["fails"],
+  };
+  if (!hasNoClock)
+    packedSteps.set(made, (instance) => new PackedMoves(instance, moves, objectNames, kindsOf));
+  return made;
 }
 
 /** A part of the state whose values are made here: they are plain, and nobody changes them, so that this is not looked at. */

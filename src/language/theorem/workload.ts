@@ -39,12 +39,19 @@ export function actionsOf<Kind extends string, Action extends object>(
   kinds: readonly (Kind | "call")[],
   step: (...kinds: (Kind | "call")[]) => Action,
 ): { [kind: string]: Action } {
-  const hasCalls = kinds.includes("call");
   const actionOf = (kind: Kind | "call", i: number): Action => {
-    if (i === 0 && !hasCalls) return step("call", kind);
-    return kind === "call" ? { ...step(kind), mayBeAbsent: claim.kind === "implements" } : step(kind);
+    const action = step(...kindsOfAction(kinds, i));
+    return kind === "call" ? { ...action, mayBeAbsent: claim.kind === "implements" } : action;
   };
   return Object.fromEntries(kinds.map((kind, i) => [kind, actionOf(kind, i)]));
+}
+
+/** The kinds of steps that the action for `kinds[i]` takes; see {@link actionsOf}. */
+export function kindsOfAction<Kind extends string>(
+  kinds: readonly (Kind | "call")[],
+  i: number,
+): (Kind | "call")[] {
+  return i === 0 && !kinds.includes("call") ? ["call", kinds[i]!] : [kinds[i]!];
 }
 
 /** Whether the workload may do something with the object of that number. */

@@ -1,9 +1,8 @@
 /** Numbers as people read them. */
 
-/** `12,345,678` */
-export function count(value: number): string {
-  return value.toFixed(0).replaceAll(/\B(?=(\d{3})+$)/g, ",");
-}
+import { count } from "../../schema/plain/count.ts";
+
+export { count };
 
 /** `one run`, `2 runs` */
 export function plural(value: number, noun: string): string {

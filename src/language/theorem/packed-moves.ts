@@ -1,0 +1,228 @@
+/**
+ * The steps of a theorem on packed states, where each object, each client and the observer is a number. `moves.ts` works out once what
+ * a client can do with an object; after that, a step is a few look-ups in tables of numbers.
+ */
+
+import type { Claim, Condensed } from "../../ado/condensed.ts";
+import type { Instance } from "../../model/instance.ts";
+import type { PackedSteps } from "../../model/packed-steps.ts";
+import type { Address, AnyType, Position, Scalar } from "../../schema/drafts/type.ts";
+import { entry } from "../../schema/plain/entry.ts";
+import type { RecordPlace } from "../../schema/types/record.ts";
+import { part } from "../../schema/types/record.ts";
+import type { CallEvent, Kind } from "./attempts.ts";
+import type { ClientState } from "./client.ts";
+import { MOST_KEPT, type Moves, type Option } from "./moves.ts";
+import type { Seen } from "./observer.ts";
+
+/** A field of the state that holds the number of a value. */
+class Field<V> {
+  readonly #type: Scalar<V>;
+  readonly #path: string;
+  readonly #word: number;
+  readonly #shift: number;
+  readonly #mask: number;
+
+  constructor({ root, address }: Instance, ...path: string[]) {
+    const inner = (type: AnyType, name: string): AnyType =>
+      new Map((type as RecordPlace<object, unknown>).fields).get(name)!;
+    const { word, shift } = path.reduce<Address>((at, name) => part(at, name), address) as Position;
+    this.#type = path.reduce(inner, root) as Scalar<V>;
+    this.#path = path.join(".");
+    this.#word = word;
+    this.#shift = shift;
+    this.#mask = (1 << this.#type.bits) - 1;
+  }
+
+  read(words: Int32Array): number {
+    return (words[this.#word]! >>> this.#shift) & this.#mask;
+  }
+
+  write(words: Int32Array, number: number): void {
+    words[this.#word] = (words[this.#word]! & ~(this.#mask << this.#shift)) | (number << this.#shift);
+  }
+
+  decode(number: number): V {
+    return this.#type.decode(number);
+  }
+
+  encode(value: V): number {
+    return this.#type.encode(value, this.#path);
+  }
+}
+
+/** A function of one field, computed once for each of its values. */
+class Table<R> {
+  readonly field: Field<unknown>;
+  readonly #compute: (value: never) => R;
+  readonly #known = new Map<number, R>();
+
+  constructor(field: Field<unknown>, compute: (value: never) => R) {
+    this.field = field;
+    this.#compute = compute;
+  }
+
+  at(words: Int32Array): R {
+    const number = this.field.read(words);
+    return this.#known.get(number) ?? this.#fill(number);
+  }
+
+  #fill(number: number): R {
+    const result = this.#compute(this.field.decode(number) as never);
+    this.#known.set(number, result);
+    return result;
+  }
+}
+
+/** An {@link Option} in numbers. */
+interface Step {
+  readonly transition: number;
+  readonly broken: string | undefined;
+  readonly clientAfter: number;
+  /** Of the object that the step was looked up by, if there is one. */
+  readonly objectAfter: number | undefined;
+  /** The new numbers of the other fields that it changes. */
+  readonly changes: readonly Table<number>[];
+  readonly told: readonly string[];
+}
+
+/** The steps of one intent, by the object that it needs. */
+type Offer = Table<readonly Step[]>;
+
+export class PackedMoves implements PackedSteps {
+  readonly #moves: Moves;
+  readonly #objects: readonly Field<Condensed>[];
+  readonly #clients: readonly Field<ClientState>[];
+  readonly #seen: Field<Seen> | undefined;
+  /** The kinds of steps that can happen. */
+  readonly #kinds: readonly { readonly kind: Kind; readonly transition: number }[];
+  /** The transition; −1 where no client crashes. */
+  readonly #crash: number;
+  /** By transition, for those that are faults. */
+  readonly #budgets: readonly ({ readonly spent: Field<number>; readonly most: number } | undefined)[];
+  readonly #changes = new Map<string | CallEvent | number, Table<number>>();
+  readonly #told = new Map<string, readonly string[]>();
+  /** By client. */
+  #plans: readonly Table<readonly Offer[]>[];
+  #kept = 0;
+
+  /** @param kindsOf the kinds of steps of each action and fault, by its name */
+  constructor(
+    instance: Instance,
+    moves: Moves,
+    objects: readonly string[],
+    kindsOf: { readonly [name: string]: readonly Kind[] },
+  ) {
+    const { transitions } = instance;
+    this.#moves = moves;
+    this.#objects = objects.map((name) => new Field(instance, "objects", name));
+    this.#clients = moves.clients.map(({ me }) => new Field(instance, "clients", `c${me}`));
+    this.#seen = moves.observer && new Field(instance, "seen");
+    this.#kinds = transitions.flatMap(({ name }, transition) =>
+      (kindsOf[name] ?? []).map((kind) => ({ kind, transition })),
+    );
+    this.#crash = transitions.findIndex(({ name }) => name === "crash");
+    this.#budgets = transitions.map(({ name, budget }) =>
+      budget === undefined ? undefined : { spent: new Field(instance, "spent", name), most: budget },
+    );
+    this.#plans = this.#newPlans();
+  }
+
+  // Loops go by index: most searches are over before V8 has compiled iterators away.
+  expand(before: Int32Array, after: Int32Array, take: Parameters<PackedSteps["expand"]>[2]): void {
+    if (this.#kept > MOST_KEPT) this.#forget();
+    for (let i = 0; i < this.#plans.length; i++) {
+      const offers = this.#plans[i]!.at(before);
+      for (let j = 0; j < offers.length; j++) {
+        const steps = offers[j]!.at(before);
+        for (let k = 0; k < steps.length; k++) {
+          const { transition, broken, clientAfter, objectAfter, changes, told } = steps[k]!;
+          if (!this.#spend(transition, after)) continue;
+          if (broken !== undefined) throw new Error(broken);
+          this.#clients[i]!.write(after, clientAfter);
+          if (objectAfter !== undefined) offers[j]!.field.write(after, objectAfter);
+          for (let c = 0; c < changes.length; c++) changes[c]!.field.write(after, changes[c]!.at(before));
+          take(transition, told);
+        }
+      }
+    }
+  }
+
+  /** Counts a fault against its budget; `false` if that is used up. */
+  #spend(transition: number, words: Int32Array): boolean {
+    const budget = this.#budgets[transition];
+    if (budget === undefined) return true;
+    const spent = budget.spent.read(words);
+    if (spent === budget.most) return false;
+    budget.spent.write(words, spent + 1);
+    return true;
+  }
+
+  #forget(): void {
+    this.#kept = 0;
+    this.#moves.forget();
+    this.#changes.clear();
+    this.#plans = this.#newPlans();
+  }
+
+  #newPlans(): Table<readonly Offer[]>[] {
+    return this.#clients.map(
+      (field, i) => new Table(field, (state: ClientState) => this.#offersOf(i, state)),
+    );
+  }
+
+  #offersOf(i: number, state: ClientState): Offer[] {
+    const client = this.#moves.clients[i]!;
+    const withoutObject = (steps: () => Step[]): Offer => new Table(this.#clients[i]!, steps);
+    const offers = client.intents(state).map((intent) => {
+      const steps = (object?: Condensed): Step[] =>
+        this.#stepsOf(this.#moves.optionsOf(i, state, intent, object));
+      return intent.kind === "operation"
+        ? new Table(this.#objects[intent.request.object]!, steps)
+        : withoutObject(() => steps());
+    });
+    if (this.#crash >= 0 && client.canCrash(state))
+      offers.push(withoutObject(() => [this.#step(this.#crash, this.#moves.crashOf(i, state))]));
+    return offers;
+  }
+
+  #stepsOf(options: (kind: Kind) => readonly Option[]): Step[] {
+    this.#kept++;
+    const steps: Step[] = [];
+    for (const { kind, transition } of this.#kinds)
+      for (const option of options(kind)) steps.push(this.#step(transition, option));
+    return steps;
+  }
+
+  #step(transition: number, { move, released, event }: Option): Step {
+    const { broken, client, objects, told } = move;
+    const i = client[0];
+    const object = objects[0];
+    const changes = released.map(([index, claim]) => this.#release(i, index, claim));
+    if (event !== undefined) changes.push(this.#observe(event));
+    return {
+      transition,
+      broken,
+      clientAfter: this.#clients[i]!.encode(client[1]),
+      objectAfter: object && this.#objects[object[0]]!.encode(object[1]),
+      changes,
+      // Equal texts are counted faster where they are the same string.
+      told: entry(this.#told, told.join(), () => told),
+    };
+  }
+
+  #release(i: number, index: number, claim: Claim): Table<number> {
+    const { objects, clients } = this.#moves;
+    return this.#change(`${i} ${index} ${claim}`, this.#objects[index]!, (object) =>
+      objects.condense(object, clients[i]!.me, claim),
+    );
+  }
+
+  #observe(event: CallEvent | number): Table<number> {
+    return this.#change(event, this.#seen!, (seen) => this.#moves.seenAfter(seen, event));
+  }
+
+  #change<V>(key: string | CallEvent | number, field: Field<V>, change: (value: V) => V): Table<number> {
+    return entry(this.#changes, key, () => new Table(field, (value: V) => field.encode(change(value))));
+  }
+}

@@ -1,0 +1,26 @@
+/** Steps that a generated system takes on packed states by itself. The search uses them; all else runs the bodies of its actions. */
+
+import type { Instance } from "./instance.ts";
+import type { System } from "./model.ts";
+
+/** Takes all steps of one state, in any order. They must be exactly those of the system's actions and faults. */
+export interface PackedSteps {
+  /**
+   * For each step, writes what it changes to `after` and calls `take` with its transition and what it tells. `after` equals `before`
+   * at first, and again when `take` returns.
+   */
+  expand(
+    before: Int32Array,
+    after: Int32Array,
+    take: (transition: number, told: readonly string[]) => void,
+  ): void;
+}
+
+/** Called once for each search, when the numbers of interned values are settled. */
+type MakePackedSteps = (instance: Instance) => PackedSteps;
+
+/** By a system, and by the transitions of its instances. A field would be copied to systems with other actions. */
+export const packedSteps = new WeakMap<
+  System<unknown> | Instance["transitions"],
+  MakePackedSteps | undefined
+>();
