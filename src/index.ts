@@ -115,19 +115,15 @@ export { forget } from "./schema/types/record.ts";
 export { type SimulationResult, simulate } from "./simulate/simulate.ts";
 export type { SimulationOptions } from "./simulate/simulation.ts";
 export { STRATEGIES, type StrategyName } from "./simulate/strategy.ts";
-export {
-  documentTrace,
-  type Finding as TraceFinding,
-  findingsOf,
-  type Origin,
-} from "./trace/document-trace.ts";
+export { documentTrace, type Finding as TraceFinding, type Origin } from "./trace/document-trace.ts";
 export { type Refusal as ReplayRefusal, type Replay, replay } from "./trace/replay.ts";
 export { type Arrow, layOut, type SpaceTime } from "./trace/space-time.ts";
+export type { DocumentedStep, Trace, Transfer } from "./trace/trace.ts";
 export { decodeTrace, encodeTrace, type TraceEncoding, UnreadableTrace } from "./trace/trace-bytes.ts";
-export type { DocumentedStep, TraceDocument, Transfer } from "./trace/trace-document.ts";
+export type { TraceDocument } from "./trace/trace-document.ts";
 export type { LoggedEvent } from "./validate/log.ts";
 export { type Known, type Mapping, MappingError } from "./validate/mapping.ts";
 export { type ValidateOptions, type Validation, validate } from "./validate/validate.ts";
 export type { Circumstances } from "./verdict/blank-run.ts";
 export { judge } from "./verdict/judge.ts";
-export { exitCodeOf, type Run, type Trace, type Verdict, verdictOf } from "./verdict/run.ts";
+export { exitCodeOf, findingsOf, type Run, type Verdict, verdictOf } from "./verdict/run.ts";

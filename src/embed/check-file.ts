@@ -2,9 +2,9 @@
 
 import { relative, sep } from "node:path";
 import { fileURLToPath } from "node:url";
+import { fromPatches, type PatchedTrace } from "../trace/patched-trace.ts";
 import type { Document } from "../verdict/document.ts";
 import type { Run } from "../verdict/run.ts";
-import { inWhole, type ToldTrace } from "../verdict/told-trace.ts";
 import type { CheckFileOptions } from "./check.ts";
 import { launch } from "./launch.ts";
 
@@ -75,9 +75,9 @@ function whole(run: Run): Run {
   const properties = run.properties.map((result) => {
     if (!result.trace?.steps.some((step) => "patch" in step)) return result;
     const { first, steps } = result.trace as unknown as Long;
-    return { ...result, trace: { first, steps: inWhole({ first, steps }, ["state", "view"]) } };
+    return { ...result, trace: { first, steps: fromPatches({ first, steps }, ["state", "view"]) } };
   });
   return { ...run, properties };
 }
 type Trace = NonNullable<Run["properties"][number]["trace"]>;
-type Long = ToldTrace<Trace["first"], Trace["steps"][number], "state" | "view">;
+type Long = PatchedTrace<Trace["first"], Trace["steps"][number], "state" | "view">;

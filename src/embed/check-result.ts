@@ -3,7 +3,8 @@
 import { inspect } from "node:util";
 import { runText } from "../report/runs/run-text.ts";
 import { painter } from "../report/text/paint.ts";
-import type { PropertyResult, Run, Trace } from "../verdict/run.ts";
+import type { Trace } from "../trace/trace.ts";
+import type { PropertyResult, Run } from "../verdict/run.ts";
 
 export interface CheckResult extends Run {
   /** The first property that is violated, with the way there. */

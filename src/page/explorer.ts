@@ -6,13 +6,15 @@ import type { Instance } from "../model/instance.ts";
 import { ActionError, draftOf, initialStates, isSameState, type PlainStep, stepsOf } from "../model/plain.ts";
 import { isFine, isOfRuns, isWitness, type Property } from "../model/property.ts";
 import { thrownText } from "../model/thrown.ts";
+import { type Arrival, violationAt } from "../model/violation.ts";
 import { refusalLines } from "../report/runs/replay-text.ts";
 import { plural } from "../report/text/figures.ts";
 import { diff } from "../schema/diff.ts";
+import { describePath } from "../trace/describe-path.ts";
 import { documentTrace, type Origin, propertyNamed } from "../trace/document-trace.ts";
 import { replay } from "../trace/replay.ts";
-import type { DocumentedStep, TraceDocument } from "../trace/trace-document.ts";
-import { type Arrival, describePath, violationAt } from "../verdict/describe-path.ts";
+import type { DocumentedStep } from "../trace/trace.ts";
+import type { TraceDocument } from "../trace/trace-document.ts";
 import type { ChoicePath, Enabled, Mark, PathStory, Retraced } from "./page-data.ts";
 
 /** A way that the model does not have; the message says where it ends. */

@@ -1,7 +1,8 @@
 /** What a page is given when it is written, and what the explorer answers later: plain data, the contract of both sides. */
 
 import type { StoredTrace } from "../trace/stored-trace.ts";
-import type { DocumentedTrace, TraceDocument } from "../trace/trace-document.ts";
+import type { DocumentedTrace } from "../trace/trace.ts";
+import type { TraceDocument } from "../trace/trace-document.ts";
 
 /** The element that holds the data of a page, as JSON. */
 export const DATA_ID = "muchado-data";

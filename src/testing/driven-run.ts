@@ -6,8 +6,8 @@ import { type PlainStep, stepsOf } from "../model/plain.ts";
 import { thrownText } from "../model/thrown.ts";
 import { painter } from "../report/text/paint.ts";
 import { traceLines } from "../report/traces/trace-text.ts";
-import { describePath } from "../verdict/describe-path.ts";
-import type { Trace } from "../verdict/run.ts";
+import { describePath } from "../trace/describe-path.ts";
+import type { Trace } from "../trace/trace.ts";
 import type { DrivenSystem } from "./drive.ts";
 import { differenceOf, hasValues } from "./observed.ts";
 

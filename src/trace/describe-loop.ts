@@ -1,7 +1,7 @@
 /** Where a run goes round for ever, in words: every form of a trace says it in the same ones. */
 
 import type { Loop } from "../liveness/describe-run.ts";
-import type { Trace } from "../verdict/run.ts";
+import type { Trace } from "./trace.ts";
 
 type Looped = { readonly loop?: Loop; readonly steps: Pick<Trace["steps"], "length"> };
 

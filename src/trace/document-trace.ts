@@ -8,16 +8,16 @@ import type { AnyType } from "../schema/drafts/type.ts";
 import { changedFields, printedFields } from "../schema/fields.ts";
 import { PlainCopies } from "../schema/plain/plain-copy.ts";
 import { shapeOf } from "../schema/shape.ts";
-import type { PropertyResult, Trace } from "../verdict/run.ts";
+import { viewOf } from "./abstraction.ts";
 import { actingNodes, nearestTo, nodesOf } from "./acting-nodes.ts";
 import { type Mailbox, mailboxesOf } from "./networks.ts";
-import { type DocumentedStep, TRACE_FORMAT, TRACE_VERSION, type TraceDocument } from "./trace-document.ts";
+import type { DocumentedStep, Trace } from "./trace.ts";
+import { TRACE_FORMAT, TRACE_VERSION, type TraceDocument } from "./trace-document.ts";
 import { Transfers } from "./transfers.ts";
 import { watchedDraft } from "./watched-draft.ts";
 
 /** A property with the trace that violates it, or that shows what should be seen sometimes. */
-export interface Finding extends Pick<PropertyResult, "name" | "kind" | "why"> {
-  readonly verdict: "violated" | "holds";
+export interface Finding extends Omit<TraceDocument["property"], "isExpected"> {
   readonly trace: Trace;
 }
 
@@ -25,13 +25,6 @@ export interface Finding extends Pick<PropertyResult, "name" | "kind" | "why"> {
 export interface Origin extends Pick<TraceDocument, "tool" | "target" | "repeat"> {
   /** Of a random run. */
   readonly seed?: number;
-}
-
-/** The results of a run that have a trace: at most one for each property. */
-export function findingsOf(results: readonly PropertyResult[]): Finding[] {
-  return results.flatMap(({ trace, verdict, ...result }) =>
-    trace !== null && (verdict === "violated" || verdict === "holds") ? [{ ...result, verdict, trace }] : [],
-  );
 }
 
 /** The document of a finding on `instance`; what it holds is plain data. */
@@ -45,8 +38,7 @@ export function* documenting(instance: Instance, finding: Finding, origin: Origi
   const { root, bounds, budgets } = instance;
   const property = propertyNamed(instance, name);
   const treeOf = (state: object): CacheTree | null =>
-    (property?.kind === "refines" &&
-      property.specification.tree?.(property.view(draftOf(instance, { state })))) ||
+    (property?.kind === "refines" && property.specification.tree?.(viewOf(instance, property, state))) ||
     null;
   const objectsOf = (state: object): Pick<DocumentedStep, "objects"> => {
     const objects = instance.drawObjects(draftOf(instance, { state }));

@@ -16,11 +16,13 @@ import {
   type PlainStep,
 } from "../model/plain.ts";
 import { eventIn, isOfRuns, isWitness, type Property } from "../model/property.ts";
+import { violationAt } from "../model/violation.ts";
 import { fieldLine, type PrintedField, printedFields } from "../schema/fields.ts";
 import { without } from "../schema/plain/without.ts";
-import { eventsOf, violationAt } from "../verdict/describe-path.ts";
+import { eventsOf, viewOf } from "./abstraction.ts";
 import { propertyNamed } from "./document-trace.ts";
-import type { DocumentedState, DocumentedStep, TraceDocument } from "./trace-document.ts";
+import type { DocumentedState, DocumentedStep } from "./trace.ts";
+import type { TraceDocument } from "./trace-document.ts";
 import { watchedDraft } from "./watched-draft.ts";
 
 /** The bounds of a trace as far as another model has a choice: those that it fixes are its own. */
@@ -164,7 +166,7 @@ function shownAt(
   const { name, verdict } = document.property;
   if (verdict === "violated") {
     if (property.kind === "sometimes" || isOfRuns(property)) return undefined;
-    return violationAt(instance, property, { before: before?.state, after });
+    return violationAt(instance, property, { before: before?.state, after }, viewOf);
   }
   if (number < document.trace.steps.length) return undefined;
   if (property.kind === "sometimes")
@@ -277,8 +279,7 @@ class RecordedStates {
   /** Lines of the abstract state that are only in the trace, or only now. */
   #seenOtherwise(view: readonly string[] | null, now: object): string[] {
     if (view === null || this.#property.kind !== "refines") return [];
-    const { specification, view: seen } = this.#property;
-    const lines = specification.print(seen(draftOf(this.#instance, { state: now })));
+    const lines = this.#property.specification.print(viewOf(this.#instance, this.#property, now));
     return only("abstract", view, lines);
   }
 

@@ -2,7 +2,7 @@
 
 import type { Path } from "../explore/trace.ts";
 import type { Instance } from "../model/instance.ts";
-import { describePath } from "../verdict/describe-path.ts";
+import { describePath } from "./describe-path.ts";
 import { ANY_STATE, documentTrace, type Origin } from "./document-trace.ts";
 import type { TraceDocument } from "./trace-document.ts";
 

@@ -1,7 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { layOut } from "./space-time.ts";
 import { documentsOf, motley, pinging, unreliable } from "./test-documents.ts";
-import type { TraceDocument, Transfer } from "./trace-document.ts";
+import type { Transfer } from "./trace.ts";
+import type { TraceDocument } from "./trace-document.ts";
 
 const distances = { lane: 100, row: 10 };
 const placed = (document: TraceDocument) => layOut(document, distances);

@@ -1,6 +1,7 @@
 /** The space-time diagram of a trace: a lane for each node, a row for each step, an arrow for each delivery of a message. */
 
-import type { DocumentedStep, TraceDocument, Transfer } from "./trace-document.ts";
+import type { DocumentedStep, Transfer } from "./trace.ts";
+import type { TraceDocument } from "./trace-document.ts";
 
 /** Coordinates are in pixels, the first lane and the first state at half a distance from the upper left. */
 export interface SpaceTime {

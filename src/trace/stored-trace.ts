@@ -1,9 +1,9 @@
 /** A trace document as it is written: of a long one, states and what is shown of them are differences. Pages have it too. */
 
-import type { Loop } from "../liveness/describe-run.ts";
 import type { PrintedField } from "../schema/fields.ts";
-import { inDifferences, inWhole, isLong, type Told } from "../verdict/told-trace.ts";
-import type { DocumentedStep, DocumentedTrace, TraceDocument } from "./trace-document.ts";
+import { fromPatches, isLong, type PatchedTrace, toPatches } from "./patched-trace.ts";
+import type { DocumentedStep, DocumentedTrace } from "./trace.ts";
+import type { TraceDocument } from "./trace-document.ts";
 
 const PARTS = ["state", "view", "tree", "fields", "objects"] as const;
 
@@ -13,11 +13,7 @@ export const LONG_VERSION = 2;
 /** A patch for each step, of an object with the parts `state`, `view`, `tree`, `objects` and `fields`, which has all fields. */
 export interface LongTrace extends Omit<TraceDocument, "version" | "trace"> {
   readonly version: typeof LONG_VERSION;
-  readonly trace: {
-    readonly first: DocumentedTrace["first"];
-    readonly steps: readonly Told<DocumentedStep, (typeof PARTS)[number]>[];
-    readonly loop?: Loop;
-  };
+  readonly trace: PatchedTrace<DocumentedTrace["first"], DocumentedStep, (typeof PARTS)[number]>;
 }
 
 export type StoredTrace = TraceDocument | LongTrace;
@@ -33,7 +29,7 @@ export function stored(document: TraceDocument): StoredTrace {
   return {
     ...document,
     version: LONG_VERSION,
-    trace: { first, steps: inDifferences({ first, steps: whole }, PARTS), ...rest },
+    trace: { first, steps: toPatches({ first, steps: whole }, PARTS), ...rest },
   };
 }
 
@@ -42,7 +38,7 @@ export function restored(document: StoredTrace): TraceDocument {
   if (document.version === 1) return document;
   const { first, steps, ...rest } = document.trace;
   let before = first.fields;
-  const whole = inWhole<DocumentedStep, (typeof PARTS)[number]>({ first, steps }, PARTS).map((step) => {
+  const whole = fromPatches<DocumentedStep, (typeof PARTS)[number]>({ first, steps }, PARTS).map((step) => {
     const fields = step.fields.filter((field, i) => field !== before[i]);
     before = step.fields;
     return { ...step, fields };

@@ -19,8 +19,10 @@ import {
   set,
 } from "../schema/schema.ts";
 import { judge } from "../verdict/judge.ts";
-import { documentTrace, findingsOf } from "./document-trace.ts";
-import type { TraceDocument, Transfer } from "./trace-document.ts";
+import { findingsOf } from "../verdict/run.ts";
+import { documentTrace } from "./document-trace.ts";
+import type { Transfer } from "./trace.ts";
+import type { TraceDocument } from "./trace-document.ts";
 
 /** The documents of all that a run finds, by the names of the properties. */
 export function documentsOf(

@@ -3,8 +3,8 @@
 import { createRequire } from "node:module";
 import type { ErrorObject, ValidateFunction } from "ajv/dist/2020.js";
 import type { Packr } from "msgpackr";
+import { jsonText } from "../schema/plain/json-text.ts";
 import type { Shape } from "../schema/shape.ts";
-import { jsonText } from "../verdict/json-text.ts";
 import { LONG_VERSION, restored, type StoredTrace, stored } from "./stored-trace.ts";
 import schema from "./trace.schema.json" with { type: "json" };
 import { TRACE_FORMAT, type TraceDocument } from "./trace-document.ts";

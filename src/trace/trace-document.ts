@@ -1,9 +1,8 @@
 /** A trace as a file: all that is needed to read it without its model, and to run it again with it. */
 
-import type { CacheTree, DrawnObject, Property } from "../model/property.ts";
-import type { PrintedField } from "../schema/fields.ts";
+import type { Property } from "../model/property.ts";
 import type { Shape } from "../schema/shape.ts";
-import type { FirstState, Trace, TraceState, TraceStep } from "../verdict/run.ts";
+import type { DocumentedTrace } from "./trace.ts";
 
 export const TRACE_FORMAT = "muchado-trace";
 export const TRACE_VERSION = 1;
@@ -42,40 +41,4 @@ export interface TraceDocument {
 /** Whether a trace is there to be followed, and neither violates nor witnesses anything: the run that explains a log. */
 export function isJustRun({ property: { name, kind, verdict } }: Pick<TraceDocument, "property">): boolean {
   return verdict === "holds" && kind !== "sometimes" && !name.includes("/");
-}
-
-export interface DocumentedTrace extends Trace {
-  readonly first: DocumentedState & FirstState;
-  readonly steps: readonly DocumentedStep[];
-}
-
-/** A state with what tables and drawings show of it. */
-export interface DocumentedState extends TraceState {
-  /** The fields as printed: all of the first state, and of the others those that are not as they were before. */
-  readonly fields: readonly PrintedField[];
-  /** The abstract state as a tree, where the property has one. */
-  readonly tree: CacheTree | null;
-  /** The abstract objects that a program runs on; only where it has some. */
-  readonly objects?: readonly DrawnObject[];
-}
-
-/** A step with what a diagram of nodes and messages shows of it. */
-export interface DocumentedStep extends TraceStep, DocumentedState {
-  readonly isFault: boolean;
-  /** The nodes that took the step, by their printed names; the first owns the action's name in diagrams. */
-  readonly nodes: readonly string[];
-  readonly transfers: readonly Transfer[];
-}
-
-/** What a step did to one message of one network. */
-export interface Transfer {
-  readonly kind: "sent" | "received" | "lost" | "duplicated";
-  /** The field that holds the network. */
-  readonly network: string;
-  /** As printed: `prepare{ballot: 1}`. */
-  readonly message: string;
-  /** The same number for a message's sending, its copies and all its receipts. */
-  readonly id: number;
-  /** The node at this end, if the model tells. */
-  readonly node: string | null;
 }

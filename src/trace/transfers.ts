@@ -2,7 +2,7 @@
 
 import { isKept, unlike, without } from "../schema/plain/without.ts";
 import type { Mailbox } from "./networks.ts";
-import type { Transfer } from "./trace-document.ts";
+import type { Transfer } from "./trace.ts";
 
 /** A step, as far as its messages are concerned. */
 export interface Passage {

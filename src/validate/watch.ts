@@ -2,7 +2,7 @@
 
 import type { Instance } from "../model/instance.ts";
 import { propertiesNamed } from "../model/instance.ts";
-import { violationAt } from "../verdict/describe-path.ts";
+import { violationAt } from "../model/violation.ts";
 import { NO_STEP } from "./known-steps.ts";
 import type { ModelEvent } from "./log.ts";
 import { MappingError } from "./mapping.ts";

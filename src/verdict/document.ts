@@ -1,8 +1,8 @@
 /** The JSON document that answers a command: all runs, and what they come to together. */
 
+import { isLong, toPatches } from "../trace/patched-trace.ts";
 import type { Composed } from "./compose.ts";
 import type { Run, Verdict } from "./run.ts";
-import { inDifferences, isLong } from "./told-trace.ts";
 
 export interface Document {
   readonly tool: { readonly name: string; readonly version: string };
@@ -18,7 +18,7 @@ export function toldRun(run: Run): object {
   const properties = run.properties.map((result) => {
     const { trace } = result;
     if (trace === null || !isLong(trace)) return result;
-    return { ...result, trace: { ...trace, steps: inDifferences(trace, ["state", "view"]) } };
+    return { ...result, trace: { ...trace, steps: toPatches(trace, ["state", "view"]) } };
   });
   return { ...run, properties };
 }

@@ -9,11 +9,12 @@ import { mermaidText } from "../report/exports/export-mermaid.ts";
 import { standingOf } from "../report/runs/run-text.ts";
 import { array, flag, oneOf, range } from "../schema/schema.ts";
 import { fairnessOf } from "../trace/describe-loop.ts";
-import { documentTrace, findingsOf } from "../trace/document-trace.ts";
+import { documentTrace } from "../trace/document-trace.ts";
 import { replay } from "../trace/replay.ts";
 import { decodeTrace, encodeTrace } from "../trace/trace-bytes.ts";
 import { judge } from "./judge.ts";
 import type { Run } from "./run.ts";
+import { findingsOf } from "./run.ts";
 
 /** Proposes with higher and higher ballots; each can be lost, or chosen. */
 const proposer = (fair: Fairness | undefined, losesBallots = true): Model =>

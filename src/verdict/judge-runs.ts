@@ -6,7 +6,7 @@ import { everBegins, findViolatingRun } from "../liveness/check-runs.ts";
 import { loopOf, reasonOf } from "../liveness/describe-run.ts";
 import type { Instance } from "../model/instance.ts";
 import type { RunProperty } from "../model/property.ts";
-import { describing } from "./describe-path.ts";
+import { describing } from "../trace/describe-path.ts";
 import type { Judged } from "./judge.ts";
 
 /** Runs are judged when all states are known; where that is broken off, or cannot begin, nothing is known of them. */

@@ -10,9 +10,11 @@ import { Disagreement, type Path, Paths } from "../explore/trace.ts";
 import { type Instance, propertiesNamed } from "../model/instance.ts";
 import { ActionError } from "../model/plain.ts";
 import { isOfRuns, type Property, type StepProperty, witnessesOf } from "../model/property.ts";
+import { violationAt } from "../model/violation.ts";
+import { viewOf } from "../trace/abstraction.ts";
+import { describing } from "../trace/describe-path.ts";
 import { blankRun, type Circumstances } from "./blank-run.ts";
 import { cover } from "./coverage.ts";
-import { describing, violationAt } from "./describe-path.ts";
 import { idsAskedAsTruth } from "./ids-as-truth.ts";
 import { judgeRuns } from "./judge-runs.ts";
 import {
@@ -241,7 +243,7 @@ function reasonAt(
 /** Why the end of a path violates a property, asked again of the plain states.  @throws Disagreement if it does not. */
 export function reason(instance: Instance, path: Path, property: StepProperty<unknown>): string {
   const states = [path.first, ...path.steps.map(({ after }) => after)];
-  const why = violationAt(instance, property, { before: states.at(-2), after: states.at(-1)! });
+  const why = violationAt(instance, property, { before: states.at(-2), after: states.at(-1)! }, viewOf);
   if (why !== undefined) return why;
   throw new Disagreement("the property is violated on packed states and holds on plain ones");
 }

@@ -1,8 +1,9 @@
 /** The answer of a run, as data. Everything that prints, prints this. */
 
 import type { Growing } from "../explore/growing.ts";
-import type { Loop } from "../liveness/describe-run.ts";
 import type { Property } from "../model/property.ts";
+import type { Finding } from "../trace/document-trace.ts";
+import type { Trace } from "../trace/trace.ts";
 import { FAULT, gravest, INCONCLUSIVE, VACUOUS, VIOLATED } from "./exit-codes.ts";
 
 /** What makes a search smaller: `symmetry` takes states that differ in interchangeable ids only for one. */
@@ -44,34 +45,11 @@ export interface PropertyResult {
   readonly missingSteps?: number;
 }
 
-/** A way through the state space. States are plain data; printed forms stand beside them. */
-export interface Trace {
-  readonly first: FirstState;
-  readonly steps: readonly TraceStep[];
-  /** Only of a run that never ends: where it goes round. */
-  readonly loop?: Loop;
-}
-
-export interface TraceState {
-  readonly state: object;
-  /** The abstract state, line by line, where the property has one. */
-  readonly view: readonly string[] | null;
-}
-
-export interface FirstState extends TraceState {
-  /** What it is told by: fields that are not as initially, or not the same in all first states, each as `path: value`. */
-  readonly chosen?: readonly string[];
-}
-
-export interface TraceStep extends TraceState {
-  readonly action: string;
-  readonly choice: { readonly [parameter: string]: unknown };
-  /** `promise(message: prepare{ballot: 1}, at: n2)` */
-  readonly label: string;
-  /** Fields that changed, each as `path: before → after`. */
-  readonly changes: readonly string[];
-  /** Abstract events that explain the step; empty for a stutter. */
-  readonly events: readonly string[];
+/** The results of a run that have a trace: at most one for each property. */
+export function findingsOf(results: readonly PropertyResult[]): Finding[] {
+  return results.flatMap(({ trace, verdict, ...result }) =>
+    trace !== null && (verdict === "violated" || verdict === "holds") ? [{ ...result, verdict, trace }] : [],
+  );
 }
 
 /**

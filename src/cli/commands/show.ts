@@ -3,10 +3,10 @@
 import { showText } from "../../report/runs/show-text.ts";
 import { painter } from "../../report/text/paint.ts";
 import { isPartOf, pathsOf, type Selection } from "../../report/traces/trace-selection.ts";
+import { jsonPieces } from "../../schema/plain/json-text.ts";
 import { didYouMean } from "../../schema/plain/suggestion.ts";
 import { stored } from "../../trace/stored-trace.ts";
 import type { TraceDocument } from "../../trace/trace-document.ts";
-import { jsonPieces } from "../../verdict/json-text.ts";
 import { PageFile } from "../files/page-file.ts";
 import { readTraceFile } from "../files/trace-file.ts";
 import { writeWhole } from "../files/whole-file.ts";

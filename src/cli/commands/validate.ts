@@ -11,12 +11,12 @@ import {
 import { painter } from "../../report/text/paint.ts";
 import { printableLines } from "../../report/text/printable.ts";
 import { Misread } from "../../schema/drafts/type.ts";
+import { jsonText } from "../../schema/plain/json-text.ts";
 import { documentRun } from "../../trace/run-document.ts";
 import { encodeTrace } from "../../trace/trace-bytes.ts";
 import { defaultLimits, type SearchLimits } from "../../validate/limits.ts";
 import type { Validation } from "../../validate/validate.ts";
 import { FAULT, INCONCLUSIVE, INTERRUPTED, VIOLATED } from "../../verdict/exit-codes.ts";
-import { jsonText } from "../../verdict/json-text.ts";
 import { writeWhole } from "../files/whole-file.ts";
 import { checkWritable } from "../files/writable.ts";
 import type { Typed } from "../options/command-line.ts";

@@ -10,7 +10,7 @@ import {
   differenceOf,
   isSameRun,
 } from "../../gate/certificate.ts";
-import { jsonText } from "../../verdict/json-text.ts";
+import { jsonText } from "../../schema/plain/json-text.ts";
 import { UsageError } from "../process/usage-error.ts";
 import { makeFolder } from "./make-folder.ts";
 import { FreshNames, stemOf } from "./run-name.ts";

@@ -2,10 +2,10 @@
 
 import { rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { jsonText } from "../../schema/plain/json-text.ts";
 import { encodeTrace, type TraceEncoding } from "../../trace/trace-bytes.ts";
 import type { TraceDocument } from "../../trace/trace-document.ts";
 import { type Document, toldDocument } from "../../verdict/document.ts";
-import { jsonText } from "../../verdict/json-text.ts";
 import { UsageError } from "../process/usage-error.ts";
 import { makeFolder } from "./make-folder.ts";
 import { FreshNames, safeName, stemOf } from "./run-name.ts";

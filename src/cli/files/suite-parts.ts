@@ -2,7 +2,7 @@
 
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { jsonText } from "../../verdict/json-text.ts";
+import { jsonText } from "../../schema/plain/json-text.ts";
 import type { Run } from "../../verdict/run.ts";
 import { UsageError } from "../process/usage-error.ts";
 import { makeFolder } from "./make-folder.ts";

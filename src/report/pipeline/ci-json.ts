@@ -1,8 +1,8 @@
 /** The answer of a pipeline as one JSON document, which `ci.schema.json` describes. */
 
 import type { Outcome } from "../../gate/outcome.ts";
+import { jsonText } from "../../schema/plain/json-text.ts";
 import { toldRun } from "../../verdict/document.ts";
-import { jsonText } from "../../verdict/json-text.ts";
 import { matrixRows } from "../runs/kill-matrix.ts";
 
 export function outcomeDocument({ tool, verdict, exitCode, runs, mutants, ...rest }: Outcome): string {

@@ -2,9 +2,9 @@
 
 import { createHash } from "node:crypto";
 import { type Complaint, complaintsOf, levelOf, RULES, type Rule } from "../../gate/complaints.ts";
-import type { DocumentedStep } from "../../trace/trace-document.ts";
+import { jsonText } from "../../schema/plain/json-text.ts";
+import type { DocumentedStep } from "../../trace/trace.ts";
 import { FAULT } from "../../verdict/exit-codes.ts";
-import { jsonText } from "../../verdict/json-text.ts";
 import type { Run } from "../../verdict/run.ts";
 import { printable, printableLines } from "../text/printable.ts";
 import { type PipelineReport, type Place, type RunSource, runTitle } from "./pipeline-report.ts";

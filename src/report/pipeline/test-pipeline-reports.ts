@@ -1,7 +1,8 @@
 /** For tests: reports of pipelines in which everything that can be said is said, by a model that wishes them ill. */
 
 import type { Outcome } from "../../gate/outcome.ts";
-import type { DocumentedStep, TraceDocument } from "../../trace/trace-document.ts";
+import type { DocumentedStep } from "../../trace/trace.ts";
+import type { TraceDocument } from "../../trace/trace-document.ts";
 import type { Run } from "../../verdict/run.ts";
 import { bareRun } from "../../verdict/test-run.ts";
 import type { PipelineReport } from "./pipeline-report.ts";

@@ -3,7 +3,7 @@
 import type { CostEstimate } from "../../estimate/estimate.ts";
 import type { Estimate } from "../../estimate/growth.ts";
 import { assignmentsText } from "../../model/assignments.ts";
-import { jsonText } from "../../verdict/json-text.ts";
+import { jsonText } from "../../schema/plain/json-text.ts";
 import { bytes, count, duration, plural, roughly, rounded } from "../text/figures.ts";
 import { printable } from "../text/printable.ts";
 

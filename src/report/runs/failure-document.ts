@@ -1,6 +1,6 @@
 /** The JSON document of a command that has no answer, which `failure.schema.json` describes. */
 
-import { jsonText } from "../../verdict/json-text.ts";
+import { jsonText } from "../../schema/plain/json-text.ts";
 
 /** Where a message begins with a place, perhaps of the file alone. */
 const PLACE = /^(?:([^\n]+?):(\d+):(\d+)|(?!-)(\S+\.\w+)): /;

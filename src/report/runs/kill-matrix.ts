@@ -1,7 +1,7 @@
 /** Which mutants are caught, at which bounds, by what: as text and as JSON. */
 
 import { fateOf, showBounds, surprises, type TriedMutant } from "../../gate/mutants.ts";
-import { jsonText } from "../../verdict/json-text.ts";
+import { jsonText } from "../../schema/plain/json-text.ts";
 import type { Run } from "../../verdict/run.ts";
 import { count } from "../text/figures.ts";
 import type { Painter } from "../text/paint.ts";

@@ -2,7 +2,7 @@
 
 import type { CatalogEntry } from "../../model/catalog.ts";
 import type { Bound } from "../../model/model.ts";
-import { jsonText } from "../../verdict/json-text.ts";
+import { jsonText } from "../../schema/plain/json-text.ts";
 import { printable } from "../text/printable.ts";
 import { wrap } from "../text/wrap.ts";
 

@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
-import type { Run, Trace } from "../../verdict/run.ts";
+import type { Trace } from "../../trace/trace.ts";
+import type { Run } from "../../verdict/run.ts";
 import { bareRun } from "../../verdict/test-run.ts";
 import { bytes, count, duration, roughly, rounded } from "../text/figures.ts";
 import { painter } from "../text/paint.ts";

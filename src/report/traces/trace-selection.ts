@@ -2,7 +2,8 @@
 
 import { fieldLine } from "../../schema/fields.ts";
 import { returnTo } from "../../trace/describe-loop.ts";
-import type { DocumentedState, DocumentedStep, TraceDocument } from "../../trace/trace-document.ts";
+import type { DocumentedState, DocumentedStep } from "../../trace/trace.ts";
+import type { TraceDocument } from "../../trace/trace-document.ts";
 import type { Shown } from "./trace-text.ts";
 import { objectLines, treeLines } from "./tree-text.ts";
 

@@ -1,7 +1,7 @@
 /** A trace as text: each step with what it changed, and what it is on the abstract level beside or below it. */
 
 import { fairnessOf, returnTo } from "../../trace/describe-loop.ts";
-import type { Trace } from "../../verdict/run.ts";
+import type { Trace } from "../../trace/trace.ts";
 import type { Painter } from "../text/paint.ts";
 import { printable } from "../text/printable.ts";
 import { wrap } from "../text/wrap.ts";

@@ -1,25 +1,22 @@
 /** Traces as documents have them: each state whole, or in a long trace as what differs from the one before. Pages have it too. */
 
 import { type Operation, patched, patchOf } from "../schema/plain/json-patch.ts";
-import type { Trace } from "./run.ts";
+import type { Trace } from "./trace.ts";
 
 /** The most steps, and the most values in all states together, of a trace whose states are told whole. */
 const MOST_STEPS = 1000;
 const MOST_VALUES = 4_000_000;
 
 /** A step whose state is told by its difference. */
-export type Told<S, P extends keyof S> = Omit<S, P> & {
+export type Patched<S, P extends keyof S> = Omit<S, P> & {
   /** What makes the parts that are missing here of those before. */
   readonly patch: readonly Operation[];
 };
 
-export interface ToldTrace<F, S, P extends keyof S> {
-  readonly first: F;
-  readonly steps: readonly Told<S, P>[];
-}
+export type PatchedTrace<F, S, P extends keyof S> = Trace<F, Patched<S, P>>;
 
 /** Whether the states of a trace would take too much room if each were told whole. */
-export function isLong({ first, steps }: Pick<Trace, "first" | "steps">): boolean {
+export function isLong({ first, steps }: Trace): boolean {
   if (steps.length > MOST_STEPS) return true;
   const sizes = new WeakMap<object, number>();
   let values = 0;
@@ -42,10 +39,10 @@ function sizeOf(value: unknown, sizes: WeakMap<object, number>): number {
 }
 
 /** The steps of a trace with a patch in the place of `parts`, which the first state has too. */
-export function inDifferences<S extends object, P extends keyof S & string>(
-  { first, steps }: { readonly first: Pick<S, P>; readonly steps: readonly S[] },
+export function toPatches<S extends object, P extends keyof S & string>(
+  { first, steps }: Trace<Pick<S, P>, S>,
   parts: readonly P[],
-): Told<S, P>[] {
+): Patched<S, P>[] {
   let before = pick<S, P>(first, parts);
   return steps.map((step) => {
     const after = pick<S, P>(step, parts);
@@ -57,8 +54,8 @@ export function inDifferences<S extends object, P extends keyof S & string>(
 }
 
 /** The steps with their parts again, which share what did not change.  @throws RangeError if a patch does not fit */
-export function inWhole<S extends object, P extends keyof S & string>(
-  { first, steps }: { readonly first: Pick<S, P>; readonly steps: readonly Told<S, P>[] },
+export function fromPatches<S extends object, P extends keyof S & string>(
+  { first, steps }: PatchedTrace<Pick<S, P>, S, P>,
   parts: readonly P[],
 ): S[] {
   let before = pick<S, P>(first, parts);

@@ -1,0 +1,91 @@
+/** Decides whether a plain state or step violates a property, and says why. */
+
+import type { Instance } from "./instance.ts";
+import { isEnd, Stage } from "./plain.ts";
+import {
+  type Answer,
+  type Explanation,
+  explanationOf,
+  isFine,
+  type Refines,
+  type Specification,
+  type StepProperty,
+} from "./property.ts";
+
+/** Why a specification rejects the view of a first state; `undefined` if it accepts it. */
+export function checkFirstView<A>(specification: Specification<A>, view: A): string | undefined {
+  return specification.invariant?.(view) ?? specification.initial(view);
+}
+
+/** The events that explain a step between two views, or why the specification rejects the step. */
+export function checkViewStep<A>(specification: Specification<A>, before: A, after: A): Explanation {
+  const why = specification.invariant?.(after);
+  return why === undefined ? explanationOf(specification, before, after) : { why };
+}
+
+/** Supplies the abstract view of a plain state. */
+type ViewOf = (instance: Instance, property: Refines<unknown, unknown>, state: object) => unknown;
+
+/** A state, with the one before it unless it is a first one. */
+export interface Arrival {
+  readonly before: object | undefined;
+  readonly after: object;
+}
+
+/**
+ * Why a state, or the step to it, violates a property; `undefined` if it does not.
+ * @param viewOf lets a caller that caches abstract views supply them.
+ */
+export function violationAt(
+  instance: Instance,
+  property: StepProperty<unknown>,
+  { before: from, after: to }: Arrival,
+  viewOf?: ViewOf,
+): string | undefined {
+  const stages = stagesOf(instance);
+  const before = from && stages.before.show(from);
+  const after = stages.after.show(to);
+  switch (property.kind) {
+    case "always": {
+      const answers = Array.from({ length: property.parts }, (_, part) => property.test(after, part));
+      const wrong = answers.find((answer) => !isFine(answer));
+      return wrong === undefined ? undefined : inWords(wrong);
+    }
+    case "atEnd":
+      return isEnd(instance, to) ? stuckInWords(property.test(after)) : undefined;
+    case "step":
+      return before === undefined ? undefined : inWords(property.test(before, after));
+    case "refines": {
+      const view = (state: object, draft: unknown): unknown =>
+        viewOf ? viewOf(instance, property, state) : property.view(draft);
+      if (from === undefined) return checkFirstView(property.specification, view(to, after));
+      const explanation = checkViewStep(property.specification, view(from, before), view(to, after));
+      return "why" in explanation ? explanation.why : undefined;
+    }
+  }
+}
+
+interface Stages {
+  readonly before: Stage;
+  readonly after: Stage;
+}
+
+const stages = new WeakMap<Instance, Stages>();
+
+/** Where properties are shown states. */
+function stagesOf(instance: Instance): Stages {
+  const known = stages.get(instance) ?? { before: new Stage(instance), after: new Stage(instance) };
+  stages.set(instance, known);
+  return known;
+}
+
+function inWords(answer: Answer): string | undefined {
+  if (isFine(answer)) return undefined;
+  return typeof answer === "string" && answer !== "" ? answer : "the property does not hold";
+}
+
+/** Likewise of a state that nothing changes any more. */
+function stuckInWords(answer: Answer): string | undefined {
+  if (isFine(answer)) return undefined;
+  return `no action changes this state any more${answer ? `: ${answer}` : ""}`;
+}

@@ -1,0 +1,34 @@
+/** The abstract level of a trace. Its printed views, events, trees and violation all share one view of each state. */
+
+import type { Instance } from "../model/instance.ts";
+import { draftOf } from "../model/plain.ts";
+import { explanationOf, type Refines, STUTTER } from "../model/property.ts";
+
+type Refinement = Refines<unknown, unknown>;
+
+/** Plain states are immutable, so a view is valid for as long as its state lives. */
+const views = new WeakMap<Refinement, WeakMap<object, unknown>>();
+
+/** The abstract view of a plain state, computed on first use. */
+export function viewOf(instance: Instance, property: Refinement, state: object): unknown {
+  const known = views.get(property) ?? new WeakMap();
+  views.set(property, known);
+  // A view may refer to parts of its draft, so each state gets a draft of its own.
+  if (!known.has(state)) known.set(state, property.view(draftOf(instance, { state })));
+  return known.get(state);
+}
+
+/** The events that explain a step; empty for a stutter and for a step that the specification rejects. */
+export function eventsOf(
+  instance: Instance,
+  property: Refinement,
+  action: string,
+  { before, after }: { before: object; after: object },
+): readonly string[] {
+  const { specification } = property;
+  const [was, is] = [before, after].map((state) => viewOf(instance, property, state));
+  const explanation = explanationOf(specification, was, is);
+  const outcome = specification.outcomes?.[action];
+  if (explanation === STUTTER && outcome !== undefined) return [outcome];
+  return "events" in explanation ? explanation.events : [];
+}

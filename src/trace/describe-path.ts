@@ -1,0 +1,52 @@
+/** A path in words: what each step changed, what it is on the abstract level, and what is wrong at the end. */
+
+import { type Breakable, finish } from "../explore/breakable.ts";
+import type { Path } from "../explore/trace.ts";
+import type { Instance } from "../model/instance.ts";
+import { initialStates } from "../model/plain.ts";
+import type { Property } from "../model/property.ts";
+import { diff } from "../schema/diff.ts";
+import { fieldLine, printedFields } from "../schema/fields.ts";
+import { eventsOf, viewOf } from "./abstraction.ts";
+import type { Trace, TraceStep } from "./trace.ts";
+
+/** The trace of a path, with the abstract level of `property` where it has one. */
+export function describePath(instance: Instance, path: Path, property?: Property<unknown>): Trace {
+  return finish(describing(instance, path, property));
+}
+
+/** Does what {@link describePath} does. */
+export function* describing(instance: Instance, path: Path, property?: Property<unknown>): Breakable<Trace> {
+  const refines = property?.kind === "refines" ? property : undefined;
+  const print = (state: object): readonly string[] | null =>
+    refines?.specification.print(viewOf(instance, refines, state)) ?? null;
+  let before = path.first;
+  const first = { state: before, view: print(before), chosen: chosenIn(instance, before) };
+  const steps: TraceStep[] = [];
+  for (const { label, after } of path.steps) {
+    yield;
+    steps.push({
+      action: label.action,
+      choice: label.choice,
+      label: label.text,
+      state: after,
+      view: print(after),
+      changes: diff(instance.root, before, after),
+      events: refines ? eventsOf(instance, refines, label.action, { before, after }) : [],
+    });
+    before = after;
+  }
+  return { first, steps };
+}
+
+/** First states that one is compared with. */
+const MOST_FIRST_STATES = 64;
+
+/** See {@link FirstState.chosen}. */
+function chosenIn(instance: Instance, first: object): string[] {
+  const others = [instance.root.initial, ...initialStates(instance, MOST_FIRST_STATES)];
+  const [own, ...lines] = [first, ...others].map((state) =>
+    printedFields(instance.root, state).map(fieldLine),
+  );
+  return own!.filter((line, i) => lines.some((other) => other[i] !== line));
+}
