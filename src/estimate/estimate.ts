@@ -1,6 +1,6 @@
 /**
- * What a check will cost. It is tried itself first, for half of the time; if it does not come to its end, the model is
- * explored at smaller bounds, and what is seen there is extended.
+ * Estimates the cost of a check. It tries the check itself for half of the time. If that does not finish, it explores
+ * smaller bounds and extrapolates.
  */
 
 import { type Ending, type ExploreOptions, explore } from "../explore/explore.ts";
@@ -20,15 +20,15 @@ export interface Measured {
 }
 
 export interface CostEstimate {
-  /** Whether the check itself came to its end, so that its states are counted. */
+  /** Whether the check itself finished, so that the state count is exact. */
   readonly isExact: boolean;
-  /** States that it was seen to have. */
+  /** The observed lower bound on the number of states. */
   readonly atLeast: number;
   /** Whether the model has bounds or faults that can be made smaller. */
   readonly hasSizes: boolean;
-  /** The smaller runs that it rests on, the smallest first. */
+  /** The smaller runs behind the estimate, smallest first. */
   readonly measured: readonly Measured[];
-  /** Nothing where too little is known, or only of bounds that are far away. */
+  /** `undefined` if the samples are too few or too far from the target. */
   readonly states: Estimate | undefined;
   /** With one worker. */
   readonly seconds: Estimate | undefined;
@@ -37,18 +37,18 @@ export interface CostEstimate {
 
 export interface EstimateOptions {
   readonly properties: readonly string[];
-  /** What the search is to be reduced by at some bounds. */
+  /** The reductions to apply at given bounds. */
   readonly reductionAt?: (instance: Instance) => Pick<ExploreOptions, "groups" | "order">;
   /** When to stop measuring. */
   readonly maxSeconds: number;
 }
 
-/** How much of the time the check itself is given, and a smaller run of what is left. */
+/** The share of the remaining time that each run gets. */
 const SHARE = 1 / 2;
-/** How far apart two runs of the same search can be on a machine that does other things. */
+/** The factor by which timings of the same search vary on a busy machine. */
 const TIME_DOUBT = 1.5;
 
-/** A model that is at fault has no cost: the message says what it did. */
+/** The model failed, so there is no estimate. The message describes the error. */
 export class FaultyModel extends Error {
   override readonly name = "FaultyModel";
 }
@@ -70,7 +70,7 @@ export function estimateCost(instance: Instance, options: EstimateOptions): Cost
   return { ...known, isExact: false, measured, ...costs(states, [...measured, cost]) };
 }
 
-/** States that the types have room for. */
+/** The number of states that the types can represent. */
 function mostStates({ root, address, words }: Instance): number {
   const mask = new Int32Array(words);
   root.mark(mask, address);
@@ -81,7 +81,7 @@ function exactly(value: number): Estimate {
   return { value, low: value, high: value };
 }
 
-/** What so many states cost, by the largest of some runs. */
+/** The cost of a number of states, scaled from the largest run. */
 function costs(
   states: Estimate | undefined,
   runs: readonly Measured[],
@@ -97,17 +97,17 @@ function costs(
   };
 }
 
-/** Endings of a check that would not be another one with more time. */
+/** Endings that more time would not change. */
 const FINISHED: readonly Ending[] = ["complete", "violation"];
 
 interface Run {
   readonly ending: Ending;
-  /** What the model did that it must not do. */
+  /** The model's error, if any. */
   readonly fault: string | undefined;
   readonly cost: Measured;
 }
 
-/** Runs at smaller points that came to their end, by their coordinates. */
+/** The completed runs at smaller points, by their coordinates. */
 function smallerRuns(
   instance: Instance,
   sizes: readonly Size[],
@@ -117,7 +117,7 @@ function smallerRuns(
   const runs = new Map<string, Measured>();
   const cut: Point[] = [];
   const measure = (at: Point): void => {
-    // What lies above a run that was cut is larger still.
+    // A point above an unfinished run would not finish either.
     const isTooLarge = cut.some((low) => low.every((value, i) => value <= at[i]!));
     if (performance.now() > options.deadline || isTooLarge || runs.has(at.join())) return;
     const smaller = instanceAt(instance, sizes, at);
@@ -133,7 +133,7 @@ function smallerRuns(
   return runs;
 }
 
-/** Nothing if the bounds make no sense together. */
+/** Returns `undefined` for an invalid combination of bounds. */
 function instanceAt(
   { model, bounds, budgets }: Instance,
   sizes: readonly Size[],
@@ -151,7 +151,7 @@ function instanceAt(
   }
 }
 
-/** Explores for a share of the time until `deadline`, at the most. */
+/** Explores for at most a share of the time until `deadline`. */
 function run(instance: Instance, { properties, reductionAt }: EstimateOptions, deadline: number): Run {
   const reductions = reductionAt?.(instance);
   const start = performance.now();

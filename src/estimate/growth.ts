@@ -1,38 +1,38 @@
-/** How counts grow with their bounds, and what that says of larger ones. */
+/** Extrapolates counts from smaller bounds to larger ones. */
 
 /** Bounds of a run in a fixed order, fault budgets included, each counted in even strides from 0. */
 export type Point = readonly number[];
 
-/** What is known or expected at a point. `low` and `high` are equal where it was measured. */
+/** A measured or estimated value. For a measured one, `low` equals `high`. */
 export interface Estimate {
   readonly value: number;
   readonly low: number;
   readonly high: number;
 }
 
-/** An estimate, and how many bounds it lies beyond what was measured. */
+/** An estimate, with its distance from the measured points. */
 interface Guess extends Estimate {
   readonly steps: number;
 }
 
-/** Nothing is said of what lies more steps beyond what was measured, */
+/** The maximum number of steps to extrapolate. */
 const MOST_STEPS = 4;
-/** nor where the range is wider than this factor, nor of more than any machine will ever count. */
+/** There is no estimate if the range spans more than this factor, or if no machine could reach the count. */
 const WIDEST = 1000;
 const MOST_COUNTED = 1e15;
 
-/** What the ways to extrapolate have in common can be wrong too: each step is trusted this far. */
+/** The uncertainty added per step, because all extrapolation methods may share an error. */
 const DOUBT = 1.3;
-/** How far a factor is taken to rise in one step, at the most, where nothing is known of its trend. */
+/** The assumed maximum rise of a growth factor in one step, if its trend is unknown. */
 const MOST_RISE = 5;
 
 /**
- * Extends what `measured` knows to a larger point in all ways that neighbouring smaller points allow: along one bound as a
- * geometric series whose ratio stays, or goes on changing as it did; across two bounds with the effect that one had at a
- * smaller value of the other, which itself goes on changing; along all bounds at once. Of the ways with the fewest steps,
- * those that give less than a smaller point has are dropped; the geometric mean of the others is the estimate, and they are
- * its range.
- * @returns nothing if too little is known below the point, or only far below.
+ * Extrapolates `measured` to a larger point by every method that the smaller neighbours allow. Along one bound, it uses
+ * a geometric series whose ratio is constant or continues its trend. Across two bounds, it uses the effect that one had
+ * at a smaller value of the other, continuing the trend of that effect. It also extrapolates along all bounds at once.
+ * It keeps the results with the fewest steps, except those below the value of a smaller point. Their geometric mean is
+ * the estimate, and their spread is its range.
+ * @returns `undefined` if the measured points are too few or too far below.
  */
 export function extrapolate(
   point: Point,
@@ -83,7 +83,7 @@ export function extrapolate(
     };
   }
 
-  /** What comes after three values in a row, the last one first, each so many steps after the one before. */
+  /** Continues a series of three evenly spaced values, given last first. */
   function along(
     a: Guess | undefined,
     b: Guess | undefined,
@@ -96,7 +96,7 @@ export function extrapolate(
     return grown(a, next, Math.max(a.steps, b.steps) + stride, c === undefined);
   }
 
-  /** From a smaller i-th bound, with the effect that it had where the j-th is smaller too. */
+  /** Extrapolates along the i-th bound, using the effect that it had at a smaller j-th bound. */
   function across(here: Point, i: number, j: number): Guess | undefined {
     const effect = (steps: number): { factor: number; steps: number } | undefined => {
       const [more, less] = [at(lowered(here, j, steps)), at(lowered(lowered(here, i, 1), j, steps))];
@@ -110,14 +110,14 @@ export function extrapolate(
   }
 }
 
-/** The estimate of so many times as much. */
+/** Multiplies an estimate by a factor. */
 export function scaled({ value, low, high }: Estimate, factor: number): Estimate {
   return { value: value * factor, low: low * factor, high: high * factor };
 }
 
 /**
- * What is left of an estimate of something between `least` and `most`: where its value is refuted, the middle of the range
- * that is left; nothing if that is too.
+ * Clamps an estimate to `least` and `most`. A value outside them becomes the middle of the remaining range. Returns
+ * `undefined` if no range remains.
  */
 export function bounded({ value, low, high }: Estimate, least: number, most: number): Estimate | undefined {
   if (high < least || low > most) return undefined;
@@ -125,12 +125,12 @@ export function bounded({ value, low, high }: Estimate, least: number, most: num
   return { value: value >= from && value <= to ? value : Math.sqrt(from * to), low: from, high: to };
 }
 
-/** How many single steps there are to a point from the least one. */
+/** The number of unit steps from the origin to a point. */
 export function height(at: Point): number {
   return at.reduce((sum, value) => sum + value, 0);
 }
 
-/** `point` with its i-th bound less by `steps`. */
+/** `point` with its i-th bound reduced by `steps`. */
 function lowered(point: Point, i: number, steps: number): Point {
   return point.with(i, point[i]! - steps);
 }

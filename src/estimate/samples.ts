@@ -1,4 +1,4 @@
-/** At which smaller bounds a model is looked at, and in which order. */
+/** Chooses the smaller bounds to sample, and their order. */
 
 import type { Instance } from "../model/instance.ts";
 import { height, type Point } from "./growth.ts";
@@ -7,13 +7,13 @@ import { height, type Point } from "./growth.ts";
 export interface Size {
   readonly name: string;
   readonly isFault: boolean;
-  /** What it is tried with, in even strides up to what is asked for. */
+  /** The values to try, in even strides up to the requested one. */
   readonly values: readonly number[];
 }
 
 /** A bound with fewer values than this is a switch rather than a size. */
 const LEAST_SIZES = 3;
-/** Values of one bound, and points of all. */
+/** The maximum number of values per bound, and of points in total. */
 const MOST_VALUES = 10;
 const MOST_POINTS = 10_000;
 /** How far back an extrapolation looks. */
@@ -44,20 +44,20 @@ export function sizesOf({ model, bounds, budgets }: Instance): Size[] {
   return spread(most);
 }
 
-/** The point of the values that are asked for. Coordinates of points are places among a size's values. */
+/** The point of the requested values. Each coordinate is an index into the values of a size. */
 export function pointOf(sizes: readonly Size[]): Point {
   return sizes.map(({ values }) => values.length - 1);
 }
 
-/** Points that lead to `point` with all coordinates at once, the smallest first; without `point`. */
+/** The points on the diagonal towards `point`, smallest first, excluding `point`. */
 export function diagonal(point: Point): Point[] {
   const longest = Math.max(0, ...point);
   return Array.from({ length: longest }, (_, i) => point.map((value) => Math.max(0, value - (longest - i))));
 }
 
 /**
- * All points below `point`: those about as high as `near` and above, the smallest first, for they say most of `point`;
- * then the others, the largest first.
+ * All points below `point`. Those at about the height of `near` or above predict it best and come first, in ascending
+ * order. The others follow in descending order.
  */
 export function others(point: Point, near: Point): Point[] {
   let points: Point[] = [[]];

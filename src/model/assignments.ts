@@ -1,4 +1,4 @@
-/** Values by name, as a person writes them. */
+/** Formats named values as `name=value`. */
 
 export interface Assignments {
   readonly [name: string]: number;

@@ -1,4 +1,4 @@
-/** How models are listed: by name, with where to find them again and what is expected of them. */
+/** The catalog of models: their names, modules and expected results. */
 
 import type { Over } from "./implementation.ts";
 import type { ModelReference } from "./load.ts";
@@ -15,18 +15,18 @@ export interface CatalogEntry {
   /** Whether its system has to be compiled from C. Such a mutant is tried only when it is asked for. */
   readonly needsCompiler?: boolean;
   readonly mutant?: Mutant;
-  /** What comes of programs that are to run over the protocol. */
+  /** The implementation for programs that run over the protocol, or why there is none. */
   readonly over?: Over;
 }
 
 /** Gives the models that are known by name, or at least the one that `name` names. It is called only when models are needed. */
 export type LoadCatalog = (name?: string) => Promise<readonly CatalogEntry[]>;
 
-/** Bounds and fault budgets of a run, and how it is searched; what is not said is at the model's default. */
+/** The bounds, fault budgets and search options of a run. Omitted values take the model's defaults. */
 export interface PinnedRun {
   readonly bounds?: { readonly [name: string]: number };
   readonly faults?: { readonly [name: string]: number };
-  /** What reduces the search where nobody says otherwise: without it, it would take long. */
+  /** The default reduction, for a search that would otherwise take long. */
   readonly reduce?: "symmetry";
 }
 
@@ -39,6 +39,6 @@ export interface Mutant {
   readonly at: PinnedRun;
   /** Smaller bounds at which it is not caught, to show that they do not suffice. */
   readonly survivesAt?: readonly PinnedRun[];
-  /** Why it is no defect after all, for one that is expected to survive. */
+  /** For a mutant that is expected to survive, why the change is harmless. */
   readonly survives?: string;
 }

@@ -1,4 +1,4 @@
-/** What is wrong with a model that was not written through the types. */
+/** Validates the declarations of a model at run time, because it may not have been type-checked. */
 
 import { kindOf, noField } from "../schema/drafts/type.ts";
 import type { Action, Bound, Fault, Model, System } from "./model.ts";
@@ -39,8 +39,8 @@ const MODEL: Names<Model> = [
 ];
 
 /**
- * @throws TypeError naming what is not an action, a fault or a property, and what to write instead; or what nobody would
- * ever look at, such as a misspelt `faults`
+ * @throws TypeError for an invalid action, fault or property, with a suggested fix, or for a key that would be ignored,
+ * such as a misspelt `faults`
  */
 export function checkDeclarations(declared: Model, system: System<unknown> | undefined): void {
   const model = declared.name;

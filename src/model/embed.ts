@@ -1,9 +1,9 @@
-/** A system as part of a larger one: its actions, for a state in which its own stands somewhere. */
+/** Embeds the actions of a system in a larger system. */
 
 import { asDomain, Inside, partAt } from "../schema/received.ts";
 import type { Action } from "./model.ts";
 
-/** `action` for a state whose part at `path` is the state it was written for. */
+/** Lifts `action` to a larger state that holds the action's own state at `path`. */
 export function embedded<S>(action: Action<S>, path: readonly string[]): Action<unknown> {
   const { parameters } = action;
   return {

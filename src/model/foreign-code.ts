@@ -1,6 +1,6 @@
 /**
- * Code that a system runs and its module does not hold. It is noted on the part of the state that it changes, which stays the same
- * where a system is taken apart to stand in a larger one.
+ * Tracks code that a system runs from outside its module. Its digest is attached to the part of the state that it
+ * changes, because that part survives when the system is embedded in a larger one.
  */
 
 import type { AnyType } from "../schema/drafts/type.ts";
@@ -13,7 +13,7 @@ export function noteForeignCode(part: AnyType, digest: string): void {
   digests.set(part, digest);
 }
 
-/** The digests that are noted on the parts of a state, in their order. */
+/** The digests attached to the parts of a state, in order. */
 export function foreignCodeIn(type: AnyType): string[] {
   const own = digests.get(type);
   if (own !== undefined) return [own];

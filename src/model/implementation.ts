@@ -1,8 +1,8 @@
 /**
- * How a protocol serves the clients of a program. Each object of a program is a cluster of its own: a group of nodes that
- * run the protocol, one beside each client. What the protocol does by itself interleaves with everything else; what it does
- * for a client happens where the client's program pulls, invokes and pushes. Methods have names in the cluster's logs, and
- * nothing else: what they do is known to the program alone.
+ * The interface through which a protocol serves a program's clients. Each object is a separate cluster of nodes, with
+ * one node next to each client. The protocol's internal steps interleave with all others. Its steps for a client happen
+ * when the client pulls, invokes and pushes. The cluster's logs hold only method names; the program defines what the
+ * methods do.
  */
 
 import type { RecordPlace } from "../schema/types/record.ts";
@@ -15,43 +15,43 @@ export interface AdoImplementation {
   readonly name: string;
   readonly bounds: { readonly [bound: string]: Bound };
   /**
-   * A new cluster for clients 0 to `clients` − 1, none of its types shared with another.
-   * @throws BoundsError where the bounds make no sense together, or not with so many clients
+   * Creates a cluster for clients 0 to `clients` − 1. It shares no types with other clusters.
+   * @throws BoundsError if the bounds are inconsistent, or do not allow that many clients
    */
   // biome-ignore lint/suspicious/noExplicitAny: the state is the protocol's own; programs only pass it on
   cluster(bounds: { readonly [bound: string]: number }, clients: number): Cluster<any>;
 }
 
 /**
- * A cluster whose state has the draft `S`. Its first state is that of its type. Functions that change the draft are called
- * only where the others say that they may be; they need no guards.
+ * A cluster whose state has the draft `S`. It starts in the initial state of its type. The mutating functions need no
+ * guards, because they are called only when the query functions allow it.
  */
 export interface Cluster<S> {
   readonly state: RecordPlace<object, S>;
-  /** What happens whatever the clients do: messages arrive, nodes act. */
+  /** The steps that are independent of the clients: messages arrive, and nodes act. */
   readonly network: { readonly [action: string]: Action<S> };
 
   /** A pull begins: the rounds for which the client's node may start an election now. Where there is none, the pull fails. */
   rounds(s: S, client: number): readonly number[];
-  /** Where there is none: the bound that is too small, if the client could begin a round were it larger. */
+  /** If no round is available, the bound that would have to be larger to allow one. */
   lacks?(s: S, client: number): string | undefined;
   startElection(s: S, client: number, round: number): void;
   isCandidate(s: S, client: number): boolean;
   /** A pull succeeds: the steps by which a candidate becomes a leader, and whose node that is. */
   readonly elections: { readonly [action: string]: Election<S> };
-  /** A pull fails: the node is a candidate no more. */
+  /** A pull fails: the node stops being a candidate. */
   loseElection(s: S, client: number): void;
 
-  /** Of what the client's node takes itself for the leader, if it does. */
+  /** The round that the client's node believes it leads, if any. */
   leadership(s: S, client: number): Leadership | undefined;
-  /** A push begins: the leader appends the next method of its round and sends it to whom it concerns. */
+  /** A push begins: the leader appends the next method of its round and sends it to the replicas. */
   append(s: S, client: number): void;
 
-  /** The names of the committed methods in order; only predicates look at it. */
+  /** The names of the committed methods, in order. Only predicates use this. */
   committed(s: S): readonly string[];
-  /** The rounds and methods of the abstract object that the cluster implements, methods by name; only drawings look at it. */
+  /** The rounds and method names of the abstract object. Only drawings use this. */
   tree?(s: S): CacheTree;
-  /** The client and its node stop and lose what is volatile; the node may go on without a client. */
+  /** The client and its node crash and lose their volatile state. The node may continue without a client. */
   crash(s: S, client: number): void;
 }
 
@@ -60,7 +60,7 @@ export interface Election<S> extends Action<S> {
   winner(choice: never): number;
 }
 
-/** What a leader can tell of itself, without asking others. */
+/** A leader's local knowledge. */
 export interface Leadership {
   readonly round: number;
   /** The names of the methods that the leader holds, those that it adopted first. */
@@ -69,13 +69,13 @@ export interface Leadership {
   readonly appended: number;
   /** How many it can append at most. */
   readonly most: number;
-  /** How many of those that it appended are committed as far as it can know by now. */
+  /** How many of its appended methods it can know to be committed. */
   readonly committed: number;
   /** The name of the `index`-th method of the round, counted from 1. */
   nameOf(index: number): string;
 }
 
-/** What comes of `over` a protocol: an implementation, with where to find it again, or the reason why there is none. */
+/** The meaning of `over` for a protocol: an implementation and its module, or the reason why there is none. */
 export type Over =
   | {
       readonly kind: "implementation";

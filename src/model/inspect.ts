@@ -1,4 +1,4 @@
-/** Looks at states for what misreads them: steps and properties are tried on drafts that notice it. */
+/** Detects invalid reads of a state by running steps and properties on instrumented drafts. */
 
 import { Misread } from "../schema/drafts/type.ts";
 import { strictValues } from "../schema/strict-values.ts";
@@ -12,20 +12,20 @@ import { listen } from "./unheard.ts";
 const COMPARED =
   "parts of the state are never the same object: compare them by equal(a, b), which muchado exports, not by ===";
 
-/** Choices of an action with which it is looked in one state for such comparisons: it takes as long as all the rest. */
+/** The number of choices per action and state to test for identity comparisons, which cost as much as all other checks. */
 const MOST_COMPARED = 2;
 
 /**
- * Tries every step of a state, and asks `properties` about it, looking for what misreads it: a misspelt field, say. What else
- * goes wrong is no matter here.
- * @returns how many steps were tried
- * @throws ActionError where a body does; Misread where a property does
+ * Runs every step of a state and evaluates `properties`, to find invalid reads such as a misspelt field. Ignores other
+ * errors.
+ * @returns the number of steps tried
+ * @throws ActionError for an invalid read in a body; Misread for one in a property
  */
 export function inspect(instance: Instance, state: object, properties: Instance["properties"]): number {
   return listen((check) => inspectAll(instance, state, properties, check));
 }
 
-/** @param check throws if an answer was heard by nobody. */
+/** @param check throws if a return value was silently discarded. */
 function inspectAll(
   instance: Instance,
   state: object,
@@ -61,7 +61,7 @@ function inspectAll(
   return tried;
 }
 
-/** Asks a property about a state, as far as one is enough. */
+/** Evaluates as much of a property as a single state allows. */
 function inspectProperty(
   name: string,
   property: Property<unknown>,

@@ -14,15 +14,15 @@ import { type Action, BoundsError, type Fairness, type Fault, type Model, type S
 import { packedSteps } from "./packed-steps.ts";
 import type { DrawnObject, Property } from "./property.ts";
 
-/** An action with its parameters in order; a fault counts itself in the state. */
+/** An action with its ordered parameters. A fault also counts its occurrences in the state. */
 export interface Transition {
   readonly name: string;
-  /** How often it can happen at most; none for an action that is no fault. */
+  /** The maximum number of occurrences of a fault; `undefined` for an ordinary action. */
   readonly budget: number | undefined;
   readonly parameters: readonly (readonly [string, Domain<unknown>])[];
-  /** Whether a complete run need not have it. */
+  /** Whether a complete run may lack it without being vacuous. */
   readonly mayBeAbsent: boolean;
-  /** What runs owe it, for each choice of which of its parameters. */
+  /** Its fairness, and the parameters for whose values fairness applies separately. */
   readonly fairness: { readonly kind: Fairness; readonly per: readonly string[] } | undefined;
   readonly tells: ((choice: unknown) => readonly string[]) | undefined;
   body(state: unknown, choice: unknown): boolean | undefined | void;
@@ -32,23 +32,23 @@ export interface Transition {
 export interface Instance {
   readonly model: Model;
   readonly bounds: { readonly [name: string]: number };
-  /** The budget of every fault the model has; one with none cannot happen. */
+  /** The budget of each fault. A fault with budget 0 cannot happen. */
   readonly budgets: { readonly [fault: string]: number };
   /** The whole state: the system's, and how much of each fault budget is spent. */
   readonly root: RecordPlace<object, unknown>;
   readonly address: Address;
   /** Length of a packed state in 32-bit words. */
   readonly words: number;
-  /** Whether a state is two words of 31 bits at most, so that it can stand in the visited table itself. */
+  /** Whether a state fits in two 31-bit words, so that the visited table can store it inline. */
   readonly isTiny: boolean;
   readonly init: Transition;
   readonly transitions: readonly Transition[];
   readonly properties: readonly (readonly [string, Property<unknown>])[];
   /** Names of the properties that are checked unless others are asked for. */
   readonly defaultProperties: readonly string[];
-  /** The abstract objects in a state, for drawings; none where the model does not tell. */
+  /** The abstract objects in a state, for drawings; empty if the model declares none. */
   drawObjects(state: unknown): readonly DrawnObject[];
-  /** What bodies were seen to do, for which drafts have to be made. */
+  /** The observed access patterns of bodies, which drafts must support. */
   readonly habits: Habits;
   readonly isPure: boolean;
   readonly account: System<unknown>["account"];
@@ -63,17 +63,17 @@ export function wholeOf({ model, bounds, budgets }: Instance): Instance | undefi
 /** A state is copied for every step. */
 const MOST_WORDS = 2 ** 16;
 
-/** Choices of parameters that an action can be fair to, each by itself. */
+/** The maximum number of parameter choices with separate fairness. */
 const MOST_OWED = 1024;
 
 /** The name of the field of the state that counts faults. */
 const SPENT = "spent";
-/** How often a fault can happen at the most. */
+/** The largest fault budget. */
 const MOST_BUDGET = 255;
 
 /**
- * Builds a model at `bounds` (the rest at their defaults) and `faults` (likewise).
- * @throws BoundsError for a bound or fault that the model does not have or cannot take; RangeError for a broken model.
+ * Builds a model at `bounds` and `faults`. Omitted values take their defaults.
+ * @throws BoundsError for an unknown or invalid bound or fault; RangeError for a broken model.
  */
 export function instantiate(
   model: Model,
@@ -116,7 +116,7 @@ export function instantiatePlainly(
   });
 }
 
-/** Whether only {@link instantiatePlainly} can build a model so. */
+/** Whether these settings need {@link instantiatePlainly}. */
 export function isPlainOnly(
   model: Model,
   { bounds, faults }: { readonly bounds: Assignments; readonly faults: Assignments },
@@ -170,7 +170,7 @@ function build(
   return instance;
 }
 
-/** The properties called so, in the order in which the model has them. */
+/** The properties with these names, in declaration order. */
 export function propertiesNamed({ properties }: Instance, names: readonly string[]): Instance["properties"] {
   return properties.filter(([name]) => names.includes(name));
 }
@@ -180,7 +180,7 @@ export function internedTypes({ root }: Instance): InternedType<unknown>[] {
   return internedIn(root);
 }
 
-/** A plain state in words. */
+/** Packs a plain state into 32-bit words. */
 export function pack({ root, address, words }: Instance, state: object): Int32Array {
   const packed = new Int32Array(words);
   root.store(packed, address, state, "");

@@ -1,8 +1,8 @@
-/** Finding a model again, in another thread. */
+/** Loads a model by reference, so that another thread can rebuild it. */
 
 import type { Model } from "./model.ts";
 
-/** Where a model is found: an export of a module, or what an exported function makes of `argument`. */
+/** The location of a model: a module's export, or the result of calling an exported function with `argument`. */
 export interface ModelReference {
   /** URL of the module. */
   readonly module: string;

@@ -1,7 +1,4 @@
-/**
- * What a model is: a state described by a schema, actions that change it, faults with budgets, and properties. A model
- * is a function of its bounds; everything else follows from them.
- */
+/** Defines models. A model maps bounds to a system: a state schema, actions, faults with budgets, and properties. */
 
 import { type AnyType, show, type ValueOf } from "../schema/drafts/type.ts";
 import { asDomain, Chosen, type Domain, Where } from "../schema/received.ts";
@@ -26,44 +23,44 @@ import type {
 /** The draft that actions and properties of a state with fields `F` see. */
 export type State<F> = RecordDraft<F>;
 
-/** A parameter ranges over the values of a type, or over what is now in a network or set. */
+/** A parameter ranges over the values of a type, or over the current elements of a network or set. */
 export type Parameters = { readonly [name: string]: Domain<unknown> | AnyType };
 type ValueIn<P> = P extends Domain<infer V> ? V : ValueOf<P>;
 type Arguments<P> = { readonly [K in keyof P]: ValueIn<P[K]> };
 
 /**
- * A guarded change. The body is run for every choice of its parameters; it guards first, returning `false` where the
- * action is not enabled, and then changes the draft. A body must be a function of the state and its parameters alone, which
- * is looked at in the first few thousand states, and must not have written when it returns `false`, which is looked at in all.
+ * A guarded command. The body runs for every choice of parameters. It returns `false` if the action is not enabled, and
+ * otherwise changes the draft. It must depend only on the state and its parameters, which is checked in the first few
+ * thousand states. It must not write before returning `false`, which is checked in every state.
  */
 export interface Action<D, _Choice = unknown> {
   readonly parameters: Parameters;
   body(state: D, choice: never): boolean | undefined | void;
-  /** Whether a complete run in which it never happens is none the worse for it. */
+  /** Whether a complete run may lack this action without being vacuous. */
   readonly mayBeAbsent?: boolean;
-  /** What runs owe it; nothing without it: it may be put off for ever. */
+  /** Its fairness. Without fairness, a run may postpone the action forever. */
   readonly fair?: Fairness;
-  /** Parameters for each of whose values that is owed: some step with each. Without them, some step of the action is enough. */
+  /** Fairness applies separately to each value of these parameters. By default, any step of the action satisfies it. */
   readonly per?: readonly string[];
-  /** What a step tells beside its action, by its choice: a run counts how often it is told. Asked right after the body. */
+  /** Returns notes on a step, which the run counts. Called with the step's choice, right after the body. */
   tells?(choice: never): readonly string[];
 }
 
-/** What a complete run came to beyond its properties. */
+/** A model's summary of a complete run, beyond its properties. */
 export interface Account {
-  /** For what it says less than it seems to. */
+  /** Reasons why the run is vacuous. */
   readonly vacuous: readonly string[];
-  /** What is to be known beside the verdict. */
+  /** Notes that accompany the verdict. */
   readonly remarks: readonly string[];
   /** The bounds that were used up: with larger ones there may be more to see. */
   readonly usedUp?: readonly string[];
-  /** What the claim reads and no step changed: of that the run says nothing. */
+  /** Fields that the claim reads but no step changed, so the run did not test them. */
   readonly unchanged?: readonly string[];
 }
 
 /**
- * What is owed to an action. It happens again and again if from some point on it is always enabled (`weak`), or if it is enabled
- * again and again, perhaps with breaks (`strong`). It counts as enabled where a step of it changes the state.
+ * A fair action happens infinitely often if it is eventually always enabled (`weak`), or if it is enabled infinitely
+ * often (`strong`). It counts as enabled if one of its steps changes the state.
  */
 export type Fairness = "weak" | "strong";
 
@@ -77,10 +74,10 @@ export interface Fault<D, _Choice = unknown> extends Action<D> {
   readonly budget: number;
 }
 
-/** One system of given bounds. The order of the actions is part of it: steps are ordered by action, then by choice. */
+/** A system at given bounds. The order of its actions matters: steps are ordered by action, then by choice. */
 export interface System<D, _Choices = unknown> {
   readonly state: RecordPlace<object, D>;
-  /** What the first states are: each choice of its parameters gives one. Without it, each field's initial value. */
+  /** Creates one first state per choice of its parameters. By default, each field starts at its initial value. */
   readonly init?: Action<D>;
   readonly actions: { readonly [name: string]: Action<D> };
   readonly faults?: { readonly [name: string]: Fault<D> };
@@ -89,18 +86,18 @@ export interface System<D, _Choices = unknown> {
   readonly extraProperties?: { readonly [name: string]: Property<D> };
   /** The abstract objects in a state, for drawings, where it has some. */
   objects?(state: D): readonly DrawnObject[];
-  /** Of several states that a report could tell of as well, it tells of one with the least cost; all cost the same without it. */
+  /** Breaks ties between states for a report: the least cost wins. By default, all states cost the same. */
   cost?(state: object): number;
-  /** Whether all bodies and properties are sure to be functions of the state, as those of programs in `.ado` are: then nobody looks. */
+  /** Declares that all bodies and properties depend only on the state, as in `.ado` programs. This skips the checks. */
   readonly isPure?: boolean;
-  /** Gives an account of a complete run by how often its steps told what; see {@link Action.tells}. */
+  /** Summarizes a complete run from the counts of its notes; see {@link Action.tells}. */
   account?(told: { readonly [what: string]: number }): Account;
 }
 
-/** The parts of a system besides its state, made with words that know the state's type. */
+/** The parts of a system other than its state, built with the typed vocabulary. */
 export type Parts<D> = Omit<System<D>, "state">;
 
-/** The words in which actions and properties of states with draft `D` are written. */
+/** The builders for actions and properties over states with draft `D`. */
 export interface Vocabulary<D> {
   /** An action: `action({ at: acceptor, message: received(sent, "prepare") }, (s, { at, message }) => { … })`. */
   action<const P extends Parameters>(
@@ -115,11 +112,11 @@ export interface Vocabulary<D> {
     options?: { budget?: number },
   ): Fault<D, Arguments<P>>;
   /**
-   * A property of all states. Say that it is stable if a violation lasts whatever follows: two different values that were
-   * chosen stay chosen. Then partial-order reduction need not keep the order of the steps that it depends on.
+   * An invariant. Set `isStable` if a violation is permanent, as when two different values have been chosen.
+   * Partial-order reduction then need not preserve the order of the steps that the invariant depends on.
    */
   always(test: (state: D) => Answer, options?: { isStable?: boolean }): Always<D>;
-  /** A property of `parts` independent parts, which the test is told by number from 0. */
+  /** An invariant with `parts` independent parts. The test receives the part's number, from 0. */
   alwaysEach(
     parts: number,
     test: (state: D, part: number) => Answer,
@@ -129,23 +126,23 @@ export interface Vocabulary<D> {
   atEnd(test: (state: D) => Answer): AtEnd<D>;
   sometimes(test: (state: D) => boolean): Sometimes<D>;
   step(test: (before: D, after: D) => Answer): Step<D>;
-  /** Every fair run comes to a state that passes. */
+  /** Every fair run reaches a state that passes the test. */
   eventually(test: (state: D) => Answer): Eventually<D>;
   /** In every fair run, whenever `from` holds, the test holds then or later: every request is answered. */
   leadsTo(from: (state: D) => Answer, test: (state: D) => Answer): LeadsTo<D>;
-  /** Every fair run comes to states that pass again and again. */
+  /** In every fair run, the test holds infinitely often. */
   infinitelyOften(test: (state: D) => Answer): InfinitelyOften<D>;
-  /** Every fair run comes to a point from which on all states pass. */
+  /** In every fair run, the test eventually holds forever. */
   stable(test: (state: D) => Answer): Stable<D>;
   /**
-   * A parameter that ranges over part of a domain: those values that pass a test, which only looks at the state. A guard
-   * on one parameter alone is quicker here than in the body, which runs for every choice of the others too.
+   * A parameter over the values of a domain that pass a read-only test. A guard on a single parameter is faster here
+   * than in the body, which also runs for every choice of the other parameters.
    */
   where<P extends Parameters[string]>(
     domain: P,
     test: (state: D, value: ValueIn<P>) => boolean,
   ): Domain<ValueIn<P>>;
-  /** A parameter that ranges over what a function makes of the state; it only looks. */
+  /** A parameter over the values that a read-only function computes from the state. */
   chosen<V>(choose: (state: D) => readonly V[], print?: (value: V) => string): Domain<V>;
   refines<A>(specification: Specification<A>, view: (state: D) => A): Refines<D, A>;
 }
@@ -162,7 +159,7 @@ const vocabulary: Vocabulary<unknown> = {
     requireNone(others, "a fault", "budget");
     return { parameters, body, budget };
   },
-  // A test of one's own may take more than the state, each with a default that nothing is to replace.
+  // Pass only the state: the user's test may have further parameters with defaults.
   always: (test, options) => vocabulary.alwaysEach(1, (state) => test(state), options),
   alwaysEach(parts, test, { isStable = false, ...others } = {}) {
     requireNone(others, "a property", "isStable");
@@ -185,7 +182,7 @@ function requireNone(others: object, what: string, option: string): void {
   if (stray !== undefined) throw new TypeError(`${stray} is no option of ${what}, which has ${option}`);
 }
 
-/** A system: its state's fields, then a function from the vocabulary to everything that speaks of that state. */
+/** Builds a system from its state fields and a function that defines its actions, faults and properties. */
 export function system<const F extends Fields, A = Parts<State<F>>["actions"], L = unknown>(
   fields: F,
   parts: (words: Vocabulary<State<F>>) => Parts<State<F>> & { readonly actions: A; readonly faults?: L },
@@ -197,8 +194,9 @@ export function system<const F extends Fields, A = Parts<State<F>>["actions"], L
 }
 
 /**
- * The values of parameters by the names of actions: `{ grant: { to: number } }`. Actions, systems and models carry such types for what is written
- * about their steps elsewhere. Nothing in them is of that type, so one can stand where another is expected whose parameters differ.
+ * The parameter types of each action: `{ grant: { to: number } }`. Actions, systems and models carry these as phantom
+ * types for code that refers to their steps. No value has this type, so they remain assignable to one another when
+ * their parameters differ.
  */
 type ChoicesOf<Actions> = {
   readonly [A in keyof Actions]-?: NonNullable<Actions[A]> extends
@@ -209,8 +207,8 @@ type ChoicesOf<Actions> = {
 };
 
 /**
- * A type written out. What is inferred for a model stands in its declaration, where types of this package cannot be named, nor those
- * of the function that builds a system. A type can be part of itself, so this goes down some levels only.
+ * Expands a type structurally. A model's inferred type appears in its declaration file, which cannot name the types of
+ * this package or those local to `system`. Types can be recursive, so the depth is limited.
  */
 type Plain<V, Levels extends number = 5> = 0 extends Levels | (1 & V)
   ? unknown
@@ -222,19 +220,19 @@ type Plain<V, Levels extends number = 5> = 0 extends Levels | (1 & V)
         ? V
         : { readonly [K in keyof V]: Plain<V[K], [0, 0, 1, 2, 3, 4][Levels]> };
 
-/** A whole number that a model can be built with: `--bound name=number`, from `min` to `max`. */
+/** An integer parameter of a model, from `min` to `max`: `--bound name=number`. */
 export interface Bound {
   readonly default: number;
   readonly min: number;
   readonly max: number;
   readonly about: string;
-  /** What random runs take in place of the default: they can go where no search comes to an end. */
+  /** The default for random runs, which can handle bounds too large to search. */
   readonly simulated?: number;
-  /** What gives the number, and where, if no run can choose another: ``theorem `counts`, counter.ado:12:9``. */
+  /** The declaration that fixes the value, if a run cannot change it: ``theorem `counts`, counter.ado:12:9``. */
   readonly givenBy?: string;
   /**
-   * Whether runs can use it up, as they do ballots or times, so that one which stops then says nothing. Where it is not said, that is
-   * so if a larger one changes neither the first state nor the nodes.
+   * Whether a run can use it up, like ballots or times, so that stopping there is no liveness violation. By default
+   * this is true if a larger value changes neither the first state nor the nodes.
    */
   readonly runsOut?: boolean;
 }
@@ -244,18 +242,18 @@ export interface Model<B extends string = string, Choices = unknown> {
   readonly name: string;
   /** What it models, in one line. */
   readonly about: string;
-  /** What a run that holds supports, in one sentence. */
+  /** The claim that a successful check supports, in one sentence. */
   readonly theorem?: string;
-  /** What a run is to come to, where that is not that everything holds: a counterexample is there to be found. */
+  /** Set this if a check is expected to find a counterexample. */
   readonly expected?: "violated";
-  /** What a run that holds is to a composed theorem: a program's promise on the ADO, or a protocol's refinement of it. */
+  /** The model's role in a composed theorem: a program on the ADO, or a protocol that refines the ADO. */
   readonly composes?: "program" | "protocol";
-  /** Why nothing in its states is interchangeable, where that needs to be said. */
+  /** Explains why nothing in its states is interchangeable. */
   readonly asymmetry?: string | undefined;
-  /** The same with all steps, where it leaves out some that nobody can tell: what was stored before it did may have them. */
+  /** The full model, if this one omits unobservable steps. Files from earlier versions may contain those steps. */
   readonly whole?: () => Model;
   readonly bounds: { readonly [K in B]: Bound };
-  /** `budgets` are those of faults that a run has instead of the system's own.  @throws BoundsError where the bounds make no sense together. */
+  /** `budgets` holds the run's overrides of fault budgets. @throws BoundsError if the bounds are inconsistent. */
   system(
     bounds: { readonly [K in B]: number },
     budgets?: { readonly [fault: string]: number },
@@ -268,7 +266,7 @@ export const model = <const B extends string, Choices = unknown>(
   parts: Model<B, Choices>,
 ): Model<B, Choices> => parts;
 
-/** Bounds that a model cannot have; the message says which and what would do. */
+/** Invalid bounds. The message names them and the allowed values. */
 export class BoundsError extends RangeError {
   override readonly name = "BoundsError";
 }

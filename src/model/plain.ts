@@ -1,6 +1,6 @@
 /**
- * The reference implementation: a model run on plain data, one choice after another. Slow and obvious; counterexamples
- * are run again here before anyone sees them, and tests compare it with the packed implementation.
+ * The reference implementation, which runs a model on plain data, one choice at a time. It is slow and simple.
+ * Counterexamples are replayed here before they are shown, and tests compare it with the packed implementation.
  */
 
 import { attentive, type Reading } from "../schema/attentive.ts";
@@ -13,7 +13,7 @@ import { RecordPlace } from "../schema/types/record.ts";
 import type { Instance, Transition } from "./instance.ts";
 import { thrownText } from "./thrown.ts";
 
-/** One step as a person names it. */
+/** The readable name of a step. */
 export interface StepLabel {
   readonly action: string;
   /** The chosen value of each parameter. */
@@ -58,7 +58,7 @@ export function* steps(instance: Instance, state: object): Generator<PlainStep> 
   for (const transition of instance.transitions) yield* runAll(stage, transition, state);
 }
 
-/** Whether no action changes a state, whatever faults may happen there. */
+/** Whether no action, faults aside, changes a state. */
 export function isEnd(instance: Instance, state: object): boolean {
   for (const transition of instance.transitions) {
     if (transition.budget !== undefined) continue;
@@ -68,7 +68,7 @@ export function isEnd(instance: Instance, state: object): boolean {
   return true;
 }
 
-/** Every enabled step of one transition; `onTry` is told each choice before it is tried. */
+/** Every enabled step of one transition. Calls `onTry` before trying each choice. */
 export function stepsOf(
   instance: Instance,
   transition: Transition,
@@ -78,7 +78,7 @@ export function stepsOf(
   return runAll(stageOf(instance), transition, state, onTry);
 }
 
-/** A draft of a plain state: what a property or a body is given. `slot` ends up holding what was written. */
+/** The draft of a plain state that a property or body receives. Writes go to `slot`. */
 export function draftOf(instance: Pick<Instance, "root">, slot: { state: object }): unknown {
   const whole = {
     get: () => slot.state,
@@ -89,15 +89,15 @@ export function draftOf(instance: Pick<Instance, "root">, slot: { state: object 
   return instance.root.plain(whole, "");
 }
 
-/** One draft for many states, since making one takes longer than running a body on it. */
+/** Reuses one draft for many states, because creating a draft takes longer than running a body. */
 export class Stage {
   readonly root: Instance["root"];
-  /** What the draft shows, and what was written to it. */
+  /** The draft's current state, including writes. */
   state: object;
   #shown: object;
   readonly #draft: unknown;
 
-  /** @param reading where it is given, what misreads the state throws. */
+  /** @param reading if given, invalid reads of the state throw. */
   constructor(instance: Instance, reading?: Reading) {
     this.root = instance.root;
     this.state = this.#shown = instance.root.initial;
@@ -105,7 +105,7 @@ export class Stage {
     this.#draft = reading ? attentive(instance.root, draft, reading) : draft;
   }
 
-  /** What made a body throw `cause` in the state at hand, as far as it misread that. */
+  /** The invalid read that made a body throw `cause` in the current state, or else `cause` itself. */
   reason(transition: Transition, choice: StepLabel["choice"], cause: unknown): unknown {
     if (!(cause instanceof TypeError)) return cause;
     const reading: Reading = {};
@@ -118,7 +118,7 @@ export class Stage {
     return reading.stray ?? cause;
   }
 
-  /** The draft, of `state` from now on. */
+  /** Points the draft at `state`, and returns it. */
   show(state: object): unknown {
     this.state = this.#shown = state;
     return this.#draft;
@@ -127,14 +127,14 @@ export class Stage {
 
 const stages = new WeakMap<Instance, Stage>();
 
-/** The stage of an instance: whoever uses it first shows a state. */
+/** The shared stage of an instance. Call `show` before each use. */
 function stageOf(instance: Instance): Stage {
   const stage = stages.get(instance) ?? new Stage(instance);
   stages.set(instance, stage);
   return stage;
 }
 
-/** A choice of an action's parameters, with what becomes of the state; `undefined` where the action is not enabled. */
+/** A choice of an action's parameters, with the successor state; `undefined` if the action is not enabled. */
 export interface Attempt {
   readonly label: StepLabel;
   readonly after: object | undefined;
@@ -225,7 +225,7 @@ export function* choices(
   }
 }
 
-/** @throws ActionError, since what a parameter can be may be up to the model */
+/** @throws ActionError, because model code may compute the values of a parameter */
 function valuesOf(
   stage: Pick<Stage, "root" | "state" | "show">,
   action: string,

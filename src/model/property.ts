@@ -1,13 +1,13 @@
-/** What should be true: of every state, of every last one, of every step, of its abstraction, or of the run as a whole. */
+/** The kinds of property: of states, terminal states, steps, abstractions and whole runs. */
 
 import { kindOf } from "../schema/drafts/type.ts";
 
-/** `true`, or what is wrong in words; `false` where there is nothing to add. */
+/** `true` if the test passes; otherwise an error message, or just `false`. */
 export type Answer = boolean | string;
 
 /**
- * Holds if the test does in every reachable state, for each of its parts. A property that falls into independent parts
- * (one a node, say) is quicker to check part by part: each part is asked only when the bits it reads have changed.
+ * An invariant: each part must pass the test in every reachable state. Independent parts (one per node, say) are faster
+ * to check, because a part is re-evaluated only when the bits that it reads have changed.
  */
 export interface Always<D> {
   readonly kind: "always";
@@ -17,41 +17,38 @@ export interface Always<D> {
   test(state: D, part: number): Answer;
 }
 
-/**
- * Holds if the test does in every reachable state that no action changes any more, whatever faults may still happen: where
- * it is fine to come to an end.
- */
+/** Holds if the test passes in every reachable terminal state: one that no action, faults aside, can change. */
 export interface AtEnd<D> {
   readonly kind: "atEnd";
   test(state: D): Answer;
 }
 
-/** A witness: holds once the test does in some reachable state, and a complete run without one is vacuous. */
+/** Holds if the test passes in some reachable state, the witness. A complete run without a witness is vacuous. */
 export interface Sometimes<D> {
   readonly kind: "sometimes";
   test(state: D): boolean;
 }
 
-/** Holds if the test does for every step, those that change nothing included. */
+/** Holds if the test passes for every step, including steps that change nothing. */
 export interface Step<D> {
   readonly kind: "step";
   test(before: D, after: D): Answer;
 }
 
-/** What a specification says of one step of the abstraction: the events that explain it, or why none do. */
+/** A specification's verdict on an abstract step: the events that explain it, or why none do. */
 export type Explanation = { readonly events: readonly string[] } | { readonly why: string };
 
-/** What may happen on the abstract level, where `A` is a view of a concrete state. */
+/** The allowed behaviour at the abstract level. `A` is the view of a concrete state. */
 export interface Specification<A> {
-  /** What is wrong with the view of a first state, or nothing. */
+  /** Checks the view of a first state. Returns an error message, or `undefined`. */
   initial(view: A): string | undefined;
-  /** What every view must satisfy by itself, whatever step led there. */
+  /** Checks every view, regardless of the step that led to it. */
   invariant?(view: A): string | undefined;
-  /** Asked only where the view changes. */
+  /** Called only for steps that change the view. */
   explain(before: A, after: A): Explanation;
   /** Events that a run must show, or it is vacuous. */
   readonly events: readonly string[];
-  /** Those of them that are remarkable enough to be reported with a way to the first one. */
+  /** The events to report with a trace to their first occurrence. */
   readonly witnesses?: readonly string[];
   /** Actions whose every step is an event though the view does not change: `{ electionTimesOut: "PullFail" }`. */
   readonly outcomes?: { readonly [action: string]: string };
@@ -76,25 +73,25 @@ export interface DrawnObject {
   readonly name: string;
   /** Who owns its latest round, if anybody does. */
   readonly owner: string | null;
-  /** What is not committed. Its log may be told by the state that it comes to. */
+  /** The uncommitted caches. The log may be summarized by its resulting state. */
   readonly tree: CacheTree;
 }
 
 export interface DrawnCache {
   readonly id: string;
-  /** What it stands on: a cache, perhaps one that is not there; `null` for the empty log. */
+  /** The id of the parent cache, which may be missing from the tree; `null` for the empty log. */
   readonly parent: string | null;
   /** An election opens a round, whose owner invokes methods. */
   readonly kind: "election" | "method";
   readonly round: number;
   /** The owner of the round. */
   readonly owner: string;
-  /** The method as printed; empty for an election, unless its round has no number: then what it is called. */
+  /** The printed method. For an election it is empty, or the round's name if the round has no number. */
   readonly label: string;
   readonly isCommitted: boolean;
 }
 
-/** Whether the answer of a test is that all is well.  @throws TypeError if it is no {@link Answer} */
+/** Whether a test passed. @throws TypeError if its result is not an {@link Answer} */
 export function isFine(answer: unknown): boolean {
   if (typeof answer === "boolean") return answer;
   if (typeof answer === "string") return false;
@@ -109,10 +106,10 @@ export function isWitness<D>({ test }: Sometimes<D>, state: D): boolean {
   return answer;
 }
 
-/** What explains a step that changes nothing of the view. */
+/** The explanation of a step that leaves the view unchanged. */
 export const STUTTER = { events: [] } satisfies Explanation;
 
-/** What a specification says of a step.  @throws TypeError if that is no {@link Explanation} */
+/** Has a specification explain a step. @throws TypeError if the result is not an {@link Explanation} */
 export function explanationOf<A>(specification: Specification<A>, before: A, after: A): Explanation {
   if (JSON.stringify(before) === JSON.stringify(after)) return STUTTER;
   const explanation: unknown = specification.explain(before, after);
@@ -123,7 +120,7 @@ export function explanationOf<A>(specification: Specification<A>, before: A, aft
   throw new TypeError("explain answered neither events nor why");
 }
 
-/** What an event of a refinement is called among those of all properties, and the event that is called so. */
+/** Converts between an event and its qualified name, `property/event`. */
 export const eventName = (property: string, event: string): string => `${property}/${event}`;
 export const eventIn = (name: string): string => name.slice(name.lastIndexOf("/") + 1);
 
@@ -137,7 +134,7 @@ export interface Refines<D, A> {
   view(state: D): A;
 }
 
-/** Holds if the test does in some state of every fair run. */
+/** Holds if the test passes in some state of every fair run. */
 export interface Eventually<D> {
   readonly kind: "eventually";
   test(state: D): Answer;
@@ -150,22 +147,22 @@ export interface LeadsTo<D> {
   test(state: D): Answer;
 }
 
-/** Holds if the test does again and again, for ever, in every fair run. */
+/** Holds if the test passes infinitely often in every fair run. */
 export interface InfinitelyOften<D> {
   readonly kind: "infinitelyOften";
   test(state: D): Answer;
 }
 
-/** Holds if in every fair run there comes a state from which on the test always holds. */
+/** Holds if, in every fair run, the test passes in all states from some point on. */
 export interface Stable<D> {
   readonly kind: "stable";
   test(state: D): Answer;
 }
 
-/** What is asked of whole runs, which never end: where nothing happens any more, the last state lasts. */
+/** A liveness property. Runs are infinite: a terminal state repeats forever. */
 export type RunProperty<D> = Eventually<D> | LeadsTo<D> | InfinitelyOften<D> | Stable<D>;
 
-/** What is asked of the states, steps, ends and runs of a model with drafts `D`; made by the words that `system` gives. */
+/** Any property of a model with drafts `D`. The vocabulary of `system` builds them. */
 export type Property<D> =
   | Always<D>
   | AtEnd<D>
@@ -182,7 +179,7 @@ export function isOfRuns<D>(property: Property<D>): property is RunProperty<D> {
   return ["eventually", "leadsTo", "infinitelyOften", "stable"].includes(property.kind);
 }
 
-/** What a property is to be witnessed by: itself, or remarkable events as `property/event`. */
+/** The names of a property's witnesses: the property itself, or its reported events as `property/event`. */
 export function witnessesOf(name: string, property: Property<unknown>): string[] {
   if (property.kind === "sometimes") return [name];
   if (property.kind !== "refines") return [];

@@ -1,6 +1,6 @@
 import { show } from "../schema/drafts/type.ts";
 
-/** Anything that was thrown, as text; some of it cannot be turned into any. */
+/** Converts any thrown value to text, including values that have no string conversion. */
 export function thrownText(thrown: unknown): string {
   try {
     return thrown instanceof Error ? `${thrown.name}: ${thrown.message}` : show(thrown);

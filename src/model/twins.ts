@@ -1,7 +1,7 @@
 /**
- * Finds code that compares parts of a state by `===`, which is never true, as of any two objects, even where they are equal. It is
- * given a state in which all fields of one sort are equal: once as they are, once with one object for all of them. Records of one
- * array are left alone: `peer !== me` asks which one it is.
+ * Finds code that compares parts of a state with `===`, which is false even for equal parts. The code runs twice on a
+ * state in which all fields of one sort are equal: once with separate objects, and once with a shared one. Records of
+ * the same array stay separate, because `peer !== me` is a valid identity test.
  */
 
 import { type AnyType, Scalar } from "../schema/drafts/type.ts";
@@ -14,14 +14,14 @@ import { Stage } from "./plain.ts";
 
 /** A state with equal parts. */
 export interface Twins {
-  /** Whether the answer of `ask` depends on their being one object. What throws tells nothing. */
+  /** Whether the result of `ask` depends on the parts being one object. An exception is no evidence. */
   tellApart(ask: (draft: unknown) => unknown): boolean;
 }
 
-/** What shows the states of an instance; nothing for one in which nothing could be taken for equal. */
+/** The stage of each instance; `undefined` if it has no comparable parts. */
 const stages = new WeakMap<Instance, Stage | undefined>();
 
-/** `state` with equal parts; `undefined` if nothing in it could be taken for equal. */
+/** `state` with its comparable parts made equal; `undefined` if it has none. */
 export function twinsIn(instance: Instance, state: object): Twins | undefined {
   const { root } = instance;
   if (!stages.has(instance)) {
@@ -47,7 +47,7 @@ export function twinsIn(instance: Instance, state: object): Twins | undefined {
 
 const sorts = new WeakMap<AnyType, string | undefined>();
 
-/** What parts have in common that are compared. Equal values are one object as it is, and arrays of parts have parts to compare. */
+/** The key that comparable parts share. Equal values are already one object, and arrays are compared by their parts. */
 function sortOf(type: AnyType): string | undefined {
   if (!sorts.has(type)) sorts.set(type, makeSort(type));
   return sorts.get(type);
@@ -60,7 +60,7 @@ function makeSort(type: AnyType): string | undefined {
   return type instanceof CellsPlace ? `array of ${type.index.domain}, ${type.item.domain}` : undefined;
 }
 
-/** The sorts of all parts of a type, itself included; twice what stands in several elements of an array. */
+/** The sorts of a type and all its parts. A sort that occurs in several array elements is listed twice. */
 function sortsIn(type: AnyType): string[] {
   if (type instanceof RowsPlace) {
     const { row } = type;
@@ -73,10 +73,10 @@ function sortsIn(type: AnyType): string[] {
   return sort === undefined ? inner : [sort, ...inner];
 }
 
-/** The parts that were met first, by their sorts. */
+/** The first part seen of each sort. */
 type Met = Map<string, unknown>;
 
-/** What was met first of the sort of `type`; it is made where there was none. */
+/** The first part seen with the sort of `type`. Creates it if there is none. */
 function first(met: Met, type: AnyType, make: () => unknown): unknown {
   const sort = sortOf(type);
   if (sort === undefined) return make();

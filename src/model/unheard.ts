@@ -1,6 +1,6 @@
 /**
- * Notices answers that nobody hears. What a function given to `forEach` returns goes nowhere, and a promise counts as true wherever
- * one is asked for true or false: a guard or a property written so lets everything pass, and no compiler objects.
+ * Detects results that are silently lost. `forEach` discards what its callback returns, and a promise is always truthy.
+ * A guard or property with either mistake always passes, and the compiler does not object.
  */
 
 import { promiseHooks } from "node:v8";
@@ -12,7 +12,7 @@ const PROMISE = "an async function was called, for which nobody waits: its promi
 
 type Each = (this: unknown, call: (...given: unknown[]) => unknown, self?: unknown) => void;
 
-/** Calls `look`, which calls what it is given to have a {@link Misread} thrown if a promise was made since. */
+/** Calls `look` with a function that throws a {@link Misread} if a promise has been created in the meantime. */
 export function listen<T>(look: (check: () => void) => T): T {
   let promised: Misread | undefined;
   const stop = promiseHooks.onInit(() => {
@@ -48,7 +48,7 @@ function hearing(forEach: Each): Each {
   };
 }
 
-/** Whether a function returns what it says it does: `(x) => (all &&= x)` returns a value, too, but for nobody. */
+/** Whether a function's returns are explicit. `(x) => (all &&= x)` returns a value only by accident. */
 function hasStatements(call: (...given: unknown[]) => unknown): boolean {
   const text = Function.prototype.toString.call(call);
   let depth = 0;

@@ -26,7 +26,7 @@ export function checkViewStep<A>(specification: Specification<A>, before: A, aft
 /** Supplies the abstract view of a plain state. */
 type ViewOf = (instance: Instance, property: Refines<unknown, unknown>, state: object) => unknown;
 
-/** A state, with the one before it unless it is a first one. */
+/** A state and its predecessor. A first state has none. */
 export interface Arrival {
   readonly before: object | undefined;
   readonly after: object;
@@ -72,7 +72,7 @@ interface Stages {
 
 const stages = new WeakMap<Instance, Stages>();
 
-/** Where properties are shown states. */
+/** The reusable drafts on which properties are evaluated. */
 function stagesOf(instance: Instance): Stages {
   const known = stages.get(instance) ?? { before: new Stage(instance), after: new Stage(instance) };
   stages.set(instance, known);
@@ -84,7 +84,7 @@ function inWords(answer: Answer): string | undefined {
   return typeof answer === "string" && answer !== "" ? answer : "the property does not hold";
 }
 
-/** Likewise of a state that nothing changes any more. */
+/** The message for a violation in a terminal state. */
 function stuckInWords(answer: Answer): string | undefined {
   if (isFine(answer)) return undefined;
   return `no action changes this state any more${answer ? `: ${answer}` : ""}`;

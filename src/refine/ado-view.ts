@@ -1,4 +1,4 @@
-/** A concrete state seen as an ADO: what a protocol's view makes of it. */
+/** The result of a protocol's refinement mapping: a concrete state viewed as an ADO. */
 
 import { type AdoR, type Method, type Position, type Round, showPosition } from "../ado/ado-r.ts";
 import { show } from "../schema/drafts/type.ts";
@@ -6,7 +6,7 @@ import { show } from "../schema/drafts/type.ts";
 /** The rounds of a cluster, and what its clients were told. */
 export interface AdoView {
   readonly rounds: AdoR;
-  /** The pushes that clients were told have succeeded, with what they were told, if the protocol tells anything. */
+  /** The pushes that were acknowledged to clients, with their results if the protocol has any. */
   readonly answers: readonly Answered[];
 }
 
@@ -16,7 +16,10 @@ export interface Answered {
   readonly result?: Method;
 }
 
-/** @throws TypeError that names what in `view` is not as an {@link AdoView} has it: models are not always type-checked. */
+/**
+ * Validates a view, because models are not always type-checked.
+ * @throws TypeError naming the part that does not fit {@link AdoView}.
+ */
 export function requireAdoView(view: AdoView): void {
   requireList(view.rounds, "rounds");
   for (const [i, { round, owner, parent, methods, committed }] of view.rounds.entries()) {
@@ -35,7 +38,7 @@ export function requireAdoView(view: AdoView): void {
   for (const [i, { at }] of view.answers.entries()) requirePosition(at, `answers[${i}].at`);
 }
 
-/** Why a round cannot have committed as much as it says; `undefined` if it can. */
+/** Why a round's commit index is impossible; `undefined` if it is valid. */
 export function wrongCommit({ round, methods, committed }: Round): string | undefined {
   if (committed <= methods.length) return undefined;
   return `${showPosition({ round, index: committed })} is committed, and round ${round} has ${methods.length} methods`;

@@ -1,4 +1,4 @@
-/** The specification that protocols are checked against: every step is some ADO-R events, or nothing, on that level. */
+/** The specification for protocols: every step is a sequence of ADO-R events, or a stutter. */
 
 import {
   type AdoR,
@@ -22,21 +22,21 @@ import { drawTree } from "../ado/tree.ts";
 import type { Explanation, Specification } from "../model/property.ts";
 import { type AdoView, type Answered, requireAdoView, wrongCommit } from "./ado-view.ts";
 
-/** What a protocol is to show beyond the guards of the ADO. */
+/** Requirements on a protocol beyond the guards of the ADO. */
 export interface RefinesAdoOptions extends AdoROptions {
-  /** What a client is told when the last of some methods is committed; needed where answers have results. */
+  /** The result that a client receives when the last of `methods` is committed. Required if answers have results. */
   readonly result?: (methods: readonly Method[]) => Method;
-  /** Events that every run must show besides `PullOk`, `InvokeOk` and `PushOk`; a way to each is reported. */
+  /** Events that must occur besides `PullOk`, `InvokeOk` and `PushOk`. A trace to each is reported. */
   readonly events?: readonly string[];
   /** See {@link Specification.outcomes}. */
   readonly outcomes?: { readonly [action: string]: string };
 }
 
 /**
- * ADO-R as a specification. Guards are checked on every step, each client's answer on every state, and independently of
- * the guards that the committed log only ever grows. The events are `PullOk`, `InvokeOk`, `PushOk`; a pull or push that
- * happens when a later round exists already is a `LatePull` or `LatePush` too: legal, and impossible step by step in
- * ADO-21, whose owners are preempted for good.
+ * ADO-R as a specification. It checks the guards on every step and the clients' answers in every state. Independently
+ * of the guards, it checks that the committed log only grows. The events are `PullOk`, `InvokeOk` and `PushOk`. A pull
+ * or push is also a `LatePull` or `LatePush` if a later round already exists. That is legal, but ADO-21 cannot follow
+ * it step by step, because its owners are pre-empted permanently.
  */
 export function adoSpecification(options: RefinesAdoOptions = {}): Specification<AdoView> {
   const known = [...EVENTS, ...LATE_EVENTS, ...Object.values(options.outcomes ?? {})];
@@ -68,13 +68,13 @@ export function adoSpecification(options: RefinesAdoOptions = {}): Specification
   return specification;
 }
 
-/** Those that every run must show, and those that it may. */
+/** The required events, and the optional ones. */
 const EVENTS = ["PullOk", "InvokeOk", "PushOk"];
 const LATE_EVENTS = ["LatePull", "LatePush"];
 
 const adoSpecifications = new WeakSet<object>();
 
-/** Whether it was made by {@link adoSpecification}: what else is called a refinement of the ADO proves nothing about it. */
+/** Whether {@link adoSpecification} created it. No other specification proves refinement of the ADO, whatever its name. */
 export function isAdoSpecification(specification: object): boolean {
   return adoSpecifications.has(specification);
 }
@@ -104,7 +104,7 @@ function wrongAnswer(rounds: AdoR, { at, result }: Answered, options: RefinesAdo
   const isOnBranch = branchPositions(rounds, best(rounds)).some(
     (position) => comparePositions(position, at) === 0,
   );
-  // What a round adopted has no method of its own on the branch: its owner may push it all the same.
+  // An owner may push the log that it adopted, even without a method of its own on the branch.
   const isInherited =
     at.index === 0 && rounds.some(({ round, committed }) => round === at.round && committed >= 0);
   if (!isOnBranch && !isInherited)
@@ -123,10 +123,7 @@ export interface HeldLog {
   readonly content: unknown;
 }
 
-/**
- * Log match: what is wrong with a held log, whose content should be what replaying the branch to its position gives.
- * `true` if nothing is.
- */
+/** Log matching: a held log must equal the replay of the branch up to its position. Returns `true` or an error message. */
 export function matchesBranch(
   rounds: AdoR,
   { where, at, content }: HeldLog,

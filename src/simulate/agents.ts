@@ -1,4 +1,4 @@
-/** Who takes a step. A model does not say; what a step changes does. */
+/** Infers who takes a step from what it changes, because models do not declare this. */
 
 import type { Instance } from "../model/instance.ts";
 import type { Address, AnyType } from "../schema/drafts/type.ts";
@@ -7,8 +7,8 @@ import { part, RecordPlace } from "../schema/types/record.ts";
 import { NodeType } from "../schema/types/values.ts";
 
 /**
- * The agents of a model are its nodes, its faults, and each action that changes nothing that belongs to a node. A step
- * belongs to the first node that has an element of some array changed by it.
+ * The agents of a model are its nodes, its faults, and each action that changes no node. A step belongs to the first
+ * node whose element it changes in some array.
  */
 export class Agents {
   readonly names: readonly string[];
@@ -25,11 +25,11 @@ export class Agents {
     });
     this.#masks = [...masks.values()];
     this.#isFault = instance.transitions.map(({ budget }) => budget !== undefined);
-    // Behind the nodes, the actions, for steps where no node's bits change.
+    // The actions follow the nodes. They own the steps that change no node's bits.
     this.names = [...masks.keys(), ...instance.transitions.map(({ name }) => name)];
   }
 
-  /** The number of the agent of a step; `at` is where its state after begins. */
+  /** The index of a step's agent. `at` is the offset of the successor in `after`. */
   of(action: number, before: Int32Array, after: Int32Array, at = 0): number {
     if (!this.#isFault[action]) {
       for (let node = 0; node < this.#masks.length; node++) {

@@ -1,4 +1,4 @@
-/** Random runs that are kept whole, for tests that take their steps on a real system. */
+/** Generates complete random runs for tests that drive a real system. */
 
 import fc from "fast-check";
 import type { Path } from "../explore/trace.ts";
@@ -10,13 +10,13 @@ export const KEEPS = ["all", "covering"] as const;
 export interface KeptRunsOptions {
   readonly seed: number;
   readonly runs: number;
-  /** The most steps of a run. */
+  /** The maximum length of a run. */
   readonly steps: number;
-  /** Whether to keep `all` runs, or those only in which an action happens, or follows another, for the first time. */
+  /** Whether to keep `all` runs, or only those that cover a new action or a new pair of consecutive actions. */
   readonly keep: (typeof KEEPS)[number];
 }
 
-/** Draws runs one after another; `undefined` stands for one that is not kept. */
+/** Draws runs one at a time. Yields `undefined` for a discarded run. */
 export function* keptRuns(
   instance: Instance,
   { seed, runs, steps, keep }: KeptRunsOptions,
@@ -33,7 +33,7 @@ export function* keptRuns(
   }
 }
 
-/** Each action that changes something is as likely as the others, then each of its steps. */
+/** Chooses uniformly among the actions that change the state, then among that action's steps. */
 function drawnSteps(instance: Instance, first: object, most: number, random: fc.Random): PlainStep[] {
   const taken: PlainStep[] = [];
   for (let state = first; taken.length < most; state = taken.at(-1)!.after) {

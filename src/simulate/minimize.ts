@@ -1,4 +1,4 @@
-/** Makes a way to a finding as short and as plain as can be: fewest steps, then fewest faults, then fewest switches. */
+/** Shrinks the path to a finding: fewest steps first, then fewest faults, then fewest switches between agents. */
 
 import fc from "fast-check";
 import type { NamedStep } from "../explore/steps/enabled-steps.ts";
@@ -7,19 +7,18 @@ import type { PackedPath, Walker } from "./walker.ts";
 
 export interface MinimizeOptions {
   readonly goal: Goal;
-  /** How many walks to try at the most. */
+  /** The maximum number of walks to try. */
   readonly attempts: number;
-  /** Asked before each: whether to leave off. */
+  /** Called before each walk; `true` stops the shrinking. */
   isStopped(): boolean;
 }
 
-/** Random runs that are tried for a shorter way, each time one is found. */
+/** The number of random runs that try to beat each new best path. */
 const SHORTER_RUNS = 1000;
 
 /**
- * Tries variations of a way, each carried out under its guards (what is not enabled is left out), until none is better;
- * for a violation then random runs that can only find a shorter one, and so on. What is found in the end may violate
- * another property than at first, and it need not be the shortest there is.
+ * Tries variations of a path, skipping disabled steps, until none is better. For a violation, it then tries shorter
+ * random runs and repeats. The result may violate a different property, and need not be the shortest path.
  * @param seed of the random runs
  */
 export function minimize(
@@ -36,14 +35,14 @@ export function minimize(
   }
 }
 
-/** A violation after at most `length` steps, if a few random runs come upon one. */
+/** Searches a few random runs for a violation within `length` steps. */
 function shorter(
   walker: Walker,
   length: number,
   { seed, isStopped }: MinimizeOptions & { readonly seed: number },
 ): Finding | undefined {
   if (length < 1) return undefined;
-  // The last step is looked at and not taken.
+  // The last step is checked but not taken.
   const walks = new Walks({ strategy: "mixed", steps: length - 1, isStopped });
   const property = fc.property(walks, (walk) => isStopped() || survives(walker, walk));
   const { counterexample } = fc.check<[Walk]>(property, { seed, numRuns: SHORTER_RUNS });
@@ -71,7 +70,7 @@ function improve(walker: Walker, finding: Finding, { goal, attempts, isStopped }
   return best;
 }
 
-/** Whether a walk finds nothing; one that the model throws at leads nowhere. */
+/** Whether a walk finds nothing. A walk in which the model throws counts as finding nothing. */
 function survives(walker: Walker, walk: Walk): boolean {
   try {
     return carryOut(walker, walk);
@@ -80,14 +79,14 @@ function survives(walker: Walker, walk: Walk): boolean {
   }
 }
 
-/** Negative where `a` is the better way. */
+/** Negative if `a` is the better path. */
 function compare(walker: Walker, a: PackedPath, b: PackedPath): number {
   const [x, y] = [rate(walker, a), rate(walker, b)];
   const different = x.findIndex((value, i) => value !== y[i]);
   return different < 0 ? 0 : x[different]! - y[different]!;
 }
 
-/** Steps, faults, and how often another agent's turn comes. */
+/** Counts steps, faults and switches between agents. */
 export function rate({ instance, agents }: Walker, { states, actions }: PackedPath): number[] {
   const { words, transitions } = instance;
   const turns = Array.from(actions, (action, i) =>
@@ -100,7 +99,7 @@ export function rate({ instance, agents }: Walker, { states, actions }: PackedPa
   ];
 }
 
-/** Ways that differ from one in a few steps, the likeliest to be better first. */
+/** Yields paths that differ in a few steps, the most promising first. */
 function* variations(walker: Walker, way: PackedPath): Generator<Given> {
   const { first } = way;
   const steps = walker.nameSteps(way);
@@ -119,7 +118,7 @@ function* variations(walker: Walker, way: PackedPath): Generator<Given> {
   }
 }
 
-/** What is left of some steps without ever fewer neighbours, from the end on. */
+/** Yields the steps with one chunk removed, using ever smaller chunks and starting from the end. */
 function* removals(steps: readonly NamedStep[]): Generator<NamedStep[]> {
   for (let size = steps.length >> 1; size >= 1; size >>= 1) {
     for (let end = steps.length; end > 0; end -= size) yield steps.toSpliced(Math.max(0, end - size), size);

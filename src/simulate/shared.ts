@@ -1,4 +1,4 @@
-/** What the threads of a simulation have in common. */
+/** The shared memory of a simulation's threads. */
 
 import { activityWords } from "../explore/steps/activity.ts";
 
@@ -8,21 +8,21 @@ export interface Shared {
   readonly control: Int32Array;
   /** See {@link CountAt}; each thread has its own. */
   readonly counts: Float64Array;
-  /** What the thread is at: see {@link Activity}; each has its own. */
+  /** The thread's current {@link Activity}; each thread has its own. */
   readonly activity: Int32Array;
 }
 
 /** Indices of {@link Shared.control}. */
 export const SharedAt = { nextBatch: 0, stop: 1, leastRun: 2, length: 3 } as const;
-/** Indices of {@link Shared.counts}: figures for progress, and the run in hand. */
+/** Indices of {@link Shared.counts}: progress counters, and the current run. */
 export const CountAt = { runs: 0, taken: 1, longest: 2, run: 3, length: 4 } as const;
 
-/** Runs that share a seed of fast-check's: threads take them together. */
+/** The runs per batch. A batch has one fast-check seed and runs on one thread. */
 export const BATCH_RUNS = 64;
-/** No more runs than this are numbered. */
+/** The maximum number of runs. */
 export const MOST_RUNS = 2 ** 30;
 
-/** What threads share before any has begun on the runs from `from` on. */
+/** The initial control block for a simulation that starts at run `from`. */
 export function startControl(from: number): Int32Array {
   const control = new Int32Array(new SharedArrayBuffer(4 * SharedAt.length));
   control[SharedAt.nextBatch] = Math.floor(from / BATCH_RUNS);
@@ -30,7 +30,7 @@ export function startControl(from: number): Int32Array {
   return control;
 }
 
-/** What a thread has for itself. */
+/** The buffers of one thread. */
 export function startThread(words: number): Pick<Shared, "counts" | "activity"> {
   return {
     counts: new Float64Array(new SharedArrayBuffer(8 * CountAt.length)),

@@ -1,4 +1,4 @@
-/** A simulation: threads that walk at random, and what they found between them. */
+/** Runs a simulation on several threads and merges their findings. */
 
 import { EndlessWatch } from "../explore/endless.ts";
 import { type ModelTask, modelTask } from "../explore/model-task.ts";
@@ -14,11 +14,11 @@ import type { FoundPath, SimulationFault, SimulationOptions, SimulationReport } 
 export interface ParallelSimulationOptions extends SimulationOptions {
   readonly workers: number;
   readonly reference: ModelReference;
-  /** How long a step or a question may take; a model of which one takes longer is at fault. */
+  /** The time limit for one step or property evaluation. Exceeding it is an error in the model. */
   readonly stepSeconds: number;
-  /** Whose thread does it, where there is one worker; without them, threads are started and ended. */
+  /** Supplies a reusable thread if there is one worker. Otherwise each simulation starts its own threads. */
   readonly idleThreads?: IdleThreads;
-  /** Called now and then. */
+  /** Called periodically. */
   readonly onProgress?: (progress: SimulationProgress) => void;
   /** Its abort ends the simulation; a reason of `"time"` is the time limit, anything else an interrupt. */
   readonly signal?: AbortSignal;
@@ -33,10 +33,10 @@ export interface SimulationProgress {
   readonly longest: number;
 }
 
-/** What a simulation came to. Which of several violations is told depends on the seed alone, unless it ran out of time. */
+/** The result of a simulation. Unless time ran out, the seed alone determines which violation is reported. */
 export interface SimulationResult extends SimulationProgress {
   readonly ending: "runs" | "violation" | "time" | "interrupted" | "fault";
-  /** Steps that were asked about, by transition. */
+  /** The number of checked steps, by transition. */
   readonly fired: readonly number[];
   readonly events: { readonly [event: string]: number };
   readonly violation: FoundPath | undefined;
@@ -55,9 +55,9 @@ const STOP = { time: 2, interrupted: 3 } as const;
 const PROGRESS_MILLISECONDS = 100;
 const LOOKS_PER_SECOND = 1000 / PROGRESS_MILLISECONDS;
 
-// What carries runs out, fast-check above all, is loaded where it is needed: models, which import the whole engine, do without.
+// The runner and fast-check load on demand, because every model imports the whole engine and does not need them.
 
-/** Simulates on this thread, without a pause once it has begun: for tests. */
+/** Simulates on this thread without yielding. For tests. */
 export async function simulate(instance: Instance, options: SimulationOptions): Promise<SimulationResult> {
   const { Simulation } = await import("./simulation.ts");
   const shared = { control: startControl(options.from), ...startThread(instance.words) };

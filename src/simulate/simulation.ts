@@ -18,13 +18,13 @@ export interface SimulationOptions {
   /** Names of the properties to check. */
   readonly properties: readonly string[];
   readonly strategy: StrategyName;
-  /** The most steps of a run. */
+  /** The maximum length of a run. */
   readonly steps: number;
   readonly seed: number;
   /** The runs to do, by number; the end may be Infinity. */
   readonly from: number;
   readonly to: number;
-  /** Whether ways to findings are left as they are, and not shrunk. */
+  /** Whether to skip shrinking. */
   readonly isRaw?: boolean;
 }
 
@@ -38,10 +38,10 @@ export interface SimulationReport {
   readonly fault: SimulationFault | undefined;
 }
 
-/** A way to a finding, as plain data. */
+/** The path to a finding, as plain data. */
 export interface FoundPath {
   readonly property: string;
-  /** The run that came upon it. */
+  /** The run that found it. */
   readonly run: number;
   readonly states: readonly object[];
   /** The names of the actions between the states. */
@@ -53,13 +53,13 @@ export interface FoundPath {
 /** A broken model: a body or property that threw, or a body that broke its contract. */
 export interface SimulationFault {
   readonly message: string;
-  /** The step as a person names it, where it is known. */
+  /** The label of the step, if known. */
   readonly step: string | null;
   readonly state: object;
   readonly run: number;
 }
 
-/** Walks that are tried to make a violation, or a witness, shorter and plainer. */
+/** The number of walks to try when shrinking a violation or a witness. */
 const VIOLATION_ATTEMPTS = 20_000;
 const WITNESS_ATTEMPTS = 2_000;
 
@@ -69,9 +69,9 @@ export class Simulation {
   readonly #shared: Shared;
   readonly #activity: Activity;
   readonly #walker: Walker;
-  /** Another one, so that the steps of shrinking are not counted. */
+  /** A second walker, so that shrinking does not affect the step counts. */
   readonly #shrinker: Walker;
-  /** What is to be witnessed. */
+  /** The names of the wanted witnesses. */
   readonly #wanted: ReadonlySet<string>;
   readonly #witnesses = new Map<string, FoundPath>();
   #violation: FoundPath | undefined;
@@ -88,7 +88,7 @@ export class Simulation {
     this.#wanted = new Set(instance.properties.flatMap(([name, property]) => witnessesOf(name, property)));
   }
 
-  /** Takes batches of runs until there are none left, or someone has found something in an earlier one. */
+  /** Takes batches of runs until none is left, or any thread has a finding in an earlier batch. */
   work(): SimulationReport {
     const { control } = this.#shared;
     while (!this.#isStopped()) {
@@ -138,7 +138,7 @@ export class Simulation {
         this.#count(this.#walker.length);
         run++;
       } else {
-        // The step that is found at fault is the last one of its run, though it need not be the one that was chosen.
+        // The violating step counts as the last of its run, even if the walk did not choose it.
         this.#count(walk.finding!.way.actions.length);
         this.#tell(run);
       }
@@ -203,7 +203,7 @@ export class Simulation {
     };
   }
 
-  /** Runs model code; what it throws ends the simulation, as the model's fault. */
+  /** Runs model code. An exception ends the simulation as an error in the model. */
   #guard(run: number, code: () => boolean): boolean {
     try {
       return code();
@@ -223,7 +223,7 @@ export class Simulation {
   }
 }
 
-/** A seed for each batch, so that runs of neighbouring seeds have nothing to do with each other (after SplitMix32). */
+/** Derives a batch's seed with SplitMix32, so that neighbouring seeds give unrelated runs. */
 function seedOf(seed: number, batch: number): number {
   let mixed = Math.imul(seed ^ 0x5bf03635, 0x9e3779b1) + Math.imul(batch + 1, 0x85ebca6b);
   mixed = Math.imul(mixed ^ (mixed >>> 16), 0x21f0aaad);

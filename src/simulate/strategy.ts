@@ -2,10 +2,10 @@
 
 import type { Random } from "fast-check";
 
-/** The steps that are on offer: those that change the state. */
+/** The candidate steps: those that change the state. */
 export interface Offer {
   readonly count: number;
-  /** The action of the i-th step; those of one action stand together. */
+  /** The action of the i-th step. The steps of one action are contiguous. */
   action(i: number): number;
   isFault(i: number): boolean;
   /** Who takes it. */
@@ -15,14 +15,14 @@ export interface Offer {
 /** The index of the chosen step; `turn` counts the steps taken before. */
 export type Choose = (offer: Offer, turn: number) => number;
 
-/** How a walk of at most `steps` steps among `agents` agents chooses. */
+/** Creates the chooser for a walk of at most `steps` steps among `agents` agents. */
 type Strategy = (random: Random, walk: { readonly steps: number; readonly agents: number }) => Choose;
 
-/** Of this many steps, one goes to another agent than the one before, where it can be helped. */
+/** One step in this many switches agents without being forced to. */
 const STEPS_WITHOUT_SWITCH = 12;
-/** How many degrees of patience there are with what a step has made possible: half of the turns, three quarters, … */
+/** The number of levels of preference for newly enabled steps: half of the turns, three quarters, … */
 const MOST_PATIENCE = 4;
-/** How many degrees of odds an action can have, and how much rarer each makes it. */
+/** The number of weight levels for actions, and the ratio between levels. */
 const RAREST = 3;
 const RARER = 4;
 /** How often the priorities of a walk change. */
@@ -35,8 +35,9 @@ const uniform: Strategy = (random) => (offer) => any(random, offer.count);
 const actions: Strategy = (random) => (offer) => among(random, offer, () => true);
 
 /**
- * Mostly goes on with what the last step made possible, so that rounds of a protocol come to an end before others begin:
- * an agent can do something in more ways than a turn before. Otherwise an action is drawn by odds that the walk has to itself.
+ * Prefers steps that the previous step enabled, so that one protocol round finishes before another starts. It detects
+ * them when an agent has more choices for an action than in the previous turn. Otherwise it picks an action by weights
+ * drawn per walk.
  */
 const consequences: Strategy = (random, { agents }) => {
   const patience = 1 - 2 ** -(1 + any(random, MOST_PATIENCE));
@@ -60,7 +61,7 @@ const consequences: Strategy = (random, { agents }) => {
   };
 };
 
-/** An agent goes on as long as it can, mostly. */
+/** Usually stays with the same agent for as long as it has a step. */
 const fewSwitches: Strategy = (random) => {
   let last = -1;
   return (offer) => {
@@ -71,7 +72,7 @@ const fewSwitches: Strategy = (random) => {
   };
 };
 
-/** All faults that happen do so in the first steps, each turn with even odds. */
+/** Faults happen only in the first turns, each time with probability ½. */
 const faultsEarly: Strategy = (random, { steps }) => {
   const end = 1 + any(random, Math.ceil(steps / 8));
   return (offer, turn) => {
@@ -80,7 +81,7 @@ const faultsEarly: Strategy = (random, { steps }) => {
   };
 };
 
-/** No fault happens before some turn, and then with even odds. */
+/** Faults happen only after a random turn, then with probability ½. */
 const faultsLate: Strategy = (random, { steps }) => {
   const start = 1 + any(random, Math.ceil(steps / 2));
   return (offer, turn) => {
@@ -125,10 +126,10 @@ const PURE = {
 /** How random runs choose among the enabled steps; `mixed` takes one of the others for each run. */
 export type StrategyName = keyof typeof PURE | "mixed";
 
-/** All of them. */
+/** The names of all strategies. */
 export const STRATEGIES = ["mixed", ...Object.keys(PURE)] as StrategyName[];
 
-/** The way of choosing for one walk; `mixed` draws `consequences` for every other, else any that the model has a use for. */
+/** The chooser for one walk. `mixed` uses `consequences` for half of the walks, and otherwise any applicable strategy. */
 export function chooser(
   name: StrategyName,
   random: Random,
@@ -146,8 +147,8 @@ function any(random: Random, count: number): number {
 }
 
 /**
- * One of the steps that `isWanted` wants, or of all where there is none: first an action is drawn, as likely as `oddsOf` has
- * it, and then one of its choices, so that actions with many choices do not crowd out the others.
+ * Picks a step that satisfies `isWanted`, or any step if none does. It draws an action weighted by `oddsOf` and then
+ * one of its choices, so that actions with many choices do not crowd out the others.
  */
 function among(
   random: Random,

@@ -1,28 +1,28 @@
 /**
- * A simulation whose runs are done in stretches, by whoever takes one: adds up what they came to. A stretch counts once,
- * however often it was done, and nothing counts that a single thread would not have come to.
+ * Adds up a simulation whose runs are distributed in ranges (stretches). A stretch counts once, even if it ran several
+ * times. Runs that a single thread would not have reached do not count.
  */
 
 import { addEvents } from "../explore/report.ts";
 import type { SimulationProgress, SimulationResult } from "./simulate.ts";
 
-/** Some runs of a simulation, by number. */
+/** A range of run numbers. */
 export interface Stretch {
   readonly from: number;
   readonly to: number;
 }
 
-/** What a stretch came to, as plain data. The ways are left out: whoever has the model finds them again by the run. */
+/** The result of a stretch, as plain data. It omits paths, which can be reproduced from the run number. */
 export interface StretchReport extends Stretch, SimulationProgress {
   readonly fired: readonly number[];
   readonly events: { readonly [event: string]: number };
-  /** The run that found a violation, or a model at fault; it is the last one that was done. */
+  /** The run that found a violation or an error in the model. It is the last run that was executed. */
   readonly failing: { readonly run: number; readonly why: string } | null;
-  /** What was witnessed, and in which run first. */
+  /** Each witnessed property, with the first run that witnessed it. */
   readonly witnesses: readonly (readonly [property: string, run: number])[];
 }
 
-/** What a simulation of one thread came to, without the ways. */
+/** Summarizes a single-threaded simulation, without its paths. */
 export function reportOf({ from, to }: Stretch, result: SimulationResult): StretchReport {
   const { runs, taken, longest, fired, events, violation, fault, witnesses } = result;
   const failing = fault
@@ -43,11 +43,11 @@ export interface Total extends SimulationProgress, Pick<StretchReport, "fired" |
 export class Tally {
   /** The first run that is not counted yet. */
   #next: number;
-  /** What was done before its turn, by its first run. */
+  /** Reports that arrived out of order, by their first run. */
   readonly #early = new Map<number, StretchReport>();
   #total: Total;
 
-  /** @param transitions that the model has */
+  /** @param transitions the number of transitions in the model */
   constructor(from: number, transitions: number) {
     this.#next = from;
     const fired = new Array<number>(transitions).fill(0);
@@ -60,7 +60,7 @@ export class Tally {
     return this.#next;
   }
 
-  /** Runs that were done, whether or not their turn has come. */
+  /** The number of completed runs, including those that arrived out of order. */
   get runs(): number {
     return [...this.#early.values()].reduce((sum, { runs }) => sum + runs, this.#total.runs);
   }
@@ -89,7 +89,7 @@ export class Tally {
     }
   }
 
-  /** What there is, that included which was done before its turn: nothing is added any more. */
+  /** The final total, including reports that arrived out of order. */
   finish(): Total {
     for (const report of [...this.#early.values()].sort((a, b) => a.from - b.from)) {
       if (this.isDecided) break;

@@ -1,6 +1,6 @@
 /**
- * Walks as fast-check has them: an arbitrary that draws them, and a model run of commands that carries one out. A walk is
- * drawn while it goes, for what can be chosen depends on where it stands.
+ * Adapts walks to fast-check: an arbitrary draws them, and a model run of commands executes them. A walk is drawn
+ * lazily, because its choices depend on the current state.
  */
 
 import fc from "fast-check";
@@ -8,38 +8,41 @@ import type { NamedStep } from "../explore/steps/enabled-steps.ts";
 import { type Choose, chooser, type StrategyName } from "./strategy.ts";
 import type { PackedPath, Walker } from "./walker.ts";
 
-/** A way to a step that a property does not allow, or to what witnesses one. */
+/** The path to a violation or a witness. */
 export interface Finding {
   readonly property: string;
   readonly way: PackedPath;
 }
 
-/** A walk that can be carried out again and again, always in the same way. */
+/** A walk that can be executed repeatedly, with the same steps each time. */
 export interface Walk {
-  /** What it came upon when it was last carried out; it ends there. */
+  /** The finding that ended its last execution. */
   finding: Finding | undefined;
-  /** Whether the walk ends where this property is violated, or else witnessed. */
+  /** Whether a violation or witness of this property ends the walk. */
   isSought(property: string, isViolated: boolean): boolean;
   /** Index of its first state. */
   first(walker: Walker): number;
   turns(walker: Walker): Iterable<Turn>;
 }
 
-/** One step of a model run. The walker knows the guards, so it is the model; what becomes of the walk is what is real. */
+/**
+ * One step of a model run. In fast-check's terms, the walker is the model (it knows the guards) and the walk is the
+ * real system.
+ */
 type Turn = fc.Command<Walker, Walk>;
 
-/** What is looked for: a violation of anything, or a witness of one property. */
+/** The goal of a walk: any violation, or a witness of one property. */
 export type Goal = "violation" | { readonly witness: string };
 
-/** A walk that is not drawn but given. */
+/** A walk with predetermined steps. */
 export interface Given {
   readonly first: number;
   readonly steps: readonly NamedStep[];
-  /** Whether another choice of the same action stands in for a step that is not enabled. */
+  /** Whether to replace a disabled step with another choice of the same action. */
   readonly isLoose?: boolean;
 }
 
-/** A given walk, step by step; a step that is not enabled where its turn comes is left out. */
+/** Executes predetermined steps, skipping those that are disabled when their turn comes. */
 export class GivenWalk implements Walk {
   finding: Finding | undefined;
   readonly #goal: Goal;
@@ -67,7 +70,7 @@ export class GivenWalk implements Walk {
   }
 }
 
-/** A walk of at most `steps` steps, each chosen where it is taken. */
+/** A walk of at most `steps` steps, each chosen when it is taken. */
 class DrawnWalk implements Walk {
   finding: Finding | undefined;
   readonly #random: fc.Random;
@@ -98,7 +101,7 @@ class DrawnWalk implements Walk {
   }
 }
 
-/** A command that is carried out where `find` finds a step on offer. */
+/** A command that runs if `find` finds a candidate step. */
 function turn(find: (walker: Walker) => number): Turn {
   let step = -1;
   return {
@@ -115,13 +118,13 @@ function turn(find: (walker: Walker) => number): Turn {
 
 export interface WalkOptions {
   readonly strategy: StrategyName;
-  /** The most steps of a walk. */
+  /** The maximum length of a walk. */
   readonly steps: number;
-  /** Asked before each step: whether to leave off. */
+  /** Called before each step; `true` stops the walk. */
   isStopped(): boolean;
 }
 
-/** All walks. A violating one is not shrunk here: `minimize` knows what makes it plainer. */
+/** The arbitrary of walks. It does not shrink; `minimize` does that. */
 export class Walks extends fc.Arbitrary<Walk> {
   readonly #options: WalkOptions;
 
@@ -144,8 +147,8 @@ export class Walks extends fc.Arbitrary<Walk> {
 }
 
 /**
- * Carries a walk out, as a model run. `onWitness` is told of what is witnessed on the way, again and again.
- * @returns whether it ended without coming upon what is sought
+ * Executes a walk as a model run, calling `onWitness` for every witness along the path.
+ * @returns whether it ended without reaching its goal
  */
 export function carryOut(
   walker: Walker,

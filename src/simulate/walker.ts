@@ -1,4 +1,4 @@
-/** Walks through a model: a state in hand, the steps on offer there, and what the properties say of each of them. */
+/** Walks through a model: holds the current state, lists its steps, and checks the properties on each. */
 
 import { inspectState } from "../explore/inspection.ts";
 import type { Activity } from "../explore/steps/activity.ts";
@@ -9,7 +9,7 @@ import { Agents } from "./agents.ts";
 import type { Offer } from "./strategy.ts";
 import { type Found, Watch } from "./watch.ts";
 
-/** A way through the states, packed. */
+/** A path of packed states. */
 export interface PackedPath {
   /** Index of the first state. */
   readonly first: number;
@@ -17,26 +17,26 @@ export interface PackedPath {
   readonly states: Int32Array;
   /** The action of each step. */
   readonly actions: Int32Array;
-  /** How many of them it takes to come upon what was found, which may be one step beside the way. */
+  /** The number of steps taken. The finding may lie one step further, on a step that was only checked. */
   readonly taken: number;
 }
 
-/** States whose steps are taken twice at first, to see whether bodies are functions of the state. */
+/** The steps of this many states are computed twice at the start, to check that bodies are deterministic. */
 const AUDITED_STATES = 1024;
-/** States of the last walk in which misspelt fields are looked for. */
+/** The number of states of the last walk to inspect for misspelt fields. */
 const INSPECTED_STATES = 16;
 
 /**
- * Every step that is enabled where the walk stands is asked about, not only the one it takes: they are known anyway, and
- * a violation one step beside the way is a violation.
+ * Checks every enabled step of the current state, not only the one that the walk takes. They are computed anyway, and
+ * this finds violations one step off the path.
  */
 export class Walker implements Offer {
   readonly instance: Instance;
   readonly agents: Agents;
   readonly watch: Watch;
-  /** Steps asked about, by transition. */
+  /** The number of checked steps, by transition. */
   readonly fired: Float64Array;
-  /** Called where properties are violated or witnessed: `way` leads there. Returns whether the walk ends. */
+  /** Called with the path to each violation or witness. Returns whether to end the walk. */
   onFound: (found: Found, way: PackedPath) => boolean = () => false;
   /** Whether `onFound` has ended the walk. */
   hasEnded = false;
@@ -71,7 +71,7 @@ export class Walker implements Offer {
     return this.#firstStates.length;
   }
 
-  /** Steps on offer. */
+  /** The number of candidate steps. */
   get count(): number {
     return this.#count;
   }
@@ -81,7 +81,7 @@ export class Walker implements Offer {
     return this.#length;
   }
 
-  /** The state in hand. */
+  /** The current state. */
   get state(): Int32Array {
     return this.#steps.before;
   }
@@ -99,7 +99,7 @@ export class Walker implements Offer {
     return this.agents.of(this.action(i), before, after, this.#moves[i]! * before.length);
   }
 
-  /** Looks at states from all parts of the last walk for what misreads them.  @throws ActionError or Breach */
+  /** Inspects states from the whole of the last walk for invalid reads. @throws ActionError or Breach */
   inspect(properties: Instance["properties"]): void {
     const { before } = this.#steps;
     const parts = Math.min(INSPECTED_STATES, this.#length + 1);
@@ -123,7 +123,7 @@ export class Walker implements Offer {
     if (!this.hasEnded) this.#look();
   }
 
-  /** Takes the i-th step on offer. */
+  /** Takes the i-th candidate step. */
   take(i: number): void {
     const words = this.instance.words;
     const step = this.#moves[i]!;
@@ -134,12 +134,12 @@ export class Walker implements Offer {
     this.#look();
   }
 
-  /** The index of the step that is called so among those on offer; −1 where it is not. */
+  /** The index of the candidate step with this name, or −1. */
   find(name: NamedStep): number {
     return this.#offered(this.#steps.find(name));
   }
 
-  /** Likewise, or else of the step on offer that is most like it, by the same action. */
+  /** Like `find`, but falls back to the most similar step of the same action. */
   findLike(name: NamedStep): number {
     const exact = this.find(name);
     return exact >= 0 ? exact : this.#offered(this.#steps.findLike(name));
@@ -149,10 +149,7 @@ export class Walker implements Offer {
     return step < 0 ? -1 : this.#moves.subarray(0, this.#count).indexOf(step);
   }
 
-  /**
-   * What the steps of a way are called that have to be taken; a last one may come to light where they lead. The walk in
-   * hand is given up.
-   */
+  /** Names the steps that a path takes, without a last step that is only checked. Discards the current walk. */
   nameSteps({ actions, states, taken }: PackedPath): NamedStep[] {
     const { words } = this.instance;
     return Array.from(actions.subarray(0, taken), (action, i) => {
@@ -161,7 +158,7 @@ export class Walker implements Offer {
     });
   }
 
-  /** What else could have been done in a way instead of its i-th step. The walk in hand is given up. */
+  /** The alternatives to the i-th step of a path. Discards the current walk. */
   stepsAt({ states }: PackedPath, i: number): NamedStep[] {
     const { words } = this.instance;
     const steps = this.#steps;
@@ -172,7 +169,7 @@ export class Walker implements Offer {
     );
   }
 
-  /** Lists the steps of the state in hand and asks about them. */
+  /** Lists and checks the steps of the current state. */
   #look(): void {
     const { words } = this.instance;
     const steps = this.#steps;
@@ -199,7 +196,7 @@ export class Walker implements Offer {
     if (found !== undefined) this.hasEnded ||= this.onFound(found, this.#way());
   }
 
-  /** Writes a step behind those taken. */
+  /** Records a step after those taken. */
   #note(action: number, after: Int32Array): void {
     const { words } = this.instance;
     if (this.#length === this.#actions.length) {

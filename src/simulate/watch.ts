@@ -1,14 +1,14 @@
-/** Asks properties about the states and steps that walks come across, and tells at once what they found. */
+/** Checks properties on the states and steps of a walk, and returns findings immediately. */
 
 import { Checks } from "../explore/properties/checks.ts";
 import type { Activity } from "../explore/steps/activity.ts";
 import type { Question } from "../explore/steps/questions.ts";
 import { type Instance, propertiesNamed } from "../model/instance.ts";
 
-/** Answers about this many states and steps are kept; then they are forgotten, for a long run has no end of them. */
+/** The cache is cleared after this many states and steps, because it would otherwise grow without bound. */
 const KEPT_ANSWERS = 1 << 18;
 
-/** What a single question brought to light. */
+/** The findings of one check. */
 export interface Found {
   /** Names of the properties that are violated. */
   readonly violated: readonly string[];
@@ -32,7 +32,7 @@ export class Watch {
     this.#asksOfAllSteps = propertiesNamed(instance, properties).some(([, { kind }]) => kind === "step");
   }
 
-  /** What a property was asked when it threw: what is to blame for an error. */
+  /** The property evaluation that was in progress when an exception was thrown. */
   get openQuestion(): Question | undefined {
     return this.#checks.openQuestion;
   }
@@ -47,7 +47,7 @@ export class Watch {
     return this.#take();
   }
 
-  /** Called before steps of a state are asked about. */
+  /** Call this before checking the steps of a state. */
   source(state: Int32Array): void {
     if (this.#asked > KEPT_ANSWERS) {
       this.#checks.forget();
@@ -56,7 +56,7 @@ export class Watch {
     if (this.#checks.asksAboutSteps) this.#checks.source(state);
   }
 
-  /** Asks about a step. What no property reads need not be asked again: the state before was asked about. */
+  /** Checks a step. Skips properties whose bits it leaves unchanged, because the previous state was already checked. */
   step(action: number, before: Int32Array, after: Int32Array): Found | undefined {
     if (this.#asksOfAllSteps || differ(before, after, this.#edgeMask)) {
       this.#checks.edge(action, before, after, 1);
@@ -69,7 +69,7 @@ export class Watch {
     return this.#take();
   }
 
-  /** Called after the steps of a state were asked about. */
+  /** Call this after checking the steps of a state. */
   left(state: Int32Array): Found | undefined {
     this.#checks.left(state, 0);
     return this.#take();

@@ -1,11 +1,11 @@
-/** A worker thread's side of a simulation: it builds the model again and takes part. */
+/** The entry point of a simulation thread, which rebuilds the model and executes runs. */
 
 import { buildModel } from "../explore/model-task.ts";
 import type { Instance } from "../model/instance.ts";
 import type { SimulationTask } from "./simulate.ts";
 import { Simulation, type SimulationReport } from "./simulation.ts";
 
-/** All tasks of a thread are of one instance. */
+/** All tasks of a thread use the same instance. */
 let instance: Promise<Instance> | undefined;
 
 export default async function work(task: SimulationTask): Promise<SimulationReport> {

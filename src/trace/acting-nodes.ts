@@ -1,4 +1,4 @@
-/** Which nodes a state knows of, and which of them take a step. */
+/** Finds the nodes of a state, and the nodes that take a step. */
 
 import type { Transition } from "../model/instance.ts";
 import type { AnyType } from "../schema/drafts/type.ts";
@@ -28,8 +28,8 @@ export function actingNodes(
 }
 
 /**
- * Of the nodes that take a step, the one that a network is nearest to: where a state has systems within it, each has nodes and
- * networks of its own.
+ * Picks the acting node nearest to a network. This matters for embedded systems, which each have their own nodes and
+ * networks.
  */
 export function nearestTo(type: AnyType): (network: string, nodes: readonly string[]) => string | null {
   const parts = partsOf(type);
@@ -49,13 +49,13 @@ export function nearestTo(type: AnyType): (network: string, nodes: readonly stri
 /** A part of the state that belongs to a node. */
 interface PartOfNode {
   readonly node: string;
-  /** The fields that it stands in. */
+  /** The path of fields that leads to the part. */
   readonly path: readonly string[];
   readonly isObject: boolean;
   read(state: unknown): unknown;
 }
 
-/** Nodes first: it is they who act. */
+/** Lists nodes first, because they are the actors. */
 function partsOf(type: AnyType): PartOfNode[] {
   const parts = partsByNode(type, [], (value) => value);
   return [...parts.filter(({ isObject }) => !isObject), ...parts.filter(({ isObject }) => isObject)];

@@ -1,11 +1,11 @@
-/** Where a run goes round for ever, in words: every form of a trace says it in the same ones. */
+/** Describes the loop of a lasso, in the same words for every output format. */
 
 import type { Loop } from "../liveness/describe-run.ts";
 import type { Trace } from "./trace.ts";
 
 type Looped = { readonly loop?: Loop; readonly steps: Pick<Trace["steps"], "length"> };
 
-/** What is said of a state that a run comes back to; nothing of the others, and of one that only lasts. */
+/** The marker for the state that the loop returns to. Empty for other states, and for a final state that only stutters. */
 export function returnTo({ loop, steps }: Looped, number: number): string[] {
   if (loop === undefined || loop.from !== number || loop.from === steps.length) return [];
   return [`↻ step ${steps.length} leads back here, and so on for ever`];

@@ -1,4 +1,4 @@
-/** A path in words: what each step changed, what it is on the abstract level, and what is wrong at the end. */
+/** Turns a path into a trace, with the changes, abstract view and events of each step. */
 
 import { type Breakable, finish } from "../explore/breakable.ts";
 import type { Path } from "../explore/trace.ts";
@@ -15,7 +15,7 @@ export function describePath(instance: Instance, path: Path, property?: Property
   return finish(describing(instance, path, property));
 }
 
-/** Does what {@link describePath} does. */
+/** The interruptible form of {@link describePath}. */
 export function* describing(instance: Instance, path: Path, property?: Property<unknown>): Breakable<Trace> {
   const refines = property?.kind === "refines" ? property : undefined;
   const print = (state: object): readonly string[] | null =>
@@ -39,7 +39,7 @@ export function* describing(instance: Instance, path: Path, property?: Property<
   return { first, steps };
 }
 
-/** First states that one is compared with. */
+/** The maximum number of first states to compare with. */
 const MOST_FIRST_STATES = 64;
 
 /** See {@link FirstState.chosen}. */

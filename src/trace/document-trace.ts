@@ -1,4 +1,4 @@
-/** From a finding of a run to the document of its trace. */
+/** Builds the trace document of a finding, adding the nodes, messages and trees that diagrams need. */
 
 import { type Breakable, finish } from "../explore/breakable.ts";
 import { type Instance, internedTypes, type Transition } from "../model/instance.ts";
@@ -16,23 +16,23 @@ import { TRACE_FORMAT, TRACE_VERSION, type TraceDocument } from "./trace-documen
 import { Transfers } from "./transfers.ts";
 import { watchedDraft } from "./watched-draft.ts";
 
-/** A property with the trace that violates it, or that shows what should be seen sometimes. */
+/** A property with its counterexample or witness. */
 export interface Finding extends Omit<TraceDocument["property"], "isExpected"> {
   readonly trace: Trace;
 }
 
 /** Where a trace comes from. */
 export interface Origin extends Pick<TraceDocument, "tool" | "target" | "repeat"> {
-  /** Of a random run. */
+  /** The seed, if the trace comes from a random run. */
   readonly seed?: number;
 }
 
-/** The document of a finding on `instance`; what it holds is plain data. */
+/** Builds the document of a finding on `instance`. The result is plain data. */
 export function documentTrace(instance: Instance, finding: Finding, origin: Origin): TraceDocument {
   return finish(documenting(instance, finding, origin));
 }
 
-/** Does what {@link documentTrace} does. */
+/** The interruptible form of {@link documentTrace}. */
 export function* documenting(instance: Instance, finding: Finding, origin: Origin): Breakable<TraceDocument> {
   const { name, kind, verdict, why, trace } = finding;
   const { root, bounds, budgets } = instance;
@@ -47,7 +47,7 @@ export function* documenting(instance: Instance, finding: Finding, origin: Origi
   const messenger = new Messenger(instance, trace.first.state);
   const copies = new PlainCopies();
   const copy = <T>(value: T): T => copies.of(value) as T;
-  // States are plain data already, but for values that only the model knows; copying long ones takes long.
+  // States are already plain data, except for interned values, and copying large states is slow.
   const isPlain = internedTypes(instance).length === 0;
   const copyState = (state: object): object => (isPlain ? state : copy(state));
   let before = trace.first.state;
@@ -89,25 +89,25 @@ export function* documenting(instance: Instance, finding: Finding, origin: Origi
   };
 }
 
-/** What a run is seen through whose model has no property for that. */
+/** The placeholder property for a trace whose model has no suitable one. */
 export const ANY_STATE: Instance["properties"][number] = [
   "any state",
   { kind: "always", parts: 1, isStable: true, test: () => true },
 ];
 
-/** The property of that name, or for `name/event` the refinement whose event is to be seen. */
+/** Finds a property by name. For `name/event`, finds the refinement that the event belongs to. */
 export function propertyNamed({ properties }: Instance, name: string): Property<unknown> | undefined {
   const named = (wanted: string) => [...properties, ANY_STATE].find(([known]) => known === wanted)?.[1];
   return named(name) ?? named(name.slice(0, Math.max(0, name.lastIndexOf("/"))));
 }
 
-/** Tells who takes each step of a trace and what it does to messages, step after step. */
+/** Determines, step by step, which nodes act and what happens to messages. */
 class Messenger {
   readonly #instance: Instance;
   readonly #mailboxes: readonly Mailbox[];
   readonly #transfers: Transfers;
   readonly #nearest: ReturnType<typeof nearestTo>;
-  /** Mailboxes that some action takes a message from as its parameter; looking something up there is no receipt. */
+  /** Mailboxes that supply a parameter of some action. A lookup in one of these does not count as a receipt. */
   readonly #delivered: ReadonlySet<AnyType>;
 
   constructor(instance: Instance, first: object) {
@@ -144,7 +144,7 @@ class Messenger {
     return { isFault, nodes, transfers };
   }
 
-  /** Messages that a body looks up by itself, where no action has them as a parameter: by their mailbox. */
+  /** The messages that a body looks up in mailboxes that supply no parameter, by mailbox. */
   #lookedUp({ body }: Transition, choice: DocumentedStep["choice"], state: object): Map<AnyType, unknown[]> {
     const found = new Map<AnyType, unknown[]>();
     if (this.#mailboxes.every(({ within }) => this.#delivered.has(within))) return found;

@@ -1,4 +1,4 @@
-/** Where messages are while they are on their way: the sets, bags and channels of a state. */
+/** Finds the parts of a state that hold messages in flight: sets, bags and channels. */
 
 import { type AnyType, join } from "../schema/drafts/type.ts";
 import { printedElements } from "../schema/fields.ts";
@@ -11,11 +11,11 @@ import { NodeType, type RangeType } from "../schema/types/values.ts";
 
 /** A part of the state that holds messages. */
 export interface Mailbox {
-  /** A set keeps what was ever sent; a bag and a channel lose what is received, and a channel keeps the order. */
+  /** A set keeps every message ever sent. Bags and channels drop a message on receipt, and channels preserve order. */
   readonly kind: "set" | "bag" | "channel";
   /** The field of the state that it belongs to. */
   readonly network: string;
-  /** The part itself, or for a channel the array of all of them: what parameters are drawn from. */
+  /** The type that parameters are drawn from: the mailbox itself, or the array that contains a channel. */
   readonly within: AnyType;
   /** The ends of a channel, as printed, where they are nodes. */
   readonly from: string | null;

@@ -1,21 +1,21 @@
-/** Traces as documents have them: each state whole, or in a long trace as what differs from the one before. Pages have it too. */
+/** Stores the states of a long trace as patches against their predecessors. This also runs in the browser. */
 
 import { type Operation, patched, patchOf } from "../schema/plain/json-patch.ts";
 import type { Trace } from "./trace.ts";
 
-/** The most steps, and the most values in all states together, of a trace whose states are told whole. */
+/** A trace keeps whole states up to this many steps, and this many values in all states together. */
 const MOST_STEPS = 1000;
 const MOST_VALUES = 4_000_000;
 
-/** A step whose state is told by its difference. */
+/** A step with a patch instead of its state. */
 export type Patched<S, P extends keyof S> = Omit<S, P> & {
-  /** What makes the parts that are missing here of those before. */
+  /** Rebuilds the omitted parts from those of the previous step. */
   readonly patch: readonly Operation[];
 };
 
 export type PatchedTrace<F, S, P extends keyof S> = Trace<F, Patched<S, P>>;
 
-/** Whether the states of a trace would take too much room if each were told whole. */
+/** Whether a trace is too large to store with whole states. */
 export function isLong({ first, steps }: Trace): boolean {
   if (steps.length > MOST_STEPS) return true;
   const sizes = new WeakMap<object, number>();
@@ -27,7 +27,7 @@ export function isLong({ first, steps }: Trace): boolean {
   return false;
 }
 
-/** How many values there are in one; states share most of theirs. */
+/** Counts the values inside a value. Memoized, because states share most of their parts. */
 function sizeOf(value: unknown, sizes: WeakMap<object, number>): number {
   if (typeof value !== "object" || value === null) return 1;
   const known = sizes.get(value);
@@ -38,7 +38,7 @@ function sizeOf(value: unknown, sizes: WeakMap<object, number>): number {
   return size;
 }
 
-/** The steps of a trace with a patch in the place of `parts`, which the first state has too. */
+/** Replaces `parts` in each step with a patch. The first state must have these parts too. */
 export function toPatches<S extends object, P extends keyof S & string>(
   { first, steps }: Trace<Pick<S, P>, S>,
   parts: readonly P[],
@@ -53,7 +53,7 @@ export function toPatches<S extends object, P extends keyof S & string>(
   });
 }
 
-/** The steps with their parts again, which share what did not change.  @throws RangeError if a patch does not fit */
+/** Restores `parts` in each step, sharing unchanged values. @throws RangeError if a patch does not fit */
 export function fromPatches<S extends object, P extends keyof S & string>(
   { first, steps }: PatchedTrace<Pick<S, P>, S, P>,
   parts: readonly P[],

@@ -1,4 +1,4 @@
-/** A trace run again: step by step by the names of its steps, on the plain implementation of a model as it is now. */
+/** Replays a trace by its step labels, on the plain implementation of the current model. */
 
 import { reasonOf } from "../liveness/describe-run.ts";
 import { examine } from "../liveness/endless-run.ts";
@@ -25,7 +25,7 @@ import type { DocumentedState, DocumentedStep } from "./trace.ts";
 import type { TraceDocument } from "./trace-document.ts";
 import { watchedDraft } from "./watched-draft.ts";
 
-/** The bounds of a trace as far as another model has a choice: those that it fixes are its own. */
+/** The bounds of a trace, without those that `model` fixes. */
 export function boundsOn(model: Model, { bounds }: Pick<TraceDocument, "bounds">): TraceDocument["bounds"] {
   const isFixed = (name: string): boolean => {
     const bound = Object.hasOwn(model.bounds, name) ? model.bounds[name] : undefined;
@@ -34,7 +34,7 @@ export function boundsOn(model: Model, { bounds }: Pick<TraceDocument, "bounds">
   return Object.fromEntries(Object.entries(bounds).filter(([name]) => !isFixed(name)));
 }
 
-/** The faults of a trace as far as another model, built by itself, knows them; those that cannot occur need not be known. */
+/** The fault budgets of a trace, without zero budgets for faults that the instance does not have. */
 export function faultsOn(
   { budgets }: Instance,
   { faults }: Pick<TraceDocument, "faults">,
@@ -44,20 +44,17 @@ export function faultsOn(
   );
 }
 
-/** What following a trace came to. */
+/** The result of a replay. */
 export interface Replay {
-  /** What became of the trace: it still shows what it showed, it can be followed and does not, or it cannot be followed. */
+  /** The trace still shows its violation or witness; it replays but no longer shows it; or it cannot be replayed. */
   readonly outcome: "fails" | "holds" | "diverges";
   /** The step at which it fails or diverges, 0 for the first state; `null` where it holds. */
   readonly step: number | null;
-  /**
-   * What is wrong there, if anything is; a witness that is one still has nothing wrong. Of a run that never ends and holds: why
-   * it no longer violates the property.
-   */
+  /** The violation, if any; `null` for a witness. For a lasso that now holds, why it no longer violates the property. */
   readonly why: string | null;
   /** Why a step cannot be taken, where the trace diverges. */
   readonly refusal: Refusal | null;
-  /** The first state that is another than in the trace, or that is the same and seen as another on the abstract level. */
+  /** The earliest state that differs from the recorded one, concretely or in its abstract view. */
   readonly difference: { readonly step: number; readonly fields: readonly string[] } | null;
 }
 
@@ -66,7 +63,7 @@ export type Refusal =
   /** The model starts in no such state. */
   | { readonly kind: "first state" }
   | { readonly kind: "no action"; readonly action: string }
-  /** The action has parameters that the step gives no value, or no longer has some that it does. */
+  /** The action's parameters differ from those of the recorded step. */
   | {
       readonly kind: "other parameters";
       readonly label: string;
@@ -79,13 +76,13 @@ export type Refusal =
       readonly label: string;
       readonly parameter: string;
       readonly choices: readonly string[];
-      /** Where the value names who acts (`c2: …`): what the state has of that one, each as `path: value`. */
+      /** If the value names an actor (`c2: …`), that actor's fields, each as `path: value`. */
       readonly standing?: readonly string[];
     }
-  /** The body answers `false`; before that it read these fields, each as `path: value`. */
+  /** The body returned `false` after reading these fields, each as `path: value`. */
   | { readonly kind: "guard"; readonly label: string; readonly read: readonly string[] };
 
-/** Steps of a trace at which it is looked for what misreads the state. */
+/** The number of leading steps to inspect for invalid reads of the state. */
 const INSPECTED_STEPS = 64;
 
 /** @throws ActionError where a body throws; Misread where the property misreads a state; RangeError if the model has no such property. */
@@ -93,7 +90,10 @@ export function replay(instance: Instance, document: TraceDocument): Replay {
   return replayOnEither(instance, document).answer;
 }
 
-/** The trace run again, and the instance that it was run on: that with all steps, if only it can follow.  @throws as `replay` does */
+/**
+ * Replays a trace, falling back to the model with all steps if it diverges. Also returns the instance used.
+ * @throws as `replay` does
+ */
 export function replayOnEither(
   instance: Instance,
   document: TraceDocument,
@@ -112,7 +112,7 @@ function follow(instance: Instance, document: TraceDocument): Replay {
   const question = { instance, document, property };
   const recorded = new RecordedStates(instance, property);
   const starts = initialStates(instance);
-  // A state of other fields than before is no hindrance if there is only one to start in.
+  // If there is only one first state, use it even if it differs from the recorded one.
   const start =
     starts.find((state) => isSameState(state, first.state)) ?? (starts.length === 1 ? starts[0] : undefined);
   if (start === undefined) {
@@ -156,7 +156,7 @@ interface Question {
   readonly property: Property<unknown>;
 }
 
-/** What a trace is there to show, if a state shows it: why the property is violated, or `null` for a witness at its end. */
+/** Returns the violation in a state, `null` if the last state is still a witness, and otherwise `undefined`. */
 function shownAt(
   { instance, document, property }: Question,
   number: number,
@@ -199,7 +199,7 @@ function otherParameters({ parameters }: Transition, { label }: DocumentedStep):
     : { kind: "other parameters", label, missing, unknown };
 }
 
-/** The names before the values of a label such as `send(to: n1, message: vote{ballot: 1})`. A value may have a colon, too. */
+/** The parameter names in a label such as `send(to: n1, message: vote{ballot: 1})`. Values may contain colons. */
 function parametersIn(label: string): string[] {
   const names: string[] = [];
   let depth = 0;
@@ -213,7 +213,7 @@ function parametersIn(label: string): string[] {
   return names;
 }
 
-/** What a body reads before it answers. */
+/** The fields that a body reads before it returns. */
 export function readBy(
   instance: Instance,
   state: object,
@@ -226,7 +226,7 @@ export function readBy(
   return [...read].map(([path, value]) => `${path}: ${value}`);
 }
 
-/** The first parameter whose value, as the step's label has it, it cannot have. */
+/** Finds the first parameter that can no longer take the value in the step's label. */
 function missingChoice(
   instance: Instance,
   state: object,
@@ -247,7 +247,7 @@ function missingChoice(
   return { kind: "no choice", label, parameter, choices, ...(standing.length > 0 && { standing }) };
 }
 
-/** The fields of who acts in a step, where its parameter says so: `move: c2: …`. */
+/** The fields of a step's actor, if the parameter names one: `move: c2: …`. */
 function standingOf(instance: Instance, state: object, label: string, parameter: string): string[] {
   const value = label.slice(label.indexOf(`${parameter}: `) + parameter.length + 2);
   const actor = /^(\w+): /.exec(value)?.[1];
@@ -268,7 +268,7 @@ class RecordedStates {
     this.#property = property;
   }
 
-  /** How the state after a step differs from the recorded one; `null` if it does not. Must be asked in order, up to the first that does. */
+  /** How a state differs from the recorded one, or `null`. Call it for each step in order, until one differs. */
   compare(step: number, { fields, state, view }: DocumentedState, now: object): Replay["difference"] {
     if (!isSameState(state, now)) return { step, fields: this.differences(fields, now) };
     for (const field of fields) this.#fields.set(field.path, field);
@@ -303,7 +303,7 @@ function differenceOf(
   return [`${path}: ${textOf(recorded)} in the trace, ${textOf(now)} now`];
 }
 
-/** What is only in one of two lists. */
+/** Describes the symmetric difference of two lists. */
 function only(path: string, recorded: readonly string[], now: readonly string[]): string[] {
   return [
     ...without(recorded, now).map((text) => `${path}: ${text} only in the trace`),

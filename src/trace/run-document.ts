@@ -1,4 +1,4 @@
-/** Runs that are there to be followed: they explain a log, or are to drive a test. */
+/** Builds trace documents for runs that explain a log or drive a test. */
 
 import type { Path } from "../explore/trace.ts";
 import type { Instance } from "../model/instance.ts";
@@ -7,8 +7,8 @@ import { ANY_STATE, documentTrace, type Origin } from "./document-trace.ts";
 import type { TraceDocument } from "./trace-document.ts";
 
 /**
- * A run as a trace, seen through the property that it violates, or else through the one that shows most, which takes too long of
- * states that have seen thousands of steps.
+ * Documents a run under the property that it violates, or else under the most informative one. It does not choose a
+ * refinement for a run of thousands of steps, whose views would take too long.
  */
 export function documentRun(
   instance: Instance,

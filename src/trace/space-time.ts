@@ -13,7 +13,7 @@ export interface SpaceTime {
 }
 
 export interface Lane {
-  /** A node; `null` for whatever is not told to be one. */
+  /** The node; `null` for the lane of everything that belongs to no node. */
   readonly node: string | null;
   readonly x: number;
 }
@@ -34,9 +34,9 @@ export interface Point {
   readonly y: number;
 }
 
-/** The way of a message from where it was sent, or copied, to what became of it. */
+/** An arrow from the step that sent or copied a message to its outcome. */
 export interface Arrow {
-  /** A message that was sent once can be received, and drawn, any number of times; it waits if it never is. */
+  /** A message can be received, and drawn, any number of times. It is `waiting` if it is never received. */
   readonly kind: "received" | "lost" | "waiting";
   readonly id: number;
   readonly network: string;
@@ -44,7 +44,7 @@ export interface Arrow {
   readonly isCopy: boolean;
   readonly from: Point;
   readonly to: Point;
-  /** The steps at its ends; that of an arrow that waits is the step that sends. */
+  /** The steps at both ends. A waiting arrow ends at the sending step. */
   readonly sentAt: number;
   readonly endsAt: number;
 }
@@ -54,7 +54,7 @@ export interface Distances {
   readonly row: number;
 }
 
-/** Where everything goes. Linear in the length of the trace. */
+/** Lays out the diagram, in time linear in the length of the trace. */
 export function layOut(
   { nodes, trace }: Pick<TraceDocument, "nodes" | "trace">,
   { lane: laneDistance, row: rowDistance }: Distances = { lane: 160, row: 36 },
@@ -64,7 +64,7 @@ export function layOut(
     ...transfers.map(({ node }) => node),
   ]);
   const known = new Set<string | null>([...nodes, ...named.filter((node) => node !== null)]);
-  // What is not told to happen at a node happens beside them all; so does a step of a model without nodes.
+  // Events without a node get an extra lane, as do all steps of a model without nodes.
   const isBeside = known.size === 0 || named.includes(null) || hasUnsent(trace.steps);
   const lanes = [...known, ...(isBeside ? [null] : [])].map((node, i) => ({
     node,
@@ -92,7 +92,7 @@ export function layOut(
   };
 }
 
-/** Whether something arrives that was there from the start. */
+/** Whether a message arrives that was already in the first state. */
 function hasUnsent(steps: readonly DocumentedStep[]): boolean {
   const sent = new Set<number>();
   return steps.some(({ transfers }) =>
@@ -105,11 +105,11 @@ function hasUnsent(steps: readonly DocumentedStep[]): boolean {
 
 interface Grid {
   pointOf(node: string | null, step: number): Point;
-  /** How far an arrow goes that ends nowhere. */
+  /** The extent of an arrow without a destination. */
   readonly stub: Point;
 }
 
-/** Where a message, or a copy of it, set out. */
+/** The origin of a message or of a copy. */
 interface Departure {
   readonly transfer: Transfer;
   readonly step: number;
@@ -136,7 +136,7 @@ function arrowsOf(steps: readonly DocumentedStep[], { pointOf, stub }: Grid): Ar
         continue;
       }
       const all = departures.get(id) ?? [depart({ ...transfer, node: null }, 0, false)];
-      // Each copy arrives once; what stays in the network arrives again and again from where it was sent.
+      // Each copy arrives once. A message that stays in the network can arrive repeatedly from its origin.
       const departure = all.find(({ hasArrived }) => !hasArrived) ?? all[0]!;
       departure.hasArrived = true;
       const from = pointOf(departure.transfer.node, departure.step);

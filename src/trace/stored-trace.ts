@@ -1,4 +1,4 @@
-/** A trace document as it is written: of a long one, states and what is shown of them are differences. Pages have it too. */
+/** Converts a trace document to and from its stored form, which uses patches if it is long. This also runs in the browser. */
 
 import type { PrintedField } from "../schema/fields.ts";
 import { fromPatches, isLong, type PatchedTrace, toPatches } from "./patched-trace.ts";
@@ -7,10 +7,10 @@ import type { TraceDocument } from "./trace-document.ts";
 
 const PARTS = ["state", "view", "tree", "fields", "objects"] as const;
 
-/** The version of a trace whose states are differences. */
+/** The format version of a trace with patches. */
 export const LONG_VERSION = 2;
 
-/** A patch for each step, of an object with the parts `state`, `view`, `tree`, `objects` and `fields`, which has all fields. */
+/** Each step patches an object with `state`, `view`, `tree`, `objects` and `fields`. Here `fields` lists all fields. */
 export interface LongTrace extends Omit<TraceDocument, "version" | "trace"> {
   readonly version: typeof LONG_VERSION;
   readonly trace: PatchedTrace<DocumentedTrace["first"], DocumentedStep, (typeof PARTS)[number]>;

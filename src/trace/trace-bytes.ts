@@ -1,4 +1,4 @@
-/** Trace documents as bytes: MessagePack, or JSON for people and other tools. Which one it is shows when it is read. */
+/** Encodes trace documents as MessagePack or JSON. Decoding detects the format. */
 
 import { createRequire } from "node:module";
 import type { ErrorObject, ValidateFunction } from "ajv/dist/2020.js";
@@ -12,17 +12,17 @@ import { TRACE_FORMAT, type TraceDocument } from "./trace-document.ts";
 /** MessagePack is smaller; JSON can be read by people. */
 export type TraceEncoding = "msgpack" | "json";
 
-/** Bytes that are no trace that can be read; the message says what is wrong with them, for after a colon. */
+/** The bytes are not a readable trace. The message is worded to follow a colon. */
 export class UnreadableTrace extends Error {
   override readonly name = "UnreadableTrace";
 }
 
-// Models load this with everything else, and hardly any of them reads a trace: both libraries wait until one is.
+// Every model imports this file but few read a trace, so both libraries load on first use.
 const load = createRequire(import.meta.url);
 let packr: Packr | undefined;
 let isTrace: ValidateFunction | undefined;
 
-/** MessagePack as everyone reads it, without extensions. */
+/** Standard MessagePack, without extensions. */
 function packer(): Packr {
   const { Packr } = load("msgpackr") as typeof import("msgpackr");
   packr ??= new Packr({ useRecords: false, variableMapSize: true });
@@ -103,10 +103,10 @@ function firstProblem(errors: readonly ErrorObject[]): string {
   return `${instancePath || "the document"} ${message}`;
 }
 
-/** Values that are known to be of a shape: states of a long trace share most of theirs. */
+/** Values already checked against a shape. The states of a long trace share most of their values. */
 type Fitting = Map<Shape, WeakSet<object>>;
 
-/** What in a value is not of its shape, in words. */
+/** Describes where a value does not fit its shape. */
 function misfitIn(shape: Shape, value: unknown, path: string, fitting: Fitting): string | undefined {
   if (typeof value !== "object" || value === null) return misfitOf(shape, value, path, fitting);
   const known = fitting.get(shape) ?? new WeakSet();

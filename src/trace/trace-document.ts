@@ -1,4 +1,4 @@
-/** A trace as a file: all that is needed to read it without its model, and to run it again with it. */
+/** The trace file format: everything needed to view a trace without its model, and to replay it with the model. */
 
 import type { Property } from "../model/property.ts";
 import type { Shape } from "../schema/shape.ts";
@@ -7,17 +7,17 @@ import type { DocumentedTrace } from "./trace.ts";
 export const TRACE_FORMAT = "muchado-trace";
 export const TRACE_VERSION = 1;
 
-/** Plain data: what JSON can hold, so that a document is the same in every encoding. */
+/** Contains only JSON values, so that it is the same in every encoding. */
 export interface TraceDocument {
   readonly format: typeof TRACE_FORMAT;
   readonly version: typeof TRACE_VERSION;
   readonly tool: { readonly name: string; readonly version: string };
-  /** The model as it was named: a name of the catalog, or a file, with what follows the colon. */
+  /** The target as given: a catalog name, or a file with its optional `:name`. */
   readonly target: string;
   readonly bounds: { readonly [name: string]: number };
   /** How often each fault may occur. */
   readonly faults: { readonly [name: string]: number };
-  /** Where the trace comes from a random run. */
+  /** The seed, if the trace comes from a random run. */
   readonly seed: number | null;
   readonly property: {
     readonly name: string;
@@ -26,19 +26,19 @@ export interface TraceDocument {
     readonly verdict: "violated" | "holds";
     /** What is wrong, in a sentence; `null` for a witness. */
     readonly why: string | null;
-    /** Only where the model is there to be violated. */
+    /** Set if the model expects a violation. */
     readonly isExpected?: true;
   };
   /** The command that finds the trace again. */
   readonly repeat: string;
   /** The printed names of all nodes that the state knows of, in its order; a trace may name others. */
   readonly nodes: readonly string[];
-  /** What a state is made of: how to read `state`. */
+  /** The structure of each `state`. */
   readonly shape: Shape;
   readonly trace: DocumentedTrace;
 }
 
-/** Whether a trace is there to be followed, and neither violates nor witnesses anything: the run that explains a log. */
+/** Whether a trace is neither a counterexample nor a witness, like the run that explains a log. */
 export function isJustRun({ property: { name, kind, verdict } }: Pick<TraceDocument, "property">): boolean {
   return verdict === "holds" && kind !== "sometimes" && !name.includes("/");
 }

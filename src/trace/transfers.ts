@@ -1,4 +1,4 @@
-/** What the steps of a trace do to messages: sent, received, lost, duplicated, each message with a number of its own. */
+/** Numbers the messages of a trace, and tracks when each is sent, received, lost or duplicated. */
 
 import { isKept, unlike, without } from "../schema/plain/without.ts";
 import type { Mailbox } from "./networks.ts";
@@ -9,7 +9,7 @@ export interface Passage {
   readonly before: object;
   readonly after: object;
   readonly isFault: boolean;
-  /** The node that takes the step at a mailbox, if the model tells. */
+  /** The node that acts on a mailbox in this step, if known. */
   nodeAt(mailbox: Mailbox): string | null;
   /** The messages of a mailbox, as printed, that the step takes as a parameter or reads there. */
   taken(mailbox: Mailbox): readonly string[];
@@ -29,7 +29,7 @@ export class Transfers {
     });
   }
 
-  /** Must be asked of the steps in order; what is received comes before what is sent. */
+  /** Call this for each step in order. It lists receipts before sends. */
   of(passage: Passage): Transfer[] {
     const transfers = this.#mailboxes.flatMap((entry) =>
       this.#ofMailbox(entry.mailbox, entry.numbers, passage),
@@ -47,11 +47,11 @@ export class Transfers {
     const arrived = isFault ? gone : [...gone, ...without(unique(read), gone)];
     const arrivals = arrived.flatMap((message): Transfer[] => {
       const id = numbers.oldest(message);
-      // What was never there cannot arrive: a step may read a message that it sends itself.
+      // A step may read a message that it sends itself. That is not a receipt.
       if (id === undefined) return [];
       return [{ kind: isFault ? "lost" : "received", network, message, id, node: to ?? node }];
     });
-    // A copy made by a fault is one of a message that was there when the step began.
+    // A fault duplicates a message only if the message existed before the step.
     const copies = come.map((message) => (isFault ? numbers.oldest(message) : undefined));
     for (const message of gone) numbers.remove(message);
     const departures = come.map((message, i): Transfer => {
@@ -74,7 +74,7 @@ export class Transfers {
   }
 }
 
-/** The numbers of the messages in a mailbox; equal ones leave it in the order in which they came. */
+/** The numbers of the messages in a mailbox. Equal messages leave in arrival order. */
 class Numbers {
   readonly #byMessage = new Map<string, number[]>();
 
@@ -91,7 +91,7 @@ class Numbers {
   }
 }
 
-/** What left a mailbox and what came into it. A channel loses at its front and gains at its end, unless by a fault. */
+/** The messages that left and entered a mailbox. A channel changes only at its ends, except in a fault. */
 function changes(
   { kind, read }: Mailbox,
   { before, after, isFault }: Passage,

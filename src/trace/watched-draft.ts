@@ -1,4 +1,4 @@
-/** A draft of a plain state that tells what a body reads of it. */
+/** A draft of a plain state that reports what a body reads. */
 
 import type { Instance } from "../model/instance.ts";
 import { draftOf } from "../model/plain.ts";
@@ -13,11 +13,11 @@ import type { RangeType } from "../schema/types/values.ts";
 export interface Watcher {
   /** A part of the state was read: its path, and its value as printed. */
   read?(path: string, value: string): void;
-  /** An element of a set was looked up, and found: not just counted or asked for. */
+  /** A lookup returned an element of a set. Counting and membership tests are not reported. */
   found?(set: AnyType, element: unknown): void;
 }
 
-/** A draft of `slot.state`, as {@link draftOf} gives one; writes are not told. */
+/** Like {@link draftOf}, but reports reads. It does not report writes. */
 export function watchedDraft(instance: Instance, slot: { state: object }, watcher: Watcher): unknown {
   return watch(instance.root, draftOf(instance, slot), { path: "", watcher });
 }
@@ -79,7 +79,7 @@ interface Cells {
   values(): unknown[];
 }
 
-/** An array that gives what `look` makes of its elements, and has some methods of its own. */
+/** Wraps an array so that its elements pass through `look`, and overrides some methods. */
 function watchElements(
   draft: readonly unknown[],
   { low, size }: RangeType,

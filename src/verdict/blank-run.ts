@@ -1,9 +1,9 @@
-/** A run as far as it is known before it has begun, which every account of one sets out from. */
+/** The empty result that every run starts from. */
 
 import { type Instance, propertiesNamed } from "../model/instance.ts";
 import type { Run } from "./run.ts";
 
-/** What the search does not know of a run. */
+/** Facts about a run that the caller supplies, because the search does not know them. */
 export interface Circumstances {
   readonly target: string;
   readonly workers: number;
@@ -51,7 +51,7 @@ export function blankRun(
   };
 }
 
-/** A search with its theorem, which rests on all that is checked of the model by default: without one, if some of that is not. */
+/** Attaches the theorem to a run only if the run checked all of the model's default properties. */
 export function withTheorem(run: Run, { defaultProperties }: Instance, checked: readonly string[]): Run {
   const isWhole = checked.length > 0 && defaultProperties.every((name) => checked.includes(name));
   return isWhole ? run : { ...run, theorem: null };

@@ -1,11 +1,11 @@
-/** Runs without an exploration: the tool or the model broke outside the steps of the search, or it was never begun. */
+/** Results of runs without an exploration: the search never started, or something failed outside its steps. */
 
 import type { Progress } from "../explore/explore.ts";
 import type { Instance } from "../model/instance.ts";
 import { blankRun, type Circumstances } from "./blank-run.ts";
 import { bareFailure, type Limit, type Run } from "./run.ts";
 
-/** Inconclusive, with `message` as its failure; `seen` is how far the search was last known to be. */
+/** An inconclusive run that failed with `message`. `seen` is the last known progress of the search. */
 export function brokenRun(
   instance: Instance,
   message: string,

@@ -1,6 +1,6 @@
 /**
- * Theorems that follow from two runs: a program that keeps its promise on the ADO, and a protocol that refines the ADO.
- * `docs/composition.md` says why, and for which programs.
+ * Derives theorems from two runs: a program whose claim holds on the ADO, and a protocol that refines the ADO.
+ * `docs/composition.md` gives the argument and its conditions.
  */
 
 import type { Instance } from "../model/instance.ts";
@@ -9,10 +9,10 @@ import { isAdoSpecification } from "../refine/refines-ado.ts";
 import type { Run } from "./run.ts";
 
 export interface Composed {
-  /** The target of the run of the program, and of that of the protocol. */
+  /** The targets of the program's run and the protocol's run. */
   readonly program: string;
   readonly protocol: string;
-  /** What follows, within the bounds of both runs. */
+  /** The conclusion, valid within the bounds of both runs. */
   readonly theorem: string;
   /** Bounds and fault budgets of the program. */
   readonly bounds: { readonly [name: string]: number };
@@ -20,7 +20,7 @@ export interface Composed {
   readonly clusterBounds: { readonly [name: string]: number };
 }
 
-/** A run, and what its model is to such a theorem. */
+/** A run, and its model's role in a composed theorem. */
 export interface Part {
   readonly run: Run;
   readonly composes: Model["composes"];
@@ -35,7 +35,7 @@ export function partOf({ model, properties }: Instance, run: Run): Part {
   return { run, composes: model.composes, refinements };
 }
 
-/** Every program with every protocol, in the order of the runs; runs that prove nothing by themselves are left out. */
+/** Pairs every program with every protocol, in run order. Skips runs that prove nothing on their own. */
 export function composedTheorems(parts: readonly Part[]): Composed[] {
   const sound = parts.filter(({ run }) => isComplete(run));
   const programs = sound.filter(({ composes }) => composes === "program");
@@ -56,7 +56,7 @@ function isComplete({ verdict, expected, vacuous, failure, theorem, simulation }
   return verdict === "holds" && expected === "holds" && isClean && theorem !== null;
 }
 
-/** That its rounds sort to the published ADO is left to a property of its own. */
+/** Does not require that the rounds sort to the published ADO; a separate property checks that. */
 function isRefinement({ run, refinements }: Part): boolean {
   return run.properties.some(({ name, verdict }) => refinements.includes(name) && verdict === "holds");
 }

@@ -5,9 +5,9 @@ import { eventIn } from "../model/property.ts";
 import type { Coverage } from "./run.ts";
 
 interface Seen {
-  /** Steps by transition, in the order of the instance's. */
+  /** Step counts, in the order of the instance's transitions. */
   readonly fired: readonly number[];
-  /** By their names as `property/event`. */
+  /** Event counts, keyed by `property/event`. */
   readonly events: { readonly [event: string]: number };
 }
 
@@ -19,14 +19,14 @@ export function cover(instance: Instance, { fired, events }: Seen): Coverage {
         .filter(({ budget }) => (budget !== undefined) === isFault)
         .map(({ name, count }) => [name, count]),
     );
-  // An event is told from another refinement's of the same name by its property.
+  // The property name distinguishes events of the same name in different refinements.
   const names = Object.keys(events);
   const isShared = (name: string): boolean =>
     names.some((other) => other !== name && eventIn(other) === eventIn(name));
   const counted = Object.fromEntries(
     Object.entries(events).map(([name, count]) => [isShared(name) ? name : eventIn(name), count]),
   );
-  // Which worker saw an event first must not show.
+  // The order must not depend on which worker saw an event first.
   const named = instance.properties.flatMap(([name, property]) =>
     property.kind === "refines"
       ? property.specification.events.flatMap((event) => [event, `${name}/${event}`])

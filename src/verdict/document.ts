@@ -1,4 +1,4 @@
-/** The JSON document that answers a command: all runs, and what they come to together. */
+/** The JSON result of a command: all runs and their combined verdict. */
 
 import { isLong, toPatches } from "../trace/patched-trace.ts";
 import type { Composed } from "./compose.ts";
@@ -9,11 +9,11 @@ export interface Document {
   readonly verdict: Verdict;
   readonly exitCode: number;
   readonly runs: readonly Run[];
-  /** What follows from some of the runs together, if anything does. */
+  /** Theorems that follow from pairs of runs, if any. */
   readonly composed?: readonly Composed[];
 }
 
-/** A run as its document tells it: in a long trace, states are differences. */
+/** The JSON form of a run, in which long traces have patches instead of states. */
 export function toldRun(run: Run): object {
   const properties = run.properties.map((result) => {
     const { trace } = result;
@@ -23,7 +23,7 @@ export function toldRun(run: Run): object {
   return { ...run, properties };
 }
 
-/** Likewise of all runs of a document. */
+/** The JSON form of a document with several runs. */
 export function toldDocument<D extends { readonly runs: readonly Run[] }>(document: D): object {
   return { ...document, runs: document.runs.map(toldRun) };
 }

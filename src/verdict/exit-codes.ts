@@ -1,4 +1,4 @@
-/** The exit codes of all commands; 0 is that everything holds. */
+/** The exit codes of all commands. 0 means that everything holds. */
 
 export const VIOLATED = 1;
 export const INCONCLUSIVE = 2;
@@ -11,7 +11,7 @@ export const INTERRUPTED = 130;
 
 const FROM_THE_GRAVEST = [FAULT, USAGE, VIOLATED, VACUOUS, INCONCLUSIVE];
 
-/** Of several exit codes the one that counts; 0 if there is none. */
+/** The exit code with the highest precedence; 0 for an empty list. */
 export function gravest(codes: readonly number[]): number {
   return FROM_THE_GRAVEST.find((code) => codes.includes(code)) ?? 0;
 }

@@ -1,6 +1,6 @@
 /**
- * Whether a model asks for an id as if it were true or false: `if (s.leader)` is false where nobody leads, and where the first node
- * does, whose id is 0. No compiler objects, and no state shows it. So it is looked for in the model's text.
+ * Finds ids that a model uses as booleans. `if (s.leader)` is false both without a leader and when the first node (id
+ * 0) leads. Neither the compiler nor a state reveals this, so this file searches the model's source.
  */
 
 import type { Instance } from "../model/instance.ts";
@@ -9,14 +9,14 @@ import { partsOf } from "../schema/parts.ts";
 import { RecordPlace } from "../schema/types/record.ts";
 import { OptionType, RangeType } from "../schema/types/values.ts";
 
-/** What leads to a field: `s.`, `s.servers[at].`. */
+/** The access path before a field: `s.`, `s.servers[at].`. */
 const WAY = String.raw`[A-Za-z_$][\w$]*(?:\.\w+|\[[^\]\n]*\]|!)*\.`;
-/** What stands before a value that is asked whether it is true, whatever follows. */
+/** A prefix that tests the next value for truth. */
 const ASKED = String.raw`(?:\b(?:if|while)\s*\(|!)`;
-/** What can stand before one that is asked so by what follows. */
+/** A prefix after which the text that follows the value decides whether it is tested. */
 const BEGINS = String.raw`(?:[({,;:?]|&&|\|\||\breturn|=>|[^=!<>]=)`;
 
-/** A sentence for each place of that sort in the text of the model's `system`. */
+/** A warning for each such use in the source of the model's `system`. */
 export function idsAskedAsTruth({ root, model }: Instance): string[] {
   const text = Function.prototype.toString.call(model.system);
   return fieldsOfFirstIds(root).flatMap(([name, first]) => {
@@ -34,7 +34,7 @@ export function idsAskedAsTruth({ root, model }: Instance): string[] {
   });
 }
 
-/** The names of fields that are null or an id from 0 on, each with its first id as it is printed. */
+/** The fields that hold null or an id that can be 0, each with the printed name of id 0. */
 function fieldsOfFirstIds(type: AnyType): [name: string, first: string][] {
   const own = type instanceof RecordPlace ? type.fields : [];
   const found = own.flatMap(([name, field]): [string, string][] =>

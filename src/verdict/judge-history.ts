@@ -1,4 +1,4 @@
-/** One recorded history judged: the answer as data. */
+/** Checks a recorded history for linearizability, and returns the result as data. */
 
 import type { RecordedHistory } from "../history/formats/history-file.ts";
 import { explain } from "../history/linearizability/explain.ts";
@@ -12,24 +12,24 @@ import type { Value } from "../history/operations/value.ts";
 
 export interface HistoryJudgement {
   readonly verdict: Linearizability["kind"];
-  /** What ended the search before the verdict was known; `null` where it is. */
+  /** The limit that stopped the search; `null` if it reached a verdict. */
   readonly limit: HistoryLimit | null;
   /** How many configurations were explored. */
   readonly configurations: number;
-  /** By invocation. Elsewhere operations are indices into this list. */
+  /** In invocation order. Other fields refer to operations by their index in this list. */
   readonly operations: readonly JudgedOperation[];
   /** Every operation that took effect, in an order that explains all results; `null` where there is none. */
   readonly linearization: readonly number[] | null;
   readonly explanation: HistoryExplanation | null;
-  /** How far the search came where it was ended before the verdict was known, else `null`. */
+  /** The progress of a search that stopped before a verdict; otherwise `null`. */
   readonly progress: HistoryProgress | null;
 }
 
 export interface HistoryProgress {
-  /** Objects or parts of them that are independent, and how many of them are linearizable for certain. */
+  /** The number of independent objects or parts, and how many of them are known to be linearizable. */
   readonly parts: number;
   readonly decided: number;
-  /** Some order explains all answers before this line, of the first part that is undecided; `null` if not even one. */
+  /** In the first undecided part, some order explains all answers before this line; `null` if no answer is explained. */
   readonly line: number | null;
 }
 
@@ -41,25 +41,25 @@ export interface JudgedOperation {
   readonly instance: string | null;
   readonly method: string;
   readonly args: readonly Value[];
-  /** Whether nobody saw it return: then it may or may not have taken effect. */
+  /** Whether no return was observed. A pending operation may or may not have taken effect. */
   readonly isPending: boolean;
   /** `undefined` where the operation is pending, or its method returns nothing. */
   readonly result: Value | undefined;
   /** The line of the call in the file. */
   readonly line: number;
   readonly called: number;
-  /** Position at which its client went on; `null` if it still waits. */
+  /** The position at which its client moved on; `null` if the client is still waiting. */
   readonly ended: number | null;
 }
 
 /** Why a history is not linearizable. */
 export interface HistoryExplanation {
-  /** The object, or the part of it, whose operations alone cannot be linearized; empty if there is one. */
+  /** The object or part whose operations cannot be linearized; empty if there is only one. */
   readonly part: string;
-  /** What returns at the end of the shortest prefix that cannot be linearized, and the line of that return. */
+  /** The operation that returns at the end of the shortest non-linearizable prefix, and the line of its return. */
   readonly returning: number;
   readonly line: number;
-  /** Whether there is no shorter such prefix; otherwise the search for one was cut. */
+  /** False if the search for a shorter prefix was cut short. */
   readonly isShortest: boolean;
   /** Where the prefix ends. */
   readonly position: number;
@@ -67,11 +67,11 @@ export interface HistoryExplanation {
   readonly operations: readonly number[];
   /** Partial linearizations that got furthest, the longest first. */
   readonly attempts: readonly HistoryAttempt[];
-  /** The value that was answered though nobody had written it by then, if that is why. */
+  /** The returned value that nobody had written yet, if that is the cause. */
   readonly unwritten: Value | undefined;
   /** A call recorded as failed that may have written what was answered. */
   readonly failed: HistoryFailedCall | null;
-  /** The value with which the object may have begun, so that the answer would be right. */
+  /** An initial value of the object that would make the answer correct. */
   readonly initial: Value | undefined;
 }
 
@@ -90,7 +90,7 @@ export interface HistoryAttempt {
   readonly answer: Value;
 }
 
-/** Judges a history within limits; an explanation is looked for within the same ones. */
+/** Checks a history. The same limits apply to the search for an explanation. */
 export function judgeHistory(
   { history, lines, failed = [] }: RecordedHistory,
   specification: Specification,

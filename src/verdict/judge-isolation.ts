@@ -1,4 +1,4 @@
-/** How the transactions of one recorded history were kept apart: the answer as data. */
+/** Checks the transaction isolation of a recorded history, and returns the result as data. */
 
 import type { RecordedHistory } from "../history/formats/history-file.ts";
 import {
@@ -13,13 +13,13 @@ import type { Anomaly, Doubt } from "../history/isolation/versions.ts";
 export interface IsolationJudgement {
   readonly level: IsolationLevel;
   readonly verdict: "satisfied" | "violated" | "unknown";
-  /** What ended the search before the verdict was known; `null` where it is, or where the history does not say enough. */
+  /** The limit that stopped the search; `null` if it reached a verdict or the history lacks information. */
   readonly limit: "configurations" | "time" | null;
-  /** By invocation. Elsewhere transactions are indices into this list. */
+  /** In invocation order. Other fields refer to transactions by their index in this list. */
   readonly transactions: readonly JudgedTransaction[];
-  /** All that can have committed, in an order that explains what they read; `null` where none is known. */
+  /** All possibly committed transactions, in an order that explains their reads; `null` if no order is known. */
   readonly order: readonly number[] | null;
-  /** What no order can explain, each by itself. */
+  /** Anomalies that each rule out every order. */
   readonly anomalies: readonly Anomaly[];
   /** Transactions that no order explains together. */
   readonly conflicts: readonly Conflict[];

@@ -1,4 +1,4 @@
-/** What is said of a property of whole runs. */
+/** The verdict on a liveness property. */
 
 import { type Breakable, BrokenOff } from "../explore/breakable.ts";
 import type { Exploration } from "../explore/explore.ts";
@@ -9,7 +9,7 @@ import type { RunProperty } from "../model/property.ts";
 import { describing } from "../trace/describe-path.ts";
 import type { Judged } from "./judge.ts";
 
-/** Runs are judged when all states are known; where that is broken off, or cannot begin, nothing is known of them. */
+/** Liveness needs all states, so the result is inconclusive if the search was incomplete or this check is interrupted. */
 export function* judgeRuns(
   instance: Instance,
   exploration: Exploration,

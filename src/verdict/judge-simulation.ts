@@ -1,4 +1,4 @@
-/** From what a simulation found to a verdict, which is never that a property holds. */
+/** Turns the findings of a simulation into a verdict, which is never "holds". */
 
 import type { Breakable } from "../explore/breakable.ts";
 import { following } from "../explore/trace.ts";
@@ -12,12 +12,12 @@ import { failureIn, type Judged, judgeAll, reason, withTrace } from "./judge.ts"
 import type { Run, SimulationFigures } from "./run.ts";
 import { findVacuity, missing } from "./vacuity.ts";
 
-/** What the simulation does not know of a run. */
+/** Facts about a run that the caller supplies, because the simulation does not know them. */
 export interface SimulationCircumstances extends Circumstances {
   readonly simulation: Pick<SimulationFigures, "seed" | "strategy" | "maxSteps">;
 }
 
-/** The verdict of random runs. Where it is broken off, it stands, and the ways that are not known yet are missing. */
+/** The verdict of random runs. An interruption keeps the verdict and omits unfinished traces. */
 export function* judgeSimulation(
   instance: Instance,
   result: SimulationResult,
@@ -51,7 +51,7 @@ export function* judgeSimulation(
       runs,
       failingRun: violation?.run ?? fault?.run ?? null,
       stepsBeforeShrinking: violation?.stepsBefore ?? null,
-      // What broke off says nothing about what it did not come to.
+      // After a failure, missing coverage means nothing.
       unseen:
         failure !== null
           ? []

@@ -1,4 +1,4 @@
-/** From what a search found to a verdict: traces rebuilt and re-executed, reasons put in words, vacuity looked for. */
+/** Turns the findings of a search into a verdict: rebuilds and replays traces, explains violations, detects vacuity. */
 
 import { type Breakable, BrokenOff, finish } from "../explore/breakable.ts";
 import type { Exploration } from "../explore/explore.ts";
@@ -29,14 +29,14 @@ import {
 import { findVacuity } from "./vacuity.ts";
 
 /**
- * The verdict of a search, with its traces rebuilt and run again on plain data. What a property throws there, other than of a
- * trace that does not come out again, is thrown.
+ * The verdict of a search, with its traces rebuilt and replayed on plain data. A trace that does not replay becomes a
+ * failure of the run. Exceptions from properties propagate.
  */
 export function judge(instance: Instance, exploration: Exploration, circumstances: Circumstances): Run {
   return finish(judging(instance, exploration, circumstances));
 }
 
-/** Does what {@link judge} does. Where it is broken off, the verdict stands, and the ways that are not known yet are missing. */
+/** The interruptible form of {@link judge}. An interruption keeps the verdict and omits unfinished traces. */
 export function* judging(
   instance: Instance,
   exploration: Exploration,
@@ -83,28 +83,28 @@ export function* judging(
     ...(account?.unchanged?.length && { unchanged: account.unchanged }),
     states,
     transitions,
-    // A search that is stopped before its first state has not even that.
+    // The depth is negative if the search stopped before its first state.
     depth: Math.max(0, exploration.depth),
     bytes,
     coverage,
   };
 }
 
-/** What is said of a property; `limit` is what kept its way from being made. */
+/** The result for one property. `limit` is set if a limit prevented building its trace. */
 export interface Judged {
   readonly result: PropertyResult;
   readonly limit?: Limit;
 }
 
-/** All that is said of the properties that were checked. */
+/** The results for all checked properties. */
 interface Answers {
   readonly results: readonly PropertyResult[];
   readonly failure: Failure | null;
-  /** What kept some way from being made. */
+  /** The limit that prevented building some trace. */
   readonly limit: Limit | null;
 }
 
-/** What `judgeOne` says of each property that was checked, or why nothing can be said: its traces do not come out again. */
+/** Applies `judgeOne` to each checked property. Returns a failure instead if a trace does not replay. */
 export function* judgeAll(
   instance: Instance,
   { properties }: Pick<Circumstances, "properties">,
@@ -129,7 +129,7 @@ export function* judgeAll(
   return { results: judged.map(({ result }) => result), failure: null, limit };
 }
 
-/** A result with the trace that `describe` makes; where that is broken off, with how many `steps` it would have had. */
+/** Adds the trace from `describe` to a result. If that is interrupted, records only the number of `steps`. */
 export function* withTrace(
   result: Omit<PropertyResult, "trace">,
   steps: number,
@@ -143,7 +143,7 @@ export function* withTrace(
   }
 }
 
-/** What failed in a state, with the state in words. */
+/** A failure in a state, with the state's fields printed. */
 export function failureIn(
   { root }: Instance,
   { message, step, state }: { message: string; step: string | null; state: object },
@@ -154,7 +154,7 @@ export function failureIn(
   return { message, step, state, fields, way };
 }
 
-/** What the model has to say of a run of which every step was taken and told what it had to. */
+/** The model's own summary of a run; available only if the run took every step and counted all its notes. */
 function accountOf(
   { account }: Instance,
   { ending, told, order }: Exploration,
@@ -203,7 +203,7 @@ function* judgeProperty(
     : { limit, result: { ...result, why: reasonAt(instance, violation, property) } };
 }
 
-/** Whether what should happen sometimes did, and a shortest way to it; `property`, which asks for it, is described along the way. */
+/** Whether a witness was found, with a shortest trace to it. `property` supplies the trace's abstract level. */
 function* judgeWitness(
   instance: Instance,
   { ending, witnesses }: Exploration,
@@ -226,7 +226,7 @@ function* judgeWitness(
 
 const stepsTo = ({ depth, step }: Finding): number => depth + (step === undefined ? 0 : 1);
 
-/** Why a property is violated, asked of the state or step alone that was found. */
+/** Explains a violation from the offending state or step alone, without a path. */
 function reasonAt(
   instance: Instance,
   { state, step }: Finding,
@@ -240,7 +240,7 @@ function reasonAt(
   return violationAt(instance, property, arrival) ?? null;
 }
 
-/** Why the end of a path violates a property, asked again of the plain states.  @throws Disagreement if it does not. */
+/** Rechecks on plain states that the end of a path violates a property, and says why. @throws Disagreement if it does not. */
 export function reason(instance: Instance, path: Path, property: StepProperty<unknown>): string {
   const states = [path.first, ...path.steps.map(({ after }) => after)];
   const why = violationAt(instance, property, { before: states.at(-2), after: states.at(-1)! }, viewOf);
@@ -267,7 +267,7 @@ function* wayTo(
       const { steps } = yield* new Paths(instance, exploration, [goal]).to(goal);
       return steps.map(({ label }) => label.text);
     } catch {
-      // What is at fault may be so on the way too, or there is no time left.
+      // The same error may recur along the path, or time may have run out.
     }
   }
   return null;

@@ -1,4 +1,4 @@
-/** The answer of a run, as data. Everything that prints, prints this. */
+/** The result of a run as data. All reports are derived from it. */
 
 import type { Growing } from "../explore/growing.ts";
 import type { Property } from "../model/property.ts";
@@ -6,17 +6,17 @@ import type { Finding } from "../trace/document-trace.ts";
 import type { Trace } from "../trace/trace.ts";
 import { FAULT, gravest, INCONCLUSIVE, VACUOUS, VIOLATED } from "./exit-codes.ts";
 
-/** What makes a search smaller: `symmetry` takes states that differ in interchangeable ids only for one. */
+/** State-space reductions: symmetry of interchangeable ids, and partial order. */
 export const REDUCTIONS = ["symmetry", "order"] as const;
 export type Reduction = (typeof REDUCTIONS)[number];
 
-/** Within its bounds the model does as the property says; it does not; or the run was cut before that was known. */
+/** The property holds within the bounds, is violated, or was still undecided when the run stopped. */
 export type Verdict = "holds" | "violated" | "inconclusive";
 
-/** What cut a run short. */
+/** The limit that stopped a run. */
 export type Limit = "states" | "depth" | "time" | "memory" | "interrupted" | "runs";
 
-/** How a run ended that was cut short. */
+/** Describes why an incomplete run ended. */
 export function endAt(limit: Limit | null): string {
   switch (limit) {
     case "interrupted":
@@ -33,15 +33,15 @@ export function endAt(limit: Limit | null): string {
 export interface PropertyResult {
   readonly name: string;
   readonly kind: Property<unknown>["kind"];
-  /** After a complete run, a `sometimes` property that was never witnessed is `vacuous`, and a `leadsTo` that never began. */
+  /** `vacuous` after a complete run with no witness for a `sometimes`, or in which a `leadsTo` was never triggered. */
   readonly verdict: Verdict | "vacuous";
   /** What is wrong, in a sentence; `null` where nothing is. */
   readonly why: string | null;
-  /** A way to the violation, or to the witness of a `sometimes` property: a shortest one, but for `order` and simulations. */
+  /** The counterexample or witness. It is a shortest one, except with `order` and in simulations. */
   readonly trace: Trace | null;
-  /** What is to be known beside the verdict: that it says nothing, since there was nothing to ask about. */
+  /** A caveat on the verdict, for example that the property applied to no state. */
   readonly remark?: string;
-  /** Only where `trace` is missing since the run was cut while it was made: how many steps it has. */
+  /** The length of the trace, if `trace` is missing because the run stopped while building it. */
   readonly missingSteps?: number;
 }
 
@@ -52,9 +52,7 @@ export function findingsOf(results: readonly PropertyResult[]): Finding[] {
   );
 }
 
-/**
- * What a search that ended at a violation did not decide; for the events of a refinement the refinement speaks.
- */
+/** The properties left undecided when a search stopped at a violation. Omits the events of refinements. */
 export function undecided({ verdict, properties }: Pick<Run, "verdict" | "properties">): readonly string[] {
   if (verdict !== "violated") return [];
   const isEvent = (name: string): boolean =>
@@ -71,11 +69,11 @@ export interface Failure {
   readonly state: object | null;
   /** The state's fields as a person reads them, each as `field: value`. */
   readonly fields: readonly string[] | null;
-  /** The steps of a shortest way to the state, where one is known. */
+  /** The step labels of a shortest path to the state, if known. */
   readonly way: readonly string[] | null;
 }
 
-/** A failure of which nothing more is known. */
+/** A failure with only a message. */
 export const bareFailure = (message: string): Failure => ({
   message,
   step: null,
@@ -93,11 +91,11 @@ export interface Coverage {
   readonly events: { readonly [event: string]: number };
 }
 
-/** What there is to say of random runs. */
+/** Statistics of a simulation. */
 export interface SimulationFigures {
   readonly seed: number;
   readonly strategy: string;
-  /** The most steps of a run. */
+  /** The maximum length of a run. */
   readonly maxSteps: number;
   /** Runs that were finished. */
   readonly runs: number;
@@ -109,68 +107,68 @@ export interface SimulationFigures {
   readonly unseen: readonly string[];
 }
 
-/** What there is to say of a log. */
+/** Statistics of a log validation. */
 export interface LogFigures {
   /** Events that had to be explained. */
   readonly events: number;
-  /** Events that are none of the model's. */
+  /** Events that the mapping ignores. */
   readonly others: number;
   readonly explained: number;
   /** Steps that the log does not show. */
   readonly filled: number;
 }
 
-/** What a search, or random runs, of one model came to: what `--json` prints for it. */
+/** The result of searching or simulating one model, as `--json` prints it. */
 export interface Run {
   readonly target: string;
   readonly theorem: string | null;
   readonly bounds: { readonly [name: string]: number };
   readonly faults: { readonly [name: string]: number };
   readonly workers: number;
-  /** What made the search smaller. */
+  /** The reductions that were applied. */
   readonly reductions: readonly Reduction[];
-  /** The ids that were taken for interchangeable, by group. */
+  /** The groups of ids that were treated as interchangeable. */
   readonly interchangeable: readonly (readonly string[])[];
-  /** Whether states were compared whole; if not, the probability that two were taken for one. */
+  /** Whether whole states were compared; if not, the probability of a collision. */
   readonly exact: boolean;
   readonly collisionProbability: number;
   readonly verdict: Verdict;
-  /** What the model is there to show: a counterexample is expected to be violated, and fails if it is not. */
+  /** The expected verdict. A model that expects a violation fails without one. */
   readonly expected: "holds" | "violated";
   readonly limit: Limit | null;
-  /** Of an inconclusive run: fields that seem to make the states more and more. Absent where there are none. */
+  /** In an inconclusive run, the fields that seem to drive the growth of the state space. Absent if there are none. */
   readonly growing?: readonly Growing[];
-  /** What never happened in a complete run that should have: the verdict then says less than it seems to. */
+  /** Everything that should have occurred in a complete run but did not. Each entry weakens the verdict. */
   readonly vacuous: readonly string[];
   readonly failure: Failure | null;
   readonly properties: readonly PropertyResult[];
-  /** What is to be known of a complete run beside its verdict. */
+  /** Notes that accompany the verdict. */
   readonly remarks?: readonly string[];
   /** The bounds that a complete run used up: with larger ones there may be more to see. Absent where there are none. */
   readonly usedUp?: readonly string[];
-  /** What the claim reads and no step of a complete run changed. Absent where there is nothing. */
+  /** Fields that the claim reads but no step of a complete run changed. Absent if there are none. */
   readonly unchanged?: readonly string[];
-  /** Distinct states; of a simulation, those that were visited, many of them several times. */
+  /** The number of distinct states. A simulation counts visits, including repeated ones. */
   readonly states: number;
   readonly transitions: number;
-  /** Steps of the longest shortest path; of a simulation, of the longest run. */
+  /** The length of the longest shortest path or, in a simulation, of the longest run. */
   readonly depth: number;
-  /** Wall time from the start of the threads on; of a run that was gone on with, since then. */
+  /** Wall time since the threads started. A resumed run counts only the time since it resumed. */
   readonly seconds: number;
-  /** What states and table occupied; the heaps of the engine come on top. */
+  /** Memory used by the states and the table, excluding the JavaScript heaps. */
   readonly bytes: number;
   readonly coverage: Coverage;
-  /** Only where nothing was searched: a certificate says what it came to when it was, and nothing has changed since. */
+  /** Set if the result comes from a certificate that is still valid, so nothing was searched. */
   readonly isRecalled?: true;
-  /** Only where no model was searched, but a log held against it: how many events it has, and what became of them. */
+  /** Present only for a log validation. */
   readonly log?: LogFigures;
-  /** Only where the run is a simulation. */
+  /** Present only for a simulation. */
   readonly simulation?: SimulationFigures;
   /** The command that repeats the run. */
   readonly repeat: string;
 }
 
-/** The exit code of some runs together; the gravest wins. */
+/** The combined exit code of several runs; the most severe wins. */
 export function exitCodeOf(
   runs: readonly Run[],
   { inconclusive = "fail" }: { inconclusive?: "fail" | "warn" } = {},
@@ -185,7 +183,7 @@ export function exitCodeOf(
   ]);
 }
 
-/** The verdict of some runs together, where a counterexample that is violated is as it should be. */
+/** The combined verdict of several runs. An expected violation counts as a pass. */
 export function verdictOf(runs: readonly Run[]): Verdict {
   if (runs.some(isViolation)) return "violated";
   return runs.some(({ verdict }) => verdict === "inconclusive") ? "inconclusive" : "holds";

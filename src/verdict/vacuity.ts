@@ -1,11 +1,11 @@
-/** What a complete run should have shown and did not. */
+/** Finds the actions, faults, events and witnesses that a complete run is missing. */
 
 import type { Exploration } from "../explore/explore.ts";
 import type { Instance } from "../model/instance.ts";
 import { eventName } from "../model/property.ts";
 import type { Coverage, PropertyResult } from "./run.ts";
 
-/** How it is said that something is missing, by what it is. */
+/** The message for each kind of missing item. */
 export const missing = {
   action: (name: string) => `action ${name} never happened`,
   fault: (name: string) => `fault ${name} never happened`,

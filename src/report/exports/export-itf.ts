@@ -1,7 +1,7 @@
 /**
- * A trace in the Informal Trace Format of Apalache (ADR-015), which Quint, its viewer and test generators read. Fields of
- * the state are its variables, nodes and names are strings, and a value that may be missing is a variant, `Some` or
- * `None`. What a step did stands in the `#meta` of its state. Of a run that goes round, `loop` is the state that follows the last.
+ * Exports a trace in Apalache's Informal Trace Format (ADR-015), which Quint, its viewer and test generators read.
+ * State fields become variables, nodes and names become strings, and options become the variants `Some` and `None`.
+ * Each state's `#meta` describes the step to it. In a lasso, `loop` is the state that follows the last one.
  */
 
 import type { Shape } from "../../schema/shape.ts";
@@ -48,7 +48,7 @@ export function itfText(document: TraceDocument): string {
   return `${JSON.stringify(itf, null, 1)}\n`;
 }
 
-/** A value of a shape; numbers as big integers, which every reader takes. */
+/** Encodes a value of a known shape. Numbers become big integers, which every reader accepts. */
 export function expression(shape: Shape, value: unknown): ItfExpression {
   switch (shape.kind) {
     case "integer":
@@ -93,7 +93,7 @@ export function expression(shape: Shape, value: unknown): ItfExpression {
   }
 }
 
-/** What is missing, as Quint writes it. */
+/** An empty option, as Quint writes it. */
 const NONE: ItfExpression = { tag: "None", value: { "#tup": [] } };
 
 const integer = (value: number): ItfExpression => ({ "#bigint": String(value) });
@@ -101,7 +101,7 @@ const integer = (value: number): ItfExpression => ({ "#bigint": String(value) })
 const indexExpression = (index: string): ItfExpression =>
   /^-?\d+$/.test(index) ? { "#bigint": index } : index;
 
-/** A map from each element to how often it is there. */
+/** A map from each element to its multiplicity. */
 function bag(elements: readonly ItfExpression[]): ItfExpression {
   const counts = new Map<string, { readonly element: ItfExpression; count: number }>();
   for (const element of elements) {
@@ -113,7 +113,7 @@ function bag(elements: readonly ItfExpression[]): ItfExpression {
   return { "#map": [...counts.values()].map(({ element, count }) => [element, integer(count)]) };
 }
 
-/** JSON of no known shape. Fields of other formats' markers get another name. */
+/** Encodes JSON of unknown shape. Renames fields that look like format markers. */
 function anything(value: unknown): ItfExpression {
   if (value === null || value === undefined) return NONE;
   if (typeof value === "boolean" || typeof value === "string") return value;

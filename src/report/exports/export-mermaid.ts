@@ -1,6 +1,6 @@
 /**
- * A trace as a Mermaid sequence diagram: a note for each step, an arrow for each delivery at the step that receives. A
- * message that is lost ends in a cross at the step that loses it; one that is never received is told with its sending.
+ * Exports a trace as a Mermaid sequence diagram, with a note for each step and an arrow at each receipt. A lost message
+ * ends in a cross at the step that loses it. A message that is never received is listed where it is sent.
  */
 
 import { type Arrow, layOut } from "../../trace/space-time.ts";
@@ -53,10 +53,10 @@ function groupedBy(
   return groups;
 }
 
-/** Words that mean something to Mermaid in any text, if a colon follows. */
+/** Words that Mermaid interprets in any text if a colon follows. */
 const KEYWORDS = /wrap|style|classdef/i;
 
-/** Text in which nothing means anything to Mermaid or to HTML: its entity codes are decimal numbers. */
+/** Escapes text for Mermaid and HTML, using Mermaid's decimal entity codes. */
 export function escaped(text: string): string {
   const special = KEYWORDS.test(text) ? /[^\p{L}\p{N} .,(){}=+/→✗'-]/gu : /[^\p{L}\p{N} .,:(){}=+/→✗'-]/gu;
   return text.replaceAll(special, (character) => `#${character.codePointAt(0)};`);

@@ -7,7 +7,7 @@ import { configuration } from "../runs/run-text.ts";
 const CHARACTER = 7.3;
 const LONGEST_LABEL = 70;
 const LONGEST_MESSAGE = 20;
-/** How far along an arrow its message stands: arrows that cross there rarely cross in the middle too. */
+/** The position of a label along its arrow, away from the middle, where arrows tend to cross. */
 const MESSAGE_AT = 0.65;
 const HEAD = 64;
 const MARGIN = 16;
@@ -106,7 +106,7 @@ function arrowText({ kind, message, isCopy, from, to }: Arrow, moved: (point: Po
   return `<g><title>${xml(message)}</title><path class="${style}" d="${path}"/>${text}</g>`;
 }
 
-/** What sort of message it is; the whole of it appears where one points. */
+/** The type of a message. A tooltip shows the whole message. */
 const nameOf = (message: string): string => /^[^{]+/.exec(message)?.[0] ?? message;
 
 const labelText = (step: number, label: string): string => `${step}  ${label}`;
@@ -116,7 +116,7 @@ const cut = (text: string, length: number): string =>
 
 const round = (value: number): number => Math.round(value * 10) / 10;
 
-/** Text of an XML document, without the characters that none may hold. */
+/** Escapes text for XML, without the characters that XML forbids. */
 function xml(text: string): string {
   return text
     .replaceAll(/[^\t\n\r\u0020-\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/gu, "\ufffd")

@@ -1,4 +1,4 @@
-/** What of a trace is shown: all of it, some steps, one field; with whole states or just what changed. */
+/** Selects the part of a trace to show: a range of steps, one field, and either whole states or changes. */
 
 import { fieldLine } from "../../schema/fields.ts";
 import { returnTo } from "../../trace/describe-loop.ts";
@@ -8,16 +8,16 @@ import type { Shown } from "./trace-text.ts";
 import { objectLines, treeLines } from "./tree-text.ts";
 
 export interface Selection {
-  /** Whether to tell all fields of each state, and not just what changed. */
+  /** Whether to show all fields of each state instead of only the changes. */
   readonly isFull: boolean;
-  /** A field, or a part of the state that has some; none for all of them. */
+  /** The field or subtree of the state to show; `undefined` shows all. */
   readonly only: string | undefined;
   /** The first and the last step that is shown; 0 is the first state. */
   readonly from: number;
   readonly to: number;
 }
 
-/** The states that are selected. One in which the selected field does not change is left out, unless it is the last. */
+/** The selected states. Omits a state in which the selected field is unchanged, unless it is the last. */
 export function select({ property, trace }: TraceDocument, { isFull, only, from, to }: Selection): Shown[] {
   const { first, steps } = trace;
   const isIn = (text: string): boolean => only === undefined || isPartOf(text, only);
@@ -46,7 +46,7 @@ export function select({ property, trace }: TraceDocument, { isFull, only, from,
   );
 }
 
-/** The abstract level: a tree, or of the objects of a program those that are not as they were. */
+/** The lines of the abstract level: a tree, or the objects of a program that changed. */
 function abstractLines(
   { tree, objects, view }: DocumentedState,
   before: DocumentedState | undefined,
@@ -62,7 +62,7 @@ export function pathsOf({ trace }: TraceDocument): string[] {
   return trace.first.fields.map(({ path }) => path);
 }
 
-/** Whether what a text begins with, a path, is `whole` or part of it. */
+/** Whether `text` starts with the path `whole` or a path inside it. */
 export function isPartOf(text: string, whole: string): boolean {
   return text.startsWith(whole) && /^($|[.[:])/.test(text.slice(whole.length));
 }
@@ -74,7 +74,7 @@ function deed({ label, nodes, isFault }: DocumentedStep): string {
   return who === "" ? label : `${who}: ${label}`;
 }
 
-/** All fields; those that changed are marked, with what they were, or what changed in them where they are more than that. */
+/** Prints all fields, and marks each changed one with its old value or, for a compound field, its changes. */
 function wholeState(
   fields: ReadonlyMap<string, string>,
   changes: readonly string[],

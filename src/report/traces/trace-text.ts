@@ -1,4 +1,4 @@
-/** A trace as text: each step with what it changed, and what it is on the abstract level beside or below it. */
+/** Prints a trace: each step with its changes, and the abstract level beside or below it. */
 
 import { fairnessOf, returnTo } from "../../trace/describe-loop.ts";
 import type { Trace } from "../../trace/trace.ts";
@@ -6,17 +6,17 @@ import type { Painter } from "../text/paint.ts";
 import { printable } from "../text/printable.ts";
 import { wrap } from "../text/wrap.ts";
 
-/** From this width on, the abstract level stands beside the concrete one. */
+/** The minimum width for printing the abstract level beside the concrete one. */
 const WIDTH_FOR_TWO_COLUMNS = 100;
 const SEPARATOR = " │ ";
-/** How much further the second line of a long one begins, and the narrowest that lines are made. */
+/** The indent of continuation lines, and the minimum line width. */
 const HANG = 2;
 const LEAST_WIDTH = 40;
-/** What the caller puts before each line. */
+/** The indent that the caller adds to each line. */
 const INDENT = 2;
 
 export interface TraceOptions {
-  /** Columns of the terminal; none where lines may be of any length. */
+  /** The terminal width; `undefined` disables wrapping. */
   readonly width: number | undefined;
   readonly paint: Painter;
 }
@@ -33,16 +33,16 @@ export interface Shown {
   readonly number: number;
   /** Who did what. */
   readonly label: string;
-  /** What is told of the state. */
+  /** The lines that describe the state. */
   readonly fields: readonly string[];
   readonly events: readonly string[];
-  /** The abstract state; `null` where there is none. It is shown where it is another than in what is shown before. */
+  /** The abstract state, or `null`. It is printed only if it differs from the one shown before. */
   readonly view: readonly string[] | null;
   /** What is wrong here. */
   readonly wrong?: { readonly level: "concrete" | "abstract"; readonly what: string };
 }
 
-/** A step on both levels, wrapped to no width yet. */
+/** A step on both levels, before wrapping. */
 interface Row {
   readonly number: string;
   readonly label: string;
@@ -51,7 +51,7 @@ interface Row {
   readonly view: readonly string[];
 }
 
-/** All of a trace; `why` is what is wrong on the abstract level at its end. */
+/** Prints a whole trace. `why` is the violation on the abstract level at its end. */
 export function traceLines(trace: Trace, options: TraceOptions, why?: string): string[] {
   const { first, steps } = trace;
   const told = (number: number, fields: readonly string[]) => [...fields, ...returnTo(trace, number)];
@@ -147,7 +147,7 @@ function below(row: Row, width: number): Line[] {
   }));
 }
 
-/** Lines side by side, those on the left filled up to `width`. */
+/** Puts two columns side by side, padding the left one to `width`. */
 function beside(left: readonly Line[], right: readonly Line[], width: number, paint: Painter): string[] {
   return Array.from({ length: Math.max(left.length, right.length) }, (_, i) => {
     const { text, ...style } = left[i] ?? { text: "" };

@@ -1,8 +1,8 @@
-/** The tree of an abstract object as lines: what stands on what, what is committed, who owns the latest round. */
+/** Prints the cache tree of an abstract object, with its committed log and the owner of the latest round. */
 
 import type { CacheTree, DrawnCache, DrawnObject } from "../../model/property.ts";
 
-/** One of several objects: what is committed and who owns it, then what stands on that. */
+/** Prints one of several objects: its committed state and owner, then its uncommitted branches. */
 export function objectLines({ name, owner, tree: { caches, log } }: DrawnObject): string[] {
   const owned = owner === null ? "" : `, owned by ${owner}`;
   return [`${name}: ${log.join(", ")}${owned}`, ...allBranches(caches)];
@@ -25,7 +25,7 @@ function allBranches(caches: readonly DrawnCache[]): string[] {
   return branches(caches, caches.filter(isRoot), new Set());
 }
 
-/** Some caches and what stands on them, each on a line; `above` are those that they stand on. */
+/** Prints caches and their descendants, one per line. `above` holds their ancestors. */
 function branches(
   all: readonly DrawnCache[],
   siblings: readonly DrawnCache[],
@@ -42,7 +42,7 @@ function branches(
   });
 }
 
-/** A cache that stands on nothing there is has no place in the tree: it says what it should stand on. */
+/** A cache whose parent is missing has no place in the tree, so its text names the parent. */
 function cacheText({ kind, label, round, owner, parent, isCommitted }: DrawnCache): string {
   const election =
     label === "" ? `round ${round} of ${owner} on ${parent ?? "the empty log"}` : `${label} by ${owner}`;
