@@ -29,7 +29,7 @@ export function minimize(
   let best = improve(walker, finding, options);
   if (options.goal !== "violation") return best;
   for (;;) {
-    const other = shorter(walker, best.way.actions.length - 1, options);
+    const other = shorter(walker, best.path.actions.length - 1, options);
     if (other === undefined) return best;
     best = improve(walker, other, options);
   }
@@ -55,12 +55,12 @@ function improve(walker: Walker, finding: Finding, { goal, attempts, isStopped }
   const isBetter = (given: Given): boolean => {
     left--;
     const walk = new GivenWalk(goal, given);
-    if (survives(walker, walk) || compare(walker, walk.finding!.way, best.way) >= 0) return false;
+    if (survives(walker, walk) || compare(walker, walk.finding!.path, best.path) >= 0) return false;
     best = walk.finding!;
     return true;
   };
   const step = (): boolean => {
-    for (const variation of variations(walker, best.way)) {
+    for (const variation of variations(walker, best.path)) {
       if (left <= 0 || isStopped()) return false;
       if (isBetter(variation)) return true;
     }
@@ -100,9 +100,9 @@ export function rate({ instance, agents }: Walker, { states, actions }: PackedPa
 }
 
 /** Yields paths that differ in a few steps, the most promising first. */
-function* variations(walker: Walker, way: PackedPath): Generator<Given> {
-  const { first } = way;
-  const steps = walker.nameSteps(way);
+function* variations(walker: Walker, path: PackedPath): Generator<Given> {
+  const { first } = path;
+  const steps = walker.nameSteps(path);
   for (const isLoose of [false, true]) {
     for (const rest of removals(steps)) yield { first, steps: rest, isLoose };
     for (let other = 0; other < walker.firstStates; other++) yield { first: other, steps, isLoose };
@@ -114,7 +114,7 @@ function* variations(walker: Walker, way: PackedPath): Generator<Given> {
     }
   }
   for (let i = 0; i < steps.length; i++) {
-    for (const other of walker.stepsAt(way, i)) yield { first, steps: steps.with(i, other), isLoose: true };
+    for (const other of walker.stepsAt(path, i)) yield { first, steps: steps.with(i, other), isLoose: true };
   }
 }
 

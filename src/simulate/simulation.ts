@@ -139,7 +139,7 @@ export class Simulation {
         run++;
       } else {
         // The violating step counts as the last of its run, even if the walk did not choose it.
-        this.#count(walk.finding!.way.actions.length);
+        this.#count(walk.finding!.path.actions.length);
         this.#tell(run);
       }
       return isFine;
@@ -189,17 +189,17 @@ export class Simulation {
   #shrunk(found: Finding, run: number, options: Pick<MinimizeOptions, "goal" | "attempts">): FoundPath {
     const { root, address, words, transitions } = this.#instance;
     const isStopped = (): boolean => this.#isStopped();
-    const { property, way } = this.#options.isRaw
+    const { property, path } = this.#options.isRaw
       ? found
       : minimize(this.#shrinker, found, { ...options, seed: run, isStopped });
     return {
       property,
       run,
-      states: Array.from({ length: way.actions.length + 1 }, (_, i) =>
-        root.load(way.states.subarray(i * words, (i + 1) * words), address),
+      states: Array.from({ length: path.actions.length + 1 }, (_, i) =>
+        root.load(path.states.subarray(i * words, (i + 1) * words), address),
       ),
-      actions: Array.from(way.actions, (action) => transitions[action]!.name),
-      stepsBefore: found.way.actions.length,
+      actions: Array.from(path.actions, (action) => transitions[action]!.name),
+      stepsBefore: found.path.actions.length,
     };
   }
 

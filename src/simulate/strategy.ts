@@ -49,14 +49,14 @@ const consequences: Strategy = (random, { agents }) => {
   };
   let before = new Map<number, number>();
   return (offer) => {
-    const ways = new Map<number, number>();
+    const choices = new Map<number, number>();
     const kindOf = (i: number): number => offer.action(i) * agents + offer.agent(i);
     const kinds = Array.from({ length: offer.count }, (_, i) => kindOf(i));
-    for (const kind of kinds) ways.set(kind, (ways.get(kind) ?? 0) + 1);
+    for (const kind of kinds) choices.set(kind, (choices.get(kind) ?? 0) + 1);
     const known = before;
-    before = ways;
+    before = choices;
     const goesOn = random.nextDouble() < patience;
-    const isNew = (i: number): boolean => ways.get(kinds[i]!)! > (known.get(kinds[i]!) ?? 0);
+    const isNew = (i: number): boolean => choices.get(kinds[i]!)! > (known.get(kinds[i]!) ?? 0);
     return among(random, offer, (i) => !goesOn || isNew(i), oddsOf);
   };
 };

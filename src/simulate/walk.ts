@@ -11,7 +11,7 @@ import type { PackedPath, Walker } from "./walker.ts";
 /** The path to a violation or a witness. */
 export interface Finding {
   readonly property: string;
-  readonly way: PackedPath;
+  readonly path: PackedPath;
 }
 
 /** A walk that can be executed repeatedly, with the same steps each time. */
@@ -156,12 +156,12 @@ export function carryOut(
   onWitness: (witness: Finding) => void = () => {},
 ): boolean {
   walk.finding = undefined;
-  walker.onFound = ({ violated, witnessed }, way) => {
+  walker.onFound = ({ violated, witnessed }, path) => {
     const property =
       violated.find((name) => walk.isSought(name, true)) ??
       witnessed.find((name) => walk.isSought(name, false));
-    if (property !== undefined) walk.finding = { property, way };
-    else for (const witness of witnessed) onWitness({ property: witness, way });
+    if (property !== undefined) walk.finding = { property, path };
+    else for (const witness of witnessed) onWitness({ property: witness, path });
     return property !== undefined;
   };
   walker.begin(walk.first(walker));

@@ -37,7 +37,7 @@ export class Walker implements Offer {
   /** The number of checked steps, by transition. */
   readonly fired: Float64Array;
   /** Called with the path to each violation or witness. Returns whether to end the walk. */
-  onFound: (found: Found, way: PackedPath) => boolean = () => false;
+  onFound: (found: Found, path: PackedPath) => boolean = () => false;
   /** Whether `onFound` has ended the walk. */
   hasEnded = false;
   readonly #activity: Activity;
@@ -119,7 +119,7 @@ export class Walker implements Offer {
     before.set(this.#firstStates[first]!);
     this.#states.set(before);
     const found = this.watch.first(before);
-    if (found !== undefined) this.hasEnded = this.onFound(found, this.#way());
+    if (found !== undefined) this.hasEnded = this.onFound(found, this.#path());
     if (!this.hasEnded) this.#look();
   }
 
@@ -187,13 +187,13 @@ export class Walker implements Offer {
       const found = this.watch.step(action, steps.before, after);
       if (found !== undefined) {
         this.#note(action, after);
-        this.hasEnded ||= this.onFound(found, this.#way(1));
+        this.hasEnded ||= this.onFound(found, this.#path(1));
         if (this.hasEnded) return;
       }
       if (steps.changes(step)) this.#moves[this.#count++] = step;
     }
     const found = this.watch.left(steps.before);
-    if (found !== undefined) this.hasEnded ||= this.onFound(found, this.#way());
+    if (found !== undefined) this.hasEnded ||= this.onFound(found, this.#path());
   }
 
   /** Records a step after those taken. */
@@ -208,7 +208,7 @@ export class Walker implements Offer {
   }
 
   /** The steps taken, and the last `more` that are noted. */
-  #way(more = 0): PackedPath {
+  #path(more = 0): PackedPath {
     const length = this.#length + more;
     return {
       first: this.#first,

@@ -10,7 +10,7 @@ import { RecordPlace } from "../schema/types/record.ts";
 import { OptionType, RangeType } from "../schema/types/values.ts";
 
 /** The access path before a field: `s.`, `s.servers[at].`. */
-const WAY = String.raw`[A-Za-z_$][\w$]*(?:\.\w+|\[[^\]\n]*\]|!)*\.`;
+const ACCESS = String.raw`[A-Za-z_$][\w$]*(?:\.\w+|\[[^\]\n]*\]|!)*\.`;
 /** A prefix that tests the next value for truth. */
 const ASKED = String.raw`(?:\b(?:if|while)\s*\(|!)`;
 /** A prefix after which the text that follows the value decides whether it is tested. */
@@ -20,7 +20,7 @@ const BEGINS = String.raw`(?:[({,;:?]|&&|\|\||\breturn|=>|[^=!<>]=)`;
 export function idsAskedAsTruth({ root, model }: Instance): string[] {
   const text = Function.prototype.toString.call(model.system);
   return fieldsOfFirstIds(root).flatMap(([name, first]) => {
-    const field = `(${WAY}${name})`;
+    const field = `(${ACCESS}${name})`;
     const asked = [
       new RegExp(String.raw`${ASKED}\s*${field}\s*(?=\)|&&|\|\||[;,]|\?(?![.?]))`),
       new RegExp(String.raw`${BEGINS}\s*${field}\s*(?=&&|\|\||\?(?![.?:]))`),

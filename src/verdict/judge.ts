@@ -252,10 +252,10 @@ function* explainFault(instance: Instance, exploration: Exploration): Breakable<
   const { fault } = exploration;
   if (fault === undefined) return null;
   const state = instance.root.load(fault.state, instance.address);
-  return failureIn(instance, { ...fault, state }, yield* wayTo(instance, exploration, fault));
+  return failureIn(instance, { ...fault, state }, yield* labelsTo(instance, exploration, fault));
 }
 
-function* wayTo(
+function* labelsTo(
   instance: Instance,
   exploration: Exploration,
   { state, depth }: Fault,
