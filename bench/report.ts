@@ -32,6 +32,7 @@ const MARKS = {
     "<!-- end of implementations -->",
   ],
   simulations: ["<!-- simulations: written by npm run simulations -->", "<!-- end of simulations -->"],
+  programs: ["<!-- programs: written by npm run programs -->", "<!-- end of programs -->"],
   histories: ["<!-- histories: written by npm run histories -->", "<!-- end of histories -->"],
 } as const;
 const MEBIBYTE = 2 ** 20;
