@@ -1,7 +1,8 @@
 /** Asks a specification about the steps of a search, once for all that look the same through the view. */
 
 import type { Instance } from "../../model/instance.ts";
-import { explanationOf, type Refines, type Specification, STUTTER } from "../../model/property.ts";
+import { type Refines, type Specification, STUTTER } from "../../model/property.ts";
+import { checkFirstView, checkViewStep } from "../../model/violation.ts";
 import { asJson } from "../../schema/plain/json.ts";
 import type { Ask } from "../steps/questions.ts";
 import type { EdgeCheck } from "./checks.ts";
@@ -45,9 +46,7 @@ export class Refinement implements EdgeCheck {
   initial(state: Int32Array, depth: number): void {
     if (depth > 0) return;
     const view = this.#views.answer(state);
-    const ask = (): string | undefined =>
-      this.#specification.initial(view) ?? this.#specification.invariant?.(view);
-    const wrong = this.#ask(ask, state);
+    const wrong = this.#ask(() => checkFirstView(this.#specification, view), state);
     if (wrong !== undefined) this.#violated({ depth, state: state.slice(), step: undefined });
   }
 
@@ -98,8 +97,7 @@ export class Refinement implements EdgeCheck {
   }
 
   #explain(before: unknown, after: unknown): Verdict {
-    if (this.#specification.invariant?.(after) !== undefined) return undefined;
-    const explanation = explanationOf(this.#specification, before, after);
+    const explanation = checkViewStep(this.#specification, before, after);
     return "events" in explanation ? explanation.events : undefined;
   }
 

@@ -9,8 +9,9 @@
 
 import { type Instance, pack, propertiesNamed } from "../../model/instance.ts";
 import { initialStates } from "../../model/plain.ts";
-import { explanationOf, isOfRuns, isWitness, type Property } from "../../model/property.ts";
+import { isFine, isOfRuns, isWitness, type Property } from "../../model/property.ts";
 import { thrownText } from "../../model/thrown.ts";
+import { checkViewStep } from "../../model/violation.ts";
 import { BrokenRename } from "../../schema/types/interned.ts";
 import { EnabledSteps } from "../steps/enabled-steps.ts";
 import { sample, stepsOf } from "../steps/sample.ts";
@@ -240,22 +241,18 @@ function answer(property: Property<unknown>, before: unknown, after: unknown): s
   switch (property.kind) {
     case "always":
       return String(
-        Array.from({ length: property.parts }, (_, part) => property.test(after, part)).every(
-          (a) => a === true,
-        ),
+        Array.from({ length: property.parts }, (_, part) => property.test(after, part)).every(isFine),
       );
     case "atEnd":
-      return String(property.test(after) === true);
+      return String(isFine(property.test(after)));
     case "sometimes":
       return String(isWitness(property, after));
     case "step":
-      return String(property.test(before, after) === true);
+      return String(isFine(property.test(before, after)));
     case "refines": {
       const { specification, view } = property;
-      const [was, is] = [view(before), view(after)];
-      const isWrong = specification.invariant?.(is) !== undefined;
-      const explanation = explanationOf(specification, was, is);
-      return `${isWrong} ${"events" in explanation ? explanation.events.join() : "unexplained"}`;
+      const explanation = checkViewStep(specification, view(before), view(after));
+      return "events" in explanation ? explanation.events.join() : "unexplained";
     }
     default:
       return "";
