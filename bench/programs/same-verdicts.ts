@@ -50,14 +50,17 @@ const overMultiPaxos = onAdo
 const [ours, theirs] = [await deciderIn(root), await deciderIn(buildOf(process.argv[2] ?? "HEAD", say))];
 for (const [name, programs] of Object.entries({ "on the ADO": onAdo, "over Multi-Paxos": overMultiPaxos })) {
   const counts: { [answer: string]: number } = {};
-  const agrees = (source: string): void => {
+  const differences: string[] = [];
+  const compare = (source: string): void => {
     const now = ours(source);
     const before = now && theirs(source);
     const kind = before?.split(" ")[0] ?? "skipped";
     counts[kind] = (counts[kind] ?? 0) + 1;
     fc.pre(before !== undefined);
-    if (now !== before) throw new Error(`${now}, but ${before} before`);
+    if (now !== before) differences.push(`${now}, but ${before} before:${source}`);
   };
-  fc.assert(fc.property(programs, agrees), { numRuns: PROGRAMS, seed: 22, endOnFailure: true });
-  say(`${name}: ${PROGRAMS} programs agree ${JSON.stringify(counts)}`);
+  fc.assert(fc.property(programs, compare), { numRuns: PROGRAMS, seed: 22, endOnFailure: true });
+  for (const difference of differences) say(difference);
+  say(`${name}: ${differences.length} of ${PROGRAMS} programs differ ${JSON.stringify(counts)}`);
+  if (differences.length > 0) process.exitCode = 1;
 }
