@@ -41,7 +41,8 @@ export function hidesLatePulls(procedures: Iterable<Code>, objects: number): boo
 
 /**
  * Whether no client can tell if it still has a place in the tree once it was pre-empted. Then it needs none: what it invokes without
- * looking at the answer, and right after it has pulled, it could as well have invoked just before it was pre-empted.
+ * looking at the answer, and right after it has pulled, it could as well have invoked just before it was pre-empted. That is not so
+ * after a push that failed: where failures are counted, the push may fail only because the client was pre-empted.
  */
 export function hidesLateInvocations(procedures: Iterable<Code>): boolean {
   return [...procedures].every((code) => {
@@ -54,10 +55,17 @@ export function hidesLateInvocations(procedures: Iterable<Code>): boolean {
       const object = one.object.value as number;
       return (
         invoked.every((next) => isOn(next, object)) &&
+        (one.kind !== "push" || !invokesAfterFailure(code, at + 1, one)) &&
         (one.kind !== "invoke" || isUnread(code, at + 1, one, object, live))
       );
     });
   });
+}
+
+/** Whether the next operation may be an invocation if this one fails. */
+function invokesAfterFailure(code: Code, at: number, { result }: Operation): boolean {
+  const way = follow(code, { at, set: new Map([[result, "failed"]]) });
+  return way !== "round" && operationsFrom(code, way.at(-1)!.at).some(({ kind }) => kind === "invoke");
 }
 
 /** Whether nothing comes of what an invocation answers, if all pushes fail after it. */
