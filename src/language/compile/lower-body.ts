@@ -4,7 +4,7 @@ import type { Expression, Procedure, Span, Statement } from "../syntax/ast.ts";
 import { assignedNames } from "../syntax/visit.ts";
 import type { Access, Term } from "./code.ts";
 import { lowerCall } from "./lower-call.ts";
-import { keep, lowerAll, lowerExpression } from "./lower-expression.ts";
+import { keep, lowerAll, lowerExpression, runsProcedure } from "./lower-expression.ts";
 import type { Lowering } from "./lowering.ts";
 import { fail, nothingValue, unset } from "./values.ts";
 
@@ -38,8 +38,10 @@ function lowerStatements(lowering: Lowering, statements: readonly Statement[]): 
 function lowerStatement(lowering: Lowering, statement: Statement): void {
   switch (statement.kind) {
     case "assign": {
-      const { slot, path } = lowerPlace(lowering, statement.target, statement.value);
-      lowering.set(slot, lowerExpression(lowering, statement.value), statement.span, path);
+      const { target, value } = statement;
+      const keepsKeys = value.kind === "apply" || runsProcedure(lowering, [value]);
+      const { slot, path } = lowerPlace(lowering, target, keepsKeys);
+      lowering.set(slot, lowerExpression(lowering, value), statement.span, path);
       break;
     }
     case "evaluate":
@@ -73,24 +75,28 @@ function lowerStatement(lowering: Lowering, statement: Statement): void {
   }
 }
 
-/** The slot that `target` is a part of, and the way there. Keys are put by where the value assigned may change them. */
+/** The slot that `target` is a part of, and the way there. Keys are put by where what is evaluated after them may change them. */
 function lowerPlace(
   lowering: Lowering,
   target: Expression,
-  value: Expression,
+  keepsKeys = false,
 ): { slot: number; path: Access[] } {
   if (target.kind === "field") {
-    const { slot, path } = lowerPlace(lowering, target.of, value);
+    const { slot, path } = lowerPlace(lowering, target.of, keepsKeys);
     return { slot, path: [...path, { kind: "field", name: target.name.text }] };
   }
   if (target.kind === "index") {
-    const { slot, path } = lowerPlace(lowering, target.of, value);
+    const { slot, path } = lowerPlace(
+      lowering,
+      target.of,
+      keepsKeys || runsProcedure(lowering, [target.key]),
+    );
     const type = lowering.typeOf(target.of);
     if (type.kind === "tuple" && target.key.kind === "integer") {
       return { slot, path: [...path, { kind: "component", index: target.key.value }] };
     }
     const key = lowerExpression(lowering, target.key);
-    const kept = value.kind === "apply" && key.kind !== "literal" ? keep(lowering, key) : key;
+    const kept = keepsKeys && key.kind !== "literal" ? keep(lowering, key) : key;
     return { slot, path: [...path, { kind: "entry", key: kept, absent: lowering.absentOf(type) }] };
   }
   const place = lowerExpression(lowering, target);
@@ -126,7 +132,7 @@ function lowerRange(lowering: Lowering, statement: Statement & { kind: "for-rang
   const { span } = statement.variable;
   const [from, to] = lowerAll(lowering, [statement.from, statement.to]);
   const limit = to!.kind === "literal" ? to! : keep(lowering, to!);
-  const { slot } = lowerPlace(lowering, nameExpression(statement.variable), statement.from);
+  const { slot } = lowerPlace(lowering, nameExpression(statement.variable));
   lowering.set(slot, from!, span);
   const end = countUp(lowering, slot, limit, span, () => lowerLoopBody(lowering, statement.body));
   if (from!.kind !== "literal" || limit.kind !== "literal") return;
@@ -145,7 +151,7 @@ function lowerEach(lowering: Lowering, statement: Statement & { kind: "for-each"
     lowered.kind === "list"
       ? { kind: "literal", value: lowered.elements.length, span }
       : { kind: "apply", builtIn: "len", argument: list, span };
-  const { slot } = lowerPlace(lowering, nameExpression(statement.variable), statement.list);
+  const { slot } = lowerPlace(lowering, nameExpression(statement.variable));
   countUp(lowering, position, length, span, () => {
     lowering.set(slot, { kind: "nth", of: list, position: lowering.term(position, span), span }, span);
     return lowerLoopBody(lowering, statement.body);

@@ -133,7 +133,7 @@ export function lowerApply(lowering: Lowering, apply: Expression & { kind: "appl
     return { kind: "apply", builtIn: name, argument: lowerExpression(lowering, apply.arguments[0]!), span };
   }
   const procedure = lowering.owner.procedures.get(name)!;
-  const given = lowerAll(lowering, apply.arguments);
+  const given = lowerAll(lowering, apply.arguments, true);
   const parameters = new Map<string, number>();
   const handed = new Map<string, Term>();
   const assigned = new Set(assignedNames(procedure.body).map(({ text }) => text));

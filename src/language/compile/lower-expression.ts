@@ -55,10 +55,11 @@ export function lowerExpression(lowering: Lowering, expression: Expression): Ter
 }
 
 /** Lowers several expressions. Where a later one runs a procedure, which may change variables, the earlier ones are put
- *  by first. */
-export function lowerAll(lowering: Lowering, expressions: readonly Expression[]): Term[] {
+ *  by first; but a variable that is handed to a procedure (`areHanded`) stays that variable. */
+export function lowerAll(lowering: Lowering, expressions: readonly Expression[], areHanded = false): Term[] {
   return expressions.map((expression, i) => {
     const term = lowerExpression(lowering, expression);
+    if (areHanded && expression.kind === "name") return term;
     const isSafe = term.kind === "literal" || !runsProcedure(lowering, expressions.slice(i + 1));
     return isSafe ? term : keep(lowering, term);
   });
@@ -71,7 +72,7 @@ export function keep(lowering: Lowering, term: Term): Term {
   return lowering.term(slot, term.span);
 }
 
-function runsProcedure(lowering: Lowering, expressions: readonly Expression[]): boolean {
+export function runsProcedure(lowering: Lowering, expressions: readonly Expression[]): boolean {
   return [...appliedIn(expressions)].some((name) => lowering.owner.procedures.has(name));
 }
 
