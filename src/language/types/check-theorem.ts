@@ -11,6 +11,7 @@ import {
   type WorkloadCall,
 } from "../syntax/ast.ts";
 import { type Checking, counted } from "./checking.ts";
+import { dependenciesOf } from "./constants.ts";
 import { infer, inferAs } from "./infer.ts";
 import { checkArguments, methodOf } from "./infer-call.ts";
 import { constantScope, type Scope } from "./scope.ts";
@@ -134,6 +135,7 @@ function checkSettings(checking: Checking, theorem: Theorem, subject: Subject): 
       checking.error(given.name.span, `\`${given.name.text}\` is given twice`);
     settings.set(given.name.text, given);
   }
+  reportDependent(checking, settings);
   for (const bound of theorem.protocol?.bounds ?? []) checkCount(checking, bound);
   const clients = settings.get("clients");
   const examples = new Map([
@@ -154,6 +156,17 @@ function checkSettings(checking: Checking, theorem: Theorem, subject: Subject): 
     checking.error(theorem.name.span, message, `add \`${constant} = 2\` to what is given`);
   }
   checkWorkloads(checking, theorem, clients?.value);
+}
+
+/** In `given N = 5, QUORUM = N / 2 + 1`, `N` could mean the declared value or the given one. */
+function reportDependent(checking: Checking, settings: ReadonlyMap<string, Setting>): void {
+  for (const [name, { value }] of settings) {
+    const used = [...dependenciesOf(value, checking.names.constants)].map((constant) => constant.name.text);
+    const changed = used.find((other) => other !== name && settings.has(other));
+    if (changed === undefined) continue;
+    const hint = `write the value itself, or put the formula in \`const ${name} = …;\``;
+    checking.error(value.span, `this depends on \`${changed}\`, which this theorem changes`, hint);
+  }
 }
 
 function checkSetting(checking: Checking, setting: Setting, subject: Subject): void {
@@ -226,8 +239,8 @@ function checkCalls(
   calls: readonly WorkloadCall[],
   subject: Subject,
 ): (Signature | undefined)[] {
-  const shared = new Set<number>();
   const { dapp } = subject;
+  const shared = checking.openInEntries(dapp?.declaration.procedures ?? []);
   for (const type of dapp?.variables.values() ?? []) checking.unifier.variablesOf(type, shared);
   for (const { instance } of dapp?.objects.values() ?? []) {
     for (const type of instance.substitution.values()) checking.unifier.variablesOf(type, shared);

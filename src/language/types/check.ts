@@ -19,6 +19,7 @@ import { checkBody } from "./check-body.ts";
 import { checkExpansion } from "./check-expansion.ts";
 import { checkTheorem } from "./check-theorem.ts";
 import { basicTypes, Checking } from "./checking.ts";
+import { inOrderOfUse } from "./constants.ts";
 import { findFailing, mayFail } from "./failing.ts";
 import { infer, inferAs } from "./infer.ts";
 import { constantScope, type Scope } from "./scope.ts";
@@ -34,8 +35,12 @@ export interface Checked {
 
 /** Resolves the names of `program`, infers its types, and judges its theorems. `client` is the type of the numbers of clients. */
 export function checkProgram(program: Program, client?: Type): Checked {
-  const { names, errors } = collectNames(program);
+  const { names: declared, errors } = collectNames(program);
+  const { ordered, circular } = inOrderOfUse(declared.constants);
+  const names = { ...declared, constants: ordered };
   const checking = new Checking(program, names, client);
+  for (const { name } of circular)
+    checking.error(name.span, `\`${name.text}\` depends on itself`, "give it a value that does not use it");
   for (const { name } of [...names.records.values(), ...names.enumerations.values()]) {
     if (!basicTypes.has(name.text)) continue;
     checking.error(name.span, `\`${name.text}\` is built in`, "choose another name for the type");
@@ -101,8 +106,9 @@ function checkAdo(checking: Checking, ado: Ado): TypedAdo {
     checkBody(checking, scope, method, methods.get(method.name.text)!);
   }
   checking.settle();
-  const left = new Set<number>();
+  const left = checking.openInEntries(ado.methods);
   for (const type of fields.values()) checking.unifier.variablesOf(type, left);
+  for (const id of checking.openInRecords()) left.delete(id);
   return { declaration: ado, fields, methods, open: [...parameters, ...[...left].map((id) => `#${id}`)] };
 }
 

@@ -1,9 +1,10 @@
 /** The type checker's shared state: inferred types, deferred constraints and errors. */
 
 import { didYouMean } from "../../schema/plain/suggestion.ts";
-import type { Expression, Program, Span, TypeExpression } from "../syntax/ast.ts";
+import type { Expression, Procedure, Program, Span, TypeExpression } from "../syntax/ast.ts";
 import { errorAt, type LanguageError } from "../syntax/errors.ts";
 import type { Names } from "../syntax/names.ts";
+import { expressionsIn } from "../syntax/visit.ts";
 import type { FamilyMember, Signature, TypedAdo } from "./typed.ts";
 import { bool, int, type ObjectInstance, string, type Type, typeName, Unifier } from "./types.ts";
 
@@ -151,6 +152,28 @@ export class Checking {
     return { ado: ado.declaration.name.text, substitution };
   }
 
+  /** The variables that the fields of records leave open. Each is one type in the whole program. */
+  openInRecords(): ReadonlySet<number> {
+    const found = new Set<number>();
+    for (const fields of this.records.values())
+      for (const [, type] of fields) this.unifier.variablesOf(type, found);
+    return found;
+  }
+
+  /**
+   * The variables left open in the entries of maps that `procedures` index. A body is compiled once, with the default of these
+   * entries in it, so all its calls must agree on them.
+   */
+  openInEntries(procedures: readonly Procedure[]): Set<number> {
+    const found = new Set<number>();
+    for (const expression of procedures.flatMap(({ body }) => expressionsIn(body))) {
+      const type = expression.kind === "index" ? this.types.get(expression.of) : undefined;
+      const known = type && this.unifier.look(type);
+      if (known?.kind === "map") this.unifier.variablesOf(known.value, found);
+    }
+    return found;
+  }
+
   /** `signature` as one call of it sees it: variables that are nobody else's are made anew. */
   freshen(
     signature: Signature,
@@ -158,9 +181,10 @@ export class Checking {
     shared: ReadonlySet<number>,
   ): Signature {
     const all = new Map(substitution);
+    const fixed = new Set([...shared, ...this.openInRecords()]);
     for (const type of [...signature.parameters, signature.result]) {
       for (const id of this.unifier.variablesOf(type)) {
-        if (!shared.has(id) && !all.has(`#${id}`)) all.set(`#${id}`, this.unifier.fresh());
+        if (!fixed.has(id) && !all.has(`#${id}`)) all.set(`#${id}`, this.unifier.fresh());
       }
     }
     return {

@@ -83,7 +83,7 @@ function settleField(
     case "record": {
       const fields = new Map(checking.records.get(known.name));
       const type = fields.get(name.text);
-      if (type !== undefined) checking.unifier.unify(result, type);
+      if (type !== undefined) checking.expect(name.span, type, result, `the field \`${name.text}\``);
       else checking.unknown(name.span, `field of ${known.name}`, name.text, fields.keys());
       return true;
     }
@@ -134,7 +134,8 @@ function settleState(
   const ado = checking.ados.get(known.instance.ado)!;
   const field = ado.fields.get(name.text);
   if (field !== undefined) {
-    checking.unifier.unify(result, checking.unifier.substitute(field, known.instance.substitution));
+    const type = checking.unifier.substitute(field, known.instance.substitution);
+    checking.expect(name.span, type, result, `the field \`${name.text}\``);
   } else checking.unknown(name.span, `field of ${known.instance.ado}`, name.text, ado.fields.keys());
 }
 
@@ -167,7 +168,7 @@ function settleIndex(
     case "tuple": {
       const position = index.key.kind === "integer" ? index.key.value : undefined;
       const element = position === undefined ? undefined : known.elements[position];
-      if (element !== undefined) checking.unifier.unify(result, element);
+      if (element !== undefined) checking.expect(index.span, element, result, "this element");
       else {
         const last = known.elements.length - 1;
         const message = `a tuple of ${counted(known.elements.length, "element")} is indexed by 0 to ${last}`;
@@ -177,7 +178,7 @@ function settleIndex(
     }
     case "map":
       checking.expect(index.key.span, key, known.key, "this key", "the keys of a map have one type");
-      checking.unifier.unify(result, known.value);
+      checking.expect(index.span, known.value, result, "this entry");
       return true;
     default:
       checking.error(

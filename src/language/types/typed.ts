@@ -22,7 +22,7 @@ export interface TypedAdo {
   readonly declaration: Ado;
   readonly fields: ReadonlyMap<string, Type>;
   readonly methods: ReadonlyMap<string, Signature>;
-  /** What a use of the object fills in: its type parameters, and the variables its fields leave open as `#id`. */
+  /** What a use of the object fills in: its type parameters, and the variables that its fields and the entries of its maps leave open, as `#id`. */
   readonly open: readonly string[];
 }
 
