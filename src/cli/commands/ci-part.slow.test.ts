@@ -51,3 +51,15 @@ test.each([
   expect(exitCode).toBe(64);
   expect(stderr).toContain(message);
 });
+
+test("Parts are merged from any folder, but not after a run's expected verdict has changed", async () => {
+  const config = (expected: string) => JSON.stringify({ runs: [run("wrong.ts", { expected })] });
+  const cwd = folder({ ...files, "muchado.config.json": config("violated") });
+  const path = join(cwd, "muchado.config.json");
+  const merge = async (from: string) =>
+    (await muchado(["ci", "--config", path, "--merge", join(cwd, "muchado-parts")], { cwd: from })).exitCode;
+  await muchado(["ci", "--shard", "1/1", "--workers", "1"], { cwd });
+  const elsewhere = await merge(join(cwd, "muchado-parts"));
+  writeFileSync(path, config("holds"));
+  expect([elsewhere, await merge(cwd)]).toEqual([0, 64]);
+});

@@ -10,6 +10,7 @@ import type { CiOptions } from "../plan/ci-options.ts";
 import { modelDigest } from "../plan/model-digest.ts";
 import { runsIn, type Suite } from "../plan/suite.ts";
 import { hasColor, print, remark, terminalWidth } from "../process/streams.ts";
+import { readTool } from "../process/tool.ts";
 import { pipeline } from "../run/pipeline.ts";
 
 /**
@@ -42,11 +43,14 @@ export async function carryOutPart(
   return exitCodeOf(runs.filter((_, i) => !isMutant[i]));
 }
 
-/** A digest of each run of a suite: of its model's code, and of how it is searched. */
+/** A digest of each run of a suite: of its model's code, what is expected of it, and how and by which version it is searched. */
 export function digestsOf(suite: Suite): Promise<string[]> {
+  const { version } = readTool();
   return Promise.all(
-    runsIn(suite).map(async ({ plan: { origin, instance, properties, repeat } }) => {
-      const how = JSON.stringify([await modelDigest(origin, instance), properties, repeat]);
+    runsIn(suite).map(async ({ plan: { origin, instance, properties, reductions }, budget }) => {
+      const { bounds, budgets, model } = instance;
+      const search = [version, bounds, budgets, properties, reductions, budget];
+      const how = JSON.stringify([await modelDigest(origin, instance), model.expected ?? "holds", search]);
       return createHash("sha256").update(how).digest("hex");
     }),
   );

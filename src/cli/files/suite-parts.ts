@@ -72,7 +72,7 @@ export function readParts(folder: string, suite: readonly string[]): Run[] {
     const changed = suite.findIndex((digest, i) => digest !== theirs[i]);
     if (changed >= 0 || theirs.length !== suite.length)
       throw new UsageError(
-        `${path}: it is of another suite, or a model has changed since; run all parts again`,
+        `${path}: it is of another suite or version of Muchado, or a model has changed since; run all parts again`,
       );
     for (const [i, run] of own.entries()) runs[i * of + number - 1] = run;
   }
