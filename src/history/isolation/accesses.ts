@@ -1,6 +1,6 @@
 /** Groups the reads and writes of transactions by key. */
 
-import { isList, type Value } from "../operations/value.ts";
+import { isList, isSame, type Value } from "../operations/value.ts";
 import { identityOf, type Transaction } from "./transaction.ts";
 
 /** What transactions did to one key, in the order of their invocations; transactions are indices. */
@@ -78,7 +78,11 @@ export function accessesOf(transactions: readonly Transaction[]): readonly Acces
   return [...keys.values()];
 }
 
-/** Whether the key holds a list that only grows. One that nobody wrote does if a list was read. */
-export function isAppended({ hasAppends, hasWrites, reads }: Accesses): boolean {
-  return hasAppends || (!hasWrites && reads.some(({ value }) => isList(value)));
+/** Whether the key holds a list that only grows. One that nobody wrote does if a list was read, unless that has the items of `initial`. */
+export function isAppended({ hasAppends, hasWrites, reads }: Accesses, initial: Value): boolean {
+  return (
+    hasAppends ||
+    (!hasWrites &&
+      reads.some(({ value }) => isList(value) && (value.length === 0 || !isSame(value, initial))))
+  );
 }

@@ -138,3 +138,9 @@ describe("of small random histories, the answer is that of the definition", () =
 function conflictsOf(answer: Isolation) {
   return answer.kind === "violated" ? answer.conflicts : [];
 }
+
+test("a register that nobody writes may begin with a list", () => {
+  const kindOf = (read: string) =>
+    checkIsolation(written(read), { level: "serializable", initial: [1] }).kind;
+  expect(["x?[1]", "x?[2]"].map(kindOf)).toEqual(["satisfied", "violated"]);
+});

@@ -66,7 +66,7 @@ export function checkIsolation(transactions: readonly Transaction[], options: Is
     (accesses): KeyFindings =>
       accesses.hasAppends && accesses.hasWrites
         ? mixed(accesses.key, accesses.writes)
-        : isAppended(accesses)
+        : isAppended(accesses, initial)
           ? listVersions(accesses, transactions, demands)
           : registerVersions(accesses, transactions, { initial, ...demands }),
   );

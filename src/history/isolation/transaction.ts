@@ -36,14 +36,14 @@ function kindOf(word: Value | undefined): Step["kind"] | undefined {
   return kinds.get(word) ?? (typeof word === "string" ? kinds.get(word.replace(/^[:']+/, "")) : undefined);
 }
 
-/** `undefined` if the value is no list of steps. */
-function stepsIn(value: Value): readonly Step[] | undefined {
+/** `undefined` if the value is no list of steps. A read may lack its value, except in a result. */
+function stepsIn(value: Value, isResult = false): readonly Step[] | undefined {
   if (!isList(value)) return undefined;
   const steps: Step[] = [];
   for (const item of value) {
     if (!isList(item) || item.length < 2 || item.length > 3) return undefined;
     const kind = kindOf(item[0]);
-    if (kind === undefined || (item.length === 2 && kind !== "read")) return undefined;
+    if (kind === undefined || (item.length === 2 && (isResult || kind !== "read"))) return undefined;
     steps.push({ kind, key: item[1]!, value: item[2] ?? null });
   }
   return steps;
@@ -65,7 +65,7 @@ const shape: Shape = {
   argsOf: (value) => (stepsIn(value) === undefined ? undefined : (value as readonly Value[])),
   takes: "a list of steps, such as [[:r x nil] [:w x 1] [:append y 2]],",
   needsValue: true,
-  resultOf: (value) => (stepsIn(value) === undefined ? undefined : value),
+  resultOf: (value) => (stepsIn(value, true) === undefined ? undefined : value),
   returns: "the steps of the transaction, with what was read,",
   needsResult: true,
   isRepeated: isAnswerTo,
