@@ -2,7 +2,16 @@
 
 import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
 import { homedir, tmpdir } from "node:os";
 import { dirname, join, relative, resolve, sep } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -14,7 +23,7 @@ export interface Sources {
   readonly defines?: { readonly [name: string]: string | number };
   /** Text to be replaced before it is compiled: how the same code is tried with a defect. */
   readonly replace?: readonly Replacement[];
-  /** More options for the compiler: `["-std=c99"]`. */
+  /** More options for the compiler: `["-std=c99"]`. The folder of an `-I` is written as `files` are. */
   readonly options?: readonly string[];
 }
 
@@ -105,15 +114,53 @@ export function codeDigest(code: Sources | Uint8Array): string {
 function compilationOf({ files, defines = {}, options = [], replace = [] }: Sources): Compilation {
   const paths = files.map(sourceAt);
   const found = new Map<string, string>();
-  for (const path of paths) readWithIncludes(path, found);
-  const folder = commonFolder([...found.keys()]);
-  const named = (path: string): string => relative(folder, path).split(sep).join("/");
+  const { folders, headers, others } = splitOptions(options);
+  const searched = folders.map(({ path }) => path);
+  for (const path of [...paths, ...headers.map(({ path }) => path)]) readWithIncludes(path, searched, found);
+  // The compiler sees copies of what was read and no other headers, so nothing is compiled that the digest leaves out.
+  const used = folders.filter(({ path }) => [...found.keys()].some((file) => file.startsWith(path + sep)));
+  const folder = commonFolder([...[...found.keys()].map(dirname), ...used.map(({ path }) => path)]);
+  const named = (path: string): string => relative(folder, path).split(sep).join("/") || ".";
+  const includes = [...used, ...headers].flatMap(({ flag, path }) => [flag, named(path)]);
   for (const one of replace) replaceIn(found, one);
   const texts = Object.fromEntries([...found].map(([path, text]) => [named(path), text]));
   const macros = Object.entries(defines).map(([name, value]) => `-D${name}=${value}`);
-  const command = [...macros, ...options, "-o", OUT, ...paths.map(named), SUPPORT];
+  const command = [...macros, ...others, ...includes, "-o", OUT, ...paths.map(named), SUPPORT];
   return { folder, texts: { ...texts, [SUPPORT]: SUPPORT_TEXT }, command };
 }
+
+/** An option that names a header, or a folder of headers. */
+interface PathOption {
+  readonly flag: string;
+  readonly path: string;
+}
+
+const FOLDER_FLAGS = ["-I", "-iquote", "-isystem", "-idirafter"];
+const HEADER_FLAGS = ["-include", "-imacros"];
+
+/** Tells the options that lead to headers from the others. The C library's own headers are left to the compiler. */
+function splitOptions(options: readonly string[]) {
+  const given: PathOption[] = [];
+  const others: string[] = [];
+  for (let i = 0; i < options.length; i++) {
+    const option = options[i]!;
+    const flag = [...FOLDER_FLAGS, ...HEADER_FLAGS].find((one) => option.startsWith(one));
+    if (flag === undefined) others.push(option);
+    else given.push({ flag, path: option.slice(flag.length) || (options[++i] ?? "") });
+  }
+  const folders = given
+    .filter(({ flag }) => FOLDER_FLAGS.includes(flag))
+    .map(({ flag, path }) => ({ flag, path: resolve(sourceAt(path)) }));
+  const headers: PathOption[] = [];
+  for (const { flag, path: name } of given.filter(({ flag }) => HEADER_FLAGS.includes(flag))) {
+    const path = [sourceAt(name), ...folders.map(({ path }) => join(path, name))].find(isFile);
+    if (path === undefined) others.push(flag, name);
+    else headers.push({ flag, path });
+  }
+  return { folders, headers, others };
+}
+
+const isFile = (path: string): boolean => existsSync(path) && statSync(path).isFile();
 
 /** A model that was built into `dist` or `lib` finds its sources where they were written. */
 function sourceAt(file: string | URL): string {
@@ -122,8 +169,8 @@ function sourceAt(file: string | URL): string {
   return existsSync(path) || !existsSync(written) ? path : written;
 }
 
-/** Reads a file and what it includes in quotes, as far as that is there: the rest is the compiler's. */
-function readWithIncludes(path: string, found: Map<string, string>): void {
+/** Reads a file and what it includes, as far as that is beside it or in the `searched` folders: the rest is the compiler's. */
+function readWithIncludes(path: string, searched: readonly string[], found: Map<string, string>): void {
   if (found.has(path)) return;
   let text: string;
   try {
@@ -132,9 +179,10 @@ function readWithIncludes(path: string, found: Map<string, string>): void {
     throw new CompileError(`${path} cannot be read`);
   }
   found.set(path, text);
-  for (const [, name] of text.matchAll(/^\s*#\s*include\s*"([^"]+)"/gm)) {
-    const included = join(dirname(path), name!);
-    if (existsSync(included)) readWithIncludes(included, found);
+  for (const [, sign, name] of text.matchAll(/^\s*#\s*include\s*(["<])([^">]+)[">]/gm)) {
+    const folders = sign === "<" ? searched : [dirname(path), ...searched];
+    for (const included of folders.map((folder) => resolve(folder, name!)).filter(isFile))
+      readWithIncludes(included, searched, found);
   }
 }
 
@@ -156,8 +204,8 @@ function replaceIn(texts: Map<string, string>, { text, by }: Replacement): void 
   );
 }
 
-function commonFolder(paths: readonly string[]): string {
-  const [first, ...others] = paths.map((path) => dirname(path).split(sep));
+function commonFolder(folders: readonly string[]): string {
+  const [first, ...others] = folders.map((folder) => folder.split(sep));
   const isShared = (count: number): boolean =>
     others.every((parts) => first!.slice(0, count).every((part, i) => part === parts[i]));
   let count = first!.length;
