@@ -94,3 +94,12 @@ describe("a constant", () => {
     expect(() => modelOf(source)).toThrow("depends on `N`, which this theorem changes");
   });
 });
+
+test("an ADO that is called directly has the defaults of the types that its theorem gives", () => {
+  const source = `ADO Store[T] {
+      shared kv : [T] := [];
+      method cas(k, old, new) { if (this.kv[k] == old) { this.kv[k] := new; } }
+    }
+    theorem t: always Store kv["a"] == 0 given clients = 1, each cas("a", 0, 1), times = 1;`;
+  expect(endingOf(source)).toBe("violation");
+});

@@ -68,14 +68,14 @@ export function compileProcedures(
   };
 }
 
-/** The ADO `name` as an application of its own: each method is a procedure that calls it at most once. */
+/** One use of an ADO as an application of its own: each method is a procedure that calls it at most once. */
 export function compileObjectAlone(
   typed: TypedProgram,
-  name: string,
+  instance: ObjectInstance,
   constants: ReadonlyMap<string, Value> = new Map(),
 ): Application {
-  const { declaration, open } = typed.ados.get(name)!;
-  const instance = { ado: name, substitution: new Map(open.map((key) => [key, typed.unifier.fresh()])) };
+  const name = instance.ado;
+  const { declaration } = typed.ados.get(name)!;
   const all = withDeclared(typed, constants);
   const asksRequest = declaration.methods.some((method) => asks(method));
   const owned = asksRequest ? ["#requests"] : [];

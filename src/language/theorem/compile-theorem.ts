@@ -107,7 +107,7 @@ export function compileTheorem(typed: TypedProgram, theorem: Theorem): CompiledT
   const subject = theorem.claim.subject.text;
   const isObject = !typed.dapps.has(subject);
   const application = isObject
-    ? compileObjectAlone(typed, subject, constants)
+    ? compileObjectAlone(typed, typed.subjects.get(theorem)!, constants)
     : compileProcedures(typed, subject, constants);
   const owner = emptyOwner(typed, withDeclared(typed, constants));
   const protocol = theorem.protocol;

@@ -32,6 +32,7 @@ export function checkTheorem(
     for (const given of theorem.given) checkSettingValue(checking, given);
     return undefined;
   }
+  if (subject.instance !== undefined) checking.subjects.set(theorem, subject.instance);
   checkSettings(checking, theorem, subject);
   const specification = checkClaim(checking, theorem, subject);
   const members = [...(subject.dapp?.members ?? []), ...checking.members.splice(0)];

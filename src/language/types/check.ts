@@ -56,9 +56,9 @@ export function checkProgram(program: Program, client?: Type): Checked {
       return specification === undefined ? [] : [[theorem, specification] as const];
     }),
   );
-  const { ados, records, types, unifier } = checking;
+  const { ados, records, subjects, types, unifier } = checking;
   return {
-    typed: { program, names, unifier, types, records, ados, dapps, specifications },
+    typed: { program, names, unifier, types, records, ados, dapps, subjects, specifications },
     errors: inOrder([...errors, ...checking.errors]),
   };
 }

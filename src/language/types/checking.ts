@@ -1,7 +1,7 @@
 /** The type checker's shared state: inferred types, deferred constraints and errors. */
 
 import { didYouMean } from "../../schema/plain/suggestion.ts";
-import type { Expression, Procedure, Program, Span, TypeExpression } from "../syntax/ast.ts";
+import type { Expression, Procedure, Program, Span, Theorem, TypeExpression } from "../syntax/ast.ts";
 import { errorAt, type LanguageError } from "../syntax/errors.ts";
 import type { Names } from "../syntax/names.ts";
 import { expressionsIn } from "../syntax/visit.ts";
@@ -20,6 +20,7 @@ export class Checking {
   readonly ados = new Map<string, TypedAdo>();
   /** The fields of each record, in the order of their declaration. */
   readonly records = new Map<string, readonly (readonly [string, Type])[]>();
+  readonly subjects = new Map<Theorem, ObjectInstance>();
   readonly errors: LanguageError[] = [];
   /** The members of families named since they were last taken out. */
   readonly members: FamilyMember[] = [];

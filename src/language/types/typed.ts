@@ -14,6 +14,8 @@ export interface TypedProgram {
   readonly records: ReadonlyMap<string, readonly (readonly [string, Type])[]>;
   readonly ados: ReadonlyMap<string, TypedAdo>;
   readonly dapps: ReadonlyMap<string, TypedDapp>;
+  /** The ADO that a theorem calls directly, its types filled in by the theorem. */
+  readonly subjects: ReadonlyMap<Theorem, ObjectInstance>;
   /** The specification that each `implements` compares with, its types filled in by the application. */
   readonly specifications: ReadonlyMap<Theorem, ObjectInstance>;
 }
