@@ -1,8 +1,11 @@
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
 import { expect, test } from "vitest";
 import { theoremsOf } from "../../language/load.ts";
 import { noteForeignCode } from "../../model/foreign-code.ts";
 import { instantiate } from "../../model/instance.ts";
 import { loadModel } from "../../model/load.ts";
+import { folder } from "../test-command.ts";
 import { modelDigest, moduleDigest } from "./model-digest.ts";
 
 const program = `
@@ -54,4 +57,17 @@ test("compiled code counts, and a model without any has the digest of its module
   }
   expect(digests[0]).toBe(await moduleDigest(origin));
   expect(new Set(digests).size).toBe(3);
+});
+
+test("code of one's own counts where it is imported by a name and not by a path", async () => {
+  const digests = [1, 1, 2].map((top) => {
+    const cwd = folder({
+      "package.json": JSON.stringify({ type: "module", imports: { "#limits": "./limits.js" } }),
+      "limits.js": `export const top = ${top};`,
+      "model.js": 'export { top } from "#limits";',
+    });
+    return moduleDigest({ module: pathToFileURL(join(cwd, "model.js")).href, export: "top" });
+  });
+  const [first, ...others] = await Promise.all(digests);
+  expect(others.map((digest) => digest === first)).toEqual([true, false]);
 });

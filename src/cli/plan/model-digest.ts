@@ -2,7 +2,7 @@
 
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
-import { join, resolve, sep } from "node:path";
+import { isAbsolute, join, resolve, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Plugin } from "esbuild";
 import { printAround } from "../../language/syntax/print.ts";
@@ -39,7 +39,7 @@ export async function modelDigest(origin: ModelReference, { root }: Instance): P
 
 /**
  * SHA-256, in hexadecimal, of the module of a model with everything that imports, and what the module is
- * told; the same whatever folder it is in and however it is spaced and commented. The engine is left out, packages count
+ * told; the same whatever folder it is in and however it is spaced and commented. The engine is left out, installed packages count
  * by name and version, and what a module reads from files while it runs is not seen.
  */
 export async function moduleDigest({ module, export: name, argument }: ModelReference): Promise<string> {
@@ -101,11 +101,10 @@ const leaveOut: Plugin = {
       const found = isUrl
         ? named
         : (await build.resolve(path, { kind, resolveDir, pluginData: leaveOut })).path;
-      return found.includes(NODE_MODULES)
-        ? { path: versioned(found), external: true }
-        : isLocal
-          ? undefined
-          : { path, external: true };
+      if (found.includes(NODE_MODULES)) return { path: versioned(found), external: true };
+      // A package of the workspace, or an alias such as `#limits`, is the user's own code: it changes without a new version.
+      const isOwn = isLocal || (isAbsolute(found) && !isEngineFile(found));
+      return isOwn ? undefined : { path, external: true };
     });
   },
 };
