@@ -4,6 +4,7 @@ import { pushable } from "../../ado/ado-21.ts";
 import { type Condensed, ownerOf, renewed } from "../../ado/condensed.ts";
 import type { Action, Fairness, Vocabulary } from "../../model/model.ts";
 import type { RunProperty } from "../../model/property.ts";
+import { range } from "../../schema/schema.ts";
 import type { NodeType } from "../../schema/types/values.ts";
 import { RETURNING, type Returning } from "../syntax/ast.ts";
 import type { Kind } from "./attempts.ts";
@@ -84,6 +85,7 @@ const STEPS: readonly FairStep[] = [
 export function fairActions<D>(
   { action, chosen }: Vocabulary<D>,
   ids: NodeType,
+  objects: number,
   moves: Moves,
   read: (s: D) => Cells,
   take: (s: D, move: Move) => void,
@@ -93,14 +95,24 @@ export function fairActions<D>(
       const cells = read(s);
       return moves.of([kind], cells).filter((move) => isMeant(move, cells));
     };
+    // What one object lets through does not make up for what another one owes.
+    const isByObject = fair === "strong" && objects > 1;
     // Moves are looked for once, and not for each client.
-    const parameters = { move: chosen(choose, ({ text }) => text()), client: ids };
-    const body = (s: D, choice: { readonly client: number; readonly move: Move }): boolean => {
+    const parameters = {
+      move: chosen(choose, ({ text }) => text()),
+      client: ids,
+      ...(isByObject && { object: range(0, objects - 1) }),
+    };
+    const body = (
+      s: D,
+      choice: { readonly client: number; readonly object?: number; readonly move: Move },
+    ): boolean => {
       if (choice.move.client[0] !== choice.client) return false;
+      if (isByObject && choice.move.objects[0]![0] !== choice.object) return false;
       take(s, choice.move);
       return true;
     };
-    const owed = fair && ({ fair, per: ["client"] } as const);
+    const owed = fair && { fair, per: isByObject ? (["client", "object"] as const) : (["client"] as const) };
     return [name, { ...action(parameters, body as never, owed), mayBeAbsent: true }] as const;
   });
   return Object.fromEntries(actions);

@@ -230,7 +230,14 @@ function systemOf(
         for (const [i, name] of objectNames.entries()) s.objects[name] = choice.start[i]!;
       }),
       actions: hasNoClock
-        ? fairActions(words as unknown as Vocabulary<Draft>, node(clients.length, "c"), moves, read, take)
+        ? fairActions(
+            words as unknown as Vocabulary<Draft>,
+            node(clients.length, "c"),
+            objectNames.length,
+            moves,
+            read,
+            take,
+          )
         : actionsOf(theorem, possible, step),
       faults: {
         crash: fault(
