@@ -89,9 +89,24 @@ describe("a constant", () => {
     expect(() => modelOf(`const HALF = N / 2; const N = 2 * HALF; ${using()}`)).toThrow("depends on itself");
   });
 
-  test.each(["N / 2", "TWICE / 4"])("may not be given as %s where N is given too", (value) => {
-    const source = `const N = 4; const TWICE = 2 * N; const HALF = 2; ${using(`, N = 2, HALF = ${value}`)}`;
-    expect(() => modelOf(source)).toThrow("depends on `N`, which this theorem changes");
+  test.each([
+    "N = 2, HALF = N / 2",
+    "HALF = TWICE / 4, N = 2",
+    "HALF = HALF - 1",
+    "HALF = HALF - N, N = 1",
+    "HALF = N - 3, N = HALF",
+    "N = TWICE, HALF = N - 7",
+  ])("is 1 given %s", (given) => {
+    const source = `const N = 4; const TWICE = 2 * N; const HALF = 2; ${using(`, ${given}`)}`;
+    expect(endingOf(source)).toBe("violation");
+  });
+
+  test("follows one that is given as None", () => {
+    const claim = neverOne(
+      "proc p() { if (OPEN) { r.set(1)!; } }",
+      "clients = 1, each p(), times = 1, LIMIT = None",
+    );
+    expect(endingOf(`const LIMIT = Some(3); const OPEN = LIMIT == None; ${claim}`)).toBe("violation");
   });
 });
 
@@ -102,4 +117,41 @@ test("an ADO that is called directly has the defaults of the types that its theo
     }
     theorem t: always Store kv["a"] == 0 given clients = 1, each cas("a", 0, 1), times = 1;`;
   expect(endingOf(source)).toBe("violation");
+});
+
+describe("a body that takes maps of different types", () => {
+  test("reads and writes their entries", () => {
+    const body = "proc p(xs, x) { xs[3] := xs[0]; r.match(xs, x)!; }";
+    const given = 'clients = 1, client 1 p([5], 0) then p([None], Some(1)) then p(["a"], "a"), times = 3';
+    expect(endingOf(neverOne(body, given))).toBe("violation");
+  });
+
+  test("has the default of each theorem's type", () => {
+    const claim = neverOne("proc p(xs, x) { r.match(xs, x)!; }", "clients = 1, each p([5], 0), times = 1");
+    const other = 'theorem u: never A r.v == 1 given clients = 1, each p(["a"], ""), times = 1;';
+    expect(endingOf(claim + other)).toBe("violation");
+  });
+
+  test("has a default that the types share", () => {
+    const body = 'proc p() { s.match([Some(5)], None)!; r.match([Some("a")], None)!; }';
+    expect(endingOf(neverOne(body))).toBe("violation");
+  });
+
+  test("cannot read an unwritten entry where the defaults differ", () => {
+    const body = 'proc p() { r.match([5], 0)!; r.match(["a"], "")!; }';
+    expect(endingOf(neverOne(body))).toBe("fault");
+  });
+});
+
+test("the map in a record may have other keys in each object", () => {
+  const source = `record Bag { counts : [int]; }
+    ADO B { shared bag : Bag := Bag { counts: [] }; method add(k) { this.bag.counts[k] := 1; } }
+    DApp A(a: B, b: B) { proc p() { a.add(1)!; b.add("x")!; } }
+    theorem t: never A len(b.bag.counts) == 1 given clients = 2, each p(), times = 1;`;
+  expect(endingOf(source)).toBe("violation");
+  expect(modelOf(source).asymmetry).toBeUndefined();
+});
+
+test.each(["-9007199254740991 % 3 == 2", "9007199254740991 % -3 == -2", "-6 % 3 == 0"])("%s", (fact) => {
+  expect(endingOf(neverOne(`proc p() { if (${fact}) { r.set(1)!; } }`))).toBe("violation");
 });

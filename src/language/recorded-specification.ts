@@ -41,7 +41,8 @@ export function specificationIn(
 ): Specification {
   const read = readProgram(source, file, readFile);
   if (!("typed" in read) || read.errors.length > 0) throw new NoSpecification(formatErrors(read.errors));
-  const { typed } = read;
+  // The calls come from the history, so those of the program tell nothing about types.
+  const typed = { ...read.typed, uses: [] };
   const chosen = chosenAdo(file, typed, name);
   const { declaration, methods, open, fields } = typed.ados.get(chosen)!;
   const anyField = declaration.fields.find((field) => field.initial.kind === "any");

@@ -94,7 +94,7 @@ export type Term = { readonly span: Span } & (
   | { readonly kind: "record"; readonly name: string; readonly fields: readonly (readonly [string, Term])[] }
   | { readonly kind: "field"; readonly of: Term; readonly name: string }
   | { readonly kind: "component"; readonly of: Term; readonly index: number }
-  /** An entry of a map; `absent` if it was never written. */
+  /** An entry of a map; `absent` if it was never written, which is an error if that is `unset`. */
   | { readonly kind: "entry"; readonly of: Term; readonly key: Term; readonly absent: Value }
   /** The value of the entry at a position, in the order of the keys. */
   | { readonly kind: "nth"; readonly of: Term; readonly position: Term }

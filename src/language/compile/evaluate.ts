@@ -105,6 +105,8 @@ export function replacePart(
   const [access, ...rest] = path;
   if (access === undefined) return value;
   const step = access.kind === "entry" ? { ...access, key: keyOf(access.key) } : access;
+  if (step.kind === "entry" && rest.length === 0 && isKind(whole, "map"))
+    return withEntry(whole, step.key, value);
   const part = replacePart(partOf(whole, step, at), rest, value, at, keyOf);
   switch (step.kind) {
     case "field": {
@@ -135,7 +137,16 @@ function partOf(whole: Value, step: Step, at: Span): Value {
     const element = (whole as readonly Value[])[step.index];
     if (element !== undefined) return element;
   }
-  if (step.kind === "entry" && isKind(whole, "map")) return entryOf(whole, step.key) ?? step.absent;
+  if (step.kind === "entry" && isKind(whole, "map")) {
+    const entry = entryOf(whole, step.key);
+    if (entry !== undefined) return entry;
+    if (!isKind(step.absent, "unset")) return step.absent;
+    throw new EvaluationError(
+      at,
+      "this entry was never written, and has no default because calls give it different types",
+      "write the entry first, or use one method or procedure for each type",
+    );
+  }
   throw new EvaluationError(at, `${printValue(whole)} has no such part`);
 }
 
@@ -228,8 +239,9 @@ function calculate(operator: BinaryOperator, a: number, b: number, at: Span): Va
       return wholeNumber(a * b, at);
     default: {
       if (b === 0) throw new EvaluationError(at, "this is divided by 0", "test for 0 first");
-      const quotient = Math.floor(a / b);
-      return wholeNumber(operator === "/" ? quotient : a - b * quotient, at);
+      if (operator === "/") return wholeNumber(Math.floor(a / b), at);
+      const rest = a % b;
+      return wholeNumber(rest * b < 0 ? rest + b : rest, at);
     }
   }
 }

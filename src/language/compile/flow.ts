@@ -1,8 +1,9 @@
 /** Compiles the applications and ADOs of a typed program to control-flow graphs. */
 
-import type { Ado, Dapp, Expression, InitialValue, Procedure, Variable } from "../syntax/ast.ts";
+import type { Ado, Dapp, Expression, InitialValue, Procedure, Setting, Variable } from "../syntax/ast.ts";
 import type { Source } from "../syntax/errors.ts";
 import { expressionsIn } from "../syntax/visit.ts";
+import { type Definition, dependenciesOf, namedIn } from "../types/constants.ts";
 import { type TypedDapp, type TypedProgram, takesObjects } from "../types/typed.ts";
 import type { ObjectInstance } from "../types/types.ts";
 import type { Code } from "./code.ts";
@@ -153,9 +154,34 @@ export function withDeclared(
 ): ReadonlyMap<string, Value> {
   const constants = new Map<string, Value>();
   for (const [name, constant] of typed.names.constants) {
-    constants.set(name, given.get(name) ?? constantValue(emptyOwner(typed, constants), constant.value));
+    constants.set(
+      name,
+      given.has(name) ? given.get(name)! : constantValue(emptyOwner(typed, constants), constant.value),
+    );
   }
   return new Map([...constants, ...given]);
+}
+
+/**
+ * The values of a theorem's settings. A constant in a setting has the value that it has in the theorem, unless that depends
+ * on the setting itself, as in `N = N + 1`. Then it has its declared value.
+ */
+export function givenValues(typed: TypedProgram, settings: readonly Setting[]): ReadonlyMap<string, Value> {
+  const declared = withDeclared(typed, new Map());
+  const given = new Map(settings.map((setting) => [setting.name.text, setting]));
+  const definitions = new Map<string, Definition>([...typed.names.constants, ...given]);
+  const values = new Map<Definition, Value>();
+  const compute = (own: Definition): Value => {
+    if (!values.has(own)) {
+      const constants = namedIn(own.value, definitions).map((used) => {
+        const isCircular = given.has(own.name.text) && dependenciesOf(used.value, definitions).has(own);
+        return [used.name.text, isCircular ? declared.get(used.name.text)! : compute(used)] as const;
+      });
+      values.set(own, constantValue(emptyOwner(typed, new Map(constants)), own.value));
+    }
+    return values.get(own)!;
+  };
+  return new Map(settings.map((setting) => [setting.name.text, compute(setting)]));
 }
 
 /** What the bodies of an application are compiled against. */

@@ -5,8 +5,9 @@ import type { TypedProgram } from "../types/typed.ts";
 import type { Type } from "../types/types.ts";
 import type { Access, Code, Instruction, Operation, Term } from "./code.ts";
 import { type CountedLoop, withKnownEnds } from "./counted-loops.ts";
+import { defaultOf } from "./defaults.ts";
 import { withLiveness } from "./liveness.ts";
-import { type Declared, defaultOf, type Value } from "./values.ts";
+import type { Value } from "./values.ts";
 
 /** What a body is compiled against: the use of its owner, with constants known. */
 export interface Owner {
@@ -122,8 +123,7 @@ export class Lowering {
 
   /** What an entry of a map of type `type` reads as before it is written. */
   absentOf(type: Type): Value {
-    const { typed } = this.owner;
-    return defaultOf(typed.unifier, type.kind === "map" ? type.value : type, declaredIn(typed));
+    return defaultOf(this.owner.typed, type.kind === "map" ? type.value : type);
   }
 
   code(name: string): Code {
@@ -135,12 +135,4 @@ export class Lowering {
       instructions: withLiveness(withKnownEnds(this.#instructions, this.counted), this.owner.owned.length),
     };
   }
-}
-
-/** What a program declares about records and enumerations, for defaults. */
-function declaredIn(typed: TypedProgram): Declared {
-  return {
-    fieldsOf: (record) => typed.records.get(record) ?? [],
-    firstMemberOf: (enumeration) => typed.names.enumerations.get(enumeration)!.members[0]!.text,
-  };
 }

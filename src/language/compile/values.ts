@@ -1,7 +1,5 @@
 /** The language's runtime values and the basic operations on them. */
 
-import type { Type, Unifier } from "../types/types.ts";
-
 /** A value of the language: plain, immutable, and canonical, so that equal values have equal JSON. Numbers, truth values
  *  and strings are themselves; `None` is null; a tuple is an array, and the empty one is the answer of what answers
  *  nothing; an object is its number. `unset` fills a local that has no value. */
@@ -116,42 +114,6 @@ export function hashOf(value: Value): number {
   let hash = 0;
   for (const character of text) hash = (hash * 257 + character.codePointAt(0)!) % 2147483647;
   return hash;
-}
-
-/** What an entry that was never written reads as: 0, false, "", None, the empty map, the first member of an enumeration;
- *  tuples and records of such. A type that nothing is known about reads as None. */
-export function defaultOf(unifier: Unifier, type: Type, declared: Declared): Value {
-  const known = unifier.look(type);
-  switch (known.kind) {
-    case "int":
-      return 0;
-    case "bool":
-      return false;
-    case "string":
-      return "";
-    case "nothing":
-      return nothingValue;
-    case "tuple":
-      return known.elements.map((element) => defaultOf(unifier, element, declared));
-    case "map":
-      return emptyMap;
-    case "record": {
-      const fields = declared
-        .fieldsOf(known.name)
-        .map(([name, of]) => [name, defaultOf(unifier, of, declared)]);
-      return { kind: "record", name: known.name, fields: Object.fromEntries(fields) };
-    }
-    case "enumeration":
-      return { kind: "member", name: declared.firstMemberOf(known.name) };
-    default:
-      return null;
-  }
-}
-
-/** What the declarations of a program say about named types. */
-export interface Declared {
-  readonly fieldsOf: (record: string) => readonly (readonly [string, Type])[];
-  readonly firstMemberOf: (enumeration: string) => string;
 }
 
 /** The value as a user writes it. */

@@ -36,6 +36,8 @@ export function clientNames(typed: TypedProgram, theorem: Theorem, application: 
   if (error !== undefined)
     return `clients are numbers to the program (${file}line ${error.line}: ${error.message}), not only names that are kept and compared`;
   const naming = new Naming(checked.typed);
+  if (!naming.unifyUses())
+    return "clients are numbers to the program (a number in a record names one), not only names that are kept and compared";
   const instanceOf = (object: string): ObjectInstance => {
     const dapp = checked.typed.dapps.get(subject.text);
     const known = dapp && objectNamed(dapp.objects, object)!.object.instance;
@@ -64,6 +66,18 @@ class Naming {
 
   constructor(typed: TypedProgram) {
     this.#typed = typed;
+  }
+
+  /**
+   * A field of a record may turn out to hold clients after calls have given it types of their own. Makes these types the same;
+   * `false` if one of them is a number.
+   */
+  unifyUses(): boolean {
+    const { uses, unifier } = this.#typed;
+    return uses.every(({ id, type }) => {
+      const variable: Type = { kind: "variable", id };
+      return !this.#mentions(variable) || unifier.unify(variable, type);
+    });
   }
 
   /** Whether clients are named in the states of objects only, and nothing depends on their order. */

@@ -11,6 +11,7 @@ import {
   compileProcedures,
   constantValue,
   emptyOwner,
+  givenValues,
   ownerOf,
   withDeclared,
 } from "../compile/flow.ts";
@@ -32,7 +33,7 @@ import { printTheoremLine } from "../syntax/print.ts";
 import { printExpression } from "../syntax/print-expression.ts";
 import { expressionsIn, statementsIn } from "../syntax/visit.ts";
 import { bounds as boundNames } from "../types/check-theorem.ts";
-import type { TypedDapp, TypedProgram } from "../types/typed.ts";
+import { type TypedDapp, type TypedProgram, withUsesOf } from "../types/typed.ts";
 import { type ClientNames, clientNames } from "./client-names.ts";
 
 /** What has to be looked at of logical times; see {@link timesThatMatter}. */
@@ -95,12 +96,10 @@ export interface Bounds {
 }
 
 /** Compiles one theorem of a program that is free of errors. */
-export function compileTheorem(typed: TypedProgram, theorem: Theorem): CompiledTheorem {
+export function compileTheorem(program: TypedProgram, theorem: Theorem): CompiledTheorem {
+  const typed = withUsesOf(program, theorem);
   const settings = theorem.given.filter((given): given is Setting => given.kind === "setting");
-  const plain = emptyOwner(typed, withDeclared(typed, new Map()));
-  const given = new Map(
-    settings.map((setting) => [setting.name.text, constantValue(plain, setting.value)] as const),
-  );
+  const given = givenValues(typed, settings);
   const isBound = (name: string) => (boundNames as readonly string[]).includes(name);
   const constants = new Map([...given].filter(([name]) => !isBound(name)));
   const bounds = boundsOf(given);
@@ -131,7 +130,7 @@ export function compileTheorem(typed: TypedProgram, theorem: Theorem): CompiledT
     }),
     ...(protocol === undefined
       ? {}
-      : { protocol: { name: protocol.name.text, bounds: numbersOf(plain, protocol.bounds) } }),
+      : { protocol: { name: protocol.name.text, bounds: numbersOf(owner, protocol.bounds) } }),
   };
 }
 

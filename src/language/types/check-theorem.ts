@@ -11,7 +11,6 @@ import {
   type WorkloadCall,
 } from "../syntax/ast.ts";
 import { type Checking, counted } from "./checking.ts";
-import { dependenciesOf } from "./constants.ts";
 import { infer, inferAs } from "./infer.ts";
 import { checkArguments, methodOf } from "./infer-call.ts";
 import { constantScope, type Scope } from "./scope.ts";
@@ -27,6 +26,7 @@ export function checkTheorem(
   theorem: Theorem,
   dapps: ReadonlyMap<string, TypedDapp>,
 ): ObjectInstance | undefined {
+  checking.caller = theorem;
   const subject = subjectOf(checking, theorem, dapps);
   if (subject === undefined) {
     for (const given of theorem.given) checkSettingValue(checking, given);
@@ -136,7 +136,6 @@ function checkSettings(checking: Checking, theorem: Theorem, subject: Subject): 
       checking.error(given.name.span, `\`${given.name.text}\` is given twice`);
     settings.set(given.name.text, given);
   }
-  reportDependent(checking, settings);
   for (const bound of theorem.protocol?.bounds ?? []) checkCount(checking, bound);
   const clients = settings.get("clients");
   const examples = new Map([
@@ -159,17 +158,6 @@ function checkSettings(checking: Checking, theorem: Theorem, subject: Subject): 
   checkWorkloads(checking, theorem, clients?.value);
 }
 
-/** In `given N = 5, QUORUM = N / 2 + 1`, `N` could mean the declared value or the given one. */
-function reportDependent(checking: Checking, settings: ReadonlyMap<string, Setting>): void {
-  for (const [name, { value }] of settings) {
-    const used = [...dependenciesOf(value, checking.names.constants)].map((constant) => constant.name.text);
-    const changed = used.find((other) => other !== name && settings.has(other));
-    if (changed === undefined) continue;
-    const hint = `write the value itself, or put the formula in \`const ${name} = …;\``;
-    checking.error(value.span, `this depends on \`${changed}\`, which this theorem changes`, hint);
-  }
-}
-
 function checkSetting(checking: Checking, setting: Setting, subject: Subject): void {
   const { text, span } = setting.name;
   const declared = checking.names.constants.get(text);
@@ -179,7 +167,8 @@ function checkSetting(checking: Checking, setting: Setting, subject: Subject): v
     checking.error(span, message, "choose another name for the constant");
   } else if (declared !== undefined) {
     const type = checking.types.get(declared.value) ?? checking.unifier.fresh();
-    inferAs(checking, constantScope, setting.value, type, `the constant \`${text}\``);
+    const scope = { ...constantScope, constants: subject.constants };
+    inferAs(checking, scope, setting.value, type, `the constant \`${text}\``);
   } else if (isBound || subject.constants.has(text)) {
     checkCount(checking, setting);
   } else {
@@ -241,7 +230,7 @@ function checkCalls(
   subject: Subject,
 ): (Signature | undefined)[] {
   const { dapp } = subject;
-  const shared = checking.openInEntries(dapp?.declaration.procedures ?? []);
+  const shared = new Set<number>();
   for (const type of dapp?.variables.values() ?? []) checking.unifier.variablesOf(type, shared);
   for (const { instance } of dapp?.objects.values() ?? []) {
     for (const type of instance.substitution.values()) checking.unifier.variablesOf(type, shared);

@@ -56,9 +56,9 @@ export function checkProgram(program: Program, client?: Type): Checked {
       return specification === undefined ? [] : [[theorem, specification] as const];
     }),
   );
-  const { ados, records, subjects, types, unifier } = checking;
+  const { ados, records, subjects, types, unifier, uses } = checking;
   return {
-    typed: { program, names, unifier, types, records, ados, dapps, subjects, specifications },
+    typed: { program, names, unifier, types, records, ados, dapps, subjects, specifications, uses },
     errors: inOrder([...errors, ...checking.errors]),
   };
 }
@@ -106,9 +106,8 @@ function checkAdo(checking: Checking, ado: Ado): TypedAdo {
     checkBody(checking, scope, method, methods.get(method.name.text)!);
   }
   checking.settle();
-  const left = checking.openInEntries(ado.methods);
+  const left = new Set<number>();
   for (const type of fields.values()) checking.unifier.variablesOf(type, left);
-  for (const id of checking.openInRecords()) left.delete(id);
   return { declaration: ado, fields, methods, open: [...parameters, ...[...left].map((id) => `#${id}`)] };
 }
 
@@ -173,6 +172,7 @@ function signatureOf(
 }
 
 function checkDapp(checking: Checking, dapp: Dapp): TypedDapp {
+  checking.caller = dapp;
   const objects = new Map<string, TypedObject>();
   for (const object of dapp.objects) {
     const instance = checking.instanceOf(object.type);

@@ -1,11 +1,10 @@
 /** The type checker's shared state: inferred types, deferred constraints and errors. */
 
 import { didYouMean } from "../../schema/plain/suggestion.ts";
-import type { Expression, Procedure, Program, Span, Theorem, TypeExpression } from "../syntax/ast.ts";
+import type { Expression, Program, Span, Theorem, TypeExpression } from "../syntax/ast.ts";
 import { errorAt, type LanguageError } from "../syntax/errors.ts";
 import type { Names } from "../syntax/names.ts";
-import { expressionsIn } from "../syntax/visit.ts";
-import type { FamilyMember, Signature, TypedAdo } from "./typed.ts";
+import type { FamilyMember, Signature, TypedAdo, VariableUse } from "./typed.ts";
 import { bool, int, type ObjectInstance, string, type Type, typeName, Unifier } from "./types.ts";
 
 /** Whether what it asks is known, so that what follows has been done. When asked for the last time it must do without. */
@@ -21,6 +20,9 @@ export class Checking {
   /** The fields of each record, in the order of their declaration. */
   readonly records = new Map<string, readonly (readonly [string, Type])[]>();
   readonly subjects = new Map<Theorem, ObjectInstance>();
+  readonly uses: VariableUse[] = [];
+  /** The declaration whose calls are being checked. */
+  caller: VariableUse["caller"];
   readonly errors: LanguageError[] = [];
   /** The members of families named since they were last taken out. */
   readonly members: FamilyMember[] = [];
@@ -147,32 +149,17 @@ export class Checking {
 
   /** A use of `ado`; type arguments that are not given are found out later. */
   instantiate(ado: TypedAdo, typeArguments: readonly Type[] = []): ObjectInstance {
-    const substitution = new Map(
-      ado.open.map((name, i) => [name, typeArguments[i] ?? this.unifier.fresh()] as const),
-    );
+    const anew = (name: string) =>
+      name.startsWith("#") ? this.#copyOf(Number(name.slice(1))) : this.unifier.fresh();
+    const substitution = new Map(ado.open.map((name, i) => [name, typeArguments[i] ?? anew(name)] as const));
     return { ado: ado.declaration.name.text, substitution };
   }
 
-  /** The variables that the fields of records leave open. Each is one type in the whole program. */
-  openInRecords(): ReadonlySet<number> {
-    const found = new Set<number>();
-    for (const fields of this.records.values())
-      for (const [, type] of fields) this.unifier.variablesOf(type, found);
-    return found;
-  }
-
-  /**
-   * The variables left open in the entries of maps that `procedures` index. A body is compiled once, with the default of these
-   * entries in it, so all its calls must agree on them.
-   */
-  openInEntries(procedures: readonly Procedure[]): Set<number> {
-    const found = new Set<number>();
-    for (const expression of procedures.flatMap(({ body }) => expressionsIn(body))) {
-      const type = expression.kind === "index" ? this.types.get(expression.of) : undefined;
-      const known = type && this.unifier.look(type);
-      if (known?.kind === "map") this.unifier.variablesOf(known.value, found);
-    }
-    return found;
+  /** A new variable that stands for variable `id` in one use. */
+  #copyOf(id: number): Type {
+    const type = this.unifier.fresh();
+    this.uses.push({ id, type, caller: this.caller });
+    return type;
   }
 
   /** `signature` as one call of it sees it: variables that are nobody else's are made anew. */
@@ -182,10 +169,9 @@ export class Checking {
     shared: ReadonlySet<number>,
   ): Signature {
     const all = new Map(substitution);
-    const fixed = new Set([...shared, ...this.openInRecords()]);
     for (const type of [...signature.parameters, signature.result]) {
       for (const id of this.unifier.variablesOf(type)) {
-        if (!fixed.has(id) && !all.has(`#${id}`)) all.set(`#${id}`, this.unifier.fresh());
+        if (!shared.has(id) && !all.has(`#${id}`)) all.set(`#${id}`, this.#copyOf(id));
       }
     }
     return {

@@ -5,13 +5,19 @@ import { expressionsIn } from "../syntax/visit.ts";
 
 type Constants = ReadonlyMap<string, Constant>;
 
+/** A constant with its value, as the program declares it or as a theorem gives it. */
+export type Definition = Pick<Constant, "name" | "value">;
+
 /** The constants that an expression names. */
-function namedIn(value: Expression, constants: Constants): Constant[] {
+export function namedIn<D extends Definition>(value: Expression, constants: ReadonlyMap<string, D>): D[] {
   return expressionsIn(value).flatMap((one) => (one.kind === "name" ? (constants.get(one.name) ?? []) : []));
 }
 
 /** The constants that an expression depends on, directly or through others. */
-export function dependenciesOf(value: Expression, constants: Constants): ReadonlySet<Constant> {
+export function dependenciesOf(
+  value: Expression,
+  constants: ReadonlyMap<string, Definition>,
+): ReadonlySet<Definition> {
   const found = new Set(namedIn(value, constants));
   for (const constant of found) for (const next of namedIn(constant.value, constants)) found.add(next);
   return found;

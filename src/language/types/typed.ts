@@ -18,13 +18,27 @@ export interface TypedProgram {
   readonly subjects: ReadonlyMap<Theorem, ObjectInstance>;
   /** The specification that each `implements` compares with, its types filled in by the application. */
   readonly specifications: ReadonlyMap<Theorem, ObjectInstance>;
+  readonly uses: readonly VariableUse[];
+}
+
+/** The type that one call or one object gives to a variable that a signature or a field leaves open. */
+export interface VariableUse {
+  readonly id: number;
+  readonly type: Type;
+  readonly caller: Dapp | Theorem | undefined;
+}
+
+/** The program without the uses that other theorems and their applications make. */
+export function withUsesOf(typed: TypedProgram, theorem: Theorem): TypedProgram {
+  const dapp = typed.names.dapps.get(theorem.claim.subject.text);
+  return { ...typed, uses: typed.uses.filter(({ caller }) => caller === theorem || caller === dapp) };
 }
 
 export interface TypedAdo {
   readonly declaration: Ado;
   readonly fields: ReadonlyMap<string, Type>;
   readonly methods: ReadonlyMap<string, Signature>;
-  /** What a use of the object fills in: its type parameters, and the variables that its fields and the entries of its maps leave open, as `#id`. */
+  /** What a use of the object fills in: its type parameters, and the variables that its fields leave open, as `#id`. */
   readonly open: readonly string[];
 }
 
