@@ -155,3 +155,7 @@ test("the map in a record may have other keys in each object", () => {
 test.each(["-9007199254740991 % 3 == 2", "9007199254740991 % -3 == -2", "-6 % 3 == 0"])("%s", (fact) => {
   expect(endingOf(neverOne(`proc p() { if (${fact}) { r.set(1)!; } }`))).toBe("violation");
 });
+
+test("taking the value of None is an error, even as a statement", () => {
+  expect(endingOf(neverOne("proc p() { the(None); r.set(2)!; }"))).toBe("fault");
+});

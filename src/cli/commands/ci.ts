@@ -21,7 +21,7 @@ import { readParts } from "../files/suite-parts.ts";
 import type { Typed } from "../options/command-line.ts";
 import { canBeSealed, certifiedRunOf, isSealed, recalled, sealed } from "../plan/certified-runs.ts";
 import { type CiOptions, ciOptions } from "../plan/ci-options.ts";
-import { modelDigest, prepareDigests } from "../plan/model-digest.ts";
+import { modelDigest, moduleDigest, prepareDigests } from "../plan/model-digest.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import { fileOf, fromRoot, placesOfActions } from "../plan/source-places.ts";
 import { planSuite, runsIn, type Suite } from "../plan/suite.ts";
@@ -92,7 +92,10 @@ async function carryOutSuite(
   const sources: RunSource[] = [];
   for (const [i, { plan, budget, demands, certifiedAs }] of suite.runs.entries()) {
     const answer = expected[i]!.run ?? (await next());
-    const digest = expected[i]!.digest ?? (await digestOf(plan, signal));
+    const standing = options.isCertifying
+      ? undefined
+      : options.certificates?.of(certifiedRunOf(plan, certifiedAs));
+    const digest = expected[i]!.digest ?? (await digestOf(plan, signal, standing));
     const judge = (answer: Run) => {
       const { run, failures: found } = pass(answer, demands);
       const own = found.map((failure): GateFailure => ({ ...failure, run: runs.length }));
@@ -182,10 +185,20 @@ async function recall(
   return all;
 }
 
-/** The digest of a run's model; none after an interrupt, which ends the program that bundles a model's code as well. */
-async function digestOf({ origin, instance }: PlannedRun, signal: AbortSignal): Promise<string | undefined> {
+/**
+ * The digest of a run's model; none after an interrupt, which ends the program that bundles a model's code as well.
+ * A `standing` certificate of the first release keeps its own, weaker digest. It has no seal, so it never replaces a search.
+ */
+async function digestOf(
+  { origin, instance }: PlannedRun,
+  signal: AbortSignal,
+  standing?: Certificate,
+): Promise<string | undefined> {
   try {
-    return signal.aborted ? undefined : `sha256:${await modelDigest(origin, instance)}`;
+    if (signal.aborted) return undefined;
+    const digest = `sha256:${await modelDigest(origin, instance)}`;
+    if (standing === undefined || standing.seal !== undefined || standing.digest === digest) return digest;
+    return standing.digest === `sha256:${await moduleDigest(origin, "names")}` ? standing.digest : digest;
   } catch (error) {
     // It may have ended before this one hears of the interrupt.
     await wait(INTERRUPT_MILLISECONDS);

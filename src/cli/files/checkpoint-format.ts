@@ -121,6 +121,8 @@ export function looksLikeCheckpoint(path: string): boolean {
 
 /** A checkpoint that is read part by part. */
 export class CheckpointReader {
+  /** Whether the first release wrote it. */
+  readonly isReleased: boolean;
   readonly identity: Identity;
   readonly snapshot: SnapshotHeader;
   readonly #path: string;
@@ -144,6 +146,7 @@ export class CheckpointReader {
       const digest = this.#read(file, DIGEST_BYTES, PREFIX_BYTES + length);
       if (!createHash("sha256").update(prefix).update(text).digest().equals(digest)) this.#refuse(NOT_WHOLE);
       const { identity, snapshot, bytes } = JSON.parse(text.toString()) as Header;
+      this.isReleased = format === 3;
       this.identity = identity;
       this.snapshot = snapshot;
       this.#bytes = bytes;

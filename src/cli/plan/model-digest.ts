@@ -1,21 +1,32 @@
 /** A digest of the code of a model, so that neither a checkpoint nor a certificate is taken for that of another one. */
 
 import { createHash } from "node:crypto";
-import { readFileSync } from "node:fs";
+import { readFileSync, statSync } from "node:fs";
 import { isAbsolute, join, resolve, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Plugin } from "esbuild";
 import { printAround } from "../../language/syntax/print.ts";
 import { compileNamed, type TheoremSource } from "../../language/theorem/load-theorem.ts";
+import { differsFromRelease } from "../../language/theorem/released-code.ts";
 import { checkProgram } from "../../language/types/check.ts";
 import { foreignCodeIn } from "../../model/foreign-code.ts";
 import type { Instance } from "../../model/instance.ts";
 import type { ModelReference } from "../../model/load.ts";
-import { isEngineFile } from "../process/stack.ts";
+import { entry } from "../../schema/plain/entry.ts";
+import { isEngineFile, nearest } from "../process/stack.ts";
 import { engineFiles, engineNameOf } from "../process/tool.ts";
 import { RELEASED_DIGESTS } from "./released-digests.ts";
 
-const codes = new Map<string, Promise<string>>();
+/** A module with what it imports. */
+interface Code {
+  readonly text: string;
+  readonly files: readonly string[];
+}
+
+/** How packages of the workspace and aliases such as `#limits` count. The first release took only their names. */
+type OwnPackages = "code" | "names";
+
+const codes = new Map<string, Promise<Code>>();
 
 /** Has files be read again, for a process that outlives what is in them. */
 export function forgetCode(): void {
@@ -42,36 +53,72 @@ export async function modelDigest(origin: ModelReference, { root }: Instance): P
  * told; the same whatever folder it is in and however it is spaced and commented. The engine is left out, installed packages count
  * by name and version, and what a module reads from files while it runs is not seen.
  */
-export async function moduleDigest({ module, export: name, argument }: ModelReference): Promise<string> {
-  const path = fileURLToPath(module);
-  if (!codes.has(path)) codes.set(path, isEngineFile(path) ? Promise.resolve("") : codeOf(path));
+export async function moduleDigest(
+  { module, export: name, argument }: ModelReference,
+  own: OwnPackages = "code",
+): Promise<string> {
+  const { text } = await codeOf(module, own);
   const hash = createHash("sha256");
-  for (const part of [await codes.get(path)!, name, JSON.stringify(await portable(argument ?? null))]) {
+  for (const part of [text, name, JSON.stringify(await portable(argument ?? null, own))]) {
     hash.update(`${part.length}:${part}`);
   }
   const digest = hash.digest("hex");
   return RELEASED_DIGESTS.get(digest) ?? digest;
 }
 
+/** What it takes to judge a checkpoint that the first release wrote. */
+export interface Released {
+  readonly digest: string;
+  /** Why its states may not be those of the model, although it has that digest. */
+  readonly doubt: string | undefined;
+}
+
+/** The model as the first release knew it when it wrote `checkpoint`. For code that its digest left out, there are only the times of files. */
+export async function asReleased(origin: ModelReference, checkpoint: string): Promise<Released> {
+  const { module, argument } = origin;
+  const digest = await moduleDigest(origin, "names");
+  if (isTheorem(argument) && differsFromRelease(checkProgram(argument.program).typed, argument.name))
+    return { digest, doubt: "an earlier version compiled the program differently" };
+  const [all, counted] = [await codeOf(module, "code"), await codeOf(module, "names")];
+  const written = statSync(checkpoint).mtimeMs;
+  const newer = all.files.find(
+    (file) =>
+      !counted.files.includes(file) && (statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? 0) > written,
+  );
+  return { digest, doubt: newer && `${nearest(newer)} is newer` };
+}
+
+const isTheorem = (argument: unknown): argument is TheoremSource =>
+  typeof argument === "object" && argument !== null && "program" in argument;
+
 /** What a module is told, where references to other modules say what is in those rather than where they are. */
-async function portable(argument: unknown): Promise<unknown> {
+async function portable(argument: unknown, own: OwnPackages): Promise<unknown> {
   if (typeof argument !== "object" || argument === null) return argument;
-  if ("module" in argument && "export" in argument) return moduleDigest(argument as ModelReference);
-  if ("program" in argument) {
-    const { program, name, over } = argument as TheoremSource;
+  if ("module" in argument && "export" in argument) return moduleDigest(argument as ModelReference, own);
+  if (isTheorem(argument)) {
+    const { program, name, over } = argument;
     // What a version of the engine found that let no pull skip a time is of another model.
     const rules = compileNamed(checkProgram(program).typed, name).canSkipTimes
       ? ["pulls may skip times"]
       : [];
-    return portable([printAround(name, program), name, over ?? null, ...rules]);
+    return portable([printAround(name, program), name, over ?? null, ...rules], own);
   }
-  const parts = Object.entries(argument).map(async ([name, part]) => [name, await portable(part)] as const);
+  const parts = Object.entries(argument).map(
+    async ([name, part]) => [name, await portable(part, own)] as const,
+  );
   return Promise.all(parts);
 }
 
-async function codeOf(path: string): Promise<string> {
+async function codeOf(module: string, own: OwnPackages): Promise<Code> {
+  const path = fileURLToPath(module);
+  return isEngineFile(path)
+    ? { text: "", files: [] }
+    : entry(codes, `${own} ${path}`, () => bundle(path, own));
+}
+
+async function bundle(path: string, own: OwnPackages): Promise<Code> {
   const { build } = await import("esbuild");
-  const { outputFiles } = await build({
+  const { outputFiles, metafile } = await build({
     entryPoints: [path],
     bundle: true,
     write: false,
@@ -81,13 +128,16 @@ async function codeOf(path: string): Promise<string> {
     minify: true,
     legalComments: "none",
     logLevel: "silent",
-    plugins: [leaveOut],
+    loader: { ".node": "base64", ".wasm": "base64" },
+    absWorkingDir: process.cwd(),
+    metafile: true,
+    plugins: [leaveOut(own)],
   });
-  return outputFiles[0]!.text;
+  return { text: outputFiles[0]!.text, files: Object.keys(metafile.inputs).map((file) => resolve(file)) };
 }
 
 /** Leaves the engine and packages out, by names that do not depend on where they are. */
-const leaveOut: Plugin = {
+const leaveOut = (own: OwnPackages): Plugin => ({
   name: "leave-out",
   setup(build) {
     build.onResolve({ filter: /^/ }, async ({ path, kind, resolveDir, pluginData }) => {
@@ -103,11 +153,11 @@ const leaveOut: Plugin = {
         : (await build.resolve(path, { kind, resolveDir, pluginData: leaveOut })).path;
       if (found.includes(NODE_MODULES)) return { path: versioned(found), external: true };
       // A package of the workspace, or an alias such as `#limits`, is the user's own code: it changes without a new version.
-      const isOwn = isLocal || (isAbsolute(found) && !isEngineFile(found));
+      const isOwn = isLocal || (own === "code" && isAbsolute(found) && !isEngineFile(found));
       return isOwn ? undefined : { path, external: true };
     });
   },
-};
+});
 
 const NODE_MODULES = `${sep}node_modules${sep}`;
 

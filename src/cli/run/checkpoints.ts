@@ -18,7 +18,7 @@ import {
 import { makeFolder } from "../files/make-folder.ts";
 import { FreshNames, stemOf } from "../files/run-name.ts";
 import type { CheckpointOptions } from "../options/check-options.ts";
-import { modelDigest } from "../plan/model-digest.ts";
+import { asReleased, modelDigest, type Released } from "../plan/model-digest.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import { remark } from "../process/streams.ts";
 import { readTool } from "../process/tool.ts";
@@ -38,15 +38,21 @@ export class RunCheckpoints {
   constructor(
     identity: Identity,
     { to, from, everySeconds }: { to: string | undefined; from: string | undefined; everySeconds: number },
+    released?: Released,
   ) {
     this.#identity = identity;
     this.#to = to;
     this.#everySeconds = everySeconds;
     if (from === undefined) return;
     const reader = new CheckpointReader(from);
-    const differences = compare(reader.identity, identity);
+    const old = reader.isReleased ? released : undefined;
+    const differences = compare(reader.identity, { ...identity, code: old?.digest ?? identity.code });
     if (differences.length > 0) {
       throw new UsageError(`${from}: this run cannot go on from there: ${differences.join("; ")}`);
+    }
+    if (old?.doubt !== undefined) {
+      remark(printable(`${from}: ${old.doubt}, so ${identity.model} begins anew`));
+      return;
     }
     this.#from = { path: from, reader };
     if (identity.leavesOut && !reader.identity.leavesOut) {
@@ -146,7 +152,11 @@ export async function planCheckpoints(
     const isThere = from !== undefined && (from === resume || existsSync(from));
     if (from !== undefined && !isThere) remark(printable(`${from} is not there: ${target} begins anew`));
     found.push(
-      new RunCheckpoints(identity, { to, from: isThere ? from : undefined, everySeconds: checkpointSeconds }),
+      new RunCheckpoints(
+        identity,
+        { to, from: isThere ? from : undefined, everySeconds: checkpointSeconds },
+        isThere ? await asReleased(origin, from) : undefined,
+      ),
     );
   }
   return found;

@@ -46,7 +46,11 @@ function lowerStatement(lowering: Lowering, statement: Statement): void {
     }
     case "evaluate":
       if (statement.expression.kind === "call") lowerCall(lowering, statement.expression, false);
-      else lowerExpression(lowering, statement.expression);
+      else {
+        const term = lowerExpression(lowering, statement.expression);
+        // Nobody reads the value of `the(x);`, but it is an error for None.
+        if (term.kind === "apply") keep(lowering, term);
+      }
       break;
     case "if":
       lowerIf(lowering, statement);
