@@ -31,11 +31,11 @@ export const overRaft: AdoImplementation = {
         `raft: every client has a server of its own, and ${clients} clients are more than ${servers} servers`,
       );
     }
-    return raftCluster({ servers, terms, entries });
+    return raftCluster({ servers, terms, entries }, clients);
   },
 };
 
-function raftCluster(bounds: RaftBounds): Cluster<RaftState> {
+function raftCluster(bounds: RaftBounds, clients: number): Cluster<RaftState> {
   const { state, actions, properties } = raft("raft", "Raft").system({ ...bounds });
   const { startElection, electionTimesOut, becomeLeader, invoke, ...network } = actions as {
     readonly [name: string]: Action<RaftState>;
@@ -46,7 +46,8 @@ function raftCluster(bounds: RaftBounds): Cluster<RaftState> {
   };
   return {
     state,
-    network,
+    // A single client has no rival to step down for.
+    network: { ...network, stepDown: { ...network.stepDown!, mayBeAbsent: clients === 1 } },
     rounds: (s, client) => (s.servers[client]!.term < bounds.terms ? [s.servers[client]!.term + 1] : []),
     lacks: () => "terms",
     startElection(s, client) {

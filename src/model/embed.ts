@@ -5,8 +5,9 @@ import type { Action } from "./model.ts";
 
 /** Lifts `action` to a larger state that holds the action's own state at `path`. */
 export function embedded<S>(action: Action<S>, path: readonly string[]): Action<unknown> {
-  const { parameters } = action;
+  const { parameters, mayBeAbsent = false } = action;
   return {
+    mayBeAbsent,
     parameters: Object.fromEntries(
       Object.entries(parameters).map(([name, domain]) => [name, new Inside(asDomain(domain), path)]),
     ),

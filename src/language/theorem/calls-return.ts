@@ -93,7 +93,7 @@ export function fairActions<D>(
   const actions = STEPS.map(({ name, kind, fair, isMeant }) => {
     const choose = (s: D): readonly Move[] => {
       const cells = read(s);
-      return moves.of([kind], cells).filter((move) => isMeant(move, cells));
+      return moves.of([kind], cells).filter((move) => move.broken !== undefined || isMeant(move, cells));
     };
     // What one object lets through does not make up for what another one owes.
     const isByObject = fair === "strong" && objects > 1;
@@ -108,7 +108,7 @@ export function fairActions<D>(
       choice: { readonly client: number; readonly object?: number; readonly move: Move },
     ): boolean => {
       if (choice.move.client[0] !== choice.client) return false;
-      if (isByObject && choice.move.objects[0]![0] !== choice.object) return false;
+      if (isByObject && (choice.move.objects[0]?.[0] ?? 0) !== choice.object) return false;
       take(s, choice.move);
       return true;
     };
