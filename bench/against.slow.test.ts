@@ -9,7 +9,7 @@ test("two builds take turns, and each row has its ratio", async () => {
   await compare({ ours: root, theirs: root, rows: ["ado-r"], pairs: 1 }, (line) => lines.push(line));
   expect(lines).toEqual([
     "       ratio  same build twice",
-    expect.stringMatching(/^ado-r {2}\d\.\d{3} {13}\d\.\d{3}( {2}too noisy: says nothing)?$/),
+    expect.stringMatching(/^ado-r +\d+\.\d{3} +\d+\.\d{3}( {2}too noisy: says nothing)?$/),
   ]);
 });
 

@@ -106,4 +106,4 @@ test("what is violated over a protocol is violated on the ADO, in programs that 
   );
   // About one in eight is violated.
   expect(Math.min(seen.holds, seen.violated)).toBeGreaterThan(2);
-}, 900_000);
+});

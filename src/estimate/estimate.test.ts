@@ -1,5 +1,7 @@
-import { describe, expect, test } from "vitest";
+import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
+import { commit } from "../explore/test-parallel.ts";
 import { instantiate } from "../model/instance.ts";
+import { loadModel } from "../model/load.ts";
 import { model, system } from "../model/model.ts";
 import { range } from "../schema/schema.ts";
 import { type CostEstimate, estimateCost } from "./estimate.ts";
@@ -42,6 +44,27 @@ function estimate(big: number, small: number, maxSeconds: number): CostEstimate 
 }
 
 describe("an estimate", () => {
+  // Each look at the clock takes a millisecond, so a search gets equally far on every machine.
+  beforeEach(() => {
+    let looks = 0;
+    vi.spyOn(performance, "now").mockImplementation(() => looks++);
+  });
+  afterEach(() => {
+    vi.restoreAllMocks();
+  });
+
+  test("tells what a check will cost, from smaller bounds", async () => {
+    const instance = instantiate(await loadModel(commit), { participants: 8 });
+    const { isExact, states, atLeast } = estimateCost(instance, {
+      properties: ["consistent"],
+      maxSeconds: 1,
+    });
+    expect(isExact).toBe(false);
+    expect(states!.value / 1_745_408).toBeGreaterThan(0.5);
+    expect(states!.value / 1_745_408).toBeLessThan(2);
+    expect(states!.low).toBeGreaterThanOrEqual(atLeast);
+  });
+
   test.for([
     [5, 3, 16],
     [20, 13, 66],
@@ -59,7 +82,7 @@ describe("an estimate", () => {
       [1_000_000, 999_999],
     ] as const) {
       const { states, isExact, atLeast } = estimate(big, small, 0.5);
-      if (isExact) continue;
+      expect(isExact).toBe(false);
       expect(atLeast).toBeGreaterThan(0);
       const most = 2 ** (Math.ceil(Math.log2(big + 1)) + Math.ceil(Math.log2(small + 1)));
       expect(states?.high ?? 0).toBeLessThanOrEqual(most);

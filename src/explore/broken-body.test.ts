@@ -1,3 +1,4 @@
+import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { instantiate } from "../model/instance.ts";
 import { model, system } from "../model/model.ts";
@@ -10,6 +11,13 @@ import { retrace } from "./trace.ts";
 interface Quorums {
   readonly quorum: readonly number[];
   readonly kept: { readonly quorum: readonly number[] } | null;
+}
+
+/** A coin that comes up true in so many tosses of ten. The same seed gives the same tosses. */
+function coin(seed: number, tenths: number): () => boolean {
+  const digits = fc.sample(fc.noBias(fc.nat(9)), { seed, numRuns: 101 });
+  let tosses = 0;
+  return () => digits[tosses++ % digits.length]! < tenths;
 }
 
 describe("a broken body", () => {
@@ -120,11 +128,12 @@ describe("a broken body", () => {
   });
 
   test("that is enabled by chance ends the run, be it as small as can be", () => {
-    for (let run = 0; run < 20; run++) {
+    for (let seed = 0; seed < 20; seed++) {
+      const toss = coin(seed, 5);
       const tossed = counters(({ action }) => ({
         actions: {
           toss: action({}, (s) => {
-            if (s.x > 0 || Math.random() < 0.5) return false;
+            if (s.x > 0 || toss()) return false;
             s.x = 1;
           }),
         },
@@ -135,8 +144,8 @@ describe("a broken body", () => {
 
   test("ends the run where it is a property's that answers by chance, though it looks at no state", () => {
     // It is asked eight times at least, and more often where there is time.
-    const tossed = counters(({ always }) => ({ properties: { luck: always(() => Math.random() < 0.3) } }));
-    for (let run = 0; run < 20; run++) {
+    for (let seed = 0; seed < 20; seed++) {
+      const tossed = counters(({ always }) => ({ properties: { luck: always(coin(seed, 3)) } }));
       const { ending, fault } = explore(instantiate(tossed));
       if (ending !== "violation")
         expect(fault?.message).toBe("property luck answered something else when it was asked again");

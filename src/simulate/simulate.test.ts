@@ -183,8 +183,9 @@ describe("what is found", () => {
     );
   });
 
+  let calls = 0;
   test.each<[string, () => unknown, RegExp]>([
-    ["is not a function of the state", () => Math.random() < 0.5, /^action odd did something else/],
+    ["is not a function of the state", () => calls++ % 3 === 0, /^action odd did something else/],
     ["answers a promise", async () => false, /^action odd answered a promise/],
     ["is a generator", function* () {}, /^action odd answered a generator/],
   ])("is a body that %s", async (_, body, message) => {

@@ -22,7 +22,8 @@ const unread = ["--out", join(folder, "unread")];
 
 test("servers that are killed, on a network that drops, delays and repeats, answer as one store would", () => {
   const out = join(folder, "disturbed");
-  const { status, stdout } = cluster("--requests", "20", "--kills", "4", "--seconds", "600", "--out", out);
+  const words = ["--requests", "20", "--kills", "4", "--seconds", "600", "--seed", "1"];
+  const { status, stdout } = cluster(...words, "--out", out);
   expect(stdout).toMatch(/^2\d calls answered, \d+ given up, 4 servers killed/);
   expect(stdout).toMatch(/^linearizable /m);
   expect(status).toBe(0);
@@ -47,8 +48,11 @@ test("a program that reads without its lock is found out", () => {
 theorem torn: KVLock implements KV given clients = 2, times = 3,
   client 1 set("a", "x") then set("a", "yy"), client 2 get("a") then getmeta("a");`,
   );
-  const runs = Array.from({ length: 8 }, () => () => cluster(program, "--kills", "0", ...unread));
-  expect(runs.some((run) => run().stdout.includes("not linearizable"))).toBe(true);
+  // Real processes race whatever the seed is. Most runs show the fault, and the first that does ends the test.
+  const seeds = Array.from({ length: 40 }, (_, seed) => String(seed));
+  const shows = (seed: string): boolean =>
+    cluster(program, "--kills", "0", "--seed", seed, ...unread).stdout.includes("not linearizable");
+  expect(seeds.some(shows)).toBe(true);
 });
 
 test("a method that a log has no room for ends the run", () => {
@@ -58,7 +62,7 @@ test("a method that a log has no room for ends the run", () => {
     `import "${relative(folder, join(root, "models/applications/kv.ado"))}";
 theorem long: KVDirect implements KV given clients = 2, times = 2, each set("a", "${"x".repeat(199)}");`,
   );
-  expect(cluster(program, ...unread)).toEqual({
+  expect(cluster(program, "--seed", "1", ...unread)).toEqual({
     status: 64,
     stdout: expect.stringMatching(
       /^cluster: a log has room for 116 bytes of a method, and not for \["set",.*\n$/,
