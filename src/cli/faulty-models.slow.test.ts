@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import type { Document } from "../verdict/document.ts";
-import { counting, folder, muchado } from "./test-command.ts";
+import { counting, folder, muchado, PATIENCE } from "./test-command.ts";
 
 /** What is said of a model that is at fault, without the first line. */
 async function fault(parts: Parameters<typeof counting>[0], ...options: string[]): Promise<string> {
@@ -15,9 +15,9 @@ describe.concurrent("a model that is at fault", () => {
   test("is told which action does not end, with its state", async () => {
     const actions =
       "loop: action({ hand }, (s, { hand }) => { while (hand === 1 && s.hands.get(0) === 2); return false; })";
-    expect(await fault({ actions }, "--step-seconds", "1")).toBe(
+    expect(await fault({ actions }, "--step-seconds", PATIENCE)).toBe(
       [
-        "  loop(hand: h2) did not end within 1 s",
+        `  loop(hand: h2) did not end within ${PATIENCE} s`,
         "  at the step: loop(hand: h2)",
         "  in the state:",
         "    hands: [h1: 2, h2: 0]",
@@ -27,30 +27,37 @@ describe.concurrent("a model that is at fault", () => {
 
   test("is told which property does not end, be it about a first state", async () => {
     const properties = "ends: always((s) => { while (s.hands.get(1) === 0); return true; })";
-    expect(await fault({ properties }, "--step-seconds", "1")).toBe(
-      ["  property ends did not end within 1 s", "  in the state:", "    hands: [h1: 0, h2: 0]"].join("\n"),
+    expect(await fault({ properties }, "--step-seconds", PATIENCE)).toBe(
+      [
+        `  property ends did not end within ${PATIENCE} s`,
+        "  in the state:",
+        "    hands: [h1: 0, h2: 0]",
+      ].join("\n"),
     );
   });
 
   test("is not one whose states have very many choices", async () => {
-    const actions = `slow: action({ a: range(1, 15000) }, (s, { a }) => {
-      let x = a;
-      for (let i = 0; i < 30000; i++) x = (x * 31 + i) % 1009;
-      return x < 0 || s.hands.get(0) === 0 ? false : undefined;
+    // Each choice sleeps when a thread first tries it. Together they take over twice as long as a step may.
+    const actions = `slow: action({ a: range(1, 250 * ${PATIENCE}) }, (s, { a }) => {
+      if (!tried.has(a)) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 10);
+      tried.add(a);
+      if (s.hands.get(0) === 0) return false;
     })`;
-    const cwd = folder({ "model.ts": counting({ actions, top: 1 }) });
-    const command = ["check", "model.ts", "--step-seconds", "1", "--json"];
+    const cwd = folder({ "model.ts": counting({ actions, top: 1, first: "const tried = new Set();" }) });
+    const command = ["check", "model.ts", "--step-seconds", PATIENCE, "--workers", "1", "--json"];
     const { stdout } = await muchado(command, { cwd });
     const { runs } = JSON.parse(stdout) as Document;
     expect(runs[0]).toMatchObject({ verdict: "holds", failure: null, states: 4 });
-    expect(runs[0]!.seconds).toBeGreaterThan(1);
+    expect(runs[0]!.seconds).toBeGreaterThan(2 * Number(PATIENCE));
   });
 
   test("gives up where it is to stop at a state with very many choices", async () => {
-    const actions = `slow: action({ a: range(1, 1000), b: range(1, 1000), c: range(1, 1000) }, (s, { a, b, c }) =>
-      a + b + c === 0 ? undefined : false)`;
+    const actions = `slow: action({ a: range(1, 1000), b: range(1, 1000), c: range(1, 1000) }, () => {
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1);
+      return false;
+    })`;
     const cwd = folder({ "model.ts": counting({ actions }) });
-    const command = ["check", "model.ts", "--step-seconds", "1", "--max-seconds", "1", "--json"];
+    const command = ["check", "model.ts", "--step-seconds", PATIENCE, "--max-seconds", PATIENCE, "--json"];
     const { exitCode, stdout } = await muchado(command, { cwd });
     const { runs } = JSON.parse(stdout) as Document;
     expect([exitCode, runs[0]]).toMatchObject([2, { verdict: "inconclusive", limit: "time", failure: null }]);
@@ -79,9 +86,10 @@ describe.concurrent("a model that is at fault", () => {
       "(s) => { s.hands.set(0, 1); return false; }",
       "wrote to the state and then returned false (hands[h1]: 0 → 1)",
     ],
-    ["(s) => { s.hands.set(0, Math.random() < 0.5 ? 1 : 2); }", "did something else when it was run again"],
+    ["(s) => { s.hands.set(0, ++calls); }", "did something else when it was run again"],
   ])("is told what the choice of first states must not do: %s", async (body, what) => {
-    const cwd = folder({ "model.ts": counting().replace("actions:", `init: action({}, ${body}), actions:`) });
+    const model = counting({ top: 40, first: "let calls = 0;" });
+    const cwd = folder({ "model.ts": model.replace("actions:", `init: action({}, ${body}), actions:`) });
     const { exitCode, stdout } = await muchado(["check", "model.ts"], { cwd });
     expect([exitCode, stdout]).toEqual([70, expect.stringContaining(`\n  action init ${what}`)]);
   });
@@ -179,11 +187,11 @@ export default model({
     ],
   ])("is told where it is at if its file loops: it %s", async (what, place, text) => {
     const cwd = folder({ "model.ts": text });
-    const words = ["check", "model.ts", "--step-seconds", "0.4"];
+    const words = ["check", "model.ts", "--step-seconds", PATIENCE];
     const { exitCode, stdout, stderr } = await muchado(words, { cwd });
     expect(stderr).toMatch(/^muchado: .*\n$/);
     expect(stderr).toContain(`muchado: ${place}`);
-    expect(stderr).toContain(`${what} within 0.4 s; does it loop for ever?`);
+    expect(stderr).toContain(`${what} within ${PATIENCE} s; does it loop for ever?`);
     expect([exitCode, stdout]).toEqual([70, ""]);
   });
 
@@ -219,10 +227,10 @@ export default model({
 
   test("is refused if it waits while it is loaded", async () => {
     const cwd = folder({ "model.ts": `await new Promise(() => {});\n${counting()}` });
-    const { exitCode, stderr } = await muchado(["check", "model.ts", "--step-seconds", "1"], { cwd });
+    const { exitCode, stderr } = await muchado(["check", "model.ts", "--step-seconds", PATIENCE], { cwd });
     expect([exitCode, stderr]).toEqual([
       64,
-      expect.stringContaining("model.ts: it was not loaded within 1 s; does it wait"),
+      expect.stringContaining(`model.ts: it was not loaded within ${PATIENCE} s; does it wait`),
     ]);
   });
 });

@@ -9,5 +9,4 @@ test.each(["applications", "faults", "histories", "limits", "liveness", "modelli
     const path = fileURLToPath(new URL(`../../../docs/${name}.md`, import.meta.url));
     await expect(await replayed(readFileSync(path, "utf8"))).toMatchFileSnapshot(path);
   },
-  300_000,
 );

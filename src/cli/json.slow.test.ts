@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { schemaErrors } from "../report/test-schemas.ts";
 import type { Document } from "../verdict/document.ts";
-import { counting, folder, muchado, telling } from "./test-command.ts";
+import { counting, folder, muchado, PATIENCE, telling } from "./test-command.ts";
 import { expectNoAnswer } from "./test-no-answer.ts";
 
 test("for the list of targets, and for what a mutant of it does", async () => {
@@ -42,7 +42,7 @@ describe.concurrent("JSON keeps to its schema", () => {
     ],
     [
       "a model file that loops",
-      ["check", "loop.ts", "--step-seconds", "0.4"],
+      ["check", "loop.ts", "--step-seconds", PATIENCE],
       70,
       /for ever/,
       { file: "loop.ts", line: 1 },
@@ -57,13 +57,10 @@ describe.concurrent("JSON keeps to its schema", () => {
   });
 
   test("where it is interrupted before there is an answer", async () => {
-    const specification = `import { builtInSpecifications } from "muchado";
-      console.log("ready");
-      export default builtInSpecifications[0];`;
-    const { exitCode, stdout } = await muchado(["linearize", "-", "--spec", "it.ts", "--json"], {
-      cwd: folder({ "it.ts": specification }),
-      // Not at once: while the module is still being loaded, a signal ends the process.
-      meanwhile: (child) => child.stderr!.once("data", () => setTimeout(() => child.kill("SIGINT"), 500)),
+    const { exitCode, stdout } = await muchado(["linearize", "-", "--spec", "register", "--json"], {
+      cwd: folder(),
+      // No pipe holds so much: when all is written, the command has begun to read.
+      meanwhile: (child) => child.stdin!.write(" ".repeat(2 ** 23), () => child.kill("SIGINT")),
     });
     const document = JSON.parse(stdout);
     expect(schemaErrors("linearize", document)).toBeNull();

@@ -32,7 +32,7 @@ export default model({
 });`;
 
 test.each(["check", "simulate"])("%s shows plain records to init, actions and views", async (command) => {
-  const { stdout } = await muchado([command, "model.ts", "--json"], {
+  const { stdout } = await muchado([command, "model.ts", "--seed", "1", "--json"], {
     cwd: folder({ "model.ts": spreading }),
   });
   const { why, trace } = (JSON.parse(stdout) as Document).runs[0]!.properties[0]!;

@@ -40,7 +40,7 @@ function project(): string {
 async function pipeline(cwd: string) {
   const summary = join(cwd, "summary.md");
   writeFileSync(summary, "");
-  const { exitCode, stdout, stderr } = await muchado(sampleCommand(), {
+  const { exitCode, stdout, stderr } = await muchado([...sampleCommand(), "--quiet"], {
     cwd,
     environment: { GITHUB_STEP_SUMMARY: summary },
   });

@@ -51,6 +51,26 @@ export function muchado(
   });
 }
 
+/** Sends a process Ctrl-C when it has said the first of some texts on stderr, and again at each further one. */
+export function interruptAt(...texts: readonly string[]): (child: ChildProcess) => void {
+  return (child) => {
+    const awaited = [...texts];
+    let said = "";
+    child.stderr!.on("data", (text: string) => {
+      said += text;
+      if (awaited.length === 0 || !said.includes(awaited[0]!)) return;
+      awaited.shift();
+      child.kill("SIGINT");
+    });
+  };
+}
+
+/** What tests give as `--step-seconds`. It also limits the loading of a model file, which a busy machine drags out. */
+export const PATIENCE = "4";
+
+/** The first line of a model file that asks which thread it runs on. */
+export const knowingThreads = 'import { isMainThread } from "node:worker_threads";';
+
 /** Wrong usage ends with 64 and one line, `muchado: …`, which is or matches `message`. */
 export async function expectRefused(
   words: readonly string[],

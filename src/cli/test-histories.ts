@@ -25,7 +25,6 @@ export const box =
   "ADO Box { shared v : int := 0; method write(x) { this.v := x; } method read() { return this.v; } }";
 
 export const registerInTypeScript = `import { builtInSpecifications, type HistorySpecification } from "muchado";
-console.log("ready");
 export const register: HistorySpecification = builtInSpecifications.find(({ name }) => name === "register")!;`;
 
 /** Transactions: an append that had returned, and a later read without it. */

@@ -2,7 +2,15 @@ import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import type { Document } from "../../verdict/document.ts";
-import { counting, expectRefused, folder, muchado, telling } from "../test-command.ts";
+import {
+  counting,
+  expectRefused,
+  folder,
+  interruptAt,
+  knowingThreads,
+  muchado,
+  telling,
+} from "../test-command.ts";
 
 const answerOf = (stdout: string): Document => JSON.parse(stdout) as Document;
 
@@ -140,16 +148,10 @@ theorem few: always Counter count < 2 given clients = 1, each add(), times = 2;`
   });
 
   test("ends at once on a second Ctrl-C, even in a body that never ends", async () => {
-    const actions = 'loop: action({}, () => { console.log("looping"); for (;;); })';
-    const cwd = folder({ "model.ts": counting({ actions }) });
+    const actions = 'loop: action({}, () => { if (!isMainThread) console.log("looping"); for (;;); })';
     const { exitCode, stdout } = await muchado(["check", "model.ts"], {
-      cwd,
-      meanwhile(child) {
-        child.stderr!.once("data", () => {
-          child.kill("SIGINT");
-          setTimeout(() => child.kill("SIGINT"), 300);
-        });
-      },
+      cwd: folder({ "model.ts": counting({ actions, first: knowingThreads }) }),
+      meanwhile: interruptAt("looping", "a second interrupt ends at once"),
     });
     expect(stdout).toBe("");
     expect(exitCode).toBe(130);

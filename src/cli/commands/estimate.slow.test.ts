@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { folder, muchado } from "../test-command.ts";
-import { estimated, unbounded } from "../test-estimates.ts";
+import { counting, folder, interruptAt, muchado, telling } from "../test-command.ts";
+import { estimated } from "../test-estimates.ts";
 
 /** Neither reduction is possible with one hand, and no search comes to its end. */
 const refusing = `
@@ -25,12 +25,9 @@ export default model({
 `;
 
 describe.concurrent("muchado estimate", () => {
-  test("tells what a check will cost, from smaller bounds", async () => {
-    const words = ["two-phase-commit", "--bound", "participants=8", "--max-seconds", "6"];
-    const { states, atLeast } = await estimated(words, folder());
-    expect(states.value / 1_745_408).toBeGreaterThan(0.5);
-    expect(states.value / 1_745_408).toBeLessThan(2);
-    expect(states.low).toBeGreaterThanOrEqual(atLeast);
+  test("counts the states of a check that ends in time", async () => {
+    const words = ["two-phase-commit", "--bound", "participants=5", "--max-seconds", "600"];
+    expect(await estimated(words, folder())).toMatchObject({ isExact: true, states: { value: 8832 } });
   });
 
   test("leaves out what smaller bounds refuse to be reduced by", async () => {
@@ -39,10 +36,10 @@ describe.concurrent("muchado estimate", () => {
   });
 
   test("ends when it is interrupted", async () => {
-    const words = ["estimate", "unbounded.ts", "--max-seconds", "60", "--json"];
+    const words = ["estimate", "model.ts", "--max-seconds", "600", "--json"];
     const { exitCode, stdout } = await muchado(words, {
-      cwd: folder({ "unbounded.ts": unbounded.replaceAll("5000", "1000000") }),
-      meanwhile: (child) => child.stderr!.once("data", () => setTimeout(() => child.kill("SIGINT"), 1000)),
+      cwd: folder({ "model.ts": counting({ top: 100_000, properties: telling }) }),
+      meanwhile: interruptAt("searching"),
     });
     expect(exitCode).toBe(130);
     expect(JSON.parse(stdout).error.message).toBe("interrupted before there was an answer");

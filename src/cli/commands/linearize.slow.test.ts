@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { folder, muchado } from "../test-command.ts";
+import { folder, interruptAt, knowingThreads, muchado } from "../test-command.ts";
 import { box, events, good, hard, registerInTypeScript } from "../test-histories.ts";
 
 describe("muchado linearize", () => {
@@ -39,7 +39,8 @@ describe("muchado linearize", () => {
   });
 
   test("says what it knows when it is interrupted; compares with an export of a module", async () => {
-    const cwd = folder({ "hard.jsonl": hard, "register.ts": registerInTypeScript });
+    const register = `${knowingThreads} ${registerInTypeScript} if (!isMainThread) console.log("judging");`;
+    const cwd = folder({ "hard.jsonl": hard, "register.ts": register });
     const words = [
       "linearize",
       "hard.jsonl",
@@ -49,11 +50,7 @@ describe("muchado linearize", () => {
       "500",
       "--json",
     ];
-    const { exitCode, stdout } = await muchado(words, {
-      cwd,
-      // Not at once: while the module is still being loaded, a signal ends the process.
-      meanwhile: (child) => child.stderr!.once("data", () => setTimeout(() => child.kill("SIGINT"), 500)),
-    });
+    const { exitCode, stdout } = await muchado(words, { cwd, meanwhile: interruptAt("judging") });
     const { verdict, limit, exitCode: told } = JSON.parse(stdout);
     expect([verdict, limit, told, exitCode]).toEqual(["unknown", "interrupted", 130, 130]);
   });

@@ -1,25 +1,18 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { counting, folder, muchado } from "../test-command.ts";
+import { counting, folder, interruptAt, muchado, PATIENCE } from "../test-command.ts";
 import { keptIn } from "../test-kept.ts";
 
 describe.concurrent("muchado simulate", () => {
   test("exits with 130 on Ctrl-C and tells what was found", async () => {
-    const far =
-      'far: sometimes((s) => { if (s.hands.get(0) > 2) console.log("far"); return s.hands.get(0) > 2; })';
-    const cwd = folder({ "model.ts": counting({ top: 500, properties: far }) });
-    const { exitCode, stdout } = await muchado(["simulate", "model.ts", "--max-seconds", "60"], {
-      cwd,
-      meanwhile(child) {
-        let isFar = false;
-        child.stderr!.on("data", (text) => {
-          if (isFar || !String(text).startsWith("far")) return;
-          isFar = true;
-          setTimeout(() => child.kill("SIGINT"), 500);
-        });
-      },
-    });
+    // A run has at most 100 steps, so many runs are over when the model says so.
+    const actions =
+      'tell: action({}, () => { if (++calls === 100000) console.log("walked"); return false; })';
+    const properties = "far: sometimes((s) => s.hands.get(0) > 2)";
+    const cwd = folder({ "model.ts": counting({ top: 500, actions, properties, first: "let calls = 0;" }) });
+    const words = ["simulate", "model.ts", "--seed", "1", "--max-seconds", "600"];
+    const { exitCode, stdout } = await muchado(words, { cwd, meanwhile: interruptAt("walked") });
     expect(stdout).toMatch(/^inconclusive model\.ts .*\n {2}interrupted: nothing is violated so far/);
     expect(stdout).toMatch(/\n {2}witnessed: far \(after \d+ steps\)\n/);
     expect(exitCode).toBe(130);
@@ -28,6 +21,7 @@ describe.concurrent("muchado simulate", () => {
   test("exits with 70 and the step where an action throws", async () => {
     const actions = "leap: action({ hand }, (s, { hand }) => { s.hands.set(hand, 9); })";
     const cwd = folder({ "model.ts": counting({ actions }) });
+    // Without a seed it draws one, and tells it. Every run throws in its first state.
     const { exitCode, stdout } = await muchado(["simulate", "model.ts"], { cwd });
     expect(stdout).toContain("\n  at the step: leap(hand: h1)\n");
     expect(stdout).toMatch(/--seed \d+ --steps 100 --strategy mixed --path 0\n/);
@@ -49,8 +43,9 @@ describe.concurrent("muchado simulate", () => {
     ],
   ])("exits with 70 and the %s that does not end", async (_what, parts, name) => {
     const cwd = folder({ "model.ts": counting(parts) });
-    const { exitCode, stdout } = await muchado(["simulate", "model.ts", "--step-seconds", "1"], { cwd });
-    expect(stdout).toContain(`\n  ${name} did not end within 1 s\n`);
+    const words = ["simulate", "model.ts", "--seed", "1", "--step-seconds", PATIENCE];
+    const { exitCode, stdout } = await muchado(words, { cwd });
+    expect(stdout).toContain(`\n  ${name} did not end within ${PATIENCE} s\n`);
     expect(stdout).toMatch(/\n {2}in the state:\n {4}hands: \[h1: 1, h2: \d\]\n/);
     expect(stdout).toMatch(/--seed \d+ --steps 100 --strategy mixed --path \d+\n/);
     expect(exitCode).toBe(70);

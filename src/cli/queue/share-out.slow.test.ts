@@ -1,5 +1,5 @@
 import type { ChildProcess } from "node:child_process";
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import type { Document } from "../../verdict/document.ts";
@@ -46,22 +46,36 @@ async function startWorker(cwd: string, url: string): Promise<Going> {
   return worker;
 }
 
-/** It says when a stretch is under way. */
-const telling = 'never: always((s) => { if (s.hands.get(0) === 2) console.error("walking"); return true; })';
+/** While there is a file named `hold`, it keeps each thread in its first stretch, and says so. */
+const holding = counting({
+  top: 60,
+  first: 'import { existsSync, writeSync } from "node:fs"; let isFree = false;',
+  properties: `fine: always((s) => {
+    if (s.hands.get(0) !== 2 || isFree) return true;
+    writeSync(2, "walking");
+    while (existsSync("hold")) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 20);
+    isFree = true;
+    return true;
+  })`,
+});
 /** Violated in hardly any run. */
 const rare = "rare: always((s) => s.hands.get(0) !== 13 || s.hands.get(1) !== 52)";
 
 describeWithRedis("a simulation that is shared out", () => {
   test("counts every run once, though a worker is killed at one and another comes late", async () => {
     const redis = await startRedis();
-    const cwd = folder({ "model.ts": counting({ top: 60, properties: telling }) });
+    const cwd = folder({ "model.ts": holding });
     const words = ["simulate", "model.ts", "--seed", "3", "--runs", "6000", "--workers", "1", "--json"];
+    words.push("--step-seconds", "600");
     const alone = await muchado(words, { cwd });
     const workers = await Promise.all([1, 2, 3].map(() => startWorker(cwd, redis.url)));
+    writeFileSync(join(cwd, "hold"), "");
     const shared = start([...words, "--queue", redis.url], cwd);
     await workers[0]!.says("walking");
     workers[0]!.kill("SIGKILL");
     workers.push(await startWorker(cwd, redis.url));
+    for (const worker of workers) await worker.says("takes part");
+    rmSync(join(cwd, "hold"));
     const outcome = await shared.outcome;
     expect(answerOf(outcome)).toEqual(answerOf(alone));
     expect(answerOf(outcome).simulation!.runs).toBe(6000);

@@ -1,7 +1,7 @@
 import { readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { counting, folder, muchado, telling } from "../test-command.ts";
+import { counting, folder, knowingThreads, muchado } from "../test-command.ts";
 
 const check = ["check", "model.ts", "--bound", "top=40"];
 
@@ -14,15 +14,15 @@ async function cutRun(): Promise<string> {
 
 describe("muchado check --checkpoint", () => {
   test("leaves one when it is interrupted", async () => {
-    const cwd = folder({ "model.ts": counting({ top: 9000, properties: telling }) });
-    const { exitCode, stderr } = await muchado(["check", "model.ts", "--checkpoint", "runs/"], {
+    const properties =
+      'fine: always((s) => { if (!isMainThread && s.hands.get(0) === 99) console.error("far"); return true; })';
+    const cwd = folder({ "model.ts": counting({ top: 50_000, properties, first: knowingThreads }) });
+    const { exitCode, stderr } = await muchado(["check", "model.ts", "--checkpoint", "runs/", "--quiet"], {
       cwd,
-      meanwhile(child) {
-        child.stderr!.once("data", () => setTimeout(() => child.kill("SIGTERM"), 1000));
-      },
+      meanwhile: (child) => child.stderr!.once("data", () => child.kill("SIGTERM")),
     });
     expect(stderr).toContain("left a checkpoint of");
-    expect(readdirSync(join(cwd, "runs"))).toEqual(["model.ts-top=9000.checkpoint"]);
+    expect(readdirSync(join(cwd, "runs"))).toEqual(["model.ts-top=50000.checkpoint"]);
     expect(exitCode).toBe(130);
   });
 
@@ -69,7 +69,7 @@ describe("muchado check --resume", () => {
     const cwd = await cutRun();
     const elsewhere = folder({ "model.ts": `// moved\n${counting()}` });
     const here = join(cwd, "here");
-    const same = await muchado([...check, "--resume", here], { cwd: elsewhere });
+    const same = await muchado([...check, "--resume", here, "--quiet"], { cwd: elsewhere });
     expect([same.stderr, same.exitCode]).toEqual(["", 0]);
     writeFileSync(join(cwd, "model.ts"), counting().replace("+ 1", "+ 2"));
     const { exitCode, stderr } = await muchado([...check, "--resume", "here"], { cwd });

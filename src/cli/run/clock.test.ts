@@ -1,4 +1,4 @@
-import { getEventListeners } from "node:events";
+import { getEventListeners, once } from "node:events";
 import { expect, test } from "vitest";
 import { withGrace } from "./clock.ts";
 
@@ -9,5 +9,6 @@ test("However many runs wait for a signal a moment longer, it is listened to onc
 
   controller.abort("time");
   expect(signals[0]!.aborted).toBe(false);
-  await expect.poll(() => signals.every(({ aborted, reason }) => aborted && reason === "time")).toBe(true);
+  await once(signals.at(-1)!, "abort");
+  expect(signals.every(({ reason }) => reason === "time")).toBe(true);
 });
