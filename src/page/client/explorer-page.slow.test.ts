@@ -3,13 +3,7 @@ import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { folder, muchado, type Outcome } from "../../cli/test-command.ts";
-import {
-  accessibilityProblems,
-  describeInBrowser,
-  expectSilence,
-  openPage,
-  PREPARATION_MILLISECONDS,
-} from "./test-browser.ts";
+import { accessibilityProblems, describeInBrowser, expectSilence, openPage } from "./test-browser.ts";
 
 const MUTANT = "multi-paxos/adopts-lowest";
 
@@ -34,7 +28,7 @@ beforeAll(async () => {
       },
     });
   });
-}, PREPARATION_MILLISECONDS);
+});
 
 afterAll(async () => {
   process.kill("SIGINT");

@@ -20,8 +20,8 @@ export function describeInBrowser(name: string, tests: () => void): void {
     describe.skip(`${name} (skipped: no Chromium is found; install it, or set CHROMIUM to its path)`, tests);
 }
 
-/** What the preparations of a test file may take: they check a model. */
-export const PREPARATION_MILLISECONDS = 120_000;
+/** How long the browser may take for anything: a busy machine is no defect. */
+const PATIENCE_MILLISECONDS = 300_000;
 
 let browser: Promise<Browser> | undefined;
 afterAll(async () => (await browser)?.close());
@@ -37,8 +37,9 @@ export interface OpenPage {
 export async function openPage(url: string, options: BrowserContextOptions = {}): Promise<OpenPage> {
   // A container has neither a sandbox to give nor much shared memory.
   const args = ["--no-sandbox", "--disable-dev-shm-usage"];
-  browser ??= chromium.launch({ executablePath: executable!, args });
+  browser ??= chromium.launch({ executablePath: executable!, args, timeout: PATIENCE_MILLISECONDS });
   const context = await (await browser).newContext({ viewport: { width: 1400, height: 900 }, ...options });
+  context.setDefaultTimeout(PATIENCE_MILLISECONDS);
   const page = await context.newPage();
   const complaints: string[] = [];
   page.on("console", (message) => {

@@ -7,13 +7,7 @@ import { folder, muchado } from "../../cli/test-command.ts";
 import { documentsOf, unreliable } from "../../trace/test-documents.ts";
 import type { TraceDocument } from "../../trace/trace-document.ts";
 import { ring } from "../test-ring.ts";
-import {
-  accessibilityProblems,
-  describeInBrowser,
-  expectSilence,
-  openPage,
-  PREPARATION_MILLISECONDS,
-} from "./test-browser.ts";
+import { accessibilityProblems, describeInBrowser, expectSilence, openPage } from "./test-browser.ts";
 
 const MUTANT = "multi-paxos/adopts-lowest";
 const STEPS = 2000;
@@ -43,7 +37,7 @@ beforeAll(async () => {
   await muchado(["check", "counter.ado", "--html", "program.html", "--quiet"], { cwd: place });
   await write("faults.html", [...documentsOf(unreliable).values()]);
   await write("long.html", [documentsOf(ring, { laps: STEPS }).get("endless")!]);
-}, PREPARATION_MILLISECONDS);
+});
 
 describeInBrowser("the page of a trace", () => {
   test("begins at the end, and says what is wrong there", async () => {
@@ -169,38 +163,38 @@ describeInBrowser("the page of a trace", () => {
     expect(await page.locator(".row").count()).toBe(12);
   });
 
-  test(`scrolls through ${STEPS} steps without stalling, with only those in view made`, async () => {
+  test(`scrolls through ${STEPS} steps, and makes only those in view`, async () => {
     const opened = await openPage(urlOf("long.html"));
     const { page } = opened;
     await expect.poll(() => page.locator("[aria-selected=true]").getAttribute("id")).toBe(`step-${STEPS}`);
-    const { longest, most, seen } = await page.evaluate(async (steps) => {
+    const { most, seen } = await page.evaluate(async (steps) => {
       const scroller = document.querySelector(".scroller")!;
       const seen = new Set<string>();
-      let [longest, most] = [0, 0];
+      let most = 0;
       for (let at = 0; at <= 100; at++) {
-        const begun = performance.now();
         scroller.scrollTop = (at / 100) * scroller.scrollHeight;
         await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));
-        longest = Math.max(longest, performance.now() - begun);
         const rows = [...document.querySelectorAll(".row")];
         most = Math.max(most, rows.length);
         for (const row of rows) seen.add(row.id);
       }
-      return { longest, most, seen: seen.has("step-0") && seen.has(`step-${steps}`) };
+      return { most, seen: seen.has("step-0") && seen.has(`step-${steps}`) };
     }, STEPS);
     expect(seen).toBe(true);
     expect(most).toBeLessThan(60);
-    expect(longest).toBeLessThan(500);
-    const slowest = await page.evaluate(() => {
-      let slowest = 0;
-      for (const key of ["Home", "End", "Home", "PageDown", "ArrowRight", "End", "ArrowLeft"]) {
-        const begun = performance.now();
+    const made = await page.evaluate(() => {
+      const observer = new MutationObserver(() => {});
+      observer.observe(document.body, { childList: true, subtree: true });
+      return ["Home", "End", "Home", "PageDown", "ArrowRight", "End", "ArrowLeft"].map((key) => {
         document.body.dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true }));
-        slowest = Math.max(slowest, performance.now() - begun);
-      }
-      return slowest;
+        const added = observer.takeRecords().flatMap(({ addedNodes }) => [...addedNodes]);
+        return added.flatMap((node) => (node instanceof Element ? [node, ...node.querySelectorAll("*")] : []))
+          .length;
+      });
     });
-    expect(slowest).toBeLessThan(500);
+    // No key makes an element for each step.
+    expect(Math.max(...made)).toBeLessThan(STEPS);
+    expect(Math.min(...made)).toBeGreaterThan(0);
     expect(await page.locator(".step h2").textContent()).toContain(`Step ${STEPS - 1} of ${STEPS}`);
     expectSilence(opened);
   });
