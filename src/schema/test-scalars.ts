@@ -8,9 +8,6 @@ import { SubsetType } from "./types/subset.ts";
 import { OptionType, type RangeType, SequenceType } from "./types/values.ts";
 import { plainIn, WideType } from "./types/wide.ts";
 
-// The same types each time: what a test finds, it finds again.
-fc.configureGlobal({ seed: 20 });
-
 /** A type and how it would be written. */
 export interface Written<T> {
   readonly type: T;

@@ -73,7 +73,7 @@ const sets = fc
     return sample({
       type,
       text: `set(${item.text}, { capacity: ${capacity} })`,
-      value: elements(item.type, capacity ?? item.type.size),
+      value: elements(type.item, capacity ?? item.type.size),
       operation: fc.oneof(asking(type), changing(item.type, "add"), remove, clear),
     });
   });
