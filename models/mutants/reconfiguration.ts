@@ -8,8 +8,10 @@ import { mutantsOf } from "./mutants-of.ts";
 const mutant = mutantsOf("adore", adore);
 const raftMutant = mutantsOf("raft-reconfiguration", raftReconfiguration);
 
-/** One method a round, so that the owner's first one is a change. */
-const adoreAt = (nodes: number, rounds: number): PinnedRun => ({ bounds: { nodes, rounds, methods: 1 } });
+/** With one method a round, the owner's first one is a change. */
+const adoreAt = (nodes: number, rounds: number, methods = 1): PinnedRun => ({
+  bounds: { nodes, rounds, methods },
+});
 const raftAt = (servers: number, terms: number): PinnedRun => ({
   bounds: { servers, terms, entries: 1 },
   faults: { crash: 0 },
@@ -27,7 +29,7 @@ export const mutants: readonly Mutant[] = [
     "changes-two-at-once",
     "a configuration may differ from the one before in any number of nodes",
     { mayFollow: (now, to) => now.join() !== to.join() },
-    { at: { bounds: { nodes: 3, rounds: 2, methods: 2 } } },
+    { at: adoreAt(3, 2, 2), survivesAt: [adoreAt(2, 2, 2), adoreAt(3, 2)] },
   ),
   // The known defect of the first rule for single servers (Ongaro, "bug in single-server membership changes", raft-dev, 2015).
   raftMutant(
