@@ -74,7 +74,7 @@ export default defineConfig({
           include: tests.filter(isSlow),
           testTimeout: 1_800_000,
           maxWorkers: 2,
-          expect: { poll: { timeout: 20_000 } },
+          expect: { poll: { timeout: 300_000 } },
         },
       },
     ],

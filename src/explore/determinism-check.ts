@@ -72,7 +72,7 @@ export class DeterminismCheck {
     const first =
       this.#first.length > 0 ? JSON.stringify(this.#first.map((words) => this.#plain(words))) : again();
     const deadline = performance.now() + MILLISECONDS;
-    for (let i = 0; i < FIRST_VISITS && performance.now() < deadline; i++) {
+    for (let i = 0; i < FIRST_VISITS && (i === 0 || performance.now() < deadline); i++) {
       if (again() !== first)
         return {
           what: `action ${this.#instance.init.name} ${BROKEN.differs}`,
