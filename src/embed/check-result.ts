@@ -5,8 +5,11 @@ import { runText } from "../report/runs/run-text.ts";
 import { painter } from "../report/text/paint.ts";
 import type { Trace } from "../trace/trace.ts";
 import type { PropertyResult, Run } from "../verdict/run.ts";
+import { holds } from "./matchers.ts";
 
 export interface CheckResult extends Run {
+  /** Whether the search was complete, nothing is violated, and all happened that should. `verdict` does not say the last. */
+  readonly holds: boolean;
   /** The first property that is violated, with the way there. */
   readonly counterexample: Counterexample | undefined;
   /** The text that `muchado check` prints: the verdict, the figures, and each counterexample step by step. */
@@ -24,6 +27,7 @@ export function checkResult(run: Run): CheckResult {
   const text = (): string => runText(run, { width: undefined, paint: painter(false), hasCoverage: false });
   const hidden = (value: unknown): PropertyDescriptor => ({ value, enumerable: false });
   return Object.defineProperties({ ...run } as CheckResult, {
+    holds: hidden(holds(run)),
     counterexample: hidden(run.properties.find(({ verdict }) => verdict === "violated")),
     toString: hidden(text),
     [inspect.custom]: hidden(text),

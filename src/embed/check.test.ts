@@ -44,6 +44,7 @@ describe("a model in hand", () => {
   test("is checked within the bounds and faults that are given", async () => {
     const result = await check(hands, { faults: { drop: 0 } });
     expect(result).toHold();
+    expect(result.holds).toBe(true);
     expect(result).toMatchObject({ states: 9, theorem: "no hand goes too far", faults: { drop: 0 } });
     expect((await check(hands, { faults: { drop: 0 }, reduce: "symmetry" })).states).toBe(6);
   });
@@ -69,6 +70,20 @@ describe("a model in hand", () => {
 
   test("is inconclusive where a limit is met first", async () => {
     expect(await check(hands, { maxStates: 2 })).toMatchObject({ verdict: "inconclusive", limit: "states" });
+  });
+
+  test.each<object>([
+    { maxStates: Number.NaN },
+    { maxDepth: -1 },
+    { maxSeconds: "1s" },
+    { maxBytes: "4G" },
+    { properties: "low" },
+    { bounds: 3 },
+    { all: "false" },
+    { workers: 4 },
+    { signal: AbortSignal.abort() },
+  ])("does not pass over %o", async (options) => {
+    await expect(check(hands, options)).rejects.toThrow(`check: ${Object.keys(options)[0]} `);
   });
 
   test("says what is wrong with the options", async () => {
@@ -120,13 +135,15 @@ describe("a test", () => {
 
   test("cannot take what is not known for what it expects", async () => {
     const cut = await check(hands, { maxStates: 2 });
-    const vacuous = await check(hands, { properties: ["third"] });
+    const vacuous = await check(hands, { properties: ["low", "third"] });
     for (const result of [cut, vacuous]) {
+      expect(result.holds).toBe(false);
       expect(() => expect(result).toHold()).toThrow();
       expect(() => expect(result).not.toHold()).toThrow("expected a violation");
       expect(() => expect(result).toViolate()).toThrow();
+      expect(() => expect(result).not.toViolate()).toThrow();
+      expect(() => expect(result).not.toViolate("low")).toThrow("expected low to hold");
     }
-    expect(() => expect(cut).not.toViolate("low")).toThrow();
     expect(() => expect(cut).toViolate("high")).toThrow("checked were low, even");
     expect(() => expect(check(hands)).toHold()).toThrow("await");
   });

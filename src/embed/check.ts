@@ -1,9 +1,9 @@
 /** One call that checks a model, for a test or a program. */
 
 import type { Model } from "../model/model.ts";
-import { didYouMean } from "../schema/plain/suggestion.ts";
 import type { Reduction } from "../verdict/run.ts";
 import type { CheckResult } from "./check-result.ts";
+import { requireOptions } from "./require-options.ts";
 
 /** What to check, and how far; what is left out is as `muchado check` has it. */
 export interface CheckOptions<B extends string = string> {
@@ -13,7 +13,7 @@ export interface CheckOptions<B extends string = string> {
   readonly faults?: { readonly [name: string]: number };
   /** Names of the properties to check; those that the model has by default without it. */
   readonly properties?: readonly string[];
-  /** What need not be told apart is not; `"none"` without it. */
+  /** What need not be told apart is not; without it, `"none"` for a model in hand. */
   readonly reduce?: "none" | Reduction | "symmetry,order";
   /** Whether to go on after a violation, until every property is decided. */
   readonly all?: boolean;
@@ -33,20 +33,6 @@ export interface CheckFileOptions extends CheckOptions {
   readonly signal?: AbortSignal;
 }
 
-const OPTIONS: { readonly [name in keyof Required<CheckFileOptions>]: true } = {
-  bounds: true,
-  faults: true,
-  properties: true,
-  reduce: true,
-  all: true,
-  maxStates: true,
-  maxDepth: true,
-  maxSeconds: true,
-  maxBytes: true,
-  workers: true,
-  signal: true,
-};
-
 /**
  * Checks a model: every state that it can reach within its bounds. The thread that calls searches a model in hand, and does
  * nothing else until that is done. The URL of a model file, or what `muchado check` calls a model, is searched by all cores
@@ -62,15 +48,11 @@ export async function check(
   model: Model | URL | string,
   options: CheckFileOptions = {},
 ): Promise<CheckResult> {
-  for (const name of Object.keys(options)) {
-    if (Object.hasOwn(OPTIONS, name)) continue;
-    const suggestion =
-      didYouMean(name, Object.keys(OPTIONS)) ?? `known are ${Object.keys(OPTIONS).join(", ")}`;
-    throw new TypeError(`check has no option ${JSON.stringify(name)}; ${suggestion}`);
-  }
+  const isNamed = typeof model === "string" || model instanceof URL;
+  requireOptions(options, isNamed);
   // Models import this file, and do without what carries checks out.
   const { checkResult } = await import("./check-result.ts");
-  if (typeof model === "string" || model instanceof URL) {
+  if (isNamed) {
     const { checkFile } = await import("./check-file.ts");
     return checkResult(await checkFile(model, options));
   }

@@ -37,17 +37,17 @@ export function toViolate(this: Situation, result: CheckResult, property?: strin
     );
   }
   const verdict = property === undefined ? result.verdict : found!.verdict;
-  // What was not decided is neither violated nor not.
+  // What was not decided is neither violated nor not, and what holds in a vacuous run says nothing.
   const pass =
     this.isNot === true
-      ? result.failure !== null || verdict !== "holds"
+      ? result.failure !== null || result.vacuous.length > 0 || verdict !== "holds"
       : isViolated(result) && verdict === "violated";
   const what = property ?? "some property";
   const expected = `expected ${what} ${this.isNot === true ? "to hold" : "to be violated"}`;
   return { pass, message: () => `${expected}\n\n${result}` };
 }
 
-function holds({ verdict, vacuous, failure }: Run): boolean {
+export function holds({ verdict, vacuous, failure }: Run): boolean {
   return verdict === "holds" && vacuous.length === 0 && failure === null;
 }
 
