@@ -21,7 +21,7 @@ import { readParts } from "../files/suite-parts.ts";
 import type { Typed } from "../options/command-line.ts";
 import { canBeSealed, certifiedRunOf, isSealed, recalled, sealed } from "../plan/certified-runs.ts";
 import { type CiOptions, ciOptions } from "../plan/ci-options.ts";
-import { modelDigest, moduleDigest, prepareDigests } from "../plan/model-digest.ts";
+import { modelDigest, moduleDigest, prepareDigests, reachesBeyondDigest } from "../plan/model-digest.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import { fileOf, fromRoot, placesOfActions } from "../plan/source-places.ts";
 import { planSuite, runsIn, type Suite } from "../plan/suite.ts";
@@ -180,7 +180,8 @@ async function recall(
       continue;
     }
     const digest = await digestOf(plan, signal);
-    all.push(digest === kept.digest ? { digest, run: recalled(plan, kept) } : { digest });
+    const isSame = digest === kept.digest && !(await reachesBeyondDigest(plan.origin));
+    all.push(isSame ? { digest, run: recalled(plan, kept) } : { digest });
   }
   return all;
 }

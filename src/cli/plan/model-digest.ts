@@ -21,6 +21,8 @@ import { RELEASED_DIGESTS } from "./released-digests.ts";
 interface Code {
   readonly text: string;
   readonly files: readonly string[];
+  /** The imports that the text leaves out. */
+  readonly imports: readonly string[];
 }
 
 /** How packages of the workspace and aliases such as `#limits` count. The first release took only their names. */
@@ -64,6 +66,19 @@ export async function moduleDigest(
   }
   const digest = hash.digest("hex");
   return RELEASED_DIGESTS.get(digest) ?? digest;
+}
+
+/** Installed packages as `versioned` names them, and modules of Node that bring nothing in from outside. */
+const SETTLED_IMPORT = /.@\d|^(node:)?(assert|buffer|crypto|events|path|url|util)(\/|$)/;
+const READS_SURROUNDINGS = /\bprocess\??\.(env|argv|getBuiltinModule)\b|=process\b|\bfetch\(|\bimport\(/;
+
+/** Whether a model can change while its digest stays, because it may read files or the environment. */
+export async function reachesBeyondDigest({ module }: ModelReference): Promise<boolean> {
+  const { text, imports } = await codeOf(module, "code");
+  return (
+    READS_SURROUNDINGS.test(text) ||
+    imports.some((name) => !engineFiles.has(name) && !SETTLED_IMPORT.test(name))
+  );
 }
 
 /** What it takes to judge a checkpoint that the first release wrote. */
@@ -112,7 +127,7 @@ async function portable(argument: unknown, own: OwnPackages): Promise<unknown> {
 async function codeOf(module: string, own: OwnPackages): Promise<Code> {
   const path = fileURLToPath(module);
   return isEngineFile(path)
-    ? { text: "", files: [] }
+    ? { text: "", files: [], imports: [] }
     : entry(codes, `${own} ${path}`, () => bundle(path, own));
 }
 
@@ -133,7 +148,11 @@ async function bundle(path: string, own: OwnPackages): Promise<Code> {
     metafile: true,
     plugins: [leaveOut(own)],
   });
-  return { text: outputFiles[0]!.text, files: Object.keys(metafile.inputs).map((file) => resolve(file)) };
+  return {
+    text: outputFiles[0]!.text,
+    files: Object.keys(metafile.inputs).map((file) => resolve(file)),
+    imports: Object.values(metafile.outputs).flatMap((output) => output.imports.map((one) => one.path)),
+  };
 }
 
 /** Leaves the engine and packages out, by names that do not depend on where they are. */
