@@ -15,6 +15,7 @@ import {
 import { homedir, tmpdir } from "node:os";
 import { dirname, join, relative, resolve, sep } from "node:path";
 import { fileURLToPath } from "node:url";
+import { foreignFiles } from "../model/foreign-code.ts";
 
 export interface Sources {
   /** C files, as URLs or paths; what they include in quotes is found beside them. */
@@ -172,6 +173,7 @@ function sourceAt(file: string | URL): string {
 /** Reads a file and what it includes, as far as that is beside it or in the `searched` folders: the rest is the compiler's. */
 function readWithIncludes(path: string, searched: readonly string[], found: Map<string, string>): void {
   if (found.has(path)) return;
+  foreignFiles.add(path);
   let text: string;
   try {
     text = readFileSync(path, "utf8");

@@ -9,6 +9,9 @@ import { RecordPlace } from "../schema/types/record.ts";
 
 const digests = new WeakMap<AnyType, string>();
 
+/** The files from which this thread has read such code. */
+export const foreignFiles = new Set<string>();
+
 export function noteForeignCode(part: AnyType, digest: string): void {
   digests.set(part, digest);
 }

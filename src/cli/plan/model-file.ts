@@ -146,10 +146,10 @@ const requireBeside = (path: string): string =>
 async function bundle(path: string): Promise<string> {
   const { build } = await import("esbuild");
   const outfile = temporaryFile(path);
+  const files = new Set<string>();
   try {
-    const { metafile } = await build({
+    await build({
       entryPoints: [resolve(path)],
-      metafile: true,
       outfile,
       bundle: true,
       platform: "node",
@@ -160,19 +160,32 @@ async function bundle(path: string): Promise<string> {
       // stdout belongs to the results.
       define: Object.fromEntries(CHATTER.map((method) => [`console.${method}`, "console.error"])),
       banner: { js: requireBeside(resolve(path)) },
-      plugins: [engine, installedPackages, ownPlaces],
+      plugins: [engine, installedPackages, noting(files), ownPlaces],
     });
-    const files = Object.keys(metafile.inputs).filter((file) => !file.startsWith("engine:"));
-    noteSources(path, files);
   } catch (error) {
     const [first] = (error as Partial<BuildFailure>).errors ?? [];
     if (first === undefined) throw error;
     const { file, line, column } = first.location ?? { file: path };
     const place = line === undefined ? path : `${nearest(resolve(file))}:${line}:${column! + 1}`;
     throw new UsageError(`${place}: ${first.text.replace("engine:muchado", "muchado")}`);
+  } finally {
+    noteSources(path, [...files]);
   }
   return pathToFileURL(outfile).href;
 }
+
+/** Collects the files of a bundle, also of one that fails, and those that it looks for: they may be saved yet. */
+const noting = (files: Set<string>): Plugin => ({
+  name: "noting",
+  setup(build) {
+    build.onResolve({ filter: /^\./ }, ({ path, resolveDir }) => {
+      const stem = path.replace(/\.js$/, "");
+      for (const name of [path, `${stem}.ts`, `${stem}.js`]) files.add(resolve(resolveDir, name));
+      return undefined;
+    });
+    build.onLoad({ filter: /^/, namespace: "file" }, ({ path }) => void files.add(path));
+  },
+});
 
 /**
  * Resolves `muchado`, and the sources of this very package, to the engine that is running. Its exports are listed one by

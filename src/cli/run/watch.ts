@@ -5,15 +5,18 @@ import { existsSync, type FSWatcher, watch as watchFolder } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { setTimeout as wait } from "node:timers/promises";
 import type { LoadCatalog } from "../../model/catalog.ts";
+import { foreignFiles } from "../../model/foreign-code.ts";
 import { BoundsError } from "../../model/model.ts";
+import { runLine } from "../../report/runs/run-line.ts";
 import { runText } from "../../report/runs/run-text.ts";
 import { painter } from "../../report/text/paint.ts";
 import { printableLines } from "../../report/text/printable.ts";
 import { INTERRUPTED } from "../../verdict/exit-codes.ts";
 import type { Run } from "../../verdict/run.ts";
 import type { CheckOptions } from "../options/check-options.ts";
+import { withPlace } from "../plan/failure-place.ts";
 import { sourcesOf } from "../plan/model-file.ts";
-import { planRun } from "../plan/plan.ts";
+import { type PlannedRun, planRun } from "../plan/plan.ts";
 import { findTargets, modelFileOf, type Target } from "../plan/targets.ts";
 import { watchForInterrupts } from "../process/interrupts.ts";
 import { hasColor, print, remark, terminalWidth } from "../process/streams.ts";
@@ -32,75 +35,86 @@ export async function watch(options: CheckOptions, loadCatalog: LoadCatalog): Pr
   if (named !== undefined || files.size === 0)
     throw new UsageError(`--watch needs model files${named === undefined ? "" : `, and ${named} is none`}`);
   const { signal } = watchForInterrupts();
-  const sources = new Sources();
+  const sources = new Sources([...files.keys()], (name) => {
+    const file = files.get(name)!;
+    return [resolve(file), ...sourcesOf(file), ...foreignFiles];
+  });
   const display = new ProgressDisplay(process.stderr, options.isQuiet);
-  let due = [...files.keys()];
+  /** What was said of each target, to be said again on a cleared screen. */
+  const said = new Map<string, (() => void)[]>();
   while (!signal.aborted) {
-    const saved = sources.next([...files.values()].flatMap((file) => [file!, ...sourcesOf(file!)]));
-    if (process.stdout.isTTY) print(CLEAR);
-    const ending = AbortSignal.any([signal, saved]);
-    for (const name of due) {
-      const line = display.begin(name);
-      await checkTarget(name, options, loadCatalog, {
-        signal: ending,
-        others: undefined,
-        maxBytes: Infinity,
-        line,
-      });
-      line.end();
-      if (ending.aborted) break;
+    const ending = AbortSignal.any([signal, sources.next()]);
+    for (const name of sources.due) said.set(name, []);
+    if (process.stdout.isTTY) {
+      print(CLEAR);
+      for (const say of [...said.values()].flat()) say();
     }
-    // What was imported is known only now.
-    sources.add([...files.values()].flatMap((file) => sourcesOf(file!)));
+    const search: Search = async (plan) => {
+      sources.update();
+      const line = display.begin(plan.target);
+      const turn = { signal: ending, others: undefined, maxBytes: Infinity, line };
+      return withPlace(await carryOut(plan, options, turn).finally(() => line.end()), plan);
+    };
+    for (const name of sources.due) {
+      for await (const say of answersTo(name, options, loadCatalog, search)) {
+        sources.update();
+        if (ending.aborted) break;
+        said.get(name)!.push(say);
+        say();
+      }
+      if (ending.aborted) break;
+      sources.due.delete(name);
+    }
     if (!ending.aborted) await once(ending, "abort");
     await wait(SETTLING_MILLISECONDS);
-    const changed = String(saved.reason);
-    due = [...files].flatMap(([name, file]) =>
-      resolve(file!) === changed || sourcesOf(file!).includes(changed) ? [name] : [],
-    );
   }
   sources.close();
   return INTERRUPTED;
 }
 
-/** Checks all models of a target, and says what is wrong with it. */
-async function checkTarget(
+type Search = (plan: PlannedRun) => Promise<Run>;
+
+/** Checks all models of a target. Each answer prints a run, or what is wrong with the target. */
+async function* answersTo(
   name: string,
   options: CheckOptions,
   loadCatalog: LoadCatalog,
-  turn: Parameters<typeof carryOut>[2],
-): Promise<void> {
-  const text = {
-    width: terminalWidth(),
-    paint: painter(hasColor(options.isPlain)),
-    hasCoverage: options.hasCoverage,
-  };
+  search: Search,
+): AsyncGenerator<() => void> {
+  const { hasCoverage, isVerbose } = options;
+  const text = { width: terminalWidth(), paint: painter(hasColor(options.isPlain)), hasCoverage };
   try {
-    for (const target of await findTargets(name, loadCatalog, options)) {
-      const run =
-        (await violationAtLeast(target, options, turn)) ??
-        (await carryOut(planRun(target, options), options, turn));
-      if (turn.signal.aborted) return;
-      print(runText(run, text));
+    const targets = await findTargets(name, loadCatalog, options);
+    const isBrief = targets.length > 1 && !isVerbose && !hasCoverage;
+    for (const target of targets) {
+      const least = await violationAtLeast(target, options, search);
+      if (least !== undefined) yield () => print(runText(least, text));
+      // What is violated within the smallest bounds may hold within those that are asked for.
+      const run = await search(planRun(target, options));
+      if (least === undefined || violatedIn(least) !== violatedIn(run))
+        yield () => print((isBrief ? runLine(run, text) : undefined) ?? runText(run, text));
     }
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    remark(printableLines(error.message).join("\n"));
+    yield () => remark(printableLines(error.message).join("\n"));
   }
 }
+
+const violatedIn = ({ properties }: Run): string =>
+  properties.flatMap(({ name, verdict }) => (verdict === "violated" ? [name] : [])).join();
 
 /** A violation within the smallest bounds, which is found first, and is the easiest to read. */
 async function violationAtLeast(
   target: Target,
   options: CheckOptions,
-  turn: Parameters<typeof carryOut>[2],
+  search: Search,
 ): Promise<Run | undefined> {
   const { bounds } = target.model;
   const least = Object.fromEntries(Object.entries(bounds).map(([name, { min }]) => [name, min]));
   if (Object.keys(options.bounds).length > 0 || Object.values(bounds).every((one) => one.min === one.default))
     return undefined;
   try {
-    const run = await carryOut(planRun(target, { ...options, bounds: least }), options, turn);
+    const run = await search(planRun(target, { ...options, bounds: least }));
     return run.verdict === "violated" && run.expected === "holds" && run.failure === null ? run : undefined;
   } catch (error) {
     // Some bounds make no sense together.
@@ -109,29 +123,43 @@ async function violationAtLeast(
   }
 }
 
-/** The folders of files that may be saved. */
+/** Watches the files that targets are made of. */
 class Sources {
+  /** The targets that have no answer for their files as they are now. */
+  readonly due: Set<string>;
+  readonly #targets: readonly string[];
+  readonly #filesOf: (target: string) => readonly string[];
   readonly #folders = new Map<string, FSWatcher>();
-  #files: ReadonlySet<string> = new Set();
   #saved = new AbortController();
 
-  /** Aborted, with the path as its reason, when one of some files is saved from now on. */
-  next(files: readonly string[]): AbortSignal {
+  constructor(targets: readonly string[], filesOf: (target: string) => readonly string[]) {
+    this.due = new Set(targets);
+    this.#targets = targets;
+    this.#filesOf = filesOf;
+    this.update();
+  }
+
+  /** Aborted when a file is saved from now on. */
+  next(): AbortSignal {
     this.#saved = new AbortController();
-    this.#files = new Set();
-    this.add(files);
     return this.#saved.signal;
   }
 
-  add(files: readonly string[]): void {
-    this.#files = new Set([...this.#files, ...files.map((file) => resolve(file))]);
-    for (const folder of new Set([...this.#files].map(dirname))) {
+  /** Watches what has become known since: only reading a target tells what it imports. */
+  update(): void {
+    for (const folder of this.#targets.flatMap(this.#filesOf).map(dirname)) {
       if (this.#folders.has(folder) || !existsSync(folder)) continue;
-      const watcher = watchFolder(folder, (_, name) => {
-        const path = join(folder, name ?? "");
-        if (this.#files.has(path)) this.#saved.abort(path);
-      });
-      this.#folders.set(folder, watcher);
+      this.#folders.set(
+        folder,
+        watchFolder(folder, (_, name) => this.#hear(join(folder, name ?? ""))),
+      );
+    }
+  }
+
+  #hear(path: string): void {
+    for (const target of this.#targets.filter((one) => this.#filesOf(one).includes(path))) {
+      this.due.add(target);
+      this.#saved.abort();
     }
   }
 
