@@ -114,6 +114,11 @@ test("an editor is told of errors, definitions, theorems to check and the layout
   const mended = { textDocument: { uri, version: 3 }, contentChanges: [{ text: source }] };
   send({ method: "textDocument/didChange", params: mended });
   expect([await errors(), await errors()]).toEqual([[], []]);
+  const behindDot = { textDocument, position: { line: 2, character: 22 } };
+  expect(await ask("textDocument/completion", behindDot)).toEqual([{ label: "count" }]);
+  const unsaved = { ...opened, uri: "untitled:Untitled-1" };
+  send({ method: "textDocument/didOpen", params: { textDocument: unsaved } });
+  expect(await ask("textDocument/codeLens", { textDocument: unsaved })).toEqual([]);
   await ask("shutdown", {});
   send({ method: "exit" });
   expect(await new Promise((resolve) => server.on("close", resolve))).toBe(0);

@@ -2,11 +2,11 @@
 
 import { once } from "node:events";
 import { fileURLToPath } from "node:url";
-import { completionsIn } from "../../language/editor/completion.ts";
+import { COLOURS, coloursOf } from "../../language/editor/colours.ts";
+import { completionsAt } from "../../language/editor/completion.ts";
+import { hoverAt } from "../../language/editor/hover.ts";
 import type { Program } from "../../language/syntax/ast.ts";
 import { formatProgram } from "../../language/syntax/format.ts";
-import { tokenize } from "../../language/syntax/lexer.ts";
-import { words } from "../../language/syntax/tokens.ts";
 import { allowOtherEnds } from "../process/ending.ts";
 import { UsageError } from "../process/usage-error.ts";
 import { OpenPrograms } from "./open-programs.ts";
@@ -26,6 +26,7 @@ interface Connection {
   onCodeLens(answer: Ask): void;
   onDocumentFormatting(answer: Ask): void;
   onRequest(method: string, answer: Ask): void;
+  onDidChangeWatchedFiles(listen: () => void): void;
   sendDiagnostics(diagnostics: object): void;
   listen(): void;
 }
@@ -55,9 +56,6 @@ interface Documents {
   listen(connection: Connection): void;
 }
 
-/** The kinds of token that an editor colours, in the order in which it is told of them. */
-const TOKENS = ["keyword", "string", "number", "variable"] as const;
-
 /** Serves until the input ends.  @returns the exit code.  @throws UsageError where a package is not installed */
 export async function languageServer(): Promise<number> {
   const { createConnection, TextDocuments, TextDocument } = await loadPackages();
@@ -80,26 +78,36 @@ export async function languageServer(): Promise<number> {
       completionProvider: { triggerCharacters: ["."] },
       codeLensProvider: {},
       documentFormattingProvider: true,
-      semanticTokensProvider: { full: true, legend: { tokenTypes: TOKENS, tokenModifiers: [] } },
+      semanticTokensProvider: { full: true, legend: { tokenTypes: COLOURS, tokenModifiers: [] } },
     },
   }));
-  documents.onDidChangeContent(({ document }) => {
-    for (const one of programs.concernedBy(document))
+  const diagnose = (some: readonly Document[]): void => {
+    for (const one of some)
       connection.sendDiagnostics({ uri: one.uri, diagnostics: programs.diagnosticsOf(one) });
+  };
+  documents.onDidChangeContent(({ document }) => diagnose(programs.concernedBy(document)));
+  // What is imported and not open counts as it is on disk.
+  connection.onDidChangeWatchedFiles(() => diagnose(documents.all()));
+  documents.onDidClose(({ document }) => {
+    connection.sendDiagnostics({ uri: document.uri, diagnostics: [] });
+    diagnose(documents.all());
   });
-  documents.onDidClose(({ document }) => connection.sendDiagnostics({ uri: document.uri, diagnostics: [] }));
   connection.onDefinition(
     about((document, position) => programs.definitionAt(document, document.offsetAt(position)) ?? null),
   );
   connection.onHover(
     about((document, position) => {
-      const text = programs.declarationAt(document, document.offsetAt(position));
+      const text = hoverAt(programs.typedIn(document), document.offsetAt(position));
       if (text === undefined) return null;
-      return { contents: { kind: "markdown", value: `\`\`\`ado\n${firstLines(text)}\n\`\`\`` } };
+      return { contents: { kind: "markdown", value: `\`\`\`ado\n${text}\n\`\`\`` } };
     }),
   );
   connection.onCompletion(
-    about((document) => completionsIn(programs.programIn(document).source).map((label) => ({ label }))),
+    about((document, position) =>
+      completionsAt(document.getText(), document.offsetAt(position), (text) =>
+        programs.typedIn(document, text),
+      ).map((label) => ({ label })),
+    ),
   );
   connection.onCodeLens(about((document) => lensesOf(document, programs.programIn(document))));
   connection.onDocumentFormatting(
@@ -111,7 +119,7 @@ export async function languageServer(): Promise<number> {
   );
   connection.onRequest(
     "textDocument/semanticTokens/full",
-    about((document) => ({ data: coloursOf(document.getText()) })),
+    about((document) => ({ data: tokensOf(document, programs.programIn(document)) })),
   );
   documents.listen(connection);
   connection.listen();
@@ -121,6 +129,7 @@ export async function languageServer(): Promise<number> {
 
 /** "check" above each theorem: the editor runs it. */
 function lensesOf(document: Document, { declarations }: Program): object[] {
+  if (!document.uri.startsWith("file:")) return [];
   return declarations.flatMap((one) => {
     if (one.kind !== "theorem") return [];
     const target = `${fileURLToPath(document.uri)}:${one.name.text}`;
@@ -130,33 +139,15 @@ function lensesOf(document: Document, { declarations }: Program): object[] {
   });
 }
 
-const MOST_LINES = 12;
-
-function firstLines(text: string): string {
-  const lines = text.split("\n");
-  return lines.length <= MOST_LINES ? text : [...lines.slice(0, MOST_LINES), "…"].join("\n");
-}
-
 /** Five numbers a token, as the protocol wants them: lines and columns from the one before, length, kind, nothing. */
-function coloursOf(source: string): number[] {
-  const data: number[] = [];
-  let [line, column] = [1, 1];
-  const { tokens } = tokenize(source, () => {});
-  for (const [i, { kind, text, span }] of tokens.entries()) {
-    const isImport = text === "import" && tokens[i + 1]?.kind === "string";
-    const type = words.has(kind) || isImport ? "keyword" : kind === "name" ? "variable" : kind;
-    const at = TOKENS.indexOf(type as (typeof TOKENS)[number]);
-    if (at < 0) continue;
-    data.push(
-      span.line - line,
-      span.line === line ? span.column - column : span.column - 1,
-      text.length,
-      at,
-      0,
-    );
-    [line, column] = [span.line, span.column];
-  }
-  return data;
+function tokensOf(document: Document, { source }: Program): number[] {
+  let last: Position = { line: 0, character: 0 };
+  return coloursOf(document.getText(), source).flatMap(({ start, length, colour }) => {
+    const before = last;
+    last = document.positionAt(start);
+    const lines = last.line - before.line;
+    return [lines, last.character - (lines === 0 ? before.character : 0), length, COLOURS.indexOf(colour), 0];
+  });
 }
 
 const PACKAGES = ["vscode-languageserver/node", "vscode-languageserver-textdocument"];

@@ -2,11 +2,13 @@
 
 import { dirname, join, resolve } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
-import { type Definition, definitionAt } from "../../language/editor/definition.ts";
+import { definitionAt } from "../../language/editor/definition.ts";
 import { readProgram } from "../../language/read-program.ts";
 import type { Import, Program, Span } from "../../language/syntax/ast.ts";
 import { fileAt, type LanguageError } from "../../language/syntax/errors.ts";
 import { parseWithImports } from "../../language/syntax/join-imports.ts";
+import { checkProgram } from "../../language/types/check.ts";
+import type { TypedProgram } from "../../language/types/typed.ts";
 import { readText } from "../files/text-file.ts";
 
 /** A text that is open in an editor. */
@@ -22,15 +24,20 @@ interface Range {
 }
 
 export class OpenPrograms<Text extends OpenText> {
-  readonly #documents: { get(uri: string): Text | undefined; all(): readonly Text[] };
+  readonly #documents: { all(): readonly Text[] };
 
-  constructor(documents: { get(uri: string): Text | undefined; all(): readonly Text[] }) {
+  constructor(documents: { all(): readonly Text[] }) {
     this.#documents = documents;
   }
 
   /** What the text spells, as far as it can be read. */
-  programIn(text: Text): Program {
-    return parseWithImports(text.getText(), pathOf(text), this.#read).program;
+  programIn(text: Text, source = text.getText()): Program {
+    return parseWithImports(source, pathOf(text), this.#read).program;
+  }
+
+  /** Likewise with types, as far as they can be inferred. */
+  typedIn(text: Text, source?: string): TypedProgram {
+    return checkProgram(this.programIn(text, source)).typed;
   }
 
   /** The texts whose errors may be others since `changed` is: itself, and all that import something. */
@@ -60,8 +67,9 @@ export class OpenPrograms<Text extends OpenText> {
 
   /** Where the name at a place of a text is declared; for the path of an import, the beginning of that file. */
   definitionAt(text: Text, offset: number): { readonly uri: string; readonly range: Range } | undefined {
-    const program = this.programIn(text);
-    const found = definitionAt(program, offset);
+    const typed = this.typedIn(text);
+    const { program } = typed;
+    const found = definitionAt(typed, offset);
     if (found === undefined) return undefined;
     const { name } = found;
     if (importsOf(program).some((one) => one.name === name)) {
@@ -72,15 +80,12 @@ export class OpenPrograms<Text extends OpenText> {
     return { uri: file === program.file ? text.uri : uriOf(file), range: rangeOf(name.span) };
   }
 
-  /** The text of the declaration that the name at a place of a text stands for. */
-  declarationAt(text: Text, offset: number): string | undefined {
-    const program = this.programIn(text);
-    const found: Definition | undefined = definitionAt(program, offset);
-    return found && program.source.slice(found.span.start, found.span.end);
-  }
-
-  /** A file that is open counts as it is in the editor. */
-  readonly #read = (path: string): string => this.#documents.get(uriOf(path))?.getText() ?? readText(path);
+  /** A file that is open counts as it is in the editor. Editors differ in what they escape in a URI, so paths are compared. */
+  readonly #read = (path: string): string =>
+    this.#documents
+      .all()
+      .find((text) => pathOf(text) === resolve(path))
+      ?.getText() ?? readText(path);
 }
 
 const importsOf = ({ declarations }: Program): Import[] =>

@@ -1,17 +1,44 @@
-/** What can be written at a place of a program, as far as its names tell. */
+/** What can be written at a place of a program. */
 
+import { RETURNING } from "../syntax/ast.ts";
 import { tokenize } from "../syntax/lexer.ts";
+import { builtInOperations, builtInStatuses, builtIns } from "../syntax/names.ts";
 import { words } from "../syntax/tokens.ts";
+import type { TypedProgram } from "../types/typed.ts";
+import { membersAt, placeAt, receiverOf } from "./definition.ts";
+
+/** What may be missing behind a name that is being typed. */
+const ENDINGS = ["", ";", "();", ");", ") {}", " given clients = 1;"];
+
+/** Behind a dot, the members of what stands before it; elsewhere all words and names.  @param read reads another text in place of `source` */
+export function completionsAt(
+  source: string,
+  offset: number,
+  read: (text: string) => TypedProgram,
+): string[] {
+  const before = source.slice(0, offset);
+  const isBehindDot = /(?<!\.)\.\w*$/.test(before);
+  for (const ending of isBehindDot ? ENDINGS : []) {
+    const typed = read(`${before}_${ending}${source.slice(offset)}`);
+    const place = placeAt(typed, offset);
+    const members = place && membersAt(typed, place);
+    if (place === undefined || members === undefined) continue;
+    const isCall = place.procedure !== undefined && receiverOf(typed, place)?.kind === "object";
+    return [...members.map(({ name }) => name.text), ...(isCall ? builtInOperations : [])];
+  }
+  return completionsIn(read(source).program.source);
+}
 
 /** Words of the language, of imports and of theorems, and every name that the program has; it need not be whole. */
-export function completionsIn(source: string): string[] {
+function completionsIn(source: string): string[] {
   const { tokens } = tokenize(source, () => {});
   const names = tokens.flatMap(({ kind, text }) => (kind === "name" ? [text] : []));
-  return [...new Set([...words, ...WORDS_IN_PLACES, ...names])].sort();
+  return [...new Set([...words, ...WORDS_IN_PLACES, ...builtIns, ...builtInStatuses, ...names])].sort();
 }
 
 /** Ordinary names elsewhere. */
-const WORDS_IN_PLACES = [
+export const WORDS_IN_PLACES: readonly string[] = [
+  ...RETURNING,
   "import",
   "implements",
   "returns",

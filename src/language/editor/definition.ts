@@ -2,14 +2,18 @@
 
 import type {
   Ado,
+  Binding,
   Dapp,
   Declaration,
+  Expression,
   Name,
   ObjectParameter,
   Procedure,
-  Program,
   Span,
 } from "../syntax/ast.ts";
+import { assignedNames } from "../syntax/visit.ts";
+import { objectNamed, type TypedProgram } from "../types/typed.ts";
+import type { Type } from "../types/types.ts";
 
 /** A declaration, or a part of one, that has a name. */
 export interface Definition {
@@ -18,28 +22,78 @@ export interface Definition {
   readonly span: Span;
 }
 
-/** What the name at `offset` stands for; `undefined` where there is none, or it is declared nowhere. */
-export function definitionAt({ declarations }: Program, offset: number): Definition | undefined {
-  const around = declarations.find(({ span }) => isIn(offset, span));
-  if (around === undefined) return undefined;
-  const path = pathTo(around, offset);
+/** A name of a program, and what stands around it. */
+export interface Place {
+  readonly word: string;
+  readonly around: Declaration;
+  /** The nodes from the declaration to the name. */
+  readonly path: readonly Node[];
+  readonly procedure: Procedure | undefined;
+  /** The innermost expression, if the name is that or its own name, as `get` is of `data.get(k)`. */
+  readonly expression: Expression | undefined;
+}
+
+export function placeAt({ program }: TypedProgram, offset: number): Place | undefined {
+  const around = program.declarations.find(({ span }) => isIn(offset, span));
+  const path = around === undefined ? [] : pathTo(around, offset);
   const word = wordIn(path);
-  if (word === undefined) return undefined;
+  if (around === undefined || word === undefined) return undefined;
   const procedure = path.find((node): node is Node & Procedure => "body" in node && "parameters" in node);
-  const call = path.find((node) => node.kind === "call" && (node.operation as Name).text === word);
-  if (call !== undefined && isIn(offset, (call.operation as Name).span)) {
-    const { name } = call.object as { readonly name?: string };
-    const handed = procedure?.parameters.find((parameter) => parameter.name.text === name)?.type;
-    const type =
-      handed?.kind === "named"
-        ? handed.name.text
-        : name === undefined
-          ? undefined
-          : typeOfObject(around, name);
-    return declarations
-      .flatMap((one) => (one.kind === "ado" && one.name.text === type ? one.methods : []))
-      .find(isCalled(word));
-  }
+  const named = path
+    .slice(-2)
+    .findLast(({ kind }) => ["name", "field", "call", "apply"].includes(kind as string));
+  return { word, around, path, procedure, expression: named as Expression | undefined };
+}
+
+/** The declaration whose parts are known at a place: in a theorem, the one that it is about. */
+function ownerOf({ names }: TypedProgram, { around }: Place): Declaration {
+  if (around.kind !== "theorem") return around;
+  const { text } = around.claim.subject;
+  return names.dapps.get(text) ?? names.ados.get(text) ?? around;
+}
+
+/** The type of what stands before the dot, for a name behind one. */
+export function receiverOf(typed: TypedProgram, place: Place): Type | undefined {
+  const { expression } = place;
+  const before =
+    expression?.kind === "call"
+      ? expression.object
+      : expression?.kind === "field"
+        ? expression.of
+        : undefined;
+  if (before === undefined) return undefined;
+  const inferred = typed.types.get(before);
+  const type = inferred && typed.unifier.look(inferred);
+  if (before.kind !== "name" || (type !== undefined && type.kind !== "variable")) return type;
+  const objects = typed.dapps.get(ownerOf(typed, place).name.text)?.objects;
+  const found = objects && objectNamed(objects, before.name);
+  return found && { kind: "object", instance: found.object.instance };
+}
+
+/** What a name behind a dot can stand for; `undefined` for other names, and where types do not tell. */
+export function membersAt(typed: TypedProgram, place: Place): readonly Definition[] | undefined {
+  const { expression, around } = place;
+  const owner = ownerOf(typed, place);
+  if (expression !== undefined && "isOwn" in expression && expression.isOwn)
+    return owner.kind === "ado" ? owner.fields : partsOf(owner);
+  const type = receiverOf(typed, place);
+  if (type?.kind === "record")
+    return typed.names.records
+      .get(type.name)
+      ?.fields.map(({ name, type }) => ({ name, span: { ...name.span, end: type.span.end } }));
+  if (type?.kind !== "object" && type?.kind !== "state") return undefined;
+  const ado = typed.names.ados.get(type.instance.ado);
+  return type.kind === "state" || around.kind === "theorem" ? ado?.fields : ado?.methods;
+}
+
+/** What the name at `offset` stands for; `undefined` where there is none, or it is declared nowhere. */
+export function definitionAt(typed: TypedProgram, offset: number): Definition | undefined {
+  const place = placeAt(typed, offset);
+  if (place === undefined) return undefined;
+  const { declarations } = typed.program;
+  const { word, around, path, procedure } = place;
+  const members = membersAt(typed, place);
+  if (members !== undefined) return members.find(isCalled(word));
   const object = path.find((node) => node.kind === "object" || node.kind === "family") as
     | ObjectParameter
     | undefined;
@@ -47,9 +101,22 @@ export function definitionAt({ declarations }: Program, offset: number): Definit
     return declarations
       .flatMap((one) => (one.kind === "ado" && one.name.text === typeNameOf(object) ? one.fields : []))
       .find(isCalled(word));
-  const own = [...parametersOf(procedure), ...partsOf(around)].find(isCalled(word));
-  return own ?? declarations.flatMap((one) => [one, ...sharedPartsOf(one)]).find(isCalled(word));
+  const bound = path.flatMap(({ bindings = [] }) => (bindings as Binding[]).map(({ variable }) => variable));
+  const parameters = procedure?.parameters.map(({ name }) => name) ?? [];
+  // The nearest first; a name that is assigned is a local only if it is nothing else.
+  const candidates = [
+    ...[...bound.reverse(), ...parameters].map(bare),
+    ...partsOf(ownerOf(typed, place)),
+    ...declarations.flatMap((one) => (one.kind === "theorem" && one !== around ? [] : [one])),
+    ...declarations.flatMap((one) => (one.kind === "enumeration" ? one.members.map(bare) : [])),
+    ...assignedNames(procedure?.body ?? []).map(bare),
+  ].filter(isCalled(word));
+  const isDeclaredHere = ({ name }: Definition): boolean =>
+    place.expression === undefined && isIn(offset, name.span);
+  return candidates.find(isDeclaredHere) ?? candidates[0];
 }
+
+const bare = (name: Name): Definition => ({ name, span: name.span });
 
 interface Node {
   readonly span?: Span;
@@ -81,21 +148,8 @@ function wordIn(path: readonly Node[]): string | undefined {
   return typeof word === "string" ? word : undefined;
 }
 
-function typeOfObject(declaration: Declaration, object: string): string | undefined {
-  if (declaration.kind !== "dapp") return undefined;
-  const typed = declaration.objects.find((one) =>
-    one.kind === "object"
-      ? one.name.text === object
-      : object.startsWith(`${one.stem.text}_`) || object === one.stem.text,
-  );
-  return typed && typeNameOf(typed);
-}
-
 const typeNameOf = ({ type }: ObjectParameter): string | undefined =>
   type.kind === "named" ? type.name.text : undefined;
-
-const parametersOf = (procedure: Procedure | undefined): Definition[] =>
-  (procedure?.parameters ?? []).map(({ name }) => ({ name, span: name.span }));
 
 function partsOf(declaration: Declaration): Definition[] {
   switch (declaration.kind) {
@@ -109,7 +163,7 @@ function partsOf(declaration: Declaration): Definition[] {
 }
 
 const partsOfAdo = ({ fields, methods, parameters }: Ado): Definition[] => [
-  ...parameters.map((name) => ({ name, span: name.span })),
+  ...parameters.map(bare),
   ...fields,
   ...methods,
 ];
@@ -119,10 +173,3 @@ const partsOfDapp = ({ objects, variables, procedures }: Dapp): Definition[] => 
   ...variables,
   ...procedures,
 ];
-
-/** Parts that are known in other declarations: members everywhere, and procedures and fields in theorems. */
-function sharedPartsOf(declaration: Declaration): Definition[] {
-  return declaration.kind === "enumeration"
-    ? declaration.members.map((name) => ({ name, span: name.span }))
-    : partsOf(declaration);
-}

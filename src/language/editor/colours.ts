@@ -1,0 +1,51 @@
+/** The parts of a program that an editor colours. The lexer finds them, so the program need not be whole. */
+
+import { tokenize } from "../syntax/lexer.ts";
+import { declarationWords, type Token, words } from "../syntax/tokens.ts";
+import { basicTypes } from "../types/checking.ts";
+import { WORDS_IN_PLACES } from "./completion.ts";
+
+/** As the Language Server Protocol calls them. */
+export const COLOURS = ["keyword", "string", "number", "variable", "comment", "type", "function"] as const;
+type Colour = (typeof COLOURS)[number];
+
+/** A part of one line. */
+export interface Coloured {
+  readonly start: number;
+  readonly length: number;
+  readonly colour: Colour;
+}
+
+const TYPE_WORDS = ["ADO", "DApp", "enum", "record"];
+const THEOREM_WORDS = ["theorem", "counterexample"];
+
+/** @param declarations a text that declares the types: the program with what it imports */
+export function coloursOf(source: string, declarations = source): Coloured[] {
+  const types = new Set(
+    tokenize(declarations, () => {}).tokens.flatMap(({ kind }, i, all) =>
+      TYPE_WORDS.includes(kind) ? [all[i + 1]!.text] : [],
+    ),
+  );
+  const { tokens } = tokenize(source, () => {});
+  let isInTheorem = false;
+  const colourOf = ({ kind, text }: Token, before = "", after = ""): Colour | undefined => {
+    if (kind === "string" || kind === "number") return kind;
+    if (words.has(kind) || (text === "import" && after === "string")) return "keyword";
+    if (kind !== "name") return undefined;
+    if (before !== "." && (types.has(text) || basicTypes.has(text))) return "type";
+    if (after === "(" || THEOREM_WORDS.includes(before)) return "function";
+    return isInTheorem && before !== "." && WORDS_IN_PLACES.includes(text) ? "keyword" : "variable";
+  };
+  const found: Coloured[] = [];
+  for (const [i, token] of tokens.entries()) {
+    const { start, end } = token.span;
+    const from = tokens[i - 1]?.span.end ?? 0;
+    // Between tokens there are only blanks and comments.
+    for (const line of source.slice(from, start).matchAll(/\S.*/g))
+      found.push({ start: from + line.index, length: line[0].length, colour: "comment" });
+    if (declarationWords.includes(token.kind)) isInTheorem = THEOREM_WORDS.includes(token.kind);
+    const colour = colourOf(token, tokens[i - 1]?.kind, tokens[i + 1]?.kind);
+    if (colour !== undefined) found.push({ start, length: end - start, colour });
+  }
+  return found;
+}
