@@ -16,9 +16,9 @@ DApp Voting(box: Box[Vote], tally: Tally(put := 1)) {
 }
 theorem t: always Voting box.held != NO given clients = 1, each vote(YES), times = 2;
 record Pair { left : int; held : bool; }
-DApp Other(box: Box[Vote]) {
+DApp Other(box: Box[Vote], t_1: Tally, ..., t_2: Tally) {
   proc vote(p : Pair) { tries := p.left; seen := box.pull();
-    if (p.held) { return tries; } }
+    if (p.held) { t_2.add(1)!; return tries; } }
 }
 theorem u: always Other forall c: c.idle given clients = 1, client 1 vote(Pair { left: 1, held: true }), times = 2;
 `;
@@ -45,6 +45,7 @@ test.each([
   ["each vote", 7],
   ["Box[Vote", 1],
   ["return tries", 12],
+  ["{ t_2", 11],
   ["p.held", 10],
   ["box.held", 2],
   ["client 1 vote", 12],

@@ -101,19 +101,21 @@ export function definitionAt(typed: TypedProgram, offset: number): Definition | 
     return declarations
       .flatMap((one) => (one.kind === "ado" && one.name.text === typeNameOf(object) ? one.fields : []))
       .find(isCalled(word));
+  const owner = ownerOf(typed, place);
   const bound = path.flatMap(({ bindings = [] }) => (bindings as Binding[]).map(({ variable }) => variable));
   const parameters = procedure?.parameters.map(({ name }) => name) ?? [];
   // The nearest first; a name that is assigned is a local only if it is nothing else.
   const candidates = [
     ...[...bound.reverse(), ...parameters].map(bare),
-    ...partsOf(ownerOf(typed, place)),
+    ...partsOf(owner),
     ...declarations.flatMap((one) => (one.kind === "theorem" && one !== around ? [] : [one])),
     ...declarations.flatMap((one) => (one.kind === "enumeration" ? one.members.map(bare) : [])),
     ...assignedNames(procedure?.body ?? []).map(bare),
   ].filter(isCalled(word));
   const isDeclaredHere = ({ name }: Definition): boolean =>
     place.expression === undefined && isIn(offset, name.span);
-  return candidates.find(isDeclaredHere) ?? candidates[0];
+  const stem = objectNamed(typed.dapps.get(owner.name.text)?.objects ?? new Map(), word)?.stem;
+  return candidates.find(isDeclaredHere) ?? candidates[0] ?? partsOf(owner).find(isCalled(stem ?? word));
 }
 
 const bare = (name: Name): Definition => ({ name, span: name.span });
