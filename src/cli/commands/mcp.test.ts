@@ -14,7 +14,10 @@ interface Reply {
 
 test("an assistant checks a model, looks at a state of its counterexample, and is told of its mistakes", async () => {
   const properties = "small: always((s) => s.hands.get(0) < 2)";
-  const cwd = folder({ "wrong.ts": counting({ properties }) });
+  const cwd = folder({
+    "wrong.ts": counting({ properties }),
+    "long.ts": counting({ properties: 'wordy: always(() => "why ".repeat(9000))' }),
+  });
   const server = spawn(process.execPath, [launcher, "mcp"], { cwd, stdio: ["pipe", "pipe", "inherit"] });
   const replies = createInterface(server.stdout)[Symbol.asyncIterator]();
   let id = 0;
@@ -48,6 +51,8 @@ test("an assistant checks a model, looks at a state of its counterexample, and i
   expect(await call("explain", { trace, from: 2 })).not.toContain("first state");
   expect(await call("check", { target: "none.ts" })).toContain("refused: muchado: none.ts: there is no such");
   expect(await call("check", { bounds: {} })).toMatch(/^refused: .*'target'/);
+  const long = await call("check", { target: "long.ts" });
+  expect(long).toMatch(/^answered: violated .* more characters.*^ {2}trace: /ms);
   server.stdin.end();
   expect(await new Promise((resolve) => server.on("close", resolve))).toBe(0);
 });

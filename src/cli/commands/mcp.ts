@@ -63,10 +63,11 @@ async function call(
   const { exitCode, stdout, stderr } = await launch(tool.words(fields, folder), signal);
   const text = stdout + stderr;
   const rest = text.length - MOST_CHARACTERS;
+  // The end has the file of a trace, and what several runs come to.
   const told =
     rest <= 0
       ? text
-      : `${text.slice(0, MOST_CHARACTERS)}\n… ${rest} more characters: ask for fewer steps, or for one field`;
+      : `${text.slice(0, MOST_CHARACTERS / 2)}\n… ${rest} more characters: ask for fewer steps, or for one field\n${text.slice(-MOST_CHARACTERS / 2)}`;
   return { content: [{ type: "text", text: told }], isError: exitCode === null || exitCode >= USAGE };
 }
 
