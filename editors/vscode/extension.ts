@@ -1,77 +1,99 @@
-/** The extension: it starts the language server, and shows what `muchado check` answers beside the text. */
+/** The extension: it starts the language server, and puts "check" with its verdict above theorems and models. */
 
-import { execFile } from "node:child_process";
-import { mkdtemp, readFile, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 import * as vscode from "vscode";
-import { LanguageClient } from "vscode-languageclient/node";
+import { CodeLensRequest, LanguageClient } from "vscode-languageclient/node";
+import { Checks } from "./checks.ts";
+import { commandFor } from "./command.ts";
 
-let client: LanguageClient | undefined;
+const CHECKED = ["ado", "typescript", "javascript"].map((language) => ({ language, scheme: "file" }));
 
-export async function activate(context: vscode.ExtensionContext): Promise<void> {
-  context.subscriptions.push(vscode.commands.registerCommand("muchado.check", check));
-  const [command, ...words] = commandLine();
-  const run = { command, args: [...words, "language-server"], options: { cwd: folderOf(undefined) } };
-  client = new LanguageClient("muchado", "Muchado", run, { documentSelector: [{ language: "ado" }] });
-  await client.start();
+let client: Promise<LanguageClient | undefined> | undefined;
+
+export function activate(context: vscode.ExtensionContext): void {
+  const checks = new Checks();
+  const programs = vscode.workspace.createFileSystemWatcher("**/*.ado");
+  // The server starts with the first program: a project in TypeScript may have nothing to do with Muchado.
+  const serve = (document: vscode.TextDocument): void => {
+    if (document.languageId !== "ado") return;
+    client ??= startClient(document, programs).catch((error: Error) => {
+      client = undefined;
+      return complain(error);
+    });
+  };
+  const sources = vscode.workspace.createFileSystemWatcher("**/*.{ado,ts,mts,js,mjs,c,h}");
+  // An open file tells of its changes earlier, and a check saves it.
+  const forgetUnlessOpen = ({ fsPath }: vscode.Uri): void => {
+    if (!vscode.workspace.textDocuments.some(({ fileName }) => fileName === fsPath)) checks.forget();
+  };
+  context.subscriptions.push(
+    programs,
+    sources,
+    sources.onDidChange(forgetUnlessOpen),
+    sources.onDidCreate(forgetUnlessOpen),
+    sources.onDidDelete(() => checks.forget()),
+    vscode.workspace.onDidChangeTextDocument(({ document, contentChanges }) => {
+      if (document.uri.scheme === "file" && contentChanges.length > 0) checks.forget();
+    }),
+    vscode.workspace.onDidOpenTextDocument(serve),
+    vscode.commands.registerCommand("muchado.check", async (asked?: string | vscode.Uri) => {
+      const target =
+        typeof asked === "string" ? asked : (asked ?? vscode.window.activeTextEditor?.document.uri)?.fsPath;
+      if (target !== undefined) await checks.check(target).catch(complain);
+    }),
+    vscode.commands.registerCommand("muchado.show", (target: string) => checks.show(target)),
+    vscode.languages.registerCodeLensProvider(CHECKED, {
+      onDidChangeCodeLenses: checks.changed.event,
+      async provideCodeLenses(document) {
+        const lenses = document.languageId === "ado" ? await theoremsIn(document) : modelsIn(document);
+        return lenses.flatMap((lens) => checks.withVerdict(lens));
+      },
+    }),
+  );
+  vscode.workspace.textDocuments.forEach(serve);
 }
 
 export async function deactivate(): Promise<void> {
-  await client?.stop();
+  await (await client)?.stop();
 }
 
-/** How Muchado is started: the project's own, unless the settings say otherwise. */
-function commandLine(): [command: string, ...words: string[]] {
-  const [command = "npx", ...words] = vscode.workspace
-    .getConfiguration("muchado")
-    .get<string[]>("command", []);
-  return [command, ...words];
+function complain({ message }: Error): undefined {
+  vscode.window.showErrorMessage(message);
 }
 
-function folderOf(file: string | undefined): string | undefined {
-  const folder = file === undefined ? undefined : vscode.workspace.getWorkspaceFolder(vscode.Uri.file(file));
-  return (folder ?? vscode.workspace.workspaceFolders?.[0])?.uri.fsPath;
-}
-
-/** Checks a target, or the file in front, and shows the page with its traces, or what it all came to. */
-async function check(asked: unknown): Promise<void> {
-  const target = typeof asked === "string" ? asked : vscode.window.activeTextEditor?.document.fileName;
-  if (target === undefined) return;
-  await vscode.workspace.saveAll(false);
-  const options = {
-    location: vscode.ProgressLocation.Notification,
-    title: `checking ${target}`,
-    cancellable: true,
-  };
-  await vscode.window.withProgress(options, async (_, cancellation) => {
-    const folder = await mkdtemp(join(tmpdir(), "muchado-page-"));
-    const page = join(folder, "page.html");
-    try {
-      const answer = await checked(target, page, cancellation);
-      const [verdict = "no answer"] = answer.split("\n");
-      const html = await readFile(page, "utf8").catch(() => undefined);
-      if (html === undefined) {
-        vscode.window.showErrorMessage(answer.trim() || verdict);
-        return;
-      }
-      vscode.window.setStatusBarMessage(verdict, 10_000);
-      const beside = { viewColumn: vscode.ViewColumn.Beside, preserveFocus: true };
-      const panel = vscode.window.createWebviewPanel("muchado", verdict, beside, { enableScripts: true });
-      panel.webview.html = html;
-    } finally {
-      await rm(folder, { recursive: true, force: true });
-    }
+async function startClient(
+  { uri, fileName }: vscode.TextDocument,
+  fileEvents: vscode.FileSystemWatcher,
+): Promise<LanguageClient> {
+  const folder = vscode.workspace.workspaceFolders?.[0]?.uri.fsPath ?? process.cwd();
+  const file = uri.scheme === "file" ? fileName : join(folder, "untitled.ado");
+  const started = new LanguageClient("muchado", "Muchado", commandFor(file, ["language-server"]), {
+    documentSelector: [{ language: "ado" }],
+    synchronize: { fileEvents },
+    // The extension asks for the lenses itself, and adds the verdicts.
+    middleware: { provideCodeLenses: () => [] },
   });
+  await started.start();
+  return started;
 }
 
-/** What `muchado check` prints, whatever its exit code. */
-function checked(target: string, page: string, cancellation: vscode.CancellationToken): Promise<string> {
-  const [command, ...words] = commandLine();
-  const all = [...words, "check", "--quiet", "--html", page, "--", target];
-  return new Promise((resolve) => {
-    const cwd = folderOf(target) ?? dirname(target);
-    const child = execFile(command, all, { cwd }, (_, stdout, stderr) => resolve(stdout + stderr));
-    cancellation.onCancellationRequested(() => child.kill("SIGINT"));
+async function theoremsIn(document: vscode.TextDocument): Promise<vscode.CodeLens[]> {
+  const server = await client;
+  if (server === undefined) return [];
+  const lenses = await server.sendRequest(
+    CodeLensRequest.type,
+    server.code2ProtocolConverter.asCodeLensParams(document),
+  );
+  return server.protocol2CodeConverter.asCodeLenses(lenses ?? []);
+}
+
+/** Finds `export default model(` and `export const name = model(` in a file that imports Muchado. */
+function modelsIn(document: vscode.TextDocument): vscode.CodeLens[] {
+  const text = document.getText();
+  if (!/from ["']muchado["']/.test(text)) return [];
+  return [...text.matchAll(/^export (?:default|const ([\w$]+)[^=\n]*=)\s*model\(/gm)].map((found) => {
+    const target = `${document.fileName}:${found[1] ?? "default"}`;
+    const { range } = document.lineAt(document.positionAt(found.index));
+    return new vscode.CodeLens(range, { title: "check", command: "muchado.check", arguments: [target] });
   });
 }
