@@ -11,7 +11,7 @@ export const DATA_ID = "muchado-data";
 export interface TracePage {
   readonly traces: readonly StoredTrace[];
   readonly answer: string;
-  /** What the runs of the traces did not decide, a line for each. */
+  /** What the runs of the traces did not decide or never saw, a line for each. */
   readonly undecided: readonly string[];
 }
 

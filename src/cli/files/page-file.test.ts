@@ -28,6 +28,14 @@ describe("--html", () => {
     );
   });
 
+  test("says beside a witness that its run is vacuous", async () => {
+    const properties = "far: sometimes((s) => s.hands.get(0) === 2)";
+    const cwd = folder({ "model.ts": counting({ properties, actions: "idle: action({}, () => false)" }) });
+    await muchado(["check", "model.ts", "--html", "it.html", "--quiet"], { cwd });
+    const [, remarks] = /"undecided":(\[.*?\])/.exec(readFileSync(join(cwd, "it.html"), "utf8"))!;
+    expect(remarks).toContain("model.ts: vacuous: ");
+  });
+
   test.each([
     ["in a folder that is not there", "nowhere/it.html", "there is no folder nowhere"],
     ["that is a folder", ".", "it is there, and not a file"],

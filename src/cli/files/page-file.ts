@@ -43,8 +43,15 @@ export class PageFile {
     const data: TracePage = {
       traces,
       answer: this.#runs.map((run) => runText(run, plain)).join("\n"),
-      undecided: this.#runs.flatMap((run) => undecidedLines(run).map((line) => `${run.target}: ${line}`)),
+      undecided: this.#runs.flatMap((run) => doubtsOf(run).map((line) => `${run.target}: ${line}`)),
     };
     writeWhole(this.#path, pageHtml(data, { title, asksServer: false, ...(await pageAssets("trace-page")) }));
   }
 }
+
+/** What a trace does not tell of its run: a witness looks like good news. */
+const doubtsOf = (run: Run): string[] => [
+  ...(run.failure === null ? [] : ["the run failed"]),
+  ...run.vacuous.map((what) => `vacuous: ${what}`),
+  ...undecidedLines(run),
+];

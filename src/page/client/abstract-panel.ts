@@ -137,6 +137,7 @@ function drawing(tree: CacheTree, before: CacheTree, view: readonly string[]): H
     svg("circle", { class: "root", cx: middle(0), cy: y(0), r: 6 }),
     ...caches,
   );
+  picture.style.setProperty("--width", `${width}px`);
   return h(
     "div",
     { class: "tree", tabindex: 0, role: "group", "aria-label": "Drawing of the tree" },

@@ -1,7 +1,7 @@
 /** The lanes, steps and messages of the rows in view, as SVG. */
 
 import type { Arrow, Point, Row } from "../../trace/space-time.ts";
-import type { DiagramLayout } from "./diagram-layout.ts";
+import { type DiagramLayout, ROOMY_LANE } from "./diagram-layout.ts";
 import { classes, svg } from "./dom.ts";
 import type { Story } from "./story.ts";
 
@@ -21,8 +21,7 @@ const CROSS = 4.5;
 const COPY = 3.2;
 /** How far a message to its sender goes out of its lane, at most. */
 const BULGE = 26;
-/** Width of a lane that has room for names, and how far from the end of a line they stand. */
-const LEAST_FOR_NAMES = 60;
+/** How far from the end of a line its name stands. */
 const FROM_END = 60;
 /** Height of a name, and about what a letter of it is wide. */
 const NAME = 13;
@@ -158,7 +157,7 @@ interface Name extends Point {
 
 /** The names of messages, one above another where they would lie on each other. */
 function drawNames(arrows: readonly Arrow[], layout: DiagramLayout): SVGElement[] {
-  if (layout.laneWidth < LEAST_FOR_NAMES) return [];
+  if (layout.laneWidth < ROOMY_LANE) return [];
   const names: Name[] = [];
   for (const arrow of arrows) {
     let name = nameOf(arrow, bulgeOf(arrow, layout));

@@ -1,19 +1,22 @@
 /** The space-time diagram with the steps in words beside it: a list of which only the rows in view are made. */
 
 import { drawRows } from "./diagram-drawing.ts";
-import { type DiagramLayout, diagramLayout, GUTTER, NOBODY, ROW } from "./diagram-layout.ts";
+import { columnsOf, type DiagramLayout, diagramLayout, NOBODY, ROW, stepAt } from "./diagram-layout.ts";
 import { classes, h, svg } from "./dom.ts";
 import type { Story } from "./story.ts";
 
 /** Rows made above and below those in view. */
 const MARGIN_ROWS = 6;
+/** So many rows are measured, those with most words; the others are as high as the highest. */
+const MEASURED_ROWS = 200;
+/** Fits A4 and Letter. The page does not learn how wide the paper is. */
+const PAPER_WIDTH = 680;
+const BETWEEN_NAMES = 4;
 
 export class Diagram {
   readonly element: HTMLElement;
   readonly #scroller: HTMLElement;
   readonly #content: HTMLElement;
-  readonly #rows: HTMLElement;
-  readonly #drawing: SVGSVGElement;
   readonly #heads: HTMLElement;
   readonly #onSelect: (step: number) => void;
   #story: Story | undefined;
@@ -24,9 +27,7 @@ export class Diagram {
 
   constructor(onSelect: (step: number) => void) {
     this.#onSelect = onSelect;
-    this.#drawing = svg("svg", { "aria-hidden": "true", class: "drawing" });
-    this.#rows = h("div", { role: "presentation", class: "rows" });
-    this.#content = h("div", { role: "presentation", class: "content" }, this.#rows, this.#drawing);
+    this.#content = h("div", { role: "presentation", class: "content" });
     this.#scroller = h(
       "div",
       {
@@ -44,14 +45,23 @@ export class Diagram {
       "section",
       { class: "diagram", "aria-labelledby": "diagram-title" },
       h("h2", { id: "diagram-title", class: "visually-hidden" }, "Space-time diagram"),
-      this.#heads,
+      h("div", { class: "running-head" }, this.#heads),
       this.#scroller,
     );
-    new ResizeObserver(() => this.#measure()).observe(this.#scroller);
+    let width = 0;
+    new ResizeObserver(() => {
+      if (width === this.#scroller.clientWidth) return this.#draw();
+      width = this.#scroller.clientWidth;
+      this.#measure();
+      this.select(this.#at);
+    }).observe(this.#scroller);
     // On paper, all rows are in view.
     const print = (isPrinted: boolean) => () => {
       this.#isPrinted = isPrinted;
-      this.#draw();
+      this.element.classList.toggle("printed", isPrinted);
+      this.#content.style.width = isPrinted ? `${PAPER_WIDTH}px` : "";
+      this.#measure();
+      this.select(this.#at);
     };
     addEventListener("beforeprint", print(true));
     addEventListener("afterprint", print(false));
@@ -59,7 +69,6 @@ export class Diagram {
 
   show(story: Story): void {
     this.#story = story;
-    this.#content.style.height = `${(story.length + 1) * ROW}px`;
     this.#measure();
   }
 
@@ -67,22 +76,34 @@ export class Diagram {
   select(step: number): void {
     this.#at = step;
     const { scrollTop, clientHeight } = this.#scroller;
-    const top = step * ROW;
+    const [top = 0, bottom = 0] = this.#layout?.tops.slice(step, step + 2) ?? [];
     // A row is left on both sides, so that one sees where the next key leads.
     if (top - ROW < scrollTop) this.#scroller.scrollTop = Math.max(0, top - ROW);
-    else if (top + 2 * ROW > scrollTop + clientHeight)
-      this.#scroller.scrollTop = top + 2 * ROW - clientHeight;
+    else if (bottom + ROW > scrollTop + clientHeight) this.#scroller.scrollTop = bottom + ROW - clientHeight;
     this.#draw();
   }
 
   #measure(): void {
-    if (this.#story === undefined) return;
-    this.#layout = diagramLayout(this.#story, this.#scroller.clientWidth);
-    const { width } = this.#layout;
-    this.element.style.setProperty("--gutter", `${GUTTER}px`);
-    this.element.style.setProperty("--lanes", `${width}px`);
-    this.#drawing.setAttribute("width", String(width));
+    const story = this.#story;
+    if (story === undefined) return;
+    const columns = columnsOf(story, this.#content.clientWidth);
+    this.element.style.setProperty("--gutter", `${columns.gutter}px`);
+    this.element.style.setProperty("--lanes", `${columns.width}px`);
+    this.#layout = diagramLayout(story, columns, this.#heights(story));
+    this.#content.style.height = this.#isPrinted ? "" : `${this.#layout.height}px`;
     this.#draw();
+    this.#turnHeads(columns.laneWidth);
+  }
+
+  /** How high each row has to be for its words. */
+  #heights(story: Story): number[] {
+    const letters = [0, ...story.steps.map(({ label, events }) => label.length + events.join().length)];
+    const wordiest = [...letters.keys()].sort((a, b) => letters[b]! - letters[a]!).slice(0, MEASURED_ROWS);
+    const rows = new Map([...wordiest, story.length].map((step) => [step, this.#row(story, step)]));
+    this.#content.replaceChildren(...rows.values());
+    const heights = new Map([...rows].map(([step, row]) => [step, Math.max(ROW, row.offsetHeight)]));
+    const highest = Math.max(...wordiest.map((step) => heights.get(step)!));
+    return letters.map((_, step) => heights.get(step) ?? highest);
   }
 
   #request(): void {
@@ -97,27 +118,38 @@ export class Diagram {
   #draw(): void {
     const [story, layout] = [this.#story, this.#layout];
     if (story === undefined || layout === undefined) return;
+    const { tops } = layout;
     const { scrollTop, clientHeight } = this.#isPrinted
-      ? { scrollTop: 0, clientHeight: (story.length + 1) * ROW }
+      ? { scrollTop: 0, clientHeight: layout.height }
       : this.#scroller;
-    const first = Math.max(0, Math.floor(scrollTop / ROW) - MARGIN_ROWS);
-    const last = Math.min(story.length, Math.ceil((scrollTop + clientHeight) / ROW) + MARGIN_ROWS);
-    const steps = Array.from({ length: last - first + 1 }, (_, i) => first + i);
-    this.#rows.replaceChildren(...steps.map((step) => this.#row(story, step)));
-    const top = first * ROW;
-    const height = (last - first + 1) * ROW;
-    this.#drawing.setAttribute("height", String(height));
-    this.#drawing.setAttribute("viewBox", `0 ${top} ${layout.width} ${height}`);
-    this.#drawing.style.top = `${top}px`;
-    const view = { story, layout, rows: { first, last }, at: this.#at };
-    this.#drawing.replaceChildren(...drawRows(view));
+    const first = Math.max(0, stepAt(layout, scrollTop) - MARGIN_ROWS);
+    const last = Math.min(story.length, stepAt(layout, scrollTop + clientHeight) + MARGIN_ROWS);
+    const drawing = (first: number, last: number): SVGElement => {
+      const [width, height] = [layout.width, tops[last + 1]! - tops[first]!];
+      const viewBox = `0 ${tops[first]} ${width} ${height}`;
+      const parts = drawRows({ story, layout, rows: { first, last }, at: this.#at });
+      return svg("svg", { "aria-hidden": "true", class: "drawing", width, height, viewBox }, ...parts);
+    };
+    const place = (element: HTMLElement | SVGElement, step: number): void => {
+      if (!this.#isPrinted) element.style.top = `${tops[step]}px`;
+      this.#content.append(element);
+    };
+    this.#content.replaceChildren();
+    for (let step = first; step <= last; step++) {
+      const row = this.#row(story, step);
+      row.style.height = `${tops[step + 1]! - tops[step]!}px`;
+      // On paper each row has its own slice of the drawing, so that a sheet can end behind any of them.
+      if (this.#isPrinted) row.append(drawing(step, step));
+      place(row, step);
+    }
+    if (!this.#isPrinted) place(drawing(first, last), first);
     this.#drawHeads(story, layout);
     const isMade = this.#at >= first && this.#at <= last;
     if (isMade) this.#scroller.setAttribute("aria-activedescendant", rowId(this.#at));
     else this.#scroller.removeAttribute("aria-activedescendant");
   }
 
-  #drawHeads(story: Story, { lanes, laneWidth }: DiagramLayout): void {
+  #drawHeads(story: Story, { lanes, gutter }: DiagramLayout): void {
     const latest = story.stateAt(this.#at).tree?.caches.findLast(({ kind }) => kind === "election");
     const heads = lanes.map(({ node, x }) => {
       const owned = node !== null && latest?.owner === node ? latest.round : undefined;
@@ -126,17 +158,24 @@ export class Diagram {
         { class: classes("head", owned !== undefined && "owner", node === null && "nobody") },
         h("span", { class: "lane-name" }, node ?? NOBODY),
       );
-      // Beside each other, long names would run into one.
-      head.style.setProperty("--lane-width", `${laneWidth}px`);
       if (node !== null) head.title = node;
       if (owned !== undefined) {
         head.title = `${node} owns the latest round, ${owned}`;
         head.append(h("small", {}, `round ${owned}`));
       }
-      head.style.left = `${GUTTER + x}px`;
+      head.style.left = `${gutter + x}px`;
       return head;
     });
     this.#heads.replaceChildren(...heads);
+  }
+
+  /** Names that would run into each other stand upright. */
+  #turnHeads(laneWidth: number): void {
+    const heads = [...this.#heads.children];
+    const length = this.#heads.classList.contains("upright") ? "clientHeight" : "clientWidth";
+    const longest = Math.max(...heads.map((head) => head.firstElementChild![length]));
+    this.#heads.classList.toggle("upright", longest + BETWEEN_NAMES > laneWidth);
+    this.#heads.style.setProperty("--longest", `${longest}px`);
   }
 
   #row(story: Story, number: number): HTMLElement {
@@ -145,7 +184,7 @@ export class Diagram {
     const isCurrent = number === this.#at;
     // A client's move says by itself what it is.
     const parameters = step?.label.slice(step.action.length).replace(/^\((move: )?|\)$/g, "") ?? "";
-    const row = h(
+    return h(
       "div",
       {
         role: "option",
@@ -184,15 +223,11 @@ export class Diagram {
         parameters === "" ? null : h("span", { class: "parameters" }, parameters),
       ),
     );
-    row.style.transform = `translateY(${number * ROW}px)`;
-    row.style.height = `${ROW}px`;
-    return row;
   }
 
   #choose(event: MouseEvent): void {
-    if (this.#story === undefined) return;
-    const step = Math.floor((event.clientY - this.#content.getBoundingClientRect().top) / ROW);
-    this.#onSelect(Math.max(0, Math.min(this.#story.length, step)));
+    if (this.#layout === undefined) return;
+    this.#onSelect(stepAt(this.#layout, event.clientY - this.#content.getBoundingClientRect().top));
   }
 }
 

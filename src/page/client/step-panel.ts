@@ -37,7 +37,11 @@ export class StepPanel {
         { id: "step-title" },
         h("span", { class: "position" }, `Step ${at} of ${story.length}`),
         " ",
-        h("span", { class: "label" }, step?.label ?? "first state"),
+        h(
+          "span",
+          { class: "label" },
+          step?.label.replace(/^\w+\(move: (c\d+: .*)\)$/, "$1") ?? "first state",
+        ),
       ),
       h(
         "p",

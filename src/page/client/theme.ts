@@ -6,8 +6,10 @@ const KEY = "muchado-theme";
 
 export function themeButton(): HTMLButtonElement {
   const system = matchMedia("(prefers-color-scheme: dark)");
-  const isDark = (): boolean =>
-    (document.documentElement.dataset.theme ?? (system.matches ? "dark" : "light")) === "dark";
+  const isDark = (): boolean => {
+    const { colorScheme } = getComputedStyle(document.documentElement);
+    return colorScheme === "dark" || (colorScheme !== "light" && system.matches);
+  };
   const button = h(
     "button",
     { type: "button", class: "theme", "aria-label": "Dark theme", title: "Dark or light" },

@@ -163,6 +163,32 @@ describeInBrowser("the page of a trace", () => {
     expect(await page.locator(".row").count()).toBe(12);
   });
 
+  test.for(["screen", "print"] as const)("cuts no words on a phone, for %s", async (media) => {
+    for (const name of ["mutant.html", "program.html"]) {
+      const { page } = await openPage(urlOf(name), { viewport: { width: 340, height: 1600 } });
+      if (media === "print") await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
+      const cut = await page
+        .locator(".words, .words *, .lane-name")
+        .evaluateAll((all) =>
+          all
+            .filter(
+              (one) =>
+                one.scrollWidth > one.clientWidth ||
+                one.clientHeight > one.closest(".row, .heads")!.clientHeight,
+            )
+            .map((one) => one.textContent),
+        );
+      expect(cut).toEqual([]);
+    }
+  });
+
+  test("is printed light, also where dark was chosen", async () => {
+    const { page } = await openPage(urlOf("mutant.html"), { colorScheme: "light" });
+    await page.getByRole("button", { name: "Dark theme" }).click();
+    await page.emulateMedia({ media: "print" });
+    expect(await page.evaluate(() => getComputedStyle(document.documentElement).colorScheme)).toBe("light");
+  });
+
   test(`scrolls through ${STEPS} steps, and makes only those in view`, async () => {
     const opened = await openPage(urlOf("long.html"));
     const { page } = opened;

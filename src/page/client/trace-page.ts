@@ -58,13 +58,35 @@ function show(trace: StoredTrace, step: number | undefined): void {
       h("p", { class: "property" }, property.name),
       property.why === null ? h("p", {}, "A way to what should be seen sometimes.") : complaint(property.why),
       ...[...fairnessOf(trace.trace), ...undecided].map((line) => h("p", { class: "remark" }, line)),
-      h("p", { class: "repeat" }, `${tool.name} ${tool.version}, found by `, h("code", {}, repeat)),
+      h(
+        "p",
+        { class: "repeat" },
+        `${tool.name} ${tool.version}, found by `,
+        h(
+          "code",
+          {},
+          ...repeat.split(/( )(?=--)/).map((part) => (part === " " ? part : h("span", {}, part))),
+        ),
+      ),
     ),
   );
   const story = Story.of(restored(trace));
   viewer.show(story, Math.min(step ?? story.length, story.length));
 }
 
+/** A line as the terminal has it, which wraps with an indent. Verdicts stand at the margin. */
+function answerLine(text: string): HTMLElement {
+  const indent = text.length - text.trimStart().length;
+  const [verdict = ""] = text.split(" ");
+  const tag = h("span", { class: ["holds", "refuted"].includes(verdict) ? "tag good" : "tag bad" }, verdict);
+  const line = h("p", {}, verdict === "" ? null : tag, text.slice(indent + verdict.length));
+  line.style.marginLeft = `${indent + 2}ch`;
+  return line;
+}
+
 const [first] = traces;
-if (first === undefined) document.body.replaceChildren(h("pre", { class: "answer" }, answer));
+if (first === undefined)
+  document.body.replaceChildren(
+    h("div", { class: "answer panel" }, ...answer.trimEnd().split("\n").map(answerLine)),
+  );
 else show(first, /^#\d+$/.test(location.hash) ? Number(location.hash.slice(1)) : undefined);
