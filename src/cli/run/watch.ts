@@ -8,7 +8,7 @@ import type { LoadCatalog } from "../../model/catalog.ts";
 import { foreignFiles } from "../../model/foreign-code.ts";
 import { BoundsError } from "../../model/model.ts";
 import { runLine } from "../../report/runs/run-line.ts";
-import { runText } from "../../report/runs/run-text.ts";
+import { runText, standingOf } from "../../report/runs/run-text.ts";
 import { painter } from "../../report/text/paint.ts";
 import { printableLines } from "../../report/text/printable.ts";
 import { INTERRUPTED } from "../../verdict/exit-codes.ts";
@@ -18,7 +18,7 @@ import { withPlace } from "../plan/failure-place.ts";
 import { sourcesOf } from "../plan/model-file.ts";
 import { type PlannedRun, planRun } from "../plan/plan.ts";
 import { findTargets, modelFileOf, type Target } from "../plan/targets.ts";
-import { watchForInterrupts } from "../process/interrupts.ts";
+import { hearSignals, watchForInterrupts } from "../process/interrupts.ts";
 import { hasColor, print, remark, terminalWidth } from "../process/streams.ts";
 import { UsageError } from "../process/usage-error.ts";
 import { carryOut } from "./one-run.ts";
@@ -62,6 +62,7 @@ export async function watch(options: CheckOptions, loadCatalog: LoadCatalog): Pr
         said.get(name)!.push(say);
         say();
       }
+      await hearSignals();
       if (ending.aborted) break;
       sources.due.delete(name);
     }
@@ -86,11 +87,15 @@ async function* answersTo(
   try {
     const targets = await findTargets(name, loadCatalog, options);
     const isBrief = targets.length > 1 && !isVerbose && !hasCoverage;
-    for (const target of targets) {
-      const least = await violationAtLeast(target, options, search);
+    // Planning drops a signal that waits for its handler, so all of it comes before the searches.
+    await hearSignals();
+    const plans = targets.map((target) => [leastPlan(target, options), planRun(target, options)] as const);
+    for (const [small, asked] of plans) {
+      const first = small && (await search(small));
+      const least = first && standingOf(first) === "violated" ? first : undefined;
       if (least !== undefined) yield () => print(runText(least, text));
       // What is violated within the smallest bounds may hold within those that are asked for.
-      const run = await search(planRun(target, options));
+      const run = await search(asked);
       if (least === undefined || violatedIn(least) !== violatedIn(run))
         yield () => print((isBrief ? runLine(run, text) : undefined) ?? runText(run, text));
     }
@@ -103,19 +108,14 @@ async function* answersTo(
 const violatedIn = ({ properties }: Run): string =>
   properties.flatMap(({ name, verdict }) => (verdict === "violated" ? [name] : [])).join();
 
-/** A violation within the smallest bounds, which is found first, and is the easiest to read. */
-async function violationAtLeast(
-  target: Target,
-  options: CheckOptions,
-  search: Search,
-): Promise<Run | undefined> {
+/** The run within the smallest bounds, where a violation is found first and is the easiest to read. */
+function leastPlan(target: Target, options: CheckOptions): PlannedRun | undefined {
   const { bounds } = target.model;
   const least = Object.fromEntries(Object.entries(bounds).map(([name, { min }]) => [name, min]));
   if (Object.keys(options.bounds).length > 0 || Object.values(bounds).every((one) => one.min === one.default))
     return undefined;
   try {
-    const run = await search(planRun(target, { ...options, bounds: least }));
-    return run.verdict === "violated" && run.expected === "holds" && run.failure === null ? run : undefined;
+    return planRun(target, { ...options, bounds: least });
   } catch (error) {
     // Some bounds make no sense together.
     if (error instanceof UsageError || error instanceof BoundsError) return undefined;
