@@ -1,6 +1,20 @@
 #!/usr/bin/env node
 // Starts Muchado.
 
+// Node's own modules come precompiled, but only for unchanged flags: so those that every command needs are loaded first.
+for (const name of [
+  "assert",
+  "fs/promises",
+  "module",
+  "net",
+  "os",
+  "perf_hooks",
+  "timers/promises",
+  "vm",
+  "worker_threads",
+])
+  require(`node:${name}`);
+import("node:os"); // brings in the loader of ES modules
 require("./engine-flags.js");
 const { statSync } = require("node:fs");
 const { join } = require("node:path");
