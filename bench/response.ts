@@ -1,27 +1,28 @@
 /**
  * How soon Muchado answers: `npm run response`. The least checks there are, of a model that comes with it and of one in a file, from
- * their start to their end, beside Node with nothing to do; and a watched model, from the moment it is saved to the line with the
- * verdict. Medians of `--rounds`, and the load of the machine.
+ * their start to their end, by turns with the release; and a watched model, from the moment it is saved to the line with the
+ * verdict. Writes the medians of `--rounds` into README.md beside this file.
  */
 
-import { spawn, spawnSync } from "node:child_process";
+import { execFileSync, spawn } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { loadavg, tmpdir } from "node:os";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
+import { buildOf, RELEASE } from "./against.ts";
+import { root } from "./contenders.ts";
+import { insert, machine } from "./report.ts";
+import { median } from "./rounds.ts";
 
 const { values } = parseArgs({ options: { rounds: { type: "string", default: "15" } } });
 const rounds = Number(values.rounds);
 const launcher = fileURLToPath(new URL("../../bin/muchado.js", import.meta.url));
 const readme = readFileSync(new URL("../../README.md", import.meta.url), "utf8");
 
-const median = (values: readonly number[]): number =>
-  values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)]!;
-
 function startMilliseconds(words: readonly string[]): number {
   const start = performance.now();
-  spawnSync(process.execPath, words, { stdio: "ignore" });
+  execFileSync(process.execPath, words, { stdio: "ignore" });
   return performance.now() - start;
 }
 
@@ -47,19 +48,28 @@ async function savedMilliseconds(): Promise<number> {
   return median(times);
 }
 
-const starts = { node: [] as number[], check: [] as number[], file: [] as number[] };
-for (let round = 0; round < rounds; round++) {
-  starts.node.push(startMilliseconds(["--eval", "0"]));
-  starts.check.push(startMilliseconds([launcher, "check", "two-phase-commit", "--quiet"]));
-  starts.file.push(startMilliseconds([launcher, "check", file, "--faults", "expire=0", "--quiet"]));
+const release = `${buildOf(RELEASE, console.error)}bin/muchado.js`;
+const checks = {
+  "the least check": ["two-phase-commit"],
+  "the same of a file": [file, "--faults", "expire=0"],
+};
+const times = <T>(take: () => T): T[] => Array.from({ length: rounds }, take);
+const lines = [
+  `| | ms | of the time of ${RELEASE} |`,
+  "| --- | ---: | ---: |",
+  `| Node alone | ${median(times(() => startMilliseconds(["--eval", "0"]))).toFixed(0)} | |`,
+];
+for (const [name, words] of Object.entries(checks)) {
+  const time = (build: string): number => startMilliseconds([build, "check", ...words, "--quiet"]);
+  const turns = times(() => ({ ours: time(launcher), theirs: time(release) }));
+  const ratio = median(turns.map(({ ours, theirs }) => ours / theirs));
+  lines.push(`| ${name} | ${median(turns.map(({ ours }) => ours)).toFixed(0)} | ${ratio.toFixed(2)} |`);
 }
-const [node, check, ofFile] = [median(starts.node), median(starts.check), median(starts.file)];
-const saved = await savedMilliseconds();
+lines.push(`| from save to verdict | ${(await savedMilliseconds()).toFixed(0)} | |`);
 rmSync(folder, { recursive: true });
-const load = loadavg()[0]!.toFixed(1);
-process.stdout.write(`Node alone: ${node.toFixed(0)} ms
-the least check: ${check.toFixed(0)} ms, ${(check / node).toFixed(1)} times that
-the same of a file: ${ofFile.toFixed(0)} ms, ${(ofFile / node).toFixed(1)} times that
-from save to verdict: ${saved.toFixed(0)} ms, ${(saved / node).toFixed(2)} times that
-load of the machine: ${load}
-`);
+const page = `${root}bench/README.md`;
+writeFileSync(
+  page,
+  insert(readFileSync(page, "utf8"), `${machine(rounds)}\n\n${lines.join("\n")}`, "response"),
+);
+process.stdout.write(`${lines.join("\n")}\n`);

@@ -2,14 +2,13 @@
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { count } from "../../src/report/text/figures.ts";
-import { buildOf } from "../against.ts";
+import { buildOf, RELEASE } from "../against.ts";
 import { root } from "../contenders.ts";
 import { type Measurement, measure } from "../measure.ts";
 import { insert, machine } from "../report.ts";
 import { median } from "../rounds.ts";
 
 const ROUNDS = 3;
-const RELEASE = "b0b7cbb";
 
 /** What follows `muchado check`, and whether the release runs it too: some rows would take it many minutes. */
 const ROWS: readonly (readonly [words: string, isCompared: boolean])[] = [
