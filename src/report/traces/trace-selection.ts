@@ -31,7 +31,7 @@ export function select({ property, trace }: TraceDocument, { isFull, only, from,
       number,
       label: step === undefined ? "first state" : deed(step),
       fields: [
-        ...(isFull ? wholeState(fields, step === undefined ? [] : changes, isIn) : changes),
+        ...(isFull ? wholeState(fields, step === undefined ? [] : changes, isIn) : changes.map(withCallOnce)),
         ...returnTo(trace, number),
       ],
       events: step?.events ?? [],
@@ -67,11 +67,17 @@ export function isPartOf(text: string, whole: string): boolean {
   return text.startsWith(whole) && /^($|[.[:])/.test(text.slice(whole.length));
 }
 
-/** `n1: promise(at: n1)` */
+/** A client that stays in its call: `clients.c1: in set(k = 1) before lk.pull() → lk.acquire()`. */
+function withCallOnce(change: string): string {
+  return change.replace(/^(clients\.c\d+: (in .*?\) before ).* → )\2/, "$1");
+}
+
+/** `n1: promise(at: n1)`, or of a program `c1: lk.pull() = OK`. */
 function deed({ label, nodes, isFault }: DocumentedStep): string {
   const [node] = nodes;
   const who = [...(isFault ? ["fault"] : []), ...(node === undefined ? [] : [node])].join(" at ");
-  return who === "" ? label : `${who}: ${label}`;
+  const [, client, move] = /^\w+\(move: (c\d+): (.*)\)$/.exec(label) ?? [];
+  return who === "" ? label : `${who}: ${client === node ? (move ?? label) : label}`;
 }
 
 /** Prints all fields, and marks each changed one with its old value or, for a compound field, its changes. */
