@@ -5,6 +5,7 @@ import {
   bytesUsed,
   Control,
   canGrow,
+  isCrowded,
   isTableCrowded,
   MAX_DEPTH,
   type Memory,
@@ -12,6 +13,7 @@ import {
   setNextSize,
   stop,
 } from "./kernel/memory.ts";
+import { Spill } from "./kernel/spill.ts";
 import { areCrowded, growPlaces } from "./kernel/tuples.ts";
 import type { Limits } from "./search.ts";
 import type { Activity } from "./steps/activity.ts";
@@ -21,7 +23,7 @@ export interface BarrierOptions {
   readonly memory: Memory;
   /** Which of how many workers this is. */
   readonly worker: number;
-  readonly limits: Pick<Limits, "maxDepth" | "maxBytes" | "pastViolations">;
+  readonly limits: Limits;
   /** The stops from which on what was found and not looked up yet is dropped. */
   readonly dropsFrom: number;
   readonly activity: Activity;
@@ -35,13 +37,22 @@ const PATIENCE_MILLISECONDS = 1000;
 /** One worker's side of it. */
 export class Barrier {
   readonly #options: BarrierOptions;
+  readonly #spill: Spill | undefined;
 
   constructor(options: BarrierOptions) {
     this.#options = options;
+    const { memory } = options;
+    this.#spill = memory.disk && new Spill(memory, memory.disk);
+  }
+
+  /** Whether the workers have to meet before this one looks up another batch. */
+  get isDue(): boolean {
+    const { memory, limits } = this.#options;
+    return isCrowded(memory) || this.#spill?.isDue(limits.maxStates) === true;
   }
 
   /**
-   * Waits for all workers; the last to come decides how they go on: all double their shares of the table, the next level
+   * Waits for all workers; the last to come decides how they go on: all spill, all grow their shares of the table, the next level
    * begins, all rest, the search is over, or, if something is left to be done in this level, just as before.
    * @param isBusy whether this worker comes in the middle of a block.
    * @returns whether all that the blocks begun lead to has been looked up, but for blocks in hand when the search stopped.
@@ -52,6 +63,10 @@ export class Barrier {
     if (control[Control.finished] === 1) return false;
     if (isBusy) Atomics.store(control, Control.busy, 1);
     this.#meet(() => this.#decide());
+    if (this.#spill?.isUnderWay) {
+      this.#takePartIn(this.#spill);
+      return false;
+    }
     if (control[Control.growing] === 0) return control[Control.settled] === 1;
     for (const share of this.#sharesInCare()) growShare(memory, share);
     this.#meet(() => {
@@ -59,6 +74,19 @@ export class Barrier {
       control[Control.growing] = 0;
     });
     return false;
+  }
+
+  #takePartIn(spill: Spill): void {
+    const { memory, worker, dropsFrom, activity } = this.#options;
+    const isGivenUp = (): boolean => Atomics.load(memory.control, Control.stop) >= dropsFrom;
+    // A long pass over the file must not look like a step that never ends.
+    activity.wait();
+    spill.markDuplicates(worker, isGivenUp);
+    activity.goOn();
+    this.#meet(() => {
+      if (!isGivenUp()) spill.store();
+      spill.isUnderWay = false;
+    });
   }
 
   /**
@@ -147,6 +175,12 @@ export class Barrier {
         if (areCrowded(store) && !growPlaces(store, limits.maxBytes - bytesUsed(memory)))
           stop(memory, Stop.memory);
     const drops = control[Control.stop]! >= dropsFrom;
+    const isQuiet = !isBusy && !this.#isMailLeft();
+    const spill = this.#spill;
+    if (!drops && spill && (isQuiet ? spill.pending > 0 : spill.isDue(limits.maxStates))) {
+      spill.isUnderWay = true;
+      return;
+    }
     if (!drops && isTableCrowded(memory)) {
       if (canGrow(memory, limits.maxBytes)) {
         control[Control.growing] = 1;
@@ -154,7 +188,7 @@ export class Barrier {
       }
       stop(memory, Stop.memory);
     } else if (!drops) {
-      if (isBusy || this.#isMailLeft()) return;
+      if (!isQuiet) return;
       control[Control.settled] = 1;
       if (control[Control.stop] === Stop.none) {
         if (control[Control.pause] === 1) control[Control.resting] = 1;

@@ -4,11 +4,13 @@ import { type Instance, internedTypes } from "../model/instance.ts";
 import type { ModelReference } from "../model/load.ts";
 import { EndlessWatch } from "./endless.ts";
 import { GrowthWatch } from "./growing.ts";
+import type { DiskOptions } from "./kernel/disk.ts";
 import {
   BLOCK,
   bytesUsed,
   Control,
   countOf,
+  countStates,
   levelInHand,
   type Memory,
   reserve,
@@ -37,6 +39,8 @@ export interface ExploreOptions extends Partial<Limits> {
   readonly groups?: readonly IdGroup[];
   /** How steps depend on each other, as `findIndependence` observes it: then only some orders of those that do not are searched. */
   readonly order?: Independence | undefined;
+  /** A file for the states; memory then holds only the latest of them. */
+  readonly disk?: DiskOptions | undefined;
 }
 
 /** Of a search on the thread that asks for it. */
@@ -288,7 +292,8 @@ function prepare(instance: Instance, options: ExploreOptions, workers: number): 
     pastViolations = false,
   } = options;
   const properties = options.properties ?? instance.defaultProperties;
-  const { groups = [], order } = options;
+  const { groups = [], order, disk } = options;
+  const onDisk = disk && { ...disk, hasInterned: internedTypes(instance).length > 0 };
   if (order !== undefined && JSON.stringify(order.groups) !== JSON.stringify(groups))
     throw new RangeError(
       "the order of steps was not observed for the ids that are taken for interchangeable",
@@ -296,7 +301,7 @@ function prepare(instance: Instance, options: ExploreOptions, workers: number): 
   return {
     limits: { maxStates, maxDepth, maxBytes, pastViolations },
     properties,
-    memory: reserve(instance, maxBytes, workers),
+    memory: reserve(instance, maxBytes, workers, onDisk),
     groups,
     order,
   };
@@ -314,7 +319,7 @@ function summarize(
   return {
     ending: endingOf(control),
     workers: control[Control.awake]!,
-    states: control[Control.states]!,
+    states: countStates(memory),
     transitions: fired.reduce((sum, count) => sum + count, 0),
     depth: control[Control.depth]! + (hasNewLevel ? 1 : 0),
     bytes: bytesUsed(memory, internedTypes(instance)),

@@ -13,9 +13,10 @@ import { BlockQueue } from "./kernel/block-queue.ts";
 import { compileKernel, type Kernel, type Listener } from "./kernel/kernel.ts";
 import {
   BLOCK,
+  bytesUsed,
   Control,
   countOf,
-  isCrowded,
+  countStates,
   levelInHand,
   type Memory,
   Stop,
@@ -251,15 +252,17 @@ export class Search implements Listener {
   }
 
   batchDone(): void {
-    const { control, transitions } = this.#memory;
+    const { disk, transitions } = this.#memory;
     let steps = 0;
     for (const count of this.#kernel.fired) steps += count;
     transitions[countOf(this.#worker)] = steps;
-    if (control[Control.states]! > this.#limits.maxStates) this.#stop(Stop.states);
+    if (countStates(this.#memory) > this.#limits.maxStates) this.#stop(Stop.states);
     else if (this.#isWorthBeginningAgain()) this.#stop(Stop.surprise);
     if (performance.now() > this.#until) this.#stop(Stop.time);
+    // Other searches look at this limit when they take a block.
+    if (disk && bytesUsed(this.#memory, this.#interned) > this.#limits.maxBytes) this.#stop(Stop.memory);
     this.#barrier.admitOthers();
-    if (isCrowded(this.#memory)) this.#barrier.wait(true);
+    if (this.#barrier.isDue) this.#barrier.wait(true);
   }
 
   /** Whether bodies replace records, for which nobody looked; or index arrays, bodies or properties, which is fast where it is

@@ -6,8 +6,10 @@
 import { type Instance, internedTypes } from "../model/instance.ts";
 import { type Habits, noHabits } from "../schema/drafts/replaced.ts";
 import type { Dictionary } from "../schema/types/interned.ts";
+import { DiskControl } from "./kernel/disk.ts";
 import { indexStates } from "./kernel/index-states.ts";
 import { BLOCK, bytesUsed, Control, levelInHand, type Memory } from "./kernel/memory.ts";
+import { WordsInFile } from "./kernel/state-file.ts";
 import { countTuples, growPlaces, refillTuples, wordsOfTuples } from "./kernel/tuples.ts";
 import { endsOf, type Finding, toldAs } from "./properties/finding.ts";
 import type { SearchReport } from "./report.ts";
@@ -43,10 +45,12 @@ interface SavedFinding {
   readonly step: { readonly action: number; readonly after: readonly number[] } | null;
 }
 
+type Part = Int32Array | Uint16Array | WordsInFile;
+
 export interface Snapshot {
   readonly header: SnapshotHeader;
   /** The rest, in a fixed order; the lengths follow from the header. The search may go on: what is here stays as it is. */
-  readonly parts: readonly (Int32Array | Uint16Array)[];
+  readonly parts: readonly Part[];
 }
 
 export interface SnapshotOptions {
@@ -55,13 +59,15 @@ export interface SnapshotOptions {
   keep(snapshot: Snapshot): Promise<void>;
 }
 
-/** A snapshot that does not fit into the memory that a search may use. */
+/** A snapshot that does not fit into the memory or the file that a search may use. */
 export class NoRoom extends Error {
   /** What it takes. */
   readonly bytes: number;
-  constructor(bytes: number) {
+  readonly place: "memory" | "disk";
+  constructor(bytes: number, place: NoRoom["place"] = "memory") {
     super(`its states take ${Math.ceil(bytes / 2 ** 20)} MiB`);
     this.bytes = bytes;
+    this.place = place;
   }
 }
 
@@ -99,14 +105,16 @@ export function partsToFill(
   instance: Instance,
   memory: Memory,
   maxBytes: number,
-): (Int32Array | Uint16Array | UnfoldedStates)[] {
-  const { control, fill, arena, tuples } = memory;
+): (Part | UnfoldedStates)[] {
+  const { control, fill, arena, tuples, disk } = memory;
   const { blocks } = header;
+  const words = blocks * BLOCK * memory.kept;
+  if (disk && 4 * words > disk.maxBytes) throw new NoRoom(4 * words, "disk");
   control[Control.blocks] = blocks;
   const hasTuples = tuples.every(
     ({ entries, width }, i) => ((header.tuples?.[i] ?? 0) + 1) * width <= entries.length,
   );
-  const hasRoom = hasTuples && blocks <= fill.length && blocks * BLOCK * memory.kept <= arena.length;
+  const hasRoom = hasTuples && blocks <= fill.length && (disk || words <= arena.length);
   if (!hasRoom || bytesUsed(memory) > maxBytes) throw new NoRoom(bytesUsed(memory));
   const [small, [states, ...others]] = partsOf(header, memory, dictionariesOf(instance));
   const areWhole = header.tuples === undefined && tuples.length > 0;
@@ -115,7 +123,7 @@ export function partsToFill(
       if (!growPlaces(store, maxBytes - bytesUsed(memory))) throw new NoRoom(bytesUsed(memory));
     return true;
   };
-  return [...small, areWhole ? new UnfoldedStates(memory, blocks, makeRoom) : states!, ...others];
+  return [...small, areWhole ? new UnfoldedStates(memory, states!, makeRoom) : states!, ...others];
 }
 
 /**
@@ -128,7 +136,7 @@ export function restore(
   memory: Memory,
   maxBytes: number,
 ): SearchReport {
-  const { control } = memory;
+  const { control, disk } = memory;
   for (const [i, type] of internedTypes(instance).entries()) type.refill(...header.dictionaries[i]!);
   // Finding a habit again would make the search begin anew. In the first release, bodies could replace records.
   Object.assign(instance.habits, header.habits ?? { replacesRecords: true });
@@ -141,7 +149,11 @@ export function restore(
   const hasTuples = memory.tuples.every((store, i) =>
     refillTuples(store, header.tuples?.[i] ?? countTuples(store), maxBytes - bytesUsed(memory)),
   );
-  if (!hasTuples || !indexStates(memory, maxBytes)) throw new NoRoom(bytesUsed(memory));
+  if (disk) {
+    disk.control[DiskControl.stored] = header.states;
+    disk.control[DiskControl.forgotten] = header.blocks;
+  }
+  if (!hasTuples || !(disk || indexStates(memory, maxBytes))) throw new NoRoom(bytesUsed(memory));
   const { fired, unsettled } = header;
   // Older snapshots do not tell of ends, nor of what steps told: there may have been some.
   const ends = instance.properties.flatMap(([name, { kind }]) =>
@@ -172,12 +184,13 @@ function partsOf(
   { blocks, depth, tuples: counts = [], dictionaries: written }: SnapshotHeader,
   memory: Memory,
   dictionaries: readonly Dictionary[],
-): [small: Int32Array[], large: (Int32Array | Uint16Array)[]] {
-  const { fill, origin, levels, stateMask, arena, kept } = memory;
+): [small: Int32Array[], large: Part[]] {
+  const { fill, origin, levels, stateMask, arena, kept, disk } = memory;
+  const words = blocks * BLOCK * kept;
   return [
     [fill.subarray(0, blocks), origin.subarray(0, blocks), levels.subarray(0, depth + 2), stateMask],
     [
-      arena.subarray(0, blocks * BLOCK * kept),
+      disk ? new WordsInFile(disk, words) : arena.subarray(0, words),
       ...counts.map((count, i) => wordsOfTuples(memory.tuples[i]!, count)),
       ...dictionaries.flatMap((dictionary, i) => dictionary.written(...written[i]!)),
     ],

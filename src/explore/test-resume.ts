@@ -32,7 +32,8 @@ export function unfolded({ header, parts }: Snapshot, memory: Memory): Snapshot 
 
 export function resumeFrom({ header, parts }: Snapshot): NonNullable<ParallelOptions["resume"]> {
   return (instance, memory, limit) => {
-    for (const [i, part] of partsToFill(header, instance, memory, limit).entries()) part.set(parts[i]!);
+    for (const [i, part] of partsToFill(header, instance, memory, limit).entries())
+      part.set(parts[i]!.slice());
     return restore(header, instance, memory, limit);
   };
 }

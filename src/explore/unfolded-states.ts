@@ -3,22 +3,29 @@
 import { fold } from "./kernel/folding.ts";
 import { BLOCK, type Memory } from "./kernel/memory.ts";
 
+type Words = Pick<Int32Array, "length" | "set">;
+
 /** Takes these words piece by piece, as an array would, and keeps the states in a memory whose blocks are known. */
 export class UnfoldedStates {
   readonly BYTES_PER_ELEMENT = 4;
   readonly length: number;
   readonly byteLength: number;
   readonly #memory: Memory;
+  readonly #folded: Words;
   readonly #makeRoom: () => boolean;
   /** The state that is not whole yet. */
   readonly #state: Int32Array;
 
-  /** @param makeRoom has the memory take more, or throws. */
-  constructor(memory: Memory, blocks: number, makeRoom: () => boolean) {
+  /**
+   * @param folded takes the two numbers of each state.
+   * @param makeRoom has the memory take more, or throws.
+   */
+  constructor(memory: Memory, folded: Words, makeRoom: () => boolean) {
     this.#memory = memory;
+    this.#folded = folded;
     this.#makeRoom = makeRoom;
     this.#state = new Int32Array(memory.words);
-    this.length = blocks * BLOCK * memory.words;
+    this.length = (folded.length / 2) * memory.words;
     this.byteLength = 4 * this.length;
   }
 
@@ -34,8 +41,9 @@ export class UnfoldedStates {
   }
 
   #keep(index: number): void {
-    const { arena, fill, tuples } = this.#memory;
-    if (index % BLOCK >= fill[Math.floor(index / BLOCK)]!) return;
-    arena.set(fold(tuples, this.#state, this.#makeRoom)!, 2 * index);
+    const { fill, tuples } = this.#memory;
+    const isState = index % BLOCK < fill[Math.floor(index / BLOCK)]!;
+    // A file must have whole blocks.
+    this.#folded.set(isState ? fold(tuples, this.#state, this.#makeRoom)! : [0, 0], 2 * index);
   }
 }

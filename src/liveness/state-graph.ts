@@ -1,9 +1,9 @@
 /** The states that a search found as a graph: the steps of each are taken again when they are asked for, and none is stored. */
 
-import { locateTinyStates } from "../explore/kernel/index-states.ts";
+import { locateStates } from "../explore/kernel/index-states.ts";
 import { KernelSource } from "../explore/kernel/kernel-source.ts";
 import { BLOCK, Control, type Memory, shareWords } from "../explore/kernel/memory.ts";
-import { readState } from "../explore/kernel/read-state.ts";
+import { readState, storedSource } from "../explore/kernel/read-state.ts";
 import { homeOf, isMarked, markOf, ownerOf, SIZE, stateAt } from "../explore/kernel/visited-table-source.ts";
 import { every } from "../explore/steps/word-source.ts";
 import { offHeap } from "../explore/steps/words.ts";
@@ -23,8 +23,7 @@ const graphs = new WeakMap<Memory, StateGraph>();
 export function graphOf(instance: Instance, memory: Memory): StateGraph {
   const known = graphs.get(memory);
   if (known !== undefined) return known;
-  if (instance.isTiny) locateTinyStates(memory);
-  const graph = new StateGraph(instance, memory, new Constraints(instance));
+  const graph = new StateGraph(instance, locateStates(memory), new Constraints(instance));
   graphs.set(memory, graph);
   return graph;
 }
@@ -135,10 +134,11 @@ function compile(
   const draft = instance.root.accessor(unit);
   const address = unit.bind(instance.address as object, "address");
   const sources = source.kept(memory);
+  const stored = storedSource(unit, memory, "state");
   const home = `${ownerOf("tag", workers)} * ${shareWords(memory)} + ${homeOf(memory, "tag")}`;
   return unit.evaluate(`(() => {
     const draft = ${draft}("", ${address});
-    const arena = ${unit.bind(memory.arena, "arena")}, table = ${unit.bind(memory.table, "table")};
+    const table = ${unit.bind(memory.table, "table")};
     const offHeap = ${unit.bind(offHeap, "offHeap")};
     const control = ${unit.bind(memory.control, "control")};
     ${SIZE}
@@ -172,7 +172,10 @@ function compile(
         targets[i] = recent[slot];
       }
     }
-    function isAt(state, part) { return ${every(kept, (i) => `arena[state + ${i}] === parts[part + ${i}]`)}; }
+    function isAt(state, part) {
+      const at = ${stored.at};
+      return ${every(kept, (i) => `${stored.words}[at + ${i}] === parts[part + ${i}]`)};
+    }
     function find(tag, part) {
       const mark = ${markOf(memory, "tag")};
       for (let at = ${home}; ; at += ${slotWords}) {

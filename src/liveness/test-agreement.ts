@@ -4,6 +4,7 @@ import fc from "fast-check";
 import { expect } from "vitest";
 import { finish } from "../explore/breakable.ts";
 import { explore } from "../explore/explore.ts";
+import type { DiskOptions } from "../explore/kernel/disk.ts";
 import { type Instance, instantiate } from "../model/instance.ts";
 import { draftOf, initialStates, isSameState, steps } from "../model/plain.ts";
 import { isOfRuns, type RunProperty } from "../model/property.ts";
@@ -24,12 +25,13 @@ const maxBytes = 2 ** 22;
 export function compareRandomModels(
   numRuns: number,
   seed: number,
+  disk?: DiskOptions,
 ): Readonly<Record<"held" | "forward" | "loops" | "rests", number>> {
   const seen = { held: 0, forward: 0, loops: 0, rests: 0 };
   const agree = fc.property(graphPlans, (plan) => {
     const instance = instantiate(graphModel(plan));
     const graph = plainGraph(instance);
-    const exploration = explore(instance, { maxBytes });
+    const exploration = explore(instance, { maxBytes, disk });
     for (const [, property] of instance.properties) {
       if (!isOfRuns(property)) continue;
       const run = finish(findViolatingRun(instance, exploration, property));

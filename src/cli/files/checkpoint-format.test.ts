@@ -53,10 +53,12 @@ describe("a checkpoint", () => {
     const parts = emptyParts();
     reader.fill(parts);
     expect(
-      parts.map((part) => Buffer.from(Uint8Array.from(new Uint8Array(part.buffer))).toString("base64")),
+      parts.map((part) =>
+        Buffer.from(Uint8Array.from(new Uint8Array(part.slice().buffer))).toString("base64"),
+      ),
     ).toEqual(
       snapshot.parts.map((part) =>
-        Buffer.from(Uint8Array.from(new Uint8Array(part.buffer))).toString("base64"),
+        Buffer.from(Uint8Array.from(new Uint8Array(part.slice().buffer))).toString("base64"),
       ),
     );
   });

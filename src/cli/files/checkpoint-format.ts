@@ -81,11 +81,9 @@ async function writeAll(file: FileHandle, identity: Identity, { header, parts }:
   await writeBytes(file, opening);
   await writeBytes(file, createHash("sha256").update(opening).digest());
   const hash = createHash("sha256");
-  const chunk = Buffer.alloc(CHUNK_BYTES);
-  for (const view of parts.flatMap(chunksOf)) {
-    chunk.set(view);
-    hash.update(chunk.subarray(0, view.length));
-    await writeBytes(file, chunk.subarray(0, view.length));
+  for (const chunk of chunksOf(parts)) {
+    hash.update(chunk);
+    await writeBytes(file, chunk);
   }
   await writeBytes(file, hash.digest());
 }
@@ -219,10 +217,10 @@ function elementsOf(
     : new Uint16Array(buffer, byteOffset, length);
 }
 
-function chunksOf(part: Part): Uint8Array[] {
-  const step = CHUNK_BYTES / part.BYTES_PER_ELEMENT;
-  return Array.from({ length: Math.ceil(part.length / step) }, (_, i) => {
-    const { buffer, byteOffset, byteLength } = part.subarray(i * step, (i + 1) * step);
-    return new Uint8Array(buffer, byteOffset, byteLength);
-  });
+/** Copies one piece at a time: a part may be larger than memory. */
+function* chunksOf(parts: readonly Part[]): Generator<Uint8Array> {
+  for (const part of parts) {
+    const step = CHUNK_BYTES / part.BYTES_PER_ELEMENT;
+    for (let at = 0; at < part.length; at += step) yield new Uint8Array(part.slice(at, at + step).buffer);
+  }
 }

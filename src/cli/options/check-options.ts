@@ -12,8 +12,10 @@ export interface CheckpointOptions {
 import { availableParallelism, totalmem } from "node:os";
 import { STEP_SECONDS } from "../../explore/explore.ts";
 import type { Assignments } from "../../model/assignments.ts";
+import { shellWord } from "../../report/text/shell-word.ts";
 import type { TraceEncoding } from "../../trace/trace-bytes.ts";
 import { REDUCTIONS, type Reduction } from "../../verdict/run.ts";
+import type { DiskLimits } from "../files/disk-file.ts";
 import { remark } from "../process/streams.ts";
 import { UsageError } from "../process/usage-error.ts";
 import type { Typed } from "./command-line.ts";
@@ -56,6 +58,8 @@ export interface CheckLimits {
   readonly maxDepth: number | undefined;
   readonly maxSeconds: number | undefined;
   readonly maxBytes: number;
+  /** Where states are kept, if not in memory. */
+  readonly disk?: DiskLimits | undefined;
   /** Whether a violation does not end the search. */
   readonly pastViolations?: boolean;
   /** Limits as they were typed, for the command that repeats a run. */
@@ -67,6 +71,7 @@ const GIBIBYTE = 2 ** 30;
 /** Less would not hold an empty table. */
 export const LEAST_BYTES = MEBIBYTE;
 const MOST_DEFAULT_BYTES = 16 * GIBIBYTE;
+const MOST_DISK_BYTES = 2 ** 50;
 const MOST_WORKERS = 256;
 const CHECKPOINT_SECONDS = 300;
 
@@ -92,10 +97,11 @@ export function checkOptions(typed: Typed): CheckOptions {
       memory === undefined
         ? defaultBytes()
         : byteCount("--max-memory", memory, { min: LEAST_BYTES, max: totalmem() }),
+    disk: diskLimits(typed),
     pastViolations: typed.has("all"),
     typed: [
-      ...["max-states", "max-depth", "max-seconds", "max-memory"].flatMap((option) =>
-        typed.values(option).map((value) => `--${option} ${value}`),
+      ...["max-states", "max-depth", "max-seconds", "max-memory", "disk", "max-disk"].flatMap((option) =>
+        typed.values(option).map((value) => `--${option} ${shellWord(value)}`),
       ),
       ...(typed.has("all") ? ["--all"] : []),
     ],
@@ -111,8 +117,8 @@ export function checkOptions(typed: Typed): CheckOptions {
     workers: workersOf(typed),
     canBeBrief: ["1", undefined].includes(typed.value("workers")),
     limits,
-    // Beside others, a run takes longer; and who wants checkpoints of one expects that it takes long.
-    isSequential: [limits.maxSeconds, checkpoint, resume].some((option) => option !== undefined),
+    // Beside others, a run takes longer; and who wants checkpoints or a disk for one expects that it takes long.
+    isSequential: [limits.maxSeconds, limits.disk, checkpoint, resume].some((option) => option !== undefined),
     stepSeconds: time("step-seconds") ?? STEP_SECONDS,
     checkpoint,
     checkpointSeconds: time("checkpoint-every") ?? CHECKPOINT_SECONDS,
@@ -133,7 +139,16 @@ export function checkOptions(typed: Typed): CheckOptions {
 const NEEDS = [
   ["trace-format", "out"],
   ["checkpoint-every", "checkpoint"],
+  ["max-disk", "disk"],
 ] as const;
+
+function diskLimits(typed: Typed): DiskLimits | undefined {
+  const [folder, size] = [typed.value("disk"), typed.value("max-disk")];
+  if (folder === undefined) return undefined;
+  if (folder === "") throw new UsageError("--disk needs the name of a folder");
+  const range = { min: LEAST_BYTES, max: MOST_DISK_BYTES };
+  return { folder, maxBytes: size === undefined ? undefined : byteCount("--max-disk", size, range) };
+}
 
 /** What a search may take where nothing is said. */
 export function defaultBytes(): number {

@@ -96,6 +96,8 @@ export const commands = {
         "N",
         "accepted, and changes nothing: a search that visits every state draws nothing at random",
       ),
+      disk: text("FOLDER", "keep the states in a file in this folder, and only the latest of them in memory"),
+      "max-disk": text("SIZE", "fail when that file takes this much; by default a quarter of what is free"),
       checkpoint: text(
         "PATH",
         "leave what a run that is stopped needs to go on in this file, or in this folder",

@@ -211,7 +211,8 @@ function resumeFrom(path: string, reader: CheckpointReader): NonNullable<Paralle
       reader.fill(partsToFill(reader.snapshot, instance, memory, maxBytes));
       return restore(reader.snapshot, instance, memory, maxBytes);
     } catch (error) {
-      if (error instanceof NoRoom) throw new UsageError(`${path}: ${error.message}, more than --max-memory`);
+      if (error instanceof NoRoom)
+        throw new UsageError(`${path}: ${error.message}, more than --max-${error.place}`);
       throw error;
     }
   };

@@ -21,6 +21,7 @@ import { type Circumstances, withTheorem } from "../../verdict/blank-run.ts";
 import { brokenRun, unbegunRun } from "../../verdict/broken-run.ts";
 import { judging } from "../../verdict/judge.ts";
 import { bareFailure, type Limit, type Run } from "../../verdict/run.ts";
+import { DiskFile } from "../files/disk-file.ts";
 import type { CheckOptions } from "../options/check-options.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import { UsageError } from "../process/usage-error.ts";
@@ -44,6 +45,7 @@ export async function carryOut(
   checkpoints?: RunCheckpoints,
 ): Promise<Run> {
   const { instance, reference, properties, groups, order } = plan;
+  const disk = limits.disk && new DiskFile(limits.disk);
   const start = performance.now();
   const elapsed = (): number => (performance.now() - start) / 1000;
   const clock = startClock(limits);
@@ -82,7 +84,7 @@ export async function carryOut(
       exploreParallel(instance, {
         ...options,
         groups,
-        ...{ workers, reference, stepSeconds },
+        ...{ workers, reference, stepSeconds, disk },
         others: beginsAlone ? Promise.all([others, wait(ALONE_MILLISECONDS, null, { ref: false })]) : others,
         // A model file may keep something of one run in its variables.
         spare: isProgram || plan.file === undefined ? spare : undefined,
@@ -99,14 +101,16 @@ export async function carryOut(
     if (exploration.fault !== undefined && found !== groups) exploration = await search(groups);
     const told = { ...searched(), workers: exploration.workers };
     run = await judged({ instance, exploration }, told, ending);
-    const message = await checkpoints?.conclude(exploration);
-    if (message !== undefined) run = { ...run, failure: run.failure ?? bareFailure(message) };
+    const problems = [disk?.failureOf(exploration.memory), await checkpoints?.conclude(exploration)];
+    const message = problems.filter((problem) => problem !== undefined).join("; ");
+    if (message !== "") run = { ...run, failure: run.failure ?? bareFailure(message) };
   } catch (error) {
     if (error instanceof UsageError) throw error;
     const message = `the search broke off: ${error instanceof Error ? error.message : String(error)}`;
     run = brokenRun(instance, message, seen, searched());
   } finally {
     clock.stop();
+    disk?.close();
   }
   return withTheorem(run, instance, properties);
 }

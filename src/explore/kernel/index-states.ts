@@ -1,18 +1,23 @@
-/** Builds the visited table of states that are in the arena already. */
+/** Builds the visited table of states that are stored already. */
 
 import { each } from "../steps/word-source.ts";
 import {
   BLOCK,
   bytesUsed,
   Control,
+  countStates,
+  indexBitsFor,
   isTableCrowded,
   type Memory,
   nextSize,
   SLACK,
   setNextSize,
   shareWords,
+  sizeOf,
+  slotsOf,
   tableFits,
 } from "./memory.ts";
+import { type StoredStates, storedStates } from "./read-state.ts";
 import {
   enterSource,
   homeOf,
@@ -24,11 +29,11 @@ import {
   SIZE,
 } from "./visited-table-source.ts";
 
-type Index = (memory: Memory, blocks: number) => void;
+type Index = (memory: Memory, blocks: number, stored: StoredStates) => void;
 
 /** Enters all states of a memory whose table is empty; they must be different.  @returns whether there was room. */
 export function indexStates(memory: Memory, maxBytes: number): boolean {
-  while (isTableCrowded(memory)) {
+  while (isTableCrowded(memory, countStates(memory))) {
     if (!tableFits(memory, nextSize(memory))) return false;
     setNextSize(memory);
   }
@@ -38,27 +43,41 @@ export function indexStates(memory: Memory, maxBytes: number): boolean {
 }
 
 /**
- * Has the table of a search that is over tell the indices of tiny states too, which stood in it themselves: then it can be
- * asked where a state is, and the search cannot go on.
+ * Has the table of a search that is over tell the index of every state, also of tiny ones and of those on disk. The search cannot
+ * go on afterwards.
+ * @returns the memory to ask  @throws RangeError if no table is that large
  */
-export function locateTinyStates(memory: Memory): void {
-  const { control, table, workers } = memory;
-  const slots = 2 * 2 ** control[Control.tableBits]!;
+export function locateStates(memory: Memory): Memory {
+  if (isTiny(memory)) {
+    emptyTable(memory);
+    enter(memory, false);
+  }
+  if (memory.disk === undefined) return memory;
+  const located = { ...memory, indexBits: indexBitsFor(memory.control[Control.blocks]! * BLOCK) };
+  // Nothing is held any more, so the arena can cache the file.
+  storedStates(located, memory.arena);
+  emptyTable(located);
+  if (indexStates(located, Infinity)) return located;
+  throw new RangeError(`${countStates(memory)} states are too many for properties of whole runs`);
+}
+
+export function emptyTable(memory: Memory): void {
+  const { table, workers, slotWords } = memory;
   for (let share = 0; share < workers; share++) {
     const start = share * shareWords(memory);
-    table.fill(0, start, Math.min(start + shareWords(memory), start + slots + 2 * SLACK));
+    table.fill(0, start, start + slotWords * (slotsOf(sizeOf(memory)) + SLACK));
   }
-  enter(memory, false);
 }
 
 function enter(memory: Memory, standsItself: boolean): void {
   const { control, kept, workers, slotWords } = memory;
   const text = `"use strict";
-    const { arena, fill, table, control } = memory, w = new Int32Array(${kept});
+    const { fill, table, control } = memory, { words } = stored, w = new Int32Array(${kept});
     ${SIZE}
     for (let block = 0; block < blocks; block++) {
-      for (let index = block * ${BLOCK}, end = index + fill[block]; index < end; index++) {
-        ${each(kept, (i) => `w[${i}] = arena[index * ${kept} + ${i}];`)}
+      let state = stored.locate(block * ${BLOCK * kept});
+      for (let index = block * ${BLOCK}, end = index + fill[block]; index < end; index++, state += ${kept}) {
+        ${each(kept, (i) => `w[${i}] = words[state + ${i}];`)}
         ${isTiny(memory) ? mixTiny(kept) : mixExact(Array.from({ length: kept }, (_, i) => `w[${i}]`))}
         let at = ${ownerOf("tag", workers)} * ${shareWords(memory)} + ${homeOf(memory, "tag")};
         while (table[at] !== 0) at += ${slotWords};
@@ -66,6 +85,6 @@ function enter(memory: Memory, standsItself: boolean): void {
         ${standsItself ? "table[at] = mark; table[at + 1] = rest;" : enterSource(memory)}
       }
     }`;
-  const index = new Function("memory", "blocks", text) as Index;
-  index(memory, control[Control.blocks]!);
+  const index = new Function("memory", "blocks", "stored", text) as Index;
+  index(memory, control[Control.blocks]!, storedStates(memory));
 }

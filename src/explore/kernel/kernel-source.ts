@@ -9,10 +9,13 @@ import { bodyCall, SecondRuns } from "../steps/body-call.ts";
 import { choiceLoops } from "../steps/choice-loops.ts";
 import { answerSource, BROKEN } from "../steps/contract.ts";
 import { each, every, some } from "../steps/word-source.ts";
+import { LINE } from "../steps/words.ts";
+import { List } from "./disk.ts";
 import { foldingSource } from "./folding.ts";
 import { sendSource } from "./mail-source.ts";
 import { BLOCK, type Memory } from "./memory.ts";
-import { entrySource, mixExact, mixTiny } from "./visited-table-source.ts";
+import { storedSource } from "./read-state.ts";
+import { entrySource, isTiny, mixExact, mixTiny } from "./visited-table-source.ts";
 
 /**
  * Successors that are remembered to have been looked up: steps of different nodes often meet again soon. Of tiny ones four
@@ -198,14 +201,14 @@ export class KernelSource {
   emit(memory: Memory): string {
     const { stateMask, canonicalize } = this.#names;
     const words = this.#words;
-    const { isTiny } = this.#instance;
-    const keyWords = isTiny ? 1 : words;
-    const key = (i: number): string => (isTiny ? "rest" : `w[${i}]`);
-    const recent = isTiny ? 4 * RECENT : RECENT;
+    const standsItself = isTiny(memory);
+    const keyWords = standsItself ? 1 : words;
+    const key = (i: number): string => (standsItself ? "rest" : `w[${i}]`);
+    const recent = standsItself ? 4 * RECENT : RECENT;
     const identify = this.identify(memory);
-    const sent = isTiny ? ["rest"] : this.kept(memory);
+    const sent = standsItself ? ["rest"] : this.kept(memory);
     const passRecent = `
-      ${isTiny ? identify : mixExact(this.#all)}
+      ${standsItself ? identify : mixExact(this.#all)}
       const slot = tag >>> ${32 - Math.log2(recent)}, place = slot * ${keyWords};
       if (recentTags[slot] === tag && ${every(keyWords, (i) => `recent[place + ${i}] === ${key(i)}`)}) return;
       recentTags[slot] = tag;
@@ -234,7 +237,7 @@ export class KernelSource {
   /** Source of the tag of the state in `w`, and the rest of a tiny one; returns where folding passes over the state. */
   identify(memory: Memory): string {
     const folds = memory.tuples.length > 0 ? "const first = fold(); if (first === 0) return;" : "";
-    return this.#instance.isTiny ? mixTiny(this.#words) : `${folds} ${mixExact(this.kept(memory))}`;
+    return isTiny(memory) ? mixTiny(this.#words) : `${folds} ${mixExact(this.kept(memory))}`;
   }
 
   /** Sources of what is kept of the state in `w`, after {@link identify}. */
@@ -246,12 +249,18 @@ export class KernelSource {
     return Array.from({ length: this.#words }, (_, i) => `w[${i}]`);
   }
 
-  /** Appends the state of an entry of the mail, which `sender` came to, to the arena and returns its index, or −1 without room. */
+  /**
+   * Appends the state of an entry of the mail to the arena and returns its place there, or −1 without room. It goes to a block of
+   * the `worker` that came to it; in a search on disk, to the list of the `worker` that owns it.
+   */
   append(worker: number, memory: Memory): string {
     const { listener } = this.#names;
     const { prepare, kept } = entrySource(memory);
-    return `function append(e, sender) {
-      const by = keepsApart ? sender : ${worker};
+    const { disk } = memory;
+    const findPlace = disk
+      ? `const index = worker * ${disk.listRoom} + ${this.#unit.bind(disk.lists, "lists")}[worker * ${LINE} + ${List.held}]++;`
+      : `
+      const by = keepsApart ? worker : ${worker};
       if (used[by] === ${BLOCK}) {
         seal();
         blocks[by] = ${listener}.nextBlock();
@@ -259,7 +268,9 @@ export class KernelSource {
         origin[blocks[by]] = by + 1;
         used[by] = 0;
       }
-      const index = blocks[by] * ${BLOCK} + used[by]++;
+      const index = blocks[by] * ${BLOCK} + used[by]++;`;
+    return `function append(e, worker) {
+      ${findPlace}
       const to = index * ${memory.kept};
       ${prepare}
       ${kept.map((word, i) => `arena[to + ${i}] = ${word};`).join(" ")}
@@ -274,12 +285,15 @@ export class KernelSource {
     }`;
   }
 
-  /** Takes state `index` from the arena into `before` and `w`. */
+  /** Takes state `index` into `before` and `w`. */
   load(memory: Memory, index: string): string {
     const leave = this.#unit.opensArrays ? "opened.leave();" : "";
-    if (memory.tuples.length > 0) return `${leave} open(arena[2 * ${index}], arena[2 * ${index} + 1]);`;
-    const words = this.#words;
-    return `${leave} const base = ${index} * ${words}; ${each(words, (i) => `${this.s}[${i}] = w[${i}] = arena[base + ${i}];`)}`;
+    const { words, at } = storedSource(this.#unit, memory, `${index} * ${memory.kept}`);
+    const copy =
+      memory.tuples.length > 0
+        ? `open(${words}[base], ${words}[base + 1]);`
+        : each(this.#words, (i) => `${this.s}[${i}] = w[${i}] = ${words}[base + ${i}];`);
+    return `${leave} const base = ${at}; ${copy}`;
   }
 }
 

@@ -9,7 +9,7 @@ import { canonicalizeSource, KernelSource } from "./kernel-source.ts";
 import type { Memory } from "./memory.ts";
 
 /**
- * Tells which of some states are a step away from one in the arena. This is how traces are walked backwards, level by level,
+ * Tells which of some states are a step away from a stored one. This is how traces are walked backwards, level by level,
  * so that no state has to remember its parent, and the trace does not depend on which worker came first.
  */
 export class Matcher {
@@ -65,7 +65,7 @@ function compile(
   const draft = instance.root.accessor(unit);
   const address = unit.bind(instance.address as object, "address");
   return unit.evaluate(`(() => {
-    const draft = ${draft}("", ${address}), arena = ${unit.bind(memory.arena, "arena")};
+    const draft = ${draft}("", ${address});
     const offHeap = ${unit.bind(offHeap, "offHeap")};
     let targets, hits, isHit = false;
     ${source.folding(memory)}

@@ -13,6 +13,7 @@ import type { Instance } from "../../model/instance.ts";
 import type { InternedType } from "../../schema/types/interned.ts";
 import { activityWords } from "../steps/activity.ts";
 import { LINE, shared } from "../steps/words.ts";
+import { countHeld, type Disk, DiskControl, type DiskOptions, reserveDisk } from "./disk.ts";
 import { reserveFolding } from "./folding.ts";
 import { areCrowded, bytesOfTuples, type Tuples } from "./tuples.ts";
 
@@ -35,6 +36,11 @@ const SLOTS_PER_STATE = 1.5;
 const MOST_WHOLE = 8;
 /** So that an index + 1 leaves some bits of a word. */
 const MOST_STATES = 2 ** 30 - BLOCK;
+/** The part of its memory in which a search on disk holds states: dictionaries need most of it, since they never go to the disk. */
+const HELD_PART = { alone: 3 / 4, besideDictionaries: 1 / 8 };
+/** Bytes of the table for each held state, just after it has grown; and the most states that are held. */
+const HELD_TABLE_BYTES = 7.5;
+const MOST_HELD = 2 ** 28;
 /** Levels a run can have: more than there is time for. */
 export const MAX_DEPTH = 1 << 26;
 
@@ -69,6 +75,7 @@ export const Control = {
   /** Workers that take part: the first alone, and does what is to be done with the others' shares, or all. */
   awake: 14,
   tableHalf: 15,
+  /** States found; in a search on disk, with the pending ones. */
   states: LINE,
   /** Blocks handed out for new states. */
   blocks: 2 * LINE,
@@ -99,7 +106,8 @@ export type StateLayout = Pick<Instance, "words" | "isTiny">;
 export interface SlotLayout {
   /**
    * Words of a slot; the first is 0 where it is empty. Two are the tag of a state and its index + 1, or the rest of a tiny one
-   * while the search goes on. One is for folded states: the index + 1, and above that as many bits of the tag as there is room for.
+   * while the search goes on. One is for folded states and for searches on disk:
+   * the index + 1, and above that as many bits of the tag as there is room for.
    */
   readonly slotWords: number;
   /** The bits of a single word that are the index + 1. */
@@ -115,6 +123,8 @@ export interface Memory extends SlotLayout {
   readonly control: Int32Array;
   /** States, `kept` words each, in blocks of {@link BLOCK}. */
   readonly arena: Int32Array;
+  /** Set if the blocks stand in a file instead; the arena then holds only the latest states. */
+  readonly disk: Disk | undefined;
   /** The dictionaries that states are folded with; if they are. */
   readonly tuples: readonly Tuples[];
   /** States in each block. */
@@ -141,13 +151,23 @@ export interface Memory extends SlotLayout {
  * Reserves memory for the states of an instance, `bytes` at the most in the arena and the table together.
  * @throws RangeError if not even a small part of it is to be had.
  */
-export function reserve({ words, isTiny }: StateLayout, bytes: number, workers: number): Memory {
+export function reserve(
+  { words, isTiny }: StateLayout,
+  bytes: number,
+  workers: number,
+  onDisk?: DiskOptions & { readonly hasInterned: boolean },
+): Memory {
   const areFolded = !isTiny && (words <= 2 || words > MOST_WHOLE);
   const kept = areFolded ? 2 : words;
-  const slotWords = areFolded ? 1 : 2;
+  const slotWords = areFolded || onDisk ? 1 : 2;
   const perState = bytesOfBlock(kept) / BLOCK + 8 * slotWords;
-  const states = Math.min(MOST_STATES, Math.max(BLOCK * 64, Math.floor(bytes / perState)));
+  const fitting = Math.floor(onDisk ? onDisk.maxBytes / (4 * kept) : bytes / perState);
+  const states = Math.min(MOST_STATES, Math.max(BLOCK * 64, fitting));
   const blocks = Math.ceil(states / BLOCK);
+  const heldBytes = bytes * HELD_PART[areFolded || onDisk?.hasInterned ? "besideDictionaries" : "alone"];
+  const maxHeld = Math.min(states, MOST_HELD, heldBytes / (4 * kept + HELD_TABLE_BYTES));
+  const disk = onDisk && reserveDisk({ maxHeld, ...onDisk }, workers, BATCH);
+  const inArena = disk ? workers * disk.listRoom : blocks * BLOCK;
   const sharedBits = Math.ceil(Math.log2(workers));
   const firstBits = Math.max(LEAST_SHARE_BITS, FIRST_TABLE_BITS - sharedBits);
   const wantedBits = Math.ceil(Math.log2((states * SLOTS_PER_STATE) / workers));
@@ -160,10 +180,11 @@ export function reserve({ words, isTiny }: StateLayout, bytes: number, workers: 
     words,
     kept,
     slotWords,
-    indexBits: Math.ceil(Math.log2(blocks * BLOCK + 1)),
+    indexBits: indexBitsFor(inArena),
     workers,
     control: shared(Control.length),
-    arena: shared(Math.min(blocks * BLOCK * kept, 2 ** 32 - BLOCK)),
+    arena: shared(Math.min(inArena * kept, 2 ** 32 - BLOCK)),
+    disk,
     tuples: areFolded ? reserveFolding(words, bytes) : [],
     fill: shared(blocks),
     origin: shared(blocks),
@@ -182,16 +203,16 @@ export function reserve({ words, isTiny }: StateLayout, bytes: number, workers: 
   return memory;
 }
 
+export function indexBitsFor(states: number): number {
+  return Math.ceil(Math.log2(states + 1));
+}
+
 /** A memory as it is sent to another thread: a view of more than 4 GiB would arrive cut short (Node 20). */
 export type MemoryBuffers = BuffersOf<Memory>;
 
-type BuffersOf<Parts> = {
-  readonly [part in keyof Parts]: Parts[part] extends number
-    ? number
-    : Parts[part] extends readonly (infer Part extends object)[]
-      ? readonly BuffersOf<Part>[]
-      : ArrayBufferLike;
-};
+type BuffersOf<Parts> = Parts extends ArrayBufferView
+  ? ArrayBufferLike
+  : { readonly [part in keyof Parts]: BuffersOf<Parts[part]> };
 
 export function buffersOf(memory: Memory): MemoryBuffers {
   return mapParts(memory, ({ buffer }: Int32Array | Float64Array) => buffer);
@@ -204,11 +225,12 @@ export function attach(buffers: MemoryBuffers): Memory {
   );
 }
 
-/** All parts that are no numbers, each put in another form. */
+/** The same parts, with each view or buffer in another form. */
 function mapParts<From, To>(parts: object, convert: (part: From, name: string) => unknown): To {
   const converted = (part: unknown, name: string): unknown => {
-    if (typeof part === "number") return part;
-    return Array.isArray(part) ? part.map((each) => mapParts(each, convert)) : convert(part as From, name);
+    if (typeof part !== "object" || part === null) return part;
+    if ("byteLength" in part) return convert(part as From, name);
+    return Array.isArray(part) ? part.map((each) => mapParts(each, convert)) : mapParts(part, convert);
   };
   return Object.fromEntries(Object.entries(parts).map(([name, part]) => [name, converted(part, name)])) as To;
 }
@@ -269,10 +291,16 @@ export function shareWords({ table, workers }: Memory): number {
   return table.length / workers;
 }
 
+/** States that are known to be different from each other. */
+export function countStates({ control, disk }: Memory): number {
+  return disk ? disk.control[DiskControl.stored]! : control[Control.states]!;
+}
+
 /** Bytes that states and table really occupy, with the dictionaries of `interned` values. */
 export function bytesUsed(memory: Memory, interned: readonly InternedType<unknown>[] = []): number {
-  const { control } = memory;
-  const states = control[Control.blocks]! * bytesOfBlock(memory.kept);
+  const { control, disk, kept } = memory;
+  const held = disk ? Math.max(countHeld(disk), disk.control[DiskControl.mostHeld]!) : 0;
+  const states = control[Control.blocks]! * bytesOfBlock(disk ? 0 : kept) + 4 * kept * held;
   const table = bytesOfTable(memory);
   const tuples = memory.tuples.reduce((sum, store) => sum + bytesOfTuples(store), 0);
   return interned.reduce((sum, { dictionary }) => sum + dictionary.bytes, states + tuples + table);
@@ -311,9 +339,12 @@ export function isCrowded(memory: Memory): boolean {
   return isTableCrowded(memory) || memory.tuples.some(areCrowded);
 }
 
-export function isTableCrowded(memory: Memory): boolean {
-  const { control, workers, slotWords } = memory;
-  return control[Control.states]! > workers * slotsOf(sizeOf(memory)) * LOAD_LIMITS[slotWords]!;
+export function isTableCrowded(
+  memory: Memory,
+  states = memory.disk ? countHeld(memory.disk) : countStates(memory),
+): boolean {
+  const { workers, slotWords } = memory;
+  return states > workers * slotsOf(sizeOf(memory)) * LOAD_LIMITS[slotWords]!;
 }
 
 /** Whether there is room for shares of some size. */

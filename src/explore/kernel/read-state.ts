@@ -1,7 +1,40 @@
-/** Reads states that were found, for all but the hot loop. */
+/** Reads states that were found: from the arena, or from the file of a search on disk. */
 
+import type { Unit } from "../../schema/drafts/unit.ts";
+import { offHeap } from "../steps/words.ts";
 import { unfold } from "./folding.ts";
-import type { Memory } from "./memory.ts";
+import { BLOCK, type Memory } from "./memory.ts";
+import { BlockCache } from "./state-file.ts";
+
+/** The state with an index begins in `words` at `locate(index * kept)`. */
+export type StoredStates = Pick<BlockCache, "words" | "locate">;
+
+const stored = new WeakMap<Memory, StoredStates>();
+
+/** @param cache room for blocks of a file, if this is the first call for the memory; one block is enough for reading in order */
+export function storedStates(memory: Memory, cache?: Int32Array): StoredStates {
+  const known = stored.get(memory);
+  if (known !== undefined) return known;
+  const { arena, disk, kept } = memory;
+  const states = disk
+    ? new BlockCache(disk, kept, cache ?? offHeap(BLOCK * kept))
+    : { words: arena, locate: (position: number) => position };
+  stored.set(memory, states);
+  return states;
+}
+
+/** The same for generated code, which reads an arena without a call. */
+export function storedSource(
+  unit: Unit,
+  memory: Memory,
+  position: string,
+): { readonly words: string; readonly at: string } {
+  const states = storedStates(memory);
+  return {
+    words: unit.bind(states.words, "stored"),
+    at: memory.disk ? `${unit.bind(states, "cache")}.locate(${position})` : position,
+  };
+}
 
 /** Puts the words of the state at `index` into `state`, which is a new one unless given. */
 export function readState(
@@ -9,9 +42,11 @@ export function readState(
   index: number,
   state: Int32Array = new Int32Array(memory.words),
 ): Int32Array {
-  const { arena, kept, tuples } = memory;
-  const at = index * kept;
-  if (tuples.length > 0) unfold(tuples, [arena[at]!, arena[at + 1]!], state);
-  else for (let i = 0; i < kept; i++) state[i] = arena[at + i]!;
+  const { kept, tuples } = memory;
+  const file = memory.disk && storedStates(memory);
+  const words = file?.words ?? memory.arena;
+  const at = file?.locate(index * kept) ?? index * kept;
+  if (tuples.length > 0) unfold(tuples, [words[at]!, words[at + 1]!], state);
+  else for (let i = 0; i < kept; i++) state[i] = words[at + i]!;
   return state;
 }

@@ -154,7 +154,7 @@ export function lookUpSource({ memory, dropsFrom }: LookUpOptions): string {
       for (let at = ${home("tag")}; ; at += ${slotWords}) {
         const other = table[at];
         if (other === 0) {
-          const index = append(e, sender);
+          const index = append(e, ${memory.disk ? "owner" : "sender"});
           if (index < 0) break;
           ${enter}
           added++;

@@ -1,0 +1,90 @@
+/**
+ * What a search shares besides, if it keeps its states in a file.
+ *
+ * The file has the blocks that the arena has in other searches, and a state's index is its place there. The arena and the table
+ * only *hold* the latest states, in one list for each owner. A held state is *pending* until a spill has either written it to
+ * the file or found it there: see `spill.ts`.
+ */
+
+import { getSystemErrorMap } from "node:util";
+import { LINE, shared } from "../steps/words.ts";
+
+export interface DiskOptions {
+  /** The descriptor of a file that is open for reading and writing. The caller closes it when nobody needs the states any more. */
+  readonly file: number;
+  /** How long the file may get. */
+  readonly maxBytes: number;
+  /** How many states memory holds; by default as many as its limit allows. */
+  readonly maxHeld?: number;
+}
+
+export interface Disk extends Pick<DiskOptions, "file" | "maxBytes"> {
+  /** States that fill an owner's list, and states that it has room for: a batch may come on top. */
+  readonly listLimit: number;
+  readonly listRoom: number;
+  /** For each owner, {@link LINE} words apart: see {@link List}. */
+  readonly lists: Int32Array;
+  /** A bit for each place in the arena, set where a spill has found that state in the file. */
+  readonly duplicates: Int32Array;
+  /** See {@link DiskControl}. */
+  readonly control: Int32Array;
+}
+
+export const List = {
+  held: 0,
+  /** The first state that is pending. */
+  pendingFrom: 1,
+} as const;
+
+export const DiskControl = {
+  /** States in the file. */
+  stored: 0,
+  /** Blocks at the start of the file whose states the table has forgotten. */
+  forgotten: 1,
+  /** Set while the workers spill. */
+  spilling: 2,
+  /** Why the file takes no more states: the system's `errno`, which is negative, or {@link AT_LIMIT}. */
+  failure: 3,
+  /** The most states that memory has held before it was emptied: their pages stay. */
+  mostHeld: 4,
+  length: 5,
+} as const;
+
+export const AT_LIMIT = 1;
+
+export function reserveDisk(
+  { file, maxBytes, maxHeld }: Required<DiskOptions>,
+  workers: number,
+  batch: number,
+): Disk {
+  const listLimit = Math.ceil(maxHeld / workers);
+  const listRoom = listLimit + batch;
+  return {
+    file,
+    maxBytes,
+    listLimit,
+    listRoom,
+    lists: shared(workers * LINE),
+    duplicates: shared(Math.ceil((workers * listRoom) / 32)),
+    control: shared(DiskControl.length),
+  };
+}
+
+export function countHeld({ lists }: Disk): number {
+  let held = 0;
+  for (let at = List.held; at < lists.length; at += LINE) held += lists[at]!;
+  return held;
+}
+
+export function hasFullList({ lists, listLimit }: Disk): boolean {
+  for (let at = List.held; at < lists.length; at += LINE) if (lists[at]! >= listLimit) return true;
+  return false;
+}
+
+/** Why the file took no more states, if that happened. */
+export function whyFull({ control }: Disk): "limit" | { readonly error: string } | undefined {
+  const failure = control[DiskControl.failure]!;
+  if (failure === 0) return undefined;
+  if (failure === AT_LIMIT) return "limit";
+  return { error: getSystemErrorMap().get(failure)?.join(": ") ?? `error ${-failure}` };
+}

@@ -1,0 +1,172 @@
+/**
+ * Moves the pending states of a search on disk to its file, at the end of each level and whenever memory is full.
+ *
+ * When memory is full, the table forgets all states. It then takes a state for new that the file may have already. So a spill
+ * has two steps: all workers read the forgotten blocks in order and mark the held states that they meet there; then one worker
+ * appends the other pending states. The search takes steps only from states in the file, so it visits each state once.
+ */
+
+import { every } from "../steps/word-source.ts";
+import { LINE, offHeap } from "../steps/words.ts";
+import { AT_LIMIT, countHeld, type Disk, DiskControl, hasFullList, List } from "./disk.ts";
+import { emptyTable } from "./index-states.ts";
+import { BLOCK, Control, countStates, type Memory, Stop, shareWords, stop } from "./memory.ts";
+import { readWords, writeWords } from "./state-file.ts";
+import { homeOf, isMarked, markOf, mixExact, ownerOf, SIZE, stateAt } from "./visited-table-source.ts";
+
+/** Blocks that are read or written at once. */
+const CHUNK = 256;
+
+/** Marks the held states that are in the blocks `from` to `to`, whose words are in `chunk`. */
+type Mark = (chunk: Int32Array, from: number, to: number) => void;
+
+/** One worker's side of it. */
+export class Spill {
+  readonly #memory: Memory;
+  readonly #disk: Disk;
+  readonly #chunk: Int32Array;
+  readonly #mark: Mark;
+
+  constructor(memory: Memory, disk: Disk) {
+    this.#memory = memory;
+    this.#disk = disk;
+    this.#chunk = offHeap(CHUNK * BLOCK * memory.kept);
+    this.#mark = compileMark(memory, disk);
+  }
+
+  get pending(): number {
+    return this.#memory.control[Control.states]! - countStates(this.#memory);
+  }
+
+  /** Whether a spill cannot wait for the end of the level: memory is full, or the search may have more than `maxStates`. */
+  isDue(maxStates: number): boolean {
+    if (hasFullList(this.#disk)) return true;
+    // Counting costs a pass over the forgotten blocks, so it waits for a pending state for each of them.
+    const isWorthCounting = this.pending > this.#disk.control[DiskControl.forgotten]!;
+    return isWorthCounting && this.#memory.control[Control.states]! > maxStates;
+  }
+
+  get isUnderWay(): boolean {
+    return this.#disk.control[DiskControl.spilling] === 1;
+  }
+
+  set isUnderWay(is: boolean) {
+    this.#disk.control[DiskControl.spilling] = is ? 1 : 0;
+  }
+
+  /** The first step, for this worker's part of the file. Once `isGivenUp`, the second must not follow. */
+  markDuplicates(worker: number, isGivenUp: () => boolean): void {
+    const { control, kept } = this.#memory;
+    const forgotten = this.#disk.control[DiskControl.forgotten]!;
+    const stride = control[Control.awake]! * CHUNK;
+    for (let from = worker * CHUNK; from < forgotten && !isGivenUp(); from += stride) {
+      const to = Math.min(forgotten, from + CHUNK);
+      readWords(this.#disk, this.#chunk.subarray(0, (to - from) * BLOCK * kept), from * BLOCK * kept);
+      this.#mark(this.#chunk, from, to);
+    }
+  }
+
+  /** The second step, while all other workers wait. If the file has no room, the search stops as it does without memory. */
+  store(): void {
+    const memory = this.#memory;
+    for (let owner = 0; owner < memory.workers; owner++) {
+      if (this.#storeList(owner)) continue;
+      stop(memory, Stop.memory);
+      return;
+    }
+    memory.control[Control.states] = countStates(memory);
+    if (hasFullList(this.#disk)) this.#forgetAll();
+  }
+
+  /** @returns whether the file had room */
+  #storeList(owner: number): boolean {
+    const { arena, kept } = this.#memory;
+    const { lists, listRoom, duplicates } = this.#disk;
+    const list = lists.subarray(owner * LINE);
+    const chunk = this.#chunk;
+    const end = owner * listRoom + list[List.held]!;
+    for (let place = owner * listRoom + list[List.pendingFrom]!; place < end; ) {
+      let count = 0;
+      for (; place < end && count < CHUNK * BLOCK; place++) {
+        if ((duplicates[place >>> 5]! & (1 << place)) !== 0) continue;
+        for (let i = 0; i < kept; i++) chunk[count * kept + i] = arena[place * kept + i]!;
+        count++;
+      }
+      if (!this.#append(count, owner)) return false;
+    }
+    list[List.pendingFrom] = list[List.held]!;
+    return true;
+  }
+
+  /** Appends the first states of the chunk, in blocks of their own.  @returns whether the file had room */
+  #append(count: number, owner: number): boolean {
+    const { control, fill, origin, kept } = this.#memory;
+    const disk = this.#disk;
+    const start = control[Control.blocks]!;
+    const end = start + Math.ceil(count / BLOCK);
+    const size = BLOCK * kept;
+    if (4 * end * size > disk.maxBytes) return this.#fail(AT_LIMIT);
+    if (end > fill.length) return false;
+    try {
+      writeWords(disk, this.#chunk.subarray(0, (end - start) * size), start * size);
+    } catch (error) {
+      const { errno } = error as NodeJS.ErrnoException;
+      if (errno === undefined) throw error;
+      return this.#fail(errno);
+    }
+    for (let block = start; block < end; block++)
+      fill[block] = Math.min(BLOCK, count - (block - start) * BLOCK);
+    origin.fill(owner + 1, start, end);
+    control[Control.blocks] = end;
+    disk.control[DiskControl.stored]! += count;
+    return true;
+  }
+
+  #fail(failure: number): false {
+    this.#disk.control[DiskControl.failure] = failure;
+    return false;
+  }
+
+  #forgetAll(): void {
+    const { control, lists, duplicates } = this.#disk;
+    control[DiskControl.mostHeld] = Math.max(control[DiskControl.mostHeld]!, countHeld(this.#disk));
+    control[DiskControl.forgotten] = this.#memory.control[Control.blocks]!;
+    lists.fill(0);
+    duplicates.fill(0);
+    emptyTable(this.#memory);
+  }
+}
+
+/** Like a look-up, this touches the slots for a whole block first, so that the cache misses overlap. */
+function compileMark(memory: Memory, disk: Disk): Mark {
+  const { kept, workers, slotWords } = memory;
+  const words = Array.from({ length: kept }, (_, i) => `chunk[start + i * ${kept} + ${i}]`);
+  const text = `"use strict";
+    const { arena, table, fill, control } = memory, { duplicates } = disk;
+    const marks = new Int32Array(${BLOCK}), homes = new Int32Array(${BLOCK});
+    let sink = 0;
+    return function markHeld(chunk, from, to) {
+      ${SIZE}
+      for (let block = from, start = 0; block < to; block++, start += ${BLOCK * kept}) {
+        const count = fill[block];
+        for (let i = 0; i < count; i++) {
+          ${mixExact(words)}
+          marks[i] = ${markOf(memory, "tag")};
+          homes[i] = ${ownerOf("tag", workers)} * ${shareWords(memory)} + ${homeOf(memory, "tag")};
+        }
+        for (let i = 0; i < count; i++) sink ^= table[homes[i]];
+        for (let i = 0; i < count; i++) {
+          const mark = marks[i];
+          for (let at = homes[i], entry; (entry = table[at]) !== 0; at += ${slotWords}) {
+            if (!(${isMarked(memory, "entry", "mark")})) continue;
+            const state = ${stateAt(memory, "entry")};
+            if (!(${every(kept, (i) => `arena[state + ${i}] === ${words[i]}`)})) continue;
+            const place = state / ${kept};
+            Atomics.or(duplicates, place >>> 5, 1 << place);
+            break;
+          }
+        }
+      }
+    };`;
+  return new Function("memory", "disk", text)(memory, disk) as Mark;
+}

@@ -1,0 +1,73 @@
+/** Reads and writes the file of a search on disk. A block never changes once it is written, so every thread may cache it. */
+
+import { readSync, writeSync } from "node:fs";
+import type { Disk } from "./disk.ts";
+import { BLOCK } from "./memory.ts";
+
+/** Fills `words` from the word at `position` on.  @throws Error */
+export function readWords({ file }: Disk, words: Int32Array, position: number): void {
+  for (let at = 0; at < words.byteLength; ) {
+    const count = readSync(file, words, at, words.byteLength - at, 4 * position + at);
+    if (count === 0) throw new Error("the file of states is cut short");
+    at += count;
+  }
+}
+
+/** @throws NodeJS.ErrnoException */
+export function writeWords({ file }: Disk, words: Int32Array, position: number): void {
+  for (let at = 0; at < words.byteLength; )
+    at += writeSync(file, words, at, words.byteLength - at, 4 * position + at);
+}
+
+/** Keeps the blocks that were read last. */
+export class BlockCache {
+  readonly words: Int32Array;
+  readonly #disk: Disk;
+  readonly #kept: number;
+  /** Which block stands at each place. */
+  readonly #blocks: Int32Array;
+
+  /** @param words room for one block or more, of states that have `kept` words */
+  constructor(disk: Disk, kept: number, words: Int32Array) {
+    this.words = words;
+    this.#disk = disk;
+    this.#kept = kept;
+    this.#blocks = new Int32Array(Math.floor(words.length / (BLOCK * kept))).fill(-1);
+  }
+
+  /** Where the word at a position of the file stands in {@link words}, with the rest of its block, until the next call. */
+  locate(position: number): number {
+    const size = BLOCK * this.#kept;
+    const block = Math.floor(position / size);
+    const place = block % this.#blocks.length;
+    if (this.#blocks[place] !== block) {
+      readWords(this.#disk, this.words.subarray(place * size, (place + 1) * size), block * size);
+      this.#blocks[place] = block;
+    }
+    return position + (place - block) * size;
+  }
+}
+
+/** The first words of the file, which a checkpoint reads and writes piece by piece, as it does an array. */
+export class WordsInFile {
+  readonly BYTES_PER_ELEMENT = 4;
+  readonly length: number;
+  readonly byteLength: number;
+  readonly #disk: Disk;
+
+  constructor(disk: Disk, length: number) {
+    this.#disk = disk;
+    this.length = length;
+    this.byteLength = 4 * length;
+  }
+
+  slice(start = 0, end = this.length): Int32Array {
+    const words = new Int32Array(Math.min(end, this.length) - start);
+    readWords(this.#disk, words, start);
+    return words;
+  }
+
+  set(piece: ArrayLike<number>, offset = 0): void {
+    writeWords(this.#disk, new Int32Array(piece), offset);
+  }
+}
