@@ -100,7 +100,7 @@ export class StateMemo<R> {
       if (this.#twice.isDue(grew)) this.#askAgain();
       if (!grew) return id;
       for (const mask of this.#allRead) growMask(mask, this.#mask);
-      this.#places = [...this.#mask.keys()].filter((i) => this.#mask[i] !== 0);
+      this.#places = placesOf(this.#mask);
       this.forget();
     }
   }
@@ -137,7 +137,9 @@ export class PairMemo<R> {
   readonly #after: View;
   readonly #ask: AskPair<R>;
   readonly #mostBytes: number;
-  #pairs: Interner;
+  /** Words that the mask has bits of, in either state. */
+  #places: readonly number[] = [];
+  #pairs = new Interner(0);
   readonly #key: Int32Array;
   readonly #mask: Int32Array;
   readonly #twice = new Twice();
@@ -148,7 +150,6 @@ export class PairMemo<R> {
     this.#after = viewsOf(instance).other;
     this.#ask = ask;
     this.#mostBytes = mostBytes;
-    this.#pairs = new Interner(2 * instance.words);
     this.#key = new Int32Array(2 * instance.words);
     this.#mask = new Int32Array(2 * instance.words);
   }
@@ -156,9 +157,10 @@ export class PairMemo<R> {
   answer(before: Int32Array, after: Int32Array): R {
     const words = before.length;
     for (;;) {
-      for (let i = 0; i < words; i++) {
-        this.#key[i] = before[i]! & this.#mask[i]!;
-        this.#key[words + i] = after[i]! & this.#mask[words + i]!;
+      const places = this.#places;
+      for (let i = 0; i < places.length; i++) {
+        const at = places[i]!;
+        this.#key[i] = (at < words ? before[at]! : after[at - words]!) & this.#mask[at]!;
       }
       const known = this.#pairs.size;
       const id = this.#pairs.intern(this.#key);
@@ -176,6 +178,7 @@ export class PairMemo<R> {
       const grew = grewBefore || grewAfter;
       if (this.#twice.isDue(grew)) this.#askAgain();
       if (!grew) return answer;
+      this.#places = placesOf(this.#mask);
       this.forget();
     }
   }
@@ -194,9 +197,13 @@ export class PairMemo<R> {
 
   /** Forgets all answers, not what they depend on. */
   forget(): void {
-    this.#pairs = new Interner(this.#key.length);
+    this.#pairs = new Interner(this.#places.length);
     this.#answers = [];
   }
+}
+
+function placesOf(mask: Int32Array): number[] {
+  return [...mask.keys()].filter((i) => mask[i] !== 0);
 }
 
 function growMask(mask: Int32Array, touched: Int32Array): boolean {
