@@ -8,14 +8,21 @@ import { RecordPlace } from "./types/record.ts";
 import { SetPlace } from "./types/set.ts";
 import { WideType } from "./types/wide.ts";
 
-/** The types in a type that are of any of its parts, itself included. */
+/** A type and the types of all its parts, each once. */
 export function typesIn(type: AnyType): AnyType[] {
-  return [type, ...partsOf(type).flatMap(typesIn)];
+  const found = new Set<AnyType>();
+  const visit = (part: AnyType): void => {
+    if (found.has(part)) return;
+    found.add(part);
+    for (const inner of partsOf(part)) visit(inner);
+  };
+  visit(type);
+  return [...found];
 }
 
 /** The types within whose values are numbered as they appear, each once. */
 export function internedIn(type: AnyType): InternedType<unknown>[] {
-  return [...new Set(typesIn(type).filter((part) => part instanceof InternedType))];
+  return typesIn(type).filter((part) => part instanceof InternedType);
 }
 
 export function partsOf(type: AnyType): readonly AnyType[] {
