@@ -111,6 +111,8 @@ export class Barrier {
   admitOthers(): void {
     const { control, workers } = this.#options.memory;
     if (control[Control.awake] === workers || control[Control.loaded]! < workers) return;
+    // They would look up a batch before they notice that there is no room for it.
+    if (this.isDue) return;
     Atomics.store(control, Control.awake, workers);
     Atomics.notify(control, Control.awake);
   }

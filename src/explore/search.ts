@@ -261,8 +261,8 @@ export class Search implements Listener {
     if (performance.now() > this.#until) this.#stop(Stop.time);
     // Other searches look at this limit when they take a block.
     if (disk && bytesUsed(this.#memory, this.#interned) > this.#limits.maxBytes) this.#stop(Stop.memory);
-    this.#barrier.admitOthers();
     if (this.#barrier.isDue) this.#barrier.wait(true);
+    this.#barrier.admitOthers();
   }
 
   /** Whether bodies replace records, for which nobody looked; or index arrays, bodies or properties, which is fast where it is

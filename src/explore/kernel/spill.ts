@@ -83,6 +83,7 @@ export class Spill {
     const { arena, kept } = this.#memory;
     const { lists, listRoom, duplicates } = this.#disk;
     const list = lists.subarray(owner * LINE);
+    if (list[List.held]! > listRoom) throw new Error("a list of held states has overflowed");
     const chunk = this.#chunk;
     const end = owner * listRoom + list[List.held]!;
     for (let place = owner * listRoom + list[List.pendingFrom]!; place < end; ) {
