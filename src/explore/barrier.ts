@@ -179,9 +179,10 @@ export class Barrier {
     const drops = control[Control.stop]! >= dropsFrom;
     const isQuiet = !isBusy && !this.#isMailLeft();
     const spill = this.#spill;
-    if (!drops && spill && (isQuiet ? spill.pending > 0 : spill.isDue(limits.maxStates))) {
-      spill.isUnderWay = true;
-      return;
+    if (spill) {
+      // This also ends a spill that a worker left with an error.
+      spill.isUnderWay = !drops && (isQuiet ? spill.pending > 0 : spill.isDue(limits.maxStates));
+      if (spill.isUnderWay) return;
     }
     if (!drops && isTableCrowded(memory)) {
       if (canGrow(memory, limits.maxBytes)) {

@@ -1,4 +1,5 @@
 import { closeSync, existsSync, openSync } from "node:fs";
+import { devNull } from "node:os";
 import fc from "fast-check";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { instantiate } from "../model/instance.ts";
@@ -51,6 +52,13 @@ describe("a search on disk", () => {
     const subject = new Subject(crowd);
     const [, { ending }] = await subject.run({ maxStates: 10_000, disk: diskHolding(300) });
     expect(ending).toBe("complete");
+  });
+
+  test("ends with the reason where its file cannot be read back", async () => {
+    const file = openSync(devNull, "r+");
+    onTestFinished(() => closeSync(file));
+    const [, { fault }] = await new Subject(crowd).run({ disk: { file, maxBytes } });
+    expect(fault?.message).toContain("the file of states is cut short");
   });
 
   test("stops where its dictionaries fill the memory", async () => {
