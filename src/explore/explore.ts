@@ -29,6 +29,7 @@ import { SnapshotSchedule } from "./snapshot-schedule.ts";
 import { newThreads, type SpareThreads } from "./spare-threads.ts";
 import { Activity } from "./steps/activity.ts";
 import type { Fault } from "./steps/fault.ts";
+import { STEP_SECONDS } from "./watchdog.ts";
 import { WorkerGroup } from "./worker-group.ts";
 
 /** What to search, and how. */
@@ -135,8 +136,6 @@ const LEAST_HEAP_BYTES = GIBIBYTE / 2;
 const MOST_HEAP_BYTES = 4 * GIBIBYTE;
 const LOOKS_PER_SECOND = 1000 / PROGRESS_MILLISECONDS;
 const SECONDS_BETWEEN_GROWTH = 10;
-/** How long a step or an answer may take where nothing is said. */
-export const STEP_SECONDS = 30;
 /** On a busy machine, loading can take long. */
 const MOST_LOADING_SECONDS = 120;
 

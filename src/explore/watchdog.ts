@@ -53,3 +53,6 @@ export class Watchdog {
     this.#acquitted[worker] = mark;
   }
 }
+
+/** How long a step or an answer may take where nothing is said. */
+export const STEP_SECONDS = 30;

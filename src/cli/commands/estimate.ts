@@ -6,6 +6,7 @@ import { type EstimatedCheck, estimateDocument, estimateText } from "../../repor
 import { FAULT, INTERRUPTED } from "../../verdict/exit-codes.ts";
 import { checkOptions } from "../options/check-options.ts";
 import type { Typed } from "../options/command-line.ts";
+import { ESTIMATE_SECONDS } from "../options/defaults.ts";
 import { planRuns } from "../plan/plan.ts";
 import { preparing, watchForInterrupts } from "../process/interrupts.ts";
 import { noAnswer } from "../process/no-answer.ts";
@@ -15,9 +16,6 @@ import { readTool } from "../process/tool.ts";
 import { UsageError } from "../process/usage-error.ts";
 import type { EstimateReply, EstimateTask } from "./estimate-worker.ts";
 
-/** How long it may take where nothing is said. */
-const MAX_SECONDS = 20;
-
 /** @returns the exit code.  @throws UsageError */
 export async function estimate(typed: Typed, loadCatalog: LoadCatalog): Promise<number> {
   const options = checkOptions(typed);
@@ -26,7 +24,7 @@ export async function estimate(typed: Typed, loadCatalog: LoadCatalog): Promise<
   if (options.targets.length === 0) throw new UsageError("estimate needs a target, as `check` takes them");
   const plans = await preparing(() => planRuns({ ...options, limits }, loadCatalog));
   const { signal } = watchForInterrupts();
-  const maxSeconds = options.limits.maxSeconds ?? MAX_SECONDS;
+  const maxSeconds = options.limits.maxSeconds ?? ESTIMATE_SECONDS;
   const checks: EstimatedCheck[] = [];
   for (const { instance, reference, target, properties, reductions, repeat } of plans) {
     if (!options.isQuiet) remark(`${target}: exploring smaller bounds for at most about ${maxSeconds} s`);

@@ -10,7 +10,7 @@ export interface CheckpointOptions {
 }
 
 import { availableParallelism, totalmem } from "node:os";
-import { STEP_SECONDS } from "../../explore/explore.ts";
+import { STEP_SECONDS } from "../../explore/watchdog.ts";
 import type { Assignments } from "../../model/assignments.ts";
 import { shellWord } from "../../report/text/shell-word.ts";
 import type { TraceEncoding } from "../../trace/trace-bytes.ts";
@@ -19,6 +19,7 @@ import type { DiskLimits } from "../files/disk-file.ts";
 import { remark } from "../process/streams.ts";
 import { UsageError } from "../process/usage-error.ts";
 import type { Typed } from "./command-line.ts";
+import { CHECKPOINT_SECONDS, MEMORY_PERCENT } from "./defaults.ts";
 import { assignments, byteCount, MOST_SECONDS, seconds, wholeNumber } from "./option-values.ts";
 
 export interface CheckOptions extends CheckpointOptions {
@@ -73,7 +74,6 @@ export const LEAST_BYTES = MEBIBYTE;
 const MOST_DEFAULT_BYTES = 16 * GIBIBYTE;
 const MOST_DISK_BYTES = 2 ** 50;
 const MOST_WORKERS = 256;
-const CHECKPOINT_SECONDS = 300;
 
 /** @throws UsageError */
 export function checkOptions(typed: Typed): CheckOptions {
@@ -152,7 +152,10 @@ function diskLimits(typed: Typed): DiskLimits | undefined {
 
 /** What a search may take where nothing is said. */
 export function defaultBytes(): number {
-  return Math.max(LEAST_BYTES, Math.min(MOST_DEFAULT_BYTES, Math.floor(process.availableMemory() * 0.6)));
+  return Math.max(
+    LEAST_BYTES,
+    Math.min(MOST_DEFAULT_BYTES, Math.floor((process.availableMemory() * MEMORY_PERCENT) / 100)),
+  );
 }
 
 /** How many workers are asked for, by `--workers` or else by `standard`; more than there are cores would only wait. */

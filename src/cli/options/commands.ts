@@ -1,8 +1,18 @@
 /** The commands and their options, as data: what the command line takes, and what the help says of it. */
 
+import { STEP_SECONDS } from "../../explore/watchdog.ts";
+import { count } from "../../report/text/figures.ts";
 import { STRATEGIES } from "../../simulate/strategy.ts";
 import { defaultLimits } from "../../validate/limits.ts";
 import { optionWords } from "../process/option-words.ts";
+import {
+  CHECKPOINT_SECONDS,
+  DEFAULT_RUNS,
+  DEFAULT_STEPS,
+  ESTIMATE_SECONDS,
+  MEMORY_PERCENT,
+  STANDARD_PARTS,
+} from "./defaults.ts";
 
 export interface Option {
   readonly about: string;
@@ -52,9 +62,12 @@ const search = {
   "max-seconds": text("N", "stop each run after this time, in seconds"),
   "max-memory": text(
     "SIZE",
-    "stop when states take this much, for instance 4G; by default 60 % of what is free",
+    `stop when states take this much, for instance 4G; by default ${MEMORY_PERCENT} % of what is free`,
   ),
-  "step-seconds": text("N", "a step that takes longer than this is a fault of the model; by default 30"),
+  "step-seconds": text(
+    "N",
+    `a step that takes longer than this is a fault of the model; by default ${STEP_SECONDS}`,
+  ),
   quiet: flag("print no progress"),
 };
 
@@ -104,7 +117,7 @@ export const commands = {
       ),
       "checkpoint-every": text(
         "N",
-        "also write it now and then, with so many seconds between; by default 300",
+        `also write it now and then, with so many seconds between; by default ${CHECKPOINT_SECONDS}`,
       ),
       resume: text("PATH", "go on from the checkpoint in this file, or from those in this folder"),
       ...runs,
@@ -117,9 +130,9 @@ export const commands = {
     operand: targets("a name from `muchado list`, or a model file (.ts, .js, .mjs, .ado)"),
     options: {
       ...bounds,
-      runs: text("N", "stop after this many random runs; 10000 unless a time is given"),
+      runs: text("N", `stop after this many random runs; ${DEFAULT_RUNS} unless a time is given`),
       "max-seconds": search["max-seconds"],
-      steps: text("N", "the most steps of a run; 100 unless given"),
+      steps: text("N", `the most steps of a run; ${DEFAULT_STEPS} unless given`),
       keep: text(
         "WHICH",
         "all or covering: write runs to --out, as JSON and ITF, for tests; covering keeps those with an action, or two in a row, that none before had",
@@ -233,7 +246,10 @@ export const commands = {
       ),
       back: text("N", "how many events back other ways are looked for", String(defaultLimits.back)),
       skew: text("MS", "by how many milliseconds the clocks of nodes disagree", String(defaultLimits.skew)),
-      "max-states": text("N", "look at this many states for one event at the most; by default 100,000"),
+      "max-states": text(
+        "N",
+        `look at this many states for one event at the most; by default ${count(defaultLimits.places)}`,
+      ),
       "max-seconds": search["max-seconds"],
       inconclusive: runs.inconclusive,
       out: text("FILE", "write the run to this file, for `muchado show` and `muchado replay`"),
@@ -248,7 +264,7 @@ export const commands = {
       ...bounds,
       property: text("NAME", "as if only this property were checked (repeatable)"),
       reduce: text("HOW", "symmetry, order: as if the check were reduced by them", "none"),
-      "max-seconds": text("N", "how long to look at smaller bounds; by default 20"),
+      "max-seconds": text("N", `how long to look at smaller bounds; by default ${ESTIMATE_SECONDS}`),
       quiet: search.quiet,
       ...output,
     },
@@ -263,7 +279,7 @@ export const commands = {
       ),
       certify: flag("write the certificates that are missing or no longer stand"),
       shard: text("I/N", "run one of N parts of the suite only, and write what it came to"),
-      parts: text("DIR", "where --shard writes it; by default muchado-parts"),
+      parts: text("DIR", `where --shard writes it; by default ${STANDARD_PARTS}`),
       merge: text("DIR", "run nothing: judge the parts in this folder together"),
       fresh: flag("search again what is certified and has not changed"),
       workers: search.workers,

@@ -7,6 +7,7 @@ import { STRATEGIES, type StrategyName } from "../../simulate/strategy.ts";
 import { UsageError } from "../process/usage-error.ts";
 import { type CheckOptions, checkOptions } from "./check-options.ts";
 import type { Typed } from "./command-line.ts";
+import { DEFAULT_RUNS, DEFAULT_STEPS } from "./defaults.ts";
 import { wholeNumber } from "./option-values.ts";
 
 export interface SimulateOptions extends CheckOptions {
@@ -23,8 +24,6 @@ export interface SimulateOptions extends CheckOptions {
   readonly queue: string | undefined;
 }
 
-const DEFAULT_RUNS = 10_000;
-const DEFAULT_STEPS = 100;
 const MOST_STEPS = 1_000_000;
 export const MOST_SEED = 2 ** 31 - 1;
 

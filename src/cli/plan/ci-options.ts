@@ -7,6 +7,7 @@ import { type Asked, Reporters } from "../files/reporters.ts";
 import { type Part, partOf } from "../files/suite-parts.ts";
 import { workersOf } from "../options/check-options.ts";
 import type { Typed } from "../options/command-line.ts";
+import { STANDARD_PARTS } from "../options/defaults.ts";
 import { nearest } from "../process/stack.ts";
 import { UsageError } from "../process/usage-error.ts";
 import { type ConfigFile, readConfig } from "./config-file.ts";
@@ -32,7 +33,6 @@ export interface CiOptions {
 
 /** Where certificates are kept if the configuration does not say. */
 const STANDARD_FOLDER = "results/certificates";
-const STANDARD_PARTS = "muchado-parts";
 
 /** @throws UsageError */
 export async function ciOptions(typed: Typed): Promise<CiOptions> {

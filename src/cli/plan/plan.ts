@@ -1,10 +1,10 @@
 /** Everything that is to be run, built and validated before the first search starts. */
 
-import { STEP_SECONDS } from "../../explore/explore.ts";
 import { findIndependence, NoOrder } from "../../explore/order.ts";
 import { findSymmetry, NoSymmetry } from "../../explore/reduce/interchangeable.ts";
 import type { Independence } from "../../explore/reduce/stubborn.ts";
 import type { IdGroup } from "../../explore/reduce/symmetry.ts";
+import { STEP_SECONDS } from "../../explore/watchdog.ts";
 import { assignmentsText } from "../../model/assignments.ts";
 import type { LoadCatalog } from "../../model/catalog.ts";
 import { chosenProperties, strayProperty } from "../../model/chosen-properties.ts";

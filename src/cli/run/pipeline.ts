@@ -1,6 +1,6 @@
 /** Carries out the runs of a pipeline within the budget of all of them. */
 
-import { STEP_SECONDS } from "../../explore/explore.ts";
+import { STEP_SECONDS } from "../../explore/watchdog.ts";
 import type { Budget } from "../../gate/config.ts";
 import type { Run } from "../../verdict/run.ts";
 import { withPlace } from "../plan/failure-place.ts";

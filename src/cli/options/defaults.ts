@@ -1,0 +1,9 @@
+/** Defaults that both a command and its help use, of options whose absence matters too. */
+
+export const CHECKPOINT_SECONDS = 300;
+/** Of the memory that is free. */
+export const MEMORY_PERCENT = 60;
+export const DEFAULT_RUNS = 10_000;
+export const DEFAULT_STEPS = 100;
+export const ESTIMATE_SECONDS = 20;
+export const STANDARD_PARTS = "muchado-parts";
