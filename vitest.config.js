@@ -35,7 +35,8 @@ const shared = {
 };
 
 /** Files that take minutes. Without earlier timings, vitest takes short files for quick ones, and would end on one core. */
-const LONGEST = /(?:language\/agreement|client-names|order|symmetry|simulation|soundness|traces)\.slow/;
+const LONGEST =
+  /(?:language\/agreement|client-names|order|order-catalog|paxos-family|symmetry|simulation|soundness|traces)\.slow/;
 
 class LongestFirst extends BaseSequencer {
   async sort(files) {
