@@ -21,6 +21,9 @@ const STARTING = [
 ];
 const startsProcesses = (file) => STARTING.some((folder) => file.startsWith(`dist/${folder}/`));
 
+// No test opens a TLS connection, and each of their many processes would parse these certificates first.
+delete process.env.NODE_EXTRA_CA_CERTS;
+
 // Tests run on the compiled output, so what is tested is what ships and worker threads load the same files.
 // Only the test files go through the runner's module transform; the project's own modules are loaded natively.
 const shared = {

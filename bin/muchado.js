@@ -41,9 +41,9 @@ async function start() {
   const { main } = isJoined
     ? require("./load-engine.js")["cli/main.js"]()
     : await load("dist/src/cli/main.js");
-  await main(process.argv.slice(2), async (name) => {
+  await main(process.argv.slice(2), async (...wanted) => {
     const { loadCatalog } = await load(`${isJoined ? "lib" : "dist"}/models/catalog.js`);
-    return loadCatalog(name);
+    return loadCatalog(...wanted);
   });
 }
 

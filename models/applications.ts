@@ -8,15 +8,13 @@ import { type FindProtocol, type TheoremEntry, theoremsOf } from "../src/languag
 /** The programs stand beside the sources, not in the build. */
 const folder = new URL("../../models/applications/", import.meta.url);
 
-/** The theorems of the pinned suite: one of each application, and two counterexamples. */
+/** The theorems of the pinned suite: stores, a lock, transactions, and two counterexamples. The slow tests check all others. */
 const suite = [
   "KV_correct",
   "KV_free_correct",
   "mutex",
   "TM_repaired_transaction",
   "TM_settles",
-  "TAPIR_serializable",
-  "Speculator_shows_what_lasts",
   "KV_preempted",
 ];
 
@@ -44,12 +42,18 @@ export function applications(findProtocol: FindProtocol, sought = ""): CatalogEn
       return { kind: "mutant", model: mutant, reference, mutant: { of, model: mutant, at: {} } };
     }),
   );
-  return [
-    ...theorems.map(({ kind, name, model, origin: reference }): CatalogEntry => {
-      return { kind, model, reference, pinned: suite.includes(name) ? [{}] : [] };
-    }),
-    ...mutants,
-  ];
+  return [...theorems.map(entryOf), ...mutants];
+}
+
+/** The theorems of those programs that have one in the pinned suite. */
+export function pinnedApplications(findProtocol: FindProtocol): CatalogEntry[] {
+  return programsIn(folder)
+    .filter(({ source }) => suite.some((name) => source.includes(name)))
+    .flatMap((program) => theoremsIn(program, findProtocol).map(entryOf));
+}
+
+function entryOf({ kind, name, model, origin: reference }: TheoremEntry): CatalogEntry {
+  return { kind, model, reference, pinned: suite.includes(name) ? [{}] : [] };
 }
 
 function programsIn(place: URL): Program[] {

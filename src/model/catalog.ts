@@ -19,8 +19,8 @@ export interface CatalogEntry {
   readonly over?: Over;
 }
 
-/** Gives the models that are known by name, or at least the one that `name` names. It is called only when models are needed. */
-export type LoadCatalog = (name?: string) => Promise<readonly CatalogEntry[]>;
+/** Gives the models that are known by name, or at least the one that `name` names, or those of the pinned suite. It is called only when models are needed. */
+export type LoadCatalog = (name?: string, only?: "pinned") => Promise<readonly CatalogEntry[]>;
 
 /** The bounds, fault budgets and search options of a run. Omitted values take the model's defaults. */
 export interface PinnedRun {

@@ -61,7 +61,7 @@ const openers: { readonly [extension: string]: Opener } = {
 
 /** The runs of the pinned suite, in the order of the catalog. */
 export async function pinnedSuite(loadCatalog: LoadCatalog): Promise<Target[]> {
-  const catalog = await loadCatalog();
+  const catalog = await loadCatalog(undefined, "pinned");
   return catalog.flatMap((entry) => (entry.pinned ?? []).map((pinned) => ({ ...targetOf(entry), pinned })));
 }
 
