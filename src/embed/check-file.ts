@@ -75,7 +75,7 @@ function whole(run: Run): Run {
   const properties = run.properties.map((result) => {
     if (!result.trace?.steps.some((step) => "patch" in step)) return result;
     const { first, steps } = result.trace as unknown as Long;
-    return { ...result, trace: { first, steps: fromPatches({ first, steps }, ["state", "view"]) } };
+    return { ...result, trace: { ...result.trace, steps: fromPatches({ first, steps }, ["state", "view"]) } };
   });
   return { ...run, properties };
 }

@@ -1,0 +1,20 @@
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { expect, test } from "vitest";
+import { folder } from "../cli/test-command.ts";
+import { check } from "./check.ts";
+
+test("a long counterexample of a model file keeps its loop", async () => {
+  const cwd = folder({
+    "ring.ts": `import { model, range, system } from "muchado";
+      export default model({ name: "ring", about: "counts round", bounds: {},
+        system: () => system({ n: range(0, 1100) }, ({ action, eventually }) => ({
+          actions: { next: action({}, (s) => { s.n = (s.n + 1) % 1100; }, { fair: "weak" }) },
+          properties: { arrives: eventually((s) => s.n === 1100) },
+        })),
+      });`,
+  });
+  const { trace } = (await check(pathToFileURL(join(cwd, "ring.ts")))).counterexample!;
+  expect(trace!.steps).toHaveLength(1100);
+  expect(trace!.loop).toBeDefined();
+});
