@@ -56,7 +56,7 @@ export interface ParallelOptions extends ExploreOptions {
   readonly workers: number;
   /** When those after the first are to be started; all at once without it. */
   readonly others?: Promise<unknown> | undefined;
-  /** Threads that earlier searches have left; new ones without it. */
+  /** @internal Threads that earlier searches have left; new ones without it. */
   readonly spare?: SpareThreads | undefined;
   /** Where each of them finds the model. */
   readonly reference: ModelReference;
