@@ -10,15 +10,7 @@ const tests = ["src", "models", "properties", "bench"].flatMap((folder) =>
 );
 const isSlow = (file) => file.endsWith(".slow.test.js");
 /** Folders whose tests start processes. One that has searched may have reserved too much memory for that. */
-const STARTING = [
-  "bench",
-  "models/implementations",
-  "src/cli",
-  "src/compiled",
-  "src/embed",
-  "src/page",
-  "src/testing",
-];
+const STARTING = ["bench", "models/implementations", "src/cli", "src/compiled", "src/embed"];
 const startsProcesses = (file) => STARTING.some((folder) => file.startsWith(`dist/${folder}/`));
 
 // No test opens a TLS connection, and each of their many processes would parse these certificates first.
