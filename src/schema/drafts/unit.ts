@@ -42,7 +42,7 @@ interface Write {
 }
 
 /** Up to this many words, comparing two states is as cheap as marking writes. */
-const MOST_NARROW_WORDS = 8;
+const MOST_NARROW_WORDS = 5;
 
 export class Unit {
   /** What accessors look at that takes time, until it is switched off: whether messages have names that are no fields. */
