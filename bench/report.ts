@@ -33,6 +33,7 @@ const MARKS = {
   ],
   simulations: ["<!-- simulations: written by npm run simulations -->", "<!-- end of simulations -->"],
   programs: ["<!-- programs: written by npm run programs -->", "<!-- end of programs -->"],
+  machines: ["<!-- machines: written by npm run machines -->", "<!-- end of machines -->"],
   response: ["<!-- response: written by npm run response -->", "<!-- end of response -->"],
   histories: ["<!-- histories: written by npm run histories -->", "<!-- end of histories -->"],
 } as const;

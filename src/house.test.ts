@@ -44,7 +44,7 @@ const ROOMS = [
   ["schema"],
   ["model"],
   ["explore", "compiled"],
-  ["simulate", "liveness"],
+  ["simulate", "liveness", "distribute"],
   ["ado"],
   ["refine", "history"],
   ["language"],

@@ -1,5 +1,6 @@
 /** Where the workers of a run meet, and decide together how to go on. */
 
+import type { Border } from "./kernel/border.ts";
 import { growShare } from "./kernel/grow-table.ts";
 import {
   bytesUsed,
@@ -27,6 +28,8 @@ export interface BarrierOptions {
   /** The stops from which on what was found and not looked up yet is dropped. */
   readonly dropsFrom: number;
   readonly activity: Activity;
+  /** With other machines, their coordinator says when a level and the search are over. */
+  readonly border?: Border | undefined;
 }
 
 /** How long a worker sleeps for which another has no room. */
@@ -168,7 +171,7 @@ export class Barrier {
 
   /** While all others wait. */
   #decide(): void {
-    const { memory, dropsFrom, limits } = this.#options;
+    const { memory, dropsFrom, limits, border } = this.#options;
     const { control } = memory;
     const isBusy = Atomics.exchange(control, Control.busy, 0) === 1;
     control[Control.settled] = 0;
@@ -195,7 +198,7 @@ export class Barrier {
       control[Control.settled] = 1;
       if (control[Control.stop] === Stop.none) {
         if (control[Control.pause] === 1) control[Control.resting] = 1;
-        else this.#nextLevel();
+        else if (border?.mayAdvance() ?? true) this.#nextLevel();
       }
     }
     if (control[Control.stop] !== Stop.none) Atomics.store(control, Control.finished, 1);
@@ -208,13 +211,13 @@ export class Barrier {
   }
 
   #nextLevel(): void {
-    const { memory, limits } = this.#options;
+    const { memory, limits, border } = this.#options;
     const { control, levels } = memory;
     const start = control[Control.levelEnd]!;
     const end = control[Control.blocks]!;
     control[Control.taken] = 0;
     const isDecided = control[Control.violated] === 1 && !limits.pastViolations;
-    if (isDecided || end === start) {
+    if (border === undefined && (isDecided || end === start)) {
       stop(memory, isDecided ? Stop.violation : Stop.complete);
       return;
     }

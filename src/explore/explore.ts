@@ -4,6 +4,7 @@ import { type Instance, internedTypes } from "../model/instance.ts";
 import type { ModelReference } from "../model/load.ts";
 import { EndlessWatch } from "./endless.ts";
 import { GrowthWatch } from "./growing.ts";
+import type { BorderTask } from "./kernel/border.ts";
 import type { DiskOptions } from "./kernel/disk.ts";
 import {
   BLOCK,
@@ -70,6 +71,20 @@ export interface ParallelOptions extends ExploreOptions {
   readonly snapshots?: SnapshotOptions;
   /** Fills the memory from a snapshot of an earlier run of the same model, and returns what was found until then. */
   readonly resume?: (instance: Instance, memory: Memory, maxBytes: number) => SearchReport;
+  /** @internal Makes the search one partition of a search on several machines. */
+  readonly partition?: {
+    readonly borders: readonly BorderTask[];
+    /** Whether snapshots will be asked for. */
+    readonly canRest: boolean;
+    onStart(search: RunningSearch): void;
+  };
+}
+
+/** @internal A search that is under way. */
+export interface RunningSearch {
+  readonly memory: Memory;
+  /** Brings the workers to rest for a moment. It never resolves if the search ends instead. */
+  snapshot(): Promise<Snapshot>;
 }
 
 /** How far a search has come. */
@@ -171,11 +186,11 @@ export async function exploreParallel(instance: Instance, options: ParallelOptio
 }
 
 /** What was explored, or what has to be known for exploring again. */
-async function exploreOnce(
+export async function exploreOnce(
   instance: Instance,
   options: ParallelOptions,
 ): Promise<Exploration | SearchReport> {
-  const { workers, others, signal, onProgress, snapshots, stepSeconds = STEP_SECONDS } = options;
+  const { workers, others, signal, onProgress, snapshots, partition, stepSeconds = STEP_SECONDS } = options;
   if (options.order !== undefined && (snapshots ?? options.resume) !== undefined)
     throw new RangeError(
       "a search that is reduced by the order of steps may begin again: it has no snapshots",
@@ -196,7 +211,8 @@ async function exploreOnce(
     unsettled,
     others,
     lease: (wanted) => options.spare?.lease(wanted, instance) ?? newThreads(wanted),
-    canRest: snapshots !== undefined,
+    canRest: partition?.canRest ?? snapshots !== undefined,
+    borders: partition?.borders,
   });
   const onAbort = (): void => stop(memory, signal?.reason === "time" ? Stop.time : Stop.interrupted);
   signal?.addEventListener("abort", onAbort);
@@ -207,6 +223,15 @@ async function exploreOnce(
     new SnapshotSchedule(snapshots, workerGroup, LOOKS_PER_SECOND, (found) =>
       isSurprised(setting) ? undefined : takeSnapshot(instance, memory, all(found)),
     );
+  partition?.onStart({
+    memory,
+    snapshot: () =>
+      new Promise((resolve) =>
+        workerGroup.rest((found) => {
+          if (control[Control.stop] === Stop.none) resolve(takeSnapshot(instance, memory, all(found)));
+        }),
+      ),
+  });
   const growth = new GrowthWatch(instance, memory, LOOKS_PER_SECOND * SECONDS_BETWEEN_GROWTH);
   const { activity, words } = memory;
   const stateAt = (index: number): Int32Array => readState(memory, index);

@@ -36,8 +36,8 @@ export function inspectSome(
     if (index % BLOCK >= fill[block]!) continue;
     if ((++seen > LEAST_STATES || tried > MOST_STEPS) && performance.now() > deadline) return;
     const state = readState(memory, index);
-    let depth = Math.max(0, control[Control.depth]!) + 1;
-    while (depth > 0 && (levels[depth] === 0 || levels[depth]! > block)) depth--;
+    let depth = control[Control.depth]! + 1;
+    while (depth > 0 && levels[depth]! > block) depth--;
     onState(state, depth);
     tried += inspectState(instance, state, properties);
   }

@@ -15,6 +15,11 @@ export interface Place {
   before: Place | undefined;
 }
 
+interface Stored {
+  readonly index: number;
+  readonly state: Int32Array;
+}
+
 /** Places that are walked back together with one that is asked for may cost as many times as much. */
 const AS_WELL = 2;
 
@@ -61,10 +66,27 @@ export class PathsBack {
 
   /** Gives places at the depth after `level` those that they are come to from.  @returns these */
   *#level(level: number, places: readonly Place[]): Breakable<readonly Place[]> {
+    const least = yield* this.predecessors(
+      level,
+      places.map(({ state }) => state),
+    );
+    const found = new Map<number, Place>();
+    for (const [i, { index, state }] of least) {
+      const before = found.get(index) ?? { state, depth: level, before: undefined };
+      found.set(index, before);
+      places[i]!.before = before;
+    }
+    return [...found.values()];
+  }
+
+  /** The least state of a level that leads to each of some targets, by the target's position. */
+  *predecessors(level: number, targets: readonly Int32Array[]): Breakable<ReadonlyMap<number, Stored>> {
+    // The level is empty if time was up before it was fetched from other machines.
+    yield;
     const { fill, levels } = this.#memory;
     this.#matcher ??= new Matcher(this.#instance, this.#memory, this.#groups);
-    this.#matcher.aim(places.map(({ state }) => state));
-    const least = new Map<number, { readonly index: number; readonly state: Int32Array }>();
+    this.#matcher.aim(targets);
+    const least = new Map<number, Stored>();
     for (let block = levels[level]!; block < levels[level + 1]!; block++) {
       yield;
       for (let index = block * BLOCK, end = index + fill[block]!; index < end; index++) {
@@ -78,12 +100,6 @@ export class PathsBack {
         }
       }
     }
-    const found = new Map<number, Place>();
-    for (const [i, { index, state }] of least) {
-      const before = found.get(index) ?? { state, depth: level, before: undefined };
-      found.set(index, before);
-      places[i]!.before = before;
-    }
-    return [...found.values()];
+    return least;
   }
 }

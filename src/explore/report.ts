@@ -48,13 +48,7 @@ export function unite(instance: Instance, reports: readonly SearchReport[]): Sea
     },
     fault: faults.sort((a, b) => a.depth - b.depth)[0],
     order: uniteIndependence(reports.flatMap(({ order }) => order ?? [])),
-    habits: {
-      assignsElements: reports.some(({ habits }) => habits.assignsElements),
-      replacesRecords: reports.some(({ habits }) => habits.replacesRecords),
-      keepsReplaced: reports.some(({ habits }) => habits.keepsReplaced),
-      indexesArrays: reports.some(({ habits }) => habits.indexesArrays),
-      readsElements: reports.some(({ habits }) => habits.readsElements),
-    },
+    habits: uniteHabits(reports),
     settled: {
       fired: addCounts(
         instance,
@@ -66,7 +60,19 @@ export function unite(instance: Instance, reports: readonly SearchReport[]): Sea
   };
 }
 
-function addCounts({ transitions }: Instance, counts: readonly (readonly number[])[]): number[] {
+/** What bodies were seen to do anywhere. */
+export function uniteHabits(reports: readonly { readonly habits: Habits }[]): Habits {
+  return {
+    assignsElements: reports.some(({ habits }) => habits.assignsElements),
+    replacesRecords: reports.some(({ habits }) => habits.replacesRecords),
+    keepsReplaced: reports.some(({ habits }) => habits.keepsReplaced),
+    indexesArrays: reports.some(({ habits }) => habits.indexesArrays),
+    readsElements: reports.some(({ habits }) => habits.readsElements),
+  };
+}
+
+/** Counts by transition, added up. */
+export function addCounts({ transitions }: Instance, counts: readonly (readonly number[])[]): number[] {
   return transitions.map((_, i) => counts.reduce((sum, each) => sum + each[i]!, 0));
 }
 

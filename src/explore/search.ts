@@ -10,7 +10,8 @@ import { DeterminismCheck } from "./determinism-check.ts";
 import { HeapWatch } from "./heap.ts";
 import { inspectSome } from "./inspection.ts";
 import { BlockQueue } from "./kernel/block-queue.ts";
-import { compileKernel, type Kernel, type Listener } from "./kernel/kernel.ts";
+import type { Border } from "./kernel/border.ts";
+import { compileKernel, edgesFor, type Kernel, type Listener } from "./kernel/kernel.ts";
 import {
   BLOCK,
   bytesUsed,
@@ -62,6 +63,8 @@ export interface SearchOptions {
   readonly groups: readonly IdGroup[];
   /** What is known of how steps depend on each other, if not all orders of them are to be searched. */
   readonly order: Independence | undefined;
+  /** Set if this machine keeps only a partition of the states. */
+  readonly border?: Border | undefined;
 }
 
 /** States whose steps are taken twice at first, shared out among the workers, to see whether bodies are functions of the state. */
@@ -79,6 +82,7 @@ export class Search implements Listener {
   readonly #worker: number;
   readonly #queue: BlockQueue;
   readonly #barrier: Barrier;
+  readonly #border: Border | undefined;
   readonly #kernel: Kernel;
   readonly #checks: Checks;
   readonly #properties: readonly string[];
@@ -103,7 +107,7 @@ export class Search implements Listener {
 
   constructor(instance: Instance, options: SearchOptions) {
     const { memory, limits, until = Infinity, properties, worker, groups, order } = options;
-    const { unsettled = [], onRest } = options;
+    const { unsettled = [], onRest, border } = options;
     this.#instance = instance;
     this.#properties = properties;
     // Where arrays are opened, all of their elements count as read: fewer steps could be left out.
@@ -113,12 +117,7 @@ export class Search implements Listener {
     this.#limits = limits;
     this.#until = until;
     this.#worker = worker;
-    const kinds = propertiesNamed(instance, properties).map(([, { kind }]) => kind);
-    const edges = kinds.includes("step")
-      ? "all"
-      : kinds.includes("refines") || kinds.includes("atEnd")
-        ? "changes"
-        : "none";
+    this.#border = border;
     this.#stubborn = order && new StubbornSteps(instance, order);
     if (order === undefined && !instance.isPure)
       this.#determinism = new DeterminismCheck(instance, properties);
@@ -128,7 +127,8 @@ export class Search implements Listener {
     this.#kernel = compileKernel(instance, {
       memory,
       listener: this,
-      edges,
+      edges: edgesFor(propertiesNamed(instance, properties)),
+      border,
       worker,
       dropsFrom,
       groups,
@@ -139,7 +139,7 @@ export class Search implements Listener {
     this.#activity = new Activity(memory.activity, worker, instance.words);
     const activity = this.#activity;
     this.#queue = new BlockQueue(memory, worker);
-    this.#barrier = new Barrier({ memory, worker, limits, dropsFrom, activity });
+    this.#barrier = new Barrier({ memory, worker, limits, dropsFrom, activity, border });
     this.#checks = new Checks(
       instance,
       properties,
@@ -306,6 +306,7 @@ export class Search implements Listener {
     this.#shareStateMask();
     this.#takeBlocks();
     this.#kernel.clear();
+    this.#border?.flush();
     this.#heedSurprise();
   }
 
@@ -319,6 +320,13 @@ export class Search implements Listener {
     const { control, fill } = this.#memory;
     const asks = this.#checks.asksAboutSteps;
     while (control[Control.stop] === Stop.none && control[Control.pause] === 0) {
+      if (this.#border?.takeIn(this.#kernel.accept) === false) {
+        // The network is behind, and other workers may need this one meanwhile.
+        this.#activity.rest();
+        this.#kernel.clear();
+        this.waitForRoom();
+        continue;
+      }
       const block = this.#settling.next() ?? this.#queue.take();
       if (block < 0) return;
       this.#settling.begin(block);

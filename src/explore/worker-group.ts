@@ -2,6 +2,7 @@
 
 import { setTimeout as wait } from "node:timers/promises";
 import { MessageChannel, type MessagePort } from "node:worker_threads";
+import type { BorderTask } from "./kernel/border.ts";
 import { buffersOf, Control, type Memory, type MemoryBuffers } from "./kernel/memory.ts";
 import type { ModelTask } from "./model-task.ts";
 import type { Independence } from "./reduce/stubborn.ts";
@@ -24,6 +25,7 @@ export interface WorkerTask extends ModelTask {
   readonly order: Independence | undefined;
   /** Where the worker reports when it rests; without it, it never does. */
   readonly port: MessagePort | undefined;
+  readonly border: BorderTask | undefined;
 }
 
 export interface WorkerGroupOptions {
@@ -39,6 +41,8 @@ export interface WorkerGroupOptions {
   readonly canRest: boolean;
   /** When the workers after the first are to be started; all at once without it. */
   readonly others: Promise<unknown> | undefined;
+  /** One for each worker, if the search is a partition of a larger one. */
+  readonly borders: readonly BorderTask[] | undefined;
   /** Gives the threads. */
   readonly lease: (options: PoolOptions) => Promise<Lease>;
 }
@@ -72,7 +76,7 @@ export class WorkerGroup {
   private constructor(
     threads: Lease,
     model: ModelTask,
-    { others, canRest, unsettled, memory, groups, order, limits, properties }: WorkerGroupOptions,
+    { others, canRest, unsettled, memory, groups, order, limits, properties, borders }: WorkerGroupOptions,
   ) {
     const { workers } = memory;
     this.#memory = memory;
@@ -95,6 +99,7 @@ export class WorkerGroup {
       worker,
       unsettled: worker === 0 ? unsettled : [],
       port: this.#channels[worker]?.port2,
+      border: borders?.[worker],
     }));
   }
 
@@ -123,7 +128,7 @@ export class WorkerGroup {
   async #startOne(task: WorkerTask): Promise<SearchReport> {
     this.#started++;
     const report: SearchReport = await this.#threads.pool.run(task, {
-      transferList: task.port === undefined ? [] : [task.port],
+      transferList: [task.port, task.border?.port].filter((port) => port !== undefined),
     });
     this.#finished++;
     return report;

@@ -2,6 +2,7 @@
 
 import { stepsOf } from "../model/plain.ts";
 import { Board, type TrialTask } from "./endless.ts";
+import { Border } from "./kernel/border.ts";
 import { attach, Control } from "./kernel/memory.ts";
 import { buildModel } from "./model-task.ts";
 import type { SearchReport } from "./report.ts";
@@ -9,12 +10,13 @@ import { Search } from "./search.ts";
 import type { WorkerTask } from "./worker-group.ts";
 
 export default async function work(task: WorkerTask): Promise<SearchReport> {
-  const { port, ...options } = task;
+  const { port, border, ...options } = task;
   const memory = attach(task.memory);
   const instance = await buildModel(task).finally(() => Atomics.add(memory.control, Control.loaded, 1));
   return new Search(instance, {
     ...options,
     memory,
+    border: border && new Border(border, instance.words),
     ...(port !== undefined && { onRest: (report: SearchReport) => port.postMessage(report) }),
   }).run();
 }

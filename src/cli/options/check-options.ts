@@ -88,15 +88,11 @@ export function checkOptions(typed: Typed): CheckOptions {
   for (const [option, needed] of NEEDS)
     if (typed.value(option) !== undefined && typed.value(needed) === undefined)
       throw new UsageError(`--${option} needs --${needed}`);
-  const memory = typed.value("max-memory");
   const limits: CheckLimits = {
     maxStates: number("max-states", 1),
     maxDepth: number("max-depth", 0),
     maxSeconds: time("max-seconds"),
-    maxBytes:
-      memory === undefined
-        ? defaultBytes()
-        : byteCount("--max-memory", memory, { min: LEAST_BYTES, max: totalmem() }),
+    maxBytes: memoryOf(typed),
     disk: diskLimits(typed),
     pastViolations: typed.has("all"),
     typed: [
@@ -140,6 +136,7 @@ const NEEDS = [
   ["trace-format", "out"],
   ["checkpoint-every", "checkpoint"],
   ["max-disk", "disk"],
+  ["machines", "queue"],
 ] as const;
 
 function diskLimits(typed: Typed): DiskLimits | undefined {
@@ -148,6 +145,14 @@ function diskLimits(typed: Typed): DiskLimits | undefined {
   if (folder === "") throw new UsageError("--disk needs the name of a folder");
   const range = { min: LEAST_BYTES, max: MOST_DISK_BYTES };
   return { folder, maxBytes: size === undefined ? undefined : byteCount("--max-disk", size, range) };
+}
+
+/** What `--max-memory` allows. */
+export function memoryOf(typed: Typed): number {
+  const text = typed.value("max-memory");
+  return text === undefined
+    ? defaultBytes()
+    : byteCount("--max-memory", text, { min: LEAST_BYTES, max: totalmem() });
 }
 
 /** What a search may take where nothing is said. */

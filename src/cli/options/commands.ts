@@ -10,6 +10,7 @@ import {
   DEFAULT_RUNS,
   DEFAULT_STEPS,
   ESTIMATE_SECONDS,
+  MACHINES,
   MEMORY_PERCENT,
   STANDARD_PARTS,
 } from "./defaults.ts";
@@ -120,6 +121,11 @@ export const commands = {
         `also write it now and then, with so many seconds between; by default ${CHECKPOINT_SECONDS}`,
       ),
       resume: text("PATH", "go on from the checkpoint in this file, or from those in this folder"),
+      queue: text(
+        "URL",
+        "split the states with those who do `muchado worker --queue URL`; the address of a Redis server",
+      ),
+      machines: text("N", `how many processes split them, this one included; by default ${MACHINES}`),
       ...runs,
       ...output,
     },
@@ -152,10 +158,12 @@ export const commands = {
     },
   },
   worker: {
-    about: "do random runs for every `muchado simulate --queue` on the same server, until it is interrupted",
+    about:
+      "take part in every `simulate --queue` and `check --queue` on the same server, until it is interrupted",
     options: {
       queue: text("URL", "the address of a Redis server, such as redis://127.0.0.1:6379"),
       workers: search.workers,
+      "max-memory": search["max-memory"],
       quiet: flag("do not tell in what it takes part"),
     },
   },

@@ -7,3 +7,7 @@ export const DEFAULT_RUNS = 10_000;
 export const DEFAULT_STEPS = 100;
 export const ESTIMATE_SECONDS = 20;
 export const STANDARD_PARTS = "muchado-parts";
+
+/** Processes that share a search, unless a number is given, and at the most. */
+export const MACHINES = 2;
+export const MOST_MACHINES = 256;

@@ -38,5 +38,5 @@ export function isEngineFile(file: string): boolean {
 /** A path as a person in the working directory would write it. */
 export function nearest(file: string): string {
   const path = relative(process.cwd(), file);
-  return path === "" || path.startsWith(`..${sep}`) ? file : path;
+  return path === "" || path.split(sep)[0] === ".." ? file : path;
 }

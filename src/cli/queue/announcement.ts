@@ -1,65 +1,114 @@
 /**
- * What a simulation tells those who may take part in it: which model it is about, and how they make sure that they have the
+ * What a simulation or a search tells those who may take part: which model it is about, and how they make sure that they have the
  * same one. Models are named and never sent, so a worker runs no other code than that in its own folder.
  */
 
 import { isAbsolute, resolve, sep } from "node:path";
 import { Ajv2020 } from "ajv/dist/2020.js";
+import type { IdGroup } from "../../explore/reduce/symmetry.ts";
 import type { LoadCatalog } from "../../model/catalog.ts";
 import { foreignCodeIn } from "../../model/foreign-code.ts";
+import { printable } from "../../report/text/printable.ts";
+import type { Habits } from "../../schema/drafts/replaced.ts";
 import type { SimulationOptions } from "../../simulate/simulation.ts";
 import { STRATEGIES } from "../../simulate/strategy.ts";
-import type { SimulateOptions } from "../options/simulate-options.ts";
+import { MOST_MACHINES } from "../options/defaults.ts";
 import { forgetCode, moduleDigest } from "../plan/model-digest.ts";
 import { type PlannedRun, planRun } from "../plan/plan.ts";
 import { findTargets, modelFileOf } from "../plan/targets.ts";
 import { nearest } from "../process/stack.ts";
+import { remark } from "../process/streams.ts";
 import { readTool } from "../process/tool.ts";
 import { UsageError } from "../process/usage-error.ts";
+import type { Server } from "./server.ts";
 
-export interface Announcement extends Omit<SimulationOptions, "from" | "to" | "isRaw"> {
-  /** The name of its queue. */
-  readonly id: string;
+/** A run, as another machine finds it. */
+export interface NamedRun {
   readonly version: string;
-  /** A name of the catalog, or a file by its path from the folder in which the simulation was started. */
+  /** A name of the catalog, or a file by its path from the folder in which the run was started. */
   readonly target: string;
   readonly digest: string;
   /** Digests of the compiled code that the model runs, which are known only once it is built. */
   readonly foreignCode?: readonly string[];
   readonly bounds: { readonly [name: string]: number };
   readonly faults: { readonly [name: string]: number };
+  readonly properties: readonly string[];
   readonly stepSeconds: number;
 }
 
-/** Where simulations are announced, again and again while they last, and where it is said that one is over. */
-export const SIMULATIONS = "simulations";
-/** Where workers say why they do not take part in a simulation. */
+export interface SimulationAnnouncement
+  extends NamedRun,
+    Pick<SimulationOptions, "seed" | "strategy" | "steps"> {
+  /** The name of its queue. */
+  readonly id: string;
+}
+
+/** One attempt at a search. */
+export interface SearchAnnouncement extends NamedRun {
+  readonly id: string;
+  readonly partitions: number;
+  readonly groups: readonly IdGroup[];
+  readonly habits: Habits;
+  /** What the paths of its checkpoints begin with, and of those that it goes on from (`partition-files.ts`). */
+  readonly saveTo?: string | undefined;
+  readonly resumeFrom?: string | undefined;
+}
+
+export type Announcement = SimulationAnnouncement | SearchAnnouncement;
+
+export const kindOf = (announcement: Announcement): "search" | "simulation" =>
+  "partitions" in announcement ? "search" : "simulation";
+
+const ANNOUNCEMENT_MILLISECONDS = 1000;
+
+/** Where runs are announced, again and again while they last, and where it is said that one is over. */
+export const ANNOUNCEMENTS = "simulations";
+/** Where workers say why they do not take part in a run. */
 export const refusalsOf = (id: string): string => `refusals:${id}`;
 
-export interface Refusal {
+interface Refusal {
   readonly worker: string;
   readonly why: string;
 }
 
+/** Announces a run until `over` is aborted, and passes on to the user why workers refuse it. */
+export async function keepAnnouncing(
+  server: Server,
+  announcement: Announcement,
+  over: AbortSignal,
+): Promise<void> {
+  const refusals = refusalsOf(announcement.id);
+  await server.listen(refusals, (message) => {
+    const { worker, why } = message as Refusal;
+    remark(printable(`${worker} takes no part in this: ${why}`));
+  });
+  server.say(ANNOUNCEMENTS, announcement);
+  const again = setInterval(() => server.say(ANNOUNCEMENTS, announcement), ANNOUNCEMENT_MILLISECONDS);
+  over.addEventListener("abort", () => {
+    clearInterval(again);
+    server.say(ANNOUNCEMENTS, { over: announcement.id });
+    server.leave(refusals);
+  });
+}
+
 /** @throws UsageError for a model that others would not find by its path */
-export async function announce(
-  id: string,
+export async function nameRun(
   { target, file, origin, instance, properties }: PlannedRun,
-  { seed, strategy, steps, stepSeconds }: SimulateOptions,
-): Promise<Announcement> {
+  stepSeconds: number,
+): Promise<NamedRun> {
   return {
-    id,
     version: readTool().version,
     target: file === undefined ? target : pathFromHere(file) + target.slice(file.length),
     digest: await moduleDigest(origin),
     foreignCode: foreignCodeIn(instance.root),
     bounds: instance.bounds,
     faults: instance.budgets,
-    ...{ properties, seed, strategy, steps, stepSeconds },
+    ...{ properties, stepSeconds },
   };
 }
 
-function pathFromHere(file: string): string {
+/** @throws UsageError for a path outside of the working folder */
+export function pathFromHere(file: string): string {
   const path = nearest(resolve(file));
   if (isAbsolute(path))
     throw new UsageError(
@@ -81,9 +130,10 @@ const isAnnouncement = ajv.compile<Announcement>({
     target: { type: "string" },
   },
 });
-const isWhole = ajv.compile({
+const isWhole = ajv.compile<Announcement>({
   type: "object",
-  required: ["digest", "bounds", "faults", "properties", "seed", "strategy", "steps", "stepSeconds"],
+  required: ["digest", "bounds", "faults", "properties", "stepSeconds"],
+  anyOf: [{ required: ["seed", "strategy", "steps"] }, { required: ["partitions", "groups", "habits"] }],
   properties: {
     digest: { type: "string" },
     foreignCode: texts,
@@ -94,10 +144,22 @@ const isWhole = ajv.compile({
     strategy: { enum: STRATEGIES },
     steps: { type: "integer", minimum: 1 },
     stepSeconds: { type: "number", exclusiveMinimum: 0 },
+    partitions: { type: "integer", minimum: 1, maximum: MOST_MACHINES },
+    groups: {
+      type: "array",
+      items: {
+        type: "object",
+        required: ["sort", "first", "size"],
+        properties: { sort: { type: "string" }, first: { type: "integer" }, size: { type: "integer" } },
+      },
+    },
+    habits: { type: "object", additionalProperties: { type: "boolean" } },
+    saveTo: { type: "string" },
+    resumeFrom: { type: "string" },
   },
 });
 
-/** A message on the channel {@link SIMULATIONS}; anything else is passed over. */
+/** A message on the channel {@link ANNOUNCEMENTS}; anything else is passed over. */
 export function readAnnouncement(message: unknown): Announcement | { readonly over: string } | undefined {
   if (isAnnouncement(message)) return message;
   const { over } = Object(message) as { readonly over?: unknown };
@@ -110,10 +172,14 @@ export async function planAnnounced(
   loadCatalog: LoadCatalog,
 ): Promise<PlannedRun> {
   const { version, target: name, digest, bounds, faults, properties, stepSeconds } = announcement;
+  const kind = kindOf(announcement);
   const own = readTool().version;
   if (version !== own)
-    throw new UsageError(`the worker has version ${own} of Muchado, and the simulation ${version}`);
-  if (!isWhole(announcement)) throw new UsageError("the simulation is not told in full");
+    throw new UsageError(`the worker has version ${own} of Muchado, and the ${kind} ${version}`);
+  if (!isWhole(announcement)) throw new UsageError(`the ${kind} is not told in full`);
+  const checkpoints = "partitions" in announcement ? [announcement.saveTo, announcement.resumeFrom] : [];
+  if (checkpoints.some((path) => path !== undefined && !isBelow(`${path}.checkpoint`)))
+    throw new UsageError("its checkpoints are outside of the worker's folder");
   const file = modelFileOf(name);
   if (file !== undefined && !isBelow(file))
     throw new UsageError(`${name} is outside of the worker's folder, and only models in there are loaded`);
@@ -122,13 +188,13 @@ export async function planAnnounced(
   forgetCode();
   if ((await moduleDigest(target.origin)) !== digest)
     throw new UsageError(
-      `the worker's ${name} is not the model of the simulation: bring both folders to the same state`,
+      `the worker's ${name} is not the model of the ${kind}: bring both folders to the same state`,
     );
   const options = { bounds, faults, properties, reductions: [], limits: { typed: [] }, stepSeconds };
-  const plan = planRun(target, options, "simulate");
+  const plan = planRun(target, options);
   if (foreignCodeIn(plan.instance.root).join() !== (announcement.foreignCode ?? []).join())
     throw new UsageError(
-      `the worker's ${name} runs other compiled code than the simulation: bring both folders to the same state`,
+      `the worker's ${name} runs other compiled code than the ${kind}: bring both folders to the same state`,
     );
   return plan;
 }

@@ -1,11 +1,11 @@
-/** The simulations that go on at a server, as far as a worker has heard. */
+/** The simulations and searches that go on at a server, as far as a worker has heard. */
 
 import { once } from "node:events";
-import { type Announcement, readAnnouncement, SIMULATIONS } from "./announcement.ts";
+import { ANNOUNCEMENTS, type Announcement, readAnnouncement } from "./announcement.ts";
 import type { Server } from "./server.ts";
 
 const LOOK_MILLISECONDS = 1000;
-/** A simulation of which nothing was heard between so many looks has ended without a word. */
+/** A run of which nothing was heard between so many looks has ended without a word. */
 const MOST_SILENT_LOOKS = 10;
 
 interface Notice {
@@ -28,12 +28,12 @@ export class Noticeboard {
 
   static async of(server: Server): Promise<Noticeboard> {
     const board = new Noticeboard(server);
-    await server.listen(SIMULATIONS, (message) => board.#hear(message));
+    await server.listen(ANNOUNCEMENTS, (message) => board.#hear(message));
     setInterval(() => board.#clear(), LOOK_MILLISECONDS).unref();
     return board;
   }
 
-  /** The simulation that has gone on for longest and was not handed out; `undefined` once `signal` is aborted. */
+  /** The run that has gone on for longest and was not handed out; `undefined` once `signal` is aborted. */
   async next(signal: AbortSignal): Promise<Announcement | undefined> {
     while (!signal.aborted) {
       const notice = [...this.#notices.values()].find(({ isTaken }) => !isTaken);
@@ -46,7 +46,7 @@ export class Noticeboard {
     return undefined;
   }
 
-  /** Aborted when a simulation is over. */
+  /** Aborted when a run is over. */
   endOf(id: string): AbortSignal {
     return this.#notices.get(id)?.over.signal ?? AbortSignal.abort();
   }

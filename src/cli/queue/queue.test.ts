@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { loadCatalog } from "../../../models/catalog.ts";
+import { noHabits } from "../../schema/drafts/replaced.ts";
 import { readTool } from "../process/tool.ts";
 import { counting, expectRefused, folder } from "../test-command.ts";
 import { type Announcement, planAnnounced, readAnnouncement } from "./announcement.ts";
@@ -40,6 +41,11 @@ describe("a worker", () => {
     ["another version", { version: "0.0.1" }, /has version .*, and the simulation 0\.0\.1/],
     ["a strategy that there is not", { strategy: "none" as never }, /not told in full/],
     ["a file above its folder", { target: "../model.ts" }, /outside of the worker's folder/],
+    [
+      "checkpoints above its folder",
+      { partitions: 2, groups: [], habits: noHabits(), saveTo: "../run" },
+      /checkpoints are outside/,
+    ],
     ["a file anywhere", { target: "/model.ts" }, /outside of the worker's folder/],
     ["an installed package", { target: "node_modules/vitest/index.js" }, /outside of the worker's folder/],
   ])("takes no part with %s", async (_, change, message) => {

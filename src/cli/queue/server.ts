@@ -1,4 +1,4 @@
-/** The server through which machines share the runs of a simulation: Redis, or another one that speaks its protocol. */
+/** The server through which machines share a simulation or a search: Redis, or another one that speaks its protocol. */
 
 import type { Queue, QueueEvents, Worker } from "bullmq";
 import type { Redis } from "ioredis";
@@ -14,7 +14,7 @@ interface Packages {
 const PATIENCE_MILLISECONDS = 10_000;
 const RETRY_MILLISECONDS = 500;
 /** Keys and channels on the server begin so. */
-const PREFIX = "muchado";
+export const PREFIX = "muchado";
 /** Whoever takes a job says so often that it still has it; one of which that is not heard goes to another. */
 const LOCK_MILLISECONDS = 10_000;
 /** A job that ended so many processes is at fault itself. */
@@ -95,6 +95,11 @@ export class Server {
       return;
     }
     this.#hearers.get(channel)?.(message);
+  }
+
+  /** A connection that ends for good when it is lost. */
+  connectOnce(): Redis {
+    return quiet(new this.#packages.ioredis.Redis(this.#url, { retryStrategy: () => null }));
   }
 
   /** Where jobs are put. */

@@ -1,50 +1,9 @@
-import type { ChildProcess } from "node:child_process";
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import type { Document } from "../../verdict/document.ts";
-import type { Run } from "../../verdict/run.ts";
-import { counting, folder, muchado, type Outcome } from "../test-command.ts";
+import { counting, folder, muchado } from "../test-command.ts";
+import { answerOf, start, startWorker } from "./test-processes.ts";
 import { describeWithRedis, startRedis } from "./test-redis.ts";
-
-/** The answer of a run, without what may differ from run to run. */
-function answerOf({ stdout }: Outcome): Partial<Run> {
-  const { seconds, workers, ...answer } = (JSON.parse(stdout) as Document).runs[0]!;
-  return answer;
-}
-
-/** A command that goes on in the background. */
-interface Going {
-  readonly outcome: Promise<Outcome>;
-  /** Resolves when it has said something on stderr. */
-  says(words: string): Promise<void>;
-  kill(signal: NodeJS.Signals): void;
-}
-
-function start(words: readonly string[], cwd: string): Going {
-  let [process, said]: [ChildProcess | undefined, string] = [undefined, ""];
-  const outcome = muchado(words, {
-    cwd,
-    meanwhile(child) {
-      process = child;
-      child.stderr!.on("data", (text: string) => {
-        said += text;
-      });
-    },
-  });
-  return {
-    outcome,
-    says: (words) => expect.poll(() => said, { timeout: 300_000 }).toContain(words),
-    kill: (signal) => process!.kill(signal),
-  };
-}
-
-/** A worker that has begun to wait for simulations. */
-async function startWorker(cwd: string, url: string): Promise<Going> {
-  const worker = start(["worker", "--queue", url, "--workers", "1"], cwd);
-  await worker.says("waits for simulations");
-  return worker;
-}
 
 /** While there is a file named `hold`, it keeps each thread in its first stretch, and says so. */
 const holding = counting({

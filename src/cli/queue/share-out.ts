@@ -5,19 +5,17 @@
 
 import { randomUUID } from "node:crypto";
 import { setTimeout as wait } from "node:timers/promises";
-import { printable } from "../../report/text/printable.ts";
 import { IdleThreads } from "../../simulate/idle-threads.ts";
 import { type SimulationResult, simulateParallel } from "../../simulate/simulate.ts";
 import type { Total } from "../../simulate/tally.ts";
 import type { SimulateOptions } from "../options/simulate-options.ts";
 import type { PlannedRun } from "../plan/plan.ts";
-import { remark } from "../process/streams.ts";
-import { type Announcement, announce, type Refusal, refusalsOf, SIMULATIONS } from "./announcement.ts";
+import { keepAnnouncing, nameRun, type SimulationAnnouncement } from "./announcement.ts";
 import { Jobs } from "./jobs.ts";
 import type { Server } from "./server.ts";
 import { aborted, takePart } from "./take-part.ts";
 
-const ANNOUNCEMENT_MILLISECONDS = 1000;
+const LOOK_MILLISECONDS = 1000;
 /** How long what is left on the server may take to be cleared away. */
 const CLEARING_MILLISECONDS = 2000;
 /** How long runs may take that are done again when time is up; each takes a moment, but a machine may be busy. */
@@ -44,13 +42,14 @@ export async function planToShare(
   options: SimulateOptions,
   server: Server,
 ): Promise<Share> {
-  const announcement = await announce(randomUUID(), plan, options);
+  const { seed, strategy, steps, stepSeconds } = options;
+  const announcement = { ...(await nameRun(plan, stepSeconds)), id: randomUUID(), seed, strategy, steps };
   return (sharing) => shareOut(announcement, plan, options, server, sharing);
 }
 
 /** @throws where the server goes away, or a job cannot be done */
 async function shareOut(
-  announcement: Announcement,
+  announcement: SimulationAnnouncement,
   plan: PlannedRun,
   options: SimulateOptions,
   server: Server,
@@ -76,25 +75,18 @@ interface Gathering {
 
 /** Has all who hear of it do the jobs, this process among them, until all is known or time is up. */
 async function gather(
-  announcement: Announcement,
+  announcement: SimulationAnnouncement,
   plan: PlannedRun,
   { jobs, idleThreads, server, threads }: Gathering,
   { signal, onProgress }: SharingOptions,
 ): Promise<void> {
   const { id } = announcement;
-  const refusals = refusalsOf(id);
-  await server.listen(refusals, (message) => {
-    const { worker, why } = message as Refusal;
-    remark(printable(`${worker} takes no part in this: ${why}`));
-  });
-  const announceAgain = (): void => server.say(SIMULATIONS, announcement);
-  announceAgain();
+  const over = new AbortController();
+  await keepAnnouncing(server, announcement, over.signal);
   const tell = setInterval(() => {
-    announceAgain();
     jobs.look();
     onProgress(jobs.tally.runs, jobs.workers);
-  }, ANNOUNCEMENT_MILLISECONDS);
-  const over = new AbortController();
+  }, LOOK_MILLISECONDS);
   const own = takePart(server, announcement, plan, {
     by: { name: id, threads },
     idleThreads,
@@ -105,8 +97,6 @@ async function gather(
     server.lost.throwIfAborted();
   } finally {
     clearInterval(tell);
-    server.say(SIMULATIONS, { over: id });
-    server.leave(refusals);
     over.abort();
     await own;
     const removed = jobs.remove().catch(() => {});

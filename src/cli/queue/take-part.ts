@@ -5,7 +5,7 @@ import type { IdleThreads } from "../../simulate/idle-threads.ts";
 import { simulateParallel } from "../../simulate/simulate.ts";
 import { reportOf, type Stretch, type StretchReport } from "../../simulate/tally.ts";
 import type { PlannedRun } from "../plan/plan.ts";
-import type { Announcement } from "./announcement.ts";
+import type { SimulationAnnouncement } from "./announcement.ts";
 import type { Server } from "./server.ts";
 
 /** What a stretch came to, and who did it: the answer to a job. */
@@ -30,7 +30,7 @@ export interface Share {
 /** Resolves when this process has no part in the simulation any more. */
 export async function takePart(
   server: Server,
-  { id, seed, strategy, steps, stepSeconds }: Announcement,
+  { id, seed, strategy, steps, stepSeconds }: SimulationAnnouncement,
   { instance, reference, properties }: PlannedRun,
   { by, idleThreads, signal, onDone }: Share,
 ): Promise<void> {

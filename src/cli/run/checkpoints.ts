@@ -4,6 +4,7 @@ import { createHash } from "node:crypto";
 import { existsSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import type { Exploration, ParallelOptions } from "../../explore/explore.ts";
+import type { Seat } from "../../explore/kernel/border.ts";
 import { namesOf } from "../../explore/reduce/symmetry.ts";
 import { NoRoom, partsToFill, restore, type Snapshot } from "../../explore/snapshot.ts";
 import { type Assignments, assignmentsText } from "../../model/assignments.ts";
@@ -46,10 +47,7 @@ export class RunCheckpoints {
     if (from === undefined) return;
     const reader = new CheckpointReader(from);
     const old = reader.isReleased ? released : undefined;
-    const differences = compare(reader.identity, { ...identity, code: old?.digest ?? identity.code });
-    if (differences.length > 0) {
-      throw new UsageError(`${from}: this run cannot go on from there: ${differences.join("; ")}`);
-    }
+    refuseOther(from, reader.identity, { ...identity, code: old?.digest ?? identity.code });
     if (old?.doubt !== undefined) {
       remark(printable(`${from}: ${old.doubt}, so ${identity.model} begins anew`));
       return;
@@ -73,7 +71,7 @@ export class RunCheckpoints {
           keep: (snapshot: Snapshot) => this.#keep(to, snapshot),
         },
       }),
-      ...(from !== undefined && { resume: resumeFrom(from.path, from.reader) }),
+      ...(from !== undefined && { resume: resuming(from.path, from.reader) }),
     };
   }
 
@@ -103,15 +101,51 @@ export class RunCheckpoints {
     return this.#from !== undefined && resolve(this.#from.path) === resolve(path);
   }
 
-  /** A run is worth more than its checkpoint: it goes on without one. */
   async #keep(to: string, snapshot: Snapshot): Promise<void> {
-    try {
-      await writeCheckpoint(to, this.#identity, snapshot);
-      this.#hasWritten = true;
-    } catch (error) {
-      remark(printable(unwritten(to, error)));
-    }
+    if (await tryToWrite(to, this.#identity, snapshot)) this.#hasWritten = true;
   }
+}
+
+/** A run is worth more than its checkpoint: it goes on without one.  @returns whether it was written */
+export async function tryToWrite(to: string, identity: Identity, snapshot: Snapshot): Promise<boolean> {
+  try {
+    await writeCheckpoint(to, identity, snapshot);
+    return true;
+  } catch (error) {
+    remark(printable(unwritten(to, error)));
+    return false;
+  }
+}
+
+/** @throws UsageError unless the file is a checkpoint of this search */
+export function openCheckpoint(path: string, identity: Identity): CheckpointReader {
+  const reader = new CheckpointReader(path);
+  refuseOther(path, reader.identity, identity);
+  return reader;
+}
+
+function refuseOther(path: string, then: Identity, now: Identity): void {
+  const differences = compare(then, now);
+  if (differences.length > 0)
+    throw new UsageError(`${path}: this run cannot go on from there: ${differences.join("; ")}`);
+}
+
+/** What a run searches; with a `seat`, one partition of that. */
+export async function identityOf(
+  { instance, origin, properties, groups }: PlannedRun,
+  seat?: Seat,
+): Promise<Identity> {
+  const { model, bounds, budgets: faults } = instance;
+  return {
+    version: readTool().version,
+    model: model.name,
+    code: await modelDigest(origin, instance),
+    layout: layoutDigest(instance),
+    ...{ bounds, faults, properties },
+    interchangeable: groups.map((group) => namesOf(instance, group)),
+    ...(model.whole && { leavesOut: true }),
+    ...(seat && { partition: `${seat.index + 1} of ${seat.count}` }),
+  };
 }
 
 /** Removes a checkpoint that nobody needs; if it stays, no answer is the worse for it. */
@@ -135,19 +169,15 @@ export async function planCheckpoints(
   if (checkpoint === undefined && resume === undefined) return plans.map(() => undefined);
   if (plans.some(({ order }) => order !== undefined))
     throw new UsageError("--reduce order: such a run may have to begin again, so it has no checkpoints");
-  const { version } = readTool();
   const names = new FreshNames();
   const found: RunCheckpoints[] = [];
-  for (const { target, instance, origin, properties, groups } of plans) {
-    const { model, bounds, budgets: faults } = instance;
+  for (const plan of plans) {
+    const { target, instance, origin } = plan;
+    const { bounds, budgets: faults } = instance;
     const name = names.next(stemOf({ target, bounds, faults }), ".checkpoint");
     const to = checkpoint === undefined ? undefined : placeToWrite(checkpoint, name, plans.length);
     const from = resume === undefined ? undefined : placeToRead(resume, name, plans.length);
-    const code = await modelDigest(origin, instance);
-    const layout = layoutDigest(instance);
-    const interchangeable = groups.map((group) => namesOf(instance, group));
-    const what = { model: model.name, code, layout, bounds, faults, properties, interchangeable };
-    const identity = { version, ...what, ...(model.whole && { leavesOut: true as const }) };
+    const identity = await identityOf(plan);
     // Of the runs of a folder, some were not begun, or finished.
     const isThere = from !== undefined && (from === resume || existsSync(from));
     if (from !== undefined && !isThere) remark(printable(`${from} is not there: ${target} begins anew`));
@@ -205,7 +235,8 @@ function layoutDigest({ address, words, isTiny }: Instance): string {
 
 const PROBE_BYTES = 2 ** 14;
 
-function resumeFrom(path: string, reader: CheckpointReader): NonNullable<ParallelOptions["resume"]> {
+/** Fills the memory of a search from a checkpoint. */
+export function resuming(path: string, reader: CheckpointReader): NonNullable<ParallelOptions["resume"]> {
   return (instance, memory, maxBytes) => {
     try {
       reader.fill(partsToFill(reader.snapshot, instance, memory, maxBytes));
@@ -233,6 +264,9 @@ function compare(then: Identity, now: Identity): string[] {
     ...(isOther || then.code !== now.code || then.layout === now.layout
       ? []
       : ["states are laid out in another way"]),
+    ...differ("the states are", then.partition, now.partition, (part) =>
+      part ? `partition ${part}` : "all",
+    ),
     ...differ("bounds are", then.bounds, now.bounds, list),
     ...differ("faults are", then.faults, now.faults, list),
     ...differ(

@@ -1,6 +1,7 @@
 /** One planned run: searched, within its time limit and until interrupted, and judged. */
 
 import { setTimeout as wait } from "node:timers/promises";
+import type { CoordinatorOptions } from "../../distribute/coordinator.ts";
 import { finishUnless } from "../../explore/breakable.ts";
 import {
   type Exploration,
@@ -32,7 +33,13 @@ import type { Turn } from "./side-by-side.ts";
 interface SearchOptions extends Pick<CheckOptions, "workers" | "limits" | "stepSeconds"> {
   /** Whether this thread may do it, if that takes next to no time: some want to have several workers. */
   readonly canBeBrief?: boolean;
+  readonly shared?: SharedSearch;
 }
+
+/** Searches on several machines, in place of this one's threads. */
+export type SharedSearch = (
+  options: Omit<CoordinatorOptions, "link" | "partitions"> & { readonly groups: readonly IdGroup[] },
+) => Promise<Exploration>;
 
 /** Each worker fills the tables of a program's steps for itself, which is most of a short search: so one begins alone. */
 const ALONE_MILLISECONDS = 1000;
@@ -40,7 +47,7 @@ const ALONE_MILLISECONDS = 1000;
 /** What breaks is the run's failure.  @throws UsageError if the run cannot go on from its checkpoint. */
 export async function carryOut(
   plan: PlannedRun,
-  { workers, limits, stepSeconds, canBeBrief = true }: SearchOptions,
+  { workers, limits, stepSeconds, canBeBrief = true, shared }: SearchOptions,
   { signal, others, maxBytes, line, spare }: Turn,
   checkpoints?: RunCheckpoints,
 ): Promise<Run> {
@@ -71,16 +78,23 @@ export async function carryOut(
     // A moment may be longer than the time there is.
     const hasTime = (limits.maxSeconds ?? Infinity) >= BRIEF_SECONDS && !ending.aborted;
     const keeping = hasTime ? exploreKeeping(instance) : undefined;
-    if (keeping !== undefined) return await judged(keeping, searched(), ending);
+    if (keeping !== undefined) return await judged(keeping, searched(), withGrace(ending));
     // Where there are checkpoints, it only finds out what bodies do.
     const brief = canBeBrief && hasTime ? exploreBriefly(instance, options) : undefined;
     if (brief !== undefined && checkpoints === undefined) {
       const told = { ...searched(), workers: 1 };
-      return withTheorem(await judged(brief, told, ending), instance, properties);
+      return withTheorem(await judged(brief, told, withGrace(ending)), instance, properties);
     }
     const isProgram = packedSteps.get(instance.transitions) !== undefined;
     const beginsAlone = canBeBrief && isProgram;
+    const onProgress = (progress: Progress): void => {
+      seen = progress;
+      line.show(progress, elapsed());
+    };
+    // A shared search fetches its paths itself, and the traces must give up when it does.
+    const patience = shared && withGrace(ending);
     const search = (groups: readonly IdGroup[]): Promise<Exploration> =>
+      shared?.({ ...options, groups, signal: ending, patience: patience!, onProgress }) ??
       exploreParallel(instance, {
         ...options,
         groups,
@@ -90,17 +104,14 @@ export async function carryOut(
         spare: isProgram || plan.file === undefined ? spare : undefined,
         ...checkpoints?.options,
         signal: ending,
-        onProgress(progress) {
-          seen = progress;
-          line.show(progress, elapsed());
-        },
+        onProgress,
       });
     const found = plan.canReduce && checkpoints === undefined ? symmetryOf(plan) : groups;
     let exploration = await search(found);
     // What nobody asked for must not be what a run fails by.
     if (exploration.fault !== undefined && found !== groups) exploration = await search(groups);
     const told = { ...searched(), workers: exploration.workers };
-    run = await judged({ instance, exploration }, told, ending);
+    run = await judged({ instance, exploration }, told, patience ?? withGrace(ending));
     const problems = [disk?.failureOf(exploration.memory), await checkpoints?.conclude(exploration)];
     const message = problems.filter((problem) => problem !== undefined).join("; ");
     if (message !== "") run = { ...run, failure: run.failure ?? bareFailure(message) };
@@ -129,9 +140,9 @@ function symmetryOf({ instance, properties }: PlannedRun): readonly IdGroup[] {
 function judged(
   { instance, exploration }: BriefExploration,
   circumstances: Circumstances,
-  ending: AbortSignal,
+  patience: AbortSignal,
 ): Promise<Run> {
-  return finishUnless(judging(instance, exploration, circumstances), withGrace(ending));
+  return finishUnless(judging(instance, exploration, circumstances), patience);
 }
 
 /** A planned run that cannot begin any more. */

@@ -10,6 +10,7 @@ import { choiceLoops } from "../steps/choice-loops.ts";
 import { answerSource, BROKEN } from "../steps/contract.ts";
 import { each, every, some } from "../steps/word-source.ts";
 import { LINE } from "../steps/words.ts";
+import type { Border } from "./border.ts";
 import { List } from "./disk.ts";
 import { foldingSource } from "./folding.ts";
 import { sendSource } from "./mail-source.ts";
@@ -197,8 +198,8 @@ export class KernelSource {
     return this.#expression(`(${bits.join(" | ")}) !== 0`);
   }
 
-  /** Functions that send the state in `w` to be looked up, and a first state, which no parent can speak for. */
-  emit(memory: Memory): string {
+  /** Functions that send a state to be looked up: a successor in `w`, a first state, and one that has crossed the `border`. */
+  emit(memory: Memory, border?: Border): string {
     const { stateMask, canonicalize } = this.#names;
     const words = this.#words;
     const standsItself = isTiny(memory);
@@ -215,14 +216,23 @@ export class KernelSource {
       ${each(keyWords, (i) => `recent[place + ${i}] = ${key(i)};`)}`;
     // Folding itself passes over what was folded lately.
     const first = memory.tuples.length > 0 ? identify : passRecent;
+    const isRelevant = this.#differsUnder(stateMask);
+    const exit = (isRelevant: string): string => border?.exitSource(this.#unit, isRelevant) ?? "";
+    const between = canonicalize + exit(isRelevant);
+    const enter = `function enter(piece, at) {
+      ${each(words, (i) => `w[${i}] = piece[at + ${i}];`)}
+      ${identify}
+      ${sendSource(memory, sent, `piece[at + ${words}] === 1`)}
+    }`;
     // What is kept is compared with what was kept, since both may be asked about ids that were exchanged.
     return `const recentTags = new Int32Array(${recent}), recent = new Int32Array(${recent * keyWords});
     function emit() {
-      ${canonicalize === "" ? first : `{ ${passRecent} } ${canonicalize} ${identify}`}
-      ${sendSource(memory, sent, this.#differsUnder(stateMask))}
+      ${between === "" ? first : `{ ${passRecent} } ${between} ${identify}`}
+      ${sendSource(memory, sent, isRelevant)}
     }
+    ${border ? enter : ""}
     function emitFirst() {
-      ${canonicalize}
+      ${canonicalize} ${exit("true")}
       ${identify}
       ${sendSource(memory, sent, "true")}
     }`;

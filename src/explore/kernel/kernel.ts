@@ -23,6 +23,7 @@ import type { StubbornSteps } from "../reduce/stubborn.ts";
 import type { IdGroup } from "../reduce/symmetry.ts";
 import { each } from "../steps/word-source.ts";
 import { offHeap } from "../steps/words.ts";
+import type { Border } from "./border.ts";
 import { fold } from "./folding.ts";
 import { canonicalizeSource, type Edges, KernelSource, RECENT } from "./kernel-source.ts";
 import { mailSource } from "./mail-source.ts";
@@ -71,6 +72,8 @@ export interface Kernel {
   audit(): void;
   /** Comes to the first states, each of which properties have to look at. */
   start(): void;
+  /** Looks up the states that another machine has sent, a few of them later. */
+  accept(piece: Int32Array): void;
   /** Looks up what is still waiting, sends on what is for others, and looks up what came from them. */
   clear(): void;
   /**
@@ -92,11 +95,20 @@ export interface KernelOptions {
   readonly groups: readonly IdGroup[];
   /** Chooses the steps to take, where that is not all. */
   readonly stubborn: StubbornSteps | undefined;
+  /** Where the states of other machines go, if there are any. */
+  readonly border?: Border | undefined;
+}
+
+/** Which steps some properties have to hear of. */
+export function edgesFor(properties: Instance["properties"]): Edges {
+  const kinds = properties.map(([, { kind }]) => kind);
+  if (kinds.includes("step")) return "all";
+  return kinds.includes("refines") || kinds.includes("atEnd") ? "changes" : "none";
 }
 
 export function compileKernel(
   instance: Instance,
-  { memory, listener, edges, worker, dropsFrom, groups, stubborn }: KernelOptions,
+  { memory, listener, edges, worker, dropsFrom, groups, stubborn, border }: KernelOptions,
 ): Kernel {
   const { words, transitions } = instance;
   const makeRoom = (): boolean => listener.makeRoom();
@@ -152,7 +164,7 @@ export function compileKernel(
     const blocks = offHeap(${memory.workers}).fill(-1), used = offHeap(${memory.workers}).fill(${BLOCK});
     let keepsApart = false, sink = 0;
     ${source.folding(memory, makeRoom, RECENT)}
-    ${source.emit(memory)}
+    ${source.emit(memory, border)}
     ${lookUpSource(lookUp)}
     ${mailSource({ ...lookUp, worker, listener: listening, batchDone })}
     ${source.append(worker, memory)}
@@ -172,13 +184,15 @@ export function compileKernel(
       ${memory.tuples.length === 0 ? each(words, (i) => `${source.s}[${i}] = w[${i}] = ${unit.bind(initial, "initial")}[${i}];`) : openInitial}
       ${start}
     }
+    function accept(piece) {
+      ${memory.tuples.length === 0 ? "" : openInitial}
+      for (let at = 0; at < piece.length; at += ${words + 1}) enter(piece, at);
+    }
     function endLevel(isWide) { blocks.fill(-1); used.fill(${BLOCK}); keepsApart = isWide; }
     function audit() { ${checkGuarded} ${unit.bind(source.secondRuns.check, "checkReplaced")}(); }
-    return { load, expand, expandAudited, start, clear, endLevel, audit };
+    return { load, expand, expandAudited, start, accept, clear, endLevel, audit };
   })()`;
   const functions =
-    unit.evaluate<
-      Pick<Kernel, "load" | "expand" | "expandAudited" | "start" | "clear" | "endLevel" | "audit">
-    >(text);
+    unit.evaluate<Omit<Kernel, "before" | "after" | "edgeMask" | "stateMask" | "fired">>(text);
   return { before, after, edgeMask, stateMask, fired, ...functions };
 }

@@ -1,0 +1,53 @@
+/**
+ * The checkpoints of a search on several machines: one file for each partition, in a folder that all of them share. The files of one
+ * attempt and one level form a set, and only a whole set can be resumed. They are named `RUN.ATTEMPT.level-7.2-of-3.checkpoint`.
+ */
+
+import { readdirSync, rmSync } from "node:fs";
+import type { Seat } from "../../explore/kernel/border.ts";
+
+/** Where the files of a run are, by a path from the project's folder. */
+export interface Shelf {
+  readonly folder: string;
+  readonly run: string;
+  readonly partitions: number;
+}
+
+const AFTER_RUN = /^\.([0-9a-f]{8})\.level-(\d+)\.\d+-of-(\d+)\.checkpoint(\.partial)?$/;
+
+/** What the paths of an attempt's files begin with. */
+export const attemptOn = ({ folder, run }: Shelf, id: string): string => `${folder}/${run}.${id.slice(0, 8)}`;
+
+/** What the paths of a set begin with. */
+export const setOf = (attempt: string, depth: number): string => `${attempt}.level-${depth}`;
+
+export const fileOf = (set: string, { index, count }: Seat): string =>
+  `${set}.${index + 1}-of-${count}.checkpoint`;
+
+/** The sets that have all their files, the deepest first. */
+export function wholeSets(shelf: Shelf): string[] {
+  const files = filesOn(shelf).filter(({ isPartial }) => !isPartial);
+  const sets = new Set(files.toSorted((a, b) => b.depth - a.depth).map(({ set }) => set));
+  return [...sets].filter((set) => files.filter((file) => file.set === set).length === shelf.partitions);
+}
+
+/** Removes the files of a run, but for those of the set `kept`. */
+export function removeSets(shelf: Shelf, kept?: string): void {
+  for (const { path, set } of filesOn(shelf)) if (set !== kept) rmSync(path, { force: true });
+}
+
+function filesOn(shelf: Shelf): { path: string; set: string; depth: number; isPartial: boolean }[] {
+  const { folder, run, partitions } = shelf;
+  return readdirSync(folder).flatMap((name) => {
+    const [, id, level, count, partial] =
+      (name.startsWith(run) && AFTER_RUN.exec(name.slice(run.length))) || [];
+    if (id === undefined || Number(count) !== partitions) return [];
+    const depth = Number(level);
+    return {
+      path: `${folder}/${name}`,
+      set: setOf(attemptOn(shelf, id), depth),
+      depth,
+      isPartial: partial !== undefined,
+    };
+  });
+}

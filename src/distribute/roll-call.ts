@@ -1,0 +1,91 @@
+/** The coordinator's record of what the partitions have reported. */
+
+import type { Progress } from "../explore/explore.ts";
+import type { CoordinatorLink, Ended, Order, Report } from "./messages.ts";
+
+type Answer<Kind> = Extract<Report, { readonly kind: Kind }>;
+
+export class RollCall {
+  readonly #link: CoordinatorLink;
+  readonly #count: number;
+  readonly #onProgress: (progress: Progress) => void;
+  /** The latest report of each kind, by partition. A partition that nobody keeps yet has no entry. */
+  readonly #latest = new Map<number, { [Kind in Report["kind"]]?: Answer<Kind> }>();
+  /** A wait that is given up leaves its message to the next one. */
+  #receiving: Promise<void> | undefined;
+
+  constructor(link: CoordinatorLink, count: number, onProgress: (progress: Progress) => void) {
+    this.#link = link;
+    this.#count = count;
+    this.#onProgress = onProgress;
+  }
+
+  get hasEnded(): boolean {
+    return this.#all("ended").length > 0;
+  }
+
+  /** The figures of all partitions together. */
+  get progress(): Progress {
+    const all = this.#all("progress").map(({ progress }) => progress);
+    return {
+      states: sumOf(all, "states"),
+      transitions: sumOf(all, "transitions"),
+      frontier: sumOf(all, "frontier"),
+      bytes: sumOf(all, "bytes"),
+      depth: Math.max(0, ...all.map(({ depth }) => depth)),
+    };
+  }
+
+  /**
+   * Gives an order, if there is one, and waits for an answer from every partition.
+   * @returns `undefined` once `signal` is aborted or `isInVain` says so
+   */
+  async ask<Kind extends Report["kind"]>(
+    order: Order | undefined,
+    kind: Kind,
+    signal: AbortSignal,
+    isInVain = (): boolean => false,
+  ): Promise<Answer<Kind>[] | undefined> {
+    for (const reports of this.#latest.values()) delete reports[kind];
+    if (order !== undefined) await this.#link.order(order);
+    while (this.#all(kind).length < this.#count) {
+      if (signal.aborted || isInVain()) return undefined;
+      await this.#receive(signal);
+    }
+    return this.#all(kind);
+  }
+
+  /** Stops the search, and waits for the partitions that have begun: at least one. */
+  async stop(order: Order): Promise<Ended[]> {
+    await this.#link.order(order);
+    while (this.#all("ended").length < Math.max(1, this.#latest.size)) await this.#receive();
+    return this.#all("ended");
+  }
+
+  #all<Kind extends Report["kind"]>(kind: Kind): Answer<Kind>[] {
+    return [...this.#latest.values()].flatMap((reports) => (reports[kind] ?? []) as Answer<Kind>[]);
+  }
+
+  /** Waits for one report, or for the abort of `signal`.  @throws Error if a partition has failed */
+  async #receive(signal?: AbortSignal): Promise<void> {
+    this.#receiving ??= this.#link.receive().then(({ from, report }) => {
+      if (report.kind === "failed") throw new Error(`partition ${from + 1} of ${this.#count}: ${report.why}`);
+      this.#receiving = undefined;
+      this.#latest.set(from, { ...this.#latest.get(from), [report.kind]: report });
+      if (report.kind === "progress") this.#onProgress(this.progress);
+    });
+    let giveUp = (): void => {};
+    await new Promise<void>((resolve, reject) => {
+      giveUp = () => resolve();
+      signal?.addEventListener("abort", giveUp);
+      this.#receiving!.then(resolve, reject);
+    }).finally(() => signal?.removeEventListener("abort", giveUp));
+  }
+}
+
+export function sumOf<Field extends string>(
+  all: readonly { readonly [field in Field]: number }[],
+  field: Field,
+): number {
+  return all.reduce((sum, one) => sum + one[field], 0);
+}

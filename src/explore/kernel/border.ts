@@ -1,0 +1,140 @@
+/**
+ * A worker's side of a search on several machines. Each machine keeps one partition of the states. The worker collects the states of
+ * other partitions in pieces and posts them to the main thread, which also hands it the pieces that arrive (`distribute/gateway.ts`).
+ */
+
+import { type MessagePort, receiveMessageOnPort } from "node:worker_threads";
+import type { Unit } from "../../schema/drafts/unit.ts";
+import { each } from "../steps/word-source.ts";
+import { offHeap } from "../steps/words.ts";
+
+/** Indices of the words that the workers of a partition share with its main thread. */
+export const Traffic = {
+  /** Pieces that were handed to workers, and how many of them they have taken in. */
+  given: 0,
+  taken: 1,
+  /** Pieces that workers have posted and that have not left the machine. */
+  unsent: 2,
+  /** `taken` + 1 when the workers last had nothing to do; 0 until they have expanded the level. */
+  idleAt: 3,
+  /** Set when all partitions have finished the level, until the workers begin the next one. */
+  mayAdvance: 4,
+  /** The main thread counts it up to wake the workers. */
+  bell: 5,
+  length: 6,
+} as const;
+
+/** Which of how many partitions a machine keeps. */
+export interface Seat {
+  readonly index: number;
+  readonly count: number;
+}
+
+/** What a worker is sent. On `port` it posts an {@link Outgoing}, or `null` when it has changed `traffic`. */
+export interface BorderTask {
+  readonly seat: Seat;
+  readonly traffic: Int32Array;
+  readonly port: MessagePort;
+}
+
+/** For each state, a piece has its words, and then whether properties have to look at it. */
+export interface Outgoing {
+  readonly to: number;
+  readonly piece: Int32Array;
+}
+
+/** Smaller pieces cost more for each state. */
+const PIECE_WORDS = 2 ** 17;
+/** With more unsent pieces than this, the workers wait for the network. */
+const MOST_UNSENT = 32;
+/** Not everything that stops a search rings the bell. */
+const IDLE_MILLISECONDS = 100;
+const CONGESTED_MILLISECONDS = 2;
+
+export class Border {
+  readonly #task: BorderTask;
+  readonly #words: number;
+  /** Words of a full piece. */
+  readonly #size: number;
+  /** One piece for each partition, and how many of its words are in use. */
+  readonly #pieces: Int32Array;
+  readonly #filled: Int32Array;
+
+  constructor(task: BorderTask, words: number) {
+    this.#task = task;
+    this.#words = words;
+    this.#size = Math.ceil(PIECE_WORDS / (words + 1)) * (words + 1);
+    this.#pieces = offHeap(task.seat.count * this.#size);
+    this.#filled = offHeap(task.seat.count);
+  }
+
+  /**
+   * Source that sends the state in `w` away and returns, if another partition owns it. The hash is of the unfolded words, since each
+   * machine has its own dictionaries. It differs from the tag, so that a partition's states fill its table evenly.
+   */
+  exitSource(unit: Unit, isRelevant: string): string {
+    const { index, count } = this.#task.seat;
+    const words = this.#words;
+    const [pieces, filled] = [unit.bind(this.#pieces, "pieces"), unit.bind(this.#filled, "filled")];
+    return `{
+      let h = 0x1b873593;
+      ${each(words, (i) => `h = Math.imul(h ^ w[${i}], 0x2c1b3c6d); h ^= h >>> 14;`)}
+      const to = (Math.imul(h, 0x297a2d39) >>> 12) % ${count};
+      if (to !== ${index}) {
+        const at = to * ${this.#size} + ${filled}[to];
+        ${each(words, (i) => `${pieces}[at + ${i}] = w[${i}];`)}
+        ${pieces}[at + ${words}] = ${isRelevant} ? 1 : 0;
+        if ((${filled}[to] += ${words + 1}) === ${this.#size}) ${unit.bind(this.#post, "postPiece")}(to);
+        return;
+      }
+    }`;
+  }
+
+  readonly #post = (to: number): void => {
+    const { port, traffic } = this.#task;
+    const piece = this.#pieces.slice(to * this.#size, to * this.#size + this.#filled[to]!);
+    this.#filled[to] = 0;
+    Atomics.add(traffic, Traffic.unsent, 1);
+    port.postMessage({ to, piece } satisfies Outgoing, [piece.buffer]);
+  };
+
+  /** Posts the pieces that are not full. */
+  flush(): void {
+    for (const [to, filled] of this.#filled.entries()) if (filled > 0) this.#post(to);
+  }
+
+  /**
+   * Passes the pieces that have arrived to `accept`.
+   * @returns whether the worker may expand more states; after a short wait `false`, if the network is behind
+   */
+  takeIn(accept: (piece: Int32Array) => void): boolean {
+    const { port, traffic } = this.#task;
+    while (Atomics.load(traffic, Traffic.taken) < Atomics.load(traffic, Traffic.given)) {
+      const arrived = receiveMessageOnPort(port);
+      if (arrived === undefined) break;
+      accept(arrived.message as Int32Array);
+      Atomics.add(traffic, Traffic.taken, 1);
+      port.postMessage(null);
+    }
+    if (Atomics.load(traffic, Traffic.unsent) <= MOST_UNSENT) return true;
+    Atomics.wait(traffic, Traffic.bell, traffic[Traffic.bell]!, CONGESTED_MILLISECONDS);
+    return false;
+  }
+
+  /** Called when no worker has anything to do. Says whether the next level may begin; if not, it first waits for news. */
+  mayAdvance(): boolean {
+    const { port, traffic } = this.#task;
+    const bell = Atomics.load(traffic, Traffic.bell);
+    if (Atomics.load(traffic, Traffic.mayAdvance) === 1) {
+      Atomics.store(traffic, Traffic.idleAt, 0);
+      Atomics.store(traffic, Traffic.mayAdvance, 0);
+      port.postMessage(null);
+      return true;
+    }
+    const taken = Atomics.load(traffic, Traffic.taken);
+    if (Atomics.exchange(traffic, Traffic.idleAt, taken + 1) !== taken + 1) port.postMessage(null);
+    if (Atomics.load(traffic, Traffic.given) === taken)
+      Atomics.wait(traffic, Traffic.bell, bell, IDLE_MILLISECONDS);
+    return false;
+  }
+}
