@@ -37,11 +37,11 @@ export class Gateway {
     return this.#sent - this.#read("given");
   }
 
-  /** Hands a piece to the next worker, and resolves when there is room for another. */
+  /** Hands a piece and its buffer to the next worker, and resolves when there is room for another. */
   async deliver(piece: Int32Array): Promise<void> {
     if (this.#isClosed) return;
     const workers = this.#channels.length;
-    this.#channels[this.#read("given") % workers]!.port1.postMessage(piece);
+    this.#channels[this.#read("given") % workers]!.port1.postMessage(piece, [piece.buffer as ArrayBuffer]);
     Atomics.add(this.#traffic, Traffic.given, 1);
     this.wakeWorkers();
     await this.#until(() => this.#read("given") - this.#read("taken") < MOST_WAITING * workers);

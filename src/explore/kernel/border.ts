@@ -37,7 +37,7 @@ export interface BorderTask {
   readonly port: MessagePort;
 }
 
-/** For each state, a piece has its words, and then whether properties have to look at it. */
+/** The first word of a piece is 1 if properties have to look at its states; their words follow. */
 export interface Outgoing {
   readonly to: number;
   readonly piece: Int32Array;
@@ -54,18 +54,18 @@ const CONGESTED_MILLISECONDS = 2;
 export class Border {
   readonly #task: BorderTask;
   readonly #words: number;
-  /** Words of a full piece. */
+  /** Words of the states in a full piece. */
   readonly #size: number;
-  /** One piece for each partition, and how many of its words are in use. */
-  readonly #pieces: Int32Array;
+  /** Two lanes for each partition, one for each first word of a piece, and how many of their words are in use. */
+  readonly #lanes: Int32Array;
   readonly #filled: Int32Array;
 
   constructor(task: BorderTask, words: number) {
     this.#task = task;
     this.#words = words;
-    this.#size = Math.ceil(PIECE_WORDS / (words + 1)) * (words + 1);
-    this.#pieces = offHeap(task.seat.count * this.#size);
-    this.#filled = offHeap(task.seat.count);
+    this.#size = Math.ceil(PIECE_WORDS / words) * words;
+    this.#lanes = offHeap(2 * task.seat.count * this.#size);
+    this.#filled = offHeap(2 * task.seat.count);
   }
 
   /**
@@ -75,32 +75,33 @@ export class Border {
   exitSource(unit: Unit, isRelevant: string): string {
     const { index, count } = this.#task.seat;
     const words = this.#words;
-    const [pieces, filled] = [unit.bind(this.#pieces, "pieces"), unit.bind(this.#filled, "filled")];
+    const [lanes, filled] = [unit.bind(this.#lanes, "lanes"), unit.bind(this.#filled, "filled")];
     return `{
       let h = 0x1b873593;
       ${each(words, (i) => `h = Math.imul(h ^ w[${i}], 0x2c1b3c6d); h ^= h >>> 14;`)}
       const to = (Math.imul(h, 0x297a2d39) >>> 12) % ${count};
       if (to !== ${index}) {
-        const at = to * ${this.#size} + ${filled}[to];
-        ${each(words, (i) => `${pieces}[at + ${i}] = w[${i}];`)}
-        ${pieces}[at + ${words}] = ${isRelevant} ? 1 : 0;
-        if ((${filled}[to] += ${words + 1}) === ${this.#size}) ${unit.bind(this.#post, "postPiece")}(to);
+        const lane = 2 * to + (${isRelevant} ? 1 : 0), at = lane * ${this.#size} + ${filled}[lane];
+        ${each(words, (i) => `${lanes}[at + ${i}] = w[${i}];`)}
+        if ((${filled}[lane] += ${words}) === ${this.#size}) ${unit.bind(this.#post, "postPiece")}(lane);
         return;
       }
     }`;
   }
 
-  readonly #post = (to: number): void => {
+  readonly #post = (lane: number): void => {
     const { port, traffic } = this.#task;
-    const piece = this.#pieces.slice(to * this.#size, to * this.#size + this.#filled[to]!);
-    this.#filled[to] = 0;
+    const piece = new Int32Array(1 + this.#filled[lane]!);
+    piece[0] = lane % 2;
+    piece.set(this.#lanes.subarray(lane * this.#size, lane * this.#size + this.#filled[lane]!), 1);
+    this.#filled[lane] = 0;
     Atomics.add(traffic, Traffic.unsent, 1);
-    port.postMessage({ to, piece } satisfies Outgoing, [piece.buffer]);
+    port.postMessage({ to: lane >> 1, piece } satisfies Outgoing, [piece.buffer]);
   };
 
   /** Posts the pieces that are not full. */
   flush(): void {
-    for (const [to, filled] of this.#filled.entries()) if (filled > 0) this.#post(to);
+    for (const [lane, filled] of this.#filled.entries()) if (filled > 0) this.#post(lane);
   }
 
   /**

@@ -222,7 +222,7 @@ export class KernelSource {
     const enter = `function enter(piece, at) {
       ${each(words, (i) => `w[${i}] = piece[at + ${i}];`)}
       ${identify}
-      ${sendSource(memory, sent, `piece[at + ${words}] === 1`)}
+      ${sendSource(memory, sent, "piece[0] === 1")}
     }`;
     // What is kept is compared with what was kept, since both may be asked about ids that were exchanged.
     return `const recentTags = new Int32Array(${recent}), recent = new Int32Array(${recent * keyWords});

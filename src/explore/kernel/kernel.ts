@@ -186,7 +186,7 @@ export function compileKernel(
     }
     function accept(piece) {
       ${memory.tuples.length === 0 ? "" : openInitial}
-      for (let at = 0; at < piece.length; at += ${words + 1}) enter(piece, at);
+      for (let at = 1; at < piece.length; at += ${words}) enter(piece, at);
     }
     function endLevel(isWide) { blocks.fill(-1); used.fill(${BLOCK}); keepsApart = isWide; }
     function audit() { ${checkGuarded} ${unit.bind(source.secondRuns.check, "checkReplaced")}(); }
