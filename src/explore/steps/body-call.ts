@@ -1,7 +1,7 @@
 /** Calls of the bodies of actions on packed states. */
 
 import type { Instance, Transition } from "../../model/instance.ts";
-import { draftOf } from "../../model/plain.ts";
+import { Stage } from "../../model/plain.ts";
 import { Unforeseen } from "../../schema/drafts/replaced.ts";
 import type { Unit } from "../../schema/drafts/unit.ts";
 import { each } from "./word-source.ts";
@@ -60,6 +60,7 @@ export class SecondRuns {
   readonly areLater: boolean;
   /** Calls to be looked at later, if they are not looked at at once. */
   readonly #later: Call[] | undefined;
+  #stage: Stage | undefined;
 
   /**
    * @param areLater whether calls are only looked at by {@link check}, and not where they happen: V8 compiles bodies worse that
@@ -109,9 +110,9 @@ export class SecondRuns {
   /** Has `words` be what comes of a body on plain data.  @returns its answer */
   #run(words: Int32Array, { body }: Transition, choice: unknown, before: Int32Array): unknown {
     const { root, address } = this.instance;
-    const slot = { state: root.load(before, address) };
-    const answer = body(draftOf(this.instance, slot), choice);
-    root.store(words, address, slot.state, "");
+    this.#stage ??= new Stage(this.instance);
+    const answer = body(this.#stage.show(root.load(before, address)), choice);
+    root.store(words, address, this.#stage.state, "");
     return answer;
   }
 }
