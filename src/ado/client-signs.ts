@@ -5,18 +5,22 @@ import type { CacheId } from "./ado-21.ts";
 import type { Method } from "./ado-r.ts";
 import { type Condensed, countOf, ownerOf } from "./condensed.ts";
 
-/** @param signOfState is the number for the state at the end of the log */
+/**
+ * The more clients it tells apart, the fewer objects a search meets that differ only in their names.
+ * @param signOfState what a state of the object says of the client
+ */
 export function signOf(object: Condensed, client: number, signOfState: (state: Method) => number): number {
+  if (ownerOf(object) === client) return -1;
   const { ado, committed, invokers } = object;
-  const places = ado.next.filter(([other]) => other === client).map(([, id]) => placeOf(id));
-  const own = [ownerOf(object) === client, invokers.includes(client), countOf(object, client), places];
-  return hashText(JSON.stringify(own)) ^ signOfState(committed);
+  let sign =
+    Math.imul(signOfState(committed), 31) + 4 * countOf(object, client) + (invokers.includes(client) ? 2 : 0);
+  for (const { method } of ado.tree) sign += signOfState((method as readonly Method[])[0]!);
+  for (const next of ado.next) if (next[0] === client) sign += hashText(timesOf(next[1]));
+  return sign | 0;
 }
 
-/** The times of the caches on the way to one. Their owners have names. */
-function placeOf(id: CacheId): readonly string[] {
-  return id.split("/").map((cache) => cache.slice(cache.lastIndexOf(":")));
-}
+/** The times of the caches on the way to one, without the names of their owners. */
+const timesOf = (id: CacheId): string => id.replaceAll(/-?\d+:/g, "");
 
 /** A number of a value in which the order of lists does not matter, since that may go by names. */
 export function unordered(value: unknown): number {

@@ -6,7 +6,7 @@ import type { Method } from "./ado-r.ts";
 import type { Claim, Condensed } from "./condensed.ts";
 import type { Known, KnownValues } from "./known-values.ts";
 import { type Branch, type KnownPlace, type Place, type Pruning, SharedCaches } from "./shared-caches.ts";
-import { spotsOf, standsIn } from "./spots.ts";
+import { type Spot, spotsOf, standsIn } from "./spots.ts";
 
 /** An object between an operation and what is left of it. */
 export interface Loose extends Pick<Pruning, "owner" | "open" | "canPush" | "rank"> {
@@ -21,11 +21,12 @@ export interface Loose extends Pick<Pruning, "owner" | "open" | "canPush" | "ran
 export interface Shared extends Loose {
   readonly root: KnownPlace;
   readonly plain: Condensed;
+  readonly spots: readonly Spot[];
   /** What {@link ObjectStore.claimed} has answered. */
   readonly claimed: (Shared | undefined)[];
 }
 
-type Parts = Omit<Shared, "plain" | "claimed" | "canPush" | "rank">;
+type Parts = Omit<Shared, "plain" | "spots" | "claimed" | "canPush" | "rank">;
 
 const CLAIMS: readonly Claim[] = ["gone", "none", "push", "invoke"];
 
@@ -57,7 +58,10 @@ export class ObjectStore {
   claimed(object: Condensed, client: number, claim: Claim): Shared {
     const before = this.of(object);
     const at = (client - 1) * CLAIMS.length + CLAIMS.indexOf(claim);
-    before.claimed[at] ??= this.condense(before, client, claim);
+    before.claimed[at] ??=
+      before.owner === client || standsIn(before.root, client)
+        ? this.condense(before, client, claim)
+        : before;
     return before.claimed[at];
   }
 
@@ -95,7 +99,8 @@ export class ObjectStore {
     const above = root.above.map(({ number }) => number).join();
     const key = `${committed.number} ${left} ${open} ${owner} ${above} ${root.next.join()} ${invokers.join()} ${invoked.join()}`;
     return entry(this.#objects, key, () => {
-      const plain = plainOf(parts);
+      const spots = spotsOf(parts);
+      const plain = plainOf(parts, spots);
       const shared = {
         committed,
         left,
@@ -107,6 +112,7 @@ export class ObjectStore {
         canPush: true,
         rank: asItIs,
         plain,
+        spots,
         claimed: [],
       };
       this.#known.set(shared.plain, shared);
@@ -140,10 +146,9 @@ export class ObjectStore {
   }
 }
 
-function plainOf(object: Parts): Condensed {
-  const { committed, left, open, owner, root, invokers, invoked } = object;
+function plainOf(object: Parts, spots: readonly Spot[]): Condensed {
+  const { committed, left, open, owner, invokers, invoked } = object;
   const next: (readonly [number, CacheId])[] = [];
-  const spots = spotsOf({ committed, root });
   for (const spot of spots)
     for (const [client, time] of spot.next) next.push([client, extend(spot.id, client, time)]);
   const owners = Array.from({ length: open }, (_, i) => [i + 1, NO_OWNER] as const);

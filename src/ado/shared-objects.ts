@@ -10,7 +10,7 @@ import type { Claim, Condensed } from "./condensed.ts";
 import type { Known } from "./known-values.ts";
 import { type Loose, ObjectStore } from "./object-store.ts";
 import type { Branch, Place, Standing } from "./shared-caches.ts";
-import { nextAmong, replaceAt, spotsOf } from "./spots.ts";
+import { nextAmong, replaceAt } from "./spots.ts";
 
 /** What an operation comes to, once it is known what the client may still do there. */
 export type After = (claim: Claim) => Condensed;
@@ -79,10 +79,9 @@ export class SharedObjects {
    */
   pulls(object: Condensed, client: number, from = 0, to = Infinity): Won[] {
     const before = this.#store.claimed(object, client, "none");
-    const { open, owner, left } = before;
+    const { open, owner, left, spots } = before;
     const latest = open + (owner > 0 ? 1 : 0);
     const invoked = before.invoked.filter(([other]) => other !== client);
-    const spots = spotsOf(before);
     const wins: Won[] = [];
     /** The client wins a time, and its next cache is there counted as `own`. */
     const win = (time: number, own: number, skipped: number, change: Partial<Loose>): void => {
@@ -123,7 +122,7 @@ export class SharedObjects {
 
   /** The state on which the client's next method would run; `undefined` if it cannot invoke. */
   stateForNext(object: Condensed, client: number): Method | undefined {
-    return spotsOf(this.#store.of(object)).find(({ next }) => nextAmong(next, client))?.state.value;
+    return this.#store.of(object).spots.find(({ next }) => nextAmong(next, client))?.state.value;
   }
 
   /** What a request makes of a state, asked for once: `run` must depend on the two alone. */
@@ -135,7 +134,7 @@ export class SharedObjects {
   /** The client invokes a method with the given effect. */
   invokes(object: Condensed, client: number, state: Method, answer: Method, isCounted: boolean): After {
     const before = this.#store.of(object);
-    const { path, next } = spotsOf(before).find((spot) => nextAmong(spot.next, client))!;
+    const { path, next } = before.spots.find((spot) => nextAmong(spot.next, client))!;
     const { values } = this.#store;
     const own = nextAmong(next, client)!;
     const cache: Branch = {

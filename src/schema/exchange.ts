@@ -145,19 +145,29 @@ export function keysOf(root: AnyType, address: Address, sort: Sort, words: numbe
   const pieces: (Piece | Digest)[][] = Array.from({ length: sort.size }, () => []);
   let areExact = true;
   let signCount = 0;
+  const nodeFields: (() => void)[] = [];
   visit(root, address);
+  // These come last, and only decide between ids whose signs are equal.
+  if (signCount > 0) for (const add of nodeFields) add();
   return { pieces: merge(pieces), areExact, areSigns: pieces[0]!.length === signCount };
 
   function visit(type: AnyType, at: Address): void {
     if (!mentions(type, sort)) return;
     if (type instanceof InternedType && type.ids?.signOf) {
-      signs(type, at as Position);
+      signs(
+        type,
+        () => at,
+        (id) => type.signsOf(id),
+      );
       areExact = false;
     } else if (type instanceof Scalar) {
       areExact = scalar(type, () => at as Position) && areExact;
     } else if (type instanceof RecordPlace) {
       for (const [name, field] of type.fields) visit(field, part(at, name));
-      if (type.nodes && mentions(type.nodes, sort)) areExact = false;
+      if (type.nodes && mentions(type.nodes, sort)) {
+        nodeFields.push(() => ownValues(type, at));
+        areExact = false;
+      }
     } else if (type instanceof CellsPlace || type instanceof RowsPlace) {
       const item: AnyType = type instanceof CellsPlace ? type.item : (type.row as AnyType);
       const element = (i: number): Address =>
@@ -172,11 +182,29 @@ export function keysOf(root: AnyType, address: Address, sort: Sort, words: numbe
     }
   }
 
-  function signs(type: InternedType<unknown>, { word, shift }: Position): void {
+  function signs(
+    type: InternedType<unknown>,
+    at: (id: number) => Address,
+    signsOf: (id: number) => (code: number) => number,
+  ): void {
     signCount++;
-    const code = `((w[${word}] >>> ${shift}) & ${2 ** type.bits - 1})`;
-    for (const [id, key] of pieces.entries())
-      key.push({ width: 31, source: (unit) => `sum = ${unit.bind(type.signsOf(id), "signs")}(${code});` });
+    for (const [id, key] of pieces.entries()) {
+      const { word, shift } = at(id) as Position;
+      const code = `((w[${word}] >>> ${shift}) & ${2 ** type.bits - 1})`;
+      key.push({ width: 31, source: (unit) => `sum = ${unit.bind(signsOf(id), "signs")}(${code});` });
+    }
+  }
+
+  /** The hash of each id's own field, where that is an interned value without ids. */
+  function ownValues({ fields }: RecordPlace<object, unknown>, at: Address): void {
+    const type = fields[0]![1];
+    if (!(type instanceof InternedType) || mentions(type, sort)) return;
+    const hashOf = (code: number): number => type.dictionary.hashOf(code);
+    signs(
+      type,
+      (id) => part(at, fields[id]![0]),
+      () => hashOf,
+    );
   }
 
   /** What the elements of a list or set without bits of its own say of each id, in a number. */

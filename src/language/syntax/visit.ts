@@ -70,6 +70,9 @@ function visitNode(node: unknown, found: Expression[]): void {
   if (Array.isArray(node)) for (const part of node) visitNode(part, found);
   else if (typeof node === "object" && node !== null) {
     if ("kind" in node && !statementKinds.has(node.kind as string)) found.push(node as Expression);
-    for (const part of Object.values(node)) visitNode(part, found);
+    for (const field in node) {
+      const part = node[field as keyof typeof node];
+      if (typeof part === "object" && field !== "span") visitNode(part, found);
+    }
   }
 }

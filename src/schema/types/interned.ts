@@ -43,6 +43,8 @@ export class Dictionary {
   /** Open addressing by hash: number + 1, or 0 where empty. */
   readonly #index: Int32Array;
   readonly #text: Uint16Array;
+  /** The same memory, which Node copies faster than a loop. */
+  readonly #bytes: Buffer;
 
   /** @param characters of all texts together, at the most. */
   constructor(capacity: number, buffer?: SharedArrayBuffer, characters: number = TEXT) {
@@ -55,6 +57,7 @@ export class Dictionary {
     this.#hashes = new Int32Array(this.buffer, (HEADER + capacity) * 4, capacity);
     this.#index = new Int32Array(this.buffer, (HEADER + 2 * capacity) * 4, slots);
     this.#text = new Uint16Array(this.buffer, textStart);
+    this.#bytes = Buffer.from(this.buffer, textStart);
   }
 
   get size(): number {
@@ -122,13 +125,7 @@ export class Dictionary {
   }
 
   textOf(number: number): string {
-    const start = this.#startOf(number);
-    const bytes = Buffer.from(
-      this.buffer,
-      this.#text.byteOffset + 2 * start,
-      2 * (this.#ends[number]! - start),
-    );
-    return bytes.toString("utf16le");
+    return this.#bytes.toString("utf16le", 2 * this.#startOf(number), 2 * this.#ends[number]!);
   }
 
   #startOf(number: number): number {
@@ -140,7 +137,7 @@ export class Dictionary {
     const start = this.#control[LENGTH]!;
     if (number === this.#capacity) return undefined;
     if (start + text.length > this.#text.length) throw new DictionaryFull("there is no room for more values");
-    for (let i = 0; i < text.length; i++) this.#text[start + i] = text.charCodeAt(i);
+    this.#bytes.write(text, 2 * start, "utf16le");
     this.#ends[number] = this.#control[LENGTH] = start + text.length;
     this.#hashes[number] = code;
     this.#index[at] = number + 1;
