@@ -5,6 +5,7 @@
 
 import { Script } from "node:vm";
 import { type Instance, instantiate } from "../model/instance.ts";
+import { isProgram } from "../model/packed-steps.ts";
 import { type Exploration, type ExploreOptions, explore } from "./explore.ts";
 import { findKeeping } from "./keeping-body.ts";
 
@@ -16,6 +17,8 @@ const MILLISECONDS = 40;
 const LEAST_SHARE = 0.2;
 /** What it takes at the most. */
 export const BRIEF_SECONDS = (2 * MILLISECONDS) / LEAST_SHARE / 1000;
+/** A thread takes longer to begin with a program, since it compiles that again; and most programs have few states. */
+const OF_PROGRAM = { states: 12_000, milliseconds: 1000 };
 const BYTES = 2 ** 26;
 /** After so many milliseconds, a step that is tried beforehand is left to the search. */
 const LONGEST_TRIAL = 500;
@@ -26,16 +29,26 @@ export interface BriefExploration {
   readonly exploration: Exploration;
 }
 
-/** Explores until all is seen or a property is violated; `undefined` if that takes too long, or whatever else comes between. */
-export function exploreBriefly(instance: Instance, options: ExploreOptions): BriefExploration | undefined {
-  const milliseconds = MILLISECONDS / Math.max(LEAST_SHARE, shareOfProcessor());
+/**
+ * Explores until all is seen or a property is violated; `undefined` if that takes too long, or whatever else comes between.
+ * @param canWait whether it may take longer than {@link BRIEF_SECONDS}
+ */
+export function exploreBriefly(
+  instance: Instance,
+  options: ExploreOptions,
+  canWait = false,
+): BriefExploration | undefined {
+  const { states, milliseconds } =
+    canWait && isProgram(instance)
+      ? OF_PROGRAM
+      : { states: STATES, milliseconds: MILLISECONDS / Math.max(LEAST_SHARE, shareOfProcessor()) };
   try {
     // A step may never end: then the engine breaks the search off.
     return withinTime(2 * milliseconds, () => {
       // One of its own, since it may be left in the middle of a step.
       const own = instantiate(instance.model, instance.bounds, instance.budgets);
       const maxBytes = Math.min(BYTES, options.maxBytes ?? BYTES);
-      const maxStates = Math.min(STATES, options.maxStates ?? STATES);
+      const maxStates = Math.min(states, options.maxStates ?? states);
       const until = performance.now() + milliseconds;
       const exploration = explore(own, { ...options, maxBytes, maxStates, until });
       Object.assign(instance.habits, own.habits);

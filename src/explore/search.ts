@@ -25,7 +25,6 @@ import {
   takeBlock,
 } from "./kernel/memory.ts";
 import { Checks } from "./properties/checks.ts";
-import { SymmetryTest } from "./reduce/interchangeable.ts";
 import { type Independence, StubbornSteps } from "./reduce/stubborn.ts";
 import type { IdGroup } from "./reduce/symmetry.ts";
 import { SymmetryWatch } from "./reduce/symmetry-watch.ts";
@@ -135,7 +134,7 @@ export class Search implements Listener {
       stubborn: this.#stubborn,
     });
     if (groups.length > 0)
-      this.#symmetry = new SymmetryWatch(new SymmetryTest(instance, groups, properties), this.#kernel.fired);
+      this.#symmetry = new SymmetryWatch(instance, groups, properties, this.#kernel.fired);
     this.#activity = new Activity(memory.activity, worker, instance.words);
     const activity = this.#activity;
     this.#queue = new BlockQueue(memory, worker);

@@ -2,7 +2,7 @@
 
 import type { Piscina } from "piscina";
 import type { Instance } from "../model/instance.ts";
-import { packedSteps } from "../model/packed-steps.ts";
+import { isProgram } from "../model/packed-steps.ts";
 import { type PoolOptions, workerPool } from "./worker-pool.ts";
 
 /** Memory of finished searches that a thread may still hold: only its own garbage collector frees that. */
@@ -64,7 +64,7 @@ export class SpareThreads {
 }
 
 /** The sources of the bodies that a search runs. Faults are left out, since one function wraps those of all models. */
-function bodiesOf({ transitions }: Instance): string[] {
-  if (packedSteps.get(transitions) !== undefined) return [];
-  return transitions.filter(({ budget }) => budget === undefined).map(({ body }) => String(body));
+function bodiesOf(instance: Instance): string[] {
+  if (isProgram(instance)) return [];
+  return instance.transitions.filter(({ budget }) => budget === undefined).map(({ body }) => String(body));
 }

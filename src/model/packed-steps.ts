@@ -24,3 +24,8 @@ export const packedSteps = new WeakMap<
   System<unknown> | Instance["transitions"],
   MakePackedSteps | undefined
 >();
+
+/** Whether an instance is a program on the ADO: its steps are packed, and its types decide whether clients are interchangeable. */
+export function isProgram({ transitions }: Instance): boolean {
+  return packedSteps.get(transitions) !== undefined;
+}

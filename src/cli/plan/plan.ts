@@ -225,7 +225,8 @@ function calledAs(target: string, model: string, message: string): string {
 
 /** Does something with a model, which may not end if it is of a person's own file. */
 function attending<T>({ file }: Target, lack: string, seconds = STEP_SECONDS, code: () => T): T {
-  return file === undefined ? code() : attend({ path: file, lack, seconds }, code);
+  // The evaluator of programs limits its own steps.
+  return file === undefined || file.endsWith(".ado") ? code() : attend({ path: file, lack, seconds }, code);
 }
 
 /** Bounds and budgets are spelt out, so that the command means the same when a model's defaults change. */

@@ -17,7 +17,7 @@ import {
 } from "../../explore/explore-briefly.ts";
 import { findSymmetry, NoSymmetry } from "../../explore/reduce/interchangeable.ts";
 import type { IdGroup } from "../../explore/reduce/symmetry.ts";
-import { packedSteps } from "../../model/packed-steps.ts";
+import { isProgram } from "../../model/packed-steps.ts";
 import { type Circumstances, withTheorem } from "../../verdict/blank-run.ts";
 import { brokenRun, unbegunRun } from "../../verdict/broken-run.ts";
 import { judging } from "../../verdict/judge.ts";
@@ -79,14 +79,16 @@ export async function carryOut(
     const hasTime = (limits.maxSeconds ?? Infinity) >= BRIEF_SECONDS && !ending.aborted;
     const keeping = hasTime ? exploreKeeping(instance) : undefined;
     if (keeping !== undefined) return await judged(keeping, searched(), withGrace(ending));
+    const found = plan.canReduce && checkpoints === undefined ? symmetryOf(plan) : groups;
+    const canWait = limits.maxSeconds === undefined && checkpoints === undefined;
     // Where there are checkpoints, it only finds out what bodies do.
-    const brief = canBeBrief && hasTime ? exploreBriefly(instance, options) : undefined;
+    const brief =
+      canBeBrief && hasTime ? exploreBriefly(instance, { ...options, groups: found }, canWait) : undefined;
     if (brief !== undefined && checkpoints === undefined) {
       const told = { ...searched(), workers: 1 };
       return withTheorem(await judged(brief, told, withGrace(ending)), instance, properties);
     }
-    const isProgram = packedSteps.get(instance.transitions) !== undefined;
-    const beginsAlone = canBeBrief && isProgram;
+    const beginsAlone = canBeBrief && isProgram(instance);
     const onProgress = (progress: Progress): void => {
       seen = progress;
       line.show(progress, elapsed());
@@ -101,12 +103,11 @@ export async function carryOut(
         ...{ workers, reference, stepSeconds, disk },
         others: beginsAlone ? Promise.all([others, wait(ALONE_MILLISECONDS, null, { ref: false })]) : others,
         // A model file may keep something of one run in its variables.
-        spare: isProgram || plan.file === undefined ? spare : undefined,
+        spare: isProgram(instance) || plan.file === undefined ? spare : undefined,
         ...checkpoints?.options,
         signal: ending,
         onProgress,
       });
-    const found = plan.canReduce && checkpoints === undefined ? symmetryOf(plan) : groups;
     let exploration = await search(found);
     // What nobody asked for must not be what a run fails by.
     if (exploration.fault !== undefined && found !== groups) exploration = await search(groups);

@@ -8,6 +8,7 @@
  */
 
 import { type Instance, pack, propertiesNamed } from "../../model/instance.ts";
+import { isProgram } from "../../model/packed-steps.ts";
 import { initialStates } from "../../model/plain.ts";
 import { isFine, isOfRuns, isWitness, type Property } from "../../model/property.ts";
 import { thrownText } from "../../model/thrown.ts";
@@ -80,6 +81,8 @@ function advised(reason: string | undefined, advice: string): string | undefined
 /** Tests all ids that the schema says are interchangeable. */
 function findInterchangeable(instance: Instance, properties: readonly string[]): Interchangeable {
   const groups = allGroups(instance);
+  // Its type check has decided this already.
+  if (isProgram(instance)) return { groups, refused: [] };
   const test = new SymmetryTest(instance, groups, properties);
   const reasons = new Array<string | undefined>(test.count);
   const first = initialStates(instance).map((state) => pack(instance, state));

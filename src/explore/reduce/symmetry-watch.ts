@@ -1,7 +1,10 @@
 /** Puts it to the test while a search goes on, too, whether the ids that it takes for interchangeable are. */
 
+import type { Instance } from "../../model/instance.ts";
+import { isProgram } from "../../model/packed-steps.ts";
 import { Breach } from "../steps/fault.ts";
-import type { SymmetryTest } from "./interchangeable.ts";
+import { SymmetryTest } from "./interchangeable.ts";
+import type { IdGroup } from "./symmetry.ts";
 
 /** As many states with a step by each action are tested for whether all ids are interchangeable there. */
 const STATES_TESTED = 100;
@@ -10,6 +13,8 @@ const STATES_PER_TEST = 512;
 
 export class SymmetryWatch {
   readonly #test: SymmetryTest;
+  /** Whether a type check has shown the symmetry: then one state in {@link STATES_PER_TEST} is enough. */
+  readonly #isProven: boolean;
   /** Steps found so far, by transition: the kernel's. */
   readonly #fired: Float64Array;
   readonly #firedBefore: Float64Array;
@@ -18,12 +23,18 @@ export class SymmetryWatch {
   /** Transitions that few of the states tested had steps by. */
   #scarce: readonly number[];
 
-  constructor(test: SymmetryTest, fired: Float64Array) {
-    this.#test = test;
+  constructor(
+    instance: Instance,
+    groups: readonly IdGroup[],
+    properties: readonly string[],
+    fired: Float64Array,
+  ) {
+    this.#isProven = isProgram(instance);
+    this.#test = new SymmetryTest(instance, groups, properties);
     this.#fired = fired;
     this.#firedBefore = new Float64Array(fired.length);
     this.#tested = new Int32Array(fired.length);
-    this.#scarce = [...fired.keys()];
+    this.#scarce = this.#isProven ? [] : [...fired.keys()];
   }
 
   /**
@@ -34,7 +45,7 @@ export class SymmetryWatch {
   left(index: number, isEarly: boolean, state: Int32Array): void {
     const isRare = this.#hasScarceStep();
     const isChosen = index % STATES_PER_TEST === 0;
-    if (!isRare && !isChosen && !isEarly) return;
+    if (!isRare && !isChosen && (this.#isProven || !isEarly)) return;
     const reason = isRare
       ? this.#test.all(state)
       : ((isChosen ? this.#test.some(index / STATES_PER_TEST, state) : undefined) ??
