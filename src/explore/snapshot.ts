@@ -12,7 +12,9 @@ import { BLOCK, bytesUsed, Control, levelInHand, type Memory } from "./kernel/me
 import { WordsInFile } from "./kernel/state-file.ts";
 import { countTuples, growPlaces, refillTuples, wordsOfTuples } from "./kernel/tuples.ts";
 import { endsOf, type Finding, toldAs } from "./properties/finding.ts";
+import type { IdGroup } from "./reduce/symmetry.ts";
 import type { SearchReport } from "./report.ts";
+import { Representatives } from "./representatives.ts";
 import { UnfoldedStates } from "./unfolded-states.ts";
 
 /** The figures of a snapshot. Only numbers and strings, so that it can be written as JSON. */
@@ -118,16 +120,25 @@ export function partsToFill(
   if (!hasRoom || bytesUsed(memory) > maxBytes) throw new NoRoom(bytesUsed(memory));
   const [small, [states, ...others]] = partsOf(header, memory, dictionariesOf(instance));
   const areWhole = header.tuples === undefined && tuples.length > 0;
-  const makeRoom = (): boolean => {
-    for (const store of tuples)
+  return [
+    ...small,
+    areWhole ? new UnfoldedStates(memory, states!, roomMaker(memory, maxBytes)) : states!,
+    ...others,
+  ];
+}
+
+/** What has the dictionaries of folded states take more, or throws NoRoom. */
+function roomMaker(memory: Memory, maxBytes: number): () => boolean {
+  return () => {
+    for (const store of memory.tuples)
       if (!growPlaces(store, maxBytes - bytesUsed(memory))) throw new NoRoom(bytesUsed(memory));
     return true;
   };
-  return [...small, areWhole ? new UnfoldedStates(memory, states!, makeRoom) : states!, ...others];
 }
 
 /**
  * Makes a memory whose parts are filled what it was when the snapshot was taken.
+ * @param groups the interchangeable ids, if another version may have chosen the representatives.
  * @returns what was found until then.  @throws NoRoom
  */
 export function restore(
@@ -135,6 +146,7 @@ export function restore(
   instance: Instance,
   memory: Memory,
   maxBytes: number,
+  groups: readonly IdGroup[] = [],
 ): SearchReport {
   const { control, disk } = memory;
   for (const [i, type] of internedTypes(instance).entries()) type.refill(...header.dictionaries[i]!);
@@ -153,7 +165,12 @@ export function restore(
     disk.control[DiskControl.stored] = header.states;
     disk.control[DiskControl.forgotten] = header.blocks;
   }
-  if (!hasTuples || !(disk || indexStates(memory, maxBytes))) throw new NoRoom(bytesUsed(memory));
+  if (!hasTuples) throw new NoRoom(bytesUsed(memory));
+  // Versions differ only in how they order ids by interned values; other models are spared the pass.
+  const mayDiffer = groups.length > 0 && header.dictionaries.length > 0;
+  const representatives = mayDiffer ? new Representatives(instance, groups) : undefined;
+  representatives?.replaceStates(memory, statesOf(memory, header.blocks), roomMaker(memory, maxBytes));
+  if (!(disk || indexStates(memory, maxBytes))) throw new NoRoom(bytesUsed(memory));
   const { fired, unsettled } = header;
   // Older snapshots do not tell of ends, nor of what steps told: there may have been some.
   const ends = instance.properties.flatMap(([name, { kind }]) =>
@@ -164,9 +181,10 @@ export function restore(
     ...(instance.account && { [toldAs("")]: 1 }),
     ...header.events,
   };
+  const current = (finding: Finding): Finding => representatives?.of(finding) ?? finding;
   const findings = {
-    violations: header.violations.map(found),
-    witnesses: header.witnesses.map(found),
+    violations: header.violations.map(found).map(current),
+    witnesses: header.witnesses.map(found).map(current),
     events,
   };
   return {
@@ -185,16 +203,20 @@ function partsOf(
   memory: Memory,
   dictionaries: readonly Dictionary[],
 ): [small: Int32Array[], large: Part[]] {
-  const { fill, origin, levels, stateMask, arena, kept, disk } = memory;
-  const words = blocks * BLOCK * kept;
+  const { fill, origin, levels, stateMask } = memory;
   return [
     [fill.subarray(0, blocks), origin.subarray(0, blocks), levels.subarray(0, depth + 2), stateMask],
     [
-      disk ? new WordsInFile(disk, words) : arena.subarray(0, words),
+      statesOf(memory, blocks),
       ...counts.map((count, i) => wordsOfTuples(memory.tuples[i]!, count)),
       ...dictionaries.flatMap((dictionary, i) => dictionary.written(...written[i]!)),
     ],
   ];
+}
+
+function statesOf({ arena, kept, disk }: Memory, blocks: number): Int32Array | WordsInFile {
+  const words = blocks * BLOCK * kept;
+  return disk ? new WordsInFile(disk, words) : arena.subarray(0, words);
 }
 
 function dictionariesOf(instance: Instance): Dictionary[] {

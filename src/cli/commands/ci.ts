@@ -20,8 +20,9 @@ import { readParts } from "../files/suite-parts.ts";
 import type { Typed } from "../options/command-line.ts";
 import { canBeSealed, certifiedRunOf, isSealed, recalled, sealed } from "../plan/certified-runs.ts";
 import { type CiOptions, ciOptions } from "../plan/ci-options.ts";
-import { modelDigest, moduleDigest, prepareDigests, reachesBeyondDigest } from "../plan/model-digest.ts";
+import { modelDigest, prepareDigests, reachesBeyondDigest } from "../plan/model-digest.ts";
 import type { PlannedRun } from "../plan/plan.ts";
+import { isReleasedDigest, mistakeOfRelease } from "../plan/released-model.ts";
 import { fileOf, fromRoot, placesOfActions } from "../plan/source-places.ts";
 import { planSuite, runsIn, type Suite } from "../plan/suite.ts";
 import { wholePlan } from "../plan/whole-plan.ts";
@@ -101,7 +102,7 @@ async function carryOutSuite(
       const bare = digest === undefined ? undefined : certify(run, { target: certifiedAs, digest, tool });
       const certificate = bare && canBeSealed(demands) ? sealed(bare) : bare;
       if (certificate === undefined || run.verdict !== "holds") return { run, own, certificate };
-      const { written, message } = settle(certificate, options, own.length === 0);
+      const { written, message } = settle(plan, certificate, options, own.length === 0);
       if (message !== undefined) own.push({ gate: "certificate", run: runs.length, message });
       return { run, own, certificate, written };
     };
@@ -198,7 +199,9 @@ async function digestOf(
     if (signal.aborted) return undefined;
     const digest = `sha256:${await modelDigest(origin, instance)}`;
     if (standing === undefined || standing.seal !== undefined || standing.digest === digest) return digest;
-    return standing.digest === `sha256:${await moduleDigest(origin, "names")}` ? standing.digest : digest;
+    return (await isReleasedDigest(origin, standing.digest.replace("sha256:", "")))
+      ? standing.digest
+      : digest;
   } catch (error) {
     // It may have ended before this one hears of the interrupt.
     await wait(INTERRUPT_MILLISECONDS);
@@ -209,6 +212,7 @@ async function digestOf(
 
 /** Holds a run that holds against the certificate that is kept of it, or writes that if the run passes the other gates. */
 function settle(
+  plan: PlannedRun,
   certificate: Certificate,
   { certificates, isCertifying }: CiOptions,
   passes: boolean,
@@ -225,7 +229,9 @@ function settle(
       return { message: `${objection}; it cannot be written (${(error as Error).message})` };
     }
   }
-  const remedy = "`muchado ci --certify` writes it";
+  const mayBeReleased = kept?.digest === certificate.digest && kept.seal === undefined;
+  const mistake = mayBeReleased ? mistakeOfRelease(plan) : undefined;
+  const remedy = `${mistake === undefined ? "" : `${mistake}; `}\`muchado ci --certify\` writes it`;
   return { message: `${objection}; ${remedy}${passes ? "" : " once the run passes the other gates"}` };
 }
 

@@ -1,19 +1,18 @@
 /** A digest of the code of a model, so that neither a checkpoint nor a certificate is taken for that of another one. */
 
 import { createHash } from "node:crypto";
-import { readFileSync, statSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { isAbsolute, join, resolve, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Plugin } from "esbuild";
 import { printAround } from "../../language/syntax/print.ts";
 import { compileNamed, type TheoremSource } from "../../language/theorem/load-theorem.ts";
-import { differsFromRelease } from "../../language/theorem/released-code.ts";
 import { checkProgram } from "../../language/types/check.ts";
 import { foreignCodeIn } from "../../model/foreign-code.ts";
 import type { Instance } from "../../model/instance.ts";
 import type { ModelReference } from "../../model/load.ts";
 import { entry } from "../../schema/plain/entry.ts";
-import { isEngineFile, nearest } from "../process/stack.ts";
+import { isEngineFile } from "../process/stack.ts";
 import { engineFiles, engineNameOf } from "../process/tool.ts";
 import { RELEASED_DIGESTS } from "./released-digests.ts";
 
@@ -25,8 +24,8 @@ interface Code {
   readonly imports: readonly string[];
 }
 
-/** How packages of the workspace and aliases such as `#limits` count. The first release took only their names. */
-type OwnPackages = "code" | "names";
+/** The first release took only the names of workspace packages and of aliases such as `#limits`, and had one set of rules for programs. */
+type Scheme = "current" | "released";
 
 const codes = new Map<string, Promise<Code>>();
 
@@ -57,11 +56,11 @@ export async function modelDigest(origin: ModelReference, { root }: Instance): P
  */
 export async function moduleDigest(
   { module, export: name, argument }: ModelReference,
-  own: OwnPackages = "code",
+  scheme: Scheme = "current",
 ): Promise<string> {
-  const { text } = await codeOf(module, own);
+  const { text } = await codeOf(module, scheme);
   const hash = createHash("sha256");
-  for (const part of [text, name, JSON.stringify(await portable(argument ?? null, own))]) {
+  for (const part of [text, name, JSON.stringify(await portable(argument ?? null, scheme))]) {
     hash.update(`${part.length}:${part}`);
   }
   const digest = hash.digest("hex");
@@ -74,64 +73,49 @@ const READS_SURROUNDINGS = /\bprocess\??\.(env|argv|getBuiltinModule)\b|=process
 
 /** Whether a model can change while its digest stays, because it may read files or the environment. */
 export async function reachesBeyondDigest({ module }: ModelReference): Promise<boolean> {
-  const { text, imports } = await codeOf(module, "code");
+  const { text, imports } = await codeOf(module, "current");
   return (
     READS_SURROUNDINGS.test(text) ||
     imports.some((name) => !engineFiles.has(name) && !SETTLED_IMPORT.test(name))
   );
 }
 
-/** What it takes to judge a checkpoint that the first release wrote. */
-export interface Released {
-  readonly digest: string;
-  /** Why its states may not be those of the model, although it has that digest. */
-  readonly doubt: string | undefined;
+/** The files of a model that the digest of the first release left out. */
+export async function filesBeyondRelease({ module }: ModelReference): Promise<string[]> {
+  const [all, counted] = [await codeOf(module, "current"), await codeOf(module, "released")];
+  return all.files.filter((file) => !counted.files.includes(file));
 }
 
-/** The model as the first release knew it when it wrote `checkpoint`. For code that its digest left out, there are only the times of files. */
-export async function asReleased(origin: ModelReference, checkpoint: string): Promise<Released> {
-  const { module, argument } = origin;
-  const digest = await moduleDigest(origin, "names");
-  if (isTheorem(argument) && differsFromRelease(checkProgram(argument.program).typed, argument.name))
-    return { digest, doubt: "an earlier version compiled the program differently" };
-  const [all, counted] = [await codeOf(module, "code"), await codeOf(module, "names")];
-  const written = statSync(checkpoint).mtimeMs;
-  const newer = all.files.find(
-    (file) =>
-      !counted.files.includes(file) && (statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? 0) > written,
-  );
-  return { digest, doubt: newer && `${nearest(newer)} is newer` };
-}
-
-const isTheorem = (argument: unknown): argument is TheoremSource =>
+export const isTheorem = (argument: unknown): argument is TheoremSource =>
   typeof argument === "object" && argument !== null && "program" in argument;
 
 /** What a module is told, where references to other modules say what is in those rather than where they are. */
-async function portable(argument: unknown, own: OwnPackages): Promise<unknown> {
+async function portable(argument: unknown, scheme: Scheme): Promise<unknown> {
   if (typeof argument !== "object" || argument === null) return argument;
-  if ("module" in argument && "export" in argument) return moduleDigest(argument as ModelReference, own);
+  if ("module" in argument && "export" in argument) return moduleDigest(argument as ModelReference, scheme);
   if (isTheorem(argument)) {
     const { program, name, over } = argument;
     // What a version of the engine found that let no pull skip a time is of another model.
-    const rules = compileNamed(checkProgram(program).typed, name).canSkipTimes
-      ? ["pulls may skip times"]
-      : [];
-    return portable([printAround(name, program), name, over ?? null, ...rules], own);
+    const rules =
+      scheme === "current" && compileNamed(checkProgram(program).typed, name).canSkipTimes
+        ? ["pulls may skip times"]
+        : [];
+    return portable([printAround(name, program), name, over ?? null, ...rules], scheme);
   }
   const parts = Object.entries(argument).map(
-    async ([name, part]) => [name, await portable(part, own)] as const,
+    async ([name, part]) => [name, await portable(part, scheme)] as const,
   );
   return Promise.all(parts);
 }
 
-async function codeOf(module: string, own: OwnPackages): Promise<Code> {
+async function codeOf(module: string, scheme: Scheme): Promise<Code> {
   const path = fileURLToPath(module);
   return isEngineFile(path)
     ? { text: "", files: [], imports: [] }
-    : entry(codes, `${own} ${path}`, () => bundle(path, own));
+    : entry(codes, `${scheme} ${path}`, () => bundle(path, scheme));
 }
 
-async function bundle(path: string, own: OwnPackages): Promise<Code> {
+async function bundle(path: string, scheme: Scheme): Promise<Code> {
   const { build } = await import("esbuild");
   const { outputFiles, metafile } = await build({
     entryPoints: [path],
@@ -146,7 +130,7 @@ async function bundle(path: string, own: OwnPackages): Promise<Code> {
     loader: { ".node": "base64", ".wasm": "base64" },
     absWorkingDir: process.cwd(),
     metafile: true,
-    plugins: [leaveOut(own)],
+    plugins: [leaveOut(scheme)],
   });
   return {
     text: outputFiles[0]!.text,
@@ -156,7 +140,7 @@ async function bundle(path: string, own: OwnPackages): Promise<Code> {
 }
 
 /** Leaves the engine and packages out, by names that do not depend on where they are. */
-const leaveOut = (own: OwnPackages): Plugin => ({
+const leaveOut = (scheme: Scheme): Plugin => ({
   name: "leave-out",
   setup(build) {
     build.onResolve({ filter: /^/ }, async ({ path, kind, resolveDir, pluginData }) => {
@@ -172,7 +156,7 @@ const leaveOut = (own: OwnPackages): Plugin => ({
         : (await build.resolve(path, { kind, resolveDir, pluginData: leaveOut })).path;
       if (found.includes(NODE_MODULES)) return { path: versioned(found), external: true };
       // A package of the workspace, or an alias such as `#limits`, is the user's own code: it changes without a new version.
-      const isOwn = isLocal || (own === "code" && isAbsolute(found) && !isEngineFile(found));
+      const isOwn = isLocal || (scheme === "current" && isAbsolute(found) && !isEngineFile(found));
       return isOwn ? undefined : { path, external: true };
     });
   },

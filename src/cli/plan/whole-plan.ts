@@ -1,11 +1,27 @@
-import type { TheoremSource } from "../../language/theorem/load-theorem.ts";
-import { wholeOf } from "../../model/instance.ts";
+/** Runs with the steps that the first release took, so that its checkpoints, certificates and counts stand. */
+
+import { withAllSteps } from "../../language/theorem/compile-theorem.ts";
+import { compileNamed, type TheoremSource } from "../../language/theorem/load-theorem.ts";
+import { theoremModel } from "../../language/theorem/theorem-model.ts";
+import { checkProgram } from "../../language/types/check.ts";
+import { instantiate } from "../../model/instance.ts";
+import type { Model } from "../../model/model.ts";
 import type { PlannedRun } from "./plan.ts";
 
-/** The run with all steps, where its model leaves out some that nobody can tell: as versions before searched it. */
+/** The run as the first release searched it, if its model now omits steps that no client can observe. */
 export function wholePlan(plan: PlannedRun): PlannedRun | undefined {
-  const instance = wholeOf(plan.instance);
-  if (instance === undefined) return undefined;
-  const argument: TheoremSource = { ...(plan.reference.argument as TheoremSource), isWhole: true };
-  return { ...plan, instance, reference: { ...plan.reference, argument } };
+  const { model, bounds, budgets } = plan.instance;
+  if (model.whole === undefined) return undefined;
+  const argument = plan.reference.argument as TheoremSource;
+  return {
+    ...plan,
+    instance: instantiate({ ...releasedModel(argument), name: model.name }, bounds, budgets),
+    reference: { module: import.meta.url, export: "releasedModel", argument },
+  };
+}
+
+/** The release took all steps, except that no pull skipped a time. Here pulls skip times only if a client can observe that. */
+export function releasedModel({ program, name }: TheoremSource): Model {
+  const theorem = compileNamed(checkProgram(program).typed, name);
+  return theoremModel({ ...withAllSteps(theorem), skipsTimes: theorem.skipsTimes });
 }

@@ -5,7 +5,7 @@ import { existsSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import type { Exploration, ParallelOptions } from "../../explore/explore.ts";
 import type { Seat } from "../../explore/kernel/border.ts";
-import { namesOf } from "../../explore/reduce/symmetry.ts";
+import { type IdGroup, namesOf } from "../../explore/reduce/symmetry.ts";
 import { NoRoom, partsToFill, restore, type Snapshot } from "../../explore/snapshot.ts";
 import { type Assignments, assignmentsText } from "../../model/assignments.ts";
 import type { Instance } from "../../model/instance.ts";
@@ -19,18 +19,26 @@ import {
 import { makeFolder } from "../files/make-folder.ts";
 import { FreshNames, stemOf } from "../files/run-name.ts";
 import type { CheckpointOptions } from "../options/check-options.ts";
-import { asReleased, modelDigest, type Released } from "../plan/model-digest.ts";
+import { modelDigest } from "../plan/model-digest.ts";
 import type { PlannedRun } from "../plan/plan.ts";
+import { type Recognized, recognize } from "../plan/released-model.ts";
 import { remark } from "../process/streams.ts";
 import { readTool } from "../process/tool.ts";
 import { UsageError } from "../process/usage-error.ts";
+
+/** The checkpoint that a run is to go on from. */
+interface Source extends Recognized {
+  readonly path: string;
+  readonly reader: CheckpointReader;
+  readonly groups: readonly IdGroup[];
+}
 
 /** The checkpoints of one run. */
 export class RunCheckpoints {
   readonly #identity: Identity;
   readonly #to: string | undefined;
   readonly #everySeconds: number;
-  readonly #from: { readonly path: string; readonly reader: CheckpointReader } | undefined;
+  readonly #from: Source | undefined;
   /** Whether the search that is gone on with had all steps of a model that leaves out some now. */
   readonly isWhole: boolean = false;
   #hasWritten = false;
@@ -38,22 +46,19 @@ export class RunCheckpoints {
   /** @throws UsageError if the checkpoint to go on from is not one of this run. */
   constructor(
     identity: Identity,
-    { to, from, everySeconds }: { to: string | undefined; from: string | undefined; everySeconds: number },
-    released?: Released,
+    { to, from, everySeconds }: { to: string | undefined; from: Source | undefined; everySeconds: number },
   ) {
     this.#identity = identity;
     this.#to = to;
     this.#everySeconds = everySeconds;
     if (from === undefined) return;
-    const reader = new CheckpointReader(from);
-    const old = reader.isReleased ? released : undefined;
-    refuseOther(from, reader.identity, { ...identity, code: old?.digest ?? identity.code });
-    if (old?.doubt !== undefined) {
-      remark(printable(`${from}: ${old.doubt}, so ${identity.model} begins anew`));
+    refuseOther(from.path, from.identity, identity);
+    if (from.doubt !== undefined) {
+      remark(printable(`${from.path}: ${from.doubt}, so ${identity.model} begins anew`));
       return;
     }
-    this.#from = { path: from, reader };
-    if (identity.leavesOut && !reader.identity.leavesOut) {
+    this.#from = from;
+    if (identity.leavesOut && !from.identity.leavesOut) {
       const { leavesOut: _, ...whole } = identity;
       this.#identity = whole;
       this.isWhole = true;
@@ -71,7 +76,7 @@ export class RunCheckpoints {
           keep: (snapshot: Snapshot) => this.#keep(to, snapshot),
         },
       }),
-      ...(from !== undefined && { resume: resuming(from.path, from.reader) }),
+      ...(from !== undefined && { resume: resuming(from.path, from.reader, from.groups) }),
     };
   }
 
@@ -172,7 +177,7 @@ export async function planCheckpoints(
   const names = new FreshNames();
   const found: RunCheckpoints[] = [];
   for (const plan of plans) {
-    const { target, instance, origin } = plan;
+    const { target, instance } = plan;
     const { bounds, budgets: faults } = instance;
     const name = names.next(stemOf({ target, bounds, faults }), ".checkpoint");
     const to = checkpoint === undefined ? undefined : placeToWrite(checkpoint, name, plans.length);
@@ -181,15 +186,17 @@ export async function planCheckpoints(
     // Of the runs of a folder, some were not begun, or finished.
     const isThere = from !== undefined && (from === resume || existsSync(from));
     if (from !== undefined && !isThere) remark(printable(`${from} is not there: ${target} begins anew`));
-    found.push(
-      new RunCheckpoints(
-        identity,
-        { to, from: isThere ? from : undefined, everySeconds: checkpointSeconds },
-        isThere ? await asReleased(origin, from) : undefined,
-      ),
-    );
+    const source = isThere ? await openSource(from, plan, identity) : undefined;
+    found.push(new RunCheckpoints(identity, { to, from: source, everySeconds: checkpointSeconds }));
   }
   return found;
+}
+
+async function openSource(path: string, plan: PlannedRun, now: Identity): Promise<Source> {
+  const reader = new CheckpointReader(path);
+  const { identity, isReleased } = reader;
+  const recognized = isReleased ? await recognize(plan, path, identity, now) : { identity };
+  return { ...recognized, path, reader, groups: plan.groups };
 }
 
 /** The file of a run; a disk that is full or a folder that is not to be written to is better found before the search. */
@@ -235,12 +242,16 @@ function layoutDigest({ address, words, isTiny }: Instance): string {
 
 const PROBE_BYTES = 2 ** 14;
 
-/** Fills the memory of a search from a checkpoint. */
-export function resuming(path: string, reader: CheckpointReader): NonNullable<ParallelOptions["resume"]> {
+/** Fills the memory of a search from a checkpoint; see {@link restore} for `groups`. */
+export function resuming(
+  path: string,
+  reader: CheckpointReader,
+  groups: readonly IdGroup[] = [],
+): NonNullable<ParallelOptions["resume"]> {
   return (instance, memory, maxBytes) => {
     try {
       reader.fill(partsToFill(reader.snapshot, instance, memory, maxBytes));
-      return restore(reader.snapshot, instance, memory, maxBytes);
+      return restore(reader.snapshot, instance, memory, maxBytes, groups);
     } catch (error) {
       if (error instanceof NoRoom)
         throw new UsageError(`${path}: ${error.message}, more than --max-${error.place}`);
