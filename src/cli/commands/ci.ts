@@ -22,7 +22,7 @@ import { canBeSealed, certifiedRunOf, isSealed, recalled, sealed } from "../plan
 import { type CiOptions, ciOptions } from "../plan/ci-options.ts";
 import { modelDigest, prepareDigests, reachesBeyondDigest } from "../plan/model-digest.ts";
 import type { PlannedRun } from "../plan/plan.ts";
-import { isReleasedDigest, mistakeOfRelease } from "../plan/released-model.ts";
+import { changeSinceRelease, isReleasedDigest } from "../plan/released-model.ts";
 import { fileOf, fromRoot, placesOfActions } from "../plan/source-places.ts";
 import { planSuite, runsIn, type Suite } from "../plan/suite.ts";
 import { wholePlan } from "../plan/whole-plan.ts";
@@ -230,8 +230,8 @@ function settle(
     }
   }
   const mayBeReleased = kept?.digest === certificate.digest && kept.seal === undefined;
-  const mistake = mayBeReleased ? mistakeOfRelease(plan) : undefined;
-  const remedy = `${mistake === undefined ? "" : `${mistake}; `}\`muchado ci --certify\` writes it`;
+  const change = mayBeReleased ? changeSinceRelease(plan) : undefined;
+  const remedy = `${change === undefined ? "" : `${change}; `}\`muchado ci --certify\` writes it`;
   return { message: `${objection}; ${remedy}${passes ? "" : " once the run passes the other gates"}` };
 }
 

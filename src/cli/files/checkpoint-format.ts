@@ -27,6 +27,8 @@ export interface Identity {
   readonly interchangeable: readonly (readonly string[])[];
   /** Whether steps are left out that nobody can tell; see `Model.whole`. */
   readonly leavesOut?: true;
+  /** Whether the search began in the first release, which kept locals of this program that are forgotten now. */
+  readonly keepsDeadLocals?: true;
   /** `2 of 3`, in a search on several machines. */
   readonly partition?: string;
 }

@@ -10,6 +10,7 @@ import { nearest } from "../process/stack.ts";
 import { filesBeyondRelease, isTheorem, moduleDigest } from "./model-digest.ts";
 import type { PlannedRun } from "./plan.ts";
 import { FORMER_DIGESTS, RESTATED_DIGESTS, shortDigest } from "./released-digests.ts";
+import { keptDeadLocals } from "./whole-plan.ts";
 
 /** Whether the release gave `digest` to this model. */
 export async function isReleasedDigest(origin: ModelReference, digest: string): Promise<boolean> {
@@ -25,11 +26,12 @@ async function keyOf(origin: ModelReference): Promise<string> {
   return shortDigest(await moduleDigest(own, "released"));
 }
 
-/** What the release may have got wrong in a search of this run. */
-export function mistakeOfRelease({ origin: { argument }, instance }: PlannedRun): string | undefined {
+/** Why this version cannot repeat the search that the release made of this run. */
+export function changeSinceRelease({ origin: { argument }, instance }: PlannedRun): string | undefined {
   if (!isTheorem(argument)) return undefined;
   const { typed } = checkProgram(argument.program);
-  if (differsFromRelease(typed, argument.name)) return "an earlier version compiled the program differently";
+  if (differsFromRelease(typed, argument.name) || (argument.over !== undefined && keptDeadLocals(argument)))
+    return "an earlier version compiled the program differently";
   // A pull that skips needs a second time, and counts as a failure.
   const canSkip = instance.bounds.times !== 1 && instance.budgets.fails !== 0;
   return canSkip && compileNamed(typed, argument.name).skipsTimes
@@ -60,7 +62,12 @@ export async function recognize(
     };
   if (!(await isReleasedDigest(plan.origin, then.code))) return { identity: then };
   if (then.layout !== now.layout) return { identity, doubt: "its states are laid out in another way" };
-  return { identity, doubt: mistakeOfRelease(plan) ?? (await newerCode(plan.origin, path)) };
+  const { argument } = plan.origin;
+  const keepsDeadLocals = isTheorem(argument) && keptDeadLocals(argument);
+  return {
+    identity: { ...identity, ...(keepsDeadLocals && { keepsDeadLocals }) },
+    doubt: changeSinceRelease(plan) ?? (await newerCode(plan.origin, path)),
+  };
 }
 
 /** For code that the digest of the release left out, there are only the times of files. */

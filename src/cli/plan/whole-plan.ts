@@ -6,13 +6,16 @@ import { theoremModel } from "../../language/theorem/theorem-model.ts";
 import { checkProgram } from "../../language/types/check.ts";
 import { instantiate } from "../../model/instance.ts";
 import type { Model } from "../../model/model.ts";
+import { isTheorem } from "./model-digest.ts";
 import type { PlannedRun } from "./plan.ts";
+import { withDeadLocals } from "./released-loops.ts";
 
-/** The run as the first release searched it, if its model now omits steps that no client can observe. */
+/** The run as the first release searched it, if its model now omits steps or locals that no client can observe. */
 export function wholePlan(plan: PlannedRun): PlannedRun | undefined {
   const { model, bounds, budgets } = plan.instance;
-  if (model.whole === undefined) return undefined;
-  const argument = plan.reference.argument as TheoremSource;
+  const { argument } = plan.reference;
+  if (!isTheorem(argument) || argument.over !== undefined) return undefined;
+  if (model.whole === undefined && !keptDeadLocals(argument)) return undefined;
   return {
     ...plan,
     instance: instantiate({ ...releasedModel(argument), name: model.name }, bounds, budgets),
@@ -20,8 +23,15 @@ export function wholePlan(plan: PlannedRun): PlannedRun | undefined {
   };
 }
 
+/** Whether the release kept locals of this theorem's clients that are forgotten now. */
+export const keptDeadLocals = ({ program, name }: TheoremSource): boolean =>
+  withDeadLocals(compileNamed(checkProgram(program).typed, name)) !== undefined;
+
 /** The release took all steps, except that no pull skipped a time. Here pulls skip times only if a client can observe that. */
 export function releasedModel({ program, name }: TheoremSource): Model {
   const theorem = compileNamed(checkProgram(program).typed, name);
-  return theoremModel({ ...withAllSteps(theorem), skipsTimes: theorem.skipsTimes });
+  return theoremModel({
+    ...withAllSteps(withDeadLocals(theorem) ?? theorem),
+    skipsTimes: theorem.skipsTimes,
+  });
 }

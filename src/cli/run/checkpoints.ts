@@ -39,7 +39,7 @@ export class RunCheckpoints {
   readonly #to: string | undefined;
   readonly #everySeconds: number;
   readonly #from: Source | undefined;
-  /** Whether the search that is gone on with had all steps of a model that leaves out some now. */
+  /** Whether the search that is gone on with had steps or locals that its model leaves out now; see `wholePlan`. */
   readonly isWhole: boolean = false;
   #hasWritten = false;
 
@@ -58,9 +58,9 @@ export class RunCheckpoints {
       return;
     }
     this.#from = from;
-    if (identity.leavesOut && !from.identity.leavesOut) {
-      const { leavesOut: _, ...whole } = identity;
-      this.#identity = whole;
+    const { leavesOut, keepsDeadLocals } = from.identity;
+    if (keepsDeadLocals || (identity.leavesOut && !leavesOut)) {
+      this.#identity = from.identity;
       this.isWhole = true;
     }
   }
