@@ -35,7 +35,7 @@ test("a search that missed runs begins anew", async () => {
 });
 
 test("certificates stand, except that of a search that missed runs", async () => {
-  expect(JSON.parse((await run("ci --reporter json")).stdout).failures).toMatchObject([
+  expect(JSON.parse((await run("ci --reporter json")).stdout).gates).toMatchObject([
     { gate: "certificate", run: 3, message: expect.stringContaining("missed the runs") },
   ]);
 });
