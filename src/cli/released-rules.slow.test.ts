@@ -39,3 +39,8 @@ test("certificates stand, except that of a search that missed runs", async () =>
     { gate: "certificate", run: 3, message: expect.stringContaining("missed the runs") },
   ]);
 });
+
+test("no orbit of folded states is counted twice", async () => {
+  const { stdout } = await run("check wide.ado --reduce symmetry --resume wide.checkpoint");
+  expect(stdout).toContain("942 states, 4,638 steps");
+});

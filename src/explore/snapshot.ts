@@ -9,12 +9,12 @@ import type { Dictionary } from "../schema/types/interned.ts";
 import { DiskControl } from "./kernel/disk.ts";
 import { indexStates } from "./kernel/index-states.ts";
 import { BLOCK, bytesUsed, Control, levelInHand, type Memory } from "./kernel/memory.ts";
+import { Representatives } from "./kernel/representatives.ts";
 import { WordsInFile } from "./kernel/state-file.ts";
 import { countTuples, growPlaces, refillTuples, wordsOfTuples } from "./kernel/tuples.ts";
 import { endsOf, type Finding, toldAs } from "./properties/finding.ts";
 import type { IdGroup } from "./reduce/symmetry.ts";
 import type { SearchReport } from "./report.ts";
-import { Representatives } from "./representatives.ts";
 import { UnfoldedStates } from "./unfolded-states.ts";
 
 /** The figures of a snapshot. Only numbers and strings, so that it can be written as JSON. */

@@ -3,12 +3,17 @@
  * not recognize that state, and would count the orbit twice.
  */
 
-import type { Instance } from "../model/instance.ts";
-import { fold, unfold } from "./kernel/folding.ts";
-import { BLOCK, Control, type Memory } from "./kernel/memory.ts";
-import type { WordsInFile } from "./kernel/state-file.ts";
-import type { Finding } from "./properties/finding.ts";
-import { Canonicalizer, type IdGroup } from "./reduce/symmetry.ts";
+import type { Instance } from "../../model/instance.ts";
+import { Canonicalizer, type IdGroup } from "../reduce/symmetry.ts";
+import { fold, unfold } from "./folding.ts";
+import { BLOCK, Control, type Memory } from "./memory.ts";
+import type { WordsInFile } from "./state-file.ts";
+
+/** The states of a finding. */
+interface StateOrStep {
+  readonly state: Int32Array;
+  readonly step: { readonly after: Int32Array } | undefined;
+}
 
 /** Replaces what a snapshot holds with the representatives that this version chooses. */
 export class Representatives {
@@ -49,7 +54,7 @@ export class Representatives {
   }
 
   /** The finding at the representative of its state. The state after its step gets the same renaming. */
-  of(finding: Finding): Finding {
+  of<F extends StateOrStep>(finding: F): F {
     const canonicalizer = this.#canonicalizer;
     const words = this.#words;
     words.set(finding.state);

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { instantiate } from "../model/instance.ts";
-import { model, system } from "../model/model.ts";
-import { array, node, range } from "../schema/schema.ts";
-import { allGroups } from "./reduce/symmetry.ts";
+import { instantiate } from "../../model/instance.ts";
+import { model, system } from "../../model/model.ts";
+import { array, node, range } from "../../schema/schema.ts";
+import { allGroups } from "../reduce/symmetry.ts";
 import { Representatives } from "./representatives.ts";
 
 const counters = model({
