@@ -102,7 +102,7 @@ export const catalog: readonly CatalogEntry[] = [
       "a round is an epoch, which the master begins and whose head takes the updates of all clients, so a client cannot become its owner by pulling; it refines a replicated log (refines-smr) that clients share",
     ),
   ),
-  entry("protocol", raft, "protocols/raft", [{}], overBy(overRaft, "overRaft", "raft")),
+  entry("protocol", raft, "protocols/raft", [], overBy(overRaft, "overRaft", "raft")),
   entry(
     "protocol",
     raftReconfiguration,
