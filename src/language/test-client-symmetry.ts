@@ -3,12 +3,13 @@
 import fc from "fast-check";
 import { expect } from "vitest";
 import { type Exploration, explore } from "../explore/explore.ts";
-import { findSymmetry } from "../explore/reduce/interchangeable.ts";
+import { findSymmetry, SymmetryTest } from "../explore/reduce/interchangeable.ts";
+import { statesOf } from "../explore/test-plain-search.ts";
 import { compare, countOrbits } from "../explore/test-symmetry.ts";
 import { type Instance, instantiate } from "../model/instance.ts";
 import type { Model } from "../model/model.ts";
 import { theoremsOf } from "./load.ts";
-import { symmetricProgram } from "./test-symmetric-programs.ts";
+import { suspectProgram, symmetricProgram } from "./test-symmetric-programs.ts";
 
 export function theoremIn(source: string): Model {
   const read = theoremsOf("program.ado", source);
@@ -42,4 +43,19 @@ export function compareOnRandomPrograms(programs: number, maxStates = 5_000): vo
   if (programs < 100) return;
   expect(endings.get("complete")).toBeGreaterThan(programs / 5);
   expect(endings.get("violation")).toBeGreaterThan(programs / 20);
+}
+
+/** Tests every exchange of clients in every state of those random programs that pass the static check. */
+export function testAcceptedPrograms(programs: number): void {
+  const property = fc.property(suspectProgram, (source) => {
+    const model = theoremIn(source);
+    fc.pre(model.asymmetry === undefined);
+    const instance = instantiate(model);
+    const full = explore(instance, { maxStates: 2_000 });
+    fc.pre(full.ending === "complete" || full.ending === "violation");
+    const test = new SymmetryTest(instance, findSymmetry(instance), instance.defaultProperties);
+    for (const state of statesOf(full.memory)) expect(test.all(state)).toBeUndefined();
+    compareClients(instance, full);
+  });
+  fc.assert(property, { numRuns: programs });
 }

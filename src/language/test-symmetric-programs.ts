@@ -1,4 +1,4 @@
-/** For tests: random programs whose clients are interchangeable, right and wrong, with theorems about them. */
+/** For tests: random programs whose clients are or may be interchangeable, right and wrong, with theorems about them. */
 
 import fc from "fast-check";
 
@@ -94,5 +94,77 @@ DApp A(x: R, k: K, b: B) {
 }
 theorem t: ${parts.claim} given clients = ${parts.clients}, ${parts.workload}, times = ${parts.times},
   crashes = ${parts.crashes}, lost = ${parts.lost}${parts.more};
+`,
+  );
+
+/** A number in a method, which may be that of a client. */
+const number = fc.constantFrom(
+  ...["me", "me", "me", "x", "2", "hash(me)", "len(at)", "hash(at)"],
+  ...["at[me]", "at[x]", "log[0]", "served[request]", "cards[0].id", "pairs[me][1]"],
+);
+
+const statement = fc
+  .tuple(number, number)
+  .chain(([a, b]) =>
+    fc.constantFrom(
+      `last := Some(${a});`,
+      `if (last != Some(${a})) { last := Some(${b}); }`,
+      `at[${a}] := ${b};`,
+      `log[len(log)] := ${a};`,
+      `served[request] := ${a};`,
+      `cards[0] := Card { id: ${a} };`,
+      `pairs[${a}] := (true, ${b});`,
+      `if (${a} == ${b}) { return 1; }`,
+      `return ${a};`,
+      "for y in at { last := Some(y); }",
+      "for y in log { last := Some(y); }",
+    ),
+  );
+
+/** A program with one theorem, `t`, that moves numbers about at random. Many of these tell clients apart. */
+export const suspectProgram: fc.Arbitrary<string> = fc
+  .record({
+    statements: fc.array(statement, { minLength: 1, maxLength: 4 }),
+    body: fc.constantFrom(
+      "v := o.m(1)!;",
+      "v := o.m(2)!!;",
+      "o.m(v)?;",
+      "if (o.pull() == FAIL) { return; } o.m(1); o.m(2); v := o.push();",
+      "s := o.pull(); if (s == FAIL) { return; } o.m(len(s.at)); o.push();",
+    ),
+    claim: fc.constantFrom(
+      "A implements S",
+      "A returns",
+      "sometimes A exists c: o.last == Some(c) && c.idle",
+      "always A forall c: o.at[c] == c ==> c.idle",
+      "always A forall c: o.cards[0].id == c ==> c.idle",
+      "sometimes A exists c, y in o.log: y == c && c.v == 1",
+      "sometimes A exists c, d: c != d && o.pairs[c][1] == d",
+      "always A exists c: c.v != c",
+    ),
+    bounds: fc.constantFrom(
+      "clients = 3, times = 2",
+      "clients = 3, times = 1, crashes = 1",
+      "clients = 2, times = 2, lost = 1",
+      "clients = 2, times = 3, fails = 1",
+    ),
+    first: fc.constantFrom("None", "None", "Some(2)"),
+  })
+  .map(
+    ({ statements, body, claim, bounds, first }) => `
+const FIRST = None;
+record Card { id : int; }
+ADO O {
+  shared last : option int := FIRST;
+  shared at : [int] := [];
+  shared log : [int] := [];
+  shared served : [int] := [];
+  shared cards : [Card] := [];
+  shared pairs : [bool * int] := [];
+  method m(x) { ${statements.join(" ")} return 0; }
+}
+ADO S { method p() {} }
+DApp A(o: O) { var v : int := 0; proc p() { ${body} } }
+theorem t: ${claim} given ${bounds}, each p(), FIRST = ${first};
 `,
   );

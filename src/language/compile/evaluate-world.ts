@@ -44,9 +44,30 @@ export function evaluateWorld(
         return evaluateTruth(term.body, extended, surroundings);
       };
       const values = domainOf(term, world, inner);
+      if (term.domain.kind === "clients")
+        return decideInAnyOrder(values, holds, term.quantifier === "exists");
       return term.quantifier === "forall" ? values.every(holds) : values.some(holds);
     }
   }
+}
+
+/** Clients have no order, so one whose answer is `decisive` decides a quantifier even if its body goes wrong for another. */
+function decideInAnyOrder(
+  clients: readonly Value[],
+  holds: (client: Value) => boolean,
+  decisive: boolean,
+): boolean {
+  let mistake: EvaluationError | undefined;
+  for (const client of clients) {
+    try {
+      if (holds(client) === decisive) return decisive;
+    } catch (error) {
+      if (!(error instanceof EvaluationError)) throw error;
+      mistake ??= error;
+    }
+  }
+  if (mistake !== undefined) throw mistake;
+  return !decisive;
 }
 
 function clientOf(world: World, term: Term, inner: (term: Term) => Value): ClientView {

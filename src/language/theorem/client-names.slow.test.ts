@@ -4,7 +4,7 @@ import { overOf } from "../../../models/catalog.ts";
 import { explore } from "../../explore/explore.ts";
 import { findSymmetry, NoSymmetry } from "../../explore/reduce/interchangeable.ts";
 import { instantiate } from "../../model/instance.ts";
-import { compareClients, compareOnRandomPrograms } from "../test-client-symmetry.ts";
+import { compareClients, compareOnRandomPrograms, testAcceptedPrograms } from "../test-client-symmetry.ts";
 
 test("200 random programs are decided as in a full search, with one state for each orbit", () => {
   compareOnRandomPrograms(200);
@@ -34,4 +34,8 @@ test.each([
 ])("clients that run the same code are interchangeable in %s", (name, states) => {
   const { model } = applications(overOf).find(({ model }) => model.name === name)!;
   expect(compareClients(instantiate(model))).toMatchObject({ ending: "complete", states });
+});
+
+test("60 random programs that pass the static check treat their clients alike in every state", () => {
+  testAcceptedPrograms(60);
 });

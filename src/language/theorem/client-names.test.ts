@@ -105,3 +105,70 @@ describe("clients that run the same code are interchangeable", () => {
     expect(() => findSymmetry(instantiate(theoremIn(program(parts))))).toThrow(NoSymmetry);
   });
 });
+
+describe("clients are not interchangeable", () => {
+  const given = "given clients = 3, each p(), times = 1";
+  const owner = "shared owner : option int := None;";
+
+  test.each([
+    [
+      "a condition hashes a pulled state",
+      `ADO O { ${owner} method m() { owner := Some(me); } }
+       DApp A(o: O) { proc p() { if (hash(o.pull()) % 3 == 0) { o.m()!; } } }
+       theorem t: always A true ${given};`,
+    ],
+    [
+      "a given constant names one",
+      `const FIRST = None; ADO O { shared owner : option int := FIRST; method p() {} }
+       theorem t: always O forall c: owner == Some(c) ==> c.idle ${given}, FIRST = Some(2);`,
+    ],
+    [
+      "a record carries a number from one object to another",
+      `record Lease { holder : int; }
+       ADO M { method make(x) { return Lease { holder: x }; } }
+       ADO O { ${owner} method m(lease) { owner := Some(lease.holder); } }
+       DApp A(f: M, o: O) { proc p() { o.m(f.make(2)!)!; } }
+       theorem t: never A exists c: o.owner == Some(c) && c.crashed ${given};`,
+    ],
+    [
+      "a record carries a number from one type parameter to another",
+      `record Set { has : [bool]; }
+       ADO M[T] { method make(k : T) { s := Set { has: [] }; s.has[k] := true; return s; } }
+       ADO O[T] { shared has : [bool] := []; method m(s) { has := s.has; } }
+       DApp A(f: M[int], o: O[int]) { proc p() { o.m(f.make(2)!)!; } }
+       theorem t: never A exists c: o.has[c] && c.crashed ${given};`,
+    ],
+    [
+      "a map without a type hides a number",
+      `ADO O { shared n : int := 0; method p(x) { k := x; x[k] := me; n := x[k]; } }
+       theorem t: never O n == 2 given clients = 3, each p([]), times = 1;`,
+    ],
+    [
+      "a record called `several` holds a number",
+      `record several { id : int; } ADO O { shared n : int := 0; method p(x) { x.id := me; n := x.id; } }
+       theorem t: never O n == 2 given clients = 3, each p(several { id: 0 }), times = 1;`,
+    ],
+  ])("where %s", (_, source) => {
+    expect(() => findSymmetry(instantiate(theoremIn(source)))).toThrow(NoSymmetry);
+  });
+});
+
+describe("a quantifier whose body goes wrong for some clients", () => {
+  const instanceOf = (claim: string) =>
+    instantiate(
+      theoremIn(`ADO O { method m() {} }
+        DApp A(o: O) { var v : option int := Some(1); proc p() { o.m()!; v := None; } }
+        theorem t: ${claim} given clients = 3, each p(), times = 1;`),
+    );
+
+  test.each(["always A exists c: the(c.v) == 1", "never A forall c: the(c.v) == 2"])(
+    "does not depend on their order in %s",
+    (claim) => {
+      expect(compareClients(instanceOf(claim)).ending).toBe("complete");
+    },
+  );
+
+  test("goes wrong if no other client decides it", () => {
+    expect(explore(instanceOf("always A forall c: the(c.v) == 1")).ending).toBe("fault");
+  });
+});

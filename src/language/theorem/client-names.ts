@@ -37,7 +37,7 @@ export function clientNames(typed: TypedProgram, theorem: Theorem, application: 
     return `clients are numbers to the program (${file}line ${error.line}: ${error.message}), not only names that are kept and compared`;
   const naming = new Naming(checked.typed);
   if (!naming.unifyUses())
-    return "clients are numbers to the program (a number in a record names one), not only names that are kept and compared";
+    return "clients are numbers to the program (a number in a record or a constant names one), not only names that are kept and compared";
   const instanceOf = (object: string): ObjectInstance => {
     const dapp = checked.typed.dapps.get(subject.text);
     const known = dapp && objectNamed(dapp.objects, object)!.object.instance;
@@ -69,20 +69,22 @@ class Naming {
   }
 
   /**
-   * A field of a record may turn out to hold clients after calls have given it types of their own. Makes these types the same;
-   * `false` if one of them is a number.
+   * The type of a record's field or of a constant may turn out to be that of clients, in one use or in all, after calls have given
+   * it types of their own. Makes these types the same; `false` if one of them is a number.
    */
   unifyUses(): boolean {
     const { uses, unifier } = this.#typed;
-    return uses.every(({ id, type }) => {
-      const variable: Type = { kind: "variable", id };
-      return !this.#mentions(variable) || unifier.unify(variable, type);
-    });
+    const open = uses.map(({ id, type }): [Type, Type] => [{ kind: "variable", id }, type]);
+    for (;;) {
+      const at = open.findIndex((pair) => pair.some((type) => this.#mentions(type)));
+      if (at < 0) return true;
+      if (!unifier.unify(...open.splice(at, 1)[0]!)) return false;
+    }
   }
 
   /** Whether clients are named in the states of objects only, and nothing depends on their order. */
   isPlain({ claim, given }: Theorem): boolean {
-    const { ados, dapps, types } = this.#typed;
+    const { ados, dapps, subjects, types } = this.#typed;
     const keepsNone = (type: Type): boolean => !this.#mentions(type);
     const dapp = dapps.get(claim.subject.text);
     const specification = claim.kind === "implements" ? ados.get(claim.specification.text)! : undefined;
@@ -95,10 +97,18 @@ class Naming {
       ...(dapp?.variables.values() ?? []),
       ...[...ados.values()].flatMap(({ methods }) => [...methods.values()].map(({ result }) => result)),
     ];
-    const bodies = [...ados.values()].flatMap(({ declaration }) => declaration.methods);
+    const instances = [...(dapp?.objects.values() ?? [])].map(({ instance }) => instance);
+    // An ADO cannot put a client where a type parameter stands, so such a value would be a number from elsewhere.
+    const typeArguments = [...instances, ...subjects.values()].flatMap((instance) =>
+      ados.get(instance.ado)!.declaration.parameters.map(({ text }) => instance.substitution.get(text)),
+    );
+    const bodies = [
+      ...[...ados.values()].flatMap(({ declaration }) => declaration.methods),
+      ...(dapp?.declaration.procedures ?? []),
+    ];
     const predicate = "predicate" in claim ? [claim.predicate] : [];
     return (
-      [...passed, ...kept].every((type) => type === undefined || keepsNone(type)) &&
+      [...passed, ...kept, ...typeArguments].every((type) => type === undefined || keepsNone(type)) &&
       bodies.every(({ body }) => this.#isUnordered(body)) &&
       this.#isUnordered(predicate) &&
       (specification === undefined || specification.declaration.methods.every(isAnonymous))

@@ -7,7 +7,7 @@ import { type Checking, counted } from "./checking.ts";
 import { foreignPart } from "./foreign-names.ts";
 import { infer, inferAs } from "./infer.ts";
 import type { Scope } from "./scope.ts";
-import { bool, type Type, typeName } from "./types.ts";
+import { bool, int, type Type, typeName } from "./types.ts";
 
 /** `Tx { ts: 1, decision: COMMIT }`: every field, each once. */
 export function inferRecord(checking: Checking, scope: Scope, record: Expression & { kind: "record" }): Type {
@@ -74,10 +74,9 @@ function settleField(
   const known = checking.unifier.look(of);
   switch (known.kind) {
     case "variable": {
-      const owner = ownerOfField(checking, name, isLast);
-      if (owner === "several") return isLast;
-      if (owner === undefined) return true;
-      checking.unifier.unify(of, { kind: "record", name: owner });
+      const owners = ownersOfField(checking, name, isLast);
+      if (owners.length !== 1) return owners.length === 0 || isLast;
+      checking.unifier.unify(of, { kind: "record", name: owners[0]! });
       return settleField(checking, scope, of, name, result);
     }
     case "record": {
@@ -101,22 +100,19 @@ function settleField(
   }
 }
 
-/** The one record that has the field; `undefined`, and reported, if none has, and `isLast` also if several have. */
-function ownerOfField(checking: Checking, name: Name, isLast: boolean): string | "several" | undefined {
+/** The records that have the field. Reports it if none has, and with `isLast` also if several have. */
+function ownersOfField(checking: Checking, name: Name, isLast: boolean): string[] {
   const owners = [...checking.records].filter(([, fields]) => fields.some(([field]) => field === name.text));
-  if (owners.length === 1) return owners[0]![0];
   if (owners.length === 0) {
     const fields = [...checking.records.values()].flatMap((record) => record.map(([field]) => field));
     const hint = didYouMean(name.text, fields) ?? "declare it: `record Name { field : type; }`";
     checking.error(name.span, `no record has a field \`${name.text}\``, hint);
-    return undefined;
-  }
-  if (isLast) {
+  } else if (owners.length > 1 && isLast) {
     const list = owners.map(([record]) => record).join(" and ");
     const hint = `say which is meant at the parameter: \`x : ${owners[0]![0]}\``;
     checking.error(name.span, `the field \`${name.text}\` is one of ${list}`, hint);
   }
-  return "several";
+  return owners.map(([record]) => record);
 }
 
 function settleState(
@@ -163,8 +159,13 @@ function settleIndex(
 ): boolean {
   const known = checking.unifier.look(of);
   switch (known.kind) {
-    case "variable":
-      return isLast && checking.unifier.unify(known, { kind: "map", key, value: result });
+    case "variable": {
+      if (!isLast) return false;
+      const isTyped = checking.unifier.unify(known, { kind: "map", key, value: result });
+      // A map that contains its own type runs, but nothing tracks the clients in it.
+      if (!isTyped && checking.client !== int) checking.error(index.span, "this map contains its own type");
+      return true;
+    }
     case "tuple": {
       const position = index.key.kind === "integer" ? index.key.value : undefined;
       const element = position === undefined ? undefined : known.elements[position];
