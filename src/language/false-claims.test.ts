@@ -159,3 +159,56 @@ test.each(["-9007199254740991 % 3 == 2", "9007199254740991 % -3 == -2", "-6 % 3 
 test("taking the value of None is an error, even as a statement", () => {
   expect(endingOf(neverOne("proc p() { the(None); r.set(2)!; }"))).toBe("fault");
 });
+
+describe("the answer of a push has the type of what was invoked", () => {
+  const pushing = (invoked: string, condition: string): string => `ADO M[T] {
+      shared kept : [T] := [];
+      method size() { return 1; }
+      method numbers() { return [0]; }
+      method words() { return [""]; }
+      method nested() { return Some([[false]]); }
+      method pair() { return ("a", [0]); }
+      method keep(x) { kept[0] := x; return kept; }
+    }
+    ADO E { method echo(xs) { xs[1] := xs[0]; return xs; } }
+    DApp A(r: R, m: M[int], other: M[string], e: E) {
+      proc p(given) {
+        ${invoked[0]}.pull(); ${invoked}; x := ${invoked[0]}.push();
+        if (x != FAIL && ${condition}) { r.set(1)!; }
+      }
+    }
+    theorem t: never A r.v == 1 given clients = 1, each p([0]), times = 1, fails = 0;`;
+
+  test.each([
+    ["m.numbers()", "x[3] == x[0]"],
+    ["m.words()", "x[3] == x[0]"],
+    ["m.nested()", "the(x)[3][3] == the(x)[0][0]"],
+    ['m.keep(0); other.keep("")', "x[3] == x[0]"],
+    ["e.echo(given)", "x[3] == x[0]"],
+    ["m.pair()", 'x[0] == "a" && x[1][3] == x[1][0]'],
+  ])("after %s", (invoked, condition) => {
+    expect(endingOf(pushing(invoked, condition))).toBe("violation");
+  });
+
+  test("and no default where the invoked methods disagree", () => {
+    expect(endingOf(pushing("m.numbers(); m.words()", "x[3] == x[0]"))).toBe("fault");
+  });
+});
+
+test.each(["idle", "crashed"])("a variable called %s hides the built-in one", (name) => {
+  const source = `DApp A(r: R) { var ${name} : int := 0; proc p() { ${name} := 1; } }
+    theorem t: never A exists c: c.${name} == 1 given clients = 1, each p(), times = 1;`;
+  expect(endingOf(source)).toBe("violation");
+});
+
+test("a constant may have the name of a bound if it has its value", () => {
+  expect(endingOf(`const clients = 1; ${neverOne("proc p() { r.set(clients)!; }")}`)).toBe("violation");
+});
+
+test("a record may contain itself only in an option or a map", () => {
+  const using = neverOne("var all : [Link] := []; proc p() { x := all[0]; r.set(1)!; }");
+  expect(endingOf(`record Link { next : option Link; rest : [Link]; } ${using}`)).toBe("violation");
+  expect(() => modelOf(`record Link { to : int * End; } record End { of : Link; } ${using}`)).toThrow(
+    "`Link` contains itself",
+  );
+});

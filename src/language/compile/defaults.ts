@@ -42,12 +42,39 @@ export function defaultOf(typed: TypedProgram, type: Type): Value {
   }
 }
 
-/** The types that calls give to a variable, directly or through other bodies, and the program without the variable's own uses. */
+/**
+ * The types that calls give to a variable, directly or through other bodies, or else those that pushes answer in its place. `rest` is
+ * the program without these calls and pushes.
+ */
 function givenFor(typed: TypedProgram, id: number): { types: Type[]; rest: TypedProgram } {
-  const rest = { ...typed, uses: typed.uses.filter((use) => use.id !== id) };
-  const given = typed.uses.filter((use) => use.id === id).map(({ type }) => typed.unifier.look(type));
-  return {
-    types: given.flatMap((type) => (type.kind === "variable" ? givenFor(rest, type.id).types : [type])),
-    rest,
+  const { unifier } = typed;
+  const uses = typed.uses.filter((use) => unifier.isVariable({ kind: "variable", id: use.id }, id));
+  const pushes = typed.pushes.filter(({ taken }) => unifier.variablesOf(taken).has(id));
+  const rest = {
+    ...typed,
+    uses: typed.uses.filter((use) => !uses.includes(use)),
+    pushes: typed.pushes.filter((push) => !pushes.includes(push)),
   };
+  const called = uses.flatMap(({ type }) => meaningsOf(rest, type));
+  if (called.length > 0) return { types: called, rest };
+  return { types: pushes.flatMap(({ taken, invoked }) => partsFor(rest, id, taken, invoked)), rest };
+}
+
+/** The type itself, or the types that it is given if it is open. */
+function meaningsOf(typed: TypedProgram, type: Type): Type[] {
+  const known = typed.unifier.look(type);
+  return known.kind === "variable" ? givenFor(typed, known.id).types : [known];
+}
+
+/** The parts of `actual` that stand where `pattern` has the variable. */
+function partsFor(typed: TypedProgram, id: number, pattern: Type, actual: Type): Type[] {
+  const shape = typed.unifier.look(pattern);
+  return meaningsOf(typed, actual).flatMap((type) => {
+    if (shape.kind === "variable") return shape.id === id ? [type] : [];
+    if (shape.kind === "option" && type.kind === "option") return partsFor(typed, id, shape.of, type.of);
+    if (shape.kind === "map" && type.kind === "map") return partsFor(typed, id, shape.value, type.value);
+    if (shape.kind !== "tuple" || type.kind !== "tuple" || shape.elements.length !== type.elements.length)
+      return [];
+    return shape.elements.flatMap((element, i) => partsFor(typed, id, element, type.elements[i]!));
+  });
 }

@@ -162,10 +162,10 @@ function checkSetting(checking: Checking, setting: Setting, subject: Subject): v
   const { text, span } = setting.name;
   const declared = checking.names.constants.get(text);
   const isBound = (bounds as readonly string[]).includes(text);
-  if (declared !== undefined && isBound) {
+  if (declared !== undefined && isBound && !isSameNumber(declared.value, setting.value)) {
     const message = `\`${text}\` is a bound of every theorem, and a constant of this program`;
     checking.error(span, message, "choose another name for the constant");
-  } else if (declared !== undefined) {
+  } else if (declared !== undefined && !isBound) {
     const type = checking.types.get(declared.value) ?? checking.unifier.fresh();
     const scope = { ...constantScope, constants: subject.constants };
     inferAs(checking, scope, setting.value, type, `the constant \`${text}\``);
@@ -176,6 +176,10 @@ function checkSetting(checking: Checking, setting: Setting, subject: Subject): v
     const known = [...bounds, ...subject.constants, ...checking.names.constants.keys()];
     checking.unknown(span, "bound or constant", text, known, `bounds are ${bounds.join(", ")}`);
   }
+}
+
+function isSameNumber(a: Expression, b: Expression): boolean {
+  return a.kind === "integer" && b.kind === "integer" && a.value === b.value;
 }
 
 function checkCount(checking: Checking, setting: Setting): void {

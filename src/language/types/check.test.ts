@@ -86,19 +86,6 @@ describe("the checker refuses", () => {
 describe("a name that is built in", () => {
   const x = "ADO X { method m() { return 1; } }\n";
 
-  it.each([
-    ["idle", "var idle : bool := false;"],
-    ["crashed", "var crashed := 7;"],
-  ])("is refused for a client's variable: %s", (name, variable) => {
-    const [error, ...more] = readProgram(
-      `${x}DApp D(x: X) { ${variable} proc p() { x.m()!; } }`,
-      "x.ado",
-    ).errors;
-    expect(error).toMatchObject({ message: `a variable cannot be called \`${name}\``, line: 2 });
-    expect(error!.hint).toContain(`predicates read as \`c.${name}\``);
-    expect(more).toEqual([]);
-  });
-
   it("is refused for a type, which nothing would ever have", () => {
     expect(messages("enum bool { NO, YES }")).toEqual(["`bool` is built in"]);
     expect(messages("record N { a : int; }")).toEqual(["`N` is built in"]);

@@ -13,7 +13,7 @@ import type {
   Variable,
 } from "../syntax/ast.ts";
 import { inOrder, type LanguageError } from "../syntax/errors.ts";
-import { builtInOperations, builtInStatuses, builtIns, collectNames } from "../syntax/names.ts";
+import { builtInOperations, builtIns, collectNames } from "../syntax/names.ts";
 import { statementsIn } from "../syntax/visit.ts";
 import { checkBody } from "./check-body.ts";
 import { checkExpansion } from "./check-expansion.ts";
@@ -22,6 +22,7 @@ import { basicTypes, Checking } from "./checking.ts";
 import { inOrderOfUse } from "./constants.ts";
 import { findFailing, mayFail } from "./failing.ts";
 import { infer, inferAs } from "./infer.ts";
+import { pushAnswersOf } from "./push-answers.ts";
 import { constantScope, type Scope } from "./scope.ts";
 import type { Signature, TypedAdo, TypedDapp, TypedObject, TypedProgram } from "./typed.ts";
 import type { ObjectInstance, Type } from "./types.ts";
@@ -47,6 +48,7 @@ export function checkProgram(program: Program, client?: Type): Checked {
   }
   for (const record of names.records.values())
     checking.records.set(record.name.text, checkRecord(checking, record));
+  for (const { name } of names.records.values()) reportEndless(checking, name);
   for (const constant of names.constants.values()) infer(checking, constantScope, constant.value);
   for (const ado of names.ados.values()) checking.ados.set(ado.name.text, checkAdo(checking, ado));
   const dapps = new Map([...names.dapps].map(([name, dapp]) => [name, checkDapp(checking, dapp)] as const));
@@ -56,9 +58,9 @@ export function checkProgram(program: Program, client?: Type): Checked {
       return specification === undefined ? [] : [[theorem, specification] as const];
     }),
   );
-  const { ados, records, subjects, types, unifier, uses } = checking;
+  const { ados, records, subjects, types, unifier, uses, pushes } = checking;
   return {
-    typed: { program, names, unifier, types, records, ados, dapps, subjects, specifications, uses },
+    typed: { program, names, unifier, types, records, ados, dapps, subjects, specifications, uses, pushes },
     errors: inOrder([...errors, ...checking.errors]),
   };
 }
@@ -70,6 +72,17 @@ function checkRecord(checking: Checking, record: RecordType): (readonly [string,
     "fields",
   );
   return record.fields.map((field) => [field.name.text, checking.typeOf(field.type)] as const);
+}
+
+/** A record that contains itself outside of an option or a map has no value, and so no default. */
+function reportEndless(checking: Checking, { text, span }: Name): void {
+  const recordsIn = (type: Type): string[] =>
+    type.kind === "tuple" ? type.elements.flatMap(recordsIn) : type.kind === "record" ? [type.name] : [];
+  const partsOf = (record: string) => checking.records.get(record)!.flatMap(([, type]) => recordsIn(type));
+  const parts = new Set(partsOf(text));
+  for (const part of parts) for (const inner of partsOf(part)) parts.add(inner);
+  if (parts.has(text))
+    checking.error(span, `\`${text}\` contains itself`, `write \`option ${text}\` inside it`);
 }
 
 function checkAdo(checking: Checking, ado: Ado): TypedAdo {
@@ -192,11 +205,6 @@ function checkDapp(checking: Checking, dapp: Dapp): TypedDapp {
     dapp.procedures.map((procedure) => procedure.name),
     "procedures",
   );
-  for (const { name } of dapp.variables) {
-    if (!builtInStatuses.includes(name.text)) continue;
-    const hint = `every client has \`crashed\` and \`idle\` already, which predicates read as \`c.${name.text}\``;
-    checking.error(name.span, `a variable cannot be called \`${name.text}\``, hint);
-  }
   const variables = new Map(
     dapp.variables.map((variable) => {
       if (variable.initial.kind === "any") {
@@ -234,6 +242,7 @@ function checkDapp(checking: Checking, dapp: Dapp): TypedDapp {
     checkBody(checking, scope, procedure, procedures.get(procedure.name.text)!);
   }
   checkExpansion(checking, dapp);
+  for (const answer of pushAnswersOf(checking, dapp)) checking.pushes.push(answer);
   checking.settle();
   const members = checking.members.splice(0);
   checking.reportMissing(members, () => undefined);

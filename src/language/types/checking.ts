@@ -4,7 +4,7 @@ import { didYouMean } from "../../schema/plain/suggestion.ts";
 import type { Expression, Program, Span, Theorem, TypeExpression } from "../syntax/ast.ts";
 import { errorAt, type LanguageError } from "../syntax/errors.ts";
 import type { Names } from "../syntax/names.ts";
-import type { FamilyMember, Signature, TypedAdo, VariableUse } from "./typed.ts";
+import type { FamilyMember, PushAnswer, Signature, TypedAdo, VariableUse } from "./typed.ts";
 import { bool, int, type ObjectInstance, string, type Type, typeName, Unifier } from "./types.ts";
 
 /** Whether what it asks is known, so that what follows has been done. When asked for the last time it must do without. */
@@ -21,6 +21,7 @@ export class Checking {
   readonly records = new Map<string, readonly (readonly [string, Type])[]>();
   readonly subjects = new Map<Theorem, ObjectInstance>();
   readonly uses: VariableUse[] = [];
+  readonly pushes: PushAnswer[] = [];
   /** The declaration whose calls are being checked. */
   caller: VariableUse["caller"];
   readonly errors: LanguageError[] = [];

@@ -6,6 +6,7 @@ import { builtInStatuses } from "../syntax/names.ts";
 import { type Checking, counted } from "./checking.ts";
 import { foreignPart } from "./foreign-names.ts";
 import { infer, inferAs } from "./infer.ts";
+import { pushedTuple } from "./push-answers.ts";
 import type { Scope } from "./scope.ts";
 import { bool, int, type Type, typeName } from "./types.ts";
 
@@ -161,6 +162,9 @@ function settleIndex(
   switch (known.kind) {
     case "variable": {
       if (!isLast) return false;
+      const tuple = pushedTuple(checking, known.id);
+      if (tuple !== undefined && checking.unifier.unify(known, tuple))
+        return settleIndex(checking, index, of, key, result, isLast);
       const isTyped = checking.unifier.unify(known, { kind: "map", key, value: result });
       // A map that contains its own type runs, but nothing tracks the clients in it.
       if (!isTyped && checking.client !== int) checking.error(index.span, "this map contains its own type");

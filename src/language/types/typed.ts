@@ -19,6 +19,13 @@ export interface TypedProgram {
   /** The specification that each `implements` compares with, its types filled in by the application. */
   readonly specifications: ReadonlyMap<Theorem, ObjectInstance>;
   readonly uses: readonly VariableUse[];
+  readonly pushes: readonly PushAnswer[];
+}
+
+/** The type that a program takes the answer of a push for, and the type of one invocation that the push may commit. */
+export interface PushAnswer {
+  readonly taken: Type;
+  readonly invoked: Type;
 }
 
 /** The type that one call or one object gives to a variable that a signature or a field leaves open. */

@@ -45,6 +45,12 @@ export class Unifier {
     return found;
   }
 
+  /** Whether `type` is the open variable with this number. */
+  isVariable(type: Type, id: number): boolean {
+    const known = this.look(type);
+    return known.kind === "variable" && known.id === id;
+  }
+
   /** The type as far as it is known, at every level. */
   resolve(type: Type): Type {
     return mapParts(this.look(type), (part) => this.resolve(part));
