@@ -90,16 +90,28 @@ function partsOf(value: Exclude<Value, number | boolean | string | null>): reado
   }
 }
 
+/** The position of the first entry whose key is not less than `key`. */
+function positionOf({ entries }: MapValue, key: Value): number {
+  let low = 0;
+  for (let high = entries.length; low < high; ) {
+    const middle = (low + high) >>> 1;
+    if (compareValues(entries[middle]![0], key) < 0) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
 /** What was written under `key`, if anything was. */
 export function entryOf(map: MapValue, key: Value): Value | undefined {
-  return map.entries.find(([candidate]) => sameValue(candidate, key))?.[1];
+  const entry = map.entries[positionOf(map, key)];
+  return entry !== undefined && sameValue(entry[0], key) ? entry[1] : undefined;
 }
 
 /** The map with `value` under `key`. */
 export function withEntry(map: MapValue, key: Value, value: Value): Value {
-  const others = map.entries.filter(([candidate]) => !sameValue(candidate, key));
-  const entries = [...others, [key, value] as const].sort(([a], [b]) => compareValues(a, b));
-  return { kind: "map", entries };
+  const at = positionOf(map, key);
+  const isWritten = at < map.entries.length && sameValue(map.entries[at]![0], key);
+  return { kind: "map", entries: map.entries.toSpliced(at, isWritten ? 1 : 0, [key, value]) };
 }
 
 /** The list `[a, b, …]`: a map from 0, 1, …. */
