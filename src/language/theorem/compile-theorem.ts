@@ -44,6 +44,8 @@ interface TimesThatMatter {
   readonly skipsTimes: boolean;
   /** Whether pulls that fail may spend times; where nobody could tell, they change nothing. */
   readonly spendsTimes: boolean;
+  /** Whether a pull that comes late may lead a client somewhere that no other step does. */
+  readonly showsLatePulls: boolean;
   /** Whether clients that were pre-empted need no place in the tree, if none of them pulls late. */
   readonly invokesAsOwner: boolean;
 }
@@ -187,10 +189,12 @@ function timesThatMatter(
   const asksWhoIsStuck = claim.kind === "returns" || (RETURNING as readonly string[]).includes(claim.kind);
   const isCounted = fails !== undefined;
   const canSkipTimes = protocol === undefined && (hasBare || isCounted || claim.kind === "returns");
+  const showsLatePulls =
+    canSkipTimes && (isCounted || (hasBare && !hidesLatePulls(procedures.values(), objects.length)));
   return {
     canSkipTimes,
-    skipsTimes:
-      canSkipTimes && (asksWhoIsStuck || isCounted || !hidesLatePulls(procedures.values(), objects.length)),
+    showsLatePulls,
+    skipsTimes: showsLatePulls || (canSkipTimes && asksWhoIsStuck),
     spendsTimes: asksWhoIsStuck || isCounted,
     invokesAsOwner: protocol === undefined && !asksWhoIsStuck && hidesLateInvocations(procedures.values()),
   };

@@ -33,6 +33,23 @@ describe("a call that tries again and again", () => {
     expect(stuck(`${locks} theorem t: Locks returns given ${given};`)).toMatch(/can never return from here$/);
   });
 
+  it("is not stuck where it counts its attempts while it waits for another", () => {
+    const app = `DApp Counts(l: Lock) {
+      var tries : int := 0;
+      proc go() { while (!l.acquire()!!) { tries := tries + 1; } l.release()+; }
+    }`;
+    const given = "clients = 2, each go(), times = 2, fails = 0";
+    expect(stuck(`${locks} ${app} theorem t: Counts returns given ${given};`)).toBeNull();
+  });
+
+  it("is stuck for good where the holder has crashed, however many pulls fail", () => {
+    const app = "DApp Spins(l: Lock) { proc go() { while (!l.acquire()!!) { } l.release()+; } }";
+    const given = "clients = 2, each go(), times = 2, crashes = 1";
+    expect(stuck(`${locks} ${app} theorem t: Spins returns given ${given};`)).toMatch(
+      /can never return from here$/,
+    );
+  });
+
   it("is stuck where only the end of the times would bring it to an end", () => {
     const app = `${locks} DApp Insists(l: Lock) { proc go() { while (l.acquire()? != FAIL) { } } }`;
     const given = "clients = 1, each go(), times = 3";

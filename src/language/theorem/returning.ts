@@ -2,7 +2,7 @@
 
 import { ranOut } from "./account.ts";
 import type { Kind } from "./attempts.ts";
-import type { Cells, Moves } from "./moves.ts";
+import type { Cells, Move, Moves } from "./moves.ts";
 
 /** Steps that a call may hope for. Those that help come first. */
 const kinds: readonly Kind[] = ["push", "invoke", "pull", "call", "pushFails", "pullFails"];
@@ -15,10 +15,32 @@ export interface Budget {
   readonly lost: number;
 }
 
+/** One way to look for the end of a call. */
+interface Strategy {
+  /** Whether only the caller takes steps. */
+  readonly isAlone: boolean;
+  readonly isDepthFirst: boolean;
+  /** It gives up beyond this many states. */
+  readonly most: number;
+}
+
 /** States that one question may look at. */
 const MAX_STATES = 2_000_000;
-/** Where times never run out, states may go on for ever; then it is soon enough to give up. */
-const MAX_STATES_WITHOUT_CLOCK = 20_000;
+
+/** The client is tried alone first: where that does it, few states are looked at. */
+const depthFirst = (most: number): Strategy[] =>
+  [true, false].map((isAlone) => ({ isAlone, isDepthFirst: true, most }));
+
+const WITH_CLOCK = depthFirst(MAX_STATES);
+/**
+ * Where times never run out, states may go on for ever. A depth-first search finds the end of a long call, but may follow a client
+ * that waits and never get to the one that it waits for. So it takes turns with a breadth-first search.
+ */
+const WITHOUT_CLOCK: readonly Strategy[] = [
+  ...depthFirst(100),
+  { isAlone: false, isDepthFirst: false, most: 20_000 },
+  ...depthFirst(20_000),
+];
 
 /** A state on a way, and the one before it. */
 interface Visit {
@@ -39,10 +61,13 @@ export class Returning {
   readonly #answers: readonly Map<string, boolean>[];
   /** The same question where times never run out: asked for those that cannot return in the times left. */
   readonly #withoutClock: Returning | undefined;
+  /** Whether to follow failed pulls that spend times. Without a clock, they would leave ever more times open for late pulls. */
+  readonly #spendsTimes: boolean;
 
-  constructor(moves: Moves, hasClock = true) {
+  constructor(moves: Moves, showsLatePulls: boolean, hasClock = true) {
+    this.#spendsTimes = hasClock || showsLatePulls;
     this.#moves = moves;
-    this.#withoutClock = hasClock ? new Returning(moves, false) : undefined;
+    this.#withoutClock = hasClock ? new Returning(moves, showsLatePulls, false) : undefined;
     this.#answers = moves.clients.map(() => new Map());
   }
 
@@ -60,42 +85,41 @@ export class Returning {
     return true;
   }
 
-  /** `undefined` if there are too many states. The client is tried alone first: where that does it, few are looked at. */
+  /** `undefined` if there are too many states. */
   #canReturn(client: number, cells: Cells, budget: Budget): boolean | undefined {
     const start = this.#visit(cells, budget);
     const answers = this.#answers[client]!;
-    const known = answers.get(start.key);
-    if (known !== undefined) return known;
-    const isOnlyOne = this.#moves.clients.length === 1;
-    if (isOnlyOne || this.#search(client, start, true) !== "found") this.#search(client, start, false);
+    for (const strategy of this.#withoutClock === undefined ? WITHOUT_CLOCK : WITH_CLOCK) {
+      if (answers.has(start.key)) break;
+      if (!strategy.isAlone || this.#moves.clients.length > 1) this.#search(client, start, strategy);
+    }
     return answers.get(start.key);
   }
 
-  /** Looks for the end of the client's call, last in first out, and keeps what it finds out. */
-  #search(client: number, start: Visit, isAlone: boolean): "found" | "none" {
+  /** Looks for the end of the client's call, and keeps what it finds out. */
+  #search(client: number, start: Visit, { isAlone, isDepthFirst, most }: Strategy): void {
     const answers = this.#answers[client]!;
     const seen = new Set([start.key]);
     const waiting = [start];
-    for (let visit = waiting.pop(); visit !== undefined; visit = waiting.pop()) {
+    for (let first = 0; first < waiting.length; ) {
+      const visit = isDepthFirst ? waiting.pop()! : waiting[first++]!;
       if (answers.get(visit.key) === true || this.#hasReturned(client, start, visit)) {
         for (let on: Visit | undefined = visit.before; on !== undefined; on = on.before)
           answers.set(on.key, true);
-        return "found";
+        return;
       }
       for (const next of this.#successors(client, visit, isAlone).reverse()) {
         if (seen.has(next.key) || answers.get(next.key) === false) continue;
         seen.add(next.key);
         waiting.push(next);
       }
-      if (this.#withoutClock === undefined && seen.size > MAX_STATES_WITHOUT_CLOCK) return "none";
-      if (seen.size > MAX_STATES) {
-        throw new RangeError(
-          `whether calls can return is not decided within ${MAX_STATES} states; give lower bounds`,
-        );
-      }
+      if (seen.size <= most) continue;
+      if (this.#withoutClock === undefined) return;
+      throw new RangeError(
+        `whether calls can return is not decided within ${most} states; give lower bounds`,
+      );
     }
     if (!isAlone) for (const key of seen) answers.set(key, false);
-    return "none";
   }
 
   #hasReturned(client: number, start: Visit, { cells }: Visit): boolean {
@@ -113,17 +137,25 @@ export class Returning {
   }
 
   #after(client: number, before: Visit, isAlone: boolean, kinds: readonly Kind[], budget: Budget): Visit[] {
-    return this.#moves.of(kinds, before.cells).flatMap((move) => {
-      const [index, state] = move.client;
-      // That times run out is the bound's doing, and no failure that a call may hope for.
-      if ((isAlone && index !== client) || move.told.includes(outOfTimes)) return [];
-      // What a program comes to that goes wrong is not for this property to say.
-      const after = move.broken === undefined ? state : this.#moves.clients[index]!.crashed(state);
-      const objects = [...before.cells.objects];
-      for (const [i, object] of move.objects) objects[i] = object;
-      const clients = before.cells.clients.with(index, after);
-      return [this.#visit({ objects, clients }, budget, before)];
-    });
+    return kinds
+      .flatMap((kind) => this.#movesOf(kind, before.cells))
+      .flatMap((move) => {
+        const [index, state] = move.client;
+        // That times run out is the bound's doing, and no failure that a call may hope for.
+        if ((isAlone && index !== client) || move.told.includes(outOfTimes)) return [];
+        // What a program comes to that goes wrong is not for this property to say.
+        const after = move.broken === undefined ? state : this.#moves.clients[index]!.crashed(state);
+        const objects = [...before.cells.objects];
+        for (const [i, object] of move.objects) objects[i] = object;
+        const clients = before.cells.clients.with(index, after);
+        return [this.#visit({ objects, clients }, budget, before)];
+      });
+  }
+
+  #movesOf(kind: Kind, cells: Cells): readonly Move[] {
+    const moves = this.#moves.of([kind], cells);
+    if (kind !== "pullFails" || this.#spendsTimes) return moves;
+    return moves.filter(({ objects }) => objects.every(([i, { left }]) => left === cells.objects[i]!.left));
   }
 
   #visit(cells: Cells, budget: Budget, before?: Visit): Visit {

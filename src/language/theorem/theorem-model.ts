@@ -178,7 +178,7 @@ function systemOf(
   };
   const objectNames = application.objects.map(({ name }) => name);
   const { read, write } = accessTo<Draft>(objectNames, clientNames, observer !== undefined);
-  const returning = new Returning(moves);
+  const returning = new Returning(moves, theorem.showsLatePulls);
   // What cannot happen is not counted.
   const left = (s: Draft, fault: keyof Budget) =>
     budget[fault] === 0 ? 0 : budget[fault] - s.spent![fault]!;
