@@ -9,3 +9,10 @@ it("a call that tries again and again is said to lack times where it can go on f
     "c1's go cannot return from here in the times left",
   );
 });
+
+it("so is one that fills a map for ever", () => {
+  const log = "ADO L { shared seen : [bool] := []; method note() { seen[request] := true; return false; } }";
+  const app = "DApp D(o: L) { proc go() { while (!o.note()!!) { } } }";
+  const given = "clients = 1, each go(), times = 2, fails = 0";
+  expect(stuck(`${log} ${app} theorem t: D returns given ${given};`)).toMatch(/in the times left$/);
+});

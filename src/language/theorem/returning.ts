@@ -34,7 +34,7 @@ const depthFirst = (most: number): Strategy[] =>
 const WITH_CLOCK = depthFirst(MAX_STATES);
 /**
  * Where times never run out, states may go on for ever. A depth-first search finds the end of a long call, but may follow a client
- * that waits and never get to the one that it waits for. So it takes turns with a breadth-first search.
+ * that waits and never get to the one that it waits for. So a breadth-first search follows a brief one.
  */
 const WITHOUT_CLOCK: readonly Strategy[] = [
   ...depthFirst(100),
@@ -42,11 +42,22 @@ const WITHOUT_CLOCK: readonly Strategy[] = [
   ...depthFirst(20_000),
 ];
 
+/** Without a clock, a search also gives up at a state that has grown by this many characters: each further one would cost more. */
+const MOST_GROWTH = 10_000;
+
+/** One object for all parts of states that are equal, with its number and the length of its text. */
+interface Entry<P extends object = object> {
+  readonly part: P;
+  readonly number: number;
+  readonly size: number;
+}
+
 /** A state on a way, and the one before it. */
 interface Visit {
   readonly cells: Cells;
   readonly budget: Budget;
   readonly key: string;
+  readonly size: number;
   readonly before: Visit | undefined;
 }
 
@@ -54,9 +65,8 @@ interface Visit {
  *  state, answered at once for every state looked at. */
 export class Returning {
   readonly #moves: Moves;
-  /** One object for all that are equal, and its number. */
-  readonly #parts = new Map<string, { readonly part: object; readonly number: number }>();
-  readonly #known = new WeakMap<object, { readonly part: object; readonly number: number }>();
+  readonly #parts = new Map<string, Entry>();
+  readonly #known = new WeakMap<object, Entry>();
   /** By client, then by state: whether its call can return. */
   readonly #answers: readonly Map<string, boolean>[];
   /** The same question where times never run out: asked for those that cannot return in the times left. */
@@ -113,6 +123,7 @@ export class Returning {
         seen.add(next.key);
         waiting.push(next);
       }
+      if (this.#withoutClock === undefined && visit.size > start.size + MOST_GROWTH) return;
       if (seen.size <= most) continue;
       if (this.#withoutClock === undefined) return;
       throw new RangeError(
@@ -162,23 +173,25 @@ export class Returning {
     const hasClock = this.#withoutClock !== undefined;
     const objects = cells.objects.map((object) => this.#entry(hasClock ? object : { ...object, left: 1 }));
     const clients = cells.clients.map((client) => this.#entry(client));
-    const numbers = [...objects, ...clients].map(({ number }) => number);
+    const parts = [...objects, ...clients];
+    const numbers = parts.map(({ number }) => number);
     return {
       cells: { objects: objects.map(({ part }) => part), clients: clients.map(({ part }) => part) },
       budget,
       key: [budget.fails, budget.lost, ...numbers].join(" "),
+      size: parts.reduce((sum, { size }) => sum + size, 0),
       before,
     };
   }
 
-  #entry<P extends object>(part: P): { readonly part: P; readonly number: number } {
+  #entry<P extends object>(part: P): Entry<P> {
     let entry = this.#known.get(part);
     if (entry === undefined) {
       const text = JSON.stringify(part);
-      entry = this.#parts.get(text) ?? { part, number: this.#parts.size };
+      entry = this.#parts.get(text) ?? { part, number: this.#parts.size, size: text.length };
       this.#parts.set(text, entry);
       this.#known.set(part, entry);
     }
-    return entry as { readonly part: P; readonly number: number };
+    return entry as Entry<P>;
   }
 }
