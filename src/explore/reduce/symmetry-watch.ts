@@ -8,13 +8,14 @@ import type { IdGroup } from "./symmetry.ts";
 
 /** As many states with a step by each action are tested for whether all ids are interchangeable there. */
 const STATES_TESTED = 100;
+/** Fewer for a program, whose type check has shown that they are. */
+const STATES_OF_PROGRAM = 3;
 /** So is one state in as many, for some ids together. */
 const STATES_PER_TEST = 512;
 
 export class SymmetryWatch {
   readonly #test: SymmetryTest;
-  /** Whether a type check has shown the symmetry: then one state in {@link STATES_PER_TEST} is enough. */
-  readonly #isProven: boolean;
+  readonly #isProgram: boolean;
   /** Steps found so far, by transition: the kernel's. */
   readonly #fired: Float64Array;
   readonly #firedBefore: Float64Array;
@@ -29,12 +30,12 @@ export class SymmetryWatch {
     properties: readonly string[],
     fired: Float64Array,
   ) {
-    this.#isProven = isProgram(instance);
+    this.#isProgram = isProgram(instance);
     this.#test = new SymmetryTest(instance, groups, properties);
     this.#fired = fired;
     this.#firedBefore = new Float64Array(fired.length);
     this.#tested = new Int32Array(fired.length);
-    this.#scarce = this.#isProven ? [] : [...fired.keys()];
+    this.#scarce = [...fired.keys()];
   }
 
   /**
@@ -45,7 +46,7 @@ export class SymmetryWatch {
   left(index: number, isEarly: boolean, state: Int32Array): void {
     const isRare = this.#hasScarceStep();
     const isChosen = index % STATES_PER_TEST === 0;
-    if (!isRare && !isChosen && (this.#isProven || !isEarly)) return;
+    if (!isRare && !isChosen && (this.#isProgram || !isEarly)) return;
     const reason = isRare
       ? this.#test.all(state)
       : ((isChosen ? this.#test.some(index / STATES_PER_TEST, state) : undefined) ??
@@ -65,7 +66,8 @@ export class SymmetryWatch {
       }
       this.#firedBefore[transition] = fired;
     }
-    if (isRare) this.#scarce = this.#scarce.filter((transition) => this.#tested[transition]! < STATES_TESTED);
+    const wanted = this.#isProgram ? STATES_OF_PROGRAM : STATES_TESTED;
+    if (isRare) this.#scarce = this.#scarce.filter((transition) => this.#tested[transition]! < wanted);
     return isRare;
   }
 }

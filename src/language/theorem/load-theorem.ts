@@ -6,7 +6,7 @@ import type { Model } from "../../model/model.ts";
 import type { Program } from "../syntax/ast.ts";
 import { checkProgram } from "../types/check.ts";
 import type { TypedProgram } from "../types/typed.ts";
-import { type CompiledTheorem, compileTheorem, withAllSteps } from "./compile-theorem.ts";
+import { type CompiledTheorem, compileTheorem } from "./compile-theorem.ts";
 import { theoremModel } from "./theorem-model.ts";
 
 /** What it takes to build a theorem's model again. */
@@ -17,8 +17,6 @@ export interface TheoremSource {
   readonly name: string;
   /** Where the implementation is found that the theorem runs over. */
   readonly over?: ModelReference;
-  /** Whether it is to have all steps; see {@link Model.whole}. */
-  readonly isWhole?: boolean;
 }
 
 /** Where the model of a theorem is found. */
@@ -27,9 +25,9 @@ export function theoremReference(argument: TheoremSource): ModelReference {
 }
 
 /** The model of one theorem.  @throws Error if the program has none with that name */
-export async function loadTheorem({ program, name, over, isWhole }: TheoremSource): Promise<Model> {
+export async function loadTheorem({ program, name, over }: TheoremSource): Promise<Model> {
   const compiled = compileNamed(checkProgram(program).typed, name);
-  if (over === undefined) return theoremModel(isWhole ? withAllSteps(compiled) : compiled);
+  if (over === undefined) return theoremModel(compiled);
   const module = (await import(over.module)) as { readonly [name: string]: AdoImplementation };
   return theoremModel(compiled, {
     kind: "implementation",
