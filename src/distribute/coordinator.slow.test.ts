@@ -9,6 +9,7 @@ import { STATES } from "../explore/test-scatter.ts";
 import { instantiate } from "../model/instance.ts";
 import { loadModel, type ModelReference } from "../model/load.ts";
 import { judge } from "../verdict/judge.ts";
+import { FAN_STATES } from "./test-fan.ts";
 import { exploreOnMachines, type Machines } from "./test-machines.ts";
 
 /** The answer of several machines, and a function that gives that of this thread alone. */
@@ -72,6 +73,28 @@ describe("several machines give the counts, verdicts and traces of one", () => {
     const carry = (deliver: () => void) => wait(pieces++ % 3 === 0 ? 60 : 0).then(deliver);
     const { run } = await search(commit, { participants: 7 }, { carry });
     expect(run).toMatchObject({ verdict: "holds", states: 296_448, transitions: 2_744_705 });
+  });
+
+  test("over a network that stalls, while the workers wait for it", async () => {
+    // The last level begins before piece 60 and has some 200. Each machine goes on until 33 of its pieces are held.
+    const held: (() => void)[] = [];
+    let [pieces, isOpen] = [0, false];
+    const open = (): void => {
+      isOpen = true;
+      for (const release of held) release();
+    };
+    const carry = async (deliver: () => void) => {
+      if (++pieces > 60 && !isOpen)
+        await new Promise<void>((release) => {
+          if (held.push(release) === 66) setTimeout(open, 1000);
+        });
+      deliver();
+    };
+    const fan = { module: new URL("./test-fan.js", import.meta.url).href, export: "default" };
+    const { run } = await search(fan, {}, { carry });
+    expect(run).toMatchObject({ states: FAN_STATES, transitions: FAN_STATES - 1 });
+    expect(held.length).toBeGreaterThanOrEqual(66);
+    expect(held.length).toBeLessThan(72);
   });
 });
 

@@ -1,23 +1,23 @@
 /** Leads the partitions of a search from level to level, and unites what they find. `messages.ts` describes the protocol. */
 
-import type { Ending, Exploration, ExploreOptions, Progress } from "../explore/explore.ts";
+import type { Ending, Exploration, ExploreOptions } from "../explore/explore.ts";
 import { leastFindings } from "../explore/properties/finding.ts";
 import { addCounts, addEvents, uniteHabits } from "../explore/report.ts";
 import { type Instance, internedTypes, propertiesNamed } from "../model/instance.ts";
 import { isOfRuns } from "../model/property.ts";
 import { gatherPaths } from "./gather-paths.ts";
 import type { CoordinatorLink, Order, Outcome, Report, Settled } from "./messages.ts";
-import { RollCall, sumOf } from "./roll-call.ts";
+import { type Observers, RollCall, sumOf } from "./roll-call.ts";
 
 export interface CoordinatorOptions
-  extends Pick<ExploreOptions, "maxStates" | "maxDepth" | "pastViolations" | "groups"> {
+  extends Observers,
+    Pick<ExploreOptions, "maxStates" | "maxDepth" | "pastViolations" | "groups"> {
   readonly link: CoordinatorLink;
   readonly partitions: number;
   /** Its abort ends the search; a reason of `"time"` is the time limit, anything else an interrupt. */
   readonly signal: AbortSignal;
   /** Its abort gives up the paths to what was found. */
   readonly patience: AbortSignal;
-  readonly onProgress: (progress: Progress) => void;
   /** `onSaved` is called when all partitions have written a checkpoint at the end of a level. */
   readonly checkpoints?: { readonly everySeconds: number; onSaved(depth: number): void } | undefined;
 }
@@ -41,8 +41,8 @@ export async function coordinate(
   instance: Instance,
   options: CoordinatorOptions,
 ): Promise<Exploration | undefined> {
-  const { link, partitions, onProgress, patience, groups = [] } = options;
-  const rollCall = new RollCall(link, partitions, onProgress);
+  const { link, partitions, patience, groups = [] } = options;
+  const rollCall = new RollCall(link, partitions, options);
   const ordered = await leadLevels(rollCall, options);
   const ends = await rollCall.stop({ kind: "stop", ending: ordered });
   Object.assign(instance.habits, uniteHabits([instance, ...ends]));
@@ -50,8 +50,8 @@ export async function coordinate(
   if (outcomes.length < ends.length) return undefined;
   const outcome = uniteOutcomes(instance, outcomes, ordered);
   const memory = await gatherPaths(instance, outcome, async (depth, targets) => {
-    // Then the search has not come past the first states.
-    if (ends.length < partitions) return undefined;
+    // First states have no paths, so no missing worker is waited for.
+    if (ends.length < partitions && outcome.depth <= 0) return undefined;
     const answers = await rollCall.ask({ kind: "retrace", depth, targets }, "retraced", patience);
     return answers?.flatMap(({ predecessors }) => predecessors);
   });

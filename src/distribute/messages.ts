@@ -56,6 +56,11 @@ export type Report =
   | { readonly kind: "retraced"; readonly predecessors: readonly (readonly [number, Int32Array])[] }
   | { readonly kind: "failed"; readonly why: string };
 
+export interface Reported {
+  readonly from: number;
+  readonly report: Report;
+}
+
 /** A partition's end of the network. Each machine has one inbox, which keeps the order in which messages arrive. */
 export interface PartitionLink {
   /** Resolves when the piece is in the inbox of partition `to`, and that inbox has room for more. */
@@ -68,5 +73,5 @@ export interface PartitionLink {
 export interface CoordinatorLink {
   /** Puts an order into all inboxes at the same moment, so that no piece that it causes can overtake it. */
   order(order: Order): Promise<void>;
-  receive(): Promise<{ readonly from: number; readonly report: Report }>;
+  receive(): Promise<Reported>;
 }

@@ -32,6 +32,7 @@ class Partition {
   readonly #options: PartitionOptions;
   readonly #gateway: Gateway;
   readonly #cut = new AbortController();
+  #searched: Promise<void> | undefined;
   #pathsBack: PathsBack | undefined;
 
   constructor(instance: Instance, options: PartitionOptions) {
@@ -45,7 +46,8 @@ class Partition {
 
   async run(): Promise<void> {
     const { signal } = this.#options;
-    await this.#guard(this.#search());
+    this.#searched = this.#guard(this.#search());
+    await this.#searched;
     if (!signal.aborted) await once(signal, "abort");
   }
 
@@ -97,6 +99,8 @@ class Partition {
         else this.#cut.abort();
         return gateway.wakeWorkers();
       case "retrace": {
+        // A machine that comes late finds this order right behind `stop`.
+        await this.#searched;
         const least = await finishUnless(
           this.#pathsBack!.predecessors(message.depth, message.targets),
           signal,

@@ -5,19 +5,30 @@ import type { CoordinatorLink, Ended, Order, Report } from "./messages.ts";
 
 type Answer<Kind> = Extract<Report, { readonly kind: Kind }>;
 
+export interface Observers {
+  readonly onProgress: (progress: Progress) => void;
+  /** Called when a partition has not reported for long. */
+  readonly onSilence?: (partition: number) => void;
+}
+
+/** Reports of progress from the coordinator's own partition, which sends ten a second. A clock would run on while this process is stopped. */
+const LONGEST_SILENCE = 200;
+
 export class RollCall {
   readonly #link: CoordinatorLink;
   readonly #count: number;
-  readonly #onProgress: (progress: Progress) => void;
+  readonly #observers: Observers;
+  /** How long each partition has been silent. */
+  readonly #silences = new Map<number, number>();
   /** The latest report of each kind, by partition. A partition that nobody keeps yet has no entry. */
   readonly #latest = new Map<number, { [Kind in Report["kind"]]?: Answer<Kind> }>();
   /** A wait that is given up leaves its message to the next one. */
   #receiving: Promise<void> | undefined;
 
-  constructor(link: CoordinatorLink, count: number, onProgress: (progress: Progress) => void) {
+  constructor(link: CoordinatorLink, count: number, observers: Observers) {
     this.#link = link;
     this.#count = count;
-    this.#onProgress = onProgress;
+    this.#observers = observers;
   }
 
   get hasEnded(): boolean {
@@ -66,13 +77,23 @@ export class RollCall {
     return [...this.#latest.values()].flatMap((reports) => (reports[kind] ?? []) as Answer<Kind>[]);
   }
 
+  #noteProgress(from: number): void {
+    this.#observers.onProgress(this.progress);
+    this.#silences.set(from, 0);
+    if (from !== 0) return;
+    for (const [partition, silence] of this.#silences) {
+      this.#silences.set(partition, silence + 1);
+      if (silence === LONGEST_SILENCE && !this.hasEnded) this.#observers.onSilence?.(partition);
+    }
+  }
+
   /** Waits for one report, or for the abort of `signal`.  @throws Error if a partition has failed */
   async #receive(signal?: AbortSignal): Promise<void> {
     this.#receiving ??= this.#link.receive().then(({ from, report }) => {
       if (report.kind === "failed") throw new Error(`partition ${from + 1} of ${this.#count}: ${report.why}`);
       this.#receiving = undefined;
       this.#latest.set(from, { ...this.#latest.get(from), [report.kind]: report });
-      if (report.kind === "progress") this.#onProgress(this.progress);
+      if (report.kind === "progress") this.#noteProgress(from);
     });
     let giveUp = (): void => {};
     await new Promise<void>((resolve, reject) => {

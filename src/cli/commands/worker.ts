@@ -92,13 +92,22 @@ async function search(
   { server, by, maxBytes, ending, tell }: Shift,
 ): Promise<void> {
   const what = `the search of ${announcement.target}`;
+  let hasSeat = false;
   await joinSearch(server, announcement, plan, {
     workers: by.threads,
     maxBytes,
     signal: ending,
-    onSeat: (seat) =>
-      tell(seat ? `keeps partition ${seat.index + 1} of ${seat.count} in ${what}` : `stands by for ${what}`),
-  }).catch((error: Error) => remark(printable(`cannot join ${what}: ${error.message}`)));
+    onSeat(seat) {
+      hasSeat = seat !== undefined;
+      tell(seat ? `keeps partition ${seat.index + 1} of ${seat.count} in ${what}` : `stands by for ${what}`);
+    },
+  }).catch((error: Error) => refuse(announcement, error.message, server, by));
+  if (hasSeat) tell(`has left ${what}`);
+}
+
+function refuse(announcement: Announcement, why: string, server: Server, { name }: Participant): void {
+  remark(printable(`takes no part in the ${kindOf(announcement)} of ${announcement.target}: ${why}`));
+  server.say(refusalsOf(announcement.id), { worker: name, why });
 }
 
 /** The run that was announced; nothing where this machine cannot do the same one, which is said here and there. */
@@ -106,15 +115,13 @@ async function planOrRefuse(
   announcement: Announcement,
   loadCatalog: LoadCatalog,
   server: Server,
-  { name }: Participant,
+  by: Participant,
 ): Promise<PlannedRun | undefined> {
   try {
     return await planAnnounced(announcement, loadCatalog);
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    const why = error.message;
-    remark(printable(`takes no part in the ${kindOf(announcement)} of ${announcement.target}: ${why}`));
-    server.say(refusalsOf(announcement.id), { worker: name, why });
+    refuse(announcement, error.message, server, by);
     return undefined;
   }
 }

@@ -3,11 +3,13 @@
  * same one. Models are named and never sent, so a worker runs no other code than that in its own folder.
  */
 
+import { createHash } from "node:crypto";
 import { isAbsolute, resolve, sep } from "node:path";
 import { Ajv2020 } from "ajv/dist/2020.js";
 import type { IdGroup } from "../../explore/reduce/symmetry.ts";
 import type { LoadCatalog } from "../../model/catalog.ts";
 import { foreignCodeIn } from "../../model/foreign-code.ts";
+import type { Instance } from "../../model/instance.ts";
 import { printable } from "../../report/text/printable.ts";
 import type { Habits } from "../../schema/drafts/replaced.ts";
 import type { SimulationOptions } from "../../simulate/simulation.ts";
@@ -47,6 +49,7 @@ export interface SimulationAnnouncement
 export interface SearchAnnouncement extends NamedRun {
   readonly id: string;
   readonly partitions: number;
+  readonly shape: string;
   readonly groups: readonly IdGroup[];
   readonly habits: Habits;
   /** What the paths of its checkpoints begin with, and of those that it goes on from (`partition-files.ts`). */
@@ -107,6 +110,14 @@ export async function nameRun(
   };
 }
 
+/** A digest of the layout of states and the names of actions. The same code builds others if it reads files or the environment. */
+export function shapeOf({ root, address, words, transitions }: Instance): string {
+  const used = new Int32Array(words);
+  root.mark(used, address);
+  const shape = JSON.stringify([address, [...used], transitions.map(({ name }) => name)]);
+  return createHash("sha256").update(shape).digest("hex");
+}
+
 /** @throws UsageError for a path outside of the working folder */
 export function pathFromHere(file: string): string {
   const path = nearest(resolve(file));
@@ -133,7 +144,10 @@ const isAnnouncement = ajv.compile<Announcement>({
 const isWhole = ajv.compile<Announcement>({
   type: "object",
   required: ["digest", "bounds", "faults", "properties", "stepSeconds"],
-  anyOf: [{ required: ["seed", "strategy", "steps"] }, { required: ["partitions", "groups", "habits"] }],
+  anyOf: [
+    { required: ["seed", "strategy", "steps"] },
+    { required: ["partitions", "shape", "groups", "habits"] },
+  ],
   properties: {
     digest: { type: "string" },
     foreignCode: texts,
@@ -145,6 +159,7 @@ const isWhole = ajv.compile<Announcement>({
     steps: { type: "integer", minimum: 1 },
     stepSeconds: { type: "number", exclusiveMinimum: 0 },
     partitions: { type: "integer", minimum: 1, maximum: MOST_MACHINES },
+    shape: { type: "string" },
     groups: {
       type: "array",
       items: {
@@ -195,6 +210,10 @@ export async function planAnnounced(
   if (foreignCodeIn(plan.instance.root).join() !== (announcement.foreignCode ?? []).join())
     throw new UsageError(
       `the worker's ${name} runs other compiled code than the ${kind}: bring both folders to the same state`,
+    );
+  if ("shape" in announcement && announcement.shape !== shapeOf(plan.instance))
+    throw new UsageError(
+      `the worker's ${name} builds other states or actions from the same code: does it read a file or the environment?`,
     );
   return plan;
 }

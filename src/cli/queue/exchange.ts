@@ -6,7 +6,8 @@
 import { setTimeout as wait } from "node:timers/promises";
 import type { Redis } from "ioredis";
 import { Packr } from "msgpackr";
-import type { CoordinatorLink, PartitionLink } from "../../distribute/messages.ts";
+import type { CoordinatorLink, PartitionLink, Reported } from "../../distribute/messages.ts";
+import { UsageError } from "../process/usage-error.ts";
 import { PREFIX, type Server } from "./server.ts";
 
 type Role = "coordinator" | "partition";
@@ -15,6 +16,8 @@ type Role = "coordinator" | "partition";
 const LONGEST_INBOX = 64;
 const INBOX_MILLISECONDS = 5;
 const PRESENCE_MILLISECONDS = 200;
+/** How long a machine that leaves waits for the server. */
+const LEAVING_MILLISECONDS = 5000;
 
 const packr = new Packr({ useRecords: false, moreTypes: true, variableMapSize: true });
 
@@ -24,6 +27,9 @@ export class Exchange {
   readonly #sender: Redis;
   readonly #receiver: Redis;
   readonly #presence: Redis;
+  readonly #ended: Promise<unknown>;
+  /** All pieces for a full inbox share one wait. */
+  readonly #waitsForRoom = new Map<number, Promise<void>>();
 
   constructor(server: Server, id: string, partitions: number) {
     this.#id = id;
@@ -31,8 +37,10 @@ export class Exchange {
     this.#sender = server.connectOnce();
     this.#receiver = server.connectOnce();
     this.#presence = server.connectOnce();
+    const ends = this.#connections.map((connection) => new Promise((end) => connection.once("end", end)));
+    this.#ended = Promise.all(ends);
     // A machine that cannot send or receive any more must not seem to be there.
-    for (const connection of this.#connections) connection.on("end", () => this.#close());
+    void Promise.race(ends).then(() => this.#close());
   }
 
   /** Whether a connection is lost. */
@@ -42,8 +50,20 @@ export class Exchange {
 
   async coordinate(): Promise<CoordinatorLink> {
     await this.#presence.subscribe(this.#key("coordinator"));
+    await this.#sender.set(this.#key("seats"), 0);
+    let failure: Reported | undefined;
+    let hear = (_: Reported): void => {};
+    this.#presence.once("message", (_, text: string) => {
+      failure = JSON.parse(text) as Reported;
+      hear(failure);
+    });
     return {
-      receive: () => this.#receive("reports"),
+      receive: async () =>
+        failure ??
+        new Promise((resolve, reject) => {
+          hear = resolve;
+          this.#receive<Reported>("reports").then(resolve, reject);
+        }),
       order: async (order) => {
         const pushes = this.#inboxes().map((inbox) => ["rpush", inbox, packr.pack(order)]);
         await this.#together(pushes);
@@ -51,22 +71,29 @@ export class Exchange {
     };
   }
 
-  /** Takes the next free partition; `undefined` if all are taken. */
+  /** Takes the next free partition; `undefined` if there is none.  @throws UsageError if the search is in another database */
   async takeSeat(): Promise<{ readonly index: number; readonly link: PartitionLink } | undefined> {
+    if ((await this.#sender.exists(this.#key("seats"))) === 0) {
+      if ((await this.#count("coordinator")) === 0) return undefined;
+      // All databases of a server share its channels.
+      throw new UsageError("the worker uses another database of the server: give both the same --queue");
+    }
     await this.#presence.subscribe(this.#key("partition"));
     const index = (await this.#sender.incr(this.#key("seats"))) - 1;
     if (index >= this.#partitions) return undefined;
     const link: PartitionLink = {
       receive: () => this.#receive(index),
       report: async (report) => {
-        await this.#sender.rpush(this.#key("reports"), packr.pack({ from: index, report }));
+        const reported: Reported = { from: index, report };
+        // A server that is full stores nothing, but still publishes.
+        if (report.kind === "failed")
+          await this.#sender.publish(this.#key("coordinator"), JSON.stringify(reported));
+        else await this.#sender.rpush(this.#key("reports"), packr.pack(reported));
       },
       send: async (to, piece) => {
-        let length = await this.#sender.rpush(this.#key(to), packr.pack(piece));
-        while (length > LONGEST_INBOX) {
-          await wait(INBOX_MILLISECONDS);
-          length = await this.#sender.llen(this.#key(to));
-        }
+        if ((await this.#sender.rpush(this.#key(to), packr.pack(piece))) <= LONGEST_INBOX) return;
+        if (!this.#waitsForRoom.has(to)) this.#waitsForRoom.set(to, this.#waitForRoom(to));
+        await this.#waitsForRoom.get(to);
       },
     };
     return { index, link };
@@ -75,7 +102,9 @@ export class Exchange {
   /** Resolves when a machine that took a partition is gone. Meanwhile, `onLook` hears how many partitions are still free. */
   async partitionLost(onLook: (free: number) => void): Promise<void> {
     for (; ; await wait(PRESENCE_MILLISECONDS)) {
-      const { seated, present } = await this.#count("partition");
+      // A machine subscribes before it takes a seat, so the seats are counted first.
+      const seated = Math.min(this.#partitions, Number(await this.#sender.get(this.#key("seats"))));
+      const present = await this.#count("partition");
       // The coordinator's own machine has a seat, unless the server has lost its keys.
       if (present < seated || seated === 0) return;
       onLook(this.#partitions - seated);
@@ -83,19 +112,29 @@ export class Exchange {
   }
 
   async coordinatorGone(): Promise<void> {
-    while ((await this.#count("coordinator")).present > 0) await wait(PRESENCE_MILLISECONDS);
+    while ((await this.#count("coordinator")) > 0) await wait(PRESENCE_MILLISECONDS);
   }
 
   /** Disconnects. Without a coordinator the search is over, and it first removes what is left of that. */
   async leave(): Promise<void> {
+    const deadline = setTimeout(() => this.#close(), LEAVING_MILLISECONDS);
     try {
       await this.#presence.unsubscribe();
-      if ((await this.#count("coordinator")).present === 0)
+      if ((await this.#count("coordinator")) === 0)
         await this.#sender.unlink(...this.#inboxes(), this.#key("reports"), this.#key("seats"));
     } catch {
       // Then the server is away.
     }
+    clearTimeout(deadline);
     this.#close();
+    // Until then, whatever waits for a message keeps the states in memory.
+    await this.#ended;
+  }
+
+  async #waitForRoom(inbox: number): Promise<void> {
+    do await wait(INBOX_MILLISECONDS);
+    while ((await this.#sender.llen(this.#key(inbox))) > LONGEST_INBOX);
+    this.#waitsForRoom.delete(inbox);
   }
 
   get #connections(): Redis[] {
@@ -106,21 +145,21 @@ export class Exchange {
     for (const connection of this.#connections) connection.disconnect();
   }
 
-  async #count(role: Role): Promise<{ readonly seated: number; readonly present: number }> {
-    const commands = [
-      ["get", this.#key("seats")],
-      ["pubsub", "NUMSUB", this.#key(role)],
-    ];
-    const [seats, [, present]] = (await this.#together(commands)) as [string | null, [string, number]];
-    return { seated: Math.min(this.#partitions, Number(seats)), present: Number(present) };
+  /** How many machines are there in a role. */
+  async #count(role: Role): Promise<number> {
+    const [, present] = await this.#sender.pubsub("NUMSUB", this.#key(role));
+    return Number(present);
   }
 
-  /** Runs commands as one transaction. */
-  async #together(commands: unknown[][]): Promise<unknown[]> {
-    return (await this.#sender.multi(commands).exec())!.map(([error, answer]) => {
-      if (error) throw error;
-      return answer;
-    });
+  /** Runs commands as one transaction.  @throws the error of the first one that fails */
+  async #together(commands: unknown[][]): Promise<void> {
+    const answers = await this.#sender
+      .multi(commands)
+      .exec()
+      .catch((error: { previousErrors?: Error[] }) => {
+        throw error.previousErrors?.[0] ?? error;
+      });
+    for (const [error] of answers!) if (error) throw error;
   }
 
   async #receive<Message>(inbox: number | "reports"): Promise<Message> {

@@ -1,5 +1,4 @@
-import { execFileSync } from "node:child_process";
-import { readdirSync, rmSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { counting, expectRefused, folder, muchado } from "../test-command.ts";
@@ -45,7 +44,7 @@ describeWithRedis("a search on several machines", () => {
     expect(answerOf(await search.outcome)).toEqual(expected);
     for (const worker of [other, late]) worker.kill("SIGINT");
     await Promise.all([other.outcome, late.outcome]);
-    expect(execFileSync("redis-cli", ["-u", redis.url, "dbsize"], { encoding: "utf8" })).toBe("0\n");
+    expect(redis.ask("dbsize")).toBe("0");
     await redis.end();
   });
 
@@ -90,6 +89,101 @@ describeWithRedis("a search on several machines", () => {
     const outcome = await search.outcome;
     expect(outcome.exitCode).toBe(70);
     expect(answerOf(outcome).failure?.message).toBe(`the search broke off: ${redis.url} went away`);
+  });
+
+  test("gives way if two searches wait for each other's workers", async () => {
+    const { redis, cwd, expected, shared } = await setUp();
+    const searches = [];
+    while (searches.length < 2) {
+      const search = start([...shared, "--machines", "3"], cwd);
+      await (await startWorker(cwd, redis.url)).says("keeps partition 2 of 3");
+      // The next worker must not hear of it.
+      search.kill("SIGSTOP");
+      searches.push(search);
+    }
+    for (const search of searches) search.kill("SIGCONT");
+    for (const { outcome } of searches) expect(answerOf(await outcome)).toEqual(expected);
+    await redis.end();
+  });
+
+  test("takes no worker that has another database, or builds other states from the same code", async () => {
+    const redis = await startRedis();
+    const reading = counting({ first: 'import { readFileSync } from "node:fs";' }).replace(
+      "node(2,",
+      'node(Number(readFileSync("hands")),',
+    );
+    const [cwd, other] = ["2", "3"].map((hands) => folder({ "model.ts": reading, hands })) as [
+      string,
+      string,
+    ];
+    await Promise.all([startWorker(other, redis.url), startWorker(cwd, `${redis.url}/1`)]);
+    const search = start([...check, "--queue", redis.url], cwd);
+    await search.says("model.ts may read files or the environment");
+    await search.says("builds other states or actions");
+    await search.says("uses another database");
+    await redis.end();
+  });
+
+  test("can be interrupted while a trace from its checkpoint waits for a worker", async () => {
+    const { redis, cwd, shared } = await setUp();
+    const worker = await startWorker(cwd, redis.url);
+    await muchado([...shared, "--all", "--max-depth", "35", "--checkpoint", "saved"], { cwd });
+    worker.kill("SIGKILL");
+    const search = start([...shared, "--all", "--resume", "saved"], cwd);
+    await search.says("waits for one worker");
+    search.kill("SIGINT");
+    expect(answerOf(await search.outcome)).toMatchObject({ verdict: "violated", failure: null });
+    await redis.end();
+  });
+
+  test("keeps its answer if the folder of its checkpoints vanishes", async () => {
+    const { redis, cwd, expected, shared, hold } = await setUp();
+    writeFileSync(hold, "");
+    const search = start([...shared, "--checkpoint", "saved"], cwd);
+    await (await startWorker(cwd, redis.url)).says("held");
+    for (const path of [join(cwd, "saved"), hold]) rmSync(path, { recursive: true });
+    expect(answerOf(await search.outcome)).toEqual(expected);
+    await redis.end();
+  });
+
+  test("leaves nothing in a server that is full, and refuses one that evicts", async () => {
+    const { redis, cwd, shared } = await setUp();
+    const search = start(shared, cwd);
+    await expect.poll(() => redis.ask("dbsize"), { timeout: 300_000 }).not.toBe("0");
+    redis.ask("config set maxmemory 1");
+    expect(answerOf(await search.outcome).failure?.message).toContain("raise its maxmemory");
+    expect(redis.ask("dbsize")).toBe("0");
+    redis.ask("config set maxmemory-policy allkeys-lru");
+    await expectRefused(
+      shared.filter((word) => word !== "--json"),
+      /may evict/,
+      { cwd },
+    );
+    await redis.end();
+  });
+
+  test("lets a worker leave while the server hangs", async () => {
+    const { redis, cwd, shared } = await setUp();
+    start([...shared, "--machines", "3"], cwd);
+    const worker = await startWorker(cwd, redis.url);
+    await worker.says("keeps partition");
+    redis.kill("SIGSTOP");
+    worker.kill("SIGINT");
+    expect((await worker.outcome).exitCode).toBe(130);
+    await redis.end();
+  });
+
+  test.runIf(process.platform === "linux")("leaves no memory reserved in a worker", async () => {
+    const { redis, cwd, shared } = await setUp();
+    const worker = start(["worker", "--queue", redis.url, "--workers", "1", "--max-memory", "8G"], cwd);
+    const reservedGiB = () =>
+      Number(/VmSize:\s*(\d+)/.exec(readFileSync(`/proc/${worker.pid()}/status`, "utf8"))![1]) / 2 ** 20;
+    await worker.says("waits for");
+    const before = reservedGiB();
+    await muchado(shared, { cwd });
+    await worker.says("has left the search");
+    expect(reservedGiB()).toBeLessThan(before + 3);
+    await redis.end();
   });
 });
 

@@ -7,23 +7,23 @@ import { randomUUID } from "node:crypto";
 import { setTimeout as wait } from "node:timers/promises";
 import { coordinate, obstacleTo } from "../../distribute/coordinator.ts";
 import type { Exploration } from "../../explore/explore.ts";
-import { plural } from "../../report/text/figures.ts";
+import { printable } from "../../report/text/printable.ts";
 import type { CheckOptions } from "../options/check-options.ts";
+import { reachesBeyondDigest } from "../plan/model-digest.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import { remark } from "../process/streams.ts";
 import { UsageError } from "../process/usage-error.ts";
 import type { SharedSearch } from "../run/one-run.ts";
-import { keepAnnouncing, type NamedRun, nameRun, type SearchAnnouncement } from "./announcement.ts";
+import { keepAnnouncing, type NamedRun, nameRun, type SearchAnnouncement, shapeOf } from "./announcement.ts";
 import { Exchange } from "./exchange.ts";
 import { joinSearch } from "./join-search.ts";
+import { Recruiting } from "./recruiting.ts";
 import { Server } from "./server.ts";
 import { SharedCheckpoints } from "./shared-checkpoints.ts";
 import { aborted } from "./take-part.ts";
 
 /** A search that ends so many processes is at fault itself. */
 const MOST_LOSSES = 10;
-/** After so long, a user is told that workers are missing. */
-const WAITING_MILLISECONDS = 3000;
 /** How long machines may take to stop, beyond the time for one step. */
 const STOPPING_SECONDS = 10;
 
@@ -49,6 +49,12 @@ export async function planSharedSearches(
   for (const plan of plans) {
     const obstacle = obstacleTo(plan.instance, plan.properties);
     if (obstacle !== undefined) throw new UsageError(`--queue: ${plan.target} cannot be split: ${obstacle}`);
+    if (plan.file !== undefined && (await reachesBeyondDigest(plan.origin)))
+      remark(
+        printable(
+          `${plan.target} may read files or the environment: the verdict is right only if they are the same on all machines`,
+        ),
+      );
     const named = await nameRun(plan, options.stepSeconds);
     settings.push({
       plan,
@@ -59,16 +65,22 @@ export async function planSharedSearches(
     });
   }
   const server = await Server.connect("--queue", url);
+  if (await server.evictsKeys())
+    throw new UsageError(
+      `--queue: ${server.name} may evict states on their way: set its maxmemory-policy to noeviction`,
+    );
   return settings.map((setting) => (asked) => lead({ ...setting, server }, asked));
 }
 
 async function lead(setting: Setting, asked: Asked): Promise<Exploration> {
-  const { checkpoints } = setting;
+  const { server, partitions, checkpoints } = setting;
+  const recruiting = new Recruiting(server, randomUUID(), partitions);
   await checkpoints.verify(asked.groups);
   try {
     for (let losses = 0; losses < MOST_LOSSES; ) {
-      const result = await attempt(setting, asked);
+      const result = await attempt(setting, asked, recruiting);
       if (result === undefined) checkpoints.discard();
+      else if (result === "gave way") remark("another search waits for workers too, and goes first");
       else if (result === "lost") {
         losses++;
         remark(
@@ -86,12 +98,17 @@ async function lead(setting: Setting, asked: Asked): Promise<Exploration> {
 }
 
 /** @returns `undefined` if the search has to begin again from the first states */
-async function attempt(setting: Setting, asked: Asked): Promise<Exploration | "lost" | undefined> {
+async function attempt(
+  setting: Setting,
+  asked: Asked,
+  recruiting: Recruiting,
+): Promise<Exploration | "lost" | "gave way" | undefined> {
   const { server, plan, named, partitions, options, checkpoints } = setting;
   const id = randomUUID();
   const saving = checkpoints.savingFor(id);
   const announcement: SearchAnnouncement = {
     ...{ ...named, id, partitions },
+    shape: shapeOf(plan.instance),
     groups: asked.groups,
     habits: { ...plan.instance.habits },
     saveTo: saving?.to,
@@ -113,11 +130,20 @@ async function attempt(setting: Setting, asked: Asked): Promise<Exploration | "l
     });
     await keepAnnouncing(server, announcement, over.signal);
     return await Promise.race([
-      coordinate(plan.instance, { ...asked, link, partitions, checkpoints: saving }),
-      exchange.partitionLost(remindOfWorkers(server)).then(() => "lost" as const),
+      coordinate(plan.instance, {
+        ...asked,
+        link,
+        partitions,
+        checkpoints: saving,
+        onSilence: mentionSilence,
+      }),
+      recruiting.mustGiveWay(over.signal).then(() => "gave way" as const),
+      exchange.partitionLost((missing) => recruiting.note(missing)).then(() => "lost" as const),
       failToStop(asked.signal, options.stepSeconds + STOPPING_SECONDS),
     ]);
   } catch (error) {
+    if (String(error).includes("OOM command not allowed"))
+      throw new Error(`${server.name} is full: raise its maxmemory`);
     throw exchange.isClosed ? new Error(`${server.name} went away`) : error;
   } finally {
     over.abort();
@@ -126,17 +152,10 @@ async function attempt(setting: Setting, asked: Asked): Promise<Exploration | "l
   }
 }
 
-/** Says how many workers are missing, once that has lasted a while, and whenever it changes. */
-function remindOfWorkers(server: Server): (missing: number) => void {
-  const from = performance.now() + WAITING_MILLISECONDS;
-  let told = 0;
-  return (missing) => {
-    if (missing === 0 || missing === told || performance.now() < from) return;
-    told = missing;
-    remark(
-      `waits for ${plural(missing, "worker")}: start \`muchado worker --queue ${server.name}\` in a copy of this folder`,
-    );
-  };
+function mentionSilence(index: number): void {
+  remark(
+    `the worker with partition ${index + 1} does not answer: the search waits until it does, or until you end that worker`,
+  );
 }
 
 /** A machine that hangs must not keep a run from ending at its limit. */

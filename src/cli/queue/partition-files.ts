@@ -3,7 +3,7 @@
  * attempt and one level form a set, and only a whole set can be resumed. They are named `RUN.ATTEMPT.level-7.2-of-3.checkpoint`.
  */
 
-import { readdirSync, rmSync } from "node:fs";
+import { existsSync, readdirSync, rmSync } from "node:fs";
 import type { Seat } from "../../explore/kernel/border.ts";
 
 /** Where the files of a run are, by a path from the project's folder. */
@@ -38,6 +38,8 @@ export function removeSets(shelf: Shelf, kept?: string): void {
 
 function filesOn(shelf: Shelf): { path: string; set: string; depth: number; isPartial: boolean }[] {
   const { folder, run, partitions } = shelf;
+  // A search must outlive the loss of its checkpoints.
+  if (!existsSync(folder)) return [];
   return readdirSync(folder).flatMap((name) => {
     const [, id, level, count, partial] =
       (name.startsWith(run) && AFTER_RUN.exec(name.slice(run.length))) || [];

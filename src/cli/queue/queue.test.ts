@@ -43,7 +43,7 @@ describe("a worker", () => {
     ["a file above its folder", { target: "../model.ts" }, /outside of the worker's folder/],
     [
       "checkpoints above its folder",
-      { partitions: 2, groups: [], habits: noHabits(), saveTo: "../run" },
+      { partitions: 2, shape: "", groups: [], habits: noHabits(), saveTo: "../run" },
       /checkpoints are outside/,
     ],
     ["a file anywhere", { target: "/model.ts" }, /outside of the worker's folder/],

@@ -97,6 +97,12 @@ export class Server {
     this.#hearers.get(channel)?.(message);
   }
 
+  /** Whether the server drops keys when it is full, as far as it tells. */
+  async evictsKeys(): Promise<boolean> {
+    const info = await this.#speaker.info("memory").catch(() => "");
+    return /^maxmemory_policy:allkeys/m.test(info) && /^maxmemory:[1-9]/m.test(info);
+  }
+
   /** A connection that ends for good when it is lost. */
   connectOnce(): Redis {
     return quiet(new this.#packages.ioredis.Redis(this.#url, { retryStrategy: () => null }));

@@ -17,6 +17,7 @@ interface Going {
   readonly outcome: Promise<Outcome>;
   /** Resolves when it has said something on stderr. */
   says(words: string): Promise<void>;
+  pid(): number;
   kill(signal: NodeJS.Signals): void;
 }
 
@@ -35,6 +36,7 @@ export function start(words: readonly string[], cwd: string): Going {
   return {
     outcome,
     says: (words) => expect.poll(() => said, { timeout: 300_000 }).toContain(words),
+    pid: () => process!.pid!,
     kill: (signal) => process!.kill(signal),
   };
 }

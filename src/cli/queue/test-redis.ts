@@ -31,6 +31,9 @@ afterAll(() => {
 
 export interface TestRedis {
   readonly url: string;
+  /** Runs a command, and returns its answer. */
+  ask(command: string): string;
+  kill(signal: NodeJS.Signals): void;
   end(): Promise<void>;
 }
 
@@ -44,6 +47,9 @@ export async function startRedis(): Promise<TestRedis> {
   for await (const text of server.stdout) if (String(text).includes("Ready to accept connections")) break;
   return {
     url: `redis://127.0.0.1:${port}`,
+    ask: (command) =>
+      execFileSync("redis-cli", ["-p", `${port}`, ...command.split(" ")], { encoding: "utf8" }).trim(),
+    kill: (signal) => server.kill(signal),
     async end() {
       server.kill("SIGKILL");
       await ended;
