@@ -6,7 +6,7 @@
 import { setTimeout as wait } from "node:timers/promises";
 import type { Redis } from "ioredis";
 import { Packr } from "msgpackr";
-import type { CoordinatorLink, PartitionLink, Reported } from "../../distribute/messages.ts";
+import type { CoordinatorLink, Order, PartitionLink, Piece, Reported } from "../../distribute/messages.ts";
 import { UsageError } from "../process/usage-error.ts";
 import { PREFIX, type Server } from "./server.ts";
 
@@ -31,7 +31,7 @@ export class Exchange {
   /** All pieces for a full inbox share one wait. */
   readonly #waitsForRoom = new Map<number, Promise<void>>();
 
-  constructor(server: Server, id: string, partitions: number) {
+  constructor(server: Pick<Server, "connectOnce">, id: string, partitions: number) {
     this.#id = id;
     this.#partitions = partitions;
     this.#sender = server.connectOnce();
@@ -66,7 +66,9 @@ export class Exchange {
         }),
       order: async (order) => {
         const pushes = this.#inboxes().map((inbox) => ["rpush", inbox, packr.pack(order)]);
-        await this.#together(pushes);
+        // A machine that is behind would read the order only after all pieces in its inbox.
+        const warning = order.kind === "stop" ? [["publish", this.#key("partition"), "stop"]] : [];
+        await this.#together([...pushes, ...warning]);
       },
     };
   }
@@ -81,8 +83,17 @@ export class Exchange {
     await this.#presence.subscribe(this.#key("partition"));
     const index = (await this.#sender.incr(this.#key("seats"))) - 1;
     if (index >= this.#partitions) return undefined;
+    let isStopping = false;
+    this.#presence.once("message", () => {
+      isStopping = true;
+    });
     const link: PartitionLink = {
-      receive: () => this.#receive(index),
+      receive: async () => {
+        for (;;) {
+          const message = await this.#receive<Order | Piece>(index);
+          if (!isStopping || message.kind !== "piece") return message;
+        }
+      },
       report: async (report) => {
         const reported: Reported = { from: index, report };
         // A server that is full stores nothing, but still publishes.
