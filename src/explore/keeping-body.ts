@@ -25,7 +25,7 @@ export function findKeeping(instance: Instance): Fault | undefined {
     Int32Array,
     Int32Array,
   ];
-  // An element that a body assigns is to be copied, and not to stand in the draft from then on.
+  // An element that a body assigns must not stand in the draft from then on.
   const habits = { ...noHabits(), assignsElements: true };
   const unit = new Unit(state, { read, written: { wrote, added } }, habits);
   const draft: unknown = unit.evaluate(
@@ -44,6 +44,7 @@ export function findKeeping(instance: Instance): Fault | undefined {
   const tryAll = (transition: Instance["init"], from: Int32Array): void => {
     const plain = root.load(from, address);
     const show = (): unknown => {
+      unit.replaced.settle();
       state.set(from);
       return draft;
     };

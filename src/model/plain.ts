@@ -8,6 +8,7 @@ import { type AnyType, Misread } from "../schema/drafts/type.ts";
 import { choosing } from "../schema/drafts/unit.ts";
 import { isSame } from "../schema/plain/same.ts";
 import type { Domain } from "../schema/received.ts";
+import { withPartsOf } from "../schema/same-parts.ts";
 import { strictValues } from "../schema/strict-values.ts";
 import { RecordPlace } from "../schema/types/record.ts";
 import type { Instance, Transition } from "./instance.ts";
@@ -173,17 +174,24 @@ function* runAll(
   }
 }
 
+/** The names of the parameters whose values can be anything, even parts of the state. */
+export function computedParameters({ parameters }: Transition): string[] {
+  return parameters.filter(([, { type, within }]) => (type ?? within) === undefined).map(([name]) => name);
+}
+
 function* tryAll(
   stage: Stage,
   transition: Transition,
   state: object,
   onTry?: (label: StepLabel) => void,
 ): Generator<{ readonly choice: StepLabel["choice"]; readonly after: object | undefined }> {
+  const mayHoldParts = computedParameters(transition).length > 0;
   for (const choice of choices(stage, transition, state)) {
     onTry?.(labelOf(transition, choice));
     let enabled: unknown;
     try {
-      enabled = transition.body(stage.show(state), choice);
+      const draft = stage.show(state);
+      enabled = transition.body(draft, mayHoldParts ? withPartsOf(draft, choice) : choice);
       if (enabled instanceof Promise) throw new TypeError("a body cannot be async");
     } catch (cause) {
       throw new ActionError(labelOf(transition, choice), state, stage.reason(transition, choice, cause));

@@ -7,7 +7,8 @@
 import { refusal } from "./drafts/collection.ts";
 import { type AnyType, join, Misread, noField, OutOfRange, Scalar } from "./drafts/type.ts";
 import { ASKED_BY_ALL, type Method, type StrictValues, strictValues } from "./strict-values.ts";
-import { beginsLate, CellsPlace, elementPath, RowsPlace } from "./types/array.ts";
+import { CellsPlace, elementPath, RowsPlace } from "./types/array.ts";
+import { beginsLate } from "./types/array-elements.ts";
 import { RecordPlace } from "./types/record.ts";
 
 /** The last read at an index that an array does not have: `undefined` and no error, unless something throws because of it. */

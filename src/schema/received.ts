@@ -222,7 +222,8 @@ export class Chosen<D, V> implements Domain<V> {
   }
 
   choices(_current: unknown, draft: unknown): readonly V[] {
-    return this.#choose(draft as D);
+    // It may be an array of the state, which bodies go on to change.
+    return this.#choose(draft as D).slice();
   }
 
   nodesIn(): readonly string[] {

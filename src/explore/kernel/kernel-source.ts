@@ -49,8 +49,7 @@ interface Names {
 
 /** The parts of the kernel's source that depend on the model. */
 export class KernelSource {
-  /** What is to be checked when a search has seen everything. */
-  readonly secondRuns: SecondRuns;
+  readonly #secondRuns: SecondRuns;
   readonly #unit: Unit;
   readonly #instance: Instance;
   readonly #names: Names;
@@ -62,7 +61,7 @@ export class KernelSource {
     this.#instance = instance;
     this.#names = names;
     this.#firstOutcome = new Int32Array(instance.words);
-    this.secondRuns = new SecondRuns(unit, instance, true);
+    this.#secondRuns = new SecondRuns(unit, instance, true);
   }
 
   get s(): string {
@@ -132,7 +131,7 @@ export class KernelSource {
         transition.tells && listener !== ""
           ? `${listener}.told(${this.#unit.bind(transition, "transition")}.tells(${choice}));`
           : "";
-      const call = bodyCall(this.secondRuns, transition, choice, this.s);
+      const call = bodyCall(this.#secondRuns, transition, choice, this.s);
       return this.#step(index, call, isAudited, { tell, note: note?.(index, choice) });
     });
   }

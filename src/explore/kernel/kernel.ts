@@ -189,7 +189,7 @@ export function compileKernel(
       for (let at = 1; at < piece.length; at += ${words}) enter(piece, at);
     }
     function endLevel(isWide) { blocks.fill(-1); used.fill(${BLOCK}); keepsApart = isWide; }
-    function audit() { ${checkGuarded} ${unit.bind(source.secondRuns.check, "checkReplaced")}(); }
+    function audit() { ${checkGuarded} }
     return { load, expand, expandAudited, start, accept, clear, endLevel, audit };
   })()`;
   const functions =

@@ -18,7 +18,13 @@ export interface OpenArray {
   isGiven: boolean;
   /** Whether its values are those of the state that steps are taken from. */
   isFresh: boolean;
+  /** Whether another array has taken its place. */
+  isRetired: boolean;
 }
+
+/** The part of `Place.aimSource` that all open arrays share. */
+export const aimOpen = (array: string, address: string | undefined): string =>
+  `${array}.isFresh = false; ${array}.isRetired = ${address === undefined};`;
 
 /** What was done with the arrays of a draft. */
 export class OpenArrays {
@@ -68,6 +74,12 @@ export class OpenArrays {
     if (this.#wroteBeside) this.leave();
   }
 
+  /** Drops what an interrupted body changed. */
+  abandon(): void {
+    while (this.count > 0) this.#given[--this.count]!.isGiven = false;
+    this.leave();
+  }
+
   /** Another state is in hand. */
   leave(): void {
     for (let i = 0; i < this.#filled; i++) this.#fresh[i]!.isFresh = false;
@@ -81,7 +93,7 @@ export class OpenArrays {
     write();
     this.leave();
     this.#wroteBeside = true;
-    for (let i = 0; i < this.count; i++) this.#fill(this.#given[i]!);
+    for (let i = 0; i < this.count; i++) if (!this.#given[i]!.isRetired) this.#fill(this.#given[i]!);
   }
 }
 

@@ -2,7 +2,7 @@ import type { Place, Slot } from "./type.ts";
 
 /**
  * A part of plain data that is changed where it stands, and can be replaced whole. Whoever holds the draft from before that
- * keeps what it was, so that two parts can be exchanged. A draft is made when it is first asked for: most never are.
+ * can still read what it was, so that two parts can be exchanged. A draft is made when it is first asked for: most never are.
  */
 export class PlainPart<V, D> {
   readonly #type: Place<V, D>;
@@ -30,11 +30,13 @@ export class PlainPart<V, D> {
   replace(given: unknown): void {
     const next = this.#type.from(given, this.#path);
     if (this.#shown !== undefined) {
-      let kept = this.#slot.get();
+      const kept = this.#slot.get();
       this.#shown.place.slot = {
         get: () => kept,
-        set: (value) => {
-          kept = value;
+        set: () => {
+          throw new TypeError(
+            `${this.#path} was replaced, so a write through an earlier variable would be lost: read it from the state again, or change a copy`,
+          );
         },
       };
       this.#shown = undefined;

@@ -1,10 +1,12 @@
+import type { Address } from "./type.ts";
+
 /** What bodies do that costs time to provide for: it is done for models that do it. */
 export interface Habits {
   /** They assign elements of arrays of records. */
   assignsElements: boolean;
-  /** They replace records whole, so that each call has to be looked at. */
+  /** They replace records or other parts whole, so that the end of each call has to be noted. */
   replacesRecords: boolean;
-  /** They read a record from before it was replaced whole. */
+  /** They use a part from before it was replaced whole. */
   keepsReplaced: boolean;
   /** They read or write elements of arrays of values by index. What is not provided for this is right, but slow. */
   indexesArrays: boolean;
@@ -23,8 +25,9 @@ export const noHabits = (): Habits => ({
 
 /** Whether what bodies did is right where `provided` was provided for. */
 export function areProvidedFor(seen: Habits, provided: Habits): boolean {
-  const vital = ["assignsElements", "replacesRecords", "keepsReplaced"] as const;
-  return vital.every((habit) => provided[habit] || !seen[habit]);
+  // What provides for one of these provides for those before it.
+  const vital = ["replacesRecords", "keepsReplaced", "assignsElements"] as const;
+  return vital.findLastIndex((habit) => seen[habit]) <= vital.findLastIndex((habit) => provided[habit]);
 }
 
 /** A body has a habit that was not provided for: what it did may be wrong, and so may steps that were taken before. */
@@ -37,46 +40,87 @@ export class Unforeseen extends TypeError {
 }
 
 /**
- * The records that a body replaced whole. A draft is one object however often its record is replaced: so a body that goes on
- * with one from before, as where two records are exchanged, is to be run again on plain data, which keep what they were.
+ * The parts that bodies replace whole. A packed state has no room for what a part was, yet a body may still hold its draft, as
+ * in a swap. So the field gets another draft, and the old one is *retired*: {@link gone} takes the place of its word indices.
+ * Accessors need no test for that. A body that uses a retired draft is interrupted, and runs again on plain data.
  */
 export class Replaced {
-  /** How many there are since {@link take}. */
-  count = 0;
-  #isUnclear = false;
-  /** The first one by itself: most bodies replace no more. */
-  #first: unknown;
-  readonly #others: unknown[] = [];
+  /** Whether {@link settle} follows each call of a body that replaces something. */
+  isForeseen = true;
+  /** Whether the running body has replaced something. */
+  isPending = false;
+  /** Whether it was interrupted, even if it caught the error. */
+  isInterrupted = false;
+  /** Changes after each call that replaced something. */
+  call = 0;
+  /** Interrupts whoever uses it. */
+  readonly gone: object = new Proxy({}, { get: () => this.interrupt("keepsReplaced") });
   readonly #habits: Habits;
+  /** Made once, because a stack trace takes long. */
+  readonly #errors: { [habit in keyof Habits]?: Unforeseen } = {};
 
   constructor(habits: Habits) {
     this.#habits = habits;
   }
 
-  /** Called by generated code before `draft` becomes what `value` is. */
-  note(draft: object, value: unknown): void {
-    this.#habits.replacesRecords = true;
-    if (this.count++ === 0) {
-      this.#first = draft;
-      return;
-    }
-    if (value === this.#first || this.#others.includes(value)) this.#isUnclear = true;
-    this.#others.push(draft);
+  /** @throws Unforeseen always */
+  interrupt(habit: keyof Habits): never {
+    this.#habits[habit] = this.#habits.replacesRecords = true;
+    this.isInterrupted = this.isPending = true;
+    this.#errors[habit] ??= new Unforeseen(habit, "a part of the state was replaced");
+    throw this.#errors[habit];
   }
 
-  /** An element of an array was replaced. */
-  noteElement(): void {
+  /** Ends a call: nobody holds the drafts that it retired. */
+  settle(): void {
     this.#habits.replacesRecords = true;
-    this.count++;
-    this.#isUnclear = true;
+    this.#endCall();
   }
 
-  /** Whether the body has to be run again; forgets what was noted. */
-  take(): boolean {
-    const isUnclear = this.#isUnclear;
-    if (this.count > 1) this.#others.length = 0;
-    this.count = 0;
-    this.#isUnclear = false;
-    return isUnclear;
+  #endCall(): void {
+    this.isPending = this.isInterrupted = false;
+    this.call++;
+  }
+
+  /** Runs `init`, which may replace parts without making that a habit of the model. */
+  foresee(call: () => unknown): unknown {
+    this.isForeseen = true;
+    const answer = call();
+    this.#endCall();
+    this.isForeseen = false;
+    return answer;
+  }
+}
+
+/** The retired drafts of one field. */
+export class Spares {
+  readonly #replaced: Replaced;
+  readonly #make: () => object;
+  readonly #drafts: object[] = [];
+  #call = -1;
+  /** How many of the drafts that call retired. */
+  #held = 0;
+
+  constructor(
+    replaced: Replaced,
+    make: (path: string, address: Address) => object,
+    path: string,
+    address: Address,
+  ) {
+    this.#replaced = replaced;
+    this.#make = () => make(path, address);
+  }
+
+  /** Takes the field's draft, and returns one that the running body cannot hold. */
+  exchange(old: object): object {
+    const replaced = this.#replaced;
+    if (!replaced.isForeseen) replaced.interrupt("replacesRecords");
+    replaced.isPending = true;
+    if (this.#call !== replaced.call) this.#held = 0;
+    this.#call = replaced.call;
+    if (this.#held === this.#drafts.length) this.#drafts.push(this.#make());
+    const next = this.#drafts[this.#held]!;
+    this.#drafts[this.#held++] = old;
+    return next;
   }
 }

@@ -288,6 +288,8 @@ export abstract class Place<V, D> implements Type<V, D> {
   abstract print(value: V): string;
   /** The name of a generated function `(path, address)` that makes a view of the unit's words. */
   abstract accessor(unit: Unit): string;
+  /** Source that points `draft` at `address`, or retires it if there is none; see `replaced.ts`. `gone` is in scope. */
+  abstract aimSource(unit: Unit, draft: string, address?: string): string;
   /** Whether the accessor makes an `OpenArray` instead of the view, which it gives to bodies when they ask for it. */
   opensIn(_unit: Unit): boolean {
     return false;
@@ -300,6 +302,10 @@ export abstract class Place<V, D> implements Type<V, D> {
    */
   abstract from(given: unknown, path: string): V;
 }
+
+/** For {@link Place.aimSource}: the source of what stands at `path` in an address. */
+export const aimAt = (address: string | undefined, path: string): string =>
+  address === undefined ? "gone" : `${address}.${path}`;
 
 /** The plain value that is meant by what a body puts into a part of the state.  @throws as {@link Place.from} does */
 export function valueFrom(type: AnyType, given: unknown, path: string): unknown {

@@ -5,7 +5,7 @@
  *
  * Names that every unit may use: `w` the words of the state in hand, `bitCount(mask)`, and some that throw:
  * `refuse(type, value, path)`, `overflow(path, capacity)`, `missing(path, type, value)`, `unmatched(path)`, `readonly()` and `choosing()`. `join(path, field)` names a
- * field; `checks` is what is looked at, `replaced` which records were assigned whole; `collection` is behind the drafts of sets and lists, `hide` and `seal` complete them. Where bits are noted, `read`, `wrote` and `added` are the words of those read and written so far.
+ * field; `checks` is what is looked at, `replaced` which parts were assigned whole; `collection` is behind the drafts of sets and lists, `hide` and `seal` complete them. Where bits are noted, `read`, `wrote` and `added` are the words of those read and written so far.
  */
 
 import { collection, hide, seal } from "./collection.ts";
@@ -47,7 +47,7 @@ const MOST_NARROW_WORDS = 5;
 export class Unit {
   /** What accessors look at that takes time, until it is switched off: whether messages have names that are no fields. */
   readonly checks = { names: true };
-  /** What bodies replaced; noted where {@link replaces} says so. */
+  /** What bodies replaced whole. */
   readonly replaced: Replaced;
   readonly #length: number;
   readonly #notes: Notes | undefined;
@@ -149,8 +149,13 @@ export class Unit {
    */
   writes({ prepare = "", note, write, kind = "wrote" }: Write): string {
     if (this.#notes === undefined) return `${prepare} ${this.markWrite} ${write}`;
-    if (this.#notes.written === undefined) return "readonly();";
+    if (this.onlyLooks) return "readonly();";
     return `${prepare} ${note((word, mask) => `${kind}[${word}] |= ${mask};`)} ${write}`;
+  }
+
+  /** Whether accessors refuse writes. */
+  get onlyLooks(): boolean {
+    return this.#notes !== undefined && this.#notes.written === undefined;
   }
 
   /** Source that marks the state in hand as written to. */
@@ -202,7 +207,7 @@ export class Unit {
 
   /** Makes sure that an assignment to an element of an array of drafts is noticed. */
   readonly guard = (path: string, array: unknown[]): readonly unknown[] => {
-    if (this.#notes && !this.#notes.written) return Object.freeze(array);
+    if (this.onlyLooks) return Object.freeze(array);
     if (this.#habits.assignsElements) return noticing(array, this.replaced);
     this.#guarded.add(path, array);
     return array;
@@ -221,10 +226,14 @@ export class Unit {
   }
 }
 
-/** `array` with elements that tell when they are assigned; nothing becomes of that here. */
+/** `array` with elements that interrupt a body which assigns them. */
 function noticing(array: unknown[], replaced: Replaced): readonly unknown[] {
   for (const [i, part] of array.entries()) {
-    Object.defineProperty(array, i, { get: () => part, set: () => replaced.noteElement(), enumerable: true });
+    Object.defineProperty(array, i, {
+      get: () => part,
+      set: () => replaced.interrupt("assignsElements"),
+      enumerable: true,
+    });
   }
   return Object.preventExtensions(array);
 }

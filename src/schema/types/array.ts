@@ -1,12 +1,13 @@
 /** Fixed arrays, indexed by nodes, a range, or 0 … n−1. */
 
 import { elementsFrom, hide } from "../drafts/collection.ts";
-import { misshapen } from "../drafts/open-arrays.ts";
+import { aimOpen, misshapen } from "../drafts/open-arrays.ts";
 import { PackedCodes } from "../drafts/packed-codes.ts";
 import { PlainPart } from "../drafts/plain-part.ts";
 import {
   type Address,
   type Allocator,
+  aimAt,
   OutOfRange,
   Place,
   type Position,
@@ -14,6 +15,7 @@ import {
   type Slot,
 } from "../drafts/type.ts";
 import type { Unit } from "../drafts/unit.ts";
+import { hideIteration, placesBefore, showElements } from "./array-elements.ts";
 import { EnumerationType, FlagType, OptionType, RangeType } from "./values.ts";
 import { stored } from "./wide.ts";
 
@@ -88,6 +90,14 @@ export class CellsPlace<V> extends Place<readonly V[], Cells<V>> {
     return this.opensIn(unit) ? this.#openAccessor(unit) : this.#methodsAccessor(unit);
   }
 
+  aimSource(unit: Unit, draft: string, address?: string): string {
+    const aim = `${draft}.o = ${aimAt(address, "word")};`;
+    // A retired open array keeps its values, and only a later change has to be packed.
+    return this.opensIn(unit)
+      ? `${aim} ${draft}.old = ${draft}.cells.slice(0, ${draft}.old.length); ${aimOpen(draft, address)}`
+      : aim;
+  }
+
   /** An array of the values themselves; see `open-arrays.ts`. */
   #openAccessor(unit: Unit): string {
     const run = this.#run;
@@ -111,7 +121,7 @@ export class CellsPlace<V> extends Place<readonly V[], Cells<V>> {
           this.o = word;
           this.b = shift;
           this.isGiven = false;
-          this.isFresh = false;
+          this.isFresh = this.isRetired = false;
           this.old = [${new Array(length).fill("undefined")}];
           const cells = this.cells = [...this.old];
           opened.watch(path, cells);
@@ -286,7 +296,7 @@ export class RowsPlace<V, D> extends Place<readonly V[], Rows<D>> {
         (name) => `class ${name}$Rows {
           constructor(path, address) {
             this.isGiven = false;
-            this.isFresh = false;
+            this.isFresh = this.isRetired = false;
             this.rows = address.map((_, i) => ${rowAt});
             this.cells = ${guard}(path, [${before}].concat(this.rows.map(({ cells }) => cells)));
           }
@@ -308,6 +318,13 @@ export class RowsPlace<V, D> extends Place<readonly V[], Rows<D>> {
     );
   }
 
+  aimSource(unit: Unit, draft: string, address?: string): string {
+    const [i, isOpen] = [unit.fresh("i"), this.opensIn(unit)];
+    const row = isOpen ? `${draft}.rows[${i}]` : `${draft}[${i} + ${this.index.low}]`;
+    return `for (let ${i} = 0; ${i} < ${this.index.size}; ${i}++) { ${this.row.aimSource(unit, row, address && `${address}[${i}]`)} }
+      ${isOpen ? aimOpen(draft, address) : ""}`;
+  }
+
   plain(slot: Slot<readonly V[]>, path: string): Rows<D> {
     const rows: D[] = [];
     hide(rows, "$path", path);
@@ -326,37 +343,6 @@ export class RowsPlace<V, D> extends Place<readonly V[], Rows<D>> {
       this.row.from(row, elementPath(path, this.index, i)),
     );
   }
-}
-
-/** Completes the draft of an array of values: they stand at their indices or, where these begin below 0, in their order. */
-function showElements(cells: unknown[], index: RangeType, elements: readonly PropertyDescriptor[]): void {
-  for (const element of [...placesBefore(cells, index), ...elements])
-    Object.defineProperty(cells, cells.length, element);
-  hideIteration(cells, index);
-  Object.preventExtensions(cells);
-}
-
-/** One that begins above 0 cannot be gone through from 0 on: what came of calculating with `undefined` would pass unnoticed. */
-function hideIteration(cells: unknown[], { low }: RangeType): void {
-  if (low > 0) hide(cells, Symbol.iterator, refuseToIterate);
-}
-
-function refuseToIterate(this: { readonly $path: string }): never {
-  throw new TypeError(beginsLate(this.$path));
-}
-
-/** What is said to who goes through an array from 0 on that begins above it. */
-export const beginsLate = (path: string): string =>
-  `${path} has no element 0, with which its iteration would begin: write ${path}.values()`;
-
-/** What stands before the first element of a draft: nothing, where nothing can be put. */
-function placesBefore(draft: unknown[], index: RangeType): readonly PropertyDescriptor[] {
-  const { $path: path } = draft as unknown as { readonly $path: string };
-  return Array.from({ length: Math.max(0, index.low) }, (_, i) => ({
-    get: () => undefined,
-    set: () => void index.encode(i, `${path}.index`),
-    enumerable: true,
-  }));
 }
 
 /** Whether values are no objects, which a body could change after it has put them into the state. */

@@ -5,6 +5,7 @@ import { PackedCodes } from "../drafts/packed-codes.ts";
 import {
   type Address,
   type Allocator,
+  aimAt,
   OutOfRange,
   Place,
   type Position,
@@ -172,6 +173,10 @@ export class ListPlace<V, D> extends Place<readonly V[], D> {
       Object.setPrototypeOf(${name}$Class.prototype, collection);
       function ${name}(path, address) { return new ${name}$Class(path, address); }`,
     );
+  }
+
+  aimSource(_unit: Unit, draft: string, address?: string): string {
+    return `${draft}.lo = ${aimAt(address, "length.word")}; ${draft}.o = ${aimAt(address, "items.word")};`;
   }
 
   plain(slot: Slot<readonly V[]>, path: string): D {

@@ -2,10 +2,12 @@
 
 import { hide } from "../drafts/collection.ts";
 import { PlainPart } from "../drafts/plain-part.ts";
+import { Spares } from "../drafts/replaced.ts";
 import {
   type Address,
   type Allocator,
   type AnyType,
+  aimAt,
   join,
   noField,
   Place,
@@ -130,14 +132,13 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
         ${this.fields.map(([field, type]) => accessorSource(unit, field, type)).join(",\n")}
       });
       const ${name}$hidden = Object.getOwnPropertyDescriptors({
-        $assign(value) { ${unit.writes({ prepare: `if (checks.names) ${unit.bind(this, "type")}.checkNames(value, this.$path);`, note: () => "", write: `replaced.note(this, value); ${this.fields.map(([field]) => `this.${field} = value.${field};`).join(" ")}` })} },
         ${this.isVolatile ? `$forget() { ${unit.writes({ note: eraserNote, write: unit.beside("this.$eraser.erase();") })} },` : ""}
       });
       for (const name in ${name}$hidden) ${name}$hidden[name].enumerable = false;
       function ${name}$Record(path, address) {
         hide(this, "$path", path);
         ${hidden.map(([part, value]) => `hide(this, "${part}", ${value});`).join("\n")}
-        ${this.isVolatile ? `hide(this, "$eraser", new ${unit.bind(Eraser, "Eraser")}(w, ${unit.bind(this, "type")}, address));` : ""}
+        ${this.isVolatile ? `hide(this, "$eraser", new ${unit.bind(Eraser, "Eraser")}(w, ${unit.bind(this, "type")}, address)); hide(this, "own$eraser", this.$eraser);` : ""}
         Object.defineProperties(this, ${name}$hidden);
         Object.defineProperties(this, ${name}$own);
         Object.preventExtensions(this);
@@ -145,6 +146,16 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
       ${name}$Record.prototype = Object.prototype;
       function ${name}(path, address) { return new ${name}$Record(path, address); }`;
     });
+  }
+
+  aimSource(unit: Unit, draft: string, address?: string): string {
+    const fields = this.fields.map(([name, type]) =>
+      type instanceof Scalar
+        ? `${draft}.o$${name} = ${aimAt(address, `${name}.word`)};`
+        : `${draft}.a$${name} = ${aimAt(address, name)}; ${type.aimSource(unit, `${draft}.$${name}`, address && `${address}.${name}`)}`,
+    );
+    if (this.isVolatile) fields.push(`${draft}.$eraser = ${address ? `${draft}.own$eraser` : "gone"};`);
+    return fields.join(" ");
   }
 
   plain(slot: Slot<V>, path: string): D {
@@ -250,34 +261,59 @@ function hiddenSource(unit: Unit, field: string, type: AnyType): [name: string, 
   return [
     [`$${field}`, `${type.accessor(unit)}(join(path, "${field}"), address.${field})`],
     [`a$${field}`, `address.${field}`],
+    [`s$${field}`, "undefined"],
   ];
 }
 
-function accessorSource(unit: Unit, field: string, type: AnyType): string {
+/** Source that gives a body the open array `array`. */
+const giveSource = (array: string): string => `if (!${array}.isGiven) opened.give(${array});`;
+
+/** Sources that copy `value` to a field of the draft `owner`. All reads come first, since `value` may hold parts of that field. */
+function copySource(
+  unit: Unit,
+  owner: string,
+  [field, type]: readonly [string, AnyType],
+  value: string,
+): { readonly read: string; readonly write: string } {
+  const [given, draft, address] = [unit.fresh("given"), `${owner}.$${field}`, `${owner}.a$${field}`];
+  if (type instanceof Scalar)
+    return { read: `const ${given} = ${value};`, write: `${owner}.${field} = ${given};` };
+  const place = unit.bind(type, "type");
   if (type instanceof RecordPlace) {
-    return `get ${field}() { return this.$${field}; }, set ${field}(value) { this.$${field}.$assign(value); }`;
-  }
-  if (!(type instanceof Scalar) && type.opensIn(unit)) {
-    const array = `const array = this.$${field}; if (!array.isGiven) opened.give(array);`;
-    const given = `${unit.bind(type, "type")}.from(value, join(this.$path, "${field}"))`;
-    const write = {
-      prepare: `const given = ${given};`,
-      note: () => "",
-      write: `${array} array.assign(given);`,
+    const copies = type.fields.map((inner) => copySource(unit, draft, inner, `${value}.${inner[0]}`));
+    return {
+      read: `if (checks.names) ${place}.checkNames(${value}, ${draft}.$path); ${copies.map(({ read }) => read).join(" ")}`,
+      write: copies.map(({ write }) => write).join(" "),
     };
-    return `get ${field}() { ${array} return array.cells; }, set ${field}(value) { ${unit.writes(write)} }`;
   }
+  const write = type.opensIn(unit)
+    ? `${giveSource(draft)} ${draft}.assign(${given});`
+    : unit.beside(`${place}.store(w, ${address}, ${given}, "");`);
+  return {
+    read: `const ${given} = ${place}.from(${value}, join(${owner}.$path, "${field}"));`,
+    write: unit.writes({ note: () => `${place}.mark(wrote, ${address});`, write }),
+  };
+}
+
+/** Source that replaces a part by `value`, and retires its draft; see `replaced.ts`. */
+function replaceSource(unit: Unit, field: string, type: Place<unknown, unknown>): string {
+  if (unit.onlyLooks) return "readonly();";
+  const { read, write } = copySource(unit, "this", [field, type], "value");
+  const spares = `new ${unit.bind(Spares, "Spares")}(replaced, ${type.accessor(unit)}, join(this.$path, "${field}"), address)`;
+  return `${read}
+    const { gone } = replaced, old = this.$${field}, address = this.a$${field};
+    if (address === gone) replaced.interrupt("keepsReplaced");
+    const next = this.$${field} = (this.s$${field} ??= ${spares}).exchange(old);
+    ${type.aimSource(unit, "old")} ${type.aimSource(unit, "next", "address")}
+    ${write}`;
+}
+
+function accessorSource(unit: Unit, field: string, type: AnyType): string {
   if (!(type instanceof Scalar)) {
-    const place = unit.bind(type, "type");
-    const given = `const given = ${place}.from(value, join(this.$path, "${field}"));`;
-    return `get ${field}() { return this.$${field}; },
-      set ${field}(value) {
-        ${unit.writes({
-          prepare: given,
-          note: () => `${place}.mark(wrote, this.a$${field});`,
-          write: unit.beside(`${place}.store(w, this.a$${field}, given, "");`),
-        })}
-      }`;
+    const get = type.opensIn(unit)
+      ? `const array = this.$${field}; ${giveSource("array")} return array.cells;`
+      : `return this.$${field};`;
+    return `get ${field}() { ${get} }, set ${field}(value) { ${replaceSource(unit, field, type)} }`;
   }
   const mask = 2 ** type.bits - 1;
   const [word, shift] = [`this.o$${field}`, `this.b$${field}`];

@@ -7,6 +7,7 @@ import { asCollection, elementsFrom } from "../drafts/collection.ts";
 import {
   type Address,
   type Allocator,
+  aimAt,
   Place,
   type Position,
   type Scalar,
@@ -181,6 +182,11 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
       Object.setPrototypeOf(${name}$Class.prototype, collection);
       function ${name}(path, address) { return new ${name}$Class(path, address); }`,
     );
+  }
+
+  aimSource(_unit: Unit, draft: string, address?: string): string {
+    if (this.sparse === undefined) return `${draft}.o = ${aimAt(address, "word")};`;
+    return `${draft}.o = ${address ? `{ count: ${address}.count.word, codes: ${address}.codes.word }` : "gone"};`;
   }
 
   /** The leading fields given make a range of codes; the others are compared as digits of each code in it. */

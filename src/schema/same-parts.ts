@@ -1,0 +1,31 @@
+/** `chosen` may offer parts of the state. A body must get them from the draft that it runs on. */
+
+/** `value`, with each part of a state in it replaced by the part of `draft` that has the same path. */
+export function withPartsOf<V>(draft: unknown, value: V): V {
+  if (typeof value !== "object" || value === null) return value;
+  if ("$path" in value) return (find(draft, value.$path as string) ?? value) as V;
+  const isArray = Array.isArray(value);
+  if (Object.isFrozen(value) || !(isArray || Object.getPrototypeOf(value) === Object.prototype)) return value;
+  let copy: V | undefined;
+  for (const name in value) {
+    const own = withPartsOf(draft, value[name]);
+    if (Object.is(own, value[name])) continue;
+    copy ??= (isArray ? [...value] : { ...value }) as V;
+    copy[name] = own;
+  }
+  return copy ?? value;
+}
+
+function find(part: unknown, path: string): unknown {
+  if (typeof part !== "object" || part === null) return undefined;
+  // A packed array of places does not know its path.
+  const own = "$path" in part ? (part.$path as string) : Array.isArray(part) ? "" : undefined;
+  if (own === path) return part;
+  if (own === undefined || !(own === "" || path.startsWith(`${own}.`) || path.startsWith(`${own}[`)))
+    return undefined;
+  for (const inner of Object.values(part)) {
+    const found = find(inner, path);
+    if (found !== undefined) return found;
+  }
+  return undefined;
+}
