@@ -56,9 +56,10 @@ export function inspectState(
   }
 }
 
-/** The numbers below `count`: the first ones, then others from ever smaller parts. */
+/** The numbers below `count`: the first ones, the start of the last block, then others from ever smaller parts. */
 function* spread(count: number): Generator<number> {
-  for (let i = 0; i < Math.min(count, LEAST_STATES); i++) yield i;
+  for (let i = 0; i < Math.min(count, LEAST_STATES / 2); i++) yield i;
+  if (count > BLOCK) yield count - BLOCK;
   for (let step = count / 2; step >= 1; step /= 2)
     for (let at = step; at < count; at += 2 * step) yield Math.floor(at);
 }

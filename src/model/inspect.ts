@@ -1,12 +1,15 @@
 /** Detects invalid reads of a state by running steps and properties on instrumented drafts. */
 
+import { types } from "node:util";
+import { Copies } from "../schema/copies.ts";
 import { Misread } from "../schema/drafts/type.ts";
 import { strictValues } from "../schema/strict-values.ts";
 import type { Instance } from "./instance.ts";
 import { ActionError, choices, labelOf, Stage } from "./plain.ts";
 import type { Property } from "./property.ts";
 import { thrownText } from "./thrown.ts";
-import { type Twins, twinsIn } from "./twins.ts";
+import { sharingParts, type Twins, twinsIn } from "./twins.ts";
+import { refusingUnflattened } from "./unflattened.ts";
 import { listen } from "./unheard.ts";
 
 const COMPARED =
@@ -16,13 +19,20 @@ const COMPARED =
 const MOST_COMPARED = 2;
 
 /**
- * Runs every step of a state and evaluates `properties`, to find invalid reads such as a misspelt field. Ignores other
+ * Runs the steps of `transitions` in a state and evaluates `properties`, to find invalid reads such as a misspelt field. Ignores other
  * errors.
  * @returns the number of steps tried
  * @throws ActionError for an invalid read in a body; Misread for one in a property
  */
-export function inspect(instance: Instance, state: object, properties: Instance["properties"]): number {
-  return listen((check) => inspectAll(instance, state, properties, check));
+export function inspect(
+  instance: Instance,
+  state: object,
+  properties: Instance["properties"],
+  transitions = instance.transitions,
+): number {
+  return refusingUnflattened(() =>
+    listen((check) => inspectAll(instance, state, properties, transitions, check)),
+  );
 }
 
 /** @param check throws if a return value was silently discarded. */
@@ -30,19 +40,28 @@ function inspectAll(
   instance: Instance,
   state: object,
   properties: Instance["properties"],
+  transitions: Instance["transitions"],
   check: () => void,
 ): number {
   let tried = 0;
-  const stage = new Stage(instance, {});
+  /** One for each enabled action. */
+  const successors = new Map<object, object>();
+  const copies = new Copies();
+  const stage = new Stage(instance, { copies });
   const values = strictValues(instance.root);
   const twins = twinsIn(instance, state);
-  for (const transition of instance.transitions) {
+  for (const transition of transitions) {
     let compared = 0;
     try {
       for (const choice of choices(stage, transition, state)) {
         tried++;
         try {
-          transition.body(stage.show(state), values.within(choice));
+          copies.clear();
+          const answer: unknown = transition.body(stage.show(state), values.within(choice));
+          if (types.isGeneratorObject(answer))
+            throw new Misread("a body cannot be a generator, which nobody runs");
+          copies.check();
+          if (answer !== false) successors.set(transition, stage.state);
           check();
           if (
             compared++ < MOST_COMPARED &&
@@ -57,15 +76,22 @@ function inspectAll(
       if (error instanceof ActionError && error.cause instanceof Misread) throw error;
     }
   }
-  for (const [name, property] of properties) inspectProperty(name, property, stage.show(state), twins, check);
+  let next: Stage | undefined;
+  const eachSuccessor = (look: (after: unknown) => void): void => {
+    next ??= new Stage(instance, {});
+    for (const after of [state, ...successors.values()]) look(next.show(after));
+  };
+  for (const [name, property] of properties)
+    inspectProperty(name, property, stage.show(state), eachSuccessor, twins, check);
   return tried;
 }
 
-/** Evaluates as much of a property as a single state allows. */
+/** Evaluates a property in a state, and one of steps in some steps from there. */
 function inspectProperty(
   name: string,
   property: Property<unknown>,
   draft: unknown,
+  eachSuccessor: (look: (after: unknown) => void) => void,
   twins: Twins | undefined,
   check: () => void,
 ): void {
@@ -78,6 +104,11 @@ function inspectProperty(
   };
   try {
     ask(draft);
+    if (property.kind === "step")
+      eachSuccessor((after) => {
+        if (property.test(draft, after) !== property.test(draft, sharingParts(draft, after)))
+          throw new Misread(COMPARED);
+      });
     check();
     if (twins?.tellApart(ask)) throw new Misread(COMPARED);
   } catch (error) {

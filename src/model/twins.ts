@@ -5,6 +5,8 @@
  */
 
 import { type AnyType, Scalar } from "../schema/drafts/type.ts";
+import { equal } from "../schema/equal.ts";
+import { entry } from "../schema/plain/entry.ts";
 import { CellsPlace, RowsPlace } from "../schema/types/array.ts";
 import { ListPlace } from "../schema/types/list.ts";
 import { RecordPlace } from "../schema/types/record.ts";
@@ -43,6 +45,20 @@ export function twinsIn(instance: Instance, state: object): Twins | undefined {
       }
     },
   };
+}
+
+/** The draft `after`, in which each part that a step left unchanged is the very part of `before`. */
+export function sharingParts(before: unknown, after: unknown): unknown {
+  if (equal(before, after)) return before;
+  const own = new Map<string, unknown>();
+  return new Proxy(after as object, {
+    get(target, name) {
+      const value: unknown = Reflect.get(target, name);
+      if (typeof name === "symbol" || typeof value !== "object") return value;
+      if (value === null || !Object.hasOwn(value, "$path")) return value;
+      return entry(own, name, () => sharingParts(Reflect.get(before as object, name), value));
+    },
+  });
 }
 
 const sorts = new WeakMap<AnyType, string | undefined>();

@@ -4,16 +4,21 @@
  * states, and wherever a step is taken again.
  */
 
-import { refusal } from "./drafts/collection.ts";
+import { attentiveCollection } from "./attentive-collection.ts";
+import type { Copies } from "./copies.ts";
+import type { Collection } from "./drafts/collection.ts";
 import { type AnyType, join, Misread, noField, OutOfRange, Scalar } from "./drafts/type.ts";
+import { entry } from "./plain/entry.ts";
 import { ASKED_BY_ALL, type Method, type StrictValues, strictValues } from "./strict-values.ts";
 import { CellsPlace, elementPath, RowsPlace } from "./types/array.ts";
 import { beginsLate } from "./types/array-elements.ts";
 import { RecordPlace } from "./types/record.ts";
 
-/** The last read at an index that an array does not have: `undefined` and no error, unless something throws because of it. */
+/** What a draft notes of the code that uses it. */
 export interface Reading {
+  /** The last read at an index that an array does not have: `undefined` and no error, unless something throws because of it. */
   stray?: OutOfRange;
+  readonly copies?: Copies;
 }
 
 /** What stands for no name of an array where it is asked for: a number, or what came of having none. */
@@ -37,8 +42,17 @@ export function attentive<D>(
   values: StrictValues = strictValues(type),
 ): D {
   if (type instanceof Scalar) return values.of(draft);
+  // A part is one object however often it is read, as in `peer !== s.peers[me]`.
+  const views = new Map<unknown, unknown>();
   const inner = (part: AnyType, value: unknown, at: string): unknown =>
-    attentive(part, value, reading, at, values);
+    part instanceof Scalar
+      ? values.of(value)
+      : entry(views, value, () => attentive(part, value, reading, at, values));
+  const assign = (target: object, name: string | symbol, value: unknown, at: string): boolean => {
+    const isDone = Reflect.set(target, name, value);
+    reading.copies?.note(value, at);
+    return isDone;
+  };
   if (type instanceof RecordPlace) {
     const fields = fieldsOf(type);
     const unknown = (name: string): Misread =>
@@ -54,16 +68,17 @@ export function attentive<D>(
       },
       set(target, name, value) {
         if (typeof name === "string" && !fields.has(name)) throw unknown(name);
-        return Reflect.set(target, name, value);
+        return assign(target, name, value, join(path, String(name)));
       },
     }) as D;
   }
-  if (type instanceof RowsPlace || type instanceof CellsPlace) {
+  if (type instanceof RowsPlace || (type instanceof CellsPlace && type.index.low >= 0)) {
     const { index } = type;
     const through = (): void => {
       if (type instanceof CellsPlace && index.low > 0) throw new Misread(beginsLate(path));
     };
     return new Proxy(draft as object, {
+      set: (target, name, value) => assign(target, name, value, `${path}[${String(name)}]`),
       ownKeys(target) {
         through();
         return Reflect.ownKeys(target);
@@ -94,14 +109,5 @@ export function attentive<D>(
       },
     }) as D;
   }
-  const refuse = (): never => {
-    throw new Misread(refusal(path).message);
-  };
-  const get = (target: object, name: string | symbol): unknown => {
-    const value: unknown = Reflect.get(target, name);
-    return typeof value === "function" && typeof name === "string"
-      ? values.method(target, value as Method)
-      : value;
-  };
-  return new Proxy(draft as object, { get, ownKeys: refuse, getPrototypeOf: refuse }) as D;
+  return attentiveCollection(type, draft as Collection, values, reading.copies) as D;
 }

@@ -1,16 +1,26 @@
 import { elementsOf } from "./drafts/collection.ts";
 
+const isUnordered = (value: object): boolean =>
+  Symbol.toStringTag in value && (value instanceof Set || value instanceof Map);
+
 /**
  * Whether two values are equal, part by part: parts of a state, plain data, or one of each. Records are equal where their fields
- * are; sets, lists and arrays where their elements are, in their order.
+ * are; sets, lists and arrays where their elements are, in their order. Order does not count for a JavaScript `Set` or `Map`.
  */
 export function equal(a: unknown, b: unknown): boolean {
-  if (Object.is(a, b)) return true;
+  if (a === b || Object.is(a, b)) return true;
   if (typeof a !== "object" || typeof b !== "object" || a === null || b === null) return false;
   if (Symbol.iterator in a || Symbol.iterator in b) {
     if (!(Symbol.iterator in a && Symbol.iterator in b)) return false;
     const [all, others] = [elementsOf(a as Iterable<unknown>), elementsOf(b as Iterable<unknown>)];
-    return all.length === others.length && all.every((element, i) => equal(element, others[i]));
+    if (all.length !== others.length) return false;
+    if (!isUnordered(a) && !isUnordered(b)) return all.every((element, i) => equal(element, others[i]));
+    for (const element of all) {
+      const at = others.findIndex((other) => equal(element, other));
+      if (at < 0) return false;
+      others.splice(at, 1);
+    }
+    return true;
   }
   const names = Object.keys(a);
   return (

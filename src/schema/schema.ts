@@ -2,7 +2,7 @@
 
 import { type AnyType, type DraftOf, type Place, Scalar, show, type ValueOf } from "./drafts/type.ts";
 import { CellsPlace, RowsPlace } from "./types/array.ts";
-import { type IdsWithin, InternedType } from "./types/interned.ts";
+import { type IdsWithin, type InternedType, JsonType } from "./types/interned.ts";
 import { type Fifo, type ListDraft, ListPlace } from "./types/list.ts";
 import { RecordPlace, Volatile } from "./types/record.ts";
 import { RecordValueType, VariantType } from "./types/record-values.ts";
@@ -105,7 +105,7 @@ export const interned = <V>(
     print = show,
     ids,
   }: { capacity?: number; print?: (value: V) => string; ids?: IdsWithin<V> } = {},
-): InternedType<V> => new InternedType(first, capacity, print, ids);
+): InternedType<V> => new JsonType(first, capacity, print, ids);
 
 type ArrayOf<T extends AnyType> =
   T extends Scalar<unknown> ? CellsPlace<ValueOf<T>> : RowsPlace<ValueOf<T>, DraftOf<T>>;

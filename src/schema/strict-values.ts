@@ -5,7 +5,7 @@
 
 import { type AnyType, Misread, noField } from "./drafts/type.ts";
 import { typesIn } from "./parts.ts";
-import { isOneObject } from "./plain/one-object.ts";
+import { hasOptionalFields, isOneObject } from "./plain/one-object.ts";
 import { RecordValueType } from "./types/record-values.ts";
 
 /** Names that libraries ask any object for, to find out what it is. */
@@ -27,15 +27,6 @@ export class StrictValues {
   readonly #ofMessages: ReadonlySet<string>;
   /** Equal values are one object, and so are their views. */
   readonly #views = new WeakMap<object, object>();
-  readonly #handler: ProxyHandler<object> = {
-    get: (target, name) => {
-      if (typeof name === "string" && !(name in target) && !ASKED_BY_ALL.includes(name))
-        this.#refuse(target, name);
-      return Reflect.get(target, name);
-    },
-    // What is kept as JSON is copied if it is a part of the state.
-    has: (target, name) => name === "$path" || Reflect.has(target, name),
-  };
 
   constructor(root: AnyType) {
     const messages = typesIn(root).filter(
@@ -76,11 +67,28 @@ export class StrictValues {
     throw new Misread(noField("", name, isMessage ? `message ${value.type}` : "the record", fields).message);
   }
 
+  #handlerOf(value: object): ProxyHandler<object> {
+    return {
+      get: (target, name) => {
+        if (
+          typeof name === "string" &&
+          !(name in target) &&
+          !ASKED_BY_ALL.includes(name) &&
+          !hasOptionalFields(value)
+        )
+          this.#refuse(target, name);
+        return Reflect.get(target, name);
+      },
+      // What is kept as JSON is copied if it is a part of the state.
+      has: (target, name) => name === "$path" || Reflect.has(target, name),
+    };
+  }
+
   #viewOf(value: object): object {
     const known = this.#views.get(value);
     if (known !== undefined) return known;
     const copy = Object.freeze(this.#copy(value, (part) => this.of(part)));
-    const view = Array.isArray(copy) ? copy : new Proxy(copy, this.#handler);
+    const view = Array.isArray(copy) ? copy : new Proxy(copy, this.#handlerOf(value));
     this.#views.set(value, view);
     return view;
   }

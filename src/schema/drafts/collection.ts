@@ -6,7 +6,7 @@
 import { noField, show } from "./type.ts";
 
 /** The draft of something with elements. */
-interface Collection {
+export interface Collection {
   readonly $path: string;
   values(): unknown[];
 }

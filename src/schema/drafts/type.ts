@@ -152,7 +152,12 @@ export abstract class Scalar<V> implements Type<V> {
     this.size = size;
     this.domain = domain;
     this.#kept = size <= SMALL ? new Array(Math.min(size, FIRST_KEPT)) : new Map();
-    if (size > SMALL) enrol(this);
+    if (!this.isLasting) enrol(this);
+  }
+
+  /** Whether there are so few values that they need never be given up. */
+  protected get isLasting(): boolean {
+    return this.size < SMALL;
   }
 
   get bits(): number {
@@ -222,7 +227,7 @@ export abstract class Scalar<V> implements Type<V> {
 
   /** The object that stands for all values equal to one that was made. */
   protected only(value: V): V {
-    return oneObject(value, this.size <= SMALL);
+    return oneObject(value, this.isLasting);
   }
 
   /** Gives up the values that were kept. */

@@ -11,13 +11,18 @@ export interface Keeper {
 
 /** Values of large domains that are kept before they are given up. */
 const MOST_PASSING = 2 ** 18;
+/** Likewise the characters of their keys, since values can be long. */
+const MOST_CHARACTERS = 2 ** 24;
 
 const lasting = new Map<string, object>();
 const passing = new Map<string, object>();
 /** A number for each such object, and one below 0 for others that stand in them. */
 const numbers = new WeakMap<object, number>();
 const keepers = new Set<WeakRef<Keeper>>();
+/** Those that were met as JSON values. */
+const untyped = new WeakSet<object>();
 let count = 0;
+let characters = 0;
 
 /** Whether a value is such an object: of the elements and fields that types have, not of what models make themselves. */
 export const isOneObject = (value: object): boolean => (numbers.get(value) ?? 0) > 0;
@@ -36,14 +41,35 @@ export function oneObject<V>(value: V, isLasting: boolean): V {
   const text = Array.isArray(value)
     ? `[${value.map(part).join()}]`
     : `{${Object.entries(value)
-        .map(([name, field]) => `${name}:${part(field)}`)
+        .map(([name, field]) => `${JSON.stringify(name)}:${part(field)}`)
         .join()}}`;
   const known = lasting.get(text) ?? passing.get(text);
   if (known === undefined) numbers.set(value, ++count);
+  if (known === undefined && !isLasting) characters += text.length;
   const one = known ?? value;
   (isLasting ? lasting : passing).set(text, one);
   return one as V;
 }
+
+/** The same for any JSON value, and all that is in it. */
+export function oneJsonValue(value: unknown, isLasting: boolean): unknown {
+  if (typeof value !== "object" || value === null) return value === 0 ? 0 : value;
+  let copy: unknown[] | { [name: string]: unknown };
+  if (Array.isArray(value)) copy = Array.from(value, (item) => oneJsonValue(item, isLasting));
+  else {
+    copy = { ...value };
+    for (const name in copy) {
+      if (copy[name] === undefined) delete copy[name];
+      else copy[name] = oneJsonValue(copy[name], isLasting);
+    }
+  }
+  const one = oneObject(Object.freeze(copy), isLasting);
+  if (!Array.isArray(one)) untyped.add(one);
+  return one;
+}
+
+/** Whether an object may lack fields that a model asks for: no type lists the fields of a JSON value. */
+export const hasOptionalFields = (value: object): boolean => untyped.has(value);
 
 function part(value: unknown): string {
   if (typeof value !== "object" || value === null) return JSON.stringify(value) ?? "undefined";
@@ -53,7 +79,8 @@ function part(value: unknown): string {
 
 /** Gives up values of large domains if there are many. To be called only when nobody holds a value of a state. */
 export function forgetMany(): void {
-  if (passing.size <= MOST_PASSING) return;
+  if (passing.size <= MOST_PASSING && characters <= MOST_CHARACTERS) return;
+  characters = 0;
   passing.clear();
   for (const keeper of keepers) {
     const kept = keeper.deref();

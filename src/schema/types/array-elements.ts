@@ -1,14 +1,25 @@
 /** Where the elements stand in the draft of an array, whose indices need not begin at 0. */
 
-import { hide } from "../drafts/collection.ts";
+import { collection, hide, seal } from "../drafts/collection.ts";
 import type { RangeType } from "./values.ts";
 
-/** Completes the draft of an array of values: they stand at their indices or, where these begin below 0, in their order. */
+/** Begins the draft of an array of values. No JavaScript array begins below 0, so such a one is a collection with indices. */
+export function newCells({ low }: RangeType): unknown[] {
+  return low < 0 ? Object.create(collection) : [];
+}
+
+/** Completes it: the values stand at their indices. */
 export function showElements(
   cells: unknown[],
   index: RangeType,
   elements: readonly PropertyDescriptor[],
 ): void {
+  if (index.low < 0) {
+    for (const [i, element] of elements.entries())
+      Object.defineProperty(cells, index.low + i, { ...element, enumerable: false });
+    seal(cells);
+    return;
+  }
   for (const element of [...placesBefore(cells, index), ...elements])
     Object.defineProperty(cells, cells.length, element);
   hideIteration(cells, index);
@@ -31,7 +42,7 @@ export const beginsLate = (path: string): string =>
 /** What stands before the first element of a draft: nothing, where nothing can be put. */
 export function placesBefore(draft: unknown[], index: RangeType): readonly PropertyDescriptor[] {
   const { $path: path } = draft as unknown as { readonly $path: string };
-  return Array.from({ length: Math.max(0, index.low) }, (_, i) => ({
+  return Array.from({ length: index.low }, (_, i) => ({
     get: () => undefined,
     set: () => void index.encode(i, `${path}.index`),
     enumerable: true,

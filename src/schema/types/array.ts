@@ -15,7 +15,7 @@ import {
   type Slot,
 } from "../drafts/type.ts";
 import type { Unit } from "../drafts/unit.ts";
-import { hideIteration, placesBefore, showElements } from "./array-elements.ts";
+import { hideIteration, newCells, placesBefore, showElements } from "./array-elements.ts";
 import { EnumerationType, FlagType, OptionType, RangeType } from "./values.ts";
 import { stored } from "./wide.ts";
 
@@ -83,7 +83,7 @@ export class CellsPlace<V> extends Place<readonly V[], Cells<V>> {
   }
 
   override opensIn(unit: Unit): boolean {
-    return unit.opensArrays && this.index.size <= MOST_OPEN && isSimple(this.item);
+    return unit.opensArrays && this.index.low >= 0 && this.index.size <= MOST_OPEN && isSimple(this.item);
   }
 
   accessor(unit: Unit): string {
@@ -101,7 +101,7 @@ export class CellsPlace<V> extends Place<readonly V[], Cells<V>> {
   /** An array of the values themselves; see `open-arrays.ts`. */
   #openAccessor(unit: Unit): string {
     const run = this.#run;
-    const first = Math.max(0, this.index.low);
+    const first = this.index.low;
     const codes = Array.from({ length: this.index.size }, (_, i) => i);
     const index = unit.bind(this.index, "index");
     const position = unit.encode(this.index, "i", "index", 'path + ".index"');
@@ -189,7 +189,7 @@ export class CellsPlace<V> extends Place<readonly V[], Cells<V>> {
       };
       const ${name}$elements = [${elements.join(", ")}];
       function ${name}(path, { word, shift }) {
-        const cells = [];
+        const cells = ${unit.bind(newCells, "newCells")}(${index});
         hide(cells, "$path", path); hide(cells, "o", word); hide(cells, "b", shift);
         for (const name in ${name}$methods) hide(cells, name, ${name}$methods[name]);
         ${unit.bind(showElements, "showElements")}(cells, ${index}, ${name}$elements);
@@ -207,7 +207,7 @@ export class CellsPlace<V> extends Place<readonly V[], Cells<V>> {
       },
       values: () => [...slot.get()],
     };
-    const cells: V[] = [];
+    const cells = newCells(this.index);
     hide(cells, "$path", path);
     for (const [name, method] of Object.entries(methods)) hide(cells, name, method);
     const elements = this.index.values().map((i) => ({

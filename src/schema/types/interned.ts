@@ -8,6 +8,7 @@ import type { Unit } from "../drafts/unit.ts";
 import { entry } from "../plain/entry.ts";
 import { hashText } from "../plain/hash-text.ts";
 import { asJson } from "../plain/json.ts";
+import { oneJsonValue } from "../plain/one-object.ts";
 import type { NodeType } from "./values.ts";
 
 /** Characters of JSON text that all values of one dictionary can take. */
@@ -184,8 +185,7 @@ export class InternedType<V> extends Scalar<V> {
     this.ids = ids;
     const plain = this.plain(first);
     this.#numbers.set(JSON.stringify(plain), 0);
-    if (isObject(plain)) this.#known.set(plain, 0);
-    this.keep(0, plain);
+    this.keep(0, this.#shared(plain, 0));
   }
 
   /** The shared part; a worker adopts the buffer of that of the run it takes part in. */
@@ -236,7 +236,7 @@ export class InternedType<V> extends Scalar<V> {
     if (isObject(plain)) this.#known.set(plain, number);
     if (met === undefined) {
       this.#numbers.set(text, number);
-      this.keep(number, plain);
+      this.keep(number, this.#shared(plain, number));
     }
     return number;
   }
@@ -257,9 +257,18 @@ export class InternedType<V> extends Scalar<V> {
   }
 
   protected make(number: number): V {
-    const value = JSON.parse(this.dictionary.textOf(number)) as V;
-    if (isObject(value)) this.#known.set(frozen(value), number);
+    return this.#shared(frozen(JSON.parse(this.dictionary.textOf(number)) as V), number);
+  }
+
+  /** The object that bodies get for a value. */
+  protected shown(value: V): V {
     return value;
+  }
+
+  #shared(value: V, number: number): V {
+    const one = this.shown(value);
+    if (isObject(one)) this.#known.set(one, number);
+    return one;
   }
 
   /** What becomes of numbers where ids are renamed; only for a type with {@link ids}. Made once for each renaming. */
@@ -303,6 +312,17 @@ export class InternedType<V> extends Scalar<V> {
 
   print(value: V): string {
     return this.#show(value);
+  }
+}
+
+/** The interned values of a model. They and their parts are one object with equal values of any other type. */
+export class JsonType<V> extends InternedType<V> {
+  override get initial(): V {
+    return this.shown(super.initial);
+  }
+
+  protected override shown(value: V): V {
+    return oneJsonValue(value, this.isLasting) as V;
   }
 }
 

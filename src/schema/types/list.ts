@@ -18,7 +18,7 @@ import { stored } from "./wide.ts";
 /** A list of bounded length. Positions count from 0. */
 export interface ListDraft<V> extends Iterable<V> {
   readonly length: number;
-  /** @throws OutOfRange past the end. */
+  /** A negative position counts from the end, as in an array.  @throws OutOfRange past either end. */
   at(position: number): V;
   push(value: V): void;
   /** Removes and returns the first value.  @throws OutOfRange when empty. */
@@ -126,7 +126,8 @@ export class ListPlace<V, D> extends Place<readonly V[], D> {
         write,
       });
     const type = unit.bind(this, "list");
-    const check = `if (!((i | 0) === i && i >= 0 && i < this.length)) ${type}.outside(this.$path, i, this.length);`;
+    const isInside = "(i | 0) === i && i >= 0 && i < this.length";
+    const check = `if (!(${isInside})) ${type}.outside(this.$path, i, this.length);`;
     const encode = unit.encode(item, "code", "value", 'this.$path + ".item"');
     return unit.define(
       this,
@@ -140,7 +141,7 @@ export class ListPlace<V, D> extends Place<readonly V[], D> {
         }
         get length() { ${touchLength} return ${length}; }
         at(i) {
-          ${check}
+          if (!(${isInside})) i = ${type}.position(this.$path, i, this.length);
           ${touchItem}
           return ${item.decoderSource(unit, read("i"))};
         }
@@ -192,10 +193,7 @@ export class ListPlace<V, D> extends Place<readonly V[], D> {
       get length() {
         return slot.get().length;
       },
-      at: (i) => {
-        check(i);
-        return slot.get()[i]!;
-      },
+      at: (i) => slot.get()[this.position(path, i, slot.get().length)]!,
       values: () => [...slot.get()],
       set: (i, value) => {
         check(i);
@@ -221,6 +219,12 @@ export class ListPlace<V, D> extends Place<readonly V[], D> {
     const items = elementsFrom(given, path);
     if (items.length > this.max) throw this.#badLength(path, items.length);
     return items.map((item, i) => this.item.taken(item as V, `${path}[${i}]`));
+  }
+
+  /** The position that `at(given)` means.  @throws OutOfRange */
+  position(path: string, given: number, length: number): number {
+    if (!(Number.isInteger(given) && given >= -length && given < length)) this.outside(path, given, length);
+    return given < 0 ? given + length : given;
   }
 
   /** @throws OutOfRange always: there is no item at `position`. */

@@ -40,16 +40,16 @@ export class Bits implements Storage {
     return this.#universe;
   }
 
-  get #isShort(): boolean {
+  get isShort(): boolean {
     return this.#universe <= 31;
   }
 
   get #words(): number {
-    return this.#isShort ? 1 : Math.ceil(this.#universe / 32);
+    return this.isShort ? 1 : Math.ceil(this.#universe / 32);
   }
 
   allocate(space: Allocator): Address {
-    return space.take(this.#isShort ? this.#universe : this.#words * 32);
+    return space.take(this.isShort ? this.#universe : this.#words * 32);
   }
 
   codes(words: Int32Array, address: Address): number[] {
@@ -76,7 +76,7 @@ export class Bits implements Storage {
   }
 
   each(words: string, o: string, b: string, body: (code: string) => string): string {
-    if (this.#isShort) {
+    if (this.isShort) {
       return `for (let bits = (${words}[${o}] >>> ${b}) & ${this.#mask}; bits !== 0; bits &= bits - 1) {
         ${body("(31 - Math.clz32(bits & -bits))")}
       }`;
@@ -89,7 +89,7 @@ export class Bits implements Storage {
   }
 
   between(low: string, high: string, body: (code: string) => string): string {
-    if (this.#isShort) {
+    if (this.isShort) {
       const range = `(-1 >>> (32 - (${high} - ${low}))) << ${low}`;
       return `for (let bits = (w[this.o] >>> this.b) & ${this.#mask} & (${range}); bits !== 0; bits &= bits - 1) {
         ${body("(31 - Math.clz32(bits & -bits))")}
@@ -106,12 +106,12 @@ export class Bits implements Storage {
   }
 
   noteAll(note: Note): string {
-    if (this.#isShort) return note("this.o", `${this.#mask} << this.b`);
+    if (this.isShort) return note("this.o", `${this.#mask} << this.b`);
     return `for (let k = 0; k < ${this.#words}; k++) { ${note("this.o + k", "-1")} }`;
   }
 
   noteBetween(note: Note, low: string, high: string): string {
-    if (this.#isShort) return note("this.o", `((-1 >>> (32 - (${high} - ${low}))) << ${low}) << this.b`);
+    if (this.isShort) return note("this.o", `((-1 >>> (32 - (${high} - ${low}))) << ${low}) << this.b`);
     return `for (let k = ${low} >>> 5, last = (${high} - 1) >>> 5; k <= last; k++) {
       let mask = k === ${low} >>> 5 ? -1 << ${low} : -1;
       if (k === last) mask &= -1 >>> (31 - ((${high} - 1) & 31));
@@ -120,27 +120,25 @@ export class Bits implements Storage {
   }
 
   noteCode(note: Note): string {
-    return this.#isShort
-      ? note("this.o", "1 << (this.b + code)")
-      : note("this.o + (code >>> 5)", "1 << code");
+    return this.isShort ? note("this.o", "1 << (this.b + code)") : note("this.o + (code >>> 5)", "1 << code");
   }
 
   get size(): string {
-    if (this.#isShort) return `return bitCount((w[this.o] >>> this.b) & ${this.#mask});`;
+    if (this.isShort) return `return bitCount((w[this.o] >>> this.b) & ${this.#mask});`;
     return `let size = 0; for (let k = 0; k < ${this.#words}; k++) size += bitCount(w[this.o + k]); return size;`;
   }
 
   has(unit: Unit): string {
-    const bit = this.#isShort ? "w[this.o] >>> (this.b + code)" : "w[this.o + (code >>> 5)] >>> code";
+    const bit = this.isShort ? "w[this.o] >>> (this.b + code)" : "w[this.o + (code >>> 5)] >>> code";
     return `${this.noteCode(unit.touch)} return ((${bit}) & 1) === 1;`;
   }
 
   get add(): string {
-    return this.#isShort ? "w[this.o] |= 1 << (this.b + code);" : "w[this.o + (code >>> 5)] |= 1 << code;";
+    return this.isShort ? "w[this.o] |= 1 << (this.b + code);" : "w[this.o + (code >>> 5)] |= 1 << code;";
   }
 
   get delete(): string {
-    return this.#isShort
+    return this.isShort
       ? "w[this.o] &= ~(1 << (this.b + code));"
       : "w[this.o + (code >>> 5)] &= ~(1 << code);";
   }
@@ -151,7 +149,7 @@ export class Bits implements Storage {
 
   /** The bit of a code, of a set at `position`. */
   at(position: Position, code: number): Position {
-    if (this.#isShort) return { word: position.word, shift: position.shift + code };
+    if (this.isShort) return { word: position.word, shift: position.shift + code };
     return { word: position.word + (code >>> 5), shift: code & 31 };
   }
 }

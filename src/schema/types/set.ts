@@ -129,6 +129,11 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
     return this.#packed instanceof SortedCodes ? this.#packed : undefined;
   }
 
+  /** Whether `some` and its like read all elements before they call a test, which may therefore change the set. */
+  get isReadAtOnce(): boolean {
+    return this.#packed === undefined || (this.#packed instanceof Bits && this.#packed.isShort);
+  }
+
   /** Source of a loop over the different elements in `words`, for drawing a step's parameter from them. */
   loopSource(unit: Unit, words: string, address: Address, body: (code: string) => string): string {
     const at = isPosition(address) ? address : (address as { readonly [part: string]: Position });
