@@ -1,5 +1,7 @@
 /** What JSON has, and nothing else: values that are compared by their JSON text, in which others look alike. */
 
+import { isOneObject } from "./one-object.ts";
+
 /**
  * The value itself, or a copy in which parts of the state are what they are now.
  * @throws TypeError that names what in `value` JSON does not have; a field that is `undefined` is one that is not there
@@ -12,6 +14,7 @@ function plain(value: unknown, path: string): unknown {
   if (value === null || typeof value === "string" || typeof value === "boolean") return value;
   if (typeof value === "number" && Number.isFinite(value)) return value;
   if (typeof value !== "object") throw refusal(value, path);
+  if (isOneObject(value)) return value;
   if ("$path" in value) return JSON.parse(JSON.stringify(value));
   if (Array.isArray(value)) {
     const items = Array.from(value, (item, i) => plain(item, `${path}[${i}]`));

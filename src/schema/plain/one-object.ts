@@ -19,8 +19,10 @@ const passing = new Map<string, object>();
 /** A number for each such object, and one below 0 for others that stand in them. */
 const numbers = new WeakMap<object, number>();
 const keepers = new Set<WeakRef<Keeper>>();
-/** Those that were met as JSON values. */
-const untyped = new WeakSet<object>();
+/** The records that were met in JSON values, and when last. */
+const untyped = new WeakMap<object, number>();
+/** How often values were given up. */
+let era = 0;
 let count = 0;
 let characters = 0;
 
@@ -39,7 +41,7 @@ export function enrol(keeper: Keeper): void {
 export function oneObject<V>(value: V, isLasting: boolean): V {
   if (typeof value !== "object" || value === null) return value;
   const text = Array.isArray(value)
-    ? `[${value.map(part).join()}]`
+    ? `[${[...value].map(part).join()}]`
     : `{${Object.entries(value)
         .map(([name, field]) => `${JSON.stringify(name)}:${part(field)}`)
         .join()}}`;
@@ -51,21 +53,22 @@ export function oneObject<V>(value: V, isLasting: boolean): V {
   return one as V;
 }
 
-/** The same for any JSON value, and all that is in it. */
+/** The same for a JSON value that is frozen to its leaves, and for all that is in it. */
 export function oneJsonValue(value: unknown, isLasting: boolean): unknown {
   if (typeof value !== "object" || value === null) return value === 0 ? 0 : value;
-  let copy: unknown[] | { [name: string]: unknown };
-  if (Array.isArray(value)) copy = Array.from(value, (item) => oneJsonValue(item, isLasting));
-  else {
-    copy = { ...value };
-    for (const name in copy) {
-      if (copy[name] === undefined) delete copy[name];
-      else copy[name] = oneJsonValue(copy[name], isLasting);
-    }
-  }
-  const one = oneObject(Object.freeze(copy), isLasting);
-  if (!Array.isArray(one)) untyped.add(one);
+  if (!isLasting && untyped.get(value) === era) return value;
+  const old = Array.isArray(value) ? [...value] : Object.values(value);
+  const parts = old.map((part) => oneJsonValue(part, isLasting));
+  const isReady = parts.every((part, i) => part !== undefined && Object.is(part, old[i]));
+  const one = oneObject(isReady ? value : Object.freeze(withParts(value, parts)), isLasting);
+  if (!Array.isArray(one)) untyped.set(one, era);
   return one;
+}
+
+function withParts(value: object, parts: unknown[]): object {
+  if (Array.isArray(value)) return parts;
+  const fields = Object.keys(value).map((name, i) => [name, parts[i]]);
+  return Object.fromEntries(fields.filter(([, part]) => part !== undefined));
 }
 
 /** Whether an object may lack fields that a model asks for: no type lists the fields of a JSON value. */
@@ -80,6 +83,7 @@ function part(value: unknown): string {
 /** Gives up values of large domains if there are many. To be called only when nobody holds a value of a state. */
 export function forgetMany(): void {
   if (passing.size <= MOST_PASSING && characters <= MOST_CHARACTERS) return;
+  era++;
   characters = 0;
   passing.clear();
   for (const keeper of keepers) {

@@ -8,7 +8,7 @@ import type { Unit } from "../drafts/unit.ts";
 import { entry } from "../plain/entry.ts";
 import { hashText } from "../plain/hash-text.ts";
 import { asJson } from "../plain/json.ts";
-import { oneJsonValue } from "../plain/one-object.ts";
+import { isOneObject, oneJsonValue } from "../plain/one-object.ts";
 import type { NodeType } from "./values.ts";
 
 /** Characters of JSON text that all values of one dictionary can take. */
@@ -318,7 +318,7 @@ export class InternedType<V> extends Scalar<V> {
 /** The interned values of a model. They and their parts are one object with equal values of any other type. */
 export class JsonType<V> extends InternedType<V> {
   override get initial(): V {
-    return this.shown(super.initial);
+    return this.shown(this.plain(super.initial));
   }
 
   protected override shown(value: V): V {
@@ -328,7 +328,7 @@ export class JsonType<V> extends InternedType<V> {
 
 /** Freezes a plain value to its leaves. */
 function frozen<V>(value: V): V {
-  if (!isObject(value)) return value;
+  if (!isObject(value) || isOneObject(value)) return value;
   for (const part of Object.values(value)) frozen(part);
   return Object.freeze(value);
 }
