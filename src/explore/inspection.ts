@@ -8,11 +8,44 @@ import { readState } from "./kernel/read-state.ts";
 import { Breach } from "./steps/fault.ts";
 
 /** States that are looked at in any case, and how long it may take to look at more: as part of the search, and at least. */
-const LEAST_STATES = 16;
+const LEAST_STATES = 14;
 /** Steps that are tried, after which fewer states are enough: some states have many thousands. */
 const MOST_STEPS = 10_000;
 const PART = 0.01;
 const MILLISECONDS = 5;
+
+/** The state in which each action first had a step. A sample would miss what follows the guards of a rare action. */
+export class FirstSteps {
+  readonly #fired: Float64Array;
+  #waiting: readonly number[];
+  readonly #found: { readonly actions: number[]; readonly state: Int32Array; readonly depth: number }[] = [];
+
+  constructor(fired: Float64Array) {
+    this.#fired = fired;
+    this.#waiting = [...fired.keys()];
+  }
+
+  /** All steps of `state` have been counted. */
+  left(state: Int32Array, depth: number): void {
+    for (let i = 0; i < this.#waiting.length; i++)
+      if (this.#fired[this.#waiting[i]!]! > 0) this.#note(state, depth);
+  }
+
+  #note(state: Int32Array, depth: number): void {
+    const actions = this.#waiting.filter((action) => this.#fired[action]! > 0);
+    this.#waiting = this.#waiting.filter((action) => this.#fired[action] === 0);
+    this.#found.push({ actions, state: state.slice(), depth });
+  }
+
+  /** Like {@link inspectSome}, for these states and actions. */
+  inspect(instance: Instance, onState: (state: Int32Array, depth: number) => void): void {
+    for (const { actions, state, depth } of this.#found) {
+      onState(state, depth);
+      const transitions = actions.map((action) => instance.transitions[action]!);
+      inspect(instance, instance.root.load(state, instance.address), [], transitions);
+    }
+  }
+}
 
 /**
  * Calls `onState` with each state and its depth before it is looked at.

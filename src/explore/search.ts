@@ -8,7 +8,7 @@ import { DictionaryFull, type InternedType } from "../schema/types/interned.ts";
 import { Barrier } from "./barrier.ts";
 import { DeterminismCheck } from "./determinism-check.ts";
 import { HeapWatch } from "./heap.ts";
-import { inspectSome } from "./inspection.ts";
+import { FirstSteps, inspectSome } from "./inspection.ts";
 import { BlockQueue } from "./kernel/block-queue.ts";
 import type { Border } from "./kernel/border.ts";
 import { compileKernel, edgesFor, type Kernel, type Listener } from "./kernel/kernel.ts";
@@ -84,6 +84,7 @@ export class Search implements Listener {
   readonly #border: Border | undefined;
   readonly #kernel: Kernel;
   readonly #checks: Checks;
+  readonly #firstSteps: FirstSteps;
   readonly #properties: readonly string[];
   readonly #activity: Activity;
   readonly #interned: readonly InternedType<unknown>[];
@@ -133,12 +134,12 @@ export class Search implements Listener {
       groups,
       stubborn: this.#stubborn,
     });
+    this.#firstSteps = new FirstSteps(this.#kernel.fired);
     if (groups.length > 0)
       this.#symmetry = new SymmetryWatch(instance, groups, properties, this.#kernel.fired);
     this.#activity = new Activity(memory.activity, worker, instance.words);
-    const activity = this.#activity;
     this.#queue = new BlockQueue(memory, worker);
-    this.#barrier = new Barrier({ memory, worker, limits, dropsFrom, activity, border });
+    this.#barrier = new Barrier({ memory, worker, limits, dropsFrom, activity: this.#activity, border });
     this.#checks = new Checks(
       instance,
       properties,
@@ -192,7 +193,7 @@ export class Search implements Listener {
       Atomics.store(control, Control.stop, Stop.surprise);
     } else if (control[Control.stop] !== Stop.fault && control[Control.stop] !== Stop.surprise) {
       if (control[Control.stop] === Stop.complete) this.#guard(() => this.#lookAgain(), onPlain);
-      if (this.#worker === 0 && this.#fault === undefined && !this.#instance.isPure)
+      if (this.#fault === undefined && !this.#instance.isPure)
         this.#guard(() => this.#inspect(performance.now() - begun), onPlain);
       // Nobody looks any more whether to stop.
       if (this.#fault !== undefined) Atomics.store(control, Control.stop, Stop.fault);
@@ -201,10 +202,12 @@ export class Search implements Listener {
   }
 
   #inspect(milliseconds: number): void {
-    inspectSome(this.#instance, this.#memory, this.#properties, milliseconds, (state, depth) => {
+    const show = (state: Int32Array, depth: number): void => {
       this.#kernel.before.set(state);
       this.#newDepth = depth + 1;
-    });
+    };
+    if (this.#worker === 0) inspectSome(this.#instance, this.#memory, this.#properties, milliseconds, show);
+    this.#firstSteps.inspect(this.#instance, show);
   }
 
   /** The first states must be as they were. */
@@ -341,6 +344,7 @@ export class Search implements Listener {
         if (isEarly && !this.#instance.isPure) this.#audit();
         else this.#kernel.expand();
         if (asks) this.#left();
+        this.#firstSteps.left(this.#kernel.before, this.#newDepth - 1);
         this.#symmetry?.left(index, isEarly, this.#kernel.before);
       }
       this.#heedSurprise();
