@@ -8,7 +8,7 @@ import { Canonicalizer, type IdGroup } from "../reduce/symmetry.ts";
 import { bodyCall, SecondRuns } from "../steps/body-call.ts";
 import { choiceLoops } from "../steps/choice-loops.ts";
 import { answerSource, BROKEN } from "../steps/contract.ts";
-import { each, every, some } from "../steps/word-source.ts";
+import { each, some } from "../steps/word-source.ts";
 import { LINE } from "../steps/words.ts";
 import type { Border } from "./border.ts";
 import { List } from "./disk.ts";
@@ -16,13 +16,8 @@ import { foldingSource } from "./folding.ts";
 import { sendSource } from "./mail-source.ts";
 import { BLOCK, type Memory } from "./memory.ts";
 import { storedSource } from "./read-state.ts";
+import { recentTiny, recentWords } from "./recent-source.ts";
 import { entrySource, isTiny, mixExact, mixTiny } from "./visited-table-source.ts";
-
-/**
- * Successors that are remembered to have been looked up: steps of different nodes often meet again soon. Of tiny ones four
- * times as many, which stay in a core's own cache.
- */
-export const RECENT = 8192;
 
 /**
  * Characters of source, their bodies among them, that one function has for the steps of several actions. Small ones are
@@ -202,19 +197,11 @@ export class KernelSource {
     const { stateMask, canonicalize } = this.#names;
     const words = this.#words;
     const standsItself = isTiny(memory);
-    const keyWords = standsItself ? 1 : words;
-    const key = (i: number): string => (standsItself ? "rest" : `w[${i}]`);
-    const recent = standsItself ? 4 * RECENT : RECENT;
     const identify = this.identify(memory);
     const sent = standsItself ? ["rest"] : this.kept(memory);
-    const passRecent = `
-      ${standsItself ? identify : mixExact(this.#all)}
-      const slot = tag >>> ${32 - Math.log2(recent)}, place = slot * ${keyWords};
-      if (recentTags[slot] === tag && ${every(keyWords, (i) => `recent[place + ${i}] === ${key(i)}`)}) return;
-      recentTags[slot] = tag;
-      ${each(keyWords, (i) => `recent[place + ${i}] = ${key(i)};`)}`;
-    // Folding itself passes over what was folded lately.
-    const first = memory.tuples.length > 0 ? identify : passRecent;
+    const recent = standsItself ? recentTiny(words) : recentWords(this.#all);
+    // Folding itself passes over what was folded lately, and `recentWords` computes the tag.
+    const first = memory.tuples.length > 0 ? identify : `${recent.pass} ${standsItself ? identify : ""}`;
     const isRelevant = this.#differsUnder(stateMask);
     const exit = (isRelevant: string): string => border?.exitSource(this.#unit, isRelevant) ?? "";
     const between = canonicalize + exit(isRelevant);
@@ -224,9 +211,9 @@ export class KernelSource {
       ${sendSource(memory, sent, "piece[0] === 1")}
     }`;
     // What is kept is compared with what was kept, since both may be asked about ids that were exchanged.
-    return `const recentTags = new Int32Array(${recent}), recent = new Int32Array(${recent * keyWords});
+    return `${recent.declare}
     function emit() {
-      ${between === "" ? first : `{ ${passRecent} } ${between} ${identify}`}
+      ${between === "" ? first : `{ ${recent.pass} } ${between} ${identify}`}
       ${sendSource(memory, sent, isRelevant)}
     }
     ${border ? enter : ""}

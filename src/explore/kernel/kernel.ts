@@ -25,9 +25,10 @@ import { each } from "../steps/word-source.ts";
 import { offHeap } from "../steps/words.ts";
 import type { Border } from "./border.ts";
 import { fold } from "./folding.ts";
-import { canonicalizeSource, type Edges, KernelSource, RECENT } from "./kernel-source.ts";
+import { canonicalizeSource, type Edges, KernelSource } from "./kernel-source.ts";
 import { mailSource } from "./mail-source.ts";
 import { BATCH, BLOCK, type Memory } from "./memory.ts";
+import { RECENT } from "./recent-source.ts";
 import { lookUpSource } from "./visited-table-source.ts";
 
 /** What a kernel calls back, all of it off the hot path. The words of the states meant are in `before` and `after`. */

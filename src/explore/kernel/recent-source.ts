@@ -1,0 +1,39 @@
+/** The sources of a small cache of successors that were sent lately: steps of different nodes often meet again soon. */
+
+import { each, every } from "../steps/word-source.ts";
+import { mixExact } from "./visited-table-source.ts";
+
+/** Successors in the cache. Four times as many tiny ones still fit into a core's own cache. */
+export const RECENT = 8192;
+const RECENT_TINY = 4 * RECENT;
+
+interface RecentSource {
+  readonly declare: string;
+  /** Returns if the state in `w` is in the cache, and puts it there if not. */
+  readonly pass: string;
+}
+
+/** For whole states; `pass` also declares the `tag`. */
+export function recentWords(words: readonly string[]): RecentSource {
+  const { length } = words;
+  return {
+    declare: `const recentTags = new Int32Array(${RECENT}), recent = new Int32Array(${RECENT * length});`,
+    pass: `${mixExact(words)}
+      const slot = tag >>> ${32 - Math.log2(RECENT)}, place = slot * ${length};
+      if (recentTags[slot] === tag && ${every(length, (i) => `recent[place + ${i}] === ${words[i]}`)}) return;
+      recentTags[slot] = tag;
+      ${each(length, (i) => `recent[place + ${i}] = ${words[i]};`)}`,
+  };
+}
+
+/** For one or two words of 31 bits, so −1 marks an empty slot. Most successors end here, before their tag is computed. */
+export function recentTiny(words: number): RecentSource {
+  return {
+    declare: `const recent = new Int32Array(${2 * RECENT_TINY}).fill(-1);`,
+    pass: `const low = w[0], high = ${words === 2 ? "w[1]" : "0"};
+      const place = ((Math.imul(low, 0x9e3779b1) ^ Math.imul(high, 0x85ebca6b)) >>> ${32 - Math.log2(RECENT_TINY)}) << 1;
+      if (recent[place] === low && recent[place + 1] === high) return;
+      recent[place] = low;
+      recent[place + 1] = high;`,
+  };
+}
