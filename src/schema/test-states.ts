@@ -34,7 +34,7 @@ const indices = fc.oneof(
 
 const cells = fc.tuple(indices, scalars()).map(([index, item]) => {
   const position = valuesOrOdd(index.type as Scalar<unknown>);
-  const place = fc.nat({ max: index.type.size - 1 }).map((i) => i + Math.max(0, index.type.low));
+  const place = fc.nat({ max: index.type.size - 1 }).map((i) => i + index.type.low);
   return sample({
     type: array(index.type, item.type),
     text: `array(${index.text}, ${item.text})`,
