@@ -9,7 +9,7 @@ import { measure } from "./measure.ts";
 import { insert, machine, table } from "./report.ts";
 import { median } from "./rounds.ts";
 
-const ROUNDS = 3;
+const ROUNDS = 2;
 const TARGETS = ["two-phase-commit --bound participants=10", "multi-paxos --bound nodes=5"];
 
 const [url] = process.argv.slice(2);

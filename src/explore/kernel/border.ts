@@ -34,6 +34,7 @@ export interface Seat {
 export interface BorderTask {
   readonly seat: Seat;
   readonly traffic: Int32Array;
+  /** @internal The declarations must compile without the types of Node. */
   readonly port: MessagePort;
 }
 
