@@ -12,13 +12,15 @@ import { findKeeping } from "./keeping-body.ts";
 /** Few enough for a moment, of most models. */
 const STATES = 2000;
 /** Less than a thread takes to begin: what is larger loses little by it. */
-const MILLISECONDS = 40;
+const MILLISECONDS = 80;
 /** On a busy machine, threads are as slow as this one: the least share of a processor that is reckoned with. */
-const LEAST_SHARE = 0.2;
+const LEAST_SHARE = 0.4;
+/** For the step in hand, and for the checks that follow a search. */
+const ENDING_MILLISECONDS = 200;
 /** What it takes at the most. */
-export const BRIEF_SECONDS = (2 * MILLISECONDS) / LEAST_SHARE / 1000;
+export const BRIEF_SECONDS = (MILLISECONDS / LEAST_SHARE + ENDING_MILLISECONDS) / 1000;
 /** A thread takes longer to begin with a program, since it compiles that again; and most programs have few states. */
-const OF_PROGRAM = { states: 12_000, milliseconds: 1000 };
+const OF_PROGRAM = { states: 10_000, milliseconds: 2000 };
 const BYTES = 2 ** 26;
 /** After so many milliseconds, a step that is tried beforehand is left to the search. */
 const LONGEST_TRIAL = 500;
@@ -44,7 +46,7 @@ export function exploreBriefly(
       : { states: STATES, milliseconds: MILLISECONDS / Math.max(LEAST_SHARE, shareOfProcessor()) };
   try {
     // A step may never end: then the engine breaks the search off.
-    return withinTime(2 * milliseconds, () => {
+    return withinTime(milliseconds + ENDING_MILLISECONDS, () => {
       // One of its own, since it may be left in the middle of a step.
       const own = instantiate(instance.model, instance.bounds, instance.budgets);
       const maxBytes = Math.min(BYTES, options.maxBytes ?? BYTES);

@@ -89,6 +89,7 @@ export async function carryOut(
       return withTheorem(await judged(brief, told, withGrace(ending)), instance, properties);
     }
     const beginsAlone = canBeBrief && isProgram(instance);
+    const aloneFor = Math.max(0, ALONE_MILLISECONDS - 1000 * elapsed());
     const onProgress = (progress: Progress): void => {
       seen = progress;
       line.show(progress, elapsed());
@@ -101,7 +102,7 @@ export async function carryOut(
         ...options,
         groups,
         ...{ workers, reference, stepSeconds, disk },
-        others: beginsAlone ? Promise.all([others, wait(ALONE_MILLISECONDS, null, { ref: false })]) : others,
+        others: beginsAlone ? Promise.all([others, wait(aloneFor, null, { ref: false })]) : others,
         // A model file may keep something of one run in its variables.
         spare: isProgram(instance) || plan.file === undefined ? spare : undefined,
         ...checkpoints?.options,
