@@ -1,10 +1,9 @@
 /** One machine's part of a search: an ordinary search on its own threads, which follows the coordinator's orders. */
 
-import { once } from "node:events";
-import { finishUnless } from "../explore/breakable.ts";
+import { aborted, finishUnless } from "../explore/breakable.ts";
 import { exploreOnce, type ParallelOptions, type RunningSearch } from "../explore/explore.ts";
 import type { Seat } from "../explore/kernel/border.ts";
-import { Control, countStates, Stop, stop } from "../explore/kernel/memory.ts";
+import { Control, countStates, hasNextLevel, Stop, stop } from "../explore/kernel/memory.ts";
 import { PathsBack } from "../explore/paths-back.ts";
 import type { Snapshot } from "../explore/snapshot.ts";
 import type { Instance } from "../model/instance.ts";
@@ -48,7 +47,7 @@ class Partition {
     const { signal } = this.#options;
     this.#searched = this.#guard(this.#search());
     await this.#searched;
-    if (!signal.aborted) await once(signal, "abort");
+    await aborted(signal);
   }
 
   async #search(): Promise<void> {
@@ -123,7 +122,7 @@ class Partition {
       kind: "settled",
       depth: control[Control.depth]!,
       states: countStates(memory),
-      hasNewStates: control[Control.blocks]! > control[Control.levelEnd]!,
+      hasNewStates: hasNextLevel(memory),
       isViolated: control[Control.violated] === 1,
       stateMask: stateMask.slice(),
       balance: this.#gateway.balance,

@@ -1,5 +1,6 @@
 /** Work that can be broken off: what may take long without the engine's threads is done in steps, so that limits and signals are heard. */
 
+import { once } from "node:events";
 import { setImmediate } from "node:timers/promises";
 
 /** Yields wherever it may be broken off; there, {@link BrokenOff} is thrown into it. */
@@ -54,4 +55,9 @@ export async function unlessBrokenOff<T>(work: Breakable<T>, signal: AbortSignal
     if (error instanceof BrokenOff) return undefined;
     throw error;
   }
+}
+
+/** Resolves once a signal is aborted. */
+export async function aborted(signal: AbortSignal): Promise<void> {
+  if (!signal.aborted) await once(signal, "abort");
 }

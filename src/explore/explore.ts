@@ -12,6 +12,7 @@ import {
   Control,
   countOf,
   countStates,
+  hasNextLevel,
   levelInHand,
   type Memory,
   reserve,
@@ -339,13 +340,12 @@ function summarize(
 ): Exploration {
   const { control } = memory;
   const { fired, fault, findings } = found;
-  const hasNewLevel = control[Control.blocks]! > control[Control.levelEnd]!;
   return {
     ending: endingOf(control),
     workers: control[Control.awake]!,
     states: countStates(memory),
     transitions: fired.reduce((sum, count) => sum + count, 0),
-    depth: control[Control.depth]! + (hasNewLevel ? 1 : 0),
+    depth: control[Control.depth]! + (hasNextLevel(memory) ? 1 : 0),
     bytes: bytesUsed(memory, internedTypes(instance)),
     fired,
     ...findings,

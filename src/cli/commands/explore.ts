@@ -1,7 +1,7 @@
 /** `muchado explore`: a local page on which one walks through a model, step by step. */
 
 import { spawn } from "node:child_process";
-import { once } from "node:events";
+import { aborted } from "../../explore/breakable.ts";
 import type { LoadCatalog } from "../../model/catalog.ts";
 import { ActionError } from "../../model/plain.ts";
 import { Explorer } from "../../page/explorer.ts";
@@ -64,7 +64,7 @@ async function serve(typed: Typed, loadCatalog: LoadCatalog): Promise<number> {
   if (typeof retraced?.remark === "string") remark(printable(retraced.remark));
   remark("Ctrl-C ends it");
   if (typed.has("open")) open(url);
-  if (!interrupts.signal.aborted) await once(interrupts.signal, "abort");
+  await aborted(interrupts.signal);
   server.close();
   return INTERRUPTED;
 }

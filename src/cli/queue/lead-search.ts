@@ -6,6 +6,7 @@
 import { randomUUID } from "node:crypto";
 import { setTimeout as wait } from "node:timers/promises";
 import { coordinate, obstacleTo } from "../../distribute/coordinator.ts";
+import { aborted } from "../../explore/breakable.ts";
 import type { Exploration } from "../../explore/explore.ts";
 import { printable } from "../../report/text/printable.ts";
 import type { CheckOptions } from "../options/check-options.ts";
@@ -20,7 +21,6 @@ import { joinSearch } from "./join-search.ts";
 import { Recruiting } from "./recruiting.ts";
 import { Server } from "./server.ts";
 import { SharedCheckpoints } from "./shared-checkpoints.ts";
-import { aborted } from "./take-part.ts";
 
 /** A search that ends so many processes is at fault itself. */
 const MOST_LOSSES = 10;

@@ -5,6 +5,7 @@
 
 import { randomUUID } from "node:crypto";
 import { setTimeout as wait } from "node:timers/promises";
+import { aborted } from "../../explore/breakable.ts";
 import { IdleThreads } from "../../simulate/idle-threads.ts";
 import { type SimulationResult, simulateParallel } from "../../simulate/simulate.ts";
 import type { Total } from "../../simulate/tally.ts";
@@ -13,7 +14,7 @@ import type { PlannedRun } from "../plan/plan.ts";
 import { keepAnnouncing, nameRun, type SimulationAnnouncement } from "./announcement.ts";
 import { Jobs } from "./jobs.ts";
 import type { Server } from "./server.ts";
-import { aborted, takePart } from "./take-part.ts";
+import { takePart } from "./take-part.ts";
 
 const LOOK_MILLISECONDS = 1000;
 /** How long what is left on the server may take to be cleared away. */

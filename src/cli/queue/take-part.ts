@@ -1,6 +1,6 @@
 /** One process among those that share a simulation: it takes stretches of runs from the queue and does them in its threads. */
 
-import { once } from "node:events";
+import { aborted } from "../../explore/breakable.ts";
 import type { IdleThreads } from "../../simulate/idle-threads.ts";
 import { simulateParallel } from "../../simulate/simulate.ts";
 import { reportOf, type Stretch, type StretchReport } from "../../simulate/tally.ts";
@@ -44,9 +44,4 @@ export async function takePart(
   });
   await aborted(signal);
   await worker.close(server.lost.aborted);
-}
-
-/** Resolves once a signal is aborted. */
-export async function aborted(signal: AbortSignal): Promise<void> {
-  if (!signal.aborted) await once(signal, "abort");
 }

@@ -1,9 +1,9 @@
 /** `muchado check FILE --watch`: the process stays, warm, and checks what is saved, the smallest bounds first. */
 
-import { once } from "node:events";
 import { existsSync, type FSWatcher, watch as watchFolder } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { setTimeout as wait } from "node:timers/promises";
+import { aborted } from "../../explore/breakable.ts";
 import type { LoadCatalog } from "../../model/catalog.ts";
 import { foreignFiles } from "../../model/foreign-code.ts";
 import { BoundsError } from "../../model/model.ts";
@@ -66,7 +66,7 @@ export async function watch(options: CheckOptions, loadCatalog: LoadCatalog): Pr
       if (ending.aborted) break;
       sources.due.delete(name);
     }
-    if (!ending.aborted) await once(ending, "abort");
+    await aborted(ending);
     await wait(SETTLING_MILLISECONDS);
   }
   sources.close();

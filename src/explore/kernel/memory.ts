@@ -271,6 +271,11 @@ export function levelInHand({ control, levels }: Memory): readonly [start: numbe
   return [levels[Math.max(0, control[Control.depth]!)]!, control[Control.levelEnd]!];
 }
 
+/** Whether the level in hand has led to new states so far. */
+export function hasNextLevel({ control }: Memory): boolean {
+  return control[Control.blocks]! > control[Control.levelEnd]!;
+}
+
 /** Parcels that can be on their way from one worker to another. */
 export function parcelsEach(workers: number): number {
   return Math.max(4, Math.floor(PARCELS / workers));
