@@ -125,7 +125,7 @@ export class Server {
     carryOut: (job: Job) => Promise<Result | undefined>,
   ): Worker {
     const { Worker, WaitingError } = this.#packages.bullmq;
-    return quiet(
+    const worker = quiet(
       new Worker<Job, Result>(
         name,
         async (job, token) => {
@@ -141,9 +141,16 @@ export class Server {
           stalledInterval: LOCK_MILLISECONDS / 2,
           maxStalledCount: MOST_LOSSES,
           runRetryDelay: RETRY_MILLISECONDS,
+          autorun: false,
         },
       ),
     );
+    // If its first connection is reset, a running worker retries without ever yielding to timers or signals.
+    worker
+      .waitUntilReady()
+      .then(() => worker.run())
+      .catch(() => {});
+    return worker;
   }
 
   /** Removes a queue with all that is in it. */
