@@ -25,6 +25,7 @@ const SYSTEM: Names<System<unknown>> = [
   "account",
   "cost",
   "isPure",
+  "warnings",
 ];
 const MODEL: Names<Model> = [
   "name",

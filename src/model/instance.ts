@@ -51,6 +51,7 @@ export interface Instance {
   /** The observed access patterns of bodies, which drafts must support. */
   readonly habits: Habits;
   readonly isPure: boolean;
+  readonly warnings: readonly string[];
   readonly account: System<unknown>["account"];
   readonly cost: System<unknown>["cost"];
 }
@@ -164,6 +165,7 @@ function build(
     account: system.account,
     cost: system.cost,
     isPure: system.isPure === true,
+    warnings: system.warnings ?? [],
   };
   checkParameters(instance);
   packedSteps.set(transitions, packedSteps.get(system));

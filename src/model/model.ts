@@ -90,6 +90,8 @@ export interface System<D, _Choices = unknown> {
   cost?(state: object): number;
   /** Declares that all bodies and properties depend only on the state, as in `.ado` programs. This skips the checks. */
   readonly isPure?: boolean;
+  /** Doubts about the model that do not stop a run. Every report of a run shows them. */
+  readonly warnings?: readonly string[];
   /** Summarizes a complete run from the counts of its notes; see {@link Action.tells}. */
   account?(told: { readonly [what: string]: number }): Account;
 }

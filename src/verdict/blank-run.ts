@@ -18,7 +18,7 @@ export function blankRun(
   instance: Instance,
   { target, workers, seconds, repeat, properties }: Circumstances,
 ): Run {
-  const { model, bounds, budgets } = instance;
+  const { model, bounds, budgets, warnings } = instance;
   return {
     target,
     theorem: model.theorem ?? null,
@@ -41,6 +41,7 @@ export function blankRun(
       why: null,
       trace: null,
     })),
+    ...(warnings.length > 0 && { warnings }),
     states: 0,
     transitions: 0,
     depth: 0,

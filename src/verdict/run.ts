@@ -144,6 +144,8 @@ export interface Run {
   readonly properties: readonly PropertyResult[];
   /** Notes that accompany the verdict. */
   readonly remarks?: readonly string[];
+  /** Doubts about the model itself, whatever the verdict is. Absent if there are none. */
+  readonly warnings?: readonly string[];
   /** The bounds that a complete run used up: with larger ones there may be more to see. Absent where there are none. */
   readonly usedUp?: readonly string[];
   /** Fields that the claim reads but no step of a complete run changed. Absent if there are none. */

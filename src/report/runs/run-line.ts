@@ -12,7 +12,7 @@ import { configuration, STANDINGS, standingOf, type TextOptions } from "./run-te
 export function runLine(run: Run, { paint }: Pick<TextOptions, "paint">): string | undefined {
   const standing = standingOf(run);
   const { target, states, seconds, reductions, properties, usedUp = [], unchanged = [] } = run;
-  if (standing !== "holds" && standing !== "refuted") return undefined;
+  if ((standing !== "holds" && standing !== "refuted") || run.warnings !== undefined) return undefined;
   const remarks = properties.flatMap(({ name, remark }) =>
     remark === undefined ? [] : [`${name}: ${remark}`],
   );

@@ -63,6 +63,7 @@ export function runText(run: Run, options: TextOptions): string {
       () => `${paint[STANDINGS[standing]](standing)} ${paint.strong(target)}`,
     ),
     ...standingLines(run, standing, options).map((line) => `  ${line}`),
+    ...(run.warnings ?? []).map((warning) => `  warning: ${printable(warning)}`),
     ...(run.isRecalled
       ? [
           "  as certified: neither the model nor Muchado has changed since, so nothing was searched (--fresh does it again)",
