@@ -57,18 +57,6 @@ describe("an unwritten entry reads as the default of the type that the caller gi
   });
 });
 
-describe("a part has one type, even if only a later call tells the type of the whole", () => {
-  test.each([
-    ["x[0]", "(1, 2)"],
-    ["x[0]", "[1]"],
-    ["x.id", "Put { id: 1 }"],
-  ])("%s of %s", (part, whole) => {
-    const body = `proc look(x) { if (${part} == "1") { r.set(1)!; } } proc p() { look(${whole}); }`;
-    const records = "record Put { id : int; } record Get { id : int; }";
-    expect(() => modelOf(records + neverOne(body))).toThrow("is int, not string");
-  });
-});
-
 test("clients are not interchangeable where a number in a record names one of them", () => {
   const source = `record Lease { holder : int; }
     ADO L { shared lease : option Lease := None; method grant(c) { this.lease := Some(Lease { holder: c }); } }

@@ -11,9 +11,11 @@ import { callOf, specificationOf } from "./compile/specification.ts";
 import type { Value } from "./compile/values.ts";
 import { readProgram } from "./read-program.ts";
 import { formsOf, type MethodForms, type RecordedForm, recordedForm } from "./recorded-value.ts";
+import type { Ado } from "./syntax/ast.ts";
 import { fileAt, formatErrors } from "./syntax/errors.ts";
 import { parseWithImports, type ReadFile } from "./syntax/join-imports.ts";
 import type { TypedProgram } from "./types/typed.ts";
+import type { Type } from "./types/types.ts";
 
 /** A program, or an object of it, that cannot be a specification: why, for a user to read. */
 export class NoSpecification extends Error {
@@ -45,6 +47,7 @@ export function specificationIn(
   const typed = { ...read.typed, uses: [] };
   const chosen = chosenAdo(file, typed, name);
   const { declaration, methods, open, fields } = typed.ados.get(chosen)!;
+  refuseMismatches(typed, declaration);
   const anyField = declaration.fields.find((field) => field.initial.kind === "any");
   if (anyField !== undefined) {
     const { line, column } = anyField.initial.span;
@@ -68,6 +71,16 @@ export function specificationIn(
     ),
     callsOf: (history) => withCallers(ado, history),
   };
+}
+
+/** Answers and states are recorded by their types, and only numbers, truth values and strings are recorded alike. */
+function refuseMismatches({ mismatches, unifier }: TypedProgram, ado: Ado): void {
+  const isScalar = (type: Type): boolean => ["int", "bool", "string"].includes(unifier.look(type).kind);
+  const wrong = mismatches.filter(
+    ({ found, wanted, span }) =>
+      span.start >= ado.span.start && span.end <= ado.span.end && !(isScalar(found) && isScalar(wanted)),
+  );
+  if (wrong.length > 0) throw new NoSpecification(formatErrors(wrong.map(({ warning }) => warning)));
 }
 
 function chosenAdo(file: string, { ados, dapps }: TypedProgram, name: string | undefined): string {

@@ -1,8 +1,19 @@
 /** What an entry of a map reads as before it is written. */
 
+import { confusionsIn } from "../types/late-mismatches.ts";
 import type { TypedProgram } from "../types/typed.ts";
 import type { Type } from "../types/types.ts";
 import { emptyMap, isKind, nothingValue, sameValue, unset, type Value } from "./values.ts";
+
+/** What an unwritten entry of this type reads as. It is `unset` where a late mismatch may put a map with another default there. */
+export function absentEntry(typed: TypedProgram, type: Type): Value {
+  const value = defaultOf(typed, type);
+  const isOwn = (entry: Type): boolean => sameValue(defaultOf(typed, entry), value);
+  const isInDoubt = confusionsIn(typed).some(
+    ({ one, other }) => one.kind === "map" && other.kind === "map" && isOwn(one.value) && !isOwn(other.value),
+  );
+  return isInDoubt ? unset : value;
+}
 
 /**
  * The default of a type: 0, false, "", None, the empty map, the first member of an enumeration, and tuples and records of these.

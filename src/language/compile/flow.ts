@@ -3,6 +3,7 @@
 import type { Ado, Dapp, Expression, InitialValue, Procedure, Setting, Variable } from "../syntax/ast.ts";
 import type { Source } from "../syntax/errors.ts";
 import { expressionsIn } from "../syntax/visit.ts";
+import { isBound } from "../types/check-theorem.ts";
 import { type Definition, dependenciesOf, namedIn } from "../types/constants.ts";
 import { type TypedDapp, type TypedProgram, takesObjects } from "../types/typed.ts";
 import type { ObjectInstance } from "../types/types.ts";
@@ -164,11 +165,11 @@ export function withDeclared(
 
 /**
  * The values of a theorem's settings. A constant in a setting has the value that it has in the theorem, unless that depends
- * on the setting itself, as in `N = N + 1`. Then it has its declared value.
+ * on the setting itself, as in `N = N + 1`. Then it has its declared value. A bound never changes a constant of its name.
  */
 export function givenValues(typed: TypedProgram, settings: readonly Setting[]): ReadonlyMap<string, Value> {
   const declared = withDeclared(typed, new Map());
-  const given = new Map(settings.map((setting) => [setting.name.text, setting]));
+  const given = new Map(settings.flatMap((one) => (isBound(one.name.text) ? [] : [[one.name.text, one]])));
   const definitions = new Map<string, Definition>([...typed.names.constants, ...given]);
   const values = new Map<Definition, Value>();
   const compute = (own: Definition): Value => {

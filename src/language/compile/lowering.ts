@@ -5,7 +5,7 @@ import type { TypedProgram } from "../types/typed.ts";
 import type { Type } from "../types/types.ts";
 import type { Access, Code, Instruction, Operation, Term } from "./code.ts";
 import { type CountedLoop, withKnownEnds } from "./counted-loops.ts";
-import { defaultOf } from "./defaults.ts";
+import { absentEntry } from "./defaults.ts";
 import { withLiveness } from "./liveness.ts";
 import type { Value } from "./values.ts";
 
@@ -123,7 +123,7 @@ export class Lowering {
 
   /** What an entry of a map of type `type` reads as before it is written. */
   absentOf(type: Type): Value {
-    return defaultOf(this.owner.typed, type.kind === "map" ? type.value : type);
+    return absentEntry(this.owner.typed, type.kind === "map" ? type.value : type);
   }
 
   code(name: string): Code {

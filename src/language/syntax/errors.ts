@@ -58,6 +58,11 @@ export function formatError(error: LanguageError): string {
   return lines.join("\n");
 }
 
+/** The place, the message and the hint in one line. */
+export function formatWarning({ file, line, column, message, hint }: LanguageError): string {
+  return `${file}:${line}:${column}: ${message}${hint === undefined ? "" : `; ${hint}`}`;
+}
+
 /** How much of a line is kept behind the place, so that many errors in one long line do not take for ever. */
 const MOST_CHARACTERS = 1000;
 
@@ -79,7 +84,7 @@ export function errorAt(source: Source, span: Span, message: string, hint?: stri
 }
 
 /** Errors in the order of each file, each said once. */
-export function inOrder(errors: readonly LanguageError[]): LanguageError[] {
+export function inOrder<E extends LanguageError>(errors: readonly E[]): E[] {
   const seen = new Set<string>();
   const files = [...new Set(errors.map(({ file }) => file))];
   return [...errors]

@@ -9,6 +9,7 @@ import type { Application } from "../compile/flow.ts";
 import { keepsPulled } from "../compile/kept-states.ts";
 import { compareValues, type MapValue, type RecordValue, type Value } from "../compile/values.ts";
 import type { Expression, Procedure, Statement, Theorem, TypeExpression } from "../syntax/ast.ts";
+import type { LanguageError } from "../syntax/errors.ts";
 import { expressionsIn, statementsIn } from "../syntax/visit.ts";
 import { checkProgram } from "../types/check.ts";
 import { objectNamed, type TypedProgram } from "../types/typed.ts";
@@ -31,12 +32,13 @@ export function clientNames(typed: TypedProgram, theorem: Theorem, application: 
     (kind !== "ado" && kind !== "dapp" && kind !== "theorem") || names.has(name.text);
   const declarations = typed.program.declarations.filter(isUsed);
   const checked = checkProgram({ ...typed.program, declarations }, client);
-  const [error] = checked.errors;
+  const naming = new Naming(checked.typed);
+  const areUnified = checked.errors.length === 0 && naming.unifyUses();
+  const error = checked.errors[0] ?? naming.mismatchOfClients();
   const file = error === undefined || error.file === typed.program.file ? "" : `${error.file}, `;
   if (error !== undefined)
     return `clients are numbers to the program (${file}line ${error.line}: ${error.message}), not only names that are kept and compared`;
-  const naming = new Naming(checked.typed);
-  if (!naming.unifyUses())
+  if (!areUnified)
     return "clients are numbers to the program (a number in a record or a constant names one), not only names that are kept and compared";
   const instanceOf = (object: string): ObjectInstance => {
     const dapp = checked.typed.dapps.get(subject.text);
@@ -80,6 +82,12 @@ class Naming {
       if (at < 0) return true;
       if (!unifier.unify(...open.splice(at, 1)[0]!)) return false;
     }
+  }
+
+  /** The first late mismatch through which a client may pass for something else, or something else for a client. */
+  mismatchOfClients(): LanguageError | undefined {
+    return this.#typed.mismatches.find(({ found, wanted }) => this.#mentions(found) || this.#mentions(wanted))
+      ?.warning;
   }
 
   /** Whether clients are named in the states of objects only, and nothing depends on their order. */

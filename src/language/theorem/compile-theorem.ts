@@ -29,10 +29,11 @@ import {
   type Theorem,
   type WorkloadStep,
 } from "../syntax/ast.ts";
+import { formatWarning } from "../syntax/errors.ts";
 import { printTheoremLine } from "../syntax/print.ts";
 import { printExpression } from "../syntax/print-expression.ts";
 import { expressionsIn, statementsIn } from "../syntax/visit.ts";
-import { bounds as boundNames } from "../types/check-theorem.ts";
+import { isBound, wrongCount } from "../types/check-theorem.ts";
 import { type TypedDapp, type TypedProgram, withUsesOf } from "../types/typed.ts";
 import { type ClientNames, clientNames } from "./client-names.ts";
 
@@ -66,6 +67,8 @@ export interface CompiledTheorem extends TimesThatMatter {
   readonly protocol?: { readonly name: string; readonly bounds: ReadonlyMap<string, number> };
   /** How clients are renamed, where all are interchangeable. Found out when it is asked. */
   readonly clientNames: () => ClientNames;
+  /** Those of the program and of this theorem, each with its place. */
+  readonly warnings: readonly string[];
 }
 
 export type CompiledClaim =
@@ -102,7 +105,7 @@ export function compileTheorem(program: TypedProgram, theorem: Theorem): Compile
   const typed = withUsesOf(program, theorem);
   const settings = theorem.given.filter((given): given is Setting => given.kind === "setting");
   const given = givenValues(typed, settings);
-  const isBound = (name: string) => (boundNames as readonly string[]).includes(name);
+  checkComputedBounds(theorem, given);
   const constants = new Map([...given].filter(([name]) => !isBound(name)));
   const bounds = boundsOf(given);
   const subject = theorem.claim.subject.text;
@@ -125,6 +128,9 @@ export function compileTheorem(program: TypedProgram, theorem: Theorem): Compile
     workloads,
     clientNames: () => whyUnlike(workloads) ?? clientNames(typed, theorem, application),
     bounds,
+    warnings: typed.warnings
+      .filter((warning) => (warning.theorem ?? theorem.name.text) === theorem.name.text)
+      .map(formatWarning),
     text: printTheoremLine({
       ...theorem,
       ...(protocol === undefined ? {} : { protocol: { ...protocol, bounds: [] } }),
@@ -206,6 +212,22 @@ export function withAllSteps(theorem: CompiledTheorem): CompiledTheorem {
   if (protocol !== undefined || (skipsTimes === canSkipTimes && spendsTimes && !invokesAsOwner))
     return theorem;
   return { ...theorem, skipsTimes: canSkipTimes, spendsTimes: true, invokesAsOwner: false };
+}
+
+/** A bound with the name of a constant may be computed, and the type checker sees only literals.  @throws EvaluationError */
+function checkComputedBounds(theorem: Theorem, values: ReadonlyMap<string, Value>): void {
+  const clients = values.get("clients") as number;
+  for (const item of theorem.given) {
+    if (item.kind !== "setting" || !isBound(item.name.text)) continue;
+    const { text } = item.name;
+    const message = wrongCount(text, values.get(text) as number);
+    if (message !== undefined) throw new EvaluationError(item.value.span, message, `write \`${text} = 2\``);
+  }
+  for (const item of theorem.given) {
+    if (item.kind !== "client" || item.client <= clients) continue;
+    const hint = `clients are numbered from 1 to ${clients}`;
+    throw new EvaluationError(item.span, `there is no client ${item.client}`, hint);
+  }
 }
 
 function boundsOf(given: ReadonlyMap<string, Value>): Bounds {

@@ -159,6 +159,7 @@ export function networkSystem(
           });
         }),
       account: (told) => accountOf(theorem, supplies, told),
+      warnings: theorem.warnings,
     };
   }) as System<unknown>;
 }

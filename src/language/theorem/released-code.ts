@@ -3,6 +3,7 @@
 import type { Expression, Statement } from "../syntax/ast.ts";
 import { builtIns } from "../syntax/names.ts";
 import { expressionsIn, statementsIn } from "../syntax/visit.ts";
+import { isBound } from "../types/check-theorem.ts";
 import { dependenciesOf } from "../types/constants.ts";
 import type { TypedProgram } from "../types/typed.ts";
 
@@ -10,7 +11,7 @@ import type { TypedProgram } from "../types/typed.ts";
 export function differsFromRelease({ names }: TypedProgram, name: string): boolean {
   const { claim, given } = names.theorems.get(name)!;
   const settings = given.filter((item) => item.kind === "setting");
-  const isGiven = (text: string) => settings.some((setting) => setting.name.text === text);
+  const isGiven = (text: string) => !isBound(text) && settings.some((setting) => setting.name.text === text);
   const used = settings.flatMap(({ value }) => [...dependenciesOf(value, names.constants)]);
   const bodies = names.dapps.get(claim.subject.text)?.procedures.flatMap(({ body }) => body) ?? [];
   return (

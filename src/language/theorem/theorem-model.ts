@@ -254,6 +254,7 @@ function systemOf(
       objects: (s: Draft) =>
         application.objects.map(({ name, type }) => drawObject(name, type.fields, s.objects[name]!)),
       isPure: true,
+      warnings: theorem.warnings,
       // How runs without end go on is not for those to say that have an end.
       ...(!hasNoClock && {
         account: (told) => accountOf(theorem, [{ bound: "times", value: times, max: MOST_TIMES }], told),

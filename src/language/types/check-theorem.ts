@@ -15,10 +15,12 @@ import { infer, inferAs } from "./infer.ts";
 import { checkArguments, methodOf } from "./infer-call.ts";
 import { constantScope, type Scope } from "./scope.ts";
 import { type Signature, type TypedAdo, type TypedDapp, takesObjects } from "./typed.ts";
-import { bool, type ObjectInstance, type Type, typeName } from "./types.ts";
+import { bool, int, type ObjectInstance, type Type, typeName } from "./types.ts";
 
 /** The bounds that every theorem may give. */
 export const bounds = ["clients", "times", "calls", "methods", "fails", "crashes", "lost"] as const;
+
+export const isBound = (name: string): boolean => (bounds as readonly string[]).includes(name);
 
 /** Checks one theorem; answers the use of the specification that an `implements` compares with. */
 export function checkTheorem(
@@ -44,7 +46,8 @@ export function checkTheorem(
 function givenNumber(checking: Checking, theorem: Theorem, constant: string): number | undefined {
   const settings = theorem.given.filter((given) => given.kind === "setting");
   const setting = settings.find(({ name }) => name.text === constant);
-  const value = setting?.value ?? checking.names.constants.get(constant)?.value;
+  const declared = checking.names.constants.get(constant);
+  const { value } = (isBound(constant) ? (declared ?? setting) : (setting ?? declared)) ?? {};
   return value?.kind === "integer" ? value.value : undefined;
 }
 
@@ -161,15 +164,13 @@ function checkSettings(checking: Checking, theorem: Theorem, subject: Subject): 
 function checkSetting(checking: Checking, setting: Setting, subject: Subject): void {
   const { text, span } = setting.name;
   const declared = checking.names.constants.get(text);
-  const isBound = (bounds as readonly string[]).includes(text);
-  if (declared !== undefined && isBound && !isSameNumber(declared.value, setting.value)) {
-    const message = `\`${text}\` is a bound of every theorem, and a constant of this program`;
-    checking.error(span, message, "choose another name for the constant");
-  } else if (declared !== undefined && !isBound) {
+  if (declared !== undefined && isBound(text)) {
+    checkBoundAndConstant(checking, setting, declared.value);
+  } else if (declared !== undefined) {
     const type = checking.types.get(declared.value) ?? checking.unifier.fresh();
     const scope = { ...constantScope, constants: subject.constants };
     inferAs(checking, scope, setting.value, type, `the constant \`${text}\``);
-  } else if (isBound || subject.constants.has(text)) {
+  } else if (isBound(text) || subject.constants.has(text)) {
     checkCount(checking, setting);
   } else {
     infer(checking, constantScope, setting.value);
@@ -178,20 +179,34 @@ function checkSetting(checking: Checking, setting: Setting, subject: Subject): v
   }
 }
 
-function isSameNumber(a: Expression, b: Expression): boolean {
-  return a.kind === "integer" && b.kind === "integer" && a.value === b.value;
+/** A setting of a bound that has the name of a constant. It may be computed; the compiler then checks its range. */
+function checkBoundAndConstant(checking: Checking, setting: Setting, declared: Expression): void {
+  const { name, value } = setting;
+  if (value.kind === "integer") checkCount(checking, setting);
+  else inferAs(checking, constantScope, value, int, `the bound \`${name.text}\``, "a bound is a number");
+  const isSame =
+    value.kind === "name"
+      ? value.name === name.text
+      : value.kind === "integer" && declared.kind === "integer" && value.value === declared.value;
+  if (isSame) return;
+  const message = `this sets the bound \`${name.text}\`, and the constant \`${name.text}\` keeps its declared value`;
+  checking.warn(name.span, message, "choose another name for the constant");
 }
 
 function checkCount(checking: Checking, setting: Setting): void {
   infer(checking, constantScope, setting.value);
-  const { text } = setting.name;
-  const least = ["clients", "times", "calls"].includes(text) ? 1 : 0;
-  const most = text === "times" ? MOST_TIMES : Number.POSITIVE_INFINITY;
-  const { value } = setting;
-  if (value.kind === "integer" && value.value >= least && value.value <= most) return;
+  const { name, value } = setting;
+  const message = wrongCount(name.text, value.kind === "integer" ? value.value : Number.NaN);
+  if (message !== undefined) checking.error(value.span, message, `write \`${name.text} = 2\``);
+}
+
+/** Why a bound or a size cannot have this value; nothing if it can. */
+export function wrongCount(name: string, value: number): string | undefined {
+  const least = ["clients", "times", "calls"].includes(name) ? 1 : 0;
+  const most = name === "times" ? MOST_TIMES : Number.POSITIVE_INFINITY;
+  if (value >= least && value <= most) return undefined;
   const range = most < Number.POSITIVE_INFINITY ? `from ${least} to ${most}` : `of at least ${least}`;
-  const message = `\`${text}\` must be a number ${range}`;
-  checking.error(value.span, message, `write \`${text} = 2\``);
+  return `\`${name}\` must be a number ${range}`;
 }
 
 function checkWorkloads(checking: Checking, theorem: Theorem, clients: Expression | undefined): void {

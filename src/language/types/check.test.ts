@@ -83,24 +83,6 @@ describe("the checker refuses", () => {
   });
 });
 
-describe("a name that is built in", () => {
-  const x = "ADO X { method m() { return 1; } }\n";
-
-  it("is refused for a type, which nothing would ever have", () => {
-    expect(messages("enum bool { NO, YES }")).toEqual(["`bool` is built in"]);
-    expect(messages("record N { a : int; }")).toEqual(["`N` is built in"]);
-  });
-
-  it("is refused for a constant that a theorem would give a value instead of the bound", () => {
-    const source = `${x}const lost = 1; DApp D(x: X) { proc p() { x.m()!; } }
-      theorem t: D returns given clients = 1, each p(), times = 1`;
-    expect(messages(`${source};`)).toEqual([]);
-    expect(messages(`${source}, lost = 2;`)).toEqual([
-      "`lost` is a bound of every theorem, and a constant of this program",
-    ]);
-  });
-});
-
 describe("what may be FAIL is known", () => {
   const x = "ADO X { method m() { return 1; } }\n";
 

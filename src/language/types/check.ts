@@ -12,8 +12,8 @@ import type {
   TypeExpression,
   Variable,
 } from "../syntax/ast.ts";
-import { inOrder, type LanguageError } from "../syntax/errors.ts";
-import { builtInOperations, builtIns, collectNames } from "../syntax/names.ts";
+import { errorAt, inOrder, type LanguageError } from "../syntax/errors.ts";
+import { builtInOperations, builtIns, collectNames, type Names } from "../syntax/names.ts";
 import { statementsIn } from "../syntax/visit.ts";
 import { checkBody } from "./check-body.ts";
 import { checkExpansion } from "./check-expansion.ts";
@@ -22,6 +22,7 @@ import { basicTypes, Checking } from "./checking.ts";
 import { inOrderOfUse } from "./constants.ts";
 import { findFailing, mayFail } from "./failing.ts";
 import { infer, inferAs } from "./infer.ts";
+import { harmfulMismatches } from "./late-mismatches.ts";
 import { pushAnswersOf } from "./push-answers.ts";
 import { constantScope, type Scope } from "./scope.ts";
 import type { Signature, TypedAdo, TypedDapp, TypedObject, TypedProgram } from "./typed.ts";
@@ -42,10 +43,6 @@ export function checkProgram(program: Program, client?: Type): Checked {
   const checking = new Checking(program, names, client);
   for (const { name } of circular)
     checking.error(name.span, `\`${name.text}\` depends on itself`, "give it a value that does not use it");
-  for (const { name } of [...names.records.values(), ...names.enumerations.values()]) {
-    if (!basicTypes.has(name.text)) continue;
-    checking.error(name.span, `\`${name.text}\` is built in`, "choose another name for the type");
-  }
   for (const record of names.records.values())
     checking.records.set(record.name.text, checkRecord(checking, record));
   for (const { name } of names.records.values()) reportEndless(checking, name);
@@ -58,11 +55,31 @@ export function checkProgram(program: Program, client?: Type): Checked {
       return specification === undefined ? [] : [[theorem, specification] as const];
     }),
   );
-  const { ados, records, subjects, types, unifier, uses, pushes } = checking;
-  return {
-    typed: { program, names, unifier, types, records, ados, dapps, subjects, specifications, uses, pushes },
-    errors: inOrder([...errors, ...checking.errors]),
+  const { ados, records, subjects, types, unifier, uses, pushes, mismatches } = checking;
+  const typed: TypedProgram = {
+    ...{ program, names, unifier, types, records, ados, dapps, subjects, specifications },
+    ...{ uses, pushes, mismatches, warnings: [] },
   };
+  const harmful = harmfulMismatches(typed);
+  const wrong = [...errors, ...checking.errors, ...[...harmful].map(({ warning }) => warning)];
+  const doubtful = mismatches.filter((one) => !harmful.has(one)).map(({ warning }) => warning);
+  // A hidden type may be the cause of the errors, so it is listed with them.
+  const isRefused = wrong.length > 0 && client === undefined;
+  (isRefused ? wrong : doubtful).push(...hiddenTypes(program, names));
+  return {
+    typed: { ...typed, warnings: inOrder([...checking.warnings, ...doubtful]) },
+    errors: inOrder(wrong),
+  };
+}
+
+/** Records and enumerations that no annotation can name, because a built-in type has their name. */
+function hiddenTypes(program: Program, { records, enumerations }: Names): LanguageError[] {
+  return [...records.values(), ...enumerations.values()]
+    .filter(({ name }) => basicTypes.has(name.text))
+    .map(({ name: { text, span } }) => {
+      const message = `\`${text}\` is built in, and means the built-in type wherever a type is written`;
+      return errorAt(program, span, message, "choose another name for the type");
+    });
 }
 
 function checkRecord(checking: Checking, record: RecordType): (readonly [string, Type])[] {

@@ -4,11 +4,21 @@ import { didYouMean } from "../../schema/plain/suggestion.ts";
 import type { Expression, Program, Span, Theorem, TypeExpression } from "../syntax/ast.ts";
 import { errorAt, type LanguageError } from "../syntax/errors.ts";
 import type { Names } from "../syntax/names.ts";
-import type { FamilyMember, PushAnswer, Signature, TypedAdo, VariableUse } from "./typed.ts";
+import type {
+  FamilyMember,
+  LateMismatch,
+  PushAnswer,
+  Signature,
+  TypedAdo,
+  VariableUse,
+  Warning,
+} from "./typed.ts";
 import { bool, int, type ObjectInstance, string, type Type, typeName, Unifier } from "./types.ts";
 
 /** Whether what it asks is known, so that what follows has been done. When asked for the last time it must do without. */
 export type Question = (isLast: boolean) => boolean;
+
+const ONE_TYPE = "a name has one type throughout";
 
 /** One run of the checker: what it has found out so far, and what is wrong. */
 export class Checking {
@@ -25,6 +35,8 @@ export class Checking {
   /** The declaration whose calls are being checked. */
   caller: VariableUse["caller"];
   readonly errors: LanguageError[] = [];
+  readonly warnings: Warning[] = [];
+  readonly mismatches: LateMismatch[] = [];
   /** The members of families named since they were last taken out. */
   readonly members: FamilyMember[] = [];
   /** The type of the numbers of clients. */
@@ -40,6 +52,16 @@ export class Checking {
 
   error(at: Span, message: string, hint?: string): void {
     this.errors.push(errorAt(this.program, at, message, hint));
+  }
+
+  warn(at: Span, message: string, hint: string): void {
+    this.warnings.push(this.#warningAt(at, message, hint));
+  }
+
+  #warningAt(at: Span, message: string, hint: string): Warning {
+    const { caller } = this;
+    const warning = errorAt(this.program, at, message, hint);
+    return caller?.kind === "theorem" ? { ...warning, theorem: caller.name.text } : warning;
   }
 
   /** Reports that nothing is called `name`. */
@@ -60,9 +82,22 @@ export class Checking {
   }
 
   /** Reports unless `found` can be `wanted`; `of` says what has the type. */
-  expect(at: Span, found: Type, wanted: Type, of: string, hint = "a name has one type throughout"): void {
+  expect(at: Span, found: Type, wanted: Type, of: string, hint = ONE_TYPE): void {
+    const message = this.#unify(found, wanted, of);
+    if (message !== undefined) this.error(at, message, hint);
+  }
+
+  /** Like `expect`, for a part whose whole may have got its type after the use. `harmfulMismatches` judges a mismatch. */
+  expectPart(at: Span, found: Type, wanted: Type, of: string): void {
+    const message = this.#unify(found, wanted, of);
+    if (message !== undefined)
+      this.mismatches.push({ found, wanted, span: at, warning: this.#warningAt(at, message, ONE_TYPE) });
+  }
+
+  /** Makes the types the same, or says how they differ. */
+  #unify(found: Type, wanted: Type, of: string): string | undefined {
     const [isName, wasName] = [typeName(this.unifier, found), typeName(this.unifier, wanted)];
-    if (!this.unifier.unify(found, wanted)) this.error(at, `${of} is ${isName}, not ${wasName}`, hint);
+    return this.unifier.unify(found, wanted) ? undefined : `${of} is ${isName}, not ${wasName}`;
   }
 
   /** Asks `question` now, and again whenever more may be known, until it is settled. */

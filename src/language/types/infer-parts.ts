@@ -83,7 +83,7 @@ function settleField(
     case "record": {
       const fields = new Map(checking.records.get(known.name));
       const type = fields.get(name.text);
-      if (type !== undefined) checking.expect(name.span, type, result, `the field \`${name.text}\``);
+      if (type !== undefined) checking.expectPart(name.span, type, result, `the field \`${name.text}\``);
       else checking.unknown(name.span, `field of ${known.name}`, name.text, fields.keys());
       return true;
     }
@@ -132,7 +132,7 @@ function settleState(
   const field = ado.fields.get(name.text);
   if (field !== undefined) {
     const type = checking.unifier.substitute(field, known.instance.substitution);
-    checking.expect(name.span, type, result, `the field \`${name.text}\``);
+    checking.expectPart(name.span, type, result, `the field \`${name.text}\``);
   } else checking.unknown(name.span, `field of ${known.instance.ado}`, name.text, ado.fields.keys());
 }
 
@@ -173,7 +173,7 @@ function settleIndex(
     case "tuple": {
       const position = index.key.kind === "integer" ? index.key.value : undefined;
       const element = position === undefined ? undefined : known.elements[position];
-      if (element !== undefined) checking.expect(index.span, element, result, "this element");
+      if (element !== undefined) checking.expectPart(index.span, element, result, "this element");
       else {
         const last = known.elements.length - 1;
         const message = `a tuple of ${counted(known.elements.length, "element")} is indexed by 0 to ${last}`;
@@ -183,7 +183,7 @@ function settleIndex(
     }
     case "map":
       checking.expect(index.key.span, key, known.key, "this key", "the keys of a map have one type");
-      checking.expect(index.span, known.value, result, "this entry");
+      checking.expectPart(index.span, known.value, result, "this entry");
       return true;
     default:
       checking.error(

@@ -1,6 +1,7 @@
 /** The typed program that the type checker hands to the compiler. */
 
 import type { Ado, Dapp, Expression, InitialValue, Program, Span, Theorem } from "../syntax/ast.ts";
+import type { LanguageError } from "../syntax/errors.ts";
 import type { Names } from "../syntax/names.ts";
 import type { ObjectInstance, Type, Unifier } from "./types.ts";
 
@@ -20,6 +21,23 @@ export interface TypedProgram {
   readonly specifications: ReadonlyMap<Theorem, ObjectInstance>;
   readonly uses: readonly VariableUse[];
   readonly pushes: readonly PushAnswer[];
+  readonly mismatches: readonly LateMismatch[];
+  /** In the order of the text. */
+  readonly warnings: readonly Warning[];
+}
+
+/** A likely mistake in a program that still has a meaning. */
+export interface Warning extends LanguageError {
+  /** The only theorem that it concerns, if it is written in one. */
+  readonly theorem?: string;
+}
+
+/** A part whose type became known after a body had used it as another. */
+export interface LateMismatch {
+  readonly found: Type;
+  readonly wanted: Type;
+  readonly span: Span;
+  readonly warning: Warning;
 }
 
 /** The type that a program takes the answer of a push for, and the type of one invocation that the push may commit. */
