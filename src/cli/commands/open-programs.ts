@@ -23,6 +23,9 @@ interface Range {
   readonly end: { readonly line: number; readonly character: number };
 }
 
+/** As the protocol numbers them. */
+const Severity = { error: 1, warning: 2 } as const;
+
 export class OpenPrograms<Text extends OpenText> {
   readonly #documents: { all(): readonly Text[] };
 
@@ -46,19 +49,20 @@ export class OpenPrograms<Text extends OpenText> {
     return [changed, ...others.filter((text) => importsOf(this.programIn(text)).length > 0)];
   }
 
-  /** What is wrong with a program. Errors in other files stand where those are imported. */
+  /** The errors and warnings of a program. Those in other files stand where these are imported. */
   diagnosticsOf(text: Text): object[] {
     const file = pathOf(text);
-    const { errors } = readProgram(text.getText(), file, this.#read);
-    const imports = errors.every((error) => error.file === file) ? [] : importsOf(this.programIn(text));
-    return errors.map((error) => {
+    const read = readProgram(text.getText(), file, this.#read);
+    const all = [...read.errors, ...("typed" in read ? read.typed.warnings : [])];
+    const imports = all.every((error) => error.file === file) ? [] : importsOf(this.programIn(text));
+    return all.map((error, i) => {
       const by = imports.find(({ name }) => join(dirname(file), name.text) === error.file) ?? imports[0];
       const isElsewhere = error.file !== file && by !== undefined;
       const place = isElsewhere ? `${error.file}:${error.line}:${error.column}: ` : "";
       const message = `${place}${error.message}${error.hint === undefined ? "" : `\n${error.hint}`}`;
       return {
         range: isElsewhere ? rangeOf(by.name.span) : placeOf(error),
-        severity: 1,
+        severity: i < read.errors.length ? Severity.error : Severity.warning,
         source: "muchado",
         message,
       };
