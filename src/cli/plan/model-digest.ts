@@ -67,17 +67,41 @@ export async function moduleDigest(
   return RELEASED_DIGESTS.get(digest) ?? digest;
 }
 
-/** Installed packages as `versioned` names them, and modules of Node that bring nothing in from outside. */
-const SETTLED_IMPORT = /.@\d|^(node:)?(assert|buffer|crypto|events|path|url|util)(\/|$)/;
-const READS_SURROUNDINGS = /\bprocess\??\.(env|argv|getBuiltinModule)\b|=process\b|\bfetch\(|\bimport\(/;
+/** What a model can read that its digest does not cover. */
+export interface Reach {
+  /** The environment variables that its code names. */
+  readonly variables: readonly string[];
+  /** Whether it may read anything else: files, other variables, or whatever an installed package reads. */
+  readonly isOpen: boolean;
+}
+
+/** Modules that bring nothing in from outside. Compiled code has a digest of its own; a program may import files. */
+const SETTLED_IMPORT = /^muchado(\/compiled)?$|^(node:)?(assert|buffer|crypto|events|path|url|util)(\/|$)/;
+/** New names tell the global objects from properties, locals and strings that are spelt like them. */
+const MARKS = { process: "$$process", globalThis: "$$global", global: "$$global" };
+const NAMED_VARIABLE = /\$\$process\??\.env\??\.([\w$]+)(?![\w$(])/g;
+const READS_SURROUNDINGS =
+  /\$\$process(?!\??\.std(out|err)\b)|\$\$global(?!\.(?!process\b|fetch\b))|\bfetch\(|\bimport\(|\bparseArgs\b/;
+
+export async function reachOf({ module }: ModelReference): Promise<Reach> {
+  const { text, imports } = await codeOf(module, "current");
+  const { transform } = await import("esbuild");
+  const mayUseGlobals = /\b(process|global|globalThis)\b/.test(text);
+  const marked = mayUseGlobals
+    ? (await transform(text, { define: MARKS, minifyWhitespace: true })).code
+    : text;
+  return {
+    variables: [...new Set([...marked.matchAll(NAMED_VARIABLE)].map(([, name]) => name!))].sort(),
+    isOpen:
+      READS_SURROUNDINGS.test(marked.replace(NAMED_VARIABLE, "")) ||
+      imports.some((name) => !SETTLED_IMPORT.test(name)),
+  };
+}
 
 /** Whether a model can change while its digest stays, because it may read files or the environment. */
-export async function reachesBeyondDigest({ module }: ModelReference): Promise<boolean> {
-  const { text, imports } = await codeOf(module, "current");
-  return (
-    READS_SURROUNDINGS.test(text) ||
-    imports.some((name) => !engineFiles.has(name) && !SETTLED_IMPORT.test(name))
-  );
+export async function reachesBeyondDigest(origin: ModelReference): Promise<boolean> {
+  const { variables, isOpen } = await reachOf(origin);
+  return isOpen || variables.length > 0;
 }
 
 /** The files of a model that the digest of the first release left out. */
