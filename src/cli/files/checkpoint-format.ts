@@ -11,6 +11,7 @@ import { type FileHandle, open, rename, rm } from "node:fs/promises";
 import { dirname } from "node:path";
 import type { Snapshot, SnapshotHeader } from "../../explore/snapshot.ts";
 import { UsageError } from "../process/usage-error.ts";
+import type { Input } from "./input.ts";
 
 /** What a search is a search of: it can be gone on with where all of this is the same. */
 export interface Identity {
@@ -18,6 +19,8 @@ export interface Identity {
   readonly model: string;
   /** See `modelDigest`. */
   readonly code: string;
+  /** What the model read besides its code; see `inputsOf`. Absent if that is not known, as in earlier releases. */
+  readonly inputs?: readonly Input[];
   /** A digest of how states are laid out. */
   readonly layout: string;
   readonly bounds: { readonly [name: string]: number };

@@ -1,4 +1,4 @@
-import { existsSync, readdirSync } from "node:fs";
+import { existsSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, describe, expect, test } from "vitest";
 import type { Document } from "../../verdict/document.ts";
@@ -8,9 +8,9 @@ describe("check --disk", () => {
   const model = counting({
     top: 700,
     first: 'import { existsSync } from "node:fs";',
-    // Leads back to states that memory has forgotten. With DIE set, it dawdles until there is a checkpoint, and kills the process.
+    // Leads back to states that memory has forgotten. While it is doomed, it dawdles until there is a checkpoint, and kills the process.
     actions: `halve: action({}, (s) => {
-      if (s.hands.get(0) === 0 && s.hands.get(1) > 350 && process.env.DIE) {
+      if (s.hands.get(0) === 0 && s.hands.get(1) > 350 && existsSync("doomed")) {
         if (existsSync("here")) process.kill(process.pid, "SIGKILL");
         Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1000);
       }
@@ -32,10 +32,9 @@ describe("check --disk", () => {
   });
 
   test("leaves no file when it is killed, and resumes to the same counts and trace", async () => {
-    const killed = await muchado([...onDisk, "--checkpoint-every", "0.2"], {
-      cwd,
-      environment: { DIE: "1" },
-    });
+    writeFileSync(join(cwd, "doomed"), "");
+    const killed = await muchado([...onDisk, "--checkpoint-every", "0.2"], { cwd });
+    rmSync(join(cwd, "doomed"));
     expect([killed.exitCode, readdirSync(join(cwd, "states"))]).toEqual([null, []]);
     expect(answerOf(await muchado([...onDisk, "--resume", "here", "--json"], { cwd }))).toEqual(inMemory);
     expect(existsSync(join(cwd, "here"))).toBe(false);

@@ -9,6 +9,7 @@ import { shellWord } from "../../report/text/shell-word.ts";
 import { makeFolder } from "../files/make-folder.ts";
 import { stemOf } from "../files/run-name.ts";
 import type { CheckpointOptions } from "../options/check-options.ts";
+import { inputsWarning } from "../plan/model-inputs.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import { remark } from "../process/streams.ts";
 import { UsageError } from "../process/usage-error.ts";
@@ -48,10 +49,14 @@ export class SharedCheckpoints {
   /** @throws UsageError if the set to go on from is of another search */
   async verify(groups: readonly IdGroup[]): Promise<void> {
     if (this.latest === undefined) return;
+    let warning: string | undefined;
     for (let index = 0; index < this.#partitions; index++) {
       const seat = { index, count: this.#partitions };
-      openCheckpoint(fileOf(this.latest, seat), await identityOf({ ...this.#plan, groups }, seat));
+      const now = await identityOf({ ...this.#plan, groups }, seat);
+      const { identity } = openCheckpoint(fileOf(this.latest, seat), now);
+      warning ??= await inputsWarning(this.#plan, identity.inputs);
     }
+    if (warning !== undefined) remark(printable(warning));
   }
 
   /** Where an attempt writes, if anywhere, and what follows when it has. */

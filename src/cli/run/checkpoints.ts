@@ -16,10 +16,12 @@ import {
   looksLikeCheckpoint,
   writeCheckpoint,
 } from "../files/checkpoint-format.ts";
+import { changedInputs } from "../files/input.ts";
 import { makeFolder } from "../files/make-folder.ts";
 import { FreshNames, stemOf } from "../files/run-name.ts";
 import type { CheckpointOptions } from "../options/check-options.ts";
 import { modelDigest } from "../plan/model-digest.ts";
+import { inputsOf, inputsWarning } from "../plan/model-inputs.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import { type Recognized, recognize } from "../plan/released-model.ts";
 import { remark } from "../process/streams.ts";
@@ -31,6 +33,8 @@ interface Source extends Recognized {
   readonly path: string;
   readonly reader: CheckpointReader;
   readonly groups: readonly IdGroup[];
+  /** Why the model may have changed unnoticed. */
+  readonly warning: string | undefined;
 }
 
 /** The checkpoints of one run. */
@@ -58,7 +62,10 @@ export class RunCheckpoints {
       return;
     }
     this.#from = from;
-    const { leavesOut, keepsDeadLocals } = from.identity;
+    const { leavesOut, keepsDeadLocals, inputs } = from.identity;
+    // Later checkpoints hold the same states, so they must not claim to know what those were found with.
+    const { inputs: _, ...unknowing } = identity;
+    if (inputs === undefined) this.#identity = unknowing;
     if (keepsDeadLocals || (identity.leavesOut && !leavesOut)) {
       this.#identity = from.identity;
       this.isWhole = true;
@@ -76,7 +83,7 @@ export class RunCheckpoints {
           keep: (snapshot: Snapshot) => this.#keep(to, snapshot),
         },
       }),
-      ...(from !== undefined && { resume: resuming(from.path, from.reader, from.groups) }),
+      ...(from !== undefined && { resume: resumingFrom(from) }),
     };
   }
 
@@ -136,15 +143,15 @@ function refuseOther(path: string, then: Identity, now: Identity): void {
 }
 
 /** What a run searches; with a `seat`, one partition of that. */
-export async function identityOf(
-  { instance, origin, properties, groups }: PlannedRun,
-  seat?: Seat,
-): Promise<Identity> {
+export async function identityOf(plan: PlannedRun, seat?: Seat): Promise<Identity> {
+  const { instance, origin, properties, groups } = plan;
+  const inputs = await inputsOf(plan);
   const { model, bounds, budgets: faults } = instance;
   return {
     version: readTool().version,
     model: model.name,
     code: await modelDigest(origin, instance),
+    ...(inputs && { inputs }),
     layout: layoutDigest(instance),
     ...{ bounds, faults, properties },
     interchangeable: groups.map((group) => namesOf(instance, group)),
@@ -196,7 +203,8 @@ async function openSource(path: string, plan: PlannedRun, now: Identity): Promis
   const reader = new CheckpointReader(path);
   const { identity, isReleased } = reader;
   const recognized = isReleased ? await recognize(plan, path, identity, now) : { identity };
-  return { ...recognized, path, reader, groups: plan.groups };
+  const warning = await inputsWarning(plan, identity.inputs);
+  return { ...recognized, path, reader, groups: plan.groups, warning };
 }
 
 /** The file of a run; a disk that is full or a folder that is not to be written to is better found before the search. */
@@ -242,6 +250,15 @@ function layoutDigest({ address, words, isTiny }: Instance): string {
 
 const PROBE_BYTES = 2 ** 14;
 
+/** Warns only once the states are restored, since a refusal makes the warning moot. */
+function resumingFrom({ path, reader, groups, warning }: Source): NonNullable<ParallelOptions["resume"]> {
+  return (...into) => {
+    const restored = resuming(path, reader, groups)(...into);
+    if (warning !== undefined) remark(printable(warning));
+    return restored;
+  };
+}
+
 /** Fills the memory of a search from a checkpoint; see {@link restore} for `groups`. */
 export function resuming(
   path: string,
@@ -272,6 +289,10 @@ function compare(then: Identity, now: Identity): string[] {
     ...(isOther || then.code === now.code
       ? []
       : ["the model's code has changed since, or it is another model of that name"]),
+    ...(then.code === now.code && then.inputs && now.inputs
+      ? changedInputs(then.inputs, now.inputs)
+      : []
+    ).map((name) => `the model reads ${name}, which has changed since`),
     ...(isOther || then.code !== now.code || then.layout === now.layout
       ? []
       : ["states are laid out in another way"]),

@@ -1,0 +1,30 @@
+/** An environment variable or a file that a model has read, as a checkpoint records it. */
+
+import { createHash } from "node:crypto";
+
+/** It holds no value, since a value may be a secret. */
+export interface Input {
+  /** What a message calls it. */
+  readonly name: string;
+  readonly digest: string;
+}
+
+export const variableInput = (name: string, value: string | undefined): Input =>
+  inputOf(`the environment variable ${name}`, value ?? null);
+
+/** `name` has no folder, so that a model may move. `contents` is what the read has answered. */
+export const fileInput = (name: string, contents: unknown): Input => inputOf(`the file ${name}`, contents);
+
+function inputOf(name: string, value: unknown): Input {
+  const bytes = value instanceof Uint8Array ? value : (JSON.stringify(value) ?? "");
+  return { name, digest: createHash("sha256").update(`${name}\n`).update(bytes).digest("hex") };
+}
+
+/** The names of the inputs that only one of two searches has, or that differ. */
+export function changedInputs(then: readonly Input[], now: readonly Input[]): string[] {
+  const missing = (these: readonly Input[], from: readonly Input[]): string[] => {
+    const digests = new Set(from.map(({ digest }) => digest));
+    return these.filter(({ digest }) => !digests.has(digest)).map(({ name }) => name);
+  };
+  return [...new Set([...missing(then, now), ...missing(now, then)])];
+}
