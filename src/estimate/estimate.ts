@@ -1,12 +1,12 @@
 /**
  * Estimates the cost of a check. It tries the check itself for half of the time. If that does not finish, it explores
- * smaller bounds and extrapolates.
+ * smaller bounds and extrapolates. Only the states that it saw are certain.
  */
 
 import { type Ending, type ExploreOptions, explore } from "../explore/explore.ts";
 import { type Instance, instantiate } from "../model/instance.ts";
 import { bitCount } from "../schema/drafts/type.ts";
-import { bounded, type Estimate, extrapolate, type Point, scaled } from "./growth.ts";
+import { extrapolate, type Point } from "./growth.ts";
 import { diagonal, others, pointOf, type Size, sizesOf } from "./samples.ts";
 
 /** A run at some bounds. */
@@ -19,6 +19,13 @@ export interface Measured {
   readonly bytes: number;
 }
 
+/** A guess, between two bounds. For a count of states the bounds are certain; time and memory are scaled from them. */
+export interface Estimate {
+  readonly value: number;
+  readonly low: number;
+  readonly high: number;
+}
+
 export interface CostEstimate {
   /** Whether the check itself finished, so that the state count is exact. */
   readonly isExact: boolean;
@@ -28,7 +35,7 @@ export interface CostEstimate {
   readonly hasSizes: boolean;
   /** The smaller runs behind the estimate, smallest first. */
   readonly measured: readonly Measured[];
-  /** `undefined` if the samples are too few or too far from the target. */
+  /** `undefined` if the samples are too few or too far from the target, or if the guess contradicts the bounds. */
   readonly states: Estimate | undefined;
   /** With one worker. */
   readonly seconds: Estimate | undefined;
@@ -45,8 +52,9 @@ export interface EstimateOptions {
 
 /** The share of the remaining time that each run gets. */
 const SHARE = 1 / 2;
-/** The factor by which timings of the same search vary on a busy machine. */
-const TIME_DOUBT = 1.5;
+
+/** Stands for any larger count, and stays finite when it is multiplied by the cost of a state. */
+const MOST_STATES = 1e300;
 
 /** The model failed, so there is no estimate. The message describes the error. */
 export class FaultyModel extends Error {
@@ -65,16 +73,17 @@ export function estimateCost(instance: Instance, options: EstimateOptions): Cost
     return { ...known, isExact: true, measured: [], ...costs(exactly(cost.states), [cost]) };
   const runs = smallerRuns(instance, sizes, { ...options, deadline });
   const found = extrapolate(pointOf(sizes), (at) => runs.get(at.join())?.states);
-  const states = found && bounded(found, cost.states, mostStates(instance));
+  const [low, high] = [cost.states, mostStates(instance)];
+  const states = found === undefined || found < low ? undefined : { value: Math.min(found, high), low, high };
   const measured = [...runs.values()].sort((a, b) => a.states - b.states);
   return { ...known, isExact: false, measured, ...costs(states, [...measured, cost]) };
 }
 
-/** The number of states that the types can represent. */
+/** The number of states that the types can represent. It is a finite number for JSON. */
 function mostStates({ root, address, words }: Instance): number {
   const mask = new Int32Array(words);
   root.mark(mask, address);
-  return 2 ** mask.reduce((bits, word) => bits + bitCount(word), 0);
+  return Math.min(MOST_STATES, 2 ** mask.reduce((bits, word) => bits + bitCount(word), 0));
 }
 
 function exactly(value: number): Estimate {
@@ -88,13 +97,11 @@ function costs(
 ): Pick<CostEstimate, "states" | "seconds" | "bytes"> {
   if (states === undefined) return { states, seconds: undefined, bytes: undefined };
   const largest = runs.reduce((a, b) => (b.states > a.states ? b : a));
-  const each = largest.seconds / largest.states;
-  const { value, low, high } = states;
-  return {
-    states,
-    seconds: { value: value * each, low: (low * each) / TIME_DOUBT, high: high * each * TIME_DOUBT },
-    bytes: scaled(states, largest.bytes / largest.states),
+  const scaled = (cost: number): Estimate => {
+    const each = cost / largest.states;
+    return { value: states.value * each, low: states.low * each, high: states.high * each };
   };
+  return { states, seconds: scaled(largest.seconds), bytes: scaled(largest.bytes) };
 }
 
 /** Endings that more time would not change. */

@@ -3,44 +3,33 @@
 /** Bounds of a run in a fixed order, fault budgets included, each counted in even strides from 0. */
 export type Point = readonly number[];
 
-/** A measured or estimated value. For a measured one, `low` equals `high`. */
-export interface Estimate {
+/** A count, with its distance from the measured points. */
+interface Guess {
   readonly value: number;
-  readonly low: number;
-  readonly high: number;
-}
-
-/** An estimate, with its distance from the measured points. */
-interface Guess extends Estimate {
   readonly steps: number;
 }
 
 /** The maximum number of steps to extrapolate. */
 const MOST_STEPS = 4;
-/** There is no estimate if the range spans more than this factor, or if no machine could reach the count. */
+/** There is no guess if the methods differ by more than this factor, or if no machine could reach the count. */
 const WIDEST = 1000;
 const MOST_COUNTED = 1e15;
-
-/** The uncertainty added per step, because all extrapolation methods may share an error. */
-const DOUBT = 1.3;
-/** The assumed maximum rise of a growth factor in one step, if its trend is unknown. */
-const MOST_RISE = 5;
 
 /**
  * Extrapolates `measured` to a larger point by every method that the smaller neighbours allow. Along one bound, it uses
  * a geometric series whose ratio is constant or continues its trend. Across two bounds, it uses the effect that one had
  * at a smaller value of the other, continuing the trend of that effect. It also extrapolates along all bounds at once.
  * It keeps the results with the fewest steps, except those below the value of a smaller point. Their geometric mean is
- * the estimate, and their spread is its range.
+ * the guess. It is often far too low where two bounds multiply each other's effect.
  * @returns `undefined` if the measured points are too few or too far below.
  */
 export function extrapolate(
   point: Point,
   measured: (point: Point) => number | undefined,
-): Estimate | undefined {
+): number | undefined {
   const known = new Map<string, Guess | undefined>();
   const found = at(point);
-  return found && found.high / found.low <= WIDEST && found.high <= MOST_COUNTED ? found : undefined;
+  return found && found.value <= MOST_COUNTED ? found.value : undefined;
 
   function at(here: Point): Guess | undefined {
     if (here.some((value) => value < 0)) return undefined;
@@ -51,7 +40,7 @@ export function extrapolate(
       known.set(
         key,
         exact !== undefined
-          ? { value: exact, low: exact, high: exact, steps: 0 }
+          ? { value: exact, steps: 0 }
           : height(point) - height(here) < MOST_STEPS
             ? fromBelow(here)
             : undefined,
@@ -75,10 +64,9 @@ export function extrapolate(
     const possible = found.filter((guess) => guess.steps === steps && guess.value >= floor);
     if (possible.length === 0) return undefined;
     const logarithms = possible.map(({ value }) => Math.log(value));
+    if (Math.max(...logarithms) - Math.min(...logarithms) > Math.log(WIDEST)) return undefined;
     return {
       value: Math.exp(logarithms.reduce((sum, logarithm) => sum + logarithm) / possible.length),
-      low: Math.max(floor, Math.min(...possible.map(({ low }) => low)) / DOUBT),
-      high: Math.max(...possible.map(({ high }) => high)) * DOUBT,
       steps,
     };
   }
@@ -93,7 +81,7 @@ export function extrapolate(
     if (a === undefined || b === undefined) return undefined;
     const ratio = a.value / b.value;
     const next = c === undefined ? ratio : ratio * Math.sqrt(ratio / (b.value / c.value));
-    return grown(a, next, Math.max(a.steps, b.steps) + stride, c === undefined);
+    return { value: a.value * next, steps: Math.max(a.steps, b.steps) + stride };
   }
 
   /** Extrapolates along the i-th bound, using the effect that it had at a smaller j-th bound. */
@@ -106,23 +94,8 @@ export function extrapolate(
     const [from, now, before] = [at(lowered(here, i, 1)), effect(1), effect(2)];
     if (from === undefined || now === undefined) return undefined;
     const factor = before === undefined ? now.factor : now.factor ** 2 / before.factor;
-    return grown(from, factor, Math.max(from.steps, now.steps) + 1, before === undefined);
+    return { value: from.value * factor, steps: Math.max(from.steps, now.steps) + 1 };
   }
-}
-
-/** Multiplies an estimate by a factor. */
-export function scaled({ value, low, high }: Estimate, factor: number): Estimate {
-  return { value: value * factor, low: low * factor, high: high * factor };
-}
-
-/**
- * Clamps an estimate to `least` and `most`. A value outside them becomes the middle of the remaining range. Returns
- * `undefined` if no range remains.
- */
-export function bounded({ value, low, high }: Estimate, least: number, most: number): Estimate | undefined {
-  if (high < least || low > most) return undefined;
-  const [from, to] = [Math.max(low, least), Math.min(high, most)];
-  return { value: value >= from && value <= to ? value : Math.sqrt(from * to), low: from, high: to };
 }
 
 /** The number of unit steps from the origin to a point. */
@@ -133,15 +106,4 @@ export function height(at: Point): number {
 /** `point` with its i-th bound reduced by `steps`. */
 function lowered(point: Point, i: number, steps: number): Point {
   return point.with(i, point[i]! - steps);
-}
-
-/** A factor that was seen only once may be growing itself, as it does where two bounds multiply each other's effect. */
-function grown(from: Estimate, factor: number, steps: number, isSeenOnce: boolean): Guess {
-  const { value, low, high } = scaled(from, factor);
-  return {
-    value,
-    low,
-    high: isSeenOnce ? high * Math.min(MOST_RISE, Math.sqrt(Math.max(1, factor))) : high,
-    steps,
-  };
 }

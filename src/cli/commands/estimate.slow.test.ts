@@ -30,6 +30,19 @@ describe.concurrent("muchado estimate", () => {
     expect(await estimated(words, folder())).toMatchObject({ isExact: true, states: { value: 8832 } });
   });
 
+  test.for([
+    ["two-phase-commit --bound participants=8", 1_745_408],
+    ["single-paxos --bound ballots=4", 23_040_225],
+    ["multi-paxos --bound nodes=3 --bound ballots=3 --bound entries=2", 138_968_393],
+  ] as const)("has the truth between its bounds, whatever time it gets: %s", async ([words, truth]) => {
+    for (const seconds of ["0.05", "3"]) {
+      const { atLeast, states } = await estimated([...words.split(" "), "--max-seconds", seconds], folder());
+      expect(atLeast).toBeLessThanOrEqual(truth);
+      expect(states?.low ?? atLeast).toBe(atLeast);
+      expect(states?.high ?? Infinity).toBeGreaterThanOrEqual(truth);
+    }
+  });
+
   test("leaves out what smaller bounds refuse to be reduced by", async () => {
     const words = ["few.ts", "--max-seconds", "1", "--reduce", "symmetry,order"];
     expect(await estimated(words, folder({ "few.ts": refusing }))).toMatchObject({ states: null });

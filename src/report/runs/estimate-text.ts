@@ -1,7 +1,6 @@
 /** What a check is expected to cost, as a person reads it and as a document. */
 
 import type { CostEstimate } from "../../estimate/estimate.ts";
-import type { Estimate } from "../../estimate/growth.ts";
 import { assignmentsText } from "../../model/assignments.ts";
 import { jsonText } from "../../schema/plain/json-text.ts";
 import { bytes, count, duration, plural, roughly, rounded } from "../text/figures.ts";
@@ -19,19 +18,11 @@ export interface EstimatedCheck extends CostEstimate {
 const SHOWN = 5;
 
 export function estimateText(check: EstimatedCheck): string {
-  const { target, bounds, faults, repeat, measured, isExact, states, seconds, bytes: memory } = check;
-  const expected =
-    states === undefined || seconds === undefined || memory === undefined
-      ? [`cannot tell: ${whyUnknown(check)}`]
-      : [
-          `states   ${isExact ? `${count(states.value)}, counted: the check came to its end` : range(states, rounded)}`,
-          `time     ${range(seconds, roughly)}, with one worker`,
-          `memory   ${range(memory, bytes)}`,
-        ];
+  const { target, bounds, faults, repeat, measured } = check;
   const largest = measured.toSorted((a, b) => b.states - a.states).slice(0, SHOWN);
   const lines = [
     `${printable(target)} ${printable(assignmentsText({ ...bounds, ...faults }))}`,
-    ...expected.map((line) => `  ${line}`),
+    ...costLines(check).map((line) => `  ${line}`),
     ...(largest.length > 0 ? [`  from ${plural(measured.length, "smaller run")}, the largest:`] : []),
     ...largest.map(
       ({ bounds, faults, states, seconds }) =>
@@ -42,11 +33,18 @@ export function estimateText(check: EstimatedCheck): string {
   return `${lines.join("\n")}\n`;
 }
 
-function whyUnknown({ atLeast, hasSizes }: EstimatedCheck): string {
-  const seen = `the check was not done after ${rounded(atLeast)} states`;
-  return hasSizes
-    ? `${seen}, and the smaller runs that were are too few or too far from it; --max-seconds gives them more time`
-    : `${seen}, and nothing of it can be made smaller`;
+function costLines({ isExact, atLeast, hasSizes, states, seconds, bytes: memory }: EstimatedCheck): string[] {
+  const seen = `states   at least ${count(atLeast)}: the check was not done after so many`;
+  if (states === undefined || seconds === undefined || memory === undefined) {
+    const why = hasSizes
+      ? "the smaller runs are too few or too far from it; --max-seconds gives them more time"
+      : "nothing of it can be made smaller";
+    return [seen, `cannot tell: there is no guess, because ${why}`];
+  }
+  const cost = [`time     ${roughly(seconds.value)}, with one worker`, `memory   ${bytes(memory.value)}`];
+  if (isExact) return [`states   ${count(states.value)}, counted: the check came to its end`, ...cost];
+  const guess = [`states   ${rounded(states.value)}`, ...cost];
+  return [seen, "a guess, which can be far too low:", ...guess.map((line) => `  ${line}`)];
 }
 
 /** Described by `estimate.schema.json`. */
@@ -58,9 +56,4 @@ export function estimateDocument(
     return { ...rest, states: states ?? null, seconds: seconds ?? null, bytes: bytes ?? null };
   };
   return jsonText({ tool, estimates: estimates.map(orNull) });
-}
-
-function range({ value, low, high }: Estimate, show: (value: number) => string): string {
-  const [expected, least, most] = [value, low, high].map(show);
-  return least === most ? expected! : `${expected} (${least} to ${most})`;
 }
