@@ -1,13 +1,15 @@
 /** A check of a model in hand, on the thread that asks for it. */
 
 import { inspect } from "node:util";
+import { runInNewContext } from "node:vm";
 import { explore } from "../explore/explore.ts";
 import { findIndependence } from "../explore/order.ts";
 import { findSymmetry } from "../explore/reduce/interchangeable.ts";
 import { chosenProperties, strayProperty } from "../model/chosen-properties.ts";
 import { type Instance, instantiate } from "../model/instance.ts";
 import type { Model } from "../model/model.ts";
-import { withTheorem } from "../verdict/blank-run.ts";
+import { type Circumstances, withTheorem } from "../verdict/blank-run.ts";
+import { brokenRun } from "../verdict/broken-run.ts";
 import { judge } from "../verdict/judge.ts";
 import { REDUCTIONS, type Run } from "../verdict/run.ts";
 import type { CheckOptions } from "./check.ts";
@@ -25,21 +27,46 @@ export function checkHere(model: Model, options: CheckOptions): Run {
   const unknown = reductions.find((name) => name !== "none" && !REDUCTIONS.some((known) => known === name));
   if (unknown !== undefined)
     throw new RangeError(`${JSON.stringify(unknown)} is no reduction; there are ${REDUCTIONS.join(" and ")}`);
-  const groups = reductions.includes("symmetry") ? findSymmetry(instance, properties) : [];
-  const exploration = explore(instance, {
-    ...{ properties, groups, pastViolations: all },
-    ...(reductions.includes("order") && { order: findIndependence(instance, properties, groups) }),
-    ...(maxStates !== undefined && { maxStates }),
-    ...(maxDepth !== undefined && { maxDepth }),
-    ...(maxBytes !== undefined && { maxBytes }),
-    ...(maxSeconds !== undefined && { until: start + maxSeconds * 1000 }),
-  });
-  const run = judge(instance, exploration, {
+  const circumstances = (): Circumstances => ({
     ...{ target: model.name, workers: 1, properties },
     seconds: (performance.now() - start) / 1000,
     repeat: repeat(instance, options),
   });
-  return withTheorem(run, instance, properties);
+  const search = (): Run => {
+    const groups = reductions.includes("symmetry") ? findSymmetry(instance, properties) : [];
+    const exploration = explore(instance, {
+      ...{ properties, groups, pastViolations: all },
+      ...(reductions.includes("order") && { order: findIndependence(instance, properties, groups) }),
+      ...(maxStates !== undefined && { maxStates }),
+      ...(maxDepth !== undefined && { maxDepth }),
+      ...(maxBytes !== undefined && { maxBytes }),
+      ...(maxSeconds !== undefined && { until: start + maxSeconds * 1000 }),
+    });
+    return judge(instance, exploration, circumstances());
+  };
+  const run =
+    maxSeconds === undefined
+      ? search()
+      : unlessLate(search, maxSeconds + Math.max(LEAST_GRACE_SECONDS, maxSeconds));
+  return withTheorem(run ?? brokenRun(instance, LATE, undefined, circumstances()), instance, properties);
+}
+
+/** How long a check may go on after `maxSeconds`, to end its step and to rebuild traces. */
+const LEAST_GRACE_SECONDS = 10;
+/** The longest time limit that Node takes for a script. */
+const MOST_MILLISECONDS = 2 ** 32 - 1;
+const LATE =
+  "the model's code did not stop at maxSeconds; does it loop for ever? Check the model by the URL of its file to learn where";
+
+/** Calls `search` and breaks it off after `seconds`, wherever it is. Returns `undefined` in that case. */
+function unlessLate(search: () => Run, seconds: number): Run | undefined {
+  const timeout = Math.min(Math.ceil(1000 * seconds), MOST_MILLISECONDS);
+  try {
+    return runInNewContext("search()", { search }, { timeout }) as Run;
+  } catch (error) {
+    if (Object(error).code === "ERR_SCRIPT_EXECUTION_TIMEOUT") return undefined;
+    throw error;
+  }
 }
 
 /** Without what is there in name only: `{ nodes: undefined }` asks for nothing. */

@@ -2,6 +2,8 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { expect, test } from "vitest";
 import { folder } from "../cli/test-command.ts";
+import { model, system } from "../model/model.ts";
+import { range } from "../schema/schema.ts";
 import { check } from "./check.ts";
 
 test("a long counterexample of a model file keeps its loop", async () => {
@@ -17,4 +19,21 @@ test("a long counterexample of a model file keeps its loop", async () => {
   const { trace } = (await check(pathToFileURL(join(cwd, "ring.ts")))).counterexample!;
   expect(trace!.steps).toHaveLength(1100);
   expect(trace!.loop).toBeDefined();
+});
+
+test("maxSeconds ends an endless step of a model in hand", async () => {
+  const endless = model({
+    name: "endless",
+    about: "never gets past its first step",
+    bounds: {},
+    system: () =>
+      system({ n: range(0, 1) }, ({ action }) => ({
+        actions: {
+          sleep: action({}, () => void Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0)),
+        },
+        properties: {},
+      })),
+  });
+  const { verdict, failure } = await check(endless, { maxSeconds: 5 });
+  expect([verdict, failure?.message]).toEqual(["inconclusive", expect.stringContaining("did not stop")]);
 });
