@@ -62,7 +62,7 @@ const FOLDERS: { readonly [room: string]: readonly string[] } = {
   schema: ["plain", "drafts", "types"],
   history: ["operations", "formats", "objects", "linearizability", "isolation"],
   report: ["text", "traces", "runs", "exports", "histories", "pipeline"],
-  explore: ["steps", "reduce", "kernel", "properties"],
+  explore: ["calls", "steps", "reduce", "kernel", "properties"],
   language: ["syntax", "types", "compile", "theorem", "editor"],
   cli: ["process", "files", "options", "plan", "run", "queue", "commands"],
 };

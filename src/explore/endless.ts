@@ -2,10 +2,13 @@
 
 import { setTimeout as wait } from "node:timers/promises";
 import { type Instance, pack } from "../model/instance.ts";
+import { callText } from "./calls/call-text.ts";
+import { INTERRUPTED_SECONDS, quietSeconds, watchMemory } from "./calls/follow-call.ts";
+import { watchThreads } from "./calls/watch-threads.ts";
 import type { ModelTask } from "./model-task.ts";
-import type { Activity, Occupation } from "./steps/activity.ts";
+import type { Activity } from "./steps/activity.ts";
 import { type Fault, stepBetween } from "./steps/fault.ts";
-import { type Stuck, Watchdog } from "./watchdog.ts";
+import { type Standing, Watchdog } from "./watchdog.ts";
 import { WORKER } from "./worker-group.ts";
 import { workerPool } from "./worker-pool.ts";
 
@@ -84,70 +87,133 @@ export interface EndlessOptions {
 const LOOK_MILLISECONDS = 50;
 const MOST_LOADING_MILLISECONDS = 10_000;
 
+/** The label of the threads that work on a task. */
+export function labelOf({ reference, bounds, budgets }: ModelTask): string {
+  return JSON.stringify([reference, bounds, budgets]);
+}
+
 /**
- * Watches workers for steps and questions that do not end within some seconds. Who stands at a state for so long may have
- * very many choices there: all of them are tried in another thread meanwhile, to find the one that does not end. Workers
- * that are to stop are given up once they are at one for as long.
+ * Watches workers for model code that does not end within some seconds. A worker that stays at a state may have very many
+ * choices there, so another thread tries them one by one and names the endless step. A debugger meanwhile follows the workers
+ * themselves, and finds what such a trial does not repeat. Workers that are to stop are given up if they stay too long.
  */
 export class EndlessWatch {
-  /** Settles when something is found, or the workers are given up. */
+  /** Settles when something is found, or the workers are given up. Rejects with the place of endless code whose state is unknown. */
   readonly outcome: Promise<EndlessCode | "given up">;
   readonly #instance: Instance;
   readonly #task: ModelTask;
   readonly #options: EndlessOptions;
   readonly #watchdog: Watchdog;
   readonly #ended = new AbortController();
+  /** For each worker, the mark at which its steps were tried last. */
+  readonly #tried: string[] = [];
   #looksSinceAbort = 0;
   #tell: (outcome: EndlessCode | "given up") => void = () => {};
+  #fail: (error: unknown) => void = () => {};
   #trial: Promise<void> | undefined;
+  /** Ends the debugger's watch, while there is one. */
+  #following: AbortController | undefined;
+  #hasFoundCall = false;
+  /** Watches the memory while some worker stays at one thing. */
+  #hasSwollen: (() => boolean) | undefined;
 
   constructor(instance: Instance, task: ModelTask, options: EndlessOptions) {
     this.#instance = instance;
     this.#task = task;
     this.#options = options;
-    this.#watchdog = new Watchdog(options.activities, options.looks, options.countOf);
-    this.outcome = new Promise((resolve) => {
+    this.#watchdog = new Watchdog(options.activities, options.countOf);
+    this.outcome = new Promise((resolve, reject) => {
       this.#tell = resolve;
+      this.#fail = reject;
     });
   }
 
   /** To be called at regular times. */
   look(): void {
-    const stuck = this.#watchdog.look();
-    if (stuck !== undefined) this.#trial ??= this.#try(stuck);
-    const { signal, looks } = this.#options;
-    if (signal?.aborted && ++this.#looksSinceAbort > looks) this.#tell("given up");
+    const { signal, seconds } = this.#options;
+    const workers = this.#watchdog.look();
+    const quiet = workers.filter(({ looks }) => looks >= this.#looksIn(quietSeconds(seconds)));
+    const stuck = quiet.filter(({ occupation }) => occupation !== undefined);
+    for (const worker of stuck) this.#examine(worker);
+    // A debugger slows a thread down, so it leaves workers alone that get on.
+    const isAtOneThing = workers.some(({ occupation, looks }) => occupation !== undefined && looks > 0);
+    this.#hasSwollen = isAtOneThing ? (this.#hasSwollen ?? watchMemory()) : undefined;
+    if (stuck.length > 0 || quiet.length === workers.length || this.#hasSwollen?.())
+      this.#following ??= this.#follow();
+    else {
+      this.#following?.abort();
+      this.#following = undefined;
+    }
+    if (!signal?.aborted) return;
+    // At a time limit, code that was already stuck gets the time to be named.
+    const patience = this.#isInterrupted && stuck.length > 0 ? this.#callSeconds() : 1.5 * seconds;
+    const isNaming = this.#hasFoundCall && !this.#isInterrupted;
+    if (++this.#looksSinceAbort > this.#looksIn(patience) && !isNaming) this.#tell("given up");
   }
 
   /** Nothing is looked for any more. */
   async end(): Promise<void> {
     this.#ended.abort();
+    this.#following?.abort();
     await this.#trial;
   }
 
-  async #try(stuck: Stuck): Promise<void> {
-    const fault = await this.#faultOf(stuck.occupation);
-    if (fault !== undefined) this.#tell({ worker: stuck.worker, fault });
-    else this.#watchdog.acquit(stuck);
-    this.#trial = undefined;
+  get #isInterrupted(): boolean {
+    const { signal } = this.#options;
+    return signal?.aborted === true && signal.reason !== "time";
   }
 
-  async #faultOf(occupation: Occupation): Promise<Fault | undefined> {
-    const instance = this.#instance;
-    const fault = (what: string, step: string | null, state: Int32Array): Fault => {
-      return { message: `${what} did not end within ${this.#options.seconds} s`, step, state, depth: -1 };
-    };
-    if (occupation.kind === "question") {
+  #callSeconds(): number {
+    return Math.min(this.#options.seconds, this.#isInterrupted ? INTERRUPTED_SECONDS : Infinity);
+  }
+
+  #looksIn(seconds: number): number {
+    return (seconds * this.#options.looks) / this.#options.seconds;
+  }
+
+  #examine({ worker, occupation, mark, looks }: Standing): void {
+    if (occupation?.kind === "question") {
+      if (looks < this.#options.looks) return;
       const { property, before, after } = occupation;
-      const step = after === undefined ? null : stepBetween(instance, before, after);
-      return fault(`property ${instance.properties[property]![0]}`, step, before);
+      const step = after === undefined ? null : stepBetween(this.#instance, before, after);
+      const [name] = this.#instance.properties[property]!;
+      this.#tell({ worker, fault: this.#fault(`property ${name}`, step, before) });
+    } else if (this.#trial === undefined && this.#tried[worker] !== mark && !this.#hasFoundCall) {
+      this.#tried[worker] = mark;
+      this.#trial = this.#try(worker, occupation?.kind === "steps" ? occupation.state : undefined);
     }
-    const state = occupation.kind === "init" ? undefined : occupation.state;
+  }
+
+  #follow(): AbortController {
+    const following = new AbortController();
+    const options = { seconds: () => this.#callSeconds(), signal: following.signal };
+    watchThreads(labelOf(this.#task), options)
+      .then(async (call) => {
+        if (call === undefined) return;
+        if (this.#isInterrupted) return this.#tell("given up");
+        this.#hasFoundCall = true;
+        // A trial knows the step and the state, but it began later: its thread had to load the model.
+        if (call.excess !== "memory")
+          await Promise.race([this.#trial, wait(MOST_LOADING_MILLISECONDS, null, { ref: false })]);
+        throw new Error(callText(call));
+      })
+      .catch(this.#fail);
+    return following;
+  }
+
+  /** Tries the steps of a state, or else makes the first states. */
+  async #try(worker: number, state: Int32Array | undefined): Promise<void> {
     const attempt = await this.#findEndless(state);
-    if (attempt === undefined) return undefined;
+    this.#trial = undefined;
+    if (attempt === undefined) return;
     const { name, isStep } = attempt;
     const what = isStep ? name : `the choice of the parameters of ${name}`;
-    return fault(what, isStep ? name : null, state ?? pack(instance, instance.root.initial));
+    const from = state ?? pack(this.#instance, this.#instance.root.initial);
+    this.#tell({ worker, fault: this.#fault(what, isStep ? name : null, from) });
+  }
+
+  #fault(what: string, step: string | null, state: Int32Array): Fault {
+    return { message: `${what} did not end within ${this.#options.seconds} s`, step, state, depth: -1 };
   }
 
   /** The attempt that does not end; `undefined` if each one does. */

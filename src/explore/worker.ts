@@ -1,7 +1,8 @@
 /** A worker thread's side of a run: it builds the model again and takes part in the search. */
 
 import { stepsOf } from "../model/plain.ts";
-import { Board, type TrialTask } from "./endless.ts";
+import { labelThread } from "./calls/watch-threads.ts";
+import { Board, labelOf, type TrialTask } from "./endless.ts";
 import { Border } from "./kernel/border.ts";
 import { attach, Control } from "./kernel/memory.ts";
 import { buildModel } from "./model-task.ts";
@@ -10,6 +11,7 @@ import { Search } from "./search.ts";
 import type { WorkerTask } from "./worker-group.ts";
 
 export default async function work(task: WorkerTask): Promise<SearchReport> {
+  labelThread(labelOf(task));
   const { port, border, ...options } = task;
   const memory = attach(task.memory);
   const instance = await buildModel(task).finally(() => Atomics.add(memory.control, Control.loaded, 1));

@@ -1,5 +1,7 @@
 /** The entry point of a simulation thread, which rebuilds the model and executes runs. */
 
+import { labelThread } from "../explore/calls/watch-threads.ts";
+import { labelOf } from "../explore/endless.ts";
 import { buildModel } from "../explore/model-task.ts";
 import type { Instance } from "../model/instance.ts";
 import type { SimulationTask } from "./simulate.ts";
@@ -9,6 +11,7 @@ import { Simulation, type SimulationReport } from "./simulation.ts";
 let instance: Promise<Instance> | undefined;
 
 export default async function work(task: SimulationTask): Promise<SimulationReport> {
+  labelThread(labelOf(task));
   instance ??= buildModel(task);
   return new Simulation(await instance, task.options, task.shared).work();
 }

@@ -1,0 +1,204 @@
+/**
+ * Tells endless model code from long work of the engine, with a debugger and without help from the thread in question.
+ *
+ * It pauses the thread, takes the outermost frame of model code, and sets a breakpoint where the engine made that call. While
+ * the frames below stay the same and the breakpoint is not hit, the thread is still in the same call. Stepping out would tell the
+ * same, but V8 would then interpret the model's code, and a slow step would look endless.
+ *
+ * The thread that watches the main one loads this file by itself, so it imports nothing of the engine.
+ */
+
+import type { Debugger, Runtime } from "node:inspector";
+import { sep } from "node:path";
+import { setTimeout as wait } from "node:timers/promises";
+import { fileURLToPath } from "node:url";
+
+/** The inspector of one thread. */
+export interface Inspector {
+  /** Resolves to `undefined` if the thread refuses the request. A thread that runs no JavaScript may never answer. */
+  post(method: string, params?: object): Promise<unknown>;
+  /** Replaces the listener for notifications. */
+  listen(listener: (method: string, params: unknown) => void): void;
+}
+
+/** A call of model code that does not return. */
+export interface EndlessCall {
+  /** The function that the engine called; empty if it has no name. */
+  readonly name: string;
+  /** The seconds that the call has exceeded, or that it fills the heap. */
+  readonly excess: number | "memory";
+  /** A place in the innermost function of the model that never returned. Lines and columns count from 0. */
+  readonly url: string;
+  readonly line: number;
+  readonly column: number;
+}
+
+export interface FollowOptions {
+  /** How long a call may take. The answer may shrink meanwhile. */
+  readonly seconds: () => number;
+  readonly signal: AbortSignal;
+}
+
+const LOOK_MILLISECONDS = 100;
+/** A pause takes many milliseconds, because V8 describes every scope. */
+const LOOKS_BETWEEN_PAUSES = 10;
+/** How much one call may add to the heap. V8 ends the whole process when an array takes about twice as much. */
+const MOST_GROWTH_BYTES = 2 ** 29;
+
+/** Follows the call of model code that a thread is in. Resolves to `undefined` if there is none, if it returns, or at the abort. */
+export async function followCall(
+  inspector: Inspector,
+  options: FollowOptions,
+): Promise<EndlessCall | undefined> {
+  const { signal } = options;
+  if (signal.aborted) return undefined;
+  const over = new AbortController();
+  const abandoned = new Promise<undefined>((resolve) =>
+    signal.addEventListener("abort", () => resolve(undefined), { signal: over.signal }),
+  );
+  try {
+    return await Promise.race([follow(inspector, { ...options, signal: over.signal }), abandoned]);
+  } finally {
+    over.abort();
+    // This also removes the breakpoint and resumes the thread.
+    void inspector.post("Debugger.disable");
+  }
+}
+
+async function follow(
+  inspector: Inspector,
+  { seconds, signal }: FollowOptions,
+): Promise<EndlessCall | undefined> {
+  const thread = new Thread(inspector, signal);
+  await thread.post("Debugger.enable");
+  const first = await thread.pause();
+  const called = first.frames.findIndex(({ url }) => isModelCode(url));
+  if (called < 1) return undefined;
+  await thread.breakAt(first.frames[called - 1]!.location);
+  const heapBytes = await thread.heapBytes();
+  /** How many frames, from the outermost, were at the same place in every pause. */
+  let unmoved = first.frames.length;
+  let [looks, isGreedy] = [0, false];
+  const isLate = (): boolean => looks * LOOK_MILLISECONDS >= 1000 * seconds();
+  for (;;) {
+    // It counts looks, so that the time for which the thread is paused or the process suspended does not count.
+    const { frames, isOutOfMemory } = await thread.runUntil(async () => {
+      isGreedy = (await thread.heapBytes()) - heapBytes > MOST_GROWTH_BYTES;
+      return ++looks % LOOKS_BETWEEN_PAUSES === 0 || isGreedy || isLate();
+    });
+    const moved = first.frames.findIndex(({ location }, i) => !isSame(location, frames[i]?.location));
+    if (moved >= 0) unmoved = Math.min(unmoved, moved);
+    if (unmoved < called || frames.length <= called) return undefined;
+    isGreedy ||= isOutOfMemory;
+    if (!isGreedy && !isLate()) continue;
+    const { url, location } = frames.slice(0, unmoved + 1).findLast(({ url }) => isModelCode(url))!;
+    const place = { url, line: location.lineNumber, column: location.columnNumber ?? 0 };
+    return { name: frames[called]!.name, excess: isGreedy ? "memory" : seconds(), ...place };
+  }
+}
+
+function isSame(a: Debugger.Location, b: Debugger.Location | undefined): boolean {
+  return a.scriptId === b?.scriptId && a.lineNumber === b.lineNumber && a.columnNumber === b.columnNumber;
+}
+
+const ENGINE_FOLDERS = ["bin/", "dist/src/", "lib/src/"].map((folder) =>
+  fileURLToPath(new URL(`../../../../${folder}`, import.meta.url)),
+);
+
+/** Installed packages do not count, because the engine runs inside some of them: a pool of threads, for instance. */
+function isModelCode(url: string): boolean {
+  if (url.startsWith("wasm:")) return true;
+  if (!url.startsWith("file:")) return false;
+  const file = fileURLToPath(url);
+  return !file.includes(`${sep}node_modules${sep}`) && !ENGINE_FOLDERS.some((own) => file.startsWith(own));
+}
+
+interface Pause {
+  /** The outermost comes first. */
+  readonly frames: readonly { name: string; url: string; location: Debugger.Location }[];
+  readonly isOutOfMemory: boolean;
+}
+
+/** A thread under the debugger. After the abort of `signal` it sends nothing more, so nobody leaves the thread paused. */
+class Thread {
+  readonly #inspector: Inspector;
+  readonly #signal: AbortSignal;
+  #onPause: (pause: Pause) => void = () => {};
+  #paused = this.#nextPause();
+
+  constructor(inspector: Inspector, signal: AbortSignal) {
+    this.#inspector = inspector;
+    this.#signal = signal;
+    const urls = new Map<string, string>();
+    inspector.listen((method, params) => {
+      if (method === "Debugger.scriptParsed") {
+        const { scriptId, url } = params as Debugger.ScriptParsedEventDataType;
+        urls.set(scriptId, url);
+      } else if (method === "Debugger.paused") {
+        const { callFrames, reason } = params as Debugger.PausedEventDataType;
+        const frames = callFrames.toReversed().map(({ functionName: name, location }) => {
+          return { name, location, url: urls.get(location.scriptId) ?? "" };
+        });
+        this.#onPause({ frames, isOutOfMemory: reason === "OOM" });
+      }
+    });
+  }
+
+  async post(method: string, params?: object): Promise<unknown> {
+    this.#signal.throwIfAborted();
+    return this.#inspector.post(method, params);
+  }
+
+  async pause(): Promise<Pause> {
+    await this.post("Debugger.pause");
+    return this.#paused;
+  }
+
+  /** Resumes the thread until it pauses by itself, or until `isDue` says so at one of the regular looks. */
+  async runUntil(isDue: () => Promise<boolean>): Promise<Pause> {
+    this.#paused = this.#nextPause();
+    await this.post("Debugger.resume");
+    for (;;) {
+      const pause = await Promise.race([this.#paused, wait(LOOK_MILLISECONDS)]);
+      if (pause !== undefined) return pause;
+      if (await isDue()) return this.pause();
+    }
+  }
+
+  /** Sets a breakpoint. The thread must be paused. */
+  async breakAt(location: Debugger.Location): Promise<void> {
+    // V8 aborts the process if a function gets a breakpoint while a background job inlines it. It waits for all such jobs
+    // after each new breakpoint, so a function that nobody calls gets the first one.
+    const made = await this.post("Runtime.evaluate", { expression: "(function () {})" });
+    const objectId = (made as Runtime.EvaluateReturnType | undefined)?.result.objectId;
+    await this.post("Debugger.setBreakpointOnFunctionCall", { objectId });
+    await this.post("Debugger.setBreakpoint", { location });
+  }
+
+  async heapBytes(): Promise<number> {
+    const usage = (await this.post("Runtime.getHeapUsage")) as { usedSize: number } | undefined;
+    return usage?.usedSize ?? 0;
+  }
+
+  #nextPause(): Promise<Pause> {
+    return new Promise((resolve) => {
+      this.#onPause = resolve;
+    });
+  }
+}
+
+/** How long a thread may show no progress before a debugger looks at it, if a call may take `seconds`. */
+export function quietSeconds(seconds: number): number {
+  return Math.min(seconds / 4, 3);
+}
+
+const SUSPICIOUS_BYTES = 2 ** 27;
+
+/** Returns a test for whether the process has since grown so much that a debugger has to look at once. */
+export function watchMemory(): () => boolean {
+  const bytes = process.memoryUsage.rss();
+  return () => process.memoryUsage.rss() - bytes > SUSPICIOUS_BYTES;
+}
+
+/** How long a call may go on after an interrupt. */
+export const INTERRUPTED_SECONDS = 3;

@@ -1,0 +1,130 @@
+/** Finds endless model code in worker threads, whatever the engine called it for. The main thread watches. */
+
+import type { Runtime, Session } from "node:inspector";
+import { setTimeout as wait } from "node:timers/promises";
+import { isMainThread } from "node:worker_threads";
+import {
+  type EndlessCall,
+  type FollowOptions,
+  followCall,
+  type Inspector,
+  quietSeconds,
+  watchMemory,
+} from "./follow-call.ts";
+
+/** Other threads cannot inspect workers, and a person who uses a debugger takes their time. */
+export const canInspect =
+  isMainThread &&
+  process.features.inspector &&
+  !/--inspect/.test([...process.execArgv, process.env.NODE_OPTIONS].join(" "));
+
+const REST_MILLISECONDS = 100;
+const LABEL = "muchado:thread";
+
+/** Names the work of this thread for {@link watchThreads}. */
+export function labelThread(label: string): void {
+  Object.assign(globalThis, { [Symbol.for(LABEL)]: label });
+}
+
+/** Resolves to the first endless call in a thread that has `label`, or to `undefined` at the abort. */
+export async function watchThreads(label: string, options: FollowOptions): Promise<EndlessCall | undefined> {
+  if (!canInspect) return undefined;
+  const session = new (await import("node:inspector")).Session();
+  const over = new AbortController();
+  const signal = AbortSignal.any([options.signal, over.signal]);
+  if (signal.aborted) return undefined;
+  return new Promise<EndlessCall | undefined>((resolve) => {
+    const detach = attachToWorkers(session, (inspector) => {
+      // Only the abort rejects.
+      watchThread(inspector, label, { ...options, signal }).then(resolve, () => {});
+    });
+    const leave = (): void => {
+      process.off("exit", leave);
+      detach();
+      resolve(undefined);
+    };
+    // A thread that stays paused cannot be ended, and neither can its process.
+    process.on("exit", leave);
+    signal.addEventListener("abort", leave);
+  }).finally(() => over.abort());
+}
+
+async function watchThread(
+  inspector: Inspector,
+  label: string,
+  options: FollowOptions,
+): Promise<EndlessCall> {
+  const expression = `globalThis[Symbol.for("${LABEL}")]`;
+  for (;;) {
+    const answer = (await inspector.post("Runtime.evaluate", { expression })) as
+      | Runtime.EvaluateReturnType
+      | undefined;
+    const call = answer?.result.value === label ? await followCall(inspector, options) : undefined;
+    if (call !== undefined) return call;
+    await rest(options);
+  }
+}
+
+/** Waits until the next look with a debugger is due.  @throws at the abort */
+export async function rest({ seconds, signal }: FollowOptions): Promise<void> {
+  const hasSwollen = watchMemory();
+  for (let waited = 0; waited < 1000 * quietSeconds(seconds()) && !hasSwollen(); waited += REST_MILLISECONDS)
+    await wait(REST_MILLISECONDS, undefined, { signal });
+}
+
+/** An answer, which has the `id` of its request, or a notification. */
+interface Message {
+  readonly id?: number;
+  readonly result?: unknown;
+  readonly method: string;
+  readonly params?: unknown;
+}
+
+/** Calls `onWorker` for every worker thread, including those that start later.  @returns what lets go of them all */
+function attachToWorkers(session: Session, onWorker: (inspector: Inspector) => void): () => void {
+  session.connect();
+  const receivers = new Map<string, (message: Message) => void>();
+  session.on("NodeWorker.receivedMessageFromWorker", ({ params }) =>
+    receivers.get(params.sessionId)?.(JSON.parse(params.message)),
+  );
+  session.on("NodeWorker.attachedToWorker", ({ params: { sessionId } }) => {
+    const awaited = new Map<number, (result: unknown) => void>();
+    let listener: Parameters<Inspector["listen"]>[0] = () => {};
+    let requests = 0;
+    receivers.set(sessionId, ({ id, result, method, params }) => {
+      if (id === undefined) return listener(method, params);
+      awaited.get(id)?.(result);
+      awaited.delete(id);
+    });
+    const inspector: Inspector = {
+      post: (method, params) =>
+        new Promise((resolve) => {
+          const id = ++requests;
+          awaited.set(id, resolve);
+          const message = JSON.stringify({ id, method, params });
+          try {
+            session.post("NodeWorker.sendMessageToWorker", { sessionId, message });
+          } catch {
+            // The session has ended, and with it everything that was asked of the thread.
+            resolve(undefined);
+          }
+        }),
+      listen(next) {
+        listener = next;
+      },
+    };
+    // Node can send messages to the thread only after it has announced it.
+    setImmediate(() => onWorker(inspector));
+  });
+  session.post("NodeWorker.enable", { waitForDebuggerOnStart: false });
+  return () => {
+    // The sessions with the workers would outlive this one.
+    const message = JSON.stringify({ id: 0, method: "Debugger.disable" });
+    for (const sessionId of receivers.keys()) {
+      session.post("NodeWorker.sendMessageToWorker", { sessionId, message });
+      session.post("NodeWorker.detach", { sessionId });
+    }
+    session.post("NodeWorker.disable");
+    session.disconnect();
+  };
+}
