@@ -27,7 +27,12 @@ async function modulesBelow(folder: string): Promise<string[]> {
 }
 
 /** Modules that need next to nothing of the engine: a thread that begins soon, and what waits for packages that can only be imported. */
-const ALONE = ["cli/process/attention-worker.js", "compiled/clang-package.js", "embed/vitest.js"];
+const ALONE = [
+  "cli/process/attention-worker.js",
+  "explore/calls/follow-call.js",
+  "compiled/clang-package.js",
+  "embed/vitest.js",
+];
 
 const isShipped = (file: string): boolean =>
   /\.js$/.test(file) && !/\.test\.js$|(^|[\\/])test-[^\\/]*$/.test(file);

@@ -7,6 +7,9 @@ import { FAULT, USAGE } from "../verdict/exit-codes.ts";
 import type { Typed } from "./options/command-line.ts";
 import type { Command } from "./options/commands.ts";
 import { helpAsked, helpText } from "./options/help.ts";
+import { MOST_SECONDS, seconds } from "./options/option-values.ts";
+import { expectTasks } from "./process/attention.ts";
+import { limitCalls } from "./process/call-limit.ts";
 import { end, refuseOtherEnds } from "./process/ending.ts";
 import { preparing } from "./process/interrupts.ts";
 import { noAnswer, promiseDocument } from "./process/no-answer.ts";
@@ -82,8 +85,11 @@ async function understand(
   words: readonly string[],
   loadCatalog: LoadCatalog,
 ): Promise<() => number | Promise<number>> {
+  if (words.some((word) => /\.[cm]?[jt]s(:|$)/.test(word))) expectTasks();
   const { readCommandLine } = await import("./options/command-line.ts");
   const { kind, typed } = readCommandLine(words);
+  const step = typed.value("step-seconds");
+  limitCalls(step === undefined ? undefined : seconds("step-seconds", step, { max: MOST_SECONDS }));
   const command = await COMMANDS[kind]();
   return () => command(typed, loadCatalog);
 }

@@ -8,6 +8,7 @@ import { findIndependence, NoOrder } from "../../explore/order.ts";
 import { findSymmetry, NoSymmetry } from "../../explore/reduce/interchangeable.ts";
 import type { Instance } from "../../model/instance.ts";
 import type { Reduction } from "../../verdict/run.ts";
+import { labelOwnThread } from "../process/thread.ts";
 
 export interface EstimateTask extends ModelTask {
   readonly properties: readonly string[];
@@ -50,4 +51,5 @@ function unlessRefused<T>(refusal: typeof NoSymmetry | typeof NoOrder, find: () 
   }
 }
 
+labelOwnThread();
 void work(workerData as EstimateTask).then((reply) => parentPort!.postMessage(reply));

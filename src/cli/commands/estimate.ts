@@ -1,5 +1,7 @@
 /** `muchado estimate`: what a check will cost, before it is paid for. */
 
+import { Worker } from "node:worker_threads";
+import { aborted } from "../../explore/breakable.ts";
 import { modelTask } from "../../explore/model-task.ts";
 import type { LoadCatalog } from "../../model/catalog.ts";
 import { type EstimatedCheck, estimateDocument, estimateText } from "../../report/runs/estimate-text.ts";
@@ -11,7 +13,7 @@ import { planRuns } from "../plan/plan.ts";
 import { preparing, watchForInterrupts } from "../process/interrupts.ts";
 import { noAnswer } from "../process/no-answer.ts";
 import { print, remark } from "../process/streams.ts";
-import { askThread } from "../process/thread.ts";
+import { faultOfThread } from "../process/thread.ts";
 import { readTool } from "../process/tool.ts";
 import { UsageError } from "../process/usage-error.ts";
 import type { EstimateReply, EstimateTask } from "./estimate-worker.ts";
@@ -42,12 +44,8 @@ export async function estimate(typed: Typed, loadCatalog: LoadCatalog): Promise<
 
 /** Runs the task in a thread of its own; nothing comes of it after an interrupt. */
 async function carriedOut(task: EstimateTask, signal: AbortSignal): Promise<EstimateReply | undefined> {
-  const interrupted = new Promise<undefined>((resolve) => {
-    signal.addEventListener("abort", () => resolve(undefined), { once: true });
-  });
-  const reply = askThread<EstimateReply>(new URL("./estimate-worker.js", import.meta.url), task, (code) => ({
-    kind: "faulty",
-    message: `it ended its thread with exit code ${code}`,
-  }));
-  return Promise.race([reply, interrupted]);
+  const worker = new Worker(new URL("./estimate-worker.js", import.meta.url), { workerData: task });
+  const reply = new Promise<EstimateReply>((resolve) => worker.once("message", resolve));
+  const fault = faultOfThread(worker, signal).then((message) => ({ kind: "faulty", message }) as const);
+  return Promise.race([aborted(signal).then(() => undefined), reply, fault]);
 }

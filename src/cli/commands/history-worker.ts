@@ -6,6 +6,7 @@ import { painter } from "../../report/text/paint.ts";
 import { INCONCLUSIVE, INTERRUPTED, VIOLATED } from "../../verdict/exit-codes.ts";
 import { readText } from "../files/text-file.ts";
 import type { Comparison } from "../plan/comparison.ts";
+import { labelOwnThread } from "../process/thread.ts";
 import type { Tool } from "../process/tool.ts";
 import { ProgramError, UsageError } from "../process/usage-error.ts";
 import { type HistoryJudge, type JudgedHistory, judgeOf } from "../run/history-judge.ts";
@@ -107,6 +108,7 @@ function mistakeOf(error: unknown, isAboutHistory: boolean): HistoryReply {
   return { kind: isUsage ? "usage" : "failed", isAboutHistory, message };
 }
 
+labelOwnThread();
 void work(workerData as HistoryTask, (reply) => parentPort!.postMessage(reply)).then(() =>
   parentPort!.postMessage("done"),
 );

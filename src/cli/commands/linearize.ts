@@ -17,6 +17,7 @@ import { comparisonOf } from "../plan/comparison.ts";
 import { watchForInterrupts } from "../process/interrupts.ts";
 import { noAnswer } from "../process/no-answer.ts";
 import { hasColor, print, remark, terminalWidth } from "../process/streams.ts";
+import { faultOfThread } from "../process/thread.ts";
 import { readTool } from "../process/tool.ts";
 import { ProgramError, UsageError } from "../process/usage-error.ts";
 import { ProgressDisplay } from "../run/progress-display.ts";
@@ -57,13 +58,13 @@ export async function linearizeHistory(typed: Typed): Promise<number> {
   };
   const display = new ProgressDisplay(process.stderr, typed.has("quiet"));
   if (files.length === 1) {
-    const [reply] = await carriedOut(task, display, () => {});
+    const [reply] = await carriedOut(task, interrupts.signal, display, () => {});
     if (reply === undefined) return noAnswer(INTERRUPTED, "interrupted before there was an answer");
     if (reply.kind !== "judged") return told(reply);
     print(reply.printed);
     return reply.exitCode;
   }
-  const replies = await carriedOut(task, display, (reply) => {
+  const replies = await carriedOut(task, interrupts.signal, display, (reply) => {
     if (reply.kind === "judged") {
       if (!isJson) print(reply.printed);
     } else if (reply.isAboutHistory) remark(messageOf(reply));
@@ -132,6 +133,7 @@ function limitsOf(typed: Typed): Pick<HistoryTask, "maxConfigurations" | "maxByt
  *  they were interrupted or the specification is at fault */
 async function carriedOut(
   task: HistoryTask,
+  signal: AbortSignal,
   display: ProgressDisplay,
   hear: (reply: HistoryReply) => void,
 ): Promise<HistoryReply[]> {
@@ -158,11 +160,10 @@ async function carriedOut(
         replies.push(reply);
         hear(reply);
       });
-      worker.once("error", reject).once("exit", (code) => {
-        const message = `the thread ended with exit code ${code} before there was an answer`;
-        if (!isDone) replies.push({ kind: "failed", isAboutHistory: false, message });
+      faultOfThread(worker, signal).then((message) => {
+        if (!isDone && !signal.aborted) replies.push({ kind: "failed", isAboutHistory: false, message });
         resolve();
-      });
+      }, reject);
     });
     return replies;
   } finally {

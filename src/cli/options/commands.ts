@@ -67,7 +67,7 @@ const search = {
   ),
   "step-seconds": text(
     "N",
-    `a step that takes longer than this is a fault of the model; by default ${STEP_SECONDS}`,
+    `a step, or any other call of the model's code, that takes longer than this is a fault; by default ${STEP_SECONDS}`,
   ),
   quiet: flag("print no progress"),
 };
@@ -191,6 +191,7 @@ export const commands = {
     operand: traceFile,
     options: {
       target: text("TARGET", "another model to run the trace on, such as a repaired one"),
+      "step-seconds": search["step-seconds"],
       ...output,
     },
   },
@@ -220,6 +221,7 @@ export const commands = {
       ),
       "max-seconds": search["max-seconds"],
       "max-memory": text("SIZE", "stop when configurations take this much; by default 1G"),
+      "step-seconds": search["step-seconds"],
       quiet: search.quiet,
       ...output,
     },
@@ -259,6 +261,7 @@ export const commands = {
         `look at this many states for one event at the most; by default ${count(defaultLimits.places)}`,
       ),
       "max-seconds": search["max-seconds"],
+      "step-seconds": search["step-seconds"],
       inconclusive: runs.inconclusive,
       out: text("FILE", "write the run to this file, for `muchado show` and `muchado replay`"),
       quiet: search.quiet,
@@ -266,13 +269,14 @@ export const commands = {
     },
   },
   estimate: {
-    about: "tell what a check will cost in states, time and memory, from smaller bounds",
+    about: "tell how many states a check has at least, and guess its cost from smaller bounds",
     operand: targets("as for `check`"),
     options: {
       ...bounds,
       property: text("NAME", "as if only this property were checked (repeatable)"),
       reduce: text("HOW", "symmetry, order: as if the check were reduced by them", "none"),
       "max-seconds": text("N", `how long to look at smaller bounds; by default ${ESTIMATE_SECONDS}`),
+      "step-seconds": search["step-seconds"],
       quiet: search.quiet,
       ...output,
     },
@@ -290,6 +294,7 @@ export const commands = {
       parts: text("DIR", `where --shard writes it; by default ${STANDARD_PARTS}`),
       merge: text("DIR", "run nothing: judge the parts in this folder together"),
       fresh: flag("search again what is certified and has not changed"),
+      "step-seconds": search["step-seconds"],
       workers: search.workers,
       quiet: search.quiet,
       ...output,
@@ -322,6 +327,7 @@ export const commands = {
       trace: text("FILE", "begin where this trace ends"),
       port: text("N", "listen on this port; by default on any that is free"),
       open: flag("open the page in a browser"),
+      "step-seconds": search["step-seconds"],
     },
   },
 } satisfies { readonly [command: string]: CommandInfo };

@@ -34,7 +34,7 @@ describe("the help", () => {
 
   test("stands beside names, and below them where they leave no room", () => {
     expect(helpText("replay", 40)).toContain(
-      "\n  --no-color       print no colours\n                   (also NO_COLOR)\n",
+      "\n  --no-color        print no colours\n                    (also NO_COLOR)\n",
     );
     expect(helpText("replay", 24)).toContain("\n  --target TARGET\n            another\n");
   });

@@ -6,7 +6,7 @@ import { end } from "./ending.ts";
 import { noAnswer } from "./no-answer.ts";
 import { remark, watchReader } from "./streams.ts";
 
-const SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
+export const SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
 
 /** Prepares something; an interrupt ends the process meanwhile, since nothing has been found yet. */
 export async function preparing<T>(prepare: () => Promise<T>): Promise<T> {

@@ -1,11 +1,11 @@
 /** Carries out the runs of a pipeline within the budget of all of them. */
 
-import { STEP_SECONDS } from "../../explore/watchdog.ts";
 import type { Budget } from "../../gate/config.ts";
 import type { Run } from "../../verdict/run.ts";
 import { withPlace } from "../plan/failure-place.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import { Spending } from "../plan/spending.ts";
+import { callSeconds } from "../process/call-limit.ts";
 import { carryOut, notBegun } from "./one-run.ts";
 import { ProgressDisplay } from "./progress-display.ts";
 import { type Job, sideBySide } from "./side-by-side.ts";
@@ -36,7 +36,7 @@ export async function* pipeline(
       async carryOut(turn) {
         const { exhausted } = spending;
         if (exhausted !== undefined) return notBegun(plan, exhausted, workers);
-        const options = { workers, limits: spending.limits(budget), stepSeconds: STEP_SECONDS };
+        const options = { workers, limits: spending.limits(budget), stepSeconds: callSeconds() };
         const run = withPlace(await carryOut(plan, options, turn), plan);
         spending.add(run);
         return run;
