@@ -3,8 +3,8 @@
 import type { Parameters } from "../model/model.ts";
 import { type AnyType, show } from "../schema/drafts/type.ts";
 import { asDomain } from "../schema/received.ts";
-import type { CType } from "./c-type.ts";
-import type { DebugInfo } from "./debug-info.ts";
+import type { CType } from "./debug/c-type.ts";
+import type { DebugInfo } from "./debug/debug-info.ts";
 import { isNumber, Marshal } from "./marshal.ts";
 import type { HandlerCall } from "./node-runner.ts";
 

@@ -3,11 +3,11 @@
  * what it stored and what it sent. Whatever else it leaves changed in its memory is a fault of the code.
  */
 
-import { boundLoops, ROUNDS } from "./bounded-loops.ts";
-import type { CStruct } from "./c-type.ts";
-import { codeStart, type DebugInfo, debugInfoOf } from "./debug-info.ts";
+import type { CStruct } from "./debug/c-type.ts";
+import { codeStart, type DebugInfo, debugInfoOf } from "./debug/debug-info.ts";
 import { toldStructs } from "./struct-layouts.ts";
 import { FailedAssertion, Trap, trapOf } from "./trap.ts";
+import { boundLoops, ROUNDS } from "./wasm/bounded-loops.ts";
 
 /** Rounds that all loops of one call may go together. */
 const MOST_ROUNDS = 10_000_000;

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { array, type Fields, flag, node, oneOf, option, range, record, sequence } from "../schema/schema.ts";
 import { RecordPlace } from "../schema/types/record.ts";
-import type { CStruct, CType } from "./c-type.ts";
+import type { CStruct, CType } from "./debug/c-type.ts";
 import { Marshal } from "./marshal.ts";
 
 const number = (size: number, isSigned = false): CType => ({ kind: "integer", size, isSigned });

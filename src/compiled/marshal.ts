@@ -10,7 +10,7 @@ import { RecordValueType } from "../schema/types/record-values.ts";
 import { SubsetType } from "../schema/types/subset.ts";
 import { EnumerationType, FlagType, RangeType, SequenceType } from "../schema/types/values.ts";
 import { unwrapped } from "../schema/types/wide.ts";
-import type { CField, CStruct, CType } from "./c-type.ts";
+import type { CField, CStruct, CType } from "./debug/c-type.ts";
 
 /** What stands past the end of a buffer's contents: no code is to look at it. */
 const STALE = 0xa5;

@@ -3,7 +3,7 @@
 import type { AnyType } from "../schema/drafts/type.ts";
 import { OutOfRange } from "../schema/drafts/type.ts";
 import { RecordPlace } from "../schema/types/record.ts";
-import type { CStruct } from "./c-type.ts";
+import type { CStruct } from "./debug/c-type.ts";
 import { type Host, ImpureCode, Machine } from "./machine.ts";
 import { Marshal, type Read, type Span, type Update, type Write } from "./marshal.ts";
 import { structNamed } from "./struct-layouts.ts";

@@ -1,7 +1,7 @@
 /** The structs of a module: as its compiler described them, or as it tells itself where its language has no debug information. */
 
-import type { CField, CStruct, CType } from "./c-type.ts";
-import type { DebugInfo } from "./debug-info.ts";
+import type { CField, CStruct, CType } from "./debug/c-type.ts";
+import type { DebugInfo } from "./debug/debug-info.ts";
 
 /** The function that tells them: it returns the place of a text in JSON that ends in 0, `{"node": {"count": "u32 @ 4"}}`. */
 const TELLS = "structs";

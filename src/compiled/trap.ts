@@ -1,6 +1,6 @@
 /** What compiled code does wrong, with the function and the line in which it does it. */
 
-import type { DebugInfo } from "./debug-info.ts";
+import type { DebugInfo } from "./debug/debug-info.ts";
 
 /** The code did what it must not. The message says what and where. */
 export class Trap extends Error {

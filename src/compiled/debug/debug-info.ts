@@ -1,10 +1,10 @@
 /** What the code of a module is made of, by the names that its author gave: from the debug information of its compiler. */
 
-import { ByteReader } from "./byte-reader.ts";
+import { ByteReader } from "../wasm/byte-reader.ts";
+import { SECTION, type Section, sectionsOf } from "../wasm/wasm-sections.ts";
 import type { CField, CStruct, CType } from "./c-type.ts";
 import { AT, type Entries, type Entry, entriesOf, TAG } from "./debug-entries.ts";
 import { type Line, linesOf } from "./debug-lines.ts";
-import { SECTION, type Section, sectionsOf } from "./wasm-sections.ts";
 
 /** Code of a function, from `low` to before `high`, counted from the contents of the code section. */
 export interface CodeRange {

@@ -1,6 +1,6 @@
 /** Which line of which file an instruction comes from: the program of `.debug_line` (DWARF 4, section 6.2). */
 
-import { ByteReader } from "./byte-reader.ts";
+import { ByteReader } from "../wasm/byte-reader.ts";
 
 export interface Line {
   /** Where its code begins, counted from the contents of the code section. */

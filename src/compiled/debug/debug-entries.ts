@@ -1,6 +1,6 @@
 /** The entries of `.debug_info`: what a compiler says of the types, functions and variables of a program (DWARF 4, section 7). */
 
-import { ByteReader } from "./byte-reader.ts";
+import { ByteReader } from "../wasm/byte-reader.ts";
 
 export const TAG = {
   arrayType: 0x01,
