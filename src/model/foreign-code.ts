@@ -1,5 +1,5 @@
 /**
- * Tracks code that a system runs from outside its module. Its digest is attached to the part of the state that it
+ * Tracks code that a system runs from outside its module. Its digest and warnings are attached to the part of the state that it
  * changes, because that part survives when the system is embedded in a larger one.
  */
 
@@ -8,6 +8,7 @@ import { RowsPlace } from "../schema/types/array.ts";
 import { RecordPlace } from "../schema/types/record.ts";
 
 const digests = new WeakMap<AnyType, string>();
+const warnings = new WeakMap<AnyType, readonly string[]>();
 
 /** The files from which this thread has read such code. */
 export const foreignFiles = new Set<string>();
@@ -16,10 +17,19 @@ export function noteForeignCode(part: AnyType, digest: string): void {
   digests.set(part, digest);
 }
 
+export function noteForeignWarnings(part: AnyType, texts: readonly string[]): void {
+  warnings.set(part, texts);
+}
+
 /** The digests attached to the parts of a state, in order. */
-export function foreignCodeIn(type: AnyType): string[] {
-  const own = digests.get(type);
+export const foreignCodeIn = (type: AnyType): string[] => notesIn(digests, type);
+
+/** The warnings attached to the parts of a state, each once. */
+export const foreignWarningsIn = (type: AnyType): string[] => [...new Set(notesIn(warnings, type).flat())];
+
+function notesIn<Note>(notes: WeakMap<AnyType, Note>, type: AnyType): Note[] {
+  const own = notes.get(type);
   if (own !== undefined) return [own];
-  if (type instanceof RowsPlace) return foreignCodeIn(type.row);
-  return type instanceof RecordPlace ? type.fields.flatMap(([, field]) => foreignCodeIn(field)) : [];
+  if (type instanceof RowsPlace) return notesIn(notes, type.row);
+  return type instanceof RecordPlace ? type.fields.flatMap(([, field]) => notesIn(notes, field)) : [];
 }

@@ -10,6 +10,7 @@ import { part, RecordPlace } from "../schema/types/record.ts";
 import { RangeType } from "../schema/types/values.ts";
 import type { Assignments } from "./assignments.ts";
 import { checkDeclarations } from "./declarations.ts";
+import { foreignWarningsIn } from "./foreign-code.ts";
 import { type Action, BoundsError, type Fairness, type Fault, type Model, type System } from "./model.ts";
 import { packedSteps } from "./packed-steps.ts";
 import type { DrawnObject, Property } from "./property.ts";
@@ -165,7 +166,7 @@ function build(
     account: system.account,
     cost: system.cost,
     isPure: system.isPure === true,
-    warnings: system.warnings ?? [],
+    warnings: [...(system.warnings ?? []), ...foreignWarningsIn(root)],
   };
   checkParameters(instance);
   packedSteps.set(transitions, packedSteps.get(system));
