@@ -7,6 +7,7 @@ import type { CType } from "./debug/c-type.ts";
 import type { DebugInfo } from "./debug/debug-info.ts";
 import { isNumber, Marshal } from "./marshal.ts";
 import type { HandlerCall } from "./node-runner.ts";
+import { signaturesOf } from "./struct-choice.ts";
 
 export type Choice = { readonly [parameter: string]: unknown };
 export type CallOf = (choice: Choice) => HandlerCall | undefined;
@@ -27,12 +28,12 @@ export function messageCalls(handler: string): CallOf {
 
 /** Calls with arguments.  @throws TypeError for a parameter that the function cannot be given */
 export function argumentCalls(handler: string, parameters: Parameters, debug: DebugInfo | undefined): CallOf {
-  const taken = debug?.parameters.get(handler);
+  const taken = debug && signaturesOf(debug, handler)[0]?.parameters;
   const numbers = Object.keys(parameters)
     .filter((name) => name !== "at")
     .map((name, i) => {
       const path = `the parameter ${name} of ${handler}`;
-      const encode = encoderOf(path, asDomain(parameters[name]!, path).type, taken?.[i + 1] ?? INT);
+      const encode = encoderOf(path, asDomain(parameters[name]!, path).type, taken?.[i + 1]?.type ?? INT);
       return (choice: Choice) => encode(choice[name]);
     });
   return (choice) => ({ handler, at: choice.at as number, values: numbers.map((of) => of(choice)) });

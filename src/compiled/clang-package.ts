@@ -9,6 +9,8 @@ interface Task {
   /** The name of the file that the command makes, and where it is to be written. */
   readonly made: string;
   readonly out: string;
+  /** Further commands, and the files that get what they print. */
+  readonly prints: readonly { readonly command: readonly string[]; readonly out: string }[];
 }
 
 type Tree = { [name: string]: Tree | string | Uint8Array };
@@ -19,7 +21,7 @@ const PACKAGE = "@yowasp/clang";
 setFlagsFromString("--wasm-lazy-compilation");
 setFlagsFromString("--liftoff-only");
 
-const { texts, command, made, out } = JSON.parse(readFileSync(0, "utf8")) as Task;
+const { texts, command, made, out, prints } = JSON.parse(readFileSync(0, "utf8")) as Task;
 const files: Tree = {};
 for (const [path, text] of Object.entries(texts)) {
   const folders = path.split("/");
@@ -43,6 +45,21 @@ try {
   };
   const result = await runClang(["clang", ...command], files, { stdout: stderr, stderr, fetchProgress() {} });
   writeFileSync(out, result[made] as Uint8Array);
+  for (const { command, out } of prints) {
+    // The compiler prints a few bytes at a time.
+    let [printed, length] = [Buffer.alloc(0), 0];
+    const stdout = (bytes: Uint8Array | null): void => {
+      if (bytes === null) return;
+      if (length + bytes.length > printed.length)
+        printed = Buffer.concat([printed], 2 * (length + bytes.length));
+      printed.set(bytes, length);
+      length += bytes.length;
+    };
+    await runClang(["clang", ...command], files, { stdout, stderr, fetchProgress() {} }).catch(
+      () => (length = 0),
+    );
+    writeFileSync(out, printed.subarray(0, length));
+  }
 } catch (error) {
   const isMissing = (error as { code?: unknown }).code === "ERR_MODULE_NOT_FOUND";
   const said = Buffer.concat(messages).toString("utf8");

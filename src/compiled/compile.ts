@@ -15,7 +15,9 @@ import {
 import { homedir, tmpdir } from "node:os";
 import { dirname, join, relative, resolve, sep } from "node:path";
 import { fileURLToPath } from "node:url";
+import { threadId } from "node:worker_threads";
 import { foreignFiles } from "../model/foreign-code.ts";
+import { type WidthFindings, widthFindings } from "./widths/width-warnings.ts";
 
 export interface Sources {
   /** C files, as URLs or paths; what they include in quotes is found beside them. */
@@ -44,6 +46,8 @@ export interface Compilation {
   readonly folder: string;
   readonly texts: { readonly [file: string]: string };
   readonly command: readonly string[];
+  /** For each source file, the command that prints its syntax tree. */
+  readonly treeCommands: readonly (readonly string[])[];
 }
 
 const SUPPORT = "muchado-support.c";
@@ -63,8 +67,7 @@ void __assert_fail(const char *text, const char *file, int line, const char *fun
  * Checks that a build for tests has anyway; the stack comes first in memory, so that what overflows it traps. The level of optimization
  * is for the compiler alone: clang would have `wasm-opt` do more, if that is in the PATH, and no line would be where it says.
  */
-const OPTIONS = [
-  "-mexec-model=reactor",
+const COMPILER_OPTIONS = [
   "-mmutable-globals",
   ...["-Xclang", "-O2"],
   "-g",
@@ -74,6 +77,10 @@ const OPTIONS = [
   "-fsanitize-trap=undefined",
   "-fno-exceptions",
   "-fvisibility=default",
+];
+const OPTIONS = [
+  "-mexec-model=reactor",
+  ...COMPILER_OPTIONS,
   "-Wl,--export-dynamic,--allow-undefined,--stack-first,-z,stack-size=65536",
   ...["__stack_pointer", "__data_end", "__heap_base"].map((name) => `-Wl,--export-if-defined=${name}`),
 ];
@@ -81,24 +88,57 @@ const OPTIONS = [
 /** Each check has an instruction of its own, which says what failed in which line; older compilers have one for a function. */
 const PRECISE = ["-fno-sanitize-merge"];
 
+/** Prints the syntax tree of a file, with the type of each expression. */
+const PRINTS_TREE = [...COMPILER_OPTIONS, "-fsyntax-only", "-w", ...["-Xclang", "-ast-dump=json"]];
+/** The C library defines `SIZE_MAX` as `UINT32_MAX`. In a tree, such limits get the types that they belong to. */
+const LIMITS_FOLDER = "muchado-limits";
+const LIMITS_TEXT = ["SIZE", "PTRDIFF", "INTPTR", "UINTPTR"].reduce(
+  (text, name) => `${text}#undef ${name}_MAX\n#define ${name}_MAX __${name}_MAX__\n`,
+  "#include_next <stdint.h>\n",
+);
+/** Raise it when the findings for the same sources change, because they are cached. */
+const FINDINGS_VERSION = 2;
+
+export interface CompiledCode {
+  readonly module: Uint8Array;
+  /** Where the code may do something else on the machine that it is written for. */
+  readonly findings: WidthFindings;
+}
+
+/** What a compiler made: the module, and the syntax tree of each file in JSON. A tree that it could not print is empty. */
+interface Made {
+  readonly module: Uint8Array;
+  readonly trees: readonly Buffer[];
+}
+
 /**
  * The module that sources compile to, from the cache if they were compiled before.
  * @throws CompileError
  */
-export function compile(sources: Sources): Uint8Array {
+export function compile(sources: Sources): CompiledCode {
   const compilation = compilationOf(sources);
   const { texts, command } = compilation;
   const digest = createHash("sha256")
-    .update(JSON.stringify([texts, OPTIONS, PRECISE, command]))
+    .update(JSON.stringify([texts, OPTIONS, PRECISE, FINDINGS_VERSION, command]))
     .digest("hex");
-  const kept = join(cacheFolder(), `${digest}.wasm`);
-  if (existsSync(kept)) return readFileSync(kept);
-  const module = compileWithClang(compilation) ?? compileWithPackage(compilation);
-  // Others may compile the same at the same time: each writes a file of its own and gives it the name.
-  const own = `${kept}.${process.pid}`;
-  writeFileSync(own, module);
-  renameSync(own, kept);
-  return module;
+  const [moduleFile, findingsFile] = ["wasm", "json"].map((ending) =>
+    join(cacheFolder(), `${digest}.${ending}`),
+  ) as [string, string];
+  if (existsSync(moduleFile) && existsSync(findingsFile))
+    return { module: readFileSync(moduleFile), findings: JSON.parse(readFileSync(findingsFile, "utf8")) };
+  const given = { ...compilation, texts: { ...texts, [`${LIMITS_FOLDER}/stdint.h`]: LIMITS_TEXT } };
+  const { module, trees } = compileWithClang(given) ?? compileWithPackage(given);
+  const findings = widthFindings({ trees, texts, options: command });
+  keep(moduleFile, module);
+  keep(findingsFile, JSON.stringify(findings));
+  return { module, findings };
+}
+
+/** Others may compile the same at the same time: each writes a file of its own and gives it the name. */
+function keep(file: string, contents: Uint8Array | string): void {
+  const own = `${file}.${process.pid}-${threadId}`;
+  writeFileSync(own, contents);
+  renameSync(own, file);
 }
 
 /**
@@ -126,8 +166,16 @@ function compilationOf({ files, defines = {}, options = [], replace = [] }: Sour
   for (const one of replace) replaceIn(found, one);
   const texts = Object.fromEntries([...found].map(([path, text]) => [named(path), text]));
   const macros = Object.entries(defines).map(([name, value]) => `-D${name}=${value}`);
-  const command = [...macros, ...others, ...includes, "-o", OUT, ...paths.map(named), SUPPORT];
-  return { folder, texts: { ...texts, [SUPPORT]: SUPPORT_TEXT }, command };
+  const given = [...macros, ...others, ...includes];
+  const command = [...given, "-o", OUT, ...paths.map(named), SUPPORT];
+  const treeCommands = paths.map((path) => [
+    ...PRINTS_TREE,
+    ...given,
+    "-isystem",
+    LIMITS_FOLDER,
+    named(path),
+  ]);
+  return { folder, texts: { ...texts, [SUPPORT]: SUPPORT_TEXT }, command, treeCommands };
 }
 
 /** An option that names a header, or a folder of headers. */
@@ -216,36 +264,47 @@ function commonFolder(folders: readonly string[]): string {
 }
 
 /** With the `clang` of the machine; `undefined` if there is none that makes WebAssembly with a C library. */
-function compileWithClang({ texts, command }: Compilation): Uint8Array | undefined {
+function compileWithClang({ texts, command, treeCommands }: Compilation): Made | undefined {
   return inFolder((folder) => {
     const clang = (options: readonly string[]) =>
-      spawnSync("clang", ["--target=wasm32-wasi", ...OPTIONS, ...options], {
+      spawnSync("clang", ["--target=wasm32-wasi", ...options], {
         cwd: folder,
-        encoding: "utf8",
-        maxBuffer: 2 ** 26,
+        maxBuffer: 2 ** 31,
       });
     writeFileSync(
       join(folder, "probe.c"),
       "#include <string.h>\nvoid *probe(void *p) { return memset(p, 0, 9); }\n",
     );
-    const known = [PRECISE, []].find((more) => clang([...more, "-o", OUT, "probe.c"]).status === 0);
+    const known = [PRECISE, []].find(
+      (more) => clang([...OPTIONS, ...more, "-o", OUT, "probe.c"]).status === 0,
+    );
     if (known === undefined) return undefined;
     for (const [file, text] of Object.entries(texts)) {
       mkdirSync(dirname(join(folder, file)), { recursive: true });
       writeFileSync(join(folder, file), text);
     }
-    const { status, stderr } = clang([...known, ...command]);
-    if (status !== 0) throw new CompileError(stderr.trim());
-    return readFileSync(join(folder, OUT));
+    const { status, stderr } = clang([...OPTIONS, ...known, ...command]);
+    if (status !== 0) throw new CompileError(String(stderr).trim());
+    return { module: readFileSync(join(folder, OUT)), trees: treeCommands.map((one) => clang(one).stdout) };
   });
 }
 
 /** With `@yowasp/clang`, in a process of its own: a model is made at once, and the package cannot be waited for. */
-function compileWithPackage({ texts, command }: Compilation): Uint8Array {
+function compileWithPackage({ texts, command, treeCommands }: Compilation): Made {
   return inFolder((folder) => {
     const script = fileURLToPath(new URL("./clang-package.js", import.meta.url));
     const out = join(folder, OUT);
-    const input = JSON.stringify({ texts, command: [...OPTIONS, ...PRECISE, ...command], made: OUT, out });
+    const prints = treeCommands.map((one, i) => ({
+      command: one,
+      out: join(folder, `${i}.json`),
+    }));
+    const input = JSON.stringify({
+      texts,
+      command: [...OPTIONS, ...PRECISE, ...command],
+      made: OUT,
+      out,
+      prints,
+    });
     const { status, stderr, error } = spawnSync(process.execPath, [script], {
       input,
       encoding: "utf8",
@@ -253,7 +312,7 @@ function compileWithPackage({ texts, command }: Compilation): Uint8Array {
     });
     if (error !== undefined) throw new CompileError(`the compiler cannot be started: ${error.message}`);
     if (status !== 0) throw new CompileError(stderr.trim());
-    return readFileSync(out);
+    return { module: readFileSync(out), trees: prints.map(({ out }) => readFileSync(out)) };
   });
 }
 

@@ -3,7 +3,7 @@
  * code; its actions are the functions that the code exports.
  */
 
-import { noteForeignCode } from "../model/foreign-code.ts";
+import { noteForeignCode, noteForeignWarnings } from "../model/foreign-code.ts";
 import {
   type Action,
   type Fault,
@@ -33,13 +33,15 @@ import { argumentCalls, type CallOf, type Choice, messageCalls } from "./choice-
 import { codeDigest, compile, type Sources } from "./compile.ts";
 import { type CrashPoint, cutsOf, showPoint } from "./crash-point.ts";
 import { durableFields } from "./durable-fields.ts";
-import type { Host } from "./machine.ts";
+import type { Host } from "./host.ts";
 import { bitsBehind, NodePlace } from "./node-place.ts";
 import { type Effect, type HandlerCall, NOTHING, type NodeDrafts, NodeRunner } from "./node-runner.ts";
 import { NodeSteps } from "./node-steps.ts";
 import { charge, RestartCrashes } from "./restart-crashes.ts";
 import { storingInit } from "./storing-init.ts";
 import { Trap } from "./trap.ts";
+import { largestNumberIn } from "./widths/largest-number.ts";
+import { fieldWarnings, sourceWarnings } from "./widths/width-warnings.ts";
 
 export type { Replacement, Sources } from "./compile.ts";
 
@@ -92,9 +94,10 @@ export interface CompiledVocabulary<D, M extends MessageTypes> extends Vocabular
 /** An action that is a call; its body is made when its name is known. */
 interface Call extends Action<never> {
   callsOf(name: string): CallOf;
-  /** What the function is called with after the state, and how many of the last ones it need not take. */
+  /** What the function is called with after the state. */
   readonly given: readonly string[];
-  readonly optional: number;
+  /** The type of the message that it receives, if any. */
+  readonly receives: string | undefined;
 }
 
 /** A draft of the state, whatever the fields. */
@@ -120,9 +123,14 @@ export function compiledSystem<const F extends Fields, const M extends MessageTy
 
 class CompiledNodeActions {
   readonly fields: Fields;
-  readonly #runner: NodeRunner;
-  readonly #steps: NodeSteps;
-  readonly #restarts: RestartCrashes;
+  readonly #compiled: CompiledNodes<Fields, MessageTypes>;
+  readonly #node: NodePlace;
+  // The code is loaded once the actions are known, because their functions tell which structs are meant.
+  #runner!: NodeRunner;
+  #steps!: NodeSteps;
+  #restarts!: RestartCrashes;
+  /** The functions with which nodes restart. */
+  readonly #restartNames: string[] = [];
   /** The names of faults, by their parameter `point`. */
   readonly #faultNames = new Map<unknown, string>();
   readonly #nodes: NodeType;
@@ -136,18 +144,11 @@ class CompiledNodeActions {
   readonly #isTaken: boolean;
   readonly #calls: { readonly parameters: Parameters; readonly callOf: CallOf }[] = [];
 
-  constructor({
-    code,
-    nodes,
-    struct = "node",
-    state,
-    fixed = {},
-    network,
-    senders = {},
-    persist = "persist",
-    host = {},
-  }: CompiledNodes<Fields, MessageTypes>) {
+  constructor(compiled: CompiledNodes<Fields, MessageTypes>) {
+    const { code, nodes, state, network } = compiled;
+    this.#compiled = compiled;
     const node = new NodePlace(state);
+    this.#node = node;
     noteForeignCode(node, codeDigest(code));
     const durable = new NodePlace(durableFields(state));
     this.#durable = durable;
@@ -169,22 +170,54 @@ class CompiledNodeActions {
       network: this.#network,
       trap: interned("", { capacity: 1024, print: (text) => text || "none" }),
     };
+  }
+
+  #load(calls: readonly (readonly [string, Call])[]): void {
+    const {
+      code,
+      struct = "node",
+      fixed = {},
+      senders = {},
+      persist = "persist",
+      host = {},
+    } = this.#compiled;
     const types = Object.entries(this.#messages).map(([type, fields]) => {
       const named = Object.keys(senders).filter((name) => senders[name] === type);
-      return [type, { fields, senders: named.length > 0 ? named : [`send_${type}`] }] as const;
+      const receivers = calls.filter(([, { receives }]) => receives === type).map(([name]) => name);
+      return [type, { fields, receivers, senders: named.length > 0 ? named : [`send_${type}`] }] as const;
     });
+    const built = code instanceof Uint8Array ? { module: code, findings: undefined } : compile(code);
     this.#runner = new NodeRunner({
-      module: code instanceof Uint8Array ? code : compile(code),
+      module: built.module,
+      handlers: [...calls.map(([name]) => name), ...this.#restartNames],
       struct,
-      state: node,
-      durable: hasDisk ? durable : undefined,
+      state: this.#node,
+      durable: this.#durable.fields.length > 0 ? this.#durable : undefined,
       fixed,
       messages: Object.fromEntries(types),
       persist: [persist],
       host,
     });
     this.#steps = new NodeSteps(this.#runner);
-    this.#restarts = new RestartCrashes(this.#runner, durable, this.#isTaken);
+    this.#restarts = new RestartCrashes(this.#runner, this.#durable, this.#isTaken);
+    const { warnings, structs } = this.#runner;
+    const widths = built.findings
+      ? sourceWarnings(built.findings, this.#largestInput(calls))
+      : fieldWarnings(structs);
+    noteForeignWarnings(this.#node, [...warnings, ...widths]);
+  }
+
+  /** The largest number that the model gives the code in a field or an argument. */
+  #largestInput(calls: readonly (readonly [string, Call])[]): number {
+    const { fixed = {}, nodes } = this.#compiled;
+    const parameters = calls.flatMap(([, call]) => (call.receives ? [] : Object.values(call.parameters)));
+    const types = [
+      this.#node,
+      ...Object.values(this.#messages).flatMap(Object.values),
+      ...parameters.flatMap((one) => asDomain(one).type ?? []),
+    ];
+    const constants = Object.values(fixed).flatMap((of) => nodes.values().map((at) => Math.abs(of(at))));
+    return Math.max(...types.map(largestNumberIn), ...constants);
   }
 
   words({ chosen, fault }: Vocabulary<unknown>): object {
@@ -196,11 +229,10 @@ class CompiledNodeActions {
             `there are no messages ${type}; there are ${Object.keys(this.#messages).join(", ")}`,
           );
         const message = received(this.#network, type);
-        const from = this.#runner.tellsSender(type) ? ["from"] : [];
         return {
           parameters: { message, ...(!("to" in fields) && { at: this.#nodes }) },
-          given: ["message", ...from],
-          optional: from.length,
+          given: ["message"],
+          receives: type,
           body: () => false,
           callsOf: messageCalls,
         };
@@ -208,12 +240,12 @@ class CompiledNodeActions {
       called: (parameters: Parameters = {}): Call => ({
         parameters: { at: this.#nodes, ...parameters },
         given: Object.keys(parameters).filter((name) => name !== "at"),
-        optional: 0,
+        receives: undefined,
         body: () => false,
         callsOf: (name) => argumentCalls(name, parameters, this.#runner.machine.debug),
       }),
       crash: (restart: string, options?: { budget?: number }) => {
-        this.#runner.machine.requireHandler(restart);
+        this.#restartNames.push(restart);
         const point = Object.assign(
           chosen(
             (s) => this.#restarts.after(this.#crashPoints(s as Draft), restart, (s as Draft).disk),
@@ -239,8 +271,11 @@ class CompiledNodeActions {
     const named = Object.entries(made.actions).filter(
       (entry): entry is [string, Call] => "callsOf" in entry[1],
     );
-    const calls = named.map(([name, { callsOf, given, optional, ...action }]) => {
-      this.#runner.machine.requireHandler(name, given, optional);
+    this.#load(named);
+    for (const name of this.#restartNames) this.#runner.machine.requireHandler(name);
+    const calls = named.map(([name, { callsOf, given, receives, ...action }]) => {
+      const from = receives !== undefined && this.#runner.tellsSender(receives) ? ["from"] : [];
+      this.#runner.machine.requireHandler(name, [...given, ...from], from.length);
       const callOf = callsOf(name);
       this.#calls.push({ parameters: action.parameters, callOf });
       const body = (s: Draft, choice: Choice): boolean => {

@@ -10,7 +10,8 @@ import { RecordValueType } from "../schema/types/record-values.ts";
 import { SubsetType } from "../schema/types/subset.ts";
 import { EnumerationType, FlagType, RangeType, SequenceType } from "../schema/types/values.ts";
 import { unwrapped } from "../schema/types/wide.ts";
-import type { CField, CStruct, CType } from "./debug/c-type.ts";
+import { loadBits, markBits, storeBits } from "./bit-fields.ts";
+import { type CField, type CStruct, type CType, isCNumber } from "./debug/c-type.ts";
 
 /** What stands past the end of a buffer's contents: no code is to look at it. */
 const STALE = 0xa5;
@@ -27,12 +28,6 @@ export type Update = (memory: DataView, place: number, before: number, draft: un
 
 /** Fields of a struct that the schema leaves out, or any. */
 export type Omitted = readonly string[] | "any";
-
-/** Bytes of a struct. */
-export interface Span {
-  readonly offset: number;
-  readonly size: number;
-}
 
 interface Pair {
   readonly path: string;
@@ -71,12 +66,14 @@ export class Marshal {
     return this.#evaluate(`(m, p, before, draft) => { ${source.join("\n")} }`);
   }
 
-  /** The bytes of the fields of a record, in a struct that has more. */
-  spans(type: AnyType, struct: CStruct): Span[] {
-    return this.#pairs(type, struct, "any").flatMap(({ offset, c, length }) => [
-      { offset, size: c.size },
-      ...(length ? [{ offset: length.offset, size: length.type.size }] : []),
-    ]);
+  /** The bits of the fields of a record, in a struct that has more. */
+  mask(type: AnyType, struct: CStruct): Uint8Array {
+    const mask = new Uint8Array(struct.size);
+    for (const { offset, c, length } of this.#pairs(type, struct, "any")) {
+      markBits(mask, offset, c);
+      if (length) markBits(mask, length.offset, length.type);
+    }
+    return mask;
   }
 
   /** The number that stands for a value, as it would in a field.  @throws TypeError */
@@ -92,7 +89,9 @@ export class Marshal {
       throw new TypeError(
         `struct ${struct.name}.${name} is ${nameOf(field.type)} in the code, and a number in the model`,
       );
-    return this.#evaluate(`(m, p, value) => { ${store(field.type, `p + ${field.offset}`, "value")} }`);
+    return this.#evaluate(
+      `(m, p, value) => { ${store({ path: `struct ${struct.name}.${name}`, c: field.type }, `p + ${field.offset}`, "value")} }`,
+    );
   }
 
   /** @throws TypeError that names a field which only one side has, or has otherwise */
@@ -123,9 +122,11 @@ export class Marshal {
       };
     });
     const stray = struct.fields.find(({ name }) => !used.has(name));
-    if (stray && omitted !== "any")
-      throw new TypeError(`${path} has a field ${stray.name} that the model does not have`);
-    return pairs;
+    if (stray === undefined || omitted === "any") return pairs;
+    const advice = bitField(stray.type)
+      ? ": list bit fields like other fields, or leave those that are padding without a name"
+      : "";
+    throw new TypeError(`${path} has a field ${stray.name} that the model does not have${advice}`);
   }
 
   #write({ path, type, c, length, offset }: Pair, place: string, value: string): string {
@@ -136,7 +137,7 @@ export class Marshal {
       const from = `${value}.length * ${item.c.size}`;
       const at = `(${place}) - ${offset} + ${length!.offset}`;
       return `${items} for (let j = ${from}; j < ${room * item.c.size}; j++) m.setUint8(${place} + j, ${STALE});
-        ${store(length!.type, at, `${value}.length`)}`;
+        ${store({ path: `the length of ${path}`, c: length!.type }, at, `${value}.length`)}`;
     }
     if (type instanceof CellsPlace || type instanceof RowsPlace) {
       const { low, item, size } = this.#elements(path, type, c);
@@ -150,7 +151,7 @@ export class Marshal {
         .map(({ name, ...pair }) => this.#write(pair, `${place} + ${pair.offset}`, `${value}.${name}`))
         .join("\n");
     }
-    return store(c, place, this.#number(path, type, c, value));
+    return store({ path, c: asHeld(type, c) }, place, this.#number(path, type, c, value));
   }
 
   /** Source of a value as the number that stands for it. */
@@ -178,7 +179,7 @@ export class Marshal {
       return `({ ${fields.join(", ")} })`;
     }
     requireNumber(path, type, c);
-    const number = load(c, place);
+    const number = load(asHeld(type, c), place);
     if (type instanceof FlagType) return `flagOf(${number})`;
     if (type instanceof EnumerationType) {
       const names = this.#bind(new Map(namesOf(path, type, c).map(([name, code]) => [code, name])));
@@ -245,6 +246,8 @@ export class Marshal {
 
 /** What generated functions call. */
 const SUPPORT = {
+  loadBits,
+  storeBits,
   clear(memory: DataView, place: number, size: number): void {
     let at = place;
     for (; at + 4 <= place + size; at += 4) memory.setInt32(at, 0, true);
@@ -308,7 +311,7 @@ function asStruct(path: string, c: CType): CStruct {
 
 function nameOf(c: CType): string {
   if (c.kind === "integer")
-    return `${c.isSigned ? "" : "un"}signed number of ${8 * c.size} bits`.replace(
+    return `${c.isSigned ? "" : "un"}signed number of ${c.bits?.width ?? 8 * c.size} bits`.replace(
       /^/,
       c.isSigned ? "a " : "an ",
     );
@@ -330,7 +333,7 @@ function requireNumber(path: string, type: AnyType, c: CType): void {
   if (c.kind !== "integer" && c.kind !== "enum")
     throw new TypeError(`${path} is ${type.domain} in the model, and ${nameOf(c)} in the code`);
   if (!(type instanceof RangeType)) return;
-  const bits = 8 * c.size - (c.isSigned ? 1 : 0);
+  const bits = (c.bits?.width ?? 8 * c.size) - (c.isSigned ? 1 : 0);
   const [low, high] = [c.isSigned ? -(2 ** bits) : 0, 2 ** bits - 1];
   if (type.low < low || type.high > high)
     throw new TypeError(`${path} is ${type.domain} in the model, and the code has room for ${low}..${high}`);
@@ -347,13 +350,29 @@ function namesOf(path: string, { names }: EnumerationType<string>, c: CType): [s
   return c.names.map(({ name, value }) => [name, value]);
 }
 
-const accessor = (c: CType): string => {
-  const isSigned = (c.kind === "integer" || c.kind === "enum") && c.isSigned;
-  return `${isSigned ? "Int" : "Uint"}${8 * c.size}`;
-};
-const store = (c: CType, place: string, value: string): string =>
-  c.size === 8
-    ? `m.setBigInt64(${place}, BigInt(${value}), true);`
-    : `m.set${accessor(c)}(${place}, ${value}, true);`;
-const load = (c: CType, place: string): string =>
-  c.size === 8 ? `Number(m.getBig${accessor(c)}(${place}, true))` : `m.get${accessor(c)}(${place}, true)`;
+/** A flag or a set is a pattern of bits, also in a signed bit field: `int leads : 1` reads as -1 in C. */
+const asHeld = (type: AnyType, c: CType): CType =>
+  isCNumber(c) && c.bits && (type instanceof FlagType || type instanceof SubsetType)
+    ? { ...c, isSigned: false }
+    : c;
+
+const accessor = (c: CType): string => `${isCNumber(c) && c.isSigned ? "Int" : "Uint"}${8 * c.size}`;
+
+/** Source that describes a bit field; `undefined` for other numbers. */
+const bitField = (c: CType, path = ""): string | undefined =>
+  isCNumber(c) && c.bits ? JSON.stringify({ ...c.bits, isSigned: c.isSigned, path }) : undefined;
+
+function store({ path, c }: Pick<Pair, "path" | "c">, place: string, value: string): string {
+  const field = bitField(c, path);
+  if (field) return `storeBits(m, ${place}, ${field}, ${value});`;
+  if (c.size === 8) return `m.setBigInt64(${place}, BigInt(${value}), true);`;
+  return `m.set${accessor(c)}(${place}, ${value}, true);`;
+}
+
+function load(c: CType, place: string): string {
+  const field = bitField(c);
+  if (field) return `loadBits(m, ${place}, ${field})`;
+  return c.size === 8
+    ? `Number(m.getBig${accessor(c)}(${place}, true))`
+    : `m.get${accessor(c)}(${place}, true)`;
+}

@@ -3,11 +3,13 @@
 import type { AnyType } from "../schema/drafts/type.ts";
 import { OutOfRange } from "../schema/drafts/type.ts";
 import { RecordPlace } from "../schema/types/record.ts";
+import { markBits } from "./bit-fields.ts";
 import type { CStruct } from "./debug/c-type.ts";
-import { type Host, ImpureCode, Machine } from "./machine.ts";
-import { Marshal, type Read, type Span, type Update, type Write } from "./marshal.ts";
-import { structNamed } from "./struct-layouts.ts";
-import { Trap } from "./trap.ts";
+import type { Host } from "./host.ts";
+import { Machine } from "./machine.ts";
+import { Marshal, type Read, type Update, type Write } from "./marshal.ts";
+import { chooseStruct, type WantedStruct } from "./struct-choice.ts";
+import { ImpureCode, Trap } from "./trap.ts";
 
 /** What code did besides changing its state, in order. */
 export type Effect =
@@ -29,10 +31,14 @@ export interface MessageType {
   readonly fields: { readonly [name: string]: AnyType };
   /** The functions that the code calls to send it. */
   readonly senders: readonly string[];
+  /** The functions that the model calls with it. */
+  readonly receivers: readonly string[];
 }
 
 export interface RunnerOptions {
   readonly module: Uint8Array;
+  /** The functions that the model calls. */
+  readonly handlers: readonly string[];
   /** The struct of a node, and its fields; those that outlive a crash among them. */
   readonly struct: string;
   readonly state: RecordPlace<object, unknown>;
@@ -73,12 +79,15 @@ interface FixedField {
   readonly name: string;
   readonly write: Write;
   readonly of: (node: number) => number;
-  readonly offset: number;
-  readonly size: number;
+  /** Its bits in the struct. */
+  readonly mask: Uint8Array;
 }
 
 export class NodeRunner {
   readonly machine: Machine;
+  /** The structs of the node and of the messages. */
+  readonly structs: CStruct[] = [];
+  readonly warnings: string[] = [];
   readonly #write: Write;
   readonly #update: Update;
   readonly #writeDisk: Write | undefined;
@@ -86,7 +95,8 @@ export class NodeRunner {
   readonly #messages = new Map<string, MessageStruct>();
   /** Of the struct, in whole words. */
   readonly #size: number;
-  readonly #durable: readonly Span[];
+  /** The bits of the struct that outlive a crash. */
+  readonly #durable: Uint8Array;
   readonly #fixed: readonly FixedField[];
   /** What is stored, and behind it what was stored before. */
   readonly #disk: DataView;
@@ -98,7 +108,7 @@ export class NodeRunner {
   #at = 0;
 
   constructor(options: RunnerOptions) {
-    const { module, struct, state, durable, fixed, messages, persist } = options;
+    const { module, handlers, struct, state, durable, fixed, messages, persist } = options;
     const marshal = new Marshal();
     const host: { [name: string]: Host[string] } = { ...options.host };
     for (const name of persist) host[name] = (place, size) => this.#persist(place!, size);
@@ -109,26 +119,44 @@ export class NodeRunner {
     this.machine = new Machine(
       module,
       (debug) => {
-        for (const [type, { fields }] of Object.entries(messages)) {
-          const layout = structNamed(debug, type);
+        const choose = (wanted: WantedStruct): CStruct => {
+          const { struct, warnings } = chooseStruct(debug, wanted);
+          this.structs.push(struct);
+          this.warnings.push(...warnings);
+          return struct;
+        };
+        const node = choose({
+          name: struct,
+          fields: [...state.fields.map(([name]) => name), ...Object.keys(fixed)],
+          uses: handlers.map((by) => ({ by, position: 0 })),
+        });
+        for (const [type, { fields, senders, receivers }] of Object.entries(messages)) {
+          const layout = choose({
+            name: type,
+            fields: Object.keys(fields).filter((name) => name !== "to" && name !== "from"),
+            uses: [
+              ...receivers.map((by) => ({ by, position: 1 })),
+              ...senders.map((by) => ({ by, position: -1 })),
+            ],
+          });
           inputSize = Math.max(inputSize, layout.size);
           this.#messages.set(type, messageStruct(marshal, layout, fields));
         }
-        return { struct: structNamed(debug, struct), inputSize };
+        return { struct: node, inputSize };
       },
       host,
     );
-    const layout = structNamed(this.machine.debug, struct);
+    const layout = this.structs[0]!;
     this.#size = this.machine.stateSize;
     this.#write = marshal.write(state, layout, Object.keys(fixed));
     this.#update = marshal.update(state, layout, Object.keys(fixed));
     this.#writeDisk = durable && marshal.write(durable, layout, "any");
     this.#updateDisk = durable && marshal.update(durable, layout, "any");
-    this.#durable = durable ? marshal.spans(durable, layout) : [];
+    this.#durable = durable ? marshal.mask(durable, layout) : new Uint8Array();
     this.#fixed = Object.entries(fixed).map(([name, of]) => {
       const write = marshal.writeField(layout, name);
       const { offset, type } = layout.fields.find((field) => field.name === name)!;
-      return { name, write, of, offset, size: type.size };
+      return { name, write, of, mask: markBits(new Uint8Array(offset + type.size), offset, type) };
     });
     this.#disk = new DataView(new ArrayBuffer(2 * this.#size));
     this.#diskBytes = new Uint8Array(this.#disk.buffer);
@@ -155,14 +183,12 @@ export class NodeRunner {
   restart(drafts: NodeDrafts, call: HandlerCall): readonly Effect[] {
     const size = this.#size;
     this.#place(drafts.node, call.at);
-    const { memory, self } = this.machine;
-    const bytes = new Uint8Array(memory.buffer, self, size);
     const change = new Uint8Array(2 * size);
-    change.set(bytes);
+    change.set(this.machine.state);
     this.#placeStored(drafts.disk, call.at);
     const outcome = this.#run(call);
     if (outcome.change) change.set(new Uint8Array(outcome.change.buffer, size), size);
-    else change.set(new Uint8Array(this.machine.memory.buffer, self, size), size);
+    else change.set(this.machine.state, size);
     const isChanged = Buffer.compare(change.subarray(0, size), change.subarray(size)) !== 0;
     return this.#apply(drafts, call.handler, {
       ...outcome,
@@ -205,8 +231,8 @@ export class NodeRunner {
     bytes.set(this.#initial);
     for (const { write, of } of this.#fixed) write(memory, self, of(at));
     this.#writeDisk?.(this.#disk, 0, disk);
-    for (const { offset, size } of this.#durable)
-      bytes.set(this.#diskBytes.subarray(offset, offset + size), offset);
+    for (const [at, bits] of this.#durable.entries())
+      bytes[at] = (bytes[at]! & ~bits) | (this.#diskBytes[at]! & bits);
   }
 
   #run({ handler, at, message, values }: HandlerCall): Made {
@@ -215,7 +241,7 @@ export class NodeRunner {
     if (message) {
       const { write, isFrom } = this.#messages.get(message.type)!;
       write(machine.memory, machine.input, message);
-      all = [machine.input, ...(isFrom ? [(message as unknown as { from: number }).from] : []), ...values];
+      if (isFrom) all = [(message as unknown as { from: number }).from, ...values];
     }
     this.#effects = [];
     this.#at = at;
@@ -225,7 +251,7 @@ export class NodeRunner {
       this.#effects = [];
     };
     try {
-      machine.call(handler, all, again);
+      machine.call({ handler, hasInput: message !== undefined, values: all }, again);
     } catch (error) {
       if (!(error instanceof Trap)) throw error;
       return { change: undefined, effects: this.#effects, trap: error };
@@ -241,9 +267,9 @@ export class NodeRunner {
 
   /** @throws ImpureCode where a handler wrote a field that the state leaves out */
   #requireFixed(handler: string, change: DataView): void {
-    for (const { name, offset, size } of this.#fixed) {
-      for (let at = offset; at < offset + size; at++) {
-        if (change.getUint8(at) === change.getUint8(this.#size + at)) continue;
+    for (const { name, mask } of this.#fixed) {
+      for (let at = 0; at < mask.length; at++) {
+        if (((change.getUint8(at) ^ change.getUint8(this.#size + at)) & mask[at]!) === 0) continue;
         throw new ImpureCode(`${handler} changes ${name}, which is \`fixed\`: put it under \`state\``);
       }
     }
@@ -277,15 +303,14 @@ export class NodeRunner {
   }
 
   #persist(place: number, size = this.#size): void {
-    const { self, memory } = this.machine;
-    const offset = place - self;
+    const offset = place - this.machine.self;
     if (this.#writeDisk === undefined)
       throw new TypeError("the code stores part of its state, and the model marks every field as volatile");
     if (offset < 0 || offset + size > this.#size)
       throw new TypeError(
         "the code stores what is no part of the state of its node, from which a restart could not begin",
       );
-    const bytes = new Uint8Array(memory.buffer, place, size).slice();
+    const bytes = this.machine.withoutPadding(offset, size);
     this.#effects.push({ kind: "persist", offset, bytes });
   }
 }

@@ -1,20 +1,31 @@
 /** The structs of a module: as its compiler described them, or as it tells itself where its language has no debug information. */
 
-import type { CField, CStruct, CType } from "./debug/c-type.ts";
-import type { DebugInfo } from "./debug/debug-info.ts";
+import type { CField, CType } from "./debug/c-type.ts";
+import type { DebugInfo, Definition } from "./debug/debug-info.ts";
 
 /** The function that tells them: it returns the place of a text in JSON that ends in 0, `{"node": {"count": "u32 @ 4"}}`. */
 const TELLS = "structs";
 
 /** @throws TypeError where the code has no such struct */
-export function structNamed(debug: DebugInfo | undefined, name: string): CStruct {
-  const struct = debug?.structs.get(name);
-  if (struct !== undefined) return struct;
+export function definitionsOf(debug: DebugInfo | undefined, name: string): readonly Definition[] {
+  const definitions = debug?.structs.get(name);
+  if (definitions !== undefined) return definitions;
   if (debug === undefined)
     throw new TypeError(
       `the module has no debug information, which says how its structs are laid out: compile it with -g, or have it export a function ${TELLS}, as docs/implementations.md describes it`,
     );
-  const known = [...debug.structs.keys()].join(", ");
+  // The library of Rust brings thousands of structs.
+  const taken = [...debug.signatures]
+    .filter(([symbol]) => !symbol.startsWith("_"))
+    .flatMap(([, signatures]) =>
+      signatures.flatMap(({ parameters }) => parameters.map(({ behind }) => behind)),
+    );
+  if (taken.some(({ names }) => names.includes(name)))
+    throw new TypeError(
+      `the code declares struct ${name}, but no file defines it: add the file with its fields`,
+    );
+  const names = taken.flatMap(({ struct }) => struct?.name ?? []);
+  const known = [...new Set(names.length > 0 ? names : debug.structs.keys())].join(", ");
   throw new TypeError(`the code uses no struct ${name}; it has ${known || "none"}`);
 }
 
@@ -32,12 +43,12 @@ export function toldStructs(
   } catch {
     throw new TypeError(`the function ${TELLS} of the code does not tell JSON, but ${text.slice(0, 80)}`);
   }
-  const structs = Object.entries(told).map(([name, fields]): [string, CStruct] => {
+  const structs = Object.entries(told).map(([name, fields]): [string, Definition[]] => {
     const placed = Object.entries(fields).map(([field, text]) => fieldOf(`${name}.${field}`, field, text));
     const size = Math.max(0, ...placed.map(({ offset, type }) => offset + type.size));
-    return [name, { kind: "struct", name, size, fields: placed }];
+    return [name, [{ struct: { kind: "struct", name, size, fields: placed }, unit: 0 }]];
   });
-  return { structs: new Map(structs), parameters: new Map(), variables: [], functions: [], lines: [] };
+  return { structs: new Map(structs), signatures: new Map(), variables: [], functions: [], lines: [] };
 }
 
 /** A number, `i16 @ 2`, or some of them, `u8[3] @ 4`. */

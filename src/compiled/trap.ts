@@ -7,6 +7,11 @@ export class Trap extends Error {
   override readonly name = "Trap";
 }
 
+/** Code that is no function of the state of a node and its input. The message names the variable. */
+export class ImpureCode extends Error {
+  override readonly name = "ImpureCode";
+}
+
 /** `assert` failed; thrown out of the host, through the code. */
 export class FailedAssertion extends Error {
   override readonly name = "FailedAssertion";
@@ -32,6 +37,9 @@ const KINDS: readonly (readonly [RegExp, string])[] = [
 /** The functions with which clang names the reason of a check: `__clang_trap_msg$Undefined Behavior Sanitizer$Array index out of bounds`. */
 const REASON = /^__clang_trap_msg\$[^$]*\$/;
 
+/** The functions through which Rust panics. */
+const PANIC = /^panic_(?:nounwind_)?fmt$/;
+
 /** What was thrown, as a {@link Trap} if the code is to blame. */
 export function trapOf(error: unknown, { debug, placeOf, rounds }: TrapSite): unknown {
   const isTrap =
@@ -46,14 +54,22 @@ export function trapOf(error: unknown, { debug, placeOf, rounds }: TrapSite): un
     (debug?.functions ?? [])
       .filter(({ low, high }) => place >= low && place < high)
       .sort((a, b) => a.high - a.low - (b.high - b.low));
+  const lineAt = (place: number) =>
+    debug?.lines.findLast(({ address, line }) => address <= place && line > 0);
+  const panic = places.findIndex((place) => within(place).some(({ name }) => PANIC.test(name)));
+  if (panic >= 0) {
+    // The first caller outside of Rust's library is to blame. The library may be inlined into all of them.
+    const place = places.slice(panic + 1).find((place) => lineAt(place)?.isInLibrary === false);
+    if (place === undefined)
+      return new Trap(`a panic in ${within(places.at(-1)!).at(-1)?.name ?? "the code"}`);
+    const { file, line } = lineAt(place)!;
+    return new Trap(`a panic in ${within(place)[0]?.name}, ${file}:${line}`);
+  }
   const known = places.find((place) => within(place).some(({ name }) => name !== "__assert_fail"));
   const around = known === undefined ? [] : within(known);
   const reason = around.find(({ name }) => REASON.test(name))?.name.replace(REASON, "");
   const own = around.find(({ name }) => !REASON.test(name))?.name;
-  const line =
-    known === undefined
-      ? undefined
-      : debug!.lines.findLast(({ address, line }) => address <= known && line > 0);
+  const line = known === undefined ? undefined : lineAt(known);
   const where = [own, line && `${line.file}:${line.line}`].filter(Boolean).join(", ");
   return new Trap(`${what(error, rounds, reason)}${where ? ` in ${where}` : ""}`);
 }

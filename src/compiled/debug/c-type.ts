@@ -1,16 +1,26 @@
 /** The types of a compiled program, as far as they can stand in the state of a node or in a message. */
 
 export type CType =
-  | { readonly kind: "integer"; readonly size: number; readonly isSigned: boolean }
-  | {
-      readonly kind: "enum";
-      readonly size: number;
-      readonly isSigned: boolean;
-      readonly names: readonly CName[];
-    }
+  | CNumber
   | { readonly kind: "array"; readonly size: number; readonly item: CType; readonly length: number }
   | CStruct
   | { readonly kind: "other"; readonly size: number; readonly what: string };
+
+export type CNumber = {
+  readonly size: number;
+  readonly isSigned: boolean;
+  /** Of a bit field. Its `size` counts the bytes that hold any of its bits. */
+  readonly bits?: Bits;
+} & (
+  | { readonly kind: "integer" /** The name of the built-in type. */; readonly name?: string }
+  | { readonly kind: "enum"; readonly names: readonly CName[] }
+);
+
+/** The place of a bit field: it starts `shift` bits above the lowest bit of its first byte. */
+export interface Bits {
+  readonly shift: number;
+  readonly width: number;
+}
 
 export interface CName {
   readonly name: string;
@@ -22,6 +32,8 @@ export interface CStruct {
   readonly name: string;
   readonly size: number;
   readonly fields: readonly CField[];
+  /** The file and line that define it. */
+  readonly place?: string;
 }
 
 export interface CField {
@@ -29,4 +41,22 @@ export interface CField {
   /** In bytes, from the beginning of the struct. */
   readonly offset: number;
   readonly type: CType;
+}
+
+export const isCNumber = (type: CType): type is CNumber => type.kind === "integer" || type.kind === "enum";
+
+/** The fields that hold no other fields, with their paths and their offsets in the whole. An array counts as its first item. */
+export function leavesOf(type: CType, name = "", offset = 0): CField[] {
+  if (type.kind === "array") return leavesOf(type.item, `${name}[]`, offset);
+  if (type.kind !== "struct") return [{ name, offset, type }];
+  return type.fields.flatMap((field) => leavesOf(field.type, `${name}.${field.name}`, offset + field.offset));
+}
+
+/** A text that two types share if the same bytes mean the same in both. */
+export function layoutOf(type: CType): string {
+  if (type.kind === "array") return `${layoutOf(type.item)}[${type.length}]`;
+  if (type.kind === "other") return `${type.what} ${type.size}`;
+  if (type.kind === "struct")
+    return `{${type.fields.map((field) => `${field.name}@${field.offset}:${layoutOf(field.type)}`)}} ${type.size}`;
+  return JSON.stringify([type.size, type.isSigned, type.bits, type.kind === "enum" && type.names]);
 }

@@ -8,6 +8,7 @@ export const TAG = {
   formalParameter: 0x05,
   member: 0x0d,
   pointerType: 0x0f,
+  referenceType: 0x10,
   compileUnit: 0x11,
   structureType: 0x13,
   typedef: 0x16,
@@ -20,6 +21,8 @@ export const TAG = {
   subprogram: 0x2e,
   variable: 0x34,
   volatileType: 0x35,
+  restrictType: 0x37,
+  atomicType: 0x47,
 } as const;
 
 export const AT = {
@@ -27,6 +30,7 @@ export const AT = {
   location: 0x02,
   name: 0x03,
   byteSize: 0x0b,
+  bitOffset: 0x0c,
   bitSize: 0x0d,
   stmtList: 0x10,
   lowPc: 0x11,
@@ -36,16 +40,21 @@ export const AT = {
   abstractOrigin: 0x31,
   count: 0x37,
   memberLocation: 0x38,
+  declFile: 0x3a,
+  declLine: 0x3b,
   declaration: 0x3c,
   encoding: 0x3e,
   specification: 0x47,
   type: 0x49,
   ranges: 0x55,
   dataBitOffset: 0x6b,
+  linkageName: 0x6e,
 } as const;
 
 export interface Entry {
   readonly tag: number;
+  /** The index of its compilation unit. */
+  readonly unit: number;
   readonly values: ReadonlyMap<number, number | string | Uint8Array>;
   readonly children: readonly Entry[];
 }
@@ -90,7 +99,7 @@ export function entriesOf({ info, abbreviations, texts }: DebugSections): Entrie
         const values = new Map(
           attributes.map(([attribute, form]) => [attribute, readValue(reader, form, { unit, texts })]),
         );
-        const entry: Entry = { tag, values, children: hasChildren ? readAll() : [] };
+        const entry: Entry = { tag, unit: units.length, values, children: hasChildren ? readAll() : [] };
         byOffset.set(offset, entry);
         entries.push(entry);
       }

@@ -2,9 +2,10 @@
 
 import { ByteReader } from "../wasm/byte-reader.ts";
 import { SECTION, type Section, sectionsOf } from "../wasm/wasm-sections.ts";
-import type { CField, CStruct, CType } from "./c-type.ts";
+import type { CStruct, CType } from "./c-type.ts";
 import { AT, type Entries, type Entry, entriesOf, TAG } from "./debug-entries.ts";
-import { type Line, linesOf } from "./debug-lines.ts";
+import { type Line, lineTableOf } from "./debug-lines.ts";
+import { type NamedType, Types } from "./debug-types.ts";
 
 /** Code of a function, from `low` to before `high`, counted from the contents of the code section. */
 export interface CodeRange {
@@ -19,10 +20,24 @@ export interface Variable {
   readonly size: number;
 }
 
+/** A struct, and the compilation unit that defines it. */
+export interface Definition {
+  readonly struct: CStruct;
+  readonly unit: number;
+}
+
+/** What a function takes, as one compilation unit defines or declares it. */
+export interface Signature {
+  readonly unit: number;
+  readonly isDefinition: boolean;
+  readonly parameters: readonly { readonly type: CType; readonly behind: NamedType }[];
+}
+
 export interface DebugInfo {
-  readonly structs: ReadonlyMap<string, CStruct>;
-  /** What each function takes that is not `static`. */
-  readonly parameters: ReadonlyMap<string, readonly CType[]>;
+  /** By their tags and typedefs. */
+  readonly structs: ReadonlyMap<string, readonly Definition[]>;
+  /** Of the functions that are not `static`, by their symbols. */
+  readonly signatures: ReadonlyMap<string, readonly Signature[]>;
   readonly variables: readonly Variable[];
   /** Functions, and those that were compiled into them after them. */
   readonly functions: readonly CodeRange[];
@@ -43,67 +58,106 @@ export function debugInfoOf(module: Uint8Array): DebugInfo | undefined {
     texts: contents(".debug_str"),
   });
   const ranges = contents(".debug_ranges");
-  const structs = new Map<string, CStruct>();
-  const parameters = new Map<string, CType[]>();
-  const variables: Variable[] = [];
-  const functions: CodeRange[] = [];
-  const types = new Types(entries);
-
-  const visit = (entry: Entry, unitLow: number): void => {
-    const { tag, children } = entry;
-    if (tag === TAG.structureType || tag === TAG.typedef) {
-      const type = types.of(entry);
-      if (type.kind === "struct" && type.name !== "") structs.set(type.name, type);
-    }
-    if (tag === TAG.variable) {
-      const address = addressIn(entry.values.get(AT.location));
-      if (address !== undefined)
-        variables.push({
-          name: nameOf(entries, entry),
-          address,
-          size: types.of(entries.at(typeOf(entries, entry))).size,
-        });
-    }
-    if (tag === TAG.subprogram || tag === TAG.inlinedSubroutine) {
-      const name = nameOf(entries, entry);
-      for (const [low, high] of rangesOf(entry, ranges, unitLow)) functions.push({ name, low, high });
-    }
-    if (tag === TAG.subprogram && entry.values.has(AT.external) && !entry.values.has(AT.declaration)) {
-      const taken = children.filter((child) => child.tag === TAG.formalParameter);
-      parameters.set(
-        nameOf(entries, entry),
-        taken.map((one) => types.of(entries.at(typeOf(entries, one)))),
-      );
-    }
-    for (const child of children) visit(child, unitLow);
+  const { lines, files } = lineTableOf(contents(".debug_line"));
+  const types = new Types(entries, ({ unit, values }) => {
+    const file = files.get(entries.units[unit]!.values.get(AT.stmtList))?.[Number(values.get(AT.declFile))];
+    return file && `${file}:${values.get(AT.declLine)}`;
+  });
+  const all = entries.units.flatMap(withDescendants);
+  const tagged = (...tags: number[]): Entry[] => all.filter(({ tag }) => tags.includes(tag));
+  const variables = tagged(TAG.variable).flatMap((entry) => {
+    const location = entry.values.get(AT.location);
+    if (!(location instanceof Uint8Array)) return [];
+    const sizeOf = (): number => types.of(entries.at(inherited(entries, entry, AT.type))).size;
+    return piecesIn(location).map(({ address, size = sizeOf() }) => ({
+      name: nameOf(entries, entry),
+      address,
+      size,
+    }));
+  });
+  const functions = tagged(TAG.subprogram, TAG.inlinedSubroutine).flatMap((entry) => {
+    const unitLow = Number(entries.units[entry.unit]!.values.get(AT.lowPc) ?? 0);
+    return rangesOf(entry, ranges, unitLow).map(([low, high]) => ({
+      name: nameOf(entries, entry),
+      low,
+      high,
+    }));
+  });
+  const structs = structsOf(tagged(TAG.structureType, TAG.typedef), types);
+  return {
+    structs,
+    signatures: signaturesOf(tagged(TAG.subprogram), entries, types),
+    variables,
+    functions,
+    lines,
   };
-  for (const unit of entries.units) visit(unit, Number(unit.values.get(AT.lowPc) ?? 0));
-  const lines = linesOf(contents(".debug_line"));
-  return { structs, parameters, variables, functions, lines };
+}
+
+const withDescendants = (entry: Entry): Entry[] => [entry, ...entry.children.flatMap(withDescendants)];
+
+function structsOf(entries: readonly Entry[], types: Types): Map<string, Definition[]> {
+  const structs = new Map<string, Definition[]>();
+  const add = (name: string, more: readonly Definition[]): void => {
+    if (more.length > 0) structs.set(name, [...(structs.get(name) ?? []), ...more]);
+  };
+  const named = entries
+    .filter(({ values }) => values.has(AT.name))
+    .map((one) => ({ ...types.named(one), unit: one.unit }));
+  for (const { names, struct, unit } of named) if (struct) add(names[0]!, [{ struct, unit }]);
+  // One file can have the typedef, and another the fields.
+  for (const { names } of named)
+    if (!structs.has(names[0]!)) add(names[0]!, structs.get(names.at(-1)!) ?? []);
+  return structs;
+}
+
+function signaturesOf(functions: readonly Entry[], entries: Entries, types: Types): Map<string, Signature[]> {
+  const signatures = new Map<string, Signature[]>();
+  for (const entry of functions) {
+    if (!inherited(entries, entry, AT.external)) continue;
+    const symbol = String(inherited(entries, entry, AT.linkageName) ?? nameOf(entries, entry));
+    // A copy of an inlined function can lack the parameters that it does not use.
+    const { children } = entries.at(entry.values.get(AT.abstractOrigin)) ?? entry;
+    const parameters = children
+      .filter(({ tag }) => tag === TAG.formalParameter)
+      .map((one) => entries.at(inherited(entries, one, AT.type)))
+      .map((type) => ({ type: types.of(type), behind: types.behind(type) }));
+    const signature = { unit: entry.unit, isDefinition: !entry.values.has(AT.declaration), parameters };
+    signatures.set(symbol, [...(signatures.get(symbol) ?? []), signature]);
+  }
+  return signatures;
 }
 
 /** Where the contents of the code section begin: addresses of code are counted from there. */
 export const codeStart = (module: Uint8Array): number =>
   sectionsOf(module).find(({ id }) => id === SECTION.code)?.start ?? 0;
 
-/** The name of an entry, or of what it is an instance of. */
-function nameOf(entries: Entries, { values }: Entry): string {
-  const name = values.get(AT.name);
-  if (typeof name === "string") return name;
+const nameOf = (entries: Entries, entry: Entry): string => String(inherited(entries, entry, AT.name) ?? "");
+
+/** An attribute of an entry, or of what it is an instance of. */
+function inherited(entries: Entries, { values }: Entry, attribute: number): unknown {
+  if (values.has(attribute)) return values.get(attribute);
   const origin = entries.at(values.get(AT.abstractOrigin) ?? values.get(AT.specification));
-  return origin ? nameOf(entries, origin) : "";
+  return origin && inherited(entries, origin, attribute);
 }
 
-function typeOf(entries: Entries, { values }: Entry): unknown {
-  if (values.has(AT.type)) return values.get(AT.type);
-  const origin = entries.at(values.get(AT.abstractOrigin) ?? values.get(AT.specification));
-  return origin && typeOf(entries, origin);
-}
-
-/** The address in a location of the form `DW_OP_addr`. */
-function addressIn(location: unknown): number | undefined {
-  const isAddress = location instanceof Uint8Array && location[0] === 0x03 && location.length === 5;
-  return isAddress ? new ByteReader(location, 1).u32() : undefined;
+/** The places of a static variable: one `DW_OP_addr`, or several with a `DW_OP_piece` each where the compiler split it. */
+function piecesIn(location: Uint8Array): { address: number; size?: number }[] {
+  const [ADDRESS, PIECE] = [0x03, 0x93];
+  const reader = new ByteReader(location);
+  const pieces = [];
+  while (!reader.isAtEnd) {
+    const operation = reader.u8();
+    if (operation === PIECE) {
+      reader.unsigned();
+      continue;
+    }
+    if (operation !== ADDRESS) break;
+    const address = reader.u32();
+    if (reader.isAtEnd) pieces.push({ address });
+    else if (reader.u8() === PIECE) pieces.push({ address, size: reader.unsigned() });
+    else break;
+  }
+  return pieces;
 }
 
 function rangesOf({ values }: Entry, ranges: Uint8Array, unitLow: number): [low: number, high: number][] {
@@ -123,86 +177,4 @@ function rangesOf({ values }: Entry, ranges: Uint8Array, unitLow: number): [low:
     if (from === 0xffffffff) base = to;
     else found.push([base + from, base + to]);
   }
-}
-
-/** Types by their entries. */
-class Types {
-  readonly #entries: Entries;
-  readonly #known = new Map<Entry, CType>();
-
-  constructor(entries: Entries) {
-    this.#entries = entries;
-  }
-
-  of(entry: Entry | undefined): CType {
-    if (entry === undefined) return { kind: "other", size: 0, what: "void" };
-    const known = this.#known.get(entry);
-    if (known !== undefined) return known;
-    // A struct can hold pointers to itself; those are not followed.
-    const type = this.#make(entry);
-    this.#known.set(entry, type);
-    return type;
-  }
-
-  #make(entry: Entry): CType {
-    const { tag, values, children } = entry;
-    const inner = (): CType => this.of(this.#entries.at(values.get(AT.type)));
-    const name = String(values.get(AT.name) ?? "");
-    const size = Number(values.get(AT.byteSize) ?? 0);
-    const hasBits = children.some((child) => child.values.has(AT.bitSize));
-    switch (tag) {
-      case TAG.constType:
-      case TAG.volatileType:
-        return inner();
-      case TAG.typedef: {
-        const type = inner();
-        return type.kind === "struct" && type.name === "" ? { ...type, name } : type;
-      }
-      case TAG.baseType: {
-        // DW_ATE: 4 is a floating-point number, 5 and 6 are signed.
-        const encoding = Number(values.get(AT.encoding));
-        if (encoding === 4) return { kind: "other", size, what: name };
-        return { kind: "integer", size, isSigned: encoding === 5 || encoding === 6 };
-      }
-      case TAG.enumerationType: {
-        const names = children
-          .filter((child) => child.tag === TAG.enumerator)
-          .map((child) => ({
-            name: String(child.values.get(AT.name)),
-            value: Number(child.values.get(AT.constValue)),
-          }));
-        return { kind: "enum", size, isSigned: names.some(({ value }) => value < 0), names };
-      }
-      case TAG.arrayType: {
-        const lengths = children.filter((child) => child.tag === TAG.subrangeType).map(lengthOf);
-        return lengths.reduceRight<CType>(
-          (item, length) => ({ kind: "array", size: item.size * length, item, length }),
-          inner(),
-        );
-      }
-      case TAG.structureType: {
-        if (hasBits) return { kind: "other", size, what: `struct ${name}, which has bit fields,` };
-        const fields = children
-          .filter((child) => child.tag === TAG.member)
-          .map(
-            (child): CField => ({
-              name: String(child.values.get(AT.name) ?? ""),
-              offset: Number(child.values.get(AT.memberLocation) ?? 0),
-              type: this.of(this.#entries.at(child.values.get(AT.type))),
-            }),
-          );
-        return { kind: "struct", name, size, fields };
-      }
-      case TAG.pointerType:
-        return { kind: "other", size: 4, what: "a pointer" };
-      case TAG.unionType:
-        return { kind: "other", size, what: "a union" };
-    }
-    return { kind: "other", size, what: name || "a type without a name" };
-  }
-}
-
-function lengthOf({ values }: Entry): number {
-  const count = values.get(AT.count);
-  return count === undefined ? Number(values.get(AT.upperBound) ?? -1) + 1 : Number(count);
 }

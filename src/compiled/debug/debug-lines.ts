@@ -8,22 +8,35 @@ export interface Line {
   /** Without its folder. */
   readonly file: string;
   readonly line: number;
+  /** Whether the file belongs to the standard library of Rust. */
+  readonly isInLibrary: boolean;
 }
 
-/** Lines in the order of their addresses. */
-export function linesOf(section: Uint8Array): Line[] {
+const RUST_LIBRARY = /(?:^|[\\/])library[\\/](?:core|alloc|std)[\\/]src[\\/]/;
+
+export interface LineTable {
+  /** In the order of their addresses. */
+  readonly lines: readonly Line[];
+  /** The files of each unit, by the offset of its program. */
+  readonly files: ReadonlyMap<unknown, readonly string[]>;
+}
+
+export function lineTableOf(section: Uint8Array): LineTable {
   const reader = new ByteReader(section);
   const lines: Line[] = [];
+  const files = new Map<unknown, string[]>();
   while (!reader.isAtEnd) {
+    const start = reader.at;
     const end = reader.u32() + reader.at;
     const version = reader.u16();
-    if (version <= 4) readUnit(reader, end, lines);
+    if (version <= 4) files.set(start, readUnit(reader, end, lines));
     reader.at = end;
   }
-  return lines.sort((a, b) => a.address - b.address);
+  return { lines: lines.sort((a, b) => a.address - b.address), files };
 }
 
-function readUnit(reader: ByteReader, end: number, lines: Line[]): void {
+/** Adds the lines of a unit, and returns its files. */
+function readUnit(reader: ByteReader, end: number, lines: Line[]): string[] {
   const program = reader.u32() + reader.at;
   const least = reader.u8();
   reader.skip(2); // operations of an instruction, and whether lines are statements at first
@@ -31,18 +44,21 @@ function readUnit(reader: ByteReader, end: number, lines: Line[]): void {
   const lineRange = reader.u8();
   const firstSpecial = reader.u8();
   const operands = Array.from({ length: firstSpecial - 1 }, () => reader.u8());
-  while (reader.text() !== ""); // folders
-  const files = [""];
+  const folders = [""];
+  for (let name = reader.text(); name !== ""; name = reader.text()) folders.push(name);
+  const [files, areInLibrary] = [[""], [false]];
   for (let name = reader.text(); name !== ""; name = reader.text()) {
     files.push(name.replace(/^.*[\\/]/, ""));
-    for (let i = 0; i < 3; i++) reader.unsigned();
+    areInLibrary.push(RUST_LIBRARY.test(`${folders[reader.unsigned()]}/${name}`));
+    for (let i = 0; i < 2; i++) reader.unsigned();
   }
   reader.at = program;
 
   let [address, file, line] = [0, 1, 1];
   // Code that the linker removed has addresses that no code has.
   const add = (): void => {
-    if (address < 2 ** 31) lines.push({ address, file: files[file] ?? "", line });
+    if (address < 2 ** 31)
+      lines.push({ address, file: files[file] ?? "", line, isInLibrary: areInLibrary[file] ?? false });
   };
   while (reader.at < end) {
     const code = reader.u8();
@@ -65,4 +81,5 @@ function readUnit(reader: ByteReader, end: number, lines: Line[]): void {
     else if (code === 9) address += reader.u16();
     else for (let left = operands[code - 1]!; left > 0; left--) reader.unsigned();
   }
+  return files;
 }

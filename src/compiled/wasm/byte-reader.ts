@@ -35,10 +35,10 @@ export class ByteReader {
     return this.#view.getUint32(this.at - 4, true);
   }
 
-  /** Numbers of 64 bits are sizes and constants here; what is beyond 2^53 loses its last digits. */
+  /** Numbers of 64 bits are sizes and constants here; they can be negative, and lose their last digits beyond 2^53. */
   u64(): number {
     this.at += 8;
-    return Number(this.#view.getBigUint64(this.at - 8, true));
+    return Number(this.#view.getBigInt64(this.at - 8, true));
   }
 
   unsigned(): number {

@@ -11,7 +11,17 @@ export interface Section {
   readonly end: number;
 }
 
-export const SECTION = { custom: 0, import: 2, global: 6, export: 7, code: 10 } as const;
+export const SECTION = {
+  custom: 0,
+  type: 1,
+  import: 2,
+  table: 4,
+  global: 6,
+  export: 7,
+  start: 8,
+  code: 10,
+  data: 11,
+} as const;
 
 const HEADER = 8;
 

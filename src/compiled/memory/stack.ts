@@ -1,0 +1,53 @@
+/** Finds the stack on which compiled code keeps its local variables. */
+
+import type { DebugInfo } from "../debug/debug-info.ts";
+import { EXPORTED } from "../wasm/instrument.ts";
+import type { Outline } from "../wasm/outline.ts";
+
+/** It grows down from `top`. */
+export interface Stack {
+  readonly bottom: number;
+  readonly top: number;
+}
+
+export interface LoadedModule {
+  readonly exports: WebAssembly.Exports;
+  readonly outline: Outline;
+  readonly debug: DebugInfo | undefined;
+}
+
+const POINTER = "__stack_pointer";
+/** What the linker gives a stack unless it is told otherwise. */
+const USUAL_SIZE = 65536;
+
+/** An empty one where the code has none. The linker puts the stack either before all variables or behind them. */
+export function stackOf(module: LoadedModule): Stack {
+  const { exports, outline, debug } = module;
+  const top = pointerOf(module) ?? 0;
+  const told = numberOf(exports.__data_end);
+  // A module without variables has their end at the top of the stack.
+  if (told !== undefined) return { bottom: told < top ? told : 0, top };
+  const ends = [...outline.dataEnds, ...(debug?.variables ?? []).map(({ address, size }) => address + size)];
+  // The linker leaves the variables that it removed at an address that no memory has.
+  if (ends.some((end) => end > top && end < 2 ** 31)) return { bottom: 0, top };
+  return {
+    bottom: ends.reduce(
+      (most, end) => (end <= top ? Math.max(most, end) : most),
+      Math.max(0, top - USUAL_SIZE),
+    ),
+    top,
+  };
+}
+
+function pointerOf({ exports, outline, debug }: LoadedModule): number | undefined {
+  if (POINTER in exports) return numberOf(exports[POINTER]);
+  // Where names were stripped, the linker of LLVM has made it the first global.
+  const isLinked = debug?.lines.length || "__data_end" in exports;
+  const found = outline.mutableGlobals.find(({ index, name }) =>
+    name ? name === POINTER : isLinked && index === 0,
+  );
+  return found && numberOf(exports[EXPORTED.global(found.index)]);
+}
+
+export const numberOf = (exported: unknown): number | undefined =>
+  exported instanceof WebAssembly.Global && typeof exported.value === "number" ? exported.value : undefined;

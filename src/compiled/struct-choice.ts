@@ -1,0 +1,104 @@
+/** Finds the struct that a model names. Several files can each have a struct of that name, so the functions that take it decide. */
+
+import { type CStruct, layoutOf, leavesOf } from "./debug/c-type.ts";
+import type { DebugInfo, Signature } from "./debug/debug-info.ts";
+import { definitionsOf } from "./struct-layouts.ts";
+
+/** A struct as the model knows it. */
+export interface WantedStruct {
+  readonly name: string;
+  readonly fields: readonly string[];
+  /** The functions that exchange it with the model, and which parameter it is; -1 is the last. */
+  readonly uses: readonly { readonly by: string; readonly position: number }[];
+}
+
+export interface ChosenStruct {
+  readonly struct: CStruct;
+  readonly warnings: readonly string[];
+}
+
+/** A function, and the struct that it takes. */
+interface Taken {
+  readonly by: string;
+  readonly struct: CStruct;
+}
+
+/** @throws TypeError where the code has no such struct, or its functions disagree about it */
+export function chooseStruct(debug: DebugInfo | undefined, wanted: WantedStruct): ChosenStruct {
+  const definitions = definitionsOf(debug, wanted.name);
+  const [named, others]: [Taken[], Taken[]] = [[], []];
+  for (const { by, position } of wanted.uses) {
+    for (const signature of signaturesOf(debug!, by)) {
+      const parameter = signature.parameters.at(position);
+      if (parameter === undefined) continue;
+      if (parameter.type.kind === "struct") requirePassedByPlace(by, parameter.type);
+      const { names, struct } = parameter.behind;
+      if (struct) (names.includes(wanted.name) ? named : others).push({ by, struct });
+      else {
+        // The function takes `void *` or the like, and can cast that only to a struct of its own file.
+        const own = distinct(definitions.filter(({ unit }) => unit === signature.unit));
+        if (own.length === 1) named.push({ by, struct: own[0]! });
+      }
+    }
+  }
+  const struct = agreedStruct(named, wanted.name) ?? onlyStruct(distinct(definitions), wanted);
+  return { struct, warnings: others.flatMap((other) => mismatchOf(other, struct)) };
+}
+
+/** The definitions of a function, weak ones included, or else what each file declares that calls it. */
+export function signaturesOf({ signatures }: DebugInfo, name: string): readonly Signature[] {
+  const all = signatures.get(name) ?? [];
+  const defined = all.filter(({ isDefinition }) => isDefinition);
+  return defined.length > 0 ? defined : all;
+}
+
+function distinct(definitions: readonly { struct: CStruct }[]): CStruct[] {
+  return [...new Map(definitions.map(({ struct }) => [layoutOf(struct), struct])).values()];
+}
+
+const shown = ({ name, place }: CStruct): string => `struct ${name}${place ? ` of ${place}` : ""}`;
+
+function agreedStruct([first, ...rest]: readonly Taken[], name: string): CStruct | undefined {
+  const other = first && rest.find(({ struct }) => layoutOf(struct) !== layoutOf(first.struct));
+  if (!first || !other) return first?.struct;
+  throw new TypeError(
+    `${first.by} takes the ${shown(first.struct)}, and ${other.by} takes the ${shown(other.struct)}, which has another layout: define ${name} once, in a header that both include`,
+  );
+}
+
+/** Where no function tells, the fields of the model may. */
+function onlyStruct(structs: readonly CStruct[], { name, fields }: WantedStruct): CStruct {
+  if (structs.length === 1) return structs[0]!;
+  const fitting = structs.filter((one) =>
+    fields.every((field) => one.fields.some(({ name }) => name === field)),
+  );
+  if (fitting.length === 1) return fitting[0]!;
+  throw new TypeError(
+    `the code has the ${structs.map(shown).join(" and the ")}, and no function tells which one the model means: rename one, or declare the parameter as a pointer to the defined struct ${name}`,
+  );
+}
+
+/** The calling convention passes a struct by its address, unless it holds a single number. */
+function requirePassedByPlace(by: string, struct: CStruct): void {
+  const [only, second] = leavesOf(struct);
+  if (only?.type.size === struct.size && second === undefined)
+    throw new TypeError(`${by} takes the ${shown(struct)} by value: have it take a pointer to the struct`);
+}
+
+/** A warning for a function that takes another struct than it gets.  @throws TypeError where it would misread a field */
+function mismatchOf({ by, struct: taken }: Taken, given: CStruct): string[] {
+  if (beginsWith(given, taken) || beginsWith(taken, given)) return [];
+  const fact = `${by} takes the ${shown(taken)}, and the model uses the ${shown(given)} for it`;
+  const moved = taken.fields.find(({ name, offset, type }) =>
+    given.fields.some(
+      (field) => field.name === name && (field.offset !== offset || layoutOf(field.type) !== layoutOf(type)),
+    ),
+  );
+  if (moved === undefined) return [fact];
+  throw new TypeError(`${fact}, which lays out ${moved.name} differently: name ${taken.name} in the model`);
+}
+
+function beginsWith(whole: CStruct, part: CStruct): boolean {
+  const first = whole.fields.find(({ offset }) => offset === 0)?.type;
+  return layoutOf(whole) === layoutOf(part) || (first?.kind === "struct" && beginsWith(first, part));
+}

@@ -1,0 +1,55 @@
+/** Writes numbers, names and sections as WebAssembly has them. */
+
+import { ByteReader } from "./byte-reader.ts";
+
+/** A section of many items with some more. */
+export function appended(contents: Uint8Array, items: readonly (readonly number[])[]): number[] {
+  const reader = new ByteReader(contents);
+  const count = reader.unsigned();
+  return [...leb(count + items.length), ...contents.subarray(reader.at), ...items.flat()];
+}
+
+export function named(name: string): number[] {
+  const bytes = new TextEncoder().encode(name);
+  return [...leb(bytes.length), ...bytes];
+}
+
+export function leb(value: number): number[] {
+  const bytes = [];
+  for (let rest = value; ; rest = Math.floor(rest / 128)) {
+    if (rest < 128) return [...bytes, rest];
+    bytes.push((rest % 128) + 128);
+  }
+}
+
+export function signedLeb(value: number): number[] {
+  const bytes = [];
+  for (let rest = value | 0; ; rest >>= 7) {
+    if (rest >= -64 && rest < 64) return [...bytes, rest & 0x7f];
+    bytes.push((rest & 0x7f) | 0x80);
+  }
+}
+
+export class Output {
+  #bytes = new Uint8Array(2 ** 16);
+  length = 0;
+
+  get bytes(): Uint8Array<ArrayBuffer> {
+    return this.#bytes.slice(0, this.length);
+  }
+
+  write(bytes: ArrayLike<number>): void {
+    if (this.length + bytes.length > this.#bytes.length) {
+      const larger = new Uint8Array(2 * (this.length + bytes.length));
+      larger.set(this.#bytes);
+      this.#bytes = larger;
+    }
+    this.#bytes.set(bytes, this.length);
+    this.length += bytes.length;
+  }
+
+  section(id: number, contents: ArrayLike<number>): void {
+    this.write([id, ...leb(contents.length)]);
+    this.write(contents);
+  }
+}

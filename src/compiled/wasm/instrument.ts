@@ -1,0 +1,208 @@
+/**
+ * Rewrites a module so that the host can watch it. No thread can stop a call into WebAssembly, so all loops share a counter:
+ * where it comes to 0, the code traps. The module also exports its globals, and tells a hook what it does with the heap.
+ */
+
+import { ByteReader } from "./byte-reader.ts";
+import { appended, leb, named, Output, signedLeb } from "./byte-writer.ts";
+import { OP, skipOperands, TYPE } from "./instructions.ts";
+import type { Outline } from "./outline.ts";
+import { SECTION, type Section } from "./wasm-sections.ts";
+
+/** The exports that are added. */
+export const EXPORTED = {
+  /** The rounds that loops may still go. Whoever calls the code sets it first. */
+  rounds: "muchado_rounds",
+  /** The start function, if there is one. The host calls it, once the hook is installed. */
+  start: "muchado_start",
+  hooks: "muchado_hooks",
+  global: (index: number): string => `muchado_global_${index}`,
+} as const;
+
+/** What the hook is told, with what its first two arguments are. It returns the first, unless it stands for an instruction. */
+export const EVENT = {
+  /** Stands for `memory.size`. */
+  size: 0,
+  /** Stands for `memory.grow`: the pages. */
+  grow: 1,
+  allocating: 2,
+  /** The block, or 0. */
+  allocated: 3,
+  /** 0 where there is nothing to free. */
+  freeing: 4,
+  /** The allocator stores at an address plus an offset. The size of the store is added to this event. */
+  storing: 8,
+} as const;
+
+export type Hook = (first: number, second: number, event: number) => number;
+
+/** What a function is to the allocator. */
+export type AllocatorRole = "allocates" | "frees" | "helps";
+
+export interface InstrumentedCode {
+  readonly module: Uint8Array<ArrayBuffer>;
+  /** Where an instruction stood before that is now at a place in the module. */
+  originalPlace(place: number): number;
+}
+
+/** Bytes that stand for those from `from` to before `to`. */
+interface Edit {
+  readonly from: number;
+  readonly to: number;
+  readonly bytes: readonly number[];
+}
+
+interface Shift {
+  /** In the new module, after an edit. */
+  readonly at: number;
+  /** How many bytes the code there has moved. */
+  readonly moved: number;
+}
+
+const HOOK_TYPE = [TYPE.function, 3, TYPE.i32, TYPE.i32, TYPE.i32, 1, TYPE.i32];
+const EXPORT = { function: 0, table: 1, global: 3 };
+/** The sections in the order that a module must have. */
+const ORDER = [1, 2, 3, 4, 5, 13, 6, 7, 8, 9, 12, 10, 11];
+/** By instruction, the size of a store of an integer, and whether it takes an `i64`. */
+const STORES = new Map([
+  [0x36, { size: 4, isWide: false }],
+  [0x37, { size: 8, isWide: true }],
+  [0x3a, { size: 1, isWide: false }],
+  [0x3b, { size: 2, isWide: false }],
+  [0x3c, { size: 1, isWide: true }],
+  [0x3d, { size: 2, isWide: true }],
+  [0x3e, { size: 4, isWide: true }],
+]);
+
+/** @param allocator its functions by index */
+export function instrument(
+  original: Uint8Array,
+  outline: Outline,
+  allocator: ReadonlyMap<number, AllocatorRole>,
+): InstrumentedCode {
+  const out = new Output();
+  out.write(original.subarray(0, 8));
+  const contentsOf = ({ start, end }: Section): Uint8Array => original.subarray(start, end);
+  const sectionWith = (id: number) => outline.sections.find((section) => section.id === id);
+  const start = sectionWith(SECTION.start);
+  const additions = additionsTo(outline, start && contentsOf(start));
+  const shifts: Shift[] = [];
+  for (const id of ORDER) {
+    const [section, added] = [sectionWith(id), additions.get(id)];
+    if (added) out.section(id, appended(section ? contentsOf(section) : Uint8Array.of(0), added));
+    else if (section === undefined || id === SECTION.start) continue;
+    else if (id !== SECTION.code) out.section(id, contentsOf(section));
+    else {
+      const edit = (body: ByteReader, i: number) =>
+        editsOf(body, outline, allocator.get(outline.importCount + i));
+      shifts.push(...writeCode(out, new ByteReader(original, section.start, section.end), edit));
+    }
+  }
+  const names = outline.sections.find(({ name }) => name === "name");
+  if (names) out.section(SECTION.custom, [...named("name"), ...contentsOf(names)]);
+  return {
+    module: out.bytes,
+    originalPlace: (place) => place - (shifts.findLast(({ at }) => at <= place)?.moved ?? 0),
+  };
+}
+
+/** A table holds only functions of WebAssembly, so the hook goes through a module that exports what it imports. */
+export function installHook(exports: WebAssembly.Exports, hook: Hook): void {
+  const out = new Output();
+  out.write([0x00, 0x61, 0x73, 0x6d, 1, 0, 0, 0]);
+  out.section(SECTION.type, [1, ...HOOK_TYPE]);
+  out.section(SECTION.import, [1, ...named("host"), ...named("hook"), EXPORT.function, 0]);
+  out.section(SECTION.export, [1, ...named("hook"), EXPORT.function, 0]);
+  const relay = new WebAssembly.Instance(new WebAssembly.Module(out.bytes), { host: { hook } });
+  (exports[EXPORTED.hooks] as WebAssembly.Table).set(0, relay.exports.hook);
+}
+
+/** The new items of each section. The globals are the counter of loops, and room for the value of a store of either width. */
+function additionsTo(outline: Outline, start: Uint8Array | undefined): Map<number, number[][]> {
+  const narrow = [TYPE.i32, 1, OP.i32Const, 0, OP.end];
+  const exports = [
+    [...named(EXPORTED.rounds), EXPORT.global, ...leb(outline.globalCount)],
+    [...named(EXPORTED.hooks), EXPORT.table, ...leb(outline.tableCount)],
+    ...outline.mutableGlobals.map(({ index }) => [
+      ...named(EXPORTED.global(index)),
+      EXPORT.global,
+      ...leb(index),
+    ]),
+    ...(start ? [[...named(EXPORTED.start), EXPORT.function, ...start]] : []),
+  ];
+  return new Map([
+    [SECTION.type, [HOOK_TYPE]],
+    [SECTION.table, [[TYPE.funcref, 0, 1]]],
+    [SECTION.global, [narrow, narrow, [TYPE.i64, 1, OP.i64Const, 0, OP.end]]],
+    [SECTION.export, exports],
+  ]);
+}
+
+/** The edits to the body of a function, in order. */
+function editsOf(body: ByteReader, outline: Outline, role: AllocatorRole | undefined): Edit[] {
+  const { typeCount, tableCount, globalCount } = outline;
+  const number = (value: number): number[] => [OP.i32Const, ...signedLeb(value)];
+  const call = [...number(0), OP.callIndirect, ...leb(typeCount), ...leb(tableCount)];
+  // The first argument of the hook is on the stack already.
+  const tell = (event: number, second = 0): number[] => [...number(second), ...number(event), ...call];
+  const edits: Edit[] = [];
+  const insert = (at: number, bytes: number[]) => edits.push({ from: at, to: at, bytes });
+  for (let groups = body.unsigned(); groups > 0; groups--) {
+    body.unsigned();
+    body.u8();
+  }
+  if (role === "allocates") insert(body.at, [...number(0), ...tell(EVENT.allocating), OP.drop]);
+  if (role === "frees") insert(body.at, [OP.localGet, 0, ...tell(EVENT.freeing), OP.drop]);
+  while (!body.isAtEnd) {
+    const from = body.at;
+    const code = body.u8();
+    skipOperands(body, code);
+    const store = role && STORES.get(code);
+    if (code === OP.loop) insert(body.at, roundOf(globalCount));
+    else if (code === OP.memoryGrow) edits.push({ from, to: body.at, bytes: tell(EVENT.grow) });
+    else if (code === OP.memorySize)
+      edits.push({ from, to: body.at, bytes: [...number(0), ...tell(EVENT.size)] });
+    else if (role === "allocates" && (code === OP.return || body.isAtEnd))
+      insert(from, tell(EVENT.allocated));
+    else if (store) {
+      const value = leb(globalCount + (store.isWide ? 2 : 1));
+      const operands = new ByteReader(body.bytes, from + 1);
+      operands.unsigned(); // the alignment
+      const told = tell(EVENT.storing + store.size, operands.unsigned());
+      insert(from, [OP.globalSet, ...value, ...told, OP.globalGet, ...value]);
+    }
+  }
+  return edits;
+}
+
+/** Traps if the counter is 0, and takes 1 off it. */
+function roundOf(counter: number): number[] {
+  const get = [OP.globalGet, ...leb(counter)];
+  const trapAtZero = [...get, OP.i32IsZero, OP.if, TYPE.none, OP.unreachable, OP.end];
+  return [...trapAtZero, ...get, OP.i32Const, 1, OP.i32Subtract, OP.globalSet, ...leb(counter)];
+}
+
+function writeCode(out: Output, code: ByteReader, edit: (body: ByteReader, i: number) => Edit[]): Shift[] {
+  const bodies = Array.from({ length: code.unsigned() }, (_, i) => {
+    const length = code.unsigned();
+    const [start, end] = [code.at, code.at + length];
+    code.skip(length);
+    const edits = edit(new ByteReader(code.bytes, start, end), i);
+    const size = edits.reduce((sum, { from, to, bytes }) => sum + bytes.length - (to - from), length);
+    return { start, end, edits, size };
+  });
+  const total = bodies.reduce((sum, { size }) => sum + leb(size).length + size, leb(bodies.length).length);
+  out.write([SECTION.code, ...leb(total), ...leb(bodies.length)]);
+  const shifts: Shift[] = [];
+  for (const { start, end, edits, size } of bodies) {
+    out.write(leb(size));
+    let copied = start;
+    for (const { from, to, bytes } of [...edits, { from: end, to: end, bytes: [] }]) {
+      shifts.push({ at: out.length, moved: out.length - copied });
+      out.write(code.bytes.subarray(copied, from));
+      out.write(bytes);
+      copied = to;
+    }
+  }
+  return shifts;
+}

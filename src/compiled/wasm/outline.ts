@@ -1,0 +1,92 @@
+/** What a module declares outside of its code: its globals, its data and the names of its functions. */
+
+import { ByteReader } from "./byte-reader.ts";
+import { OP, skipOperands, TYPE } from "./instructions.ts";
+import { SECTION, type Section, sectionsOf } from "./wasm-sections.ts";
+
+/** A global that holds a number and that the code can set. */
+export interface MutableGlobal {
+  readonly index: number;
+  readonly name: string | undefined;
+}
+
+export interface Outline {
+  readonly sections: readonly Section[];
+  /** Imported functions have the first indices. */
+  readonly importCount: number;
+  readonly typeCount: number;
+  readonly tableCount: number;
+  readonly globalCount: number;
+  readonly mutableGlobals: readonly MutableGlobal[];
+  /** By index; empty where the names were stripped. */
+  readonly functionNames: ReadonlyMap<number, string>;
+  /** The address after each segment of data. */
+  readonly dataEnds: readonly number[];
+}
+
+const IMPORT_KINDS = ["function", "table", "memory", "global", "tag"];
+const NAMES = { functions: 1, globals: 7 };
+
+/** @throws TypeError where the bytes are no module, or it imports anything but functions */
+export function outlineOf(module: Uint8Array): Outline {
+  if (new TextDecoder().decode(module.subarray(0, 4)) !== "\0asm")
+    throw new TypeError("the bytes under `code` are no WebAssembly module: compile the code for wasm32");
+  const sections = sectionsOf(module);
+  const readerOf = (key: number | string): ByteReader => {
+    const found = sections.find(({ id, name }) => (name || id) === key);
+    return found ? new ByteReader(module, found.start, found.end) : new ByteReader(Uint8Array.of(0), 0, 0);
+  };
+  const globalNames = namesOf(readerOf("name"), NAMES.globals);
+  const globals = itemsOf(readerOf(SECTION.global), isMutableNumber);
+  return {
+    sections,
+    importCount: itemsOf(readerOf(SECTION.import), skipImport).length,
+    typeCount: readerOf(SECTION.type).unsigned(),
+    tableCount: readerOf(SECTION.table).unsigned(),
+    globalCount: globals.length,
+    mutableGlobals: globals.flatMap((is, index) => (is ? [{ index, name: globalNames.get(index) }] : [])),
+    functionNames: namesOf(readerOf("name"), NAMES.functions),
+    dataEnds: itemsOf(readerOf(SECTION.data), endOfSegment).flat(),
+  };
+}
+
+const itemsOf = <T>(reader: ByteReader, read: (reader: ByteReader) => T): T[] =>
+  Array.from({ length: reader.unsigned() }, () => read(reader));
+
+function skipImport(reader: ByteReader): void {
+  reader.name();
+  const [name, kind] = [reader.name(), IMPORT_KINDS[reader.u8()]];
+  if (kind !== "function")
+    throw new TypeError(`the code imports the ${kind} ${name}, and can import functions only`);
+  reader.unsigned();
+}
+
+function isMutableNumber(reader: ByteReader): boolean {
+  const [type, isMutable] = [reader.u8(), reader.u8() === 1];
+  skipExpression(reader);
+  return isMutable && type >= TYPE.f64;
+}
+
+function skipExpression(reader: ByteReader): void {
+  for (let code = reader.u8(); code !== OP.end; code = reader.u8()) skipOperands(reader, code);
+}
+
+/** Nothing for a segment that has no fixed address. */
+function endOfSegment(reader: ByteReader): number[] {
+  const mode = reader.unsigned();
+  if (mode === 2) reader.unsigned();
+  const isFixed = mode !== 1 && reader.bytes[reader.at] === OP.i32Const;
+  const start = isFixed ? new ByteReader(reader.bytes, reader.at + 1).signed() : 0;
+  if (mode !== 1) skipExpression(reader);
+  const { length } = reader.take(reader.unsigned());
+  return isFixed ? [start + length] : [];
+}
+
+function namesOf(reader: ByteReader, wanted: number): Map<number, string> {
+  while (!reader.isAtEnd) {
+    const [kind, size] = [reader.u8(), reader.unsigned()];
+    if (kind === wanted) return new Map(itemsOf(reader, () => [reader.unsigned(), reader.name()] as const));
+    reader.skip(size);
+  }
+  return new Map();
+}

@@ -1,0 +1,82 @@
+/** Tells from the names of C's types which of them differ between WebAssembly and the usual 64-bit machines. */
+
+import { type Interval, roomOf } from "./intervals.ts";
+import { partsOf, type Syntax, type SyntaxType } from "./syntax-tree.ts";
+
+export interface IntegerType {
+  /** As the code writes it. */
+  readonly name: string;
+  /** What it holds in WebAssembly. */
+  readonly room: Interval;
+  /** `long` and `size` have 32 bits here and 64 there; `size` is `size_t` or a relative. A plain `char` may be unsigned there. */
+  readonly family: "long" | "size" | "char" | "fixed";
+}
+
+const BITS = new Map([
+  ["_Bool", 1],
+  ["bool", 1],
+  ["char", 8],
+  ["short", 16],
+  ["int", 32],
+  ["long", 32],
+  ["long long", 64],
+  ["__int128", 128],
+]);
+const SIZES = /^(?:__)?(?:s?size_t|signed_size_t|ptrdiff_t|u?intptr_t)$/;
+
+const unqualified = (name: string): string => name.replace(/\b(?:const|volatile|restrict)\b ?/g, "").trim();
+
+export class IntegerTypes {
+  readonly #typedefs = new Map<string, string>();
+  /** The structs and unions that hold a pointer or a `long`. */
+  readonly #varyingRecords = new Set<string>();
+
+  constructor(declarations: readonly Syntax[]) {
+    for (const [i, declaration] of declarations.entries()) {
+      const { kind, name, type } = declaration;
+      if (kind === "TypedefDecl") this.#typedefs.set(name!, unqualified(type!.qualType));
+      if (kind !== "RecordDecl" || !partsOf(declaration).some(({ type }) => this.hasVaryingSize(type)))
+        continue;
+      // A struct without a tag has the name of the typedef that follows it.
+      this.#varyingRecords.add(name || (declarations[i + 1]?.name ?? ""));
+    }
+  }
+
+  /** `undefined` for what is no integer. */
+  of(type: SyntaxType | undefined): IntegerType | undefined {
+    if (type === undefined) return undefined;
+    const names = this.#namesOf(type.qualType);
+    const builtIn = unqualified(type.desugaredQualType ?? names.at(-1)!);
+    const bits = BITS.get(builtIn.replace(/^(?:un)?signed /, "").replace(/^enum [^*[]*$/, "int"));
+    if (bits === undefined) return undefined;
+    const room = roomOf(bits, bits > 1 && !builtIn.startsWith("unsigned"));
+    const name = names[0]!.replace(/^__(?=\w+_t$)/, "");
+    if (!/^(?:unsigned )?long$/.test(builtIn))
+      return { name, room, family: builtIn === "char" ? "char" : "fixed" };
+    return { name, room, family: names.some((one) => SIZES.test(one)) ? "size" : "long" };
+  }
+
+  /** Whether `sizeof` gives another number on a 64-bit machine. */
+  hasVaryingSize(type: SyntaxType | undefined): boolean {
+    if (type === undefined) return false;
+    const item = this.#namesOf((type.desugaredQualType ?? type.qualType).replace(/\[\d*\]/g, "")).at(-1)!;
+    return (
+      /\*|^(?:unsigned )?long$/.test(item) || this.#varyingRecords.has(item.replace(/^(?:struct|union) /, ""))
+    );
+  }
+
+  /** A name, and what it stands for in turn. */
+  #namesOf(written: string): string[] {
+    const names = [unqualified(written)];
+    for (
+      let next = this.#typedefs.get(names[0]!);
+      next && !names.includes(next);
+      next = this.#typedefs.get(next)
+    )
+      names.push(next);
+    return names;
+  }
+}
+
+export const isWide = (type: IntegerType | undefined): type is IntegerType & { family: "long" | "size" } =>
+  type?.family === "long" || type?.family === "size";

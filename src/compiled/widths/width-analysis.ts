@@ -1,0 +1,371 @@
+/**
+ * Finds where C code can behave otherwise on a 64-bit machine, by an interval analysis of its syntax tree. A `long` that wraps
+ * still has the same low 32 bits on both machines, so only a use that sees the other bits counts: a comparison, a division, a
+ * wider type, a store. The analysis ignores conditions and aliases: it gives hints, and proves nothing.
+ */
+
+import { type IntegerType, IntegerTypes, isWide } from "./integer-types.ts";
+import { between, combine, extrapolate, type Interval, isDisjoint, isWithin } from "./intervals.ts";
+import { bare, partsOf, type Syntax, spellingOf } from "./syntax-tree.ts";
+
+export interface Finding {
+  /** The width of a type, or the sign of `char`. */
+  readonly kind: "width" | "sign";
+  readonly place: string;
+  readonly what: string;
+}
+
+/** An unsigned `long` below 0 stands for a number just below the largest one, whatever that is on the machine. */
+interface Value extends Interval {
+  /** The `sizeof` that it comes from, if that differs between the machines. */
+  readonly size?: string | undefined;
+  /** Whether it comes from a plain `char` that may have its top bit set. */
+  readonly isHighChar?: boolean | undefined;
+}
+
+interface Operand {
+  readonly syntax: Syntax;
+  readonly type: IntegerType | undefined;
+  readonly value: Value;
+}
+
+/** How far arguments and results are followed from function to function. */
+const PASSES = 4;
+/** The rounds of a loop, and the bytes of a struct, that the analysis reckons with. */
+const ROUNDS = 4096;
+const ANY_SIZE = between(1, 4096);
+const ASCII = between(0, 127);
+const COMPARISONS = ["<", ">", "<=", ">=", "==", "!="];
+const DIVISIONS = ["/", "%", ">>"];
+
+const join = (a: Value | undefined, b: Value): Value =>
+  a
+    ? {
+        ...between(a.low, a.high, b.low, b.high),
+        size: a.size ?? b.size,
+        isHighChar: a.isHighChar || b.isHighChar,
+      }
+    : b;
+
+/**
+ * @param files the declarations of each file
+ * @param largestInput bounds the fields and arguments that the model provides
+ */
+export function findingsIn(files: readonly (readonly Syntax[])[], largestInput: number): Finding[] {
+  const analysis = new WidthAnalysis(largestInput);
+  const typed = files.map((declarations) => ({ declarations, types: new IntegerTypes(declarations) }));
+  for (let pass = 0; pass < PASSES; pass++)
+    for (const { declarations, types } of typed) analysis.read(declarations, types);
+  return [...analysis.findings.values()];
+}
+
+class WidthAnalysis {
+  /** One of each kind for a line. */
+  readonly findings = new Map<string, Finding>();
+  readonly #largestInput: number;
+  /** What is passed to functions and what they return, by their names. */
+  readonly #passed = new Map<string, Value>();
+  /** Variables and fields, by their declarations. */
+  #values = new Map<string | undefined, Value>();
+  #types!: IntegerTypes;
+  #function = "";
+
+  constructor(largestInput: number) {
+    this.#largestInput = largestInput;
+  }
+
+  read(declarations: readonly Syntax[], types: IntegerTypes): void {
+    this.#types = types;
+    const globals = new Map<string | undefined, Value>();
+    for (const declaration of declarations.filter(({ place }) => place !== undefined)) {
+      const isFunction = declaration.kind === "FunctionDecl";
+      this.#values = isFunction ? new Map(globals) : globals;
+      this.#function = declaration.name ?? "";
+      const parameters = isFunction ? partsOf(declaration).filter(({ kind }) => kind === "ParmVarDecl") : [];
+      for (const [i, one] of parameters.entries())
+        this.#values.set(one.id, join(this.#passed.get(`${this.#function} ${i}`), this.#input(one)));
+      this.#evaluate(declaration);
+    }
+  }
+
+  #note({ place }: Syntax, what: string, kind: Finding["kind"] = "width"): void {
+    if (place && !this.findings.has(kind + place)) this.findings.set(kind + place, { kind, place, what });
+  }
+
+  /** A value from outside. Whoever writes `long` wants all of its room. */
+  #input(syntax: Syntax): Value {
+    const type = this.#types.of(syntax.type);
+    if (type === undefined) return between(0);
+    if (type.family === "char") return ASCII;
+    if (type.family === "long") return type.room;
+    return between(
+      Math.max(type.room.low, -this.#largestInput),
+      Math.min(type.room.high, this.#largestInput),
+    );
+  }
+
+  #operand(syntax: Syntax): Operand {
+    return { syntax, type: this.#types.of(syntax.type), value: this.#evaluate(syntax) };
+  }
+
+  #evaluate(syntax: Syntax): Value {
+    const parts = partsOf(syntax);
+    switch (syntax.kind) {
+      case "IntegerLiteral":
+      case "CharacterLiteral":
+        return this.#literal(syntax);
+      case "ParenExpr":
+      case "ConstantExpr":
+      case "CompoundLiteralExpr":
+        return this.#evaluate(parts[0]!);
+      case "ImplicitCastExpr":
+      case "CStyleCastExpr":
+        if (syntax.castKind === "PointerToIntegral") this.#note(syntax, "a pointer becomes a number");
+        return this.#convert(this.#operand(parts[0]!), syntax);
+      case "UnaryExprOrTypeTraitExpr": {
+        const type = syntax.argType ?? parts[0]?.type;
+        return {
+          ...ANY_SIZE,
+          size: this.#types.hasVaryingSize(type) ? `sizeof(${type!.qualType})` : undefined,
+        };
+      }
+      case "OffsetOfExpr":
+        return ANY_SIZE;
+      case "UnaryOperator":
+        return this.#unary(syntax, this.#operand(parts[0]!));
+      case "BinaryOperator":
+      case "CompoundAssignOperator":
+        return this.#binary(syntax, this.#operand(parts[0]!), this.#operand(parts[1]!));
+      case "ConditionalOperator":
+        this.#observe(this.#operand(parts[0]!));
+        return join(this.#evaluate(parts[1]!), this.#evaluate(parts[2]!));
+      case "CallExpr":
+        return this.#call(syntax, parts);
+      case "ForStmt":
+        this.#evaluate(parts[0]!);
+        return this.#loop(parts.slice(1));
+      case "WhileStmt":
+      case "DoStmt":
+        return this.#loop(parts);
+    }
+    return this.#other(
+      syntax,
+      parts.map((part) => this.#operand(part)),
+    );
+  }
+
+  #other(syntax: Syntax, parts: readonly Operand[]): Value {
+    if (
+      /int_fast(?:16|32)_t/.test(syntax.type?.qualType ?? "") &&
+      /^(?:Parm)?VarDecl|FieldDecl/.test(syntax.kind!)
+    )
+      this.#note(syntax, `${syntax.name ?? "a parameter"} has the type ${syntax.type!.qualType}`);
+    switch (syntax.kind) {
+      case "VarDecl":
+      case "EnumConstantDecl": {
+        const first = parts.find((part) => part.syntax.type !== undefined);
+        if (first) this.#values.set(syntax.id, first.value);
+        else this.#values.delete(syntax.id);
+        break;
+      }
+      case "InitListExpr":
+        for (const part of parts) this.#observe(part);
+        return parts.reduce<Value>((all, { value }) => join(all, value), between(0));
+      case "ReturnStmt":
+        if (parts[0]) this.#pass(this.#function, parts[0].value);
+        break;
+      case "IfStmt":
+      case "SwitchStmt":
+      case "ArraySubscriptExpr":
+        for (const part of parts) if (part.type) this.#observe(part);
+    }
+    const known = this.#values.get(keyOf(syntax));
+    return known && syntax.kind === "DeclRefExpr" ? known : join(known, this.#input(syntax));
+  }
+
+  #literal(syntax: Syntax): Value {
+    const value = Number(syntax.value);
+    const type = this.#types.of(syntax.type);
+    if (!syntax.isFromLibrary || !isWide(type) || value !== type.room.high) return between(value);
+    // `SIZE_MAX` marks "none" on any machine.
+    if (type.room.low === 0) return between(-1);
+    this.#note(syntax, "the code uses a limit such as LONG_MAX");
+    return between(value);
+  }
+
+  #pass(key: string, value: Value): void {
+    this.#passed.set(key, join(this.#passed.get(key), value));
+  }
+
+  #call(syntax: Syntax, [callee, ...given]: readonly Syntax[]): Value {
+    const name = bare(callee!).referencedDecl?.name ?? "";
+    const isChecked =
+      /^__builtin_\w+_overflow$/.test(name) &&
+      /^(?:(?:unsigned )?long|s?size_t) \*/.test(given[2]?.type?.qualType ?? "");
+    if (isChecked || /^__builtin_(?:clz|clrsb)l$/.test(name)) this.#note(syntax, `${name} works on a long`);
+    for (const [i, argument] of given.map((one) => this.#operand(one)).entries()) {
+      // `memcpy` and `persist` get the right size on each machine.
+      this.#observe({ ...argument, value: { ...argument.value, size: undefined } });
+      this.#pass(`${name} ${i}`, argument.value);
+    }
+    return this.#passed.get(name) ?? this.#input(syntax);
+  }
+
+  #loop(parts: readonly Syntax[]): Value {
+    const round = (): Map<string | undefined, Value> => {
+      for (const part of parts.map((one) => this.#operand(one)))
+        if (bare(part.syntax).kind === "DeclRefExpr") this.#observe(part);
+      return new Map(this.#values);
+    };
+    const [first, second, third] = [round(), round(), round()];
+    for (const [key, value] of third) {
+      const [a = value, b = value] = [first.get(key), second.get(key)];
+      this.#values.set(key, { ...value, ...extrapolate([a, b, value], ROUNDS) });
+    }
+    round();
+    return between(0);
+  }
+
+  /** The code uses all the bits of a value. */
+  #observe({ syntax, type, value }: Operand): void {
+    if (value.size) this.#note(syntax, `the code depends on ${value.size}`);
+    if (isWide(type) && !isWithin(value, between(-(2 ** 31), type.room.high)))
+      this.#note(syntax, `a value of type ${type.name} may need more than 32 bits`);
+  }
+
+  /** The code also tells the largest numbers of 32 bits from those of 64. */
+  #observeTop(operand: Operand): void {
+    const { syntax, type, value } = operand;
+    this.#observe(operand);
+    if (isWide(type) && value.low < type.room.low)
+      this.#note(syntax, `a value of type ${type.name} may wrap around`);
+  }
+
+  #convert(from: Operand, to: Syntax): Value {
+    const { value } = from;
+    const type = this.#types.of(to.type);
+    if (to.castKind === "IntegralToBoolean") this.#observe(from);
+    else if (to.castKind === "IntegralToFloating" || (type && type.room.high > 2 ** 32))
+      this.#observeTop(from);
+    if (type === undefined || isWide(type)) return value;
+    if (to.castKind === "FloatingToIntegral") return this.#input(to);
+    if (type.family === "char" && !isWithin(value, ASCII)) {
+      if (isDisjoint(value, ASCII)) this.#note(to, "a char gets a value outside 0..127", "sign");
+      return { ...type.room, isHighChar: true };
+    }
+    const isHighChar = value.isHighChar && type.room.high > 255;
+    if (isWithin(value, type.room)) return { ...value, isHighChar };
+    // A counter that could go below 0 is taken not to: the condition that guards it is not seen here.
+    const isCounter = value.high >= 0 && value.high <= type.room.high && type.room.low === 0;
+    return { ...(isCounter ? between(0, value.high) : type.room), size: value.size, isHighChar };
+  }
+
+  #unary(syntax: Syntax, operand: Operand): Value {
+    const constant = (value: number): Operand => ({ ...operand, value: between(value) });
+    switch (syntax.opcode) {
+      case "++":
+      case "--":
+        return this.#assign(operand, this.#compute(syntax, syntax.opcode[0]!, operand, constant(1)));
+      case "-":
+        return this.#compute(syntax, "-", constant(0), operand);
+      case "~":
+        return this.#compute(syntax, "-", constant(-1), operand);
+      case "!":
+        this.#observe(operand);
+        return between(0, 1);
+      case "*":
+        return join(this.#values.get(keyOf(syntax)), this.#input(syntax));
+    }
+    return operand.value;
+  }
+
+  #binary(syntax: Syntax, left: Operand, right: Operand): Value {
+    const operator = syntax.opcode!;
+    if (operator === ",") return right.value;
+    if (operator === "=") return this.#assign(left, right.value);
+    if (syntax.kind === "BinaryOperator") return this.#compute(syntax, operator, left, right);
+    const computed = { ...syntax, type: syntax.computeResultType ?? syntax.type! };
+    const value = this.#compute(
+      computed,
+      operator.slice(0, -1),
+      { ...left, value: this.#convert(left, computed) },
+      right,
+    );
+    return this.#assign(left, this.#convert({ ...left, value }, syntax));
+  }
+
+  #assign(target: Operand, value: Value): Value {
+    if (target.type === undefined) return value;
+    // The model or another call reads what is stored in a struct.
+    if (bare(target.syntax).kind !== "DeclRefExpr") this.#observe({ ...target, value });
+    const key = keyOf(target.syntax);
+    if (key) this.#values.set(key, join(this.#values.get(key), value));
+    return value;
+  }
+
+  #compute(syntax: Syntax, operator: string, left: Operand, right: Operand): Value {
+    const type = this.#types.of(syntax.type);
+    // The distance of two pointers is no larger than an object.
+    if (left.type === undefined || right.type === undefined) return type ? ANY_SIZE : between(0);
+    // `sizeof array / sizeof *array` is the same everywhere.
+    if (operator === "/" && left.value.size && right.value.size) return ANY_SIZE;
+    this.#inspect(syntax, operator, left, right);
+    const interval = combine(operator, left.value, right.value);
+    if (isWide(type) && type.room.low < 0 && !isWithin(interval, type.room))
+      this.#note(syntax, `a value of type ${type.name} may need more than 32 bits`);
+    const value = {
+      ...interval,
+      size: left.value.size ?? right.value.size,
+      isHighChar: interval.low < 0 && (left.value.isHighChar || right.value.isHighChar),
+    };
+    return this.#convert({ syntax, type, value }, syntax);
+  }
+
+  /** Notes an operation whose result depends on more than the low bits of its operands. */
+  #inspect(syntax: Syntax, operator: string, left: Operand, right: Operand): void {
+    const isComparison = COMPARISONS.includes(operator);
+    if (isComparison) {
+      this.#compare(left, right, operator === "<" || operator === ">=");
+      this.#compare(right, left, operator === ">" || operator === "<=");
+    }
+    const keepsLowBits =
+      operator === "%" &&
+      right.value.low === right.value.high &&
+      Number.isInteger(Math.log2(right.value.low));
+    const isDivision = DIVISIONS.includes(operator) && !keepsLowBits;
+    if (isDivision || operator === "&&" || operator === "||")
+      for (const one of [left, right]) this.#observe(one);
+    // `(i + n - 1) % n` adds the divisor so that it does not wrap.
+    if (isDivision && !(operator === "%" && spellingOf(left.syntax).includes(spellingOf(right.syntax))))
+      this.#observeTop(left);
+    if ((operator === "<<" || operator === ">>") && isWide(left.type) && right.value.high >= 32)
+      this.#note(syntax, `a value of type ${left.type.name} may be shifted by 32 bits or more`);
+    if (
+      (isDivision || (isComparison && /[<>]/.test(operator))) &&
+      (left.value.isHighChar || right.value.isHighChar)
+    )
+      this.#note(syntax, "a char may be outside 0..127", "sign");
+  }
+
+  /** @param asksIfLess whether the comparison is `one < other` or its negation */
+  #compare(one: Operand, other: Operand, asksIfLess: boolean): void {
+    const [written, otherWritten] = [one, other].map(({ syntax }) => this.#types.of(bare(syntax).type));
+    // A 64-bit `long` holds every `unsigned`, so that comparison is signed there and unsigned here.
+    const isMixed = isWide(written) && written.room.low < 0 && otherWritten?.family === "fixed";
+    if (other.value.low >= 2 ** 31 || isMixed) this.#observeTop(one);
+    else this.#observe(one);
+    if (
+      written?.family === "char" &&
+      (isDisjoint(other.value, ASCII) || (asksIfLess && other.value.high === 0))
+    )
+      this.#note(one.syntax, "a comparison depends on the sign of a char", "sign");
+  }
+}
+
+/** The declaration behind a variable or a field. The items of an array share that of the array. */
+function keyOf(syntax: Syntax): string | undefined {
+  const one = bare(syntax);
+  if (one.kind === "ArraySubscriptExpr" || (one.kind === "UnaryOperator" && one.opcode === "*"))
+    return keyOf(partsOf(one)[0]!);
+  return one.referencedMemberDecl ?? one.referencedDecl?.id;
+}

@@ -1,0 +1,100 @@
+/** Warns where the checked code, which runs as 32-bit WebAssembly, may differ from the same code on a server. */
+
+import { type CStruct, leavesOf } from "../debug/c-type.ts";
+import { declarationsOf } from "./syntax-tree.ts";
+import { type Finding, findingsIn } from "./width-analysis.ts";
+
+/** Most models give their code only numbers up to this, and so less can overflow. */
+const SMALL_INPUT = 2 ** 16 - 1;
+
+/** Where C sources depend on the machine. */
+export interface WidthFindings {
+  readonly forSmallInputs: readonly Finding[];
+  readonly forAnyInputs: readonly Finding[];
+}
+
+export interface SourceCode {
+  /** The syntax tree of each file, in JSON. */
+  readonly trees: readonly Buffer[];
+  readonly texts: { readonly [file: string]: string };
+  readonly options: readonly string[];
+}
+
+const MOST_PLACES = 3;
+const ADVICE = {
+  width:
+    "long, size_t and pointers have 32 bits in the checked code, and 64 on most servers, where the result may differ: use int32_t, uint64_t or another type of fixed width",
+  sign: "char is signed in the checked code, and unsigned on Linux for ARM, where the result may differ: use int8_t or uint8_t",
+};
+
+/** The preprocessor leaves no trace of these in the tree. */
+const MACHINE_MACROS =
+  /\b(?:__SIZEOF_(?:LONG|POINTER|SIZE_T)__|__WORDSIZE|_?_LP64_?_?|LONG_BIT|(?:U?LONG|SIZE|U?INTPTR)_WIDTH)\b/;
+const MACHINE_CONDITIONS = /(?<=^\s*#\s*(?:el)?if\b.*)\b(?:U?LONG|SIZE|U?INTPTR|PTRDIFF)_MAX\b/;
+const COMMENTS_AND_STRINGS = /\/\*[\s\S]*?\*\/|\/\/.*|"(?:\\.|[^"\\\n])*"/g;
+
+export function widthFindings(code: SourceCode): WidthFindings {
+  try {
+    return analyse(code);
+  } catch {
+    // A tree can be missing, too large for a string, or too deep. The code can be checked all the same.
+    const all: Finding[] = [{ kind: "width", place: "the code", what: "its types could not be analysed" }];
+    return { forSmallInputs: all, forAnyInputs: all };
+  }
+}
+
+function analyse({ trees, texts, options }: SourceCode): WidthFindings {
+  const files = trees.map((tree) => declarationsOf(String(tree)));
+  const isSignChosen = options.some((option) => /^-f(?:no-)?(?:un)?signed-char$/.test(option));
+  const findingsFor = (largestInput: number): Finding[] =>
+    [...machineMacrosIn(texts), ...findingsIn(files, largestInput)].filter(
+      ({ kind }) => kind !== "sign" || !isSignChosen,
+    );
+  return { forSmallInputs: findingsFor(SMALL_INPUT), forAnyInputs: findingsFor(2 ** 32 - 1) };
+}
+
+/** One warning for each kind of finding.  @param largestInput the largest number that the model gives the code */
+export function sourceWarnings(findings: WidthFindings, largestInput: number): string[] {
+  const all = largestInput > SMALL_INPUT ? findings.forAnyInputs : findings.forSmallInputs;
+  return Object.entries(ADVICE).flatMap(([kind, advice]) =>
+    warningOf(
+      all.filter((one) => one.kind === kind).map(({ place, what }) => `${place}: ${what}`),
+      advice,
+    ),
+  );
+}
+
+/** For a module without its sources, of which only the structs are known. */
+export function fieldWarnings(structs: readonly CStruct[]): string[] {
+  const fields = structs.flatMap((struct) =>
+    leavesOf(struct, struct.name).flatMap(({ name, type }) =>
+      type.kind === "integer" && type.size === 4 && /^[iu]size$|\blong\b/.test(type.name ?? "")
+        ? `${name} has the type ${type.name}`
+        : [],
+    ),
+  );
+  return warningOf(
+    fields,
+    "that type has 32 bits in the checked code, and 64 on most servers, where the result may differ: use a type of fixed width",
+  );
+}
+
+function warningOf(facts: readonly string[], advice: string): string[] {
+  if (facts.length === 0) return [];
+  const more = facts.length > MOST_PLACES ? ` (and ${facts.length - MOST_PLACES} more)` : "";
+  return [`${facts.slice(0, MOST_PLACES).join("; ")}${more}; ${advice}`];
+}
+
+function machineMacrosIn(texts: SourceCode["texts"]): Finding[] {
+  return Object.entries(texts).flatMap(([file, text]) =>
+    text
+      .replace(COMMENTS_AND_STRINGS, (found) => found.replace(/[^\n]/g, ""))
+      .split("\n")
+      .flatMap((line, i): Finding[] => {
+        const [macro] = MACHINE_MACROS.exec(line) ?? MACHINE_CONDITIONS.exec(line) ?? [];
+        return macro
+          ? [{ kind: "width", place: `${file}:${i + 1}`, what: `the code depends on ${macro}` }]
+          : [];
+      }),
+  );
+}
