@@ -6,6 +6,7 @@
 //   build() { rustc --edition 2021 --target wasm32-unknown-unknown --crate-type cdylib -g -C lto \
 //     --remap-path-prefix "$PWD=." test-election.rs "$@"; }
 //   build -O -o test-election.wasm
+//   build -O -C link-arg=--no-stack-first -o test-election-late-stack.wasm
 //   build -O --cfg bare -o test-election-bare.wasm
 //   build -O --cfg heap -o test-election-heap.wasm
 //   build --cfg heap -C opt-level=1 -C debug-assertions -C llvm-args=-inline-threshold=0 -o test-election-heap-checked.wasm
