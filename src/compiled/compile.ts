@@ -97,7 +97,7 @@ const LIMITS_TEXT = ["SIZE", "PTRDIFF", "INTPTR", "UINTPTR"].reduce(
   "#include_next <stdint.h>\n",
 );
 /** Raise it when the findings for the same sources change, because they are cached. */
-const FINDINGS_VERSION = 2;
+const FINDINGS_VERSION = 3;
 
 export interface CompiledCode {
   readonly module: Uint8Array;

@@ -27,6 +27,12 @@ describe("a system whose nodes run compiled code", () => {
     ]);
   });
 
+  test("takes no step for a call that changes nothing, whatever the padding of its buffers holds", () => {
+    const instance = instantiate(registerModel({ on_restart: "anything" }));
+    const [first] = initialStates(instance);
+    expect([...steps(instance, first!)]).toEqual([]);
+  });
+
   test("holds where the code is right, with a crash at every point", () => {
     for (const crashes of [0, 2]) {
       const { failure, vacuous, properties } = check(writing, { crashes });

@@ -197,7 +197,10 @@ export class Machine {
         `${call.handler} does not do the same twice: it reads ${this.#heap.isUsed ? "allocated memory or " : ""}a local variable that was never set, or keeps one outside of the state`,
       );
     if (secondTrap) throw secondTrap;
-    this.#bytes.set(second, this.self);
+    // A change to the padding alone is no step, so the padding gets what it held before.
+    const [bytes, self, before] = [this.#bytes, this.self, this.#before];
+    for (let i = 0; i < second.length; i++)
+      bytes[self + i] = second[i]! | (bytes[before + i]! & ~this.#significant[i]!);
   }
 
   /** Runs a handler once, and puts back whatever it changed outside of the state. */

@@ -24,6 +24,12 @@ function struct(fields: { readonly [name: string]: CType }, name = "node"): CStr
 
 const memory = new DataView(new ArrayBuffer(64));
 
+test("the mask of a stored field covers its padding", () => {
+  const entry = { ...struct({ by: number(1) }, "entry"), size: 2 };
+  const stored = new RecordPlace({ entry: record({ by: flag() }) });
+  expect([...new Marshal().mask(stored, struct({ lost: number(1), entry }))]).toEqual([0, 0xff, 0xff]);
+});
+
 test("what is written is read again", () => {
   const phase: CType = {
     kind: "enum",

@@ -70,7 +70,9 @@ export class Marshal {
   mask(type: AnyType, struct: CStruct): Uint8Array {
     const mask = new Uint8Array(struct.size);
     for (const { offset, c, length } of this.#pairs(type, struct, "any")) {
-      markBits(mask, offset, c);
+      // With its padding, a stored field comes back from a crash as the very bytes that it was.
+      if (isCNumber(c)) markBits(mask, offset, c);
+      else mask.fill(0xff, offset, offset + c.size);
       if (length) markBits(mask, length.offset, length.type);
     }
     return mask;

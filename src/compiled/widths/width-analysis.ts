@@ -35,6 +35,7 @@ const PASSES = 4;
 const ROUNDS = 4096;
 const ANY_SIZE = between(1, 4096);
 const ASCII = between(0, 127);
+const COPIES = /^(?:(?:__builtin_)?mem(?:cpy|move|set|cmp)|persist)$/;
 const COMPARISONS = ["<", ">", "<=", ">=", "==", "!="];
 const DIVISIONS = ["/", "%", ">>"];
 
@@ -204,8 +205,8 @@ class WidthAnalysis {
       /^(?:(?:unsigned )?long|s?size_t) \*/.test(given[2]?.type?.qualType ?? "");
     if (isChecked || /^__builtin_(?:clz|clrsb)l$/.test(name)) this.#note(syntax, `${name} works on a long`);
     for (const [i, argument] of given.map((one) => this.#operand(one)).entries()) {
-      // `memcpy` and `persist` get the right size on each machine.
-      this.#observe({ ...argument, value: { ...argument.value, size: undefined } });
+      // A function gets the right `sizeof` on each machine, and no object that it copies is too large to count.
+      if (!COPIES.test(name)) this.#observe({ ...argument, value: { ...argument.value, size: undefined } });
       this.#pass(`${name} ${i}`, argument.value);
     }
     return this.#passed.get(name) ?? this.#input(syntax);
