@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { array, type Fields, flag, node, oneOf, option, range, record, sequence } from "../schema/schema.ts";
 import { RecordPlace } from "../schema/types/record.ts";
-import type { CStruct, CType } from "./c-type.ts";
+import type { CStruct, CType } from "./debug/c-type.ts";
 import { Marshal } from "./marshal.ts";
 
 const number = (size: number, isSigned = false): CType => ({ kind: "integer", size, isSigned });
@@ -23,6 +23,12 @@ function struct(fields: { readonly [name: string]: CType }, name = "node"): CStr
 }
 
 const memory = new DataView(new ArrayBuffer(64));
+
+test("the mask of a stored field covers its padding", () => {
+  const entry = { ...struct({ by: number(1) }, "entry"), size: 2 };
+  const stored = new RecordPlace({ entry: record({ by: flag() }) });
+  expect([...new Marshal().mask(stored, struct({ lost: number(1), entry }))]).toEqual([0, 0xff, 0xff]);
+});
 
 test("what is written is read again", () => {
   const phase: CType = {
