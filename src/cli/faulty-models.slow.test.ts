@@ -11,13 +11,16 @@ async function fault(parts: Parameters<typeof counting>[0], ...options: string[]
   return stdout.split("\n").slice(2, -2).join("\n");
 }
 
+/** Endless code may be stopped anywhere in its loop. */
+const withoutColumn = (report: string) => report.replace(/(model\.ts:\d+):\d+/, "$1");
+
 describe.concurrent("a model that is at fault", () => {
   test("is told which action does not end, with its state", async () => {
     const actions =
       "loop: action({ hand }, (s, { hand }) => { while (hand === 1 && s.hands.get(0) === 2); return false; })";
-    expect(await fault({ actions }, "--step-seconds", PATIENCE)).toBe(
+    expect(withoutColumn(await fault({ actions }, "--step-seconds", PATIENCE))).toBe(
       [
-        `  loop(hand: h2) did not end within ${PATIENCE} s`,
+        `  loop(hand: h2) did not end within ${PATIENCE} s (model.ts:17)`,
         "  at the step: loop(hand: h2)",
         "  in the state:",
         "    hands: [h1: 2, h2: 0]",
@@ -27,9 +30,9 @@ describe.concurrent("a model that is at fault", () => {
 
   test("is told which property does not end, be it about a first state", async () => {
     const properties = "ends: always((s) => { while (s.hands.get(1) === 0); return true; })";
-    expect(await fault({ properties }, "--step-seconds", PATIENCE)).toBe(
+    expect(withoutColumn(await fault({ properties }, "--step-seconds", PATIENCE))).toBe(
       [
-        `  property ends did not end within ${PATIENCE} s`,
+        `  property ends did not end within ${PATIENCE} s (model.ts:19)`,
         "  in the state:",
         "    hands: [h1: 0, h2: 0]",
       ].join("\n"),
@@ -75,7 +78,7 @@ describe.concurrent("a model that is at fault", () => {
 
   test("is told that bodies cannot be async", async () => {
     expect(await fault({ actions: "later: action({}, async () => {})" })).toMatch(
-      /^ {2}action later answered a promise: a body cannot be async\n/,
+      /^ {2}action later answered a promise: a body cannot be async \(model\.ts:17:\d+\)\n/,
     );
   });
 

@@ -14,7 +14,7 @@ import {
   system,
   type Vocabulary,
 } from "../model/model.ts";
-import { type AnyType, OutOfRange } from "../schema/drafts/type.ts";
+import { type AnyType, handlesOutOfRange } from "../schema/drafts/type.ts";
 import { asDomain, received } from "../schema/received.ts";
 import {
   array,
@@ -316,7 +316,7 @@ class CompiledNodeActions {
     try {
       s.network[type]!.send(message);
     } catch (error) {
-      if (error instanceof OutOfRange) throw new Trap(`${handler} sends a ${type} in which ${error.message}`);
+      if (handlesOutOfRange(error)) throw new Trap(`${handler} sends a ${type} in which ${error.message}`);
       throw error;
     }
   }
@@ -378,7 +378,7 @@ class CompiledNodeActions {
     try {
       this.#runner.store(s.disk?.[at], effects);
     } catch (error) {
-      if (error instanceof OutOfRange) throw new Trap(`${handler} leaves ${error.message}`);
+      if (handlesOutOfRange(error)) throw new Trap(`${handler} leaves ${error.message}`);
       throw error;
     }
   }

@@ -1,7 +1,7 @@
 /** Nodes whose steps are calls of compiled code: takes a node's fields to its struct, calls, and takes them back. */
 
 import type { AnyType } from "../schema/drafts/type.ts";
-import { OutOfRange } from "../schema/drafts/type.ts";
+import { handlesOutOfRange } from "../schema/drafts/type.ts";
 import { RecordPlace } from "../schema/types/record.ts";
 import { markBits } from "./bit-fields.ts";
 import type { CStruct } from "./debug/c-type.ts";
@@ -281,7 +281,7 @@ export class NodeRunner {
       if (change) this.#update(change, this.#size, 0, drafts.node);
       this.store(drafts.disk, effects);
     } catch (error) {
-      if (error instanceof OutOfRange) throw new Trap(`${handler} leaves ${error.message}`);
+      if (handlesOutOfRange(error)) throw new Trap(`${handler} leaves ${error.message}`);
       throw error;
     }
     return change || effects.length > 0 ? effects : NOTHING;

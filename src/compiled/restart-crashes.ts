@@ -3,7 +3,7 @@
  * begun, and each is charged to the budget.
  */
 
-import { OutOfRange } from "../schema/drafts/type.ts";
+import { handlesOutOfRange } from "../schema/drafts/type.ts";
 import type { RecordPlace } from "../schema/types/record.ts";
 import { CallMemo } from "./call-memo.ts";
 import { type CrashPoint, cutsOf, type Restarts } from "./crash-point.ts";
@@ -84,7 +84,7 @@ export class RestartCrashes {
       this.#runner.store(copy, effects);
       return copy;
     } catch (error) {
-      if (error instanceof OutOfRange) return undefined;
+      if (handlesOutOfRange(error)) return undefined;
       throw error;
     }
   }
@@ -105,7 +105,7 @@ export function charge(state: object, fault: string | undefined, { restarts }: C
     // A body is not told its budget, but the count has that as its range.
     spent[fault] += restarts.length + 1;
   } catch (error) {
-    if (error instanceof OutOfRange) return false;
+    if (handlesOutOfRange(error)) return false;
     throw error;
   }
   spent[fault]--;

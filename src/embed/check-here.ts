@@ -3,13 +3,16 @@
 import { inspect } from "node:util";
 import { runInNewContext } from "node:vm";
 import { explore } from "../explore/explore.ts";
+import { exploreKeeping } from "../explore/explore-briefly.ts";
 import { findIndependence } from "../explore/order.ts";
 import { findSymmetry } from "../explore/reduce/interchangeable.ts";
+import { guarded, WHOLE_WORK_IN_HAND } from "../model/audit/audit.ts";
 import { chosenProperties, strayProperty } from "../model/chosen-properties.ts";
 import { type Instance, instantiate } from "../model/instance.ts";
 import type { Model } from "../model/model.ts";
 import { type Circumstances, withTheorem } from "../verdict/blank-run.ts";
 import { brokenRun } from "../verdict/broken-run.ts";
+import { withPlace } from "../verdict/failure-place.ts";
 import { judge } from "../verdict/judge.ts";
 import { REDUCTIONS, type Run } from "../verdict/run.ts";
 import type { CheckOptions } from "./check.ts";
@@ -34,15 +37,17 @@ export function checkHere(model: Model, options: CheckOptions): Run {
   });
   const search = (): Run => {
     const groups = reductions.includes("symmetry") ? findSymmetry(instance, properties) : [];
-    const exploration = explore(instance, {
-      ...{ properties, groups, pastViolations: all },
-      ...(reductions.includes("order") && { order: findIndependence(instance, properties, groups) }),
-      ...(maxStates !== undefined && { maxStates }),
-      ...(maxDepth !== undefined && { maxDepth }),
-      ...(maxBytes !== undefined && { maxBytes }),
-      ...(maxSeconds !== undefined && { until: start + maxSeconds * 1000 }),
-    });
-    return judge(instance, exploration, circumstances());
+    const exploration =
+      exploreKeeping(instance)?.exploration ??
+      explore(instance, {
+        ...{ properties, groups, pastViolations: all, auditWork: WHOLE_WORK_IN_HAND },
+        ...(reductions.includes("order") && { order: findIndependence(instance, properties, groups) }),
+        ...(maxStates !== undefined && { maxStates }),
+        ...(maxDepth !== undefined && { maxDepth }),
+        ...(maxBytes !== undefined && { maxBytes }),
+        ...(maxSeconds !== undefined && { until: start + maxSeconds * 1000 }),
+      });
+    return withPlace(judge(instance, exploration, circumstances()), { instance, properties });
   };
   const run =
     maxSeconds === undefined
@@ -62,7 +67,7 @@ const LATE =
 function unlessLate(search: () => Run, seconds: number): Run | undefined {
   const timeout = Math.min(Math.ceil(1000 * seconds), MOST_MILLISECONDS);
   try {
-    return runInNewContext("search()", { search }, { timeout }) as Run;
+    return guarded(() => runInNewContext("search()", { search }, { timeout }) as Run);
   } catch (error) {
     if (Object(error).code === "ERR_SCRIPT_EXECUTION_TIMEOUT") return undefined;
     throw error;

@@ -163,6 +163,8 @@ function run(instance: Instance, { properties, reductionAt }: EstimateOptions, d
   const reductions = reductionAt?.(instance);
   const start = performance.now();
   const { ending, fault, states, transitions, bytes } = explore(instance, {
+    // The audit of a small run would count as the time of its states.
+    auditWork: 0,
     properties,
     until: start + (deadline - start) * SHARE,
     ...reductions,

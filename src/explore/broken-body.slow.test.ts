@@ -77,7 +77,9 @@ describe("a broken body", () => {
           }));
         },
       });
-      expect(run(spoiler).fault?.message).toMatch(/^count\(given: .*\) threw TypeError: Cannot delete/);
+      expect(run(spoiler).fault?.message).toMatch(
+        /^count\(given: .*\) threw TypeError: a sequence or subset cannot be changed/,
+      );
     }
   });
 

@@ -4,10 +4,10 @@
  */
 
 import { Script } from "node:vm";
+import { findCachedAnswers, guarded } from "../model/audit/audit.ts";
 import { type Instance, instantiate } from "../model/instance.ts";
 import { isProgram } from "../model/packed-steps.ts";
 import { type Exploration, type ExploreOptions, explore } from "./explore.ts";
-import { findKeeping } from "./keeping-body.ts";
 
 /** Few enough for a moment, of most models. */
 const STATES = 2000;
@@ -17,6 +17,8 @@ const MILLISECONDS = 80;
 const LEAST_SHARE = 0.4;
 /** For the step in hand, and for the checks that follow a search. */
 const ENDING_MILLISECONDS = 200;
+/** Likewise where no time limit presses: the audit of all states can take longer than their search. */
+const AUDITING_MILLISECONDS = 1500;
 /** What it takes at the most. */
 export const BRIEF_SECONDS = (MILLISECONDS / LEAST_SHARE + ENDING_MILLISECONDS) / 1000;
 /** A thread takes longer to begin with a program, since it compiles that again; and most programs have few states. */
@@ -46,7 +48,7 @@ export function exploreBriefly(
       : { states: STATES, milliseconds: MILLISECONDS / Math.max(LEAST_SHARE, shareOfProcessor()) };
   try {
     // A step may never end: then the engine breaks the search off.
-    return withinTime(milliseconds + ENDING_MILLISECONDS, () => {
+    return withinTime(milliseconds + (canWait ? AUDITING_MILLISECONDS : ENDING_MILLISECONDS), () => {
       // One of its own, since it may be left in the middle of a step.
       const own = instantiate(instance.model, instance.bounds, instance.budgets);
       const maxBytes = Math.min(BYTES, options.maxBytes ?? BYTES);
@@ -70,8 +72,9 @@ export function exploreKeeping(instance: Instance): BriefExploration | undefined
   try {
     return withinTime(LONGEST_TRIAL, () => {
       const own = instantiate(instance.model, instance.bounds, instance.budgets);
-      const fault = findKeeping(own);
-      if (fault === undefined) return undefined;
+      const caching = findCachedAnswers(own);
+      if (caching === undefined) return undefined;
+      const fault = { ...caching, step: null, depth: -1 };
       const exploration = explore(own, { properties: [], maxBytes: BYTES, maxStates: 1 });
       return { instance: own, exploration: { ...exploration, ending: "fault", fault } };
     });
@@ -99,7 +102,7 @@ function withinTime<T>(timeout: number, task: () => T): T {
     throw new Error("a step ends the process");
   };
   try {
-    return call.runInThisContext({ timeout: Math.ceil(timeout) }) as T;
+    return guarded(() => call.runInThisContext({ timeout: Math.ceil(timeout) }) as T);
   } finally {
     process.exit = exit;
     delete scope[TASK];

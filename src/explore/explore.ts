@@ -50,6 +50,8 @@ export interface ExploreOptions extends Partial<Limits> {
 export interface ExploreHereOptions extends ExploreOptions {
   /** When to stop, on the clock of `performance.now()`. */
   readonly until?: number;
+  /** @internal All states are audited if that takes at most this much work. */
+  readonly auditWork?: number;
 }
 
 /** Of a search on worker threads. */
@@ -161,10 +163,10 @@ const MOST_LOADING_SECONDS = 120;
  */
 export function explore(instance: Instance, options: ExploreHereOptions = {}): Exploration {
   let { order } = options;
-  const { until = Infinity } = options;
+  const { until = Infinity, auditWork } = options;
   for (;;) {
     const setting = prepare(instance, { ...options, order }, 1);
-    const search = new Search(instance, { ...setting, worker: 0, until });
+    const search = new Search(instance, { ...setting, worker: 0, until, auditWork });
     const found = unite(instance, [search.run()]);
     if (!isSurprised(setting)) return summarize(instance, setting, found);
     order = found.order;

@@ -113,7 +113,7 @@ test.each<[string, (votes: Cells<number>) => boolean | undefined, string]>([
     },
     "returned false",
   ],
-  ["an element too many", (votes) => void (votes as unknown as number[]).push(1), "not extensible"],
+  ["an element too many", (votes) => void (votes as unknown as number[]).push(1), "2 is not in 0..1"],
   ["a name", (votes) => void Object.assign(votes, { count: 1 }), "count"],
 ])("An array that is read by index does not hide %s", (_, change, message) => {
   const { fault } = explore(instantiate(odd(change)));

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
+import { findCachedAnswers } from "../model/audit/audit.ts";
 import { instantiate } from "../model/instance.ts";
 import { model, system } from "../model/model.ts";
 import { array, range, record } from "../schema/schema.ts";
 import { exploreKeeping } from "./explore-briefly.ts";
-import { findKeeping } from "./keeping-body.ts";
 import { counters, type Draft } from "./test-counters.ts";
 
 type Guard = (s: Draft) => boolean;
@@ -54,12 +54,12 @@ test("So is a parameter that is drawn from what was kept", () => {
         },
       })),
   });
-  expect(findKeeping(instantiate(chooser))?.message).toMatch(/^action vote looked/);
+  expect(findCachedAnswers(instantiate(chooser))?.message).toMatch(/^action vote looked/);
 });
 
 test("One that keeps answers by all that they depend on, or none, is right", () => {
-  expect(findKeeping(returning(keeping(({ x, y }) => `${x} ${y}`)))).toBeUndefined();
-  expect(findKeeping(returning(({ y }) => y > 1))).toBeUndefined();
+  expect(findCachedAnswers(returning(keeping(({ x, y }) => `${x} ${y}`)))).toBeUndefined();
+  expect(findCachedAnswers(returning(({ y }) => y > 1))).toBeUndefined();
 });
 
 test("So is one that puts whole records into arrays", () => {
@@ -83,5 +83,5 @@ test("So is one that puts whole records into arrays", () => {
         })),
     }),
   );
-  expect(findKeeping(instance)).toBeUndefined();
+  expect(findCachedAnswers(instance)).toBeUndefined();
 });

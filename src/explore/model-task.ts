@@ -1,5 +1,6 @@
 /** A model on its way to another thread, which builds it again. */
 
+import { prepareLibraries } from "../model/audit/audit.ts";
 import { type Instance, instantiate, internedTypes } from "../model/instance.ts";
 import { loadModel, type ModelReference } from "../model/load.ts";
 
@@ -23,6 +24,7 @@ export function modelTask(instance: Instance, reference: ModelReference): ModelT
 /** Builds the model of a task, with the dictionaries of those who sent it. */
 export async function buildModel(task: ModelTask): Promise<Instance> {
   const { reference, bounds, budgets, dictionaries, habits } = task;
+  prepareLibraries();
   const instance = instantiate(await loadModel(reference), bounds, budgets);
   Object.assign(instance.habits, habits);
   for (const [i, type] of internedTypes(instance).entries()) type.adopt(dictionaries[i]!);

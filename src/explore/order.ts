@@ -78,7 +78,7 @@ export function findIndependence(
   stubborn.show(view.touched);
   // Whatever shows in the first levels need not make a long search begin again.
   const { order } = explore(instance, {
-    ...{ properties, groups, order: stubborn.order },
+    ...{ properties, groups, order: stubborn.order, auditWork: 0 },
     ...{ maxStates: STATES_TRIED, maxBytes: BYTES_TRIED, until: performance.now() + MOST_MILLISECONDS },
   });
   return order!;

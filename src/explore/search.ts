@@ -1,14 +1,13 @@
 /** Breadth-first search, level by level, by one worker of several that share a {@link Memory}. */
 
+import { guarded, now, watching } from "../model/audit/audit.ts";
 import { type Instance, internedTypes, propertiesNamed } from "../model/instance.ts";
 import { initialStates, steps } from "../model/plain.ts";
 import { areProvidedFor, type Habits, Unforeseen } from "../schema/drafts/replaced.ts";
 import { forgetMany } from "../schema/plain/one-object.ts";
 import { DictionaryFull, type InternedType } from "../schema/types/interned.ts";
 import { Barrier } from "./barrier.ts";
-import { DeterminismCheck } from "./determinism-check.ts";
 import { HeapWatch } from "./heap.ts";
-import { FirstSteps, inspectSome } from "./inspection.ts";
 import { BlockQueue } from "./kernel/block-queue.ts";
 import type { Border } from "./kernel/border.ts";
 import { compileKernel, edgesFor, type Kernel, type Listener } from "./kernel/kernel.ts";
@@ -29,10 +28,11 @@ import { type Independence, StubbornSteps } from "./reduce/stubborn.ts";
 import type { IdGroup } from "./reduce/symmetry.ts";
 import { SymmetryWatch } from "./reduce/symmetry-watch.ts";
 import type { SearchReport } from "./report.ts";
+import { SearchAudit } from "./search-audit.ts";
 import { Settling } from "./settling.ts";
 import { Activity } from "./steps/activity.ts";
 import { breach } from "./steps/contract.ts";
-import { Breach, type Fault, faultOf } from "./steps/fault.ts";
+import { type Fault, faultOf } from "./steps/fault.ts";
 
 export interface Limits {
   /** Stop soon after more states than these are known: those of a batch or two come on top. */
@@ -62,6 +62,8 @@ export interface SearchOptions {
   readonly groups: readonly IdGroup[];
   /** What is known of how steps depend on each other, if not all orders of them are to be searched. */
   readonly order: Independence | undefined;
+  /** All states are audited if that takes at most this much work; see `model/audit/audit.ts`. */
+  readonly auditWork?: number | undefined;
   /** Set if this machine keeps only a partition of the states. */
   readonly border?: Border | undefined;
 }
@@ -84,8 +86,7 @@ export class Search implements Listener {
   readonly #border: Border | undefined;
   readonly #kernel: Kernel;
   readonly #checks: Checks;
-  readonly #firstSteps: FirstSteps;
-  readonly #properties: readonly string[];
+  readonly #audit: SearchAudit;
   readonly #activity: Activity;
   readonly #interned: readonly InternedType<unknown>[];
   readonly #heap: HeapWatch;
@@ -93,8 +94,6 @@ export class Search implements Listener {
   readonly #settling: Settling;
   readonly #symmetry: SymmetryWatch | undefined;
   readonly #stubborn: StubbornSteps | undefined;
-  /** Where all steps of a state are taken. */
-  readonly #determinism: DeterminismCheck | undefined;
   /** Bits that properties looked at whose violations may pass. */
   readonly #passing: Int32Array;
   /** What is provided for. */
@@ -109,7 +108,6 @@ export class Search implements Listener {
     const { memory, limits, until = Infinity, properties, worker, groups, order } = options;
     const { unsettled = [], onRest, border } = options;
     this.#instance = instance;
-    this.#properties = properties;
     // Where arrays are opened, all of their elements count as read: fewer steps could be left out.
     if (order !== undefined) instance.habits.readsElements = false;
     this.#habits = { ...instance.habits };
@@ -119,8 +117,6 @@ export class Search implements Listener {
     this.#worker = worker;
     this.#border = border;
     this.#stubborn = order && new StubbornSteps(instance, order);
-    if (order === undefined && !instance.isPure)
-      this.#determinism = new DeterminismCheck(instance, properties);
     this.#passing = new Int32Array(instance.words);
     // What was found is worth looking up only where a search can go on from there.
     const dropsFrom = onRest === undefined ? Stop.complete : Stop.memory;
@@ -134,10 +130,14 @@ export class Search implements Listener {
       groups,
       stubborn: this.#stubborn,
     });
-    this.#firstSteps = new FirstSteps(this.#kernel.fired);
     if (groups.length > 0)
       this.#symmetry = new SymmetryWatch(instance, groups, properties, this.#kernel.fired);
     this.#activity = new Activity(memory.activity, worker, instance.words);
+    this.#audit = new SearchAudit(instance, options, this.#kernel.fired, ({ state, depth }) => {
+      this.#kernel.before.set(state);
+      this.#newDepth = depth + 1;
+      this.#activity.takeStepsOf(state);
+    });
     this.#queue = new BlockQueue(memory, worker);
     this.#barrier = new Barrier({ memory, worker, limits, dropsFrom, activity: this.#activity, border });
     this.#checks = new Checks(
@@ -166,9 +166,13 @@ export class Search implements Listener {
 
   /** Takes part in the search until it ends for all workers. */
   run(): SearchReport {
+    return guarded(() => this.#run());
+  }
+
+  #run(): SearchReport {
     const { control } = this.#memory;
     const { root, address } = this.#instance;
-    const begun = performance.now();
+    const begun = now();
     const onPlain = (): unknown => [...steps(this.#instance, root.load(this.#kernel.before, address))];
     this.#barrier.join();
     if (this.#worker === 0 && control[Control.depth]! < 0) {
@@ -176,6 +180,7 @@ export class Search implements Listener {
       this.#guard(
         () => this.#kernel.start(),
         () => initialStates(this.#instance),
+        true,
       );
     }
     do {
@@ -184,6 +189,10 @@ export class Search implements Listener {
       if (this.#barrier.wait(false)) this.#settling.settle();
       if (control[Control.resting] === 1) {
         this.#guard(() => this.#kernel.audit(), onPlain);
+        // A search that goes on from the snapshot does not come to these states again.
+        const depth = this.#newDepth;
+        this.#guard(() => this.#audit.beforeSnapshot(), onPlain);
+        this.#newDepth = depth;
         this.#onRest!(this.#report());
         this.#barrier.rest();
       }
@@ -192,31 +201,11 @@ export class Search implements Listener {
     if (!areProvidedFor(this.#instance.habits, this.#habits)) {
       Atomics.store(control, Control.stop, Stop.surprise);
     } else if (control[Control.stop] !== Stop.fault && control[Control.stop] !== Stop.surprise) {
-      if (control[Control.stop] === Stop.complete) this.#guard(() => this.#lookAgain(), onPlain);
-      if (this.#fault === undefined && !this.#instance.isPure)
-        this.#guard(() => this.#inspect(performance.now() - begun), onPlain);
+      this.#guard(() => this.#audit.finish(now() - begun), onPlain);
       // Nobody looks any more whether to stop.
       if (this.#fault !== undefined) Atomics.store(control, Control.stop, Stop.fault);
     }
     return this.#report();
-  }
-
-  #inspect(milliseconds: number): void {
-    const show = (state: Int32Array, depth: number): void => {
-      this.#kernel.before.set(state);
-      this.#newDepth = depth + 1;
-    };
-    if (this.#worker === 0) inspectSome(this.#instance, this.#memory, this.#properties, milliseconds, show);
-    this.#firstSteps.inspect(this.#instance, show);
-  }
-
-  /** The first states must be as they were. */
-  #lookAgain(): void {
-    const change = this.#determinism?.findChange(this.#memory.control[Control.violated] === 1);
-    if (change === undefined) return;
-    this.#kernel.before.set(change.words);
-    this.#newDepth = change.depth + 1;
-    throw new Breach(change.what);
   }
 
   #report(): SearchReport {
@@ -260,7 +249,7 @@ export class Search implements Listener {
     transitions[countOf(this.#worker)] = steps;
     if (countStates(this.#memory) > this.#limits.maxStates) this.#stop(Stop.states);
     else if (this.#isWorthBeginningAgain()) this.#stop(Stop.surprise);
-    if (performance.now() > this.#until) this.#stop(Stop.time);
+    if (now() > this.#until) this.#stop(Stop.time);
     // Other searches look at this limit when they take a block.
     if (disk && bytesUsed(this.#memory, this.#interned) > this.#limits.maxBytes) this.#stop(Stop.memory);
     if (this.#barrier.isDue) this.#barrier.wait(true);
@@ -289,7 +278,7 @@ export class Search implements Listener {
   }
 
   taken(action: number): void {
-    this.#determinism?.note(action, this.#kernel.after);
+    this.#audit.determinism?.note(action, this.#kernel.after);
   }
 
   told(told: readonly string[]): void {
@@ -308,6 +297,7 @@ export class Search implements Listener {
     this.#shareStateMask();
     this.#takeBlocks();
     this.#kernel.clear();
+    this.#audit.afterQuestions(depth - 1);
     this.#border?.flush();
     this.#heedSurprise();
   }
@@ -341,10 +331,10 @@ export class Search implements Listener {
         this.#kernel.load(index);
         if (asks) this.#checks.source(this.#kernel.before);
         const isEarly = this.#expanded++ < AUDITED_STATES / this.#memory.workers;
-        if (isEarly && !this.#instance.isPure) this.#audit();
+        if (isEarly && !this.#instance.isPure) this.#expandTwice();
         else this.#kernel.expand();
         if (asks) this.#left();
-        this.#firstSteps.left(this.#kernel.before, this.#newDepth - 1);
+        this.#audit.afterSteps(this.#kernel.before, this.#newDepth - 1);
         this.#symmetry?.left(index, isEarly, this.#kernel.before);
       }
       this.#heedSurprise();
@@ -352,8 +342,8 @@ export class Search implements Listener {
     }
   }
 
-  #audit(): void {
-    this.#determinism?.begin(this.#kernel.before, this.#newDepth - 1);
+  #expandTwice(): void {
+    this.#audit.determinism?.begin(this.#kernel.before, this.#newDepth - 1);
     this.#kernel.expandAudited();
   }
 
@@ -374,9 +364,9 @@ export class Search implements Listener {
   }
 
   /** Runs model code; what it throws ends the run for everyone, as the model's fault. `onPlain` runs it again. */
-  #guard(code: () => void, onPlain: () => unknown): void {
+  #guard(code: () => void, onPlain: () => unknown, isFirst = false): void {
     try {
-      code();
+      watching(code);
     } catch (error) {
       if (error instanceof Unforeseen) {
         this.#instance.habits[error.habit] = true;
@@ -390,7 +380,7 @@ export class Search implements Listener {
       const question = this.#checks.openQuestion;
       const state = this.#kernel.before;
       const depth = Math.max(0, this.#newDepth - 1);
-      this.#fault ??= faultOf(error, this.#instance, { question, state, depth, onPlain });
+      this.#fault ??= faultOf(error, this.#instance, { question, state, depth, isFirst, onPlain });
       this.#stop(Stop.fault);
     } finally {
       this.#activity.rest();

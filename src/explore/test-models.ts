@@ -103,7 +103,7 @@ function parametersOf({ parameter }: ActionPlan, sets: readonly AnyType[]) {
 /** A body that guards first and is a function of the state and its parameter. */
 function bodyOf(plan: ModelPlan, { guards, writes }: ActionPlan) {
   return (state: object, choice: { readonly parameter?: unknown }): boolean => {
-    const parameter = (choice.parameter ?? 0) as number;
+    const parameter = (("parameter" in choice && choice.parameter) || 0) as number;
     if (!holds(plan, guards, state, parameter)) return false;
     for (const { field, term } of writes) {
       change(plan.fields[field]!, state as Draft, `f${field}`, termOf(plan, state as Draft, term, parameter));

@@ -39,7 +39,7 @@ export function compareOnRandomModels(models: number): number {
 
 /** Decides an instance with reductions, and expects what the full search found. */
 export function compare(instance: Instance, full: Exploration, reductions: ExploreOptions): Exploration {
-  const less = explore(instance, { ...reductions, maxBytes: 2 ** 28 });
+  const less = explore(instance, { ...reductions, maxBytes: 2 ** 28, auditWork: 0 });
   expect(less.ending).toBe(full.ending);
   const properties = instance.defaultProperties;
   const circumstances = { target: "", workers: 1, seconds: 0, repeat: "", properties };
@@ -82,7 +82,7 @@ function expectSameEnds(instance: Instance, full: Exploration, less: Exploration
 function groupsOf(instance: Instance): readonly IdGroup[] {
   try {
     const groups = findSymmetry(instance);
-    return explore(instance, { groups, maxBytes: 2 ** 24 }).ending === "fault" ? [] : groups;
+    return explore(instance, { groups, maxBytes: 2 ** 24, auditWork: 0 }).ending === "fault" ? [] : groups;
   } catch (error) {
     if (error instanceof NoSymmetry) return [];
     throw error;

@@ -72,7 +72,7 @@ export function compareOnRandomModels(models: number): void {
 
 /** Decides an instance with symmetry, and expects what the full search found. */
 export function compare(instance: Instance, full: Exploration, groups: readonly IdGroup[]): Exploration {
-  const less = explore(instance, { groups, maxBytes: 2 ** 28 });
+  const less = explore(instance, { groups, maxBytes: 2 ** 28, auditWork: 0 });
   expect(essence(runOf(instance, less))).toEqual(essence(runOf(instance, full)));
   expect(less.states).toBeLessThanOrEqual(full.states);
   return less;

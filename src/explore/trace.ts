@@ -1,5 +1,6 @@
 /** From states that were found back to a first state, and forward again on the plain implementation. */
 
+import { Breach } from "../model/audit/breach.ts";
 import type { Instance } from "../model/instance.ts";
 import { isSameState, type PlainStep, steps, stepsOf } from "../model/plain.ts";
 import { type Breakable, finish } from "./breakable.ts";
@@ -8,7 +9,6 @@ import { PathsBack, type Place } from "./paths-back.ts";
 import { shortened } from "./reduce/shortened.ts";
 import { Canonicalizer, type IdGroup } from "./reduce/symmetry.ts";
 import { EnabledSteps } from "./steps/enabled-steps.ts";
-import { Breach } from "./steps/fault.ts";
 
 /** A shortest way to a state, as plain data. */
 export interface Path {

@@ -1,5 +1,6 @@
 /** A model at given bounds and fault budgets: what is explored. */
 
+import { shareOrders } from "../schema/common-order.ts";
 import { boundlessly } from "../schema/drafts/boundless.ts";
 import { type Habits, noHabits } from "../schema/drafts/replaced.ts";
 import { type Address, Allocator, type AnyType } from "../schema/drafts/type.ts";
@@ -9,7 +10,9 @@ import type { InternedType } from "../schema/types/interned.ts";
 import { part, RecordPlace } from "../schema/types/record.ts";
 import { RangeType } from "../schema/types/values.ts";
 import type { Assignments } from "./assignments.ts";
-import { checkDeclarations } from "./declarations.ts";
+import { checkDeclarations } from "./audit/declarations.ts";
+import { choiceMaker, type MakeChoice } from "./choice.ts";
+import { declarationOf } from "./declared.ts";
 import { foreignWarningsIn } from "./foreign-code.ts";
 import { type Action, BoundsError, type Fairness, type Fault, type Model, type System } from "./model.ts";
 import { packedSteps } from "./packed-steps.ts";
@@ -26,6 +29,10 @@ export interface Transition {
   /** Its fairness, and the parameters for whose values fairness applies separately. */
   readonly fairness: { readonly kind: Fairness; readonly per: readonly string[] } | undefined;
   readonly tells: ((choice: unknown) => readonly string[]) | undefined;
+  /** Has the stack of its declaration, if `action` or `fault` made it. */
+  readonly declaration: Error | undefined;
+  /** Makes the object that the body gets as its `choice`. */
+  readonly makeChoice: MakeChoice;
   body(state: unknown, choice: unknown): boolean | undefined | void;
 }
 
@@ -147,17 +154,21 @@ function build(
     if (name in system.actions) throw new RangeError(`${model.name}: ${name} is both an action and a fault`);
   }
   const root = system.state.with(possible.length > 0 ? { [SPENT]: new RecordPlace(spent) } : {});
+  const all = Object.values({ ...system.actions, ...system.faults });
   const transitions = [
-    ...Object.entries(system.actions).map(([name, action]) => transition(name, action)),
-    ...possible.map(([name, budget]) => faultTransition(name, system.faults![name]!, budget)),
+    ...Object.entries(system.actions).map(([name, action]) => transition(name, action, all)),
+    ...possible.map(([name, budget]) => withBudget(transition(name, system.faults![name]!, all), budget)),
   ];
+  const init = transition("init", system.init ?? { parameters: {}, body: () => {} }, all);
+  const domains = [init, ...transitions].flatMap(({ parameters }) => parameters.map(([, domain]) => domain));
+  shareOrders([root, ...domains.flatMap(({ type, within }) => (within === undefined && type) || [])]);
   const instance: Instance = {
     model,
     bounds: chosen,
     budgets,
     root,
     ...layOut(root),
-    init: transition("init", system.init ?? { parameters: {}, body: () => {} }),
+    init,
     transitions,
     properties: Object.entries({ ...system.properties, ...system.extraProperties }),
     defaultProperties: Object.keys(system.properties ?? {}),
@@ -258,7 +269,7 @@ function layOut(root: RecordPlace<object, unknown>): { address: Address; words: 
   return { address: root.allocate(space), words: space.words, isTiny: false };
 }
 
-function transition(name: string, action: Action<unknown>): Transition {
+function transition(name: string, action: Action<unknown>, all: readonly Action<unknown>[]): Transition {
   const {
     parameters,
     body,
@@ -270,8 +281,13 @@ function transition(name: string, action: Action<unknown>): Transition {
   const domains = Object.entries(parameters).map(
     ([parameter, domain]) => [parameter, asDomain(domain, `parameter ${parameter} of ${name}`)] as const,
   );
+  // Actions that share a body may differ in their parameters.
+  const isOptional = (parameter: string): boolean =>
+    all.some((other) => parameter in other.parameters && String(other.body) === String(body));
   return {
     name,
+    declaration: declarationOf(body),
+    makeChoice: choiceMaker(name, Object.keys(parameters), isOptional),
     budget: undefined,
     parameters: domains,
     mayBeAbsent,
@@ -281,16 +297,18 @@ function transition(name: string, action: Action<unknown>): Transition {
   };
 }
 
-function faultTransition(name: string, fault: Fault<unknown>, budget: number): Transition {
-  const { body, ...rest } = transition(name, fault);
+/** The transition of a fault, which counts its steps in the state. */
+function withBudget({ body, ...rest }: Transition, budget: number): Transition {
+  const { name } = rest;
   return {
     ...rest,
     budget,
     body(state, choice) {
       const { spent } = state as { spent: { [fault: string]: number } };
-      if (spent[name] === budget || body(state, choice) === false) return false;
-      spent[name]!++;
-      return true;
+      if (spent[name] === budget) return false;
+      const answer = body(state, choice);
+      if (answer !== false) spent[name]!++;
+      return answer;
     },
   };
 }

@@ -1,9 +1,11 @@
 /** Defines models. A model maps bounds to a system: a state schema, actions, faults with budgets, and properties. */
 
-import { type AnyType, show, type ValueOf } from "../schema/drafts/type.ts";
+import { requireNamed, requireOptions } from "../schema/arguments.ts";
+import { type AnyType, isCallback, show, type ValueOf } from "../schema/drafts/type.ts";
 import { asDomain, Chosen, type Domain, Where } from "../schema/received.ts";
 import type { Fields, RecordDraft } from "../schema/schema.ts";
 import { RecordPlace } from "../schema/types/record.ts";
+import { declared } from "./declared.ts";
 import type {
   Always,
   Answer,
@@ -30,8 +32,8 @@ type Arguments<P> = { readonly [K in keyof P]: ValueIn<P[K]> };
 
 /**
  * A guarded command. The body runs for every choice of parameters. It returns `false` if the action is not enabled, and
- * otherwise changes the draft. It must depend only on the state and its parameters, which is checked in the first few
- * thousand states. It must not write before returning `false`, which is checked in every state.
+ * otherwise changes the draft. It must depend only on the state and its parameters, and must not write before returning
+ * `false`.
  */
 export interface Action<D, _Choice = unknown> {
   readonly parameters: Parameters;
@@ -152,36 +154,44 @@ export interface Vocabulary<D> {
 type Body<D, P> = (state: D, choice: Arguments<P>) => boolean | undefined | void;
 
 const vocabulary: Vocabulary<unknown> = {
-  action(parameters, body, { fair, per, ...others } = {}) {
-    if ("budget" in others) throw new TypeError("an action has no budget: one that has is a fault(…)");
-    requireNone(others, "an action", "fair and per");
-    return { parameters, body, ...(fair && { fair }), ...(per && { per }) };
+  action(parameters, body, options = {}) {
+    if ("budget" in Object(options))
+      throw new TypeError("an action has no budget: one that has is a fault(…)");
+    const { fair, per } = requireOptions("an action", options, ["fair", "per"]);
+    return { parameters, body: declared(body), ...(fair && { fair }), ...(per && { per }) };
   },
-  fault(parameters, body, { budget = 1, ...others } = {}) {
-    requireNone(others, "a fault", "budget");
-    return { parameters, body, budget };
+  fault(parameters, body, options = {}) {
+    const { budget = 1 } = requireOptions("a fault", options, ["budget"]);
+    return { parameters, body: declared(body), budget };
   },
   // Pass only the state: the user's test may have further parameters with defaults.
   always: (test, options) => vocabulary.alwaysEach(1, (state) => test(state), options),
-  alwaysEach(parts, test, { isStable = false, ...others } = {}) {
-    requireNone(others, "a property", "isStable");
-    return { kind: "always", parts, isStable, test };
+  alwaysEach(parts, test, options = {}) {
+    const { isStable = false } = requireOptions("a property", options, ["isStable"]);
+    if (!Number.isSafeInteger(parts) || parts < 0)
+      throw new TypeError(
+        "alwaysEach takes the number of its parts: write alwaysEach(3, …) or alwaysEach(client.size, …)",
+      );
+    return declared({ kind: "always", parts, isStable, test });
   },
-  atEnd: (test) => ({ kind: "atEnd", test }),
-  sometimes: (test) => ({ kind: "sometimes", test }),
-  step: (test) => ({ kind: "step", test }),
-  eventually: (test) => ({ kind: "eventually", test }),
-  leadsTo: (from, test) => ({ kind: "leadsTo", from, test }),
-  infinitelyOften: (test) => ({ kind: "infinitelyOften", test }),
-  stable: (test) => ({ kind: "stable", test }),
-  where: (domain, test) => new Where(asDomain(domain), test as never) as never,
+  atEnd: (test, ...more) => only("atEnd(test)", more, { kind: "atEnd", test }),
+  sometimes: (test, ...more) => only("sometimes(test)", more, { kind: "sometimes", test }),
+  step: (test, ...more) => only("step(test)", more, { kind: "step", test }),
+  eventually: (test, ...more) => only("eventually(test)", more, { kind: "eventually", test }),
+  leadsTo: (from, test, ...more) => only("leadsTo(from, test)", more, { kind: "leadsTo", from, test }),
+  infinitelyOften: (test, ...more) => only("infinitelyOften(test)", more, { kind: "infinitelyOften", test }),
+  stable: (test, ...more) => only("stable(test)", more, { kind: "stable", test }),
+  where: (domain, test, ...more) =>
+    only("where(domain, test)", more, new Where(asDomain(domain), test as never) as never),
   chosen: (choose, print = show) => new Chosen(choose, print),
-  refines: (specification, view) => ({ kind: "refines", specification, view }),
+  refines: (specification, view, ...more) =>
+    only("refines(specification, view)", more, { kind: "refines", specification, view }),
 };
 
-function requireNone(others: object, what: string, option: string): void {
-  const [stray] = Object.keys(others);
-  if (stray !== undefined) throw new TypeError(`${stray} is no option of ${what}, which has ${option}`);
+/** Returns what `call` has made.  @throws TypeError if it got further arguments, which it would ignore */
+function only<const T>(call: string, more: readonly unknown[], made: T): T {
+  if (more.every((given) => given === undefined) || isCallback([undefined, ...more])) return declared(made);
+  throw new TypeError(`${call} takes no further argument: join tests by &&, and give fairness to actions`);
 }
 
 /** Builds a system from its state fields and a function that defines its actions, faults and properties. */
@@ -192,7 +202,10 @@ export function system<const F extends Fields, A = Parts<State<F>>["actions"], L
   const made: Parts<State<F>> | undefined = parts(vocabulary as Vocabulary<State<F>>);
   if (typeof made !== "object")
     throw new TypeError("system(state, …) takes a function that returns the actions and properties");
-  return { state: new RecordPlace(fields), ...made };
+  return declared({
+    state: new RecordPlace(requireNamed("the fields of the state", fields)),
+    ...requireNamed("the parts of a system", made),
+  });
 }
 
 /**

@@ -3,14 +3,16 @@
  * Counterexamples are replayed here before they are shown, and tests compare it with the packed implementation.
  */
 
-import { attentive, type Reading } from "../schema/attentive.ts";
+import { muted, unswallowed } from "../schema/drafts/alarm.ts";
 import { type AnyType, Misread } from "../schema/drafts/type.ts";
 import { choosing } from "../schema/drafts/unit.ts";
 import { isSame } from "../schema/plain/same.ts";
 import type { Domain } from "../schema/received.ts";
 import { withPartsOf } from "../schema/same-parts.ts";
-import { strictValues } from "../schema/strict-values.ts";
 import { RecordPlace } from "../schema/types/record.ts";
+import type { Observer } from "./audit/observer.ts";
+import { strictDraft } from "./audit/strict-draft.ts";
+import { StrictValues } from "./audit/strict-values.ts";
 import type { Instance, Transition } from "./instance.ts";
 import { thrownText } from "./thrown.ts";
 
@@ -98,25 +100,36 @@ export class Stage {
   #shown: object;
   readonly #draft: unknown;
 
-  /** @param reading if given, invalid reads of the state throw. */
-  constructor(instance: Instance, reading?: Reading) {
+  /** @param observer if given, the draft is a strict one that reports to it. */
+  constructor(instance: Instance, observer?: Observer) {
     this.root = instance.root;
     this.state = this.#shown = instance.root.initial;
     const draft = draftOf(instance, this);
-    this.#draft = reading ? attentive(instance.root, draft, reading) : draft;
+    this.#draft = observer ? strictDraft(instance.root, draft, observer) : draft;
   }
 
   /** The invalid read that made a body throw `cause` in the current state, or else `cause` itself. */
   reason(transition: Transition, choice: StepLabel["choice"], cause: unknown): unknown {
     if (!(cause instanceof TypeError)) return cause;
-    const reading: Reading = {};
+    let missing: (() => Error) | undefined;
+    const observer: Observer = {
+      missing(error) {
+        missing = error;
+      },
+    };
     try {
-      const draft = attentive(this.root, draftOf(this, { state: this.#shown }), reading);
-      transition.body(draft, strictValues(this.root).within(choice));
+      const draft = strictDraft(this.root, draftOf(this, { state: this.#shown }), observer);
+      const values = new StrictValues(this.root);
+      unswallowed(() =>
+        transition.body(
+          draft,
+          transition.makeChoice(choice, (value) => values.within(value)),
+        ),
+      );
     } catch (again) {
       if (again instanceof Misread) return again;
     }
-    return reading.stray ?? cause;
+    return missing === undefined ? cause : muted(missing);
   }
 
   /** Points the draft at `state`, and returns it. */
@@ -191,8 +204,12 @@ function* tryAll(
     let enabled: unknown;
     try {
       const draft = stage.show(state);
-      enabled = transition.body(draft, mayHoldParts ? withPartsOf(draft, choice) : choice);
-      if (enabled instanceof Promise) throw new TypeError("a body cannot be async");
+      const own = transition.makeChoice(mayHoldParts ? withPartsOf(draft, choice) : choice);
+      enabled = unswallowed(() => {
+        const answer: unknown = transition.body(draft, own);
+        if (answer instanceof Promise) throw new TypeError("a body cannot be async");
+        return answer;
+      });
     } catch (cause) {
       throw new ActionError(labelOf(transition, choice), state, stage.reason(transition, choice, cause));
     }
@@ -215,21 +232,25 @@ export function labelOf(
   };
 }
 
-/** Every choice of the parameters of an action in a state. */
+/** Every choice of the parameters of an action in a state. The tests of `where` get what `shown` makes of a value. */
 export function* choices(
   stage: Pick<Stage, "root" | "state" | "show">,
   { name: action, parameters }: Pick<Transition, "name" | "parameters">,
   state: object,
+  shown?: (value: unknown) => unknown,
 ): Generator<StepLabel["choice"]> {
-  const [first, ...rest] = parameters;
-  if (first === undefined) {
-    yield {};
-    return;
+  // All values come first, since a caller may run bodies on the stage between two choices.
+  const values: (readonly unknown[])[] = [];
+  for (const parameter of parameters) {
+    values.push(valuesOf(stage, action, parameter, state, shown));
+    if (values.at(-1)!.length === 0) return;
   }
-  const [name, domain] = first;
-  for (const value of valuesOf(stage, action, name, domain, state)) {
-    for (const others of choices(stage, { name: action, parameters: rest }, state))
-      yield { [name]: value, ...others };
+  const at = parameters.map(() => 0);
+  for (let moved = 0; moved >= 0; ) {
+    const choice: { [parameter: string]: unknown } = {};
+    for (let i = 0; i < at.length; i++) choice[parameters[i]![0]] = values[i]!.at(at[i]!);
+    yield choice;
+    for (moved = at.length - 1; moved >= 0 && ++at[moved]! === values[moved]!.length; moved--) at[moved] = 0;
   }
 }
 
@@ -237,13 +258,13 @@ export function* choices(
 function valuesOf(
   stage: Pick<Stage, "root" | "state" | "show">,
   action: string,
-  name: string,
-  domain: Domain<unknown>,
+  [name, domain]: readonly [string, Domain<unknown>],
   state: object,
+  shown: ((value: unknown) => unknown) | undefined,
 ): readonly unknown[] {
   const current = domain.within === undefined ? undefined : partWithin(stage.root, state, domain.within);
   try {
-    const values = domain.choices(current, stage.show(state));
+    const values = unswallowed(() => domain.choices(current, stage.show(state), shown));
     if (stage.state !== state) choosing();
     return values;
   } catch (cause) {

@@ -114,8 +114,16 @@ export function explanationOf<A>(specification: Specification<A>, before: A, aft
   if (JSON.stringify(before) === JSON.stringify(after)) return STUTTER;
   const explanation: unknown = specification.explain(before, after);
   if (typeof explanation === "object" && explanation !== null) {
-    if ("events" in explanation && Array.isArray(explanation.events)) return explanation as Explanation;
-    if ("why" in explanation && typeof explanation.why === "string") return explanation as Explanation;
+    const { events, why } = explanation as { readonly events?: unknown; readonly why?: unknown };
+    const [stray] =
+      Object.entries(explanation).find(([name, text]) => name !== "why" && typeof text === "string") ?? [];
+    if (stray !== undefined && why === undefined && Array.isArray(events) && events.length === 0)
+      throw new TypeError(
+        `explain answered no events, and a text as ${stray}: write { why: … } to refuse the step`,
+      );
+    // A reason for refusing the step counts, even beside events.
+    if (Array.isArray(events) && (typeof why !== "string" || why === "")) return { events };
+    if (typeof why === "string") return { why };
   }
   throw new TypeError("explain answered neither events nor why");
 }

@@ -14,12 +14,17 @@ import {
 
 /** Why a specification rejects the view of a first state; `undefined` if it accepts it. */
 export function checkFirstView<A>(specification: Specification<A>, view: A): string | undefined {
-  return specification.invariant?.(view) ?? specification.initial(view);
+  return objection(specification.invariant?.(view)) ?? objection(specification.initial(view));
+}
+
+/** What a specification has against a view. Its author may answer as the test of a property does. */
+function objection(answer: unknown): string | undefined {
+  return answer === undefined || answer === null || isFine(answer) ? undefined : inWords(answer as Answer);
 }
 
 /** The events that explain a step between two views, or why the specification rejects the step. */
 export function checkViewStep<A>(specification: Specification<A>, before: A, after: A): Explanation {
-  const why = specification.invariant?.(after);
+  const why = objection(specification.invariant?.(after));
   return why === undefined ? explanationOf(specification, before, after) : { why };
 }
 

@@ -2,6 +2,7 @@
 
 import type { Path } from "../explore/trace.ts";
 import { assignmentsText } from "../model/assignments.ts";
+import { auditStates } from "../model/audit/audit.ts";
 import type { Instance } from "../model/instance.ts";
 import { ActionError, draftOf, initialStates, isSameState, type PlainStep, stepsOf } from "../model/plain.ts";
 import { isFine, isOfRuns, isWitness, type Property } from "../model/property.ts";
@@ -90,6 +91,7 @@ export class Explorer {
     for (const transition of this.#instance.transitions) {
       try {
         for (const step of stepsOf(this.#instance, transition, state)) steps.push(step);
+        auditStates(this.#instance, [state], [], [transition]);
       } catch (error) {
         if (!(error instanceof ActionError)) throw error;
         fault ??= error.message;

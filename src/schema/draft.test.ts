@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 
-import { attentive } from "./attentive.ts";
+import { strictDraft } from "../model/audit/strict-draft.ts";
 import type { DraftOf } from "./drafts/type.ts";
 import {
   array,
@@ -102,7 +102,7 @@ describe("a name that is no field", () => {
       ["length is not a field of sent.a; it has size, has, ", (s) => (s.sent!.a as Loose).length],
     ];
     for (const [message, look] of cases) {
-      const draft = attentive(type, new Plain(type).draft, {});
+      const draft = strictDraft(type, new Plain(type).draft, {});
       expect(() => look(draft as Loose)).toThrow(message);
     }
   });

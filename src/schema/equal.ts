@@ -1,11 +1,11 @@
-import { elementsOf } from "./drafts/collection.ts";
+import { elementsOf, UNORDERED } from "./drafts/collection.ts";
 
 const isUnordered = (value: object): boolean =>
-  Symbol.toStringTag in value && (value instanceof Set || value instanceof Map);
+  UNORDERED in value || (Symbol.toStringTag in value && (value instanceof Set || value instanceof Map));
 
 /**
  * Whether two values are equal, part by part: parts of a state, plain data, or one of each. Records are equal where their fields
- * are; sets, lists and arrays where their elements are, in their order. Order does not count for a JavaScript `Set` or `Map`.
+ * are; sets, lists and arrays where their elements are. Their order counts unless one of them is a set, a bag or a `Map`.
  */
 export function equal(a: unknown, b: unknown): boolean {
   if (a === b || Object.is(a, b)) return true;
@@ -14,7 +14,8 @@ export function equal(a: unknown, b: unknown): boolean {
     if (!(Symbol.iterator in a && Symbol.iterator in b)) return false;
     const [all, others] = [elementsOf(a as Iterable<unknown>), elementsOf(b as Iterable<unknown>)];
     if (all.length !== others.length) return false;
-    if (!isUnordered(a) && !isUnordered(b)) return all.every((element, i) => equal(element, others[i]));
+    if (all.every((element, i) => equal(element, others[i]))) return true;
+    if (!isUnordered(a) && !isUnordered(b)) return false;
     for (const element of all) {
       const at = others.findIndex((other) => equal(element, other));
       if (at < 0) return false;

@@ -1,7 +1,7 @@
 /** Parts of a state, looked at in the ways in which plain data are, against plain data. */
 
 import { expect, test } from "vitest";
-import { attentive } from "./attentive.ts";
+import { strictDraft } from "../model/audit/strict-draft.ts";
 import { equal } from "./equal.ts";
 import { array, interned, list, range, record, sequence } from "./schema.ts";
 import { describeIdioms, drafts } from "./test-idioms.ts";
@@ -26,7 +26,7 @@ test.each(Object.entries(drafts))(
 test("One that is looked at closely cannot be gone through by its names or methods either", () => {
   const type = new RecordPlace({ xs: array(range(1, 2), range(0, 3)) });
   const draft = drafts["a replay"](type as never, { xs: [3, 1] });
-  const { xs } = attentive(type, draft, {}) as { readonly xs: Cells<number> & readonly number[] };
+  const { xs } = strictDraft(type, draft, {}) as { readonly xs: Cells<number> & readonly number[] };
   for (const look of [
     () => Object.values(xs),
     () => xs.reduce((a, b) => a + b, 0),

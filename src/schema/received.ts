@@ -6,7 +6,8 @@ import { type Head, Heads } from "./heads.ts";
 import type { AnyMessage, Bags, Channels, Message, Messages, MessageTypes } from "./schema.ts";
 import { RowsPlace } from "./types/array.ts";
 import { RecordPlace } from "./types/record.ts";
-import { type Elements, SetPlace } from "./types/set.ts";
+import { SetPlace } from "./types/set.ts";
+import type { Elements } from "./types/set-drafts.ts";
 import { asScalar, NodeType } from "./types/values.ts";
 
 /** The values a parameter takes in a state, in a fixed order. */
@@ -25,8 +26,13 @@ export interface Domain<V> {
     address: Address,
     body: (code: string, value: string) => string,
   ): string;
-  /** The same on plain data: `current` is the plain value of `within`, `draft` the whole state. */
-  choices(current: unknown, draft: unknown): readonly V[];
+  /**
+   * The same on plain data: `current` is the plain value of `within`, `draft` the whole state.
+   * @param shown makes of a value what the model's code gets for it
+   */
+  choices(current: unknown, draft: unknown, shown?: (value: V) => V): readonly V[];
+  /** Whether the model's code has a say in the values. */
+  readonly isComputed?: boolean | undefined;
   print(value: V): string;
   /** The nodes that a value names as those that act, as printed. */
   nodesIn(value: V): readonly string[];
@@ -134,6 +140,7 @@ class ElementsOf<V> implements Domain<V> {
 
 /** The values of another domain that pass a test on the state. */
 export class Where<D, V> implements Domain<V> {
+  readonly isComputed = true;
   readonly #domain: Domain<V>;
   readonly #test: (state: D, value: V) => boolean;
 
@@ -169,8 +176,10 @@ export class Where<D, V> implements Domain<V> {
     });
   }
 
-  choices(current: unknown, draft: unknown): readonly V[] {
-    return this.#domain.choices(current, draft).filter((value) => this.#test(draft as D, value));
+  choices(current: unknown, draft: unknown, shown = (value: V): V => value): readonly V[] {
+    return this.#domain
+      .choices(current, draft, shown)
+      .filter((value) => this.#test(draft as D, shown(value)));
   }
 
   get numbering(): Numbering<V> | undefined {
@@ -191,6 +200,7 @@ export class Where<D, V> implements Domain<V> {
 
 /** What a function makes of the state. */
 export class Chosen<D, V> implements Domain<V> {
+  readonly isComputed = true;
   readonly within = undefined;
   readonly type = undefined;
   readonly numbering = undefined;
@@ -266,8 +276,12 @@ export class Inside<V> implements Domain<V> {
     return `{ const ${whole} = draft; { const draft = ${part}; ${loop} } }`;
   }
 
-  choices(current: unknown, draft: unknown): readonly V[] {
-    return this.#domain.choices(current, partAt(draft, this.#path));
+  choices(current: unknown, draft: unknown, shown?: (value: V) => V): readonly V[] {
+    return this.#domain.choices(current, partAt(draft, this.#path), shown);
+  }
+
+  get isComputed(): boolean | undefined {
+    return this.#domain.isComputed;
   }
 
   get numbering(): Numbering<V> | undefined {

@@ -3,7 +3,7 @@
 /** `value`, with each part of a state in it replaced by the part of `draft` that has the same path. */
 export function withPartsOf<V>(draft: unknown, value: V): V {
   if (typeof value !== "object" || value === null) return value;
-  if ("$path" in value) return (find(draft, value.$path as string) ?? value) as V;
+  if ("$path" in value) return ((typeof value.$path === "string" && find(draft, value.$path)) || value) as V;
   const isArray = Array.isArray(value);
   if (Object.isFrozen(value) || !(isArray || Object.getPrototypeOf(value) === Object.prototype)) return value;
   let copy: V | undefined;

@@ -1,12 +1,14 @@
 /** The vocabulary of a state: how its types are written down. */
 
+import { requireNamed, requireOptions, withoutInitial } from "./arguments.ts";
 import { type AnyType, type DraftOf, type Place, Scalar, show, type ValueOf } from "./drafts/type.ts";
 import { CellsPlace, RowsPlace } from "./types/array.ts";
 import { type IdsWithin, type InternedType, JsonType } from "./types/interned.ts";
 import { type Fifo, type ListDraft, ListPlace } from "./types/list.ts";
-import { RecordPlace, Volatile } from "./types/record.ts";
+import { RecordPlace } from "./types/record.ts";
 import { RecordValueType, VariantType } from "./types/record-values.ts";
-import { type Bag, type Sent, type SetDraft, type SetOptions, SetPlace } from "./types/set.ts";
+import { type SetOptions, SetPlace } from "./types/set.ts";
+import type { Bag, Sent, SetDraft } from "./types/set-drafts.ts";
 import { SubsetType } from "./types/subset.ts";
 import {
   asScalar,
@@ -16,7 +18,9 @@ import {
   NodeType,
   OptionType,
   RangeType,
+  requireType,
   SequenceType,
+  Volatile,
 } from "./types/values.ts";
 
 export type Fields = { readonly [name: string]: AnyType | Volatile<AnyType> };
@@ -35,7 +39,8 @@ export type Message<M, K extends keyof M> = RecordValue<M[K]> & { readonly type:
 export type AnyMessage<M> = { [K in keyof M & string]: Message<M, K> }[keyof M & string];
 
 /** Integers from `low` to `high`, both included; initially `low`. */
-export const range = (low: number, high: number): RangeType => new RangeType(low, high);
+export const range = (low: number, high: number, ...more: []): RangeType =>
+  withoutInitial("range(low, high)", new RangeType(low, high), more);
 
 /** Ids 0 … count−1 of interchangeable nodes; they print as `n1`, `n2`, … or with another prefix. */
 export const node = (count: number, prefix = "n"): NodeType => new NodeType(count, prefix);
@@ -52,20 +57,24 @@ export const interchangeable = <const N extends string>(...names: N[]): Intercha
   new InterchangeableType(names);
 
 /** A boolean; initially false. */
-export const flag = (): FlagType => new FlagType();
+export const flag = (...more: []): FlagType => withoutInitial("flag()", new FlagType(), more);
 
 /** `null` or a value; initially `null`. */
-export const option = <T extends AnyType>(some: T): OptionType<ValueOf<T>> => new OptionType(asScalar(some));
+export const option = <T extends AnyType>(some: T, ...more: []): OptionType<ValueOf<T>> =>
+  withoutInitial("option(type)", new OptionType(asScalar(some)), more);
 
 /** A short immutable sequence of at most `max` values, read and replaced whole; initially empty. */
-export const sequence = <T extends AnyType>(item: T, max: number): SequenceType<ValueOf<T>> =>
-  new SequenceType(asScalar(item), max);
+export const sequence = <T extends AnyType>(item: T, max: number, ...more: []): SequenceType<ValueOf<T>> =>
+  withoutInitial("sequence(type, max)", new SequenceType(asScalar(item), max), more);
 
 /** A subset of a small domain as a value: an ascending array of at least `atLeast` elements. */
 export const subset = <T extends AnyType>(
   of: T,
-  { atLeast = 0, atMost = Infinity } = {},
-): SubsetType<ValueOf<T>> => new SubsetType(asScalar(of), atLeast, atMost);
+  options: { atLeast?: number | undefined; atMost?: number | undefined } = {},
+): SubsetType<ValueOf<T>> => {
+  const { atLeast = 0, atMost = Infinity } = requireOptions("subset", options, ["atLeast", "atMost"]);
+  return new SubsetType(asScalar(of), atLeast, atMost);
+};
 
 /** The majorities of some nodes with no node to spare: enough wherever more votes only add information. */
 export const majority = (nodes: NodeType): SubsetType<number> => {
@@ -74,8 +83,11 @@ export const majority = (nodes: NodeType): SubsetType<number> => {
 };
 
 /** Named fields. Mark those that a crash loses with {@link volatile}. */
-export const record = <F extends Fields>(fields: F): RecordPlace<RecordValue<F>, RecordDraft<F>> =>
-  new RecordPlace(fields);
+export const record = <F extends Fields>(
+  fields: F,
+  ...more: []
+): RecordPlace<RecordValue<F>, RecordDraft<F>> =>
+  withoutInitial("record(fields)", new RecordPlace(requireNamed("the fields of a record", fields)), more);
 
 /**
  * The states of nodes that differ in type, each in a field of the node's name; where they are alike, take an array. If all are
@@ -100,12 +112,15 @@ export const volatile = <T extends AnyType>(type: T): Volatile<T> => new Volatil
  */
 export const interned = <V>(
   first: V,
-  {
+  options: { capacity?: number; print?: (value: V) => string; ids?: IdsWithin<V> } = {},
+): InternedType<V> => {
+  const {
     capacity = 2 ** 20,
     print = show,
     ids,
-  }: { capacity?: number; print?: (value: V) => string; ids?: IdsWithin<V> } = {},
-): InternedType<V> => new JsonType(first, capacity, print, ids);
+  } = requireOptions("interned", options, ["capacity", "print", "ids"]);
+  return new JsonType(first, capacity, print, ids);
+};
 
 type ArrayOf<T extends AnyType> =
   T extends Scalar<unknown> ? CellsPlace<ValueOf<T>> : RowsPlace<ValueOf<T>, DraftOf<T>>;
@@ -115,24 +130,30 @@ type ArrayOf<T extends AnyType> =
  * `s.acceptors[n].promised`; elements that are plain values as `s.votes.get(n)`,
  * `s.votes.set(n, vote)` and `s.votes.values()`.
  */
-export function array<T extends AnyType>(index: RangeType | number, element: T): ArrayOf<T> {
+export function array<T extends AnyType>(index: RangeType | number, element: T, ...more: []): ArrayOf<T> {
+  requireType(element);
   const indices = asIndex(index);
   const place =
     element instanceof Scalar
       ? new CellsPlace(indices, element)
       : new RowsPlace(indices, element as Place<unknown, unknown>);
-  return place as unknown as ArrayOf<T>;
+  return withoutInitial("array(index, type)", place, more) as unknown as ArrayOf<T>;
 }
 
 /** A set of values, initially empty. Give `capacity` where the domain has more than about a thousand values. */
 export const set = <T extends AnyType>(
   item: T,
   options: SetOptions = {},
-): SetPlace<ValueOf<T>, SetDraft<ValueOf<T>>> => new SetPlace(asScalar(item), options);
+): SetPlace<ValueOf<T>, SetDraft<ValueOf<T>>> =>
+  new SetPlace(asScalar(item), requireOptions("set", options, ["capacity"]));
 
 /** A list of at most `max` values that is changed in place; initially empty. */
-export const list = <T extends AnyType>(item: T, max: number): ListPlace<ValueOf<T>, ListDraft<ValueOf<T>>> =>
-  new ListPlace(asScalar(item), max);
+export const list = <T extends AnyType>(
+  item: T,
+  max: number,
+  ...more: []
+): ListPlace<ValueOf<T>, ListDraft<ValueOf<T>>> =>
+  withoutInitial("list(type, max)", new ListPlace(asScalar(item), max), more);
 
 export type Messages<M extends MessageTypes> = RecordPlace<
   { readonly [K in keyof M]: readonly Message<M, K>[] },
@@ -148,7 +169,7 @@ export function messages<const M extends MessageTypes>(
   types: M,
   capacity: { readonly [K in keyof M]?: number } = {},
 ): Messages<M> {
-  const sets = Object.entries(types).map(([type, fields]) => {
+  const sets = Object.entries(requireNamed("the types of messages", types)).map(([type, fields]) => {
     const most = capacity[type];
     return [type, new SetPlace(message(type, fields), most === undefined ? {} : { capacity: most })];
   });
@@ -162,7 +183,7 @@ export type Bags<M extends MessageTypes> = RecordPlace<
 
 /** Messages in flight, at most `capacity` of each type: a `send` adds a copy, `take` removes one; order is not kept. */
 export function bags<const M extends MessageTypes>(types: M, capacity: number): Bags<M> {
-  const sets = Object.entries(types).map(([type, fields]) => {
+  const sets = Object.entries(requireNamed("the types of messages", types)).map(([type, fields]) => {
     return [type, new SetPlace(message(type, fields), { capacity, isBag: true })];
   });
   return new RecordPlace(Object.fromEntries(sets)) as Bags<M>;
@@ -180,7 +201,11 @@ export function channels<const M extends MessageTypes>(
   types: M,
   capacity: number,
 ): Channels<M> {
-  const variants = new VariantType(Object.entries(types).map(([type, fields]) => message(type, fields)));
+  const variants = new VariantType(
+    Object.entries(requireNamed("the types of messages", types)).map(([type, fields]) =>
+      message(type, fields),
+    ),
+  );
   const fifo = new ListPlace<unknown, unknown>(variants, capacity);
   return new RowsPlace(asIndex(from), new RowsPlace(asIndex(to), fifo)) as unknown as Channels<M>;
 }
@@ -199,7 +224,10 @@ function message(
   if ("type" in fields)
     throw new RangeError(`message ${type}: "type" is the message's own name, not a field`);
   return new RecordValueType(
-    Object.entries(fields).map(([name, field]) => [name, asScalar(field)]),
+    Object.entries(requireNamed(`the fields of message ${type}`, fields)).map(([name, field]) => [
+      name,
+      asScalar(field),
+    ]),
     type,
   );
 }

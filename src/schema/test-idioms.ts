@@ -3,7 +3,7 @@
 import { isDeepStrictEqual } from "node:util";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { attentive } from "./attentive.ts";
+import { strictDraft } from "../model/audit/strict-draft.ts";
 import { type AnyType, Scalar } from "./drafts/type.ts";
 import { equal } from "./equal.ts";
 import { Packed, Plain } from "./test-packed.ts";
@@ -129,7 +129,7 @@ export function describeIdioms(numRuns: number): void {
           expect(equal(part.draft, part.value)).toBe(true);
           expect(equal(part.value, part.draft)).toBe(true);
         }
-        for (const part of partsIn(type, attentive(type, plain, {}), value)) {
+        for (const part of partsIn(type, strictDraft(type, plain, {}), value)) {
           expect(["refused", "true"]).toContain(made(() => isDeepStrictEqual(part.draft, part.value)));
           for (const [idiom, look] of Object.entries(unnoticed)) {
             const found = made(() => look(part.draft));

@@ -18,7 +18,8 @@ import {
 } from "./test-operations.ts";
 import { scalars, valuesOf, valuesOrOdd, type Written, written } from "./test-scalars.ts";
 import type { Fifo } from "./types/list.ts";
-import type { Elements, SetPlace } from "./types/set.ts";
+import type { SetPlace } from "./types/set.ts";
+import type { Elements } from "./types/set-drafts.ts";
 import { asScalar } from "./types/values.ts";
 
 /** Up to three types of messages with up to two fields each. */

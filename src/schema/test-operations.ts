@@ -5,7 +5,8 @@ import type { AnyType, Scalar } from "./drafts/type.ts";
 import { valuesOf, valuesOrOdd, type Written } from "./test-scalars.ts";
 import type { Fifo } from "./types/list.ts";
 import { RecordValueType } from "./types/record-values.ts";
-import type { Elements, SetPlace } from "./types/set.ts";
+import type { SetPlace } from "./types/set.ts";
+import type { Elements } from "./types/set-drafts.ts";
 import { WideType } from "./types/wide.ts";
 
 /** Something done to a draft: it gives a result, or throws. */
@@ -61,8 +62,12 @@ function patterns(item: Scalar<unknown>): fc.Arbitrary<object> {
 
 export function changing(item: Scalar<unknown>, method: "add" | "send" | "take"): fc.Arbitrary<Operation> {
   return valuesOrOdd(item).map((value) =>
-    writes<{ [method: string]: (value: unknown) => void }>(`.${method}(${fc.stringify(value)})`, (draft) =>
-      draft[method]!(value),
+    writes<{ [method: string]: (value: unknown) => unknown }>(
+      `.${method}(${fc.stringify(value)})`,
+      (draft) => {
+        const answer = draft[method]!(value);
+        return answer === draft ? "the set itself" : answer;
+      },
     ),
   );
 }

@@ -22,7 +22,7 @@ import { nodes, scalars, shortRanges, valuesOf, valuesOrOdd, written } from "./t
 import type { Cells } from "./types/array.ts";
 import type { ListDraft } from "./types/list.ts";
 import { forget } from "./types/record.ts";
-import type { SetDraft } from "./types/set.ts";
+import type { SetDraft } from "./types/set-drafts.ts";
 
 export type RecordSample = Sample<ReturnType<typeof record>>;
 

@@ -4,9 +4,11 @@ import fc from "fast-check";
 import { withOutcomes } from "../explore/report.ts";
 import { Activity } from "../explore/steps/activity.ts";
 import { faultOf } from "../explore/steps/fault.ts";
-import { type Instance, propertiesNamed } from "../model/instance.ts";
+import { guarded, watching } from "../model/audit/audit.ts";
+import type { Instance } from "../model/instance.ts";
 import { steps } from "../model/plain.ts";
 import { witnessesOf } from "../model/property.ts";
+import { muted } from "../schema/drafts/alarm.ts";
 import { type MinimizeOptions, minimize } from "./minimize.ts";
 import { BATCH_RUNS, CountAt, type Shared, SharedAt } from "./shared.ts";
 import type { StrategyName } from "./strategy.ts";
@@ -83,13 +85,17 @@ export class Simulation {
     this.#options = options;
     this.#shared = shared;
     this.#activity = new Activity(shared.activity, 0, instance.words);
-    this.#walker = new Walker(instance, options.properties, this.#activity);
+    this.#walker = new Walker(instance, options.properties, this.#activity, true);
     this.#shrinker = new Walker(instance, options.properties, this.#activity);
     this.#wanted = new Set(instance.properties.flatMap(([name, property]) => witnessesOf(name, property)));
   }
 
   /** Takes batches of runs until none is left, or any thread has a finding in an earlier batch. */
   work(): SimulationReport {
+    return guarded(() => this.#work());
+  }
+
+  #work(): SimulationReport {
     const { control } = this.#shared;
     while (!this.#isStopped()) {
       const batch = Atomics.add(control, SharedAt.nextBatch, 1);
@@ -98,9 +104,8 @@ export class Simulation {
       if (first + BATCH_RUNS > this.#options.from) this.#batch(batch);
     }
     if (!this.#isBroken) {
-      const properties = propertiesNamed(this.#instance, this.#options.properties);
       this.#guard(this.#options.from, () => {
-        this.#walker.inspect(properties);
+        this.#walker.audit();
         return true;
       });
     }
@@ -191,7 +196,7 @@ export class Simulation {
     const isStopped = (): boolean => this.#isStopped();
     const { property, path } = this.#options.isRaw
       ? found
-      : minimize(this.#shrinker, found, { ...options, seed: run, isStopped });
+      : muted(() => minimize(this.#shrinker, found, { ...options, seed: run, isStopped }));
     return {
       property,
       run,
@@ -206,7 +211,7 @@ export class Simulation {
   /** Runs model code. An exception ends the simulation as an error in the model. */
   #guard(run: number, code: () => boolean): boolean {
     try {
-      return code();
+      return watching(code);
     } catch (error) {
       const { root, address } = this.#instance;
       const { message, step, state } = faultOf(error, this.#instance, {

@@ -1,8 +1,9 @@
 /** Walks through a model: holds the current state, lists its steps, and checks the properties on each. */
 
-import { inspectState } from "../explore/inspection.ts";
 import type { Activity } from "../explore/steps/activity.ts";
 import { EnabledSteps, type NamedStep } from "../explore/steps/enabled-steps.ts";
+import { spread } from "../explore/visited-states.ts";
+import { Audit, WHOLE_WORK, watching } from "../model/audit/audit.ts";
 import { type Instance, pack } from "../model/instance.ts";
 import { initialStates } from "../model/plain.ts";
 import { Agents } from "./agents.ts";
@@ -23,8 +24,6 @@ export interface PackedPath {
 
 /** The steps of this many states are computed twice at the start, to check that bodies are deterministic. */
 const AUDITED_STATES = 1024;
-/** The number of states of the last walk to inspect for misspelt fields. */
-const INSPECTED_STATES = 16;
 
 /**
  * Checks every enabled step of the current state, not only the one that the walk takes. They are computed anyway, and
@@ -52,8 +51,10 @@ export class Walker implements Offer {
   #states: Int32Array;
   #actions = new Int32Array(64);
   #audited = 0;
+  readonly #audit: Audit | undefined;
 
-  constructor(instance: Instance, properties: readonly string[], activity: Activity) {
+  /** @param isAudited whether it notes states for {@link audit} */
+  constructor(instance: Instance, properties: readonly string[], activity: Activity, isAudited = false) {
     this.#activity = activity;
     this.instance = instance;
     this.agents = new Agents(instance);
@@ -62,8 +63,13 @@ export class Walker implements Offer {
     this.#steps = new EnabledSteps(instance);
     this.#after = new Int32Array(instance.words);
     this.#states = new Int32Array(65 * instance.words);
+    if (isAudited)
+      this.#audit = new Audit(instance, properties, this.fired, ({ state }) => {
+        this.#steps.before.set(state);
+        activity.takeStepsOf(state);
+      });
     activity.makeFirstStates();
-    this.#firstStates = initialStates(instance).map((state) => pack(instance, state));
+    this.#firstStates = watching(() => initialStates(instance)).map((state) => pack(instance, state));
   }
 
   /** How many first states there are. */
@@ -99,15 +105,16 @@ export class Walker implements Offer {
     return this.agents.of(this.action(i), before, after, this.#moves[i]! * before.length);
   }
 
-  /** Inspects states from the whole of the last walk for invalid reads. @throws ActionError or Breach */
-  inspect(properties: Instance["properties"]): void {
-    const { before } = this.#steps;
-    const parts = Math.min(INSPECTED_STATES, this.#length + 1);
-    for (let part = 0; part < parts; part++) {
-      const at = Math.floor((part * (this.#length + 1)) / parts) * before.length;
-      before.set(this.#states.subarray(at, at + before.length));
-      inspectState(this.instance, before, properties);
-    }
+  /** Audits the states in which the code did something for the first time, and those of the last walk. @throws ActionError or Misread */
+  audit(): void {
+    const { words } = this.instance;
+    const count = this.#length + 1;
+    const states = [...spread(count)].map((i) => ({
+      state: this.#states.subarray(i * words, (i + 1) * words),
+      depth: i,
+    }));
+    this.#audit!.auditVisited({ count, states: () => states, mostWork: WHOLE_WORK, sampleMilliseconds: 0 });
+    this.#audit!.auditNoted();
   }
 
   /** Begins a walk. */
@@ -193,6 +200,7 @@ export class Walker implements Offer {
       if (steps.changes(step)) this.#moves[this.#count++] = step;
     }
     const found = this.watch.left(steps.before);
+    this.#audit?.afterSteps(steps.before, this.#length);
     if (found !== undefined) this.hasEnded ||= this.onFound(found, this.#path());
   }
 

@@ -64,7 +64,7 @@ export async function drive<S, M extends Model>(
     ...{ maxCommands: steps, size: "max" },
     ...(replayPath !== undefined && { replayPath }),
   });
-  const seen = { isAsked: false, isCompared: false };
+  const seen = { isAsked: false, isCompared: false, audited: new Set<string>() };
   const starts = fc.constantFrom(...firstStates.map((state, i) => new Start(state, i)));
   const property = fc.asyncProperty(starts, runs, async ({ state }, commands) => {
     const real = await system.start();

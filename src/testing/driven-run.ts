@@ -1,6 +1,7 @@
 /** One run of a model and a system side by side. */
 
 import fc from "fast-check";
+import { auditPath } from "../model/audit/audit.ts";
 import type { Instance, Transition } from "../model/instance.ts";
 import { type PlainStep, stepsOf } from "../model/plain.ts";
 import { thrownText } from "../model/thrown.ts";
@@ -28,6 +29,8 @@ export interface Seen {
   isAsked: boolean;
   /** Whether some value was compared. */
   isCompared: boolean;
+  /** The actions of which a step was audited. */
+  readonly audited: Set<string>;
 }
 
 /** The model's side of a run. */
@@ -49,6 +52,9 @@ export class DrivenRun<S> {
 
   /** Takes a step on both sides.  @throws Difference */
   async take(step: PlainStep, real: S): Promise<void> {
+    const { audited } = this.#seen;
+    if (!audited.has(step.label.action)) auditPath(this.#instance, { first: this.state, steps: [step] }, []);
+    audited.add(step.label.action);
     this.#steps.push(step);
     this.state = step.after;
     try {

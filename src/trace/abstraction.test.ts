@@ -45,5 +45,6 @@ test("judging and documenting a counterexample computes the view of each state o
     [["2"], ["Add"], ["2"]],
     [["3"], [], ["3"]],
   ]);
-  expect(viewed.toSorted()).toEqual([0, 1, 2, 3]);
+  // The audit of the counterexample asks about its last two states, on drafts of its own.
+  expect(viewed.toSorted()).toEqual([0, 1, 2, 2, 3, 3]);
 });

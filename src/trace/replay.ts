@@ -3,7 +3,7 @@
 import { reasonOf } from "../liveness/describe-run.ts";
 import { examine } from "../liveness/endless-run.ts";
 import { Constraints } from "../liveness/fairness.ts";
-import { inspect } from "../model/inspect.ts";
+import { auditStates, guarded } from "../model/audit/audit.ts";
 import { type Instance, type Transition, wholeOf } from "../model/instance.ts";
 import type { Model } from "../model/model.ts";
 import {
@@ -98,7 +98,7 @@ export function replayOnEither(
   instance: Instance,
   document: TraceDocument,
 ): { readonly answer: Replay; readonly instance: Instance } {
-  const found = { answer: follow(instance, document), instance };
+  const found = { answer: guarded(() => follow(instance, document)), instance };
   const whole = found.answer.outcome === "diverges" ? wholeOf(instance) : undefined;
   if (whole === undefined) return found;
   const answer = follow(whole, document);
@@ -125,7 +125,7 @@ function follow(instance: Instance, document: TraceDocument): Replay {
   if (wrong !== undefined) return { ...UNANSWERED, outcome: "fails", step: 0, why: wrong, difference };
   const taken: PlainStep[] = [];
   for (const [i, step] of steps.entries()) {
-    if (i < INSPECTED_STEPS) inspect(instance, state, [[document.property.name, property]]);
+    if (i < INSPECTED_STEPS) auditStates(instance, [state], [[document.property.name, property]]);
     const next = take(instance, state, step);
     if ("kind" in next) {
       return { ...UNANSWERED, outcome: "diverges", step: i + 1, refusal: next, difference };

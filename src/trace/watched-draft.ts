@@ -7,7 +7,8 @@ import { entry } from "../schema/plain/entry.ts";
 import { CellsPlace, elementPath, RowsPlace } from "../schema/types/array.ts";
 import { type ListDraft, ListPlace } from "../schema/types/list.ts";
 import { RecordPlace } from "../schema/types/record.ts";
-import { type SetDraft, SetPlace } from "../schema/types/set.ts";
+import { SetPlace } from "../schema/types/set.ts";
+import type { SetDraft } from "../schema/types/set-drafts.ts";
 import type { RangeType } from "../schema/types/values.ts";
 
 export interface Watcher {

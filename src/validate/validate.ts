@@ -1,6 +1,7 @@
 /** Whether what a real system did is allowed by a model: its log as a run of the model. */
 
 import { type Breakable, BrokenOff, finish } from "../explore/breakable.ts";
+import { auditPath } from "../model/audit/audit.ts";
 import { type Instance, instantiatePlainly } from "../model/instance.ts";
 import type { Model } from "../model/model.ts";
 import { ActionError, initialStates, type PlainStep } from "../model/plain.ts";
@@ -178,7 +179,21 @@ function* following(
     if (error instanceof ActionError && error.cause instanceof MappingError) throw error.cause;
     throw error;
   }
-  return end("explained");
+  const explained = end("explained");
+  auditLastSteps(instance, place);
+  return explained;
+}
+
+/** @throws ActionError for a mistake in the code of the last steps to a place */
+function auditLastSteps(instance: Instance, place: Place): void {
+  const places: Place[] = [];
+  for (const at of wayBack(place)) if (places.push(at) > LAST_STEPS) break;
+  const [first, ...rest] = places.reverse();
+  auditPath(
+    instance,
+    { first: first!.state, steps: rest.map(({ step, state }) => ({ label: step!.label, after: state })) },
+    [],
+  );
 }
 
 /** Messages older than this can be forgotten, unless it turns out that one of them may be needed. */

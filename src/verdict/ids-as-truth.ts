@@ -3,6 +3,7 @@
  * 0) leads. Neither the compiler nor a state reveals this, so this file searches the model's source.
  */
 
+import { sourceOf } from "../model/audit/probes.ts";
 import type { Instance } from "../model/instance.ts";
 import type { AnyType } from "../schema/drafts/type.ts";
 import { partsOf } from "../schema/parts.ts";
@@ -18,7 +19,7 @@ const BEGINS = String.raw`(?:[({,;:?]|&&|\|\||\breturn|=>|[^=!<>]=)`;
 
 /** A warning for each such use in the source of the model's `system`. */
 export function idsAskedAsTruth({ root, model }: Instance): string[] {
-  const text = Function.prototype.toString.call(model.system);
+  const text = sourceOf(model.system);
   return fieldsOfFirstIds(root).flatMap(([name, first]) => {
     const field = `(${ACCESS}${name})`;
     const asked = [

@@ -7,10 +7,12 @@ import type { Finding } from "../explore/properties/finding.ts";
 import { namesOf } from "../explore/reduce/symmetry.ts";
 import type { Fault } from "../explore/steps/fault.ts";
 import { Disagreement, type Path, Paths } from "../explore/trace.ts";
+import { auditPath } from "../model/audit/audit.ts";
 import { type Instance, propertiesNamed } from "../model/instance.ts";
 import { ActionError } from "../model/plain.ts";
 import { isOfRuns, type Property, type StepProperty, witnessesOf } from "../model/property.ts";
 import { violationAt } from "../model/violation.ts";
+import { Misread } from "../schema/drafts/type.ts";
 import { viewOf } from "../trace/abstraction.ts";
 import { describing } from "../trace/describe-path.ts";
 import { blankRun, type Circumstances } from "./blank-run.ts";
@@ -120,6 +122,7 @@ export function* judgeAll(
         const { message, label, state } = error;
         return failed(failureIn(instance, { message, step: label.text, state }));
       }
+      if (error instanceof Misread) return failed(bareFailure(error.message));
       if (!(error instanceof Disagreement)) throw error;
       const message = `${error.message}; is some action or property not a function of the state?`;
       return failed(bareFailure(`property ${name}: ${message}`));
@@ -243,6 +246,11 @@ function reasonAt(
 /** Rechecks on plain states that the end of a path violates a property, and says why. @throws Disagreement if it does not. */
 export function reason(instance: Instance, path: Path, property: StepProperty<unknown>): string {
   const states = [path.first, ...path.steps.map(({ after }) => after)];
+  auditPath(
+    instance,
+    path,
+    instance.properties.filter(([, other]) => other === property),
+  );
   const why = violationAt(instance, property, { before: states.at(-2), after: states.at(-1)! }, viewOf);
   if (why !== undefined) return why;
   throw new Disagreement("the property is violated on packed states and holds on plain ones");

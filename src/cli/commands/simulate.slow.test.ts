@@ -102,7 +102,7 @@ describe.concurrent("muchado simulate", () => {
     const cwd = folder({ "model.ts": counting(parts) });
     const words = ["simulate", "model.ts", "--seed", "1", "--step-seconds", PATIENCE];
     const { exitCode, stdout } = await muchado(words, { cwd });
-    expect(stdout).toContain(`\n  ${name} did not end within ${PATIENCE} s\n`);
+    expect(stdout).toContain(`\n  ${name} did not end within ${PATIENCE} s (model.ts:`);
     expect(stdout).toMatch(/\n {2}in the state:\n {4}hands: \[h1: 1, h2: \d\]\n/);
     expect(stdout).toMatch(/--seed \d+ --steps 100 --strategy mixed --path \d+\n/);
     expect(exitCode).toBe(70);

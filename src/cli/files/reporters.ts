@@ -2,6 +2,7 @@
 
 import { appendFileSync, existsSync, statSync } from "node:fs";
 import { resolve } from "node:path";
+import { nearest } from "../../model/stack.ts";
 import { annotations } from "../../report/pipeline/annotations.ts";
 import { outcomeDocument } from "../../report/pipeline/ci-json.ts";
 import { junitXml } from "../../report/pipeline/junit.ts";
@@ -9,7 +10,6 @@ import { markdownSummary } from "../../report/pipeline/markdown.ts";
 import type { PipelineReport } from "../../report/pipeline/pipeline-report.ts";
 import { sarifLog } from "../../report/pipeline/sarif.ts";
 import { didYouMean } from "../../schema/plain/suggestion.ts";
-import { nearest } from "../process/stack.ts";
 import { print } from "../process/streams.ts";
 import { UsageError } from "../process/usage-error.ts";
 import { writePages } from "./report-pages.ts";

@@ -50,6 +50,8 @@ export interface CheckOptions extends CheckpointOptions {
   readonly isQuiet: boolean;
   readonly isPlain: boolean;
   readonly hasCoverage: boolean;
+  /** Whether model files are type-checked beside their search. */
+  readonly checksTypes: boolean;
   /** Whether to tell all of several runs that came out as they should. */
   readonly isVerbose: boolean;
 }
@@ -127,6 +129,7 @@ export function checkOptions(typed: Typed): CheckOptions {
     isQuiet: typed.has("quiet"),
     isPlain: typed.has("no-color"),
     hasCoverage: typed.has("coverage"),
+    checksTypes: !typed.has("no-types"),
     isVerbose: typed.has("verbose"),
   };
 }

@@ -87,6 +87,7 @@ const runs = {
   html: text("FILE", "write a page with the traces to this file; it opens in any browser"),
   "trace-format": text("FORMAT", "msgpack or json: how traces are written, by default msgpack"),
   coverage: flag("print how often each action, fault and event happened"),
+  "no-types": flag("do not check the types of a model file, where TypeScript is installed"),
   verbose: flag("print the theorem, the figures and the witnesses of each of several runs"),
 };
 

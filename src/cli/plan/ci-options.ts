@@ -2,13 +2,13 @@
 
 import { existsSync } from "node:fs";
 import { join } from "node:path";
+import { nearest } from "../../model/stack.ts";
 import { CertificateFolder } from "../files/certificate-folder.ts";
 import { type Asked, Reporters } from "../files/reporters.ts";
 import { type Part, partOf } from "../files/suite-parts.ts";
 import { workersOf } from "../options/check-options.ts";
 import type { Typed } from "../options/command-line.ts";
 import { STANDARD_PARTS } from "../options/defaults.ts";
-import { nearest } from "../process/stack.ts";
 import { UsageError } from "../process/usage-error.ts";
 import { type ConfigFile, readConfig } from "./config-file.ts";
 

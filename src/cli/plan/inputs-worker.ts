@@ -8,8 +8,8 @@ import { parentPort, workerData } from "node:worker_threads";
 import type { Assignments } from "../../model/assignments.ts";
 import { instantiate } from "../../model/instance.ts";
 import { loadModel, type ModelReference } from "../../model/load.ts";
+import { isEngineFile } from "../../model/stack.ts";
 import { fileInput, type Input, variableInput } from "../files/input.ts";
-import { isEngineFile } from "../process/stack.ts";
 
 export interface InputsTask {
   readonly reference: ModelReference;

@@ -11,8 +11,8 @@ import { checkProgram } from "../../language/types/check.ts";
 import { foreignCodeIn } from "../../model/foreign-code.ts";
 import type { Instance } from "../../model/instance.ts";
 import type { ModelReference } from "../../model/load.ts";
+import { isEngineFile } from "../../model/stack.ts";
 import { entry } from "../../schema/plain/entry.ts";
-import { isEngineFile } from "../process/stack.ts";
 import { engineFiles, engineNameOf } from "../process/tool.ts";
 import { RELEASED_DIGESTS } from "./released-digests.ts";
 

@@ -1,6 +1,6 @@
 /** Model files: TypeScript or JavaScript modules anywhere on disk that export models, or specifications of histories. */
 
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { basename, dirname, extname, join, resolve, sep } from "node:path";
@@ -8,11 +8,12 @@ import { setTimeout as wait } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 import type { BuildFailure, Plugin } from "esbuild";
 import { STEP_SECONDS } from "../../explore/watchdog.ts";
+import { prepareLibraries } from "../../model/audit/audit.ts";
 import type { ModelReference } from "../../model/load.ts";
 import type { Bound, Model } from "../../model/model.ts";
+import { locate, nearest } from "../../model/stack.ts";
 import { thrownText } from "../../model/thrown.ts";
 import { attend, type Task } from "../process/attention.ts";
-import { locate, nearest } from "../process/stack.ts";
 import { engineFiles, engineNameOf } from "../process/tool.ts";
 import { UsageError } from "../process/usage-error.ts";
 
@@ -37,7 +38,11 @@ export interface OpenedModule {
  * @throws UsageError with file, line and column where the module cannot be read.
  */
 export async function openExports(path: string, seconds = STEP_SECONDS): Promise<OpenedModule> {
-  const module = await bundle(path);
+  return openBundle(path, await bundle(path, false), seconds);
+}
+
+async function openBundle(path: string, module: string, seconds: number): Promise<OpenedModule> {
+  prepareLibraries();
   process.setSourceMapsEnabled(true);
   const exports = Object.entries(await load(module, { path, lack: "it was not loaded", seconds })).sort(
     ([a], [b]) => Number(b === "default") - Number(a === "default"),
@@ -46,8 +51,8 @@ export async function openExports(path: string, seconds = STEP_SECONDS): Promise
 }
 
 /** All models that the module at `path` exports, which has some seconds to load.  @throws UsageError */
-export async function openModule(path: string, seconds?: number): Promise<FoundModel[]> {
-  const opened = await openExports(path, seconds);
+export async function openModule(path: string, seconds = STEP_SECONDS): Promise<FoundModel[]> {
+  const opened = await openBundle(path, await bundle(path, true), seconds);
   return explaining(path, () => modelsIn(path, opened));
 }
 
@@ -113,13 +118,13 @@ let folder: string | undefined;
 let bundles = 0;
 
 /** A fresh file in a folder that does not outlive the process. */
-function temporaryFile(path: string): string {
+export function temporaryFile(path: string, extension: string): string {
   if (folder === undefined) {
     const made = mkdtempSync(join(tmpdir(), "muchado-"));
     process.on("exit", () => rmSync(made, { recursive: true, force: true }));
     folder = made;
   }
-  return join(folder, `${bundles++}-${basename(path, extname(path))}.mjs`);
+  return join(folder, `${bundles++}-${basename(path, extname(path))}${extension}`);
 }
 
 /** By the path of each module or program, the files that went into it. */
@@ -142,26 +147,38 @@ const CHATTER = ["log", "info", "debug", "dir", "table"];
 const requireBeside = (path: string): string =>
   `import { createRequire as $createRequire } from "node:module"; const require = $createRequire(${JSON.stringify(path)});`;
 
-/** Bundles a module with what it imports from near it.  @returns the URL of the bundle. */
-async function bundle(path: string): Promise<string> {
+/** Bundles a module with what it imports from near it, and with the probes of the audit if asked.  @returns the URL of the bundle. */
+async function bundle(path: string, hasProbes: boolean): Promise<string> {
   const { build } = await import("esbuild");
-  const outfile = temporaryFile(path);
+  const outfile = temporaryFile(path, ".mjs");
   const files = new Set<string>();
   try {
-    await build({
+    const building = build({
       entryPoints: [resolve(path)],
       outfile,
       bundle: true,
       platform: "node",
       format: "esm",
       target: "node20",
-      sourcemap: "inline",
+      sourcemap: "external",
+      write: false,
       logLevel: "silent",
       // stdout belongs to the results.
       define: Object.fromEntries(CHATTER.map((method) => [`console.${method}`, "console.error"])),
       banner: { js: requireBeside(resolve(path)) },
       plugins: [engine, installedPackages, noting(files), ownPlaces],
     });
+    // The parser loads while the other process builds.
+    const [{ outputFiles }, probes] = await Promise.all([
+      building,
+      hasProbes ? import("../../model/audit/instrument.ts") : undefined,
+    ]);
+    const textOf = (ending: string): string => outputFiles.find(({ path }) => path.endsWith(ending))!.text;
+    const map = JSON.parse(textOf(".mjs.map")) as { readonly mappings: string };
+    const plain = { code: textOf(".mjs"), mappings: map.mappings };
+    const { code, mappings } = probes?.instrument(plain) ?? plain;
+    const inline = Buffer.from(JSON.stringify({ ...map, mappings })).toString("base64");
+    writeFileSync(outfile, `${code}//# sourceMappingURL=data:application/json;base64,${inline}\n`);
   } catch (error) {
     const [first] = (error as Partial<BuildFailure>).errors ?? [];
     if (first === undefined) throw error;

@@ -11,13 +11,13 @@ import { chosenProperties, strayProperty } from "../../model/chosen-properties.t
 import { type Instance, instantiate } from "../../model/instance.ts";
 import type { ModelReference } from "../../model/load.ts";
 import { BoundsError, type Model } from "../../model/model.ts";
+import { locate } from "../../model/stack.ts";
 import { thrownText } from "../../model/thrown.ts";
 import { printable } from "../../report/text/printable.ts";
 import { shellWord } from "../../report/text/shell-word.ts";
 import type { CheckOptions } from "../options/check-options.ts";
 import { attend } from "../process/attention.ts";
 import { hearSignals, suspendHandlers } from "../process/interrupts.ts";
-import { locate } from "../process/stack.ts";
 import { remark } from "../process/streams.ts";
 import { ProgramError, UsageError } from "../process/usage-error.ts";
 import { findTargets, pinnedSuite, type Target } from "./targets.ts";

@@ -3,12 +3,12 @@
 import { resolve } from "node:path";
 import type { Budget, ConfiguredLog } from "../../gate/config.ts";
 import type { LoadCatalog } from "../../model/catalog.ts";
+import { nearest } from "../../model/stack.ts";
 import { shellWord } from "../../report/text/shell-word.ts";
 import { defaultLimits } from "../../validate/limits.ts";
 import type { Mapping } from "../../validate/mapping.ts";
 import type { ValidateOptions } from "../../validate/validate.ts";
 import { requireFile } from "../files/text-file.ts";
-import { nearest } from "../process/stack.ts";
 import { UsageError } from "../process/usage-error.ts";
 import { openExports } from "./model-file.ts";
 import { findTargets, type Target } from "./targets.ts";

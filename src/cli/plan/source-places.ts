@@ -6,8 +6,8 @@ import { SourceMap, type SourceMapPayload } from "node:module";
 import { dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Instance } from "../../model/instance.ts";
+import { isEngineFile } from "../../model/stack.ts";
 import type { Place } from "../../report/pipeline/pipeline-report.ts";
-import { isEngineFile } from "../process/stack.ts";
 import type { PlannedRun } from "./plan.ts";
 
 /** The file that a run's model is written in, if it is one of the repository. */

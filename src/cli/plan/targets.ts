@@ -5,9 +5,9 @@ import { extname, resolve } from "node:path";
 import type { CatalogEntry, LoadCatalog, PinnedRun } from "../../model/catalog.ts";
 import type { ModelReference } from "../../model/load.ts";
 import type { Model } from "../../model/model.ts";
+import { nearest } from "../../model/stack.ts";
 import { didYouMean } from "../../schema/plain/suggestion.ts";
 import { readText, requireFile } from "../files/text-file.ts";
-import { nearest } from "../process/stack.ts";
 import { ProgramError, UsageError } from "../process/usage-error.ts";
 import { type FoundModel, noteSources, openModule } from "./model-file.ts";
 

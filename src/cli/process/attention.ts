@@ -8,12 +8,12 @@ import { Worker } from "node:worker_threads";
 import { callText, placeOfCall } from "../../explore/calls/call-text.ts";
 import type { EndlessCall } from "../../explore/calls/follow-call.ts";
 import { canInspect } from "../../explore/calls/watch-threads.ts";
+import { locate } from "../../model/stack.ts";
 import { FAULT, INTERRUPTED } from "../../verdict/exit-codes.ts";
 import { callSeconds } from "./call-limit.ts";
 import { end } from "./ending.ts";
 import { SIGNALS, suspendHandlers } from "./interrupts.ts";
 import { noAnswer } from "./no-answer.ts";
-import { locate } from "./stack.ts";
 
 /** What is about to be done with a file. */
 export interface Task {

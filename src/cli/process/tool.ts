@@ -2,7 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import { relative, sep } from "node:path";
-import { engineFolders } from "./stack.ts";
+import { engineFolders } from "../../model/stack.ts";
 
 export interface Tool {
   readonly name: string;

@@ -9,11 +9,12 @@ import { documenting } from "../../trace/document-trace.ts";
 import { composedTheorems, partOf } from "../../verdict/compose.ts";
 import { type Document, toldDocument } from "../../verdict/document.ts";
 import { FAULT, INTERRUPTED } from "../../verdict/exit-codes.ts";
+import { withPlace } from "../../verdict/failure-place.ts";
 import { exitCodeOf, findingsOf, type Run, verdictOf } from "../../verdict/run.ts";
 import { OutFolder } from "../files/out-folder.ts";
 import { PageFile } from "../files/page-file.ts";
 import type { CheckOptions } from "../options/check-options.ts";
-import { withPlace } from "../plan/failure-place.ts";
+import { typeErrorsIn } from "../plan/type-errors.ts";
 import { preparing, watchForInterrupts } from "../process/interrupts.ts";
 import { noAnswer } from "../process/no-answer.ts";
 import { hasColor, print, printPieces, remark, terminalWidth } from "../process/streams.ts";
@@ -58,13 +59,19 @@ export async function answer(
   const { signal } = interrupts;
   // Of a single run, all that there is to tell fits a screen.
   const isVerbose = options.isVerbose || options.hasCoverage || jobs.length === 1;
+  const files = new Set(jobs.flatMap(({ plan }) => plan.file ?? []));
+  const typeErrors = new Map(
+    [...files].map((file) => [file, options.checksTypes ? typeErrorsIn(file, signal) : []]),
+  );
   const runs: Run[] = [];
   for await (const bare of sideBySide(jobs, {
     ...{ workers, isSequential, signal, display },
     maxBytes: limits.maxBytes,
   })) {
     const { plan } = jobs[runs.length]!;
-    const run = withPlace(bare, plan);
+    // Of several models in one file, the first shows them.
+    const run = withWarnings(withPlace(bare, plan), await typeErrors.get(plan.file ?? ""));
+    typeErrors.delete(plan.file ?? "");
     runs.push(run);
     page?.addRun(run);
     await attempt(() => out?.writeRun(document([run], run.limit === "interrupted")));
@@ -107,4 +114,8 @@ export async function answer(
   if (options.isJson) printPieces(jsonPieces(toldDocument(whole)));
   else print(summaryText({ ...whole, runs }, jobs.length, seconds, isVerbose));
   return unwritten === undefined ? whole.exitCode : noAnswer(FAULT, `a file cannot be written: ${unwritten}`);
+}
+
+function withWarnings(run: Run, more: readonly string[] = []): Run {
+  return more.length === 0 ? run : { ...run, warnings: [...(run.warnings ?? []), ...more] };
 }

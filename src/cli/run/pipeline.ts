@@ -1,8 +1,8 @@
 /** Carries out the runs of a pipeline within the budget of all of them. */
 
 import type { Budget } from "../../gate/config.ts";
+import { withPlace } from "../../verdict/failure-place.ts";
 import type { Run } from "../../verdict/run.ts";
-import { withPlace } from "../plan/failure-place.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import { Spending } from "../plan/spending.ts";
 import { callSeconds } from "../process/call-limit.ts";

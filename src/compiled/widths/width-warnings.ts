@@ -15,7 +15,7 @@ export interface WidthFindings {
 
 export interface SourceCode {
   /** The syntax tree of each file, in JSON. */
-  readonly trees: readonly Buffer[];
+  readonly trees: readonly { toString(): string }[];
   readonly texts: { readonly [file: string]: string };
   readonly options: readonly string[];
 }

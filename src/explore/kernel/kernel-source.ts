@@ -1,5 +1,7 @@
 /** The sources of taking a state's steps: loops around the bodies of actions, and what follows from each answer. */
 
+import { BROKEN } from "../../model/audit/breach.ts";
+import { sourceOf } from "../../model/audit/probes.ts";
 import type { Instance } from "../../model/instance.ts";
 import { type PackedSteps, packedSteps } from "../../model/packed-steps.ts";
 import type { Unit } from "../../schema/drafts/unit.ts";
@@ -7,7 +9,7 @@ import type { StubbornSteps } from "../reduce/stubborn.ts";
 import { Canonicalizer, type IdGroup } from "../reduce/symmetry.ts";
 import { bodyCall, SecondRuns } from "../steps/body-call.ts";
 import { choiceLoops } from "../steps/choice-loops.ts";
-import { answerSource, BROKEN } from "../steps/contract.ts";
+import { answerSource } from "../steps/contract.ts";
 import { each, some } from "../steps/word-source.ts";
 import { LINE } from "../steps/words.ts";
 import type { Border } from "./border.ts";
@@ -76,7 +78,7 @@ export class KernelSource {
     let size = Infinity;
     for (const [index, transition] of this.#instance.transitions.entries()) {
       const text = `{ ${this.loops(transition, index, isAudited)} }\n`;
-      const own = text.length + transition.body.toString().length;
+      const own = text.length + sourceOf(transition.body).length;
       size += own;
       if (size > TOGETHER) {
         groups.push("");

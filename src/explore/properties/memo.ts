@@ -7,8 +7,8 @@
  * answers are forgotten: seldom, and never wrong.
  */
 
+import { Breach, KEEPS_ANSWERS } from "../../model/audit/breach.ts";
 import type { Instance } from "../../model/instance.ts";
-import { Breach, KEEPS_ANSWERS } from "../steps/fault.ts";
 import { type View, viewsOf } from "../steps/view.ts";
 import { Interner } from "./interner.ts";
 

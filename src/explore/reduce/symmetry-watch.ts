@@ -1,8 +1,9 @@
 /** Puts it to the test while a search goes on, too, whether the ids that it takes for interchangeable are. */
 
+import { Breach } from "../../model/audit/breach.ts";
 import type { Instance } from "../../model/instance.ts";
 import { isProgram } from "../../model/packed-steps.ts";
-import { Breach } from "../steps/fault.ts";
+import { muted } from "../../schema/drafts/alarm.ts";
 import { SymmetryTest } from "./interchangeable.ts";
 import type { IdGroup } from "./symmetry.ts";
 
@@ -47,10 +48,17 @@ export class SymmetryWatch {
     const isRare = this.#hasScarceStep();
     const isChosen = index % STATES_PER_TEST === 0;
     if (!isRare && !isChosen && (this.#isProgram || !isEarly)) return;
-    const reason = isRare
-      ? this.#test.all(state)
-      : ((isChosen ? this.#test.some(index / STATES_PER_TEST, state) : undefined) ??
-        this.#test.answersAt(state));
+    this.#require(state, isRare, isChosen ? index / STATES_PER_TEST : undefined);
+  }
+
+  /** @param seed chooses some exchanges to test together, unless `isRare` asks for all */
+  #require(state: Int32Array, isRare: boolean, seed: number | undefined): void {
+    const test = this.#test;
+    const reason = muted(() =>
+      isRare
+        ? test.all(state)
+        : ((seed === undefined ? undefined : test.some(seed, state)) ?? test.answersAt(state)),
+    );
     if (reason !== undefined)
       throw new Breach(`some ids are not interchangeable: ${reason}; check it without the reduction`);
   }

@@ -15,7 +15,7 @@ const WORDS = 4;
 /** {@link STATE} where no model code runs, and where first states are made. */
 const IDLE = 0;
 const FIRST = -1;
-/** A mask for what is counted in {@link STATE} where states have no index. */
+/** A mask for what is counted in {@link STATE}, from below {@link FIRST} downwards, where states have no index. */
 const MOST_INDEX = 0x3fffffff;
 
 /** What model code a worker runs. */
@@ -37,6 +37,7 @@ export class Activity {
   readonly #stateAt: ((index: number) => Int32Array) | undefined;
   /** What was in hand when the worker began to wait. */
   #held = IDLE;
+  #unindexed = 0;
 
   /**
    * @param words of a state
@@ -72,10 +73,10 @@ export class Activity {
     this.#part[STATE] = index + 1;
   }
 
-  /** Of a state that is in no arena. */
+  /** Of a state that is given by its words. */
   takeStepsOf(state: Int32Array): void {
     this.#part.set(state, WORDS);
-    this.#part[STATE] = ((this.#part[STATE]! + 1) & MOST_INDEX) + 1;
+    this.#part[STATE] = FIRST - 1 - (this.#unindexed++ & MOST_INDEX);
   }
 
   ask(property: number, before: Int32Array, after?: Int32Array): void {
@@ -105,7 +106,8 @@ export class Activity {
     }
     if (state === IDLE) return undefined;
     if (state === FIRST) return { kind: "init" };
-    const inHand = this.#stateAt?.(state! - 1) ?? this.#part.slice(WORDS, WORDS + this.#words);
+    const inHand =
+      (state! > 0 && this.#stateAt?.(state! - 1)) || this.#part.slice(WORDS, WORDS + this.#words);
     return { kind: "steps", state: inHand };
   }
 

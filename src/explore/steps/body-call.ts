@@ -1,7 +1,7 @@
 /** Calls of the bodies of actions on packed states. */
 
 import type { Instance, Transition } from "../../model/instance.ts";
-import { computedParameters, Stage } from "../../model/plain.ts";
+import { computedParameters, Stage, type StepLabel } from "../../model/plain.ts";
 import type { Unit } from "../../schema/drafts/unit.ts";
 import { withPartsOf } from "../../schema/same-parts.ts";
 import { each } from "./word-source.ts";
@@ -41,7 +41,12 @@ function choiceSource(unit: Unit, transition: Transition, choice: string): strin
   const holdsArray = computed.map(
     (name) => `Array.isArray(${choice}.${name}) && "$path" in ${choice}.${name}`,
   );
-  return `${holdsArray.join(" || ")} ? ${unit.bind(withPartsOf, "withPartsOf")}(draft, ${choice}) : ${choice}`;
+  return `${holdsArray.join(" || ")} ? ${unit.bind(choiceOn, "choiceOn")}(draft, ${unit.bind(transition, "transition")}, ${choice}) : ${choice}`;
+}
+
+/** A choice whose parts of the state are those of `draft`. */
+function choiceOn(draft: unknown, { makeChoice }: Transition, choice: StepLabel["choice"]): unknown {
+  return makeChoice(withPartsOf(draft, { ...choice }));
 }
 
 /** Runs interrupted bodies again on plain data. */
@@ -62,12 +67,12 @@ export class SecondRuns {
   }
 
   /** Has `words` be what comes of a body on plain data.  @returns its answer */
-  run(words: Int32Array, { body }: Transition, choice: unknown, before: Int32Array): unknown {
+  run(words: Int32Array, transition: Transition, choice: StepLabel["choice"], before: Int32Array): unknown {
     const { root, address } = this.instance;
     this.unit.opened.abandon();
     this.#stage ??= new Stage(this.instance);
     const draft = this.#stage.show(root.load(before, address));
-    const answer = body(draft, withPartsOf(draft, choice));
+    const answer = transition.body(draft, choiceOn(draft, transition, choice));
     root.store(words, address, this.#stage.state, "");
     return answer;
   }

@@ -11,12 +11,11 @@ import type { Unit } from "../../schema/drafts/unit.ts";
 export function choiceLoops(
   unit: Unit,
   instance: Instance,
-  { parameters }: Transition,
+  { parameters, makeChoice }: Transition,
   words: string,
   body: (choice: string) => string,
 ): string {
-  const choice = Object.fromEntries(parameters.map(([name]) => [name, undefined]));
-  const chosen = unit.bind(choice, "choice");
+  const chosen = unit.bind(makeChoice(), "choice");
   const nest = ([first, ...rest]: typeof parameters): string => {
     if (first === undefined) return body(chosen);
     const [name, domain] = first;

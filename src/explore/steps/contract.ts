@@ -1,16 +1,9 @@
 /** What the body of an action promises, and what is said of one that does not keep it. */
 
+import { BROKEN, Breach } from "../../model/audit/breach.ts";
 import type { Instance } from "../../model/instance.ts";
 import { diff } from "../../schema/diff.ts";
 import type { Unit } from "../../schema/drafts/unit.ts";
-import { Breach } from "./fault.ts";
-
-export const BROKEN = {
-  wrote: "wrote to the state and then returned false",
-  differs: "did something else when it was run again",
-  promise: "answered a promise: a body cannot be async",
-  generator: "answered a generator, which nobody runs",
-} as const;
 
 /**
  * Says what a transition, of which −1 is the choice of first states, does that it must not do, and to which fields, if `than`
@@ -43,5 +36,5 @@ export function breachSource(
 /** Source that looks at the `answer` of a body that ran; `complain` gives the source of saying what is wrong. */
 export function answerSource(answer: string, complain: (what: string) => string): string {
   return `if (${answer} instanceof Promise) ${complain(BROKEN.promise)}
-    if (typeof ${answer}?.next === "function") ${complain(BROKEN.generator)}`;
+    if (typeof ${answer} === "object" && ${answer}?.[Symbol.toStringTag] === "Generator") ${complain(BROKEN.generator)}`;
 }

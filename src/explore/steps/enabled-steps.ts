@@ -1,11 +1,13 @@
 /** All steps that are enabled in a packed state, each with the state it leads to: for all but the search itself. */
 
+import { BROKEN } from "../../model/audit/breach.ts";
 import type { Instance } from "../../model/instance.ts";
+import { unswallowed } from "../../schema/drafts/alarm.ts";
 import { Unforeseen } from "../../schema/drafts/replaced.ts";
 import { Unit } from "../../schema/drafts/unit.ts";
 import { bodyCall, SecondRuns } from "./body-call.ts";
 import { choiceLoops } from "./choice-loops.ts";
-import { answerSource, BROKEN, breach, breachSource } from "./contract.ts";
+import { answerSource, breach, breachSource } from "./contract.ts";
 import { each } from "./word-source.ts";
 import { offHeap } from "./words.ts";
 
@@ -111,7 +113,7 @@ export class EnabledSteps {
   list(): void {
     this.count = 0;
     try {
-      this.#list();
+      unswallowed(this.#list);
       this.#audit();
     } catch (error) {
       if (!(error instanceof Unforeseen)) throw error;

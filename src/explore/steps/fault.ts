@@ -1,8 +1,11 @@
 /** A model that is at fault: what it did, in which state. */
 
+import { auditStates, watching } from "../../model/audit/audit.ts";
+import { Breach } from "../../model/audit/breach.ts";
 import type { Instance } from "../../model/instance.ts";
 import { ActionError, steps } from "../../model/plain.ts";
 import { thrownText } from "../../model/thrown.ts";
+import { Misread } from "../../schema/drafts/type.ts";
 import type { Question } from "./questions.ts";
 
 /** A body or property that threw, or a body that broke its contract. */
@@ -16,19 +19,14 @@ export interface Fault {
   readonly depth: number;
 }
 
-/** A body that is not deterministic, or not done with its guards when it writes. */
-export class Breach extends Error {}
-
-/** Why a body or property looks at other parts of the state the second time. */
-export const KEEPS_ANSWERS =
-  "it keeps answers in a variable of its own, where one may be that of another state; it must depend on the state alone";
-
 interface Circumstances {
   /** What a property was asked, if that threw. */
   readonly question: Question | undefined;
   /** The state in hand. */
   readonly state: Int32Array;
   readonly depth: number;
+  /** Whether the first states were being made. */
+  readonly isFirst?: boolean;
   /** Does the same on plain data, which tells the name and choice of an action that throws. */
   readonly onPlain: () => unknown;
 }
@@ -37,7 +35,7 @@ interface Circumstances {
 export function faultOf(
   error: unknown,
   instance: Instance,
-  { question, state, depth, onPlain }: Circumstances,
+  { question, state, depth, isFirst = false, onPlain }: Circumstances,
 ): Fault {
   const thrown = thrownText(error);
   if (question !== undefined) {
@@ -47,7 +45,14 @@ export function faultOf(
   }
   const common = { state: state.slice(), depth };
   if (error instanceof Breach) return { message: error.message, step: null, ...common };
-  const failed = error instanceof ActionError ? error : actionError(onPlain);
+  if (error instanceof Misread && error.message.startsWith("property "))
+    return { message: error.message, step: null, ...common };
+  // Some mistakes show on packed drafts and on strict ones, but not on plain ones.
+  const onStrict = (): void => {
+    const { root, address, init, transitions } = instance;
+    auditStates(instance, [root.load(state, address)], [], isFirst ? [init] : transitions);
+  };
+  const failed = error instanceof ActionError ? error : (actionError(onPlain) ?? actionError(onStrict));
   return { message: failed?.message ?? thrown, step: failed?.label.text ?? null, ...common };
 }
 
@@ -66,7 +71,7 @@ export function stepBetween(instance: Instance, before: Int32Array, after: Int32
 
 function actionError(onPlain: () => unknown): ActionError | undefined {
   try {
-    onPlain();
+    watching(onPlain);
     return undefined;
   } catch (error) {
     return error instanceof ActionError ? error : undefined;

@@ -4,12 +4,13 @@
  * tried, and whoever relies on what was observed is told when a move does something new.
  */
 
+import { BROKEN } from "../../model/audit/breach.ts";
 import { type Instance, locate, type Transition } from "../../model/instance.ts";
 import type { Address, Position } from "../../schema/drafts/type.ts";
 import { Unit } from "../../schema/drafts/unit.ts";
 import type { Domain, Numbering } from "../../schema/received.ts";
 import { bodyCall, SecondRuns } from "./body-call.ts";
-import { answerSource, BROKEN, breachSource } from "./contract.ts";
+import { answerSource, breachSource } from "./contract.ts";
 import { each, some } from "./word-source.ts";
 import { offHeap } from "./words.ts";
 
@@ -229,10 +230,7 @@ function actionSource(
   visit: (answer: string) => string,
 ): { functions: string; list: string; end: number } {
   const { unit } = runs;
-  const choice = unit.bind(
-    Object.fromEntries(transition.parameters.map(([name]) => [name, undefined])),
-    "choice",
-  );
+  const choice = unit.bind(transition.makeChoice(), "choice");
   const placeOf = (name: string): string => `${choice}[${JSON.stringify(name)}]`;
   const tests = numbered.flatMap(({ name, numbering: { passes } }) =>
     passes === undefined ? [] : [`unwritten(${unit.bind(passes, "passes")}(draft, ${placeOf(name)}))`],

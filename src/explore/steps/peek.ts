@@ -1,6 +1,7 @@
 /** Asks what follows from a few bits of a state alone, whatever the others are. */
 
 import type { Instance } from "../../model/instance.ts";
+import { muted } from "../../schema/drafts/alarm.ts";
 import type { Position } from "../../schema/drafts/type.ts";
 import { Unit } from "../../schema/drafts/unit.ts";
 
@@ -45,7 +46,7 @@ export class Peek {
     this.#looks = 0;
     this.#isElsewhere = false;
     try {
-      return !test(this.#draft) && !this.#isElsewhere;
+      return !muted(() => test(this.#draft)) && !this.#isElsewhere;
     } catch {
       return false;
     }

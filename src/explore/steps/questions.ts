@@ -1,5 +1,7 @@
 /** Runs what a model says of its states, and knows what was being asked when that threw or does not end. */
 
+import { seen } from "../../model/audit/probes.ts";
+import { alarm } from "../../schema/drafts/alarm.ts";
 import type { Activity } from "./activity.ts";
 
 /** What a property is asked about: a state, or a step. */
@@ -30,7 +32,15 @@ export class Questions {
     return (answer, before, after) => {
       this.#open = { property, before, after };
       this.#activity.ask(index, before, after);
+      // A property may be asked in the middle of the steps of another state, whose alarm has to wait.
+      const { error, wantsAudit } = alarm;
+      alarm.error = undefined;
+      alarm.wantsAudit = false;
       const given = answer();
+      if (alarm.error !== undefined) throw alarm.error;
+      if (alarm.wantsAudit) seen.states.push({ state: before.slice(), hasSteps: after !== undefined });
+      alarm.error = error;
+      alarm.wantsAudit ||= wantsAudit;
       this.#activity.answered();
       this.#open = undefined;
       return given;

@@ -3,7 +3,15 @@
  * into text or JSON, or gone through, it is its elements in order. It has no fields: what copies or compares those is refused.
  */
 
-import { noField, show } from "./type.ts";
+import { noted } from "./alarm.ts";
+import { Misread, noField, requireAtMost, show } from "./type.ts";
+
+/**
+ * The answer of `push`, `add` and `delete`, which is that of an array or a `Set`. Earlier versions declared `void`, and only
+ * `any` also fits where their users wrote `(s): void => s.log.push(1)`.
+ */
+// biome-ignore lint/suspicious/noExplicitAny: see above
+export type Answered<_T> = any;
 
 /** The draft of something with elements. */
 export interface Collection {
@@ -19,6 +27,8 @@ const nowhere: object = new Proxy(
   {},
   {
     get(target, name, draft) {
+      // A field with this name anywhere would slow down every `concat` of the thread.
+      if (name === Symbol.isConcatSpreadable) throw unopened(draft.$path);
       if (typeof name === "symbol" || name in target || ASKED_BY_ALL.includes(name))
         return Reflect.get(target, name, draft);
       throw unknownTo(draft, name);
@@ -29,7 +39,7 @@ const nowhere: object = new Proxy(
       throw unknownTo(draft, name);
     },
     ownKeys() {
-      throw new TypeError(`a set, list or network has no names to go through: write ".values()" after it`);
+      throw new Misread(`a set, list or network has no names to go through: write ".values()" after it`);
     },
   },
 );
@@ -63,11 +73,54 @@ const unreadable: PropertyDescriptor = {
 };
 
 /** The error of taking a collection for an object with fields. */
-export function refusal(path: string): TypeError {
-  return new TypeError(
+export function refusal(path: string): Misread {
+  return new Misread(
     `${path} cannot be copied or compared field by field: write ${path}.values(), or equal(a, b) to compare`,
   );
 }
+
+/** The error of flattening a collection. */
+export const unopened = (path: string): Misread =>
+  new Misread(
+    `${path} is no array, so flat, flatMap and concat do not open it: write flatMap((part) => part.values())`,
+  );
+
+/** @throws Misread if `method` got more than the one element that it takes */
+export function requireOneElement(path: string, method: string, given: ArrayLike<unknown>): void {
+  requireAtMost(1, given, `${path}.${method}`, "call it once for each element");
+}
+
+/** The prototype of lists. Like an array, a list shows a loop the elements that it has by then. */
+export const listPrototype: object = Object.create(collection, {
+  [Symbol.iterator]: {
+    *value(this: { readonly length: number; at(position: number): unknown }) {
+      for (let i = 0; i < this.length; i++) yield this.at(i);
+    },
+  },
+});
+
+/** Marks collections whose elements have no order of their own. */
+export const UNORDERED = Symbol("unordered");
+
+/** The prototype of bags. */
+export const bagPrototype: object = Object.create(collection, { [UNORDERED]: { value: true } });
+
+/** The prototype of sets. Like a `Set`, a set shows a loop the elements added meanwhile, and not those deleted. */
+export const setPrototype: object = Object.create(bagPrototype, {
+  [Symbol.iterator]: {
+    *value(this: Collection & { readonly size: number; has(element: unknown): boolean }) {
+      const first = this.values();
+      let seen: Set<unknown> | undefined;
+      for (let rest = first; rest.length > 0; ) {
+        for (const element of rest) if (this.has(element)) yield element;
+        const now = this.values();
+        if (now.every((element, i) => element === first[i])) return;
+        seen = new Set([...(seen ?? []), ...rest]);
+        rest = now.filter((element) => !seen!.has(element));
+      }
+    },
+  },
+});
 
 /** Gives a draft something that only its own accessors look at. */
 export function hide(draft: object, name: string | symbol, value: unknown): void {
@@ -80,9 +133,9 @@ export function seal(draft: object): void {
   Object.preventExtensions(draft);
 }
 
-/** Makes a draft of the methods of a collection of plain data. */
-export function asCollection<D extends object>(methods: D, path: string): D {
-  const prototype = Object.setPrototypeOf(methods, collection);
+/** Makes a draft of the methods of a collection of plain data; `kind` is their prototype. */
+export function asCollection<D extends object>(methods: D, path: string, kind: object): D {
+  const prototype = Object.setPrototypeOf(methods, kind);
   const draft = Object.create(prototype, { $path: { value: path } }) as D;
   seal(draft);
   return draft;
@@ -97,7 +150,7 @@ export function elementsOf(list: Iterable<unknown>): unknown[] {
 export function elementsFrom(given: unknown, path: string): unknown[] {
   if (typeof given === "object" && given !== null && Symbol.iterator in given)
     return elementsOf(given as Iterable<unknown>);
-  throw new TypeError(`${path}: ${show(given)} is no list of elements`);
+  throw noted(new TypeError(`${path}: ${show(given)} is no list of elements`));
 }
 
 function unknownTo(draft: object & { readonly $path?: string }, name: string): TypeError {

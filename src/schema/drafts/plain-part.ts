@@ -1,4 +1,4 @@
-import type { Place, Slot } from "./type.ts";
+import { Misread, type Place, type Slot } from "./type.ts";
 
 /**
  * A part of plain data that is changed where it stands, and can be replaced whole. Whoever holds the draft from before that
@@ -34,7 +34,7 @@ export class PlainPart<V, D> {
       this.#shown.place.slot = {
         get: () => kept,
         set: () => {
-          throw new TypeError(
+          throw new Misread(
             `${this.#path} was replaced, so a write through an earlier variable would be lost: read it from the state again, or change a copy`,
           );
         },

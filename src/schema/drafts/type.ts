@@ -7,6 +7,7 @@
  */
 
 import { enrol, oneObject } from "../plain/one-object.ts";
+import { alarm, noted } from "./alarm.ts";
 import { isBoundless } from "./boundless.ts";
 import type { Unit } from "./unit.ts";
 
@@ -15,11 +16,24 @@ export class OutOfRange extends RangeError {
   override readonly name = "OutOfRange";
   constructor(path: string, value: unknown, domain: string) {
     super(`${path}: ${show(value)} is not in ${domain}`);
+    noted(this);
   }
 }
 
-/** Something that no state of the type has was read. */
-export class Misread extends TypeError {}
+/** Whether a caught error is an {@link OutOfRange}. The caller deals with it, so it no longer counts as swallowed. */
+export function handlesOutOfRange(error: unknown): error is OutOfRange {
+  if (!(error instanceof OutOfRange)) return false;
+  if (alarm.error === error) alarm.error = undefined;
+  return true;
+}
+
+/** Model code used a state in a way that would go wrong silently. The model cannot swallow this error. */
+export class Misread extends TypeError {
+  constructor(message: string, options?: ErrorOptions) {
+    super(message, options);
+    noted(this);
+  }
+}
 
 /** A value as it appears in messages, however odd it is. */
 export function show(value: unknown): string {
@@ -44,9 +58,22 @@ export function strayField(value: object, names: readonly string[]): string | un
 }
 
 /** A field that is none: of `what`, with the fields that it has. */
-export function noField(path: string, name: string, what: string, names: readonly string[]): TypeError {
+export function noField(path: string, name: string, what: string, names: readonly string[]): Misread {
   const where = path === "" ? "" : `${path}: `;
-  return new TypeError(`${where}${name} is not a field of ${what}; it has ${names.join(", ") || "none"}`);
+  return new Misread(`${where}${name} is not a field of ${what}; it has ${names.join(", ") || "none"}`);
+}
+
+/** Whether `forEach` or `map` made these arguments: an element, its index, and the collection. */
+export const isCallback = (given: ArrayLike<unknown>): boolean =>
+  given.length === 3 && typeof given[2] === "object" && given[2] !== null && given[2] !== given[0]
+    ? Symbol.iterator in given[2] && (typeof given[1] === "number" || given[1] === given[0])
+    : false;
+
+/** @throws Misread if a call has more than the `most` arguments that it uses; `advice` says what to write instead */
+export function requireAtMost(most: number, given: ArrayLike<unknown>, what: string, advice: string): void {
+  if (given.length <= most || isCallback(given)) return;
+  const takes = ["no argument", "one argument", "two arguments"][most];
+  throw new Misread(`${what} takes ${takes} and got ${given.length}: ${advice}`);
 }
 
 /** The path of a field: `leader.ballot`. */
@@ -118,6 +145,10 @@ export interface Type<V, D = V> {
   store(words: Int32Array, address: Address, value: V, path: string): void;
   /** Sets every bit in `mask` that the type occupies. */
   mark(mask: Int32Array, address: Address): void;
+  /** Whether a crash resets some part of a value. */
+  readonly isVolatile: boolean;
+  /** `value` after a crash: with its volatile fields, at any depth, at their initial values. */
+  forgotten(value: V): V;
   /** How the value reads in a trace. */
   print(value: V): string;
   /** Never set, like `draft`: they carry the two types for inference. */
@@ -177,6 +208,14 @@ export abstract class Scalar<V> implements Type<V> {
   /** The types of the values inside the values. */
   get inner(): readonly Scalar<unknown>[] {
     return [];
+  }
+
+  get isVolatile(): boolean {
+    return this.inner.some((type) => type.isVolatile);
+  }
+
+  forgotten(value: V): V {
+    return value;
   }
 
   /** A value as plain states have it: what is not part of the type is left out or refused.  @throws OutOfRange naming `path` */
@@ -291,6 +330,12 @@ export abstract class Place<V, D> implements Type<V, D> {
   abstract store(words: Int32Array, address: Address, value: V, path: string): void;
   abstract mark(mask: Int32Array, address: Address): void;
   abstract print(value: V): string;
+  abstract readonly isVolatile: boolean;
+  abstract forgotten(value: V): V;
+  /** Sets every bit in `mask` that a crash resets. Returns `false` if those depend on the value. */
+  markVolatile(_mask: Int32Array, _address: Address): boolean {
+    return !this.isVolatile;
+  }
   /** The name of a generated function `(path, address)` that makes a view of the unit's words. */
   abstract accessor(unit: Unit): string;
   /** Source that points `draft` at `address`, or retires it if there is none; see `replaced.ts`. `gone` is in scope. */

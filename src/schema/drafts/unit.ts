@@ -5,10 +5,11 @@
  *
  * Names that every unit may use: `w` the words of the state in hand, `bitCount(mask)`, and some that throw:
  * `refuse(type, value, path)`, `overflow(path, capacity)`, `missing(path, type, value)`, `unmatched(path)`, `readonly()` and `choosing()`. `join(path, field)` names a
- * field; `checks` is what is looked at, `replaced` which parts were assigned whole; `collection` is behind the drafts of sets and lists, `hide` and `seal` complete them. Where bits are noted, `read`, `wrote` and `added` are the words of those read and written so far.
+ * field; `checks` is what is looked at, `replaced` which parts were assigned whole; `hide` and `seal` complete drafts. Where bits are noted, `read`, `wrote` and `added` are the words of those read and written so far.
  */
 
-import { collection, hide, seal } from "./collection.ts";
+import { noted } from "./alarm.ts";
+import { hide, seal } from "./collection.ts";
 import { GuardedArrays } from "./guarded-arrays.ts";
 import { OpenArrays } from "./open-arrays.ts";
 import { type Habits, noHabits, Replaced } from "./replaced.ts";
@@ -81,8 +82,7 @@ export class Unit {
       .set({ is: 1 }, "dirty")
       .set(this.checks, "checks")
       .set(this.replaced, "replaced")
-      .set(this.opened, "opened")
-      .set(collection, "collection");
+      .set(this.opened, "opened");
     if (notes) this.#constants.set(notes.read, "read");
     if (notes?.look) this.#constants.set(notes.look, "look");
     if (notes?.written) this.#constants.set(notes.written.wrote, "wrote").set(notes.written.added, "added");
@@ -248,18 +248,18 @@ export function overflow(path: string, capacity: number): never {
 }
 
 export function missing<V>(path: string, type: Scalar<V>, value: V): never {
-  throw new TypeError(`${path}: no copy of ${type.print(value)} is in flight`);
+  throw noted(new TypeError(`${path}: no copy of ${type.print(value)} is in flight`));
 }
 
 export function unmatched(path: string): never {
-  throw new TypeError(`${path}: only records and messages can be matched by their fields`);
+  throw noted(new TypeError(`${path}: only records and messages can be matched by their fields`));
 }
 
 /** @throws TypeError since a function that chooses parameters wrote to the state */
 export function choosing(): never {
-  throw new TypeError("`where` and `chosen` only look: write to the state in the body");
+  throw noted(new TypeError("`where` and `chosen` only look: write to the state in the body"));
 }
 
 function readonly(): never {
-  throw new TypeError("a property only looks: write to the state in actions");
+  throw noted(new TypeError("a property only looks: write to the state in actions"));
 }

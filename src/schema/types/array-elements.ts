@@ -1,6 +1,7 @@
 /** Where the elements stand in the draft of an array, whose indices need not begin at 0. */
 
 import { collection, hide, seal } from "../drafts/collection.ts";
+import { Misread } from "../drafts/type.ts";
 import type { RangeType } from "./values.ts";
 
 /** Begins the draft of an array of values. No JavaScript array begins below 0, so such a one is a collection with indices. */
@@ -32,7 +33,7 @@ export function hideIteration(cells: unknown[], { low }: RangeType): void {
 }
 
 function refuseToIterate(this: { readonly $path: string }): never {
-  throw new TypeError(beginsLate(this.$path));
+  throw new Misread(beginsLate(this.$path));
 }
 
 /** What is said to who goes through an array from 0 on that begins above it. */

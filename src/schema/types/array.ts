@@ -48,6 +48,14 @@ export class CellsPlace<V> extends Place<readonly V[], Cells<V>> {
     return Array.from({ length: this.index.size }, () => this.item.initial);
   }
 
+  get isVolatile(): boolean {
+    return this.item.isVolatile;
+  }
+
+  forgotten(value: readonly V[]): readonly V[] {
+    return value.map((item) => this.item.forgotten(item));
+  }
+
   allocate(space: Allocator): Address {
     return this.#run.allocate(space);
   }
@@ -249,6 +257,18 @@ export class RowsPlace<V, D> extends Place<readonly V[], Rows<D>> {
 
   get initial(): readonly V[] {
     return Array.from({ length: this.index.size }, () => this.row.initial);
+  }
+
+  get isVolatile(): boolean {
+    return this.row.isVolatile;
+  }
+
+  forgotten(value: readonly V[]): readonly V[] {
+    return value.map((row) => this.row.forgotten(row));
+  }
+
+  override markVolatile(mask: Int32Array, address: Address): boolean {
+    return (address as readonly Address[]).every((row) => this.row.markVolatile(mask, row));
   }
 
   allocate(space: Allocator): Address {

@@ -3,6 +3,7 @@
  * handed out when it first appears, so a large part of a state takes a few bits and equal parts are stored once.
  */
 
+import { noted } from "../drafts/alarm.ts";
 import { OutOfRange, Scalar } from "../drafts/type.ts";
 import type { Unit } from "../drafts/unit.ts";
 import { entry } from "../plain/entry.ts";
@@ -21,6 +22,11 @@ const HEADER = 4;
 /** No more text fits into a dictionary. */
 export class DictionaryFull extends Error {
   override readonly name = "DictionaryFull";
+
+  constructor(message: string) {
+    super(message);
+    noted(this);
+  }
 }
 
 /** A model's function that renames ids in a value threw. */
@@ -243,7 +249,11 @@ export class InternedType<V> extends Scalar<V> {
 
   /** A value as it is kept, which nobody can change. */
   protected plain(value: V): V {
-    return frozen(asJson(value, "the value") as V);
+    try {
+      return frozen(asJson(value, "the value") as V);
+    } catch (error) {
+      throw noted(error as Error);
+    }
   }
 
   /** Characters of the text of a value that was stored. */

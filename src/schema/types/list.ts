@@ -1,6 +1,12 @@
 /** Lists that are changed in place, and FIFO channels made of them. For short immutable sequences see `sequence`. */
 
-import { asCollection, elementsFrom } from "../drafts/collection.ts";
+import {
+  type Answered,
+  asCollection,
+  elementsFrom,
+  listPrototype,
+  requireOneElement,
+} from "../drafts/collection.ts";
 import { PackedCodes } from "../drafts/packed-codes.ts";
 import {
   type Address,
@@ -9,6 +15,7 @@ import {
   OutOfRange,
   Place,
   type Position,
+  requireAtMost,
   type Scalar,
   type Slot,
 } from "../drafts/type.ts";
@@ -20,7 +27,8 @@ export interface ListDraft<V> extends Iterable<V> {
   readonly length: number;
   /** A negative position counts from the end, as in an array.  @throws OutOfRange past either end. */
   at(position: number): V;
-  push(value: V): void;
+  /** Appends values, and returns the new length. */
+  push(...values: V[]): Answered<number>;
   /** Removes and returns the first value.  @throws OutOfRange when empty. */
   shift(): V;
   /** Keeps the first `length` values. */
@@ -48,6 +56,14 @@ export class ListPlace<V, D> extends Place<readonly V[], D> {
 
   get initial(): readonly V[] {
     return [];
+  }
+
+  get isVolatile(): boolean {
+    return this.item.isVolatile;
+  }
+
+  forgotten(value: readonly V[]): readonly V[] {
+    return value.map((item) => this.item.forgotten(item));
   }
 
   allocate(space: Allocator): Address {
@@ -150,13 +166,24 @@ export class ListPlace<V, D> extends Place<readonly V[], D> {
           ${writes(`${check} ${encode} ${write("i", "code")}`)}
         }
         push(value) {
+          if (arguments.length === 1) return this.$append(value);
+          for (let i = 0; i < arguments.length; i++) this.$append(arguments[i]);
+          return this.length;
+        }
+        send(value) {
+          if (arguments.length > 1) ${unit.bind(requireOneElement, "requireOne")}(this.$path, "send", [...arguments]);
+          this.$append(value);
+        }
+        $append(value) {
           ${writes(`const n = ${length};
           if (n === ${max}) ${type}.full(this.$path);
           ${encode}
           ${write("n", "code")}
-          const longer = n + 1; ${resize("longer")}`)}
+          const longer = n + 1; ${resize("longer")}
+          return longer;`)}
         }
         shift() {
+          if (arguments.length > 0) ${type}.shiftsOne(this.$path, [...arguments]);
           ${writes(`const first = this.at(0), n = ${length};
           for (let i = 0; i + 1 < n; i++) { const moved = ${read("(i + 1)")}; ${write("i", "moved")} }
           const last = n - 1; ${write("last", "0")} ${resize("last")}
@@ -170,8 +197,7 @@ export class ListPlace<V, D> extends Place<readonly V[], D> {
           ${resize("length")}`)}
         }
       }
-      ${name}$Class.prototype.send = ${name}$Class.prototype.push;
-      Object.setPrototypeOf(${name}$Class.prototype, collection);
+      Object.setPrototypeOf(${name}$Class.prototype, ${unit.bind(listPrototype, "listPrototype")});
       function ${name}(path, address) { return new ${name}$Class(path, address); }`,
     );
   }
@@ -185,7 +211,7 @@ export class ListPlace<V, D> extends Place<readonly V[], D> {
       if (!(Number.isInteger(i) && i >= 0 && i < slot.get().length)) this.outside(path, i, slot.get().length);
     };
     const item = (value: V): V => this.item.taken(value, `${path}.item`);
-    const push = (value: V): void => {
+    const append = (value: V): void => {
       if (slot.get().length === this.max && !this.item.isBoundless) this.full(path);
       slot.set([...slot.get(), item(value)]);
     };
@@ -199,9 +225,16 @@ export class ListPlace<V, D> extends Place<readonly V[], D> {
         check(i);
         slot.set(slot.get().with(i, item(value)));
       },
-      push,
-      send: push,
-      shift: () => {
+      push: (...values) => {
+        for (const value of values) append(value);
+        return slot.get().length;
+      },
+      send: (...given: [V]) => {
+        requireOneElement(path, "send", given);
+        append(given[0]);
+      },
+      shift: (...given: []) => {
+        this.shiftsOne(path, given);
         check(0);
         const first = slot.get()[0]!;
         slot.set(slot.get().slice(1));
@@ -212,7 +245,7 @@ export class ListPlace<V, D> extends Place<readonly V[], D> {
         slot.set(slot.get().slice(0, length));
       },
     };
-    return asCollection(draft, path) as unknown as D;
+    return asCollection(draft, path, listPrototype) as unknown as D;
   }
 
   from(given: unknown, path: string): readonly V[] {
@@ -235,6 +268,11 @@ export class ListPlace<V, D> extends Place<readonly V[], D> {
   /** @throws OutOfRange if no list can have `length`; a longer one than the list has is fine. */
   checkLength(path: string, length: number): void {
     if (!Number.isInteger(length) || length < 0) throw this.#badLength(path, length);
+  }
+
+  /** @throws Misread if `shift` got arguments */
+  shiftsOne(path: string, given: readonly unknown[]): void {
+    requireAtMost(0, given, `${path}.shift`, "it removes the first element");
   }
 
   /** @throws OutOfRange always: the list has its greatest length. */

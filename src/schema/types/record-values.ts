@@ -2,6 +2,7 @@
 
 import { join, noField, OutOfRange, Scalar, strayField } from "../drafts/type.ts";
 import type { Unit } from "../drafts/unit.ts";
+import { isOneObject } from "../plain/one-object.ts";
 
 interface Test<V> {
   passes(value: V): boolean;
@@ -14,26 +15,61 @@ interface Test<V> {
 export class RecordValueType<V extends object> extends Scalar<V> {
   readonly fields: readonly (readonly [string, Scalar<unknown>])[];
   readonly tag: string | undefined;
+  readonly #volatile: ReadonlySet<string>;
+  /** The indices of the fields, in the order in which values list them. */
+  #order: readonly number[];
+  /** The codes of immutable values, which plain sets ask for at each comparison. */
+  readonly #codes = new WeakMap<V, number>();
   /** Values without codes that were made here: they need no second copy. */
   readonly #copies = new WeakSet<V>();
 
-  constructor(fields: readonly (readonly [string, Scalar<unknown>])[], tag?: string) {
+  constructor(
+    fields: readonly (readonly [string, Scalar<unknown>])[],
+    tag?: string,
+    volatile: ReadonlySet<string> = new Set(),
+  ) {
     super(
       fields.reduce((product, [, type]) => product * type.size, 1),
       `${tag ?? ""}{ ${fields.map(([name, type]) => `${name}: ${type.domain}`).join(", ")} }`,
     );
     this.fields = fields;
     this.tag = tag;
+    this.#volatile = volatile;
+    this.#order = [...fields.keys()];
+  }
+
+  /** Has values list their fields in the order of `names`. Returns whether that is a change. */
+  listFieldsAs(names: readonly string[]): boolean {
+    const before = this.#order.join();
+    this.#order = names.map((name) => this.fields.findIndex(([other]) => other === name));
+    return this.#order.join() !== before;
+  }
+
+  /** A message has left its sender, so no crash changes it. */
+  override get isVolatile(): boolean {
+    return this.tag === undefined && (this.#volatile.size > 0 || super.isVolatile);
+  }
+
+  override forgotten(value: V): V {
+    if (!this.isVolatile) return value;
+    return this.withValues(
+      this.fields.map(([name, type]) =>
+        this.#volatile.has(name) ? type.initial : type.forgotten(value[name as keyof V]),
+      ),
+    );
   }
 
   encode(value: V, path: string): number {
     if (typeof value !== "object" || value === null) throw new OutOfRange(path, value, this.domain);
+    const known = this.#codes.get(value);
+    if (known !== undefined) return known;
     let code = 0;
     for (const [name, type] of this.fields) {
       code = code * type.size + type.encode(value[name as keyof V], `${path}.${name}`);
     }
     const wrong = this.misnamed(value, path);
     if (wrong !== undefined) throw wrong;
+    if (this.isLasting && isOneObject(value)) this.#codes.set(value, code);
     return code;
   }
 
@@ -81,7 +117,7 @@ export class RecordValueType<V extends object> extends Scalar<V> {
     const values = this.fields.map(([name, type]) => type.taken(value[name as keyof V], join(path, name)));
     const wrong = this.#hasItsNames(value) ? undefined : this.misnamed(value, path);
     if (wrong !== undefined) throw wrong;
-    const copy = this.#valueOf(values);
+    const copy = this.withValues(values);
     this.#copies.add(copy);
     return copy;
   }
@@ -119,13 +155,14 @@ export class RecordValueType<V extends object> extends Scalar<V> {
       values.unshift(type.decode(code % type.size));
       code = Math.floor(code / type.size);
     }
-    return this.#valueOf(values);
+    return this.withValues(values);
   }
 
-  #valueOf(values: readonly unknown[]): V {
+  /** The frozen record with these values for its fields. */
+  withValues(values: readonly unknown[]): V {
     // Field by field, so that all values have one hidden class; `Object.fromEntries` gives each its own, and slow reads.
     const value: { [name: string]: unknown } = this.tag === undefined ? {} : { type: this.tag };
-    for (const [i, [name]] of this.fields.entries()) value[name] = values[i];
+    for (const i of this.#order) value[this.fields[i]![0]] = values[i];
     return Object.freeze(value) as V;
   }
 

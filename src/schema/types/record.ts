@@ -1,5 +1,6 @@
 /** Records: named fields, as a place (`s.leader.ballot = 2`) or, where another type holds them, as a value. */
 
+import { noted } from "../drafts/alarm.ts";
 import { hide } from "../drafts/collection.ts";
 import { PlainPart } from "../drafts/plain-part.ts";
 import { Spares } from "../drafts/replaced.ts";
@@ -11,6 +12,7 @@ import {
   join,
   noField,
   Place,
+  requireAtMost,
   Scalar,
   type Slot,
   show,
@@ -18,17 +20,10 @@ import {
   valueFrom,
 } from "../drafts/type.ts";
 import type { Note, Unit } from "../drafts/unit.ts";
+import { recordPrototype } from "../drafts/unknown-names.ts";
 import { RecordValueType } from "./record-values.ts";
-import { asScalar, type NodeType } from "./values.ts";
+import { asScalar, type NodeType, Volatile } from "./values.ts";
 import { stored, WideType } from "./wide.ts";
-
-/** Marks a field that a crash loses; see {@link forget}. */
-export class Volatile<T extends AnyType> {
-  readonly type: T;
-  constructor(type: T) {
-    this.type = type;
-  }
-}
 
 export class RecordPlace<V extends object, D> extends Place<V, D> {
   readonly fields: readonly (readonly [string, AnyType])[];
@@ -74,10 +69,7 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
 
   /** Whether some field is lost in a crash, at any depth. */
   get isVolatile(): boolean {
-    return (
-      this.#volatile.size > 0 ||
-      this.fields.some(([, type]) => type instanceof RecordPlace && type.isVolatile)
-    );
+    return this.#volatile.size > 0 || this.fields.some(([, type]) => type.isVolatile);
   }
 
   /** A record with more fields after these. */
@@ -92,6 +84,8 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
   asScalar(): Scalar<V> {
     this.#value ??= new RecordValueType<V>(
       this.fields.map(([name, type]) => [name, asScalar(type instanceof WideType ? type.of : type)]),
+      undefined,
+      this.#volatile,
     );
     return this.#value;
   }
@@ -132,8 +126,9 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
         ${this.fields.map(([field, type]) => accessorSource(unit, field, type)).join(",\n")}
       });
       const ${name}$hidden = Object.getOwnPropertyDescriptors({
-        ${this.isVolatile ? `$forget() { ${unit.writes({ note: eraserNote, write: unit.beside("this.$eraser.erase();") })} },` : ""}
+        ${this.isVolatile ? `$forget() { for (const word of this.$eraser.reads) { ${unit.touch("word", "-1")} } ${unit.writes({ note: eraserNote, write: unit.beside("this.$eraser.erase();") })} },` : ""}
       });
+      for (const name in ${name}$own) ${name}$own[name].configurable = false;
       for (const name in ${name}$hidden) ${name}$hidden[name].enumerable = false;
       function ${name}$Record(path, address) {
         hide(this, "$path", path);
@@ -143,7 +138,7 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
         Object.defineProperties(this, ${name}$own);
         Object.preventExtensions(this);
       }
-      ${name}$Record.prototype = Object.prototype;
+      ${name}$Record.prototype = ${unit.bind(recordPrototype, "recordPrototype")};
       function ${name}(path, address) { return new ${name}$Record(path, address); }`;
     });
   }
@@ -193,58 +188,71 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
   /** @throws TypeError naming what `value` has and the record does not. */
   checkNames(value: unknown, path: string): asserts value is object {
     if (typeof value !== "object" || value === null)
-      throw new TypeError(`${path}: ${show(value)} is not a record with ${this.names.join(", ")}`);
+      throw noted(new TypeError(`${path}: ${show(value)} is not a record with ${this.names.join(", ")}`));
     const stray = strayField(value, this.names);
     if (stray !== undefined) throw noField(path, stray, "the record", this.names);
   }
 
-  /** `value` with its volatile fields at their initial values. */
   forgotten(value: V): V {
     const kept = this.fields.map(([name, type]) => {
       const field = value[name as keyof V];
       if (this.#volatile.has(name)) return [name, type.initial];
-      return [name, type instanceof RecordPlace ? type.forgotten(field as object) : field];
+      return [name, type.isVolatile ? valueFrom(type, type.forgotten(field), name) : field];
     });
     return Object.fromEntries(kept) as V;
   }
 
-  /** Sets every bit in `mask` that a crash resets. */
-  markVolatile(mask: Int32Array, address: Address): void {
-    for (const [name, type] of this.fields) {
-      if (this.#volatile.has(name)) type.mark(mask, part(address, name));
-      else if (type instanceof RecordPlace) type.markVolatile(mask, part(address, name));
-    }
+  override markVolatile(mask: Int32Array, address: Address): boolean {
+    return this.fields.every(([name, type]) => {
+      if (!this.#volatile.has(name))
+        return type instanceof Scalar ? !type.isVolatile : type.markVolatile(mask, part(address, name));
+      type.mark(mask, part(address, name));
+      return true;
+    });
   }
 }
 
-/** A crash: resets the volatile fields of a record in the state (those marked `volatile`) to their initial values. */
-export function forget(record: object): void {
-  if (!("$forget" in record))
-    throw new TypeError("forget() takes a record of the state with volatile fields");
+/** A crash: resets the fields of a record in the state that are marked `volatile`, at any depth, to their initial values. */
+export function forget(record: object): void;
+export function forget(...given: [object]): void {
+  const [record] = given;
+  requireAtMost(1, given, "forget", "call it once for each record");
+  if (!("$forget" in Object(record)))
+    throw noted(new TypeError("forget() takes a record of the state with volatile fields"));
   (record as { $forget(): void }).$forget();
 }
 
-/** Writes the initial values of a record's volatile fields, word by word. */
+/** Writes the initial values of a record's volatile fields. */
 class Eraser {
-  readonly #words: Int32Array;
   /** Bits to be written, by what, in which words. */
   readonly writes: readonly { word: number; keep: number; bits: number }[];
+  /** The words that are read, since volatile fields stand inside values there. */
+  readonly reads: readonly number[];
+  readonly #words: Int32Array;
+  readonly #type: RecordPlace<object, unknown>;
+  readonly #address: Address;
 
   constructor(words: Int32Array, type: RecordPlace<object, unknown>, address: Address) {
     const mask = new Int32Array(words.length);
     const initial = new Int32Array(words.length);
-    type.markVolatile(mask, address);
+    const isFixed = type.markVolatile(mask, address);
+    if (!isFixed) type.mark(mask, address);
     type.store(initial, address, type.initial, "");
     this.#words = words;
+    this.#type = type;
+    this.#address = address;
     this.writes = Array.from(mask, (bits, word) => ({
       word,
       keep: ~bits,
       bits: initial[word]! & bits,
     })).filter(({ keep }) => keep !== -1);
+    this.reads = isFixed ? [] : this.writes.map(({ word }) => word);
   }
 
   erase(): void {
-    for (const { word, keep, bits } of this.writes) this.#words[word] = (this.#words[word]! & keep) | bits;
+    const [words, type, address] = [this.#words, this.#type, this.#address];
+    if (this.reads.length > 0) type.store(words, address, type.forgotten(type.load(words, address)), "");
+    else for (const { word, keep, bits } of this.writes) words[word] = (words[word]! & keep) | bits;
   }
 }
 

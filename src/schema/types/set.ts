@@ -3,7 +3,14 @@
  * says how many elements there can be at most, as that many codes in ascending order, so that equal sets are equal bits.
  */
 
-import { asCollection, elementsFrom } from "../drafts/collection.ts";
+import { noted } from "../drafts/alarm.ts";
+import {
+  asCollection,
+  bagPrototype,
+  elementsFrom,
+  requireOneElement,
+  setPrototype,
+} from "../drafts/collection.ts";
 import {
   type Address,
   type Allocator,
@@ -16,49 +23,9 @@ import {
 import { missing, type Note, overflow, type Unit, unmatched } from "../drafts/unit.ts";
 import { countFirst, LongList, spliced } from "../plain/long-list.ts";
 import { RecordValueType } from "./record-values.ts";
+import type { Elements } from "./set-drafts.ts";
 import { Bits, SortedCodes, type Storage } from "./set-storage.ts";
 import { stored, WideType } from "./wide.ts";
-
-/** What can be asked of a set in the state. In a bag every copy is an element. */
-export interface Elements<V> extends Iterable<V> {
-  readonly size: number;
-  has(value: V): boolean;
-  some(test: (value: V) => boolean): boolean;
-  every(test: (value: V) => boolean): boolean;
-  find(test: (value: V) => boolean): V | undefined;
-  count(test: (value: V) => boolean): number;
-  /**
-   * The first element with the given fields, if the elements are records or messages: `sent.promise.match({ ballot })`.
-   * Quickest where the fields given are the first ones declared.
-   */
-  match(fields: Partial<V>): V | undefined;
-  /** The elements in the order of the domain. */
-  values(): V[];
-}
-
-/** A set that a body may change; adding what is there and deleting what is not change nothing. */
-export interface SetDraft<V> extends Elements<V> {
-  add(value: V): void;
-  delete(value: V): void;
-  clear(): void;
-}
-
-/** The set of messages ever sent: loss, duplication, reordering and delay need no steps of their own. */
-export interface Sent<V> extends Elements<V> {
-  has(message: V | Sendable<V>): boolean;
-  send(message: Sendable<V>): void;
-}
-
-/** A bag of messages in flight: each `send` adds one copy, each `take` removes one. */
-export interface Bag<V> extends Elements<V> {
-  has(message: V | Sendable<V>): boolean;
-  send(message: Sendable<V>): void;
-  /** Removes one copy.  @throws TypeError if there is none */
-  take(message: V | Sendable<V>): void;
-}
-
-/** A message as it is named where its type is known. */
-export type Sendable<V> = Omit<V, "type">;
 
 export interface SetOptions {
   /** The most elements the set ever holds; needed where the domain is large. Exceeding it is an error, not a loss. */
@@ -96,6 +63,15 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
 
   get initial(): readonly V[] {
     return [];
+  }
+
+  get isVolatile(): boolean {
+    return this.item.isVolatile;
+  }
+
+  forgotten(value: readonly V[]): readonly V[] {
+    const elements = value.map((element) => this.item.forgotten(element));
+    return this.from(elements, "");
   }
 
   allocate(space: Allocator): Address {
@@ -154,10 +130,6 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
     const encode = unit.encode(this.item, "code", "value", "this.$path");
     const each = (body: (code: string) => string): string =>
       `${storage.noteAll(unit.touch)} ${storage.each("w", "this.o", "this.b", body)}`;
-    const note = (note: Note): string => storage.noteCode(note);
-    const [add, remove] = this.isBag ? ["send", "take"] : ["add", "delete"];
-    const absent = `missing(this.$path, ${unit.bind(this.item, "type")}, value);`;
-    const unlessMissing = this.isBag ? `if (!this.has(value)) ${absent}` : "";
     const isAsked = `if (typeof test !== "function") ${unit.bind(asked, "asked")}(test, this.$path);`;
     return unit.define(
       this,
@@ -171,22 +143,45 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
           seal(this);
         }
         get size() { ${storage.noteAll(unit.touch)} ${storage.size} }
-        has(value) { ${encode} ${storage.has(unit)} }
+        has(value) { ${oneElementSource(unit, "has")} ${encode} ${storage.has(unit)} }
         some(test) { ${isAsked} ${each((code) => `if (test(${decode(code)})) return true;`)} return false; }
         every(test) { ${isAsked} ${each((code) => `if (!test(${decode(code)})) return false;`)} return true; }
         find(test) { ${isAsked} ${each((code) => `{ const value = ${decode(code)}; if (test(value)) return value; }`)} return undefined; }
         count(test) { ${isAsked} let count = 0; ${each((code) => `if (test(${decode(code)})) count++;`)} return count; }
-        match(fields) { ${this.#matchSource(unit)} }
+        match(fields) { ${oneElementSource(unit, "match")} ${this.#matchSource(unit)} }
         $checkNames(fields) { ${this.#checkNamesSource(unit)} }
         values() { const values = []; ${each((code) => `values.push(${decode(code)});`)} return values; }
-        ${add}(value) { ${unit.writes({ prepare: encode, note, write: storage.add, kind: storage instanceof Bits ? "added" : "wrote" })} }
-        ${remove}(value) { ${unit.writes({ prepare: encode, note, write: unlessMissing + storage.delete })} }
-        clear() { ${unit.writes({ note: () => "", write: `for (const value of this.values()) this.${remove}(value);` })} }
+        ${this.#changesSource(unit, encode)}
       }
-      ${name}$Class.prototype.send = ${name}$Class.prototype.${add};
-      Object.setPrototypeOf(${name}$Class.prototype, collection);
+      Object.setPrototypeOf(${name}$Class.prototype, ${unit.bind(this.#prototype, "kind")});
       function ${name}(path, address) { return new ${name}$Class(path, address); }`,
     );
+  }
+
+  get #prototype(): object {
+    return this.isBag ? bagPrototype : setPrototype;
+  }
+
+  /** Source of the methods that change the set. `encode` declares the `code` of `value`. */
+  #changesSource(unit: Unit, encode: string): string {
+    const storage = this.#storage;
+    const note = (note: Note): string => storage.noteCode(note);
+    const kind = storage instanceof Bits ? "added" : "wrote";
+    const one = (method: string): string => oneElementSource(unit, method);
+    const add = unit.writes({ prepare: encode, note, write: storage.add, kind });
+    const refuse = unit.onlyLooks ? "readonly();" : "";
+    const own = this.isBag
+      ? `take(value) {
+          ${one("take")} ${refuse}
+          if (!this.has(value)) missing(this.$path, ${unit.bind(this.item, "type")}, value);
+          this.$remove(value);
+        }`
+      : `add(value) { ${one("add")} this.send(value); return this; }
+        delete(value) { ${one("delete")} ${refuse} const was = this.has(value); this.$remove(value); return was; }`;
+    return `${own}
+      send(value) { ${one("send")} ${add} }
+      $remove(value) { ${unit.writes({ prepare: encode, note, write: storage.delete })} }
+      clear() { ${unit.writes({ note: () => "", write: "for (const value of this.values()) this.$remove(value);" })} }`;
   }
 
   aimSource(_unit: Unit, draft: string, address?: string): string {
@@ -214,7 +209,7 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
     const encode = places.map(({ name, type, given, sought }) => {
       const path = `join(this.$path, ${JSON.stringify(name)})`;
       return `let ${sought} = -1;
-        if (${given} !== undefined) { ${unit.encode(type, "code", given, path)} ${sought} = code; }`;
+        if (${JSON.stringify(name)} in fields) { ${unit.encode(type, "code", given, path)} ${sought} = code; }`;
     });
     const narrow = places.reduceRight(
       (inner, { sought, weight }) =>
@@ -239,7 +234,7 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
   #checkNamesSource(unit: Unit): string {
     const { item } = this;
     if (!(item instanceof RecordValueType)) return "";
-    const isGiven = item.fields.map(([name]) => `(fields[${JSON.stringify(name)}] !== undefined)`);
+    const isGiven = item.fields.map(([name]) => `(${JSON.stringify(name)} in fields)`);
     const given = [`("type" in fields && fields.type === ${JSON.stringify(item.tag)})`, ...isGiven].join(
       " + ",
     );
@@ -279,26 +274,39 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
       if (elements.length > this.capacity) overflow(path, this.capacity);
       slot.set(elements);
     };
-    const remove = (value: V): void => {
+    const remove = (value: V): boolean => {
       const i = position(value);
       if (i < 0 && this.isBag) missing(path, this.item, value);
       if (i >= 0) slot.set(splice(slot.get(), i, 1));
+      return i >= 0;
     };
-    const send = (message: Sendable<V>): void => insert(message as V);
-    const changes = this.isBag ? { send, take: remove } : { add: insert, send, delete: remove };
+    const one =
+      <A, R>(method: string, call: (value: A) => R) =>
+      (...given: [A]): R => {
+        requireOneElement(path, method, given);
+        return call(given[0]);
+      };
+    const add = (value: V): D => {
+      insert(value);
+      return set;
+    };
+    const send = one("send", insert);
+    const changes = this.isBag
+      ? { send, take: one("take", (value: V) => void remove(value)) }
+      : { add: one("add", add), send, delete: one("delete", remove) };
     const draft: Omit<Elements<V>, typeof Symbol.iterator> = {
       get size() {
         return look().length;
       },
-      has: (value) => {
+      has: one("has", (value: V) => {
         look();
         return has(value);
-      },
+      }),
       some: (test) => look().some(asked(test, path)),
       every: (test) => look().every(asked(test, path)),
       find: (test) => look().find(asked(test, path)),
       count: (test) => look().filter(asked(test, path)).length,
-      match: (fields) => {
+      match: one("match", (fields: Partial<V>) => {
         if (this.item instanceof WideType) {
           const wide = this.item;
           const pattern = wide.pattern(fields, path);
@@ -306,11 +314,12 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
         }
         if (!(this.item instanceof RecordValueType)) unmatched(path);
         return look().find(this.item.fits(fields, path) as (value: V) => boolean);
-      },
+      }),
       values: () => [...look()],
     };
     const whole = Object.assign(draft, changes, { clear: () => slot.set([]) });
-    return asCollection(whole, path) as unknown as D;
+    const set = asCollection(whole, path, this.#prototype) as unknown as D;
+    return set;
   }
 
   from(given: unknown, path: string): readonly V[] {
@@ -324,10 +333,15 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
   }
 }
 
+const oneElementSource = (unit: Unit, method: string): string =>
+  `if (arguments.length > 1) ${unit.bind(requireOneElement, "requireOne")}(this.$path, "${method}", arguments);`;
+
 /** @throws TypeError for fields to look for, which only `match` takes */
 function asked<V>(test: (value: V) => unknown, path: string): (value: V) => unknown {
   if (typeof test === "function") return (value) => test(value);
-  throw new TypeError(`${path} is asked by functions, such as (one) => one.x === 1; only match takes fields`);
+  throw noted(
+    new TypeError(`${path} is asked by functions, such as (one) => one.x === 1; only match takes fields`),
+  );
 }
 
 function chooseStorage(item: Scalar<unknown>, capacity: number | undefined, isBag: boolean): Storage {

@@ -13,6 +13,8 @@ export class SubsetType<V> extends Scalar<readonly V[]> {
   readonly atLeast: number;
   readonly atMost: number;
   readonly #coding: Coding;
+  /** The type in whose order values list their elements. */
+  #order: Scalar<V>;
 
   constructor(of: Scalar<V>, atLeast: number, atMost: number) {
     const most = Math.min(atMost, of.size);
@@ -25,6 +27,24 @@ export class SubsetType<V> extends Scalar<readonly V[]> {
     this.atLeast = atLeast;
     this.atMost = most;
     this.#coding = coding;
+    this.#order = of;
+  }
+
+  /** Has values list their elements in the order of `type`, which has the same values. Returns whether that is a change. */
+  listElementsAs(type: Scalar<V>): boolean {
+    const isChange = type !== this.#order;
+    this.#order = type;
+    return isChange;
+  }
+
+  /** The different elements with these codes, as a value lists them. */
+  elementsOf(codes: readonly number[]): V[] {
+    const elements = [...new Set(codes)].sort((a, b) => a - b).map((code) => this.of.decode(code));
+    return this.#order === this.of ? elements : elements.sort((a, b) => this.#order.compareValues(a, b));
+  }
+
+  override forgotten(value: readonly V[]): readonly V[] {
+    return value.map((element) => this.of.forgotten(element));
   }
 
   encode(value: readonly V[], path: string): number {
@@ -42,7 +62,7 @@ export class SubsetType<V> extends Scalar<readonly V[]> {
   }
 
   protected make(code: number): readonly V[] {
-    return Object.freeze(this.#coding.elementsOf(code).map((element) => this.of.decode(element)));
+    return Object.freeze(this.elementsOf(this.#coding.elementsOf(code)));
   }
 
   override get inner(): readonly Scalar<unknown>[] {

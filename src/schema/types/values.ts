@@ -1,6 +1,6 @@
 /** Immutable values of finite domains: integers, node ids, names, flags, options, sequences, subsets. */
 
-import { type AnyType, OutOfRange, Scalar, show, type ValueOf } from "../drafts/type.ts";
+import { type AnyType, OutOfRange, Place, Scalar, show, type ValueOf } from "../drafts/type.ts";
 import type { Unit } from "../drafts/unit.ts";
 import { SharedLists, sharedStart } from "../plain/shared-list.ts";
 
@@ -191,6 +191,10 @@ export class OptionType<V> extends Scalar<V | null> {
     return [this.some];
   }
 
+  override forgotten(value: V | null): V | null {
+    return value === null ? null : this.some.forgotten(value);
+  }
+
   print(value: V | null): string {
     return value === null ? "none" : this.some.print(value);
   }
@@ -270,6 +274,10 @@ export class SequenceType<V> extends Scalar<readonly V[]> {
     return [this.item];
   }
 
+  override forgotten(value: readonly V[]): readonly V[] {
+    return value.map((item) => this.item.forgotten(item));
+  }
+
   print(value: readonly V[]): string {
     return `[${value.map((item) => this.item.print(item)).join(", ")}]`;
   }
@@ -292,9 +300,29 @@ export class SequenceType<V> extends Scalar<readonly V[]> {
 export function asScalar<T extends AnyType>(type: T): Scalar<ValueOf<T>> {
   if (type instanceof Scalar) return type as Scalar<ValueOf<T>>;
   const value = (type as { asScalar?(): Scalar<ValueOf<T>> }).asScalar?.();
+  if (value === undefined) requireType(type);
   if (value === undefined)
     throw new RangeError(
       "a set, list, array or network cannot be a value inside another type: use subset() or sequence()",
     );
   return value;
+}
+
+/** Marks a field that a crash loses; see `forget`. */
+export class Volatile<T extends AnyType> {
+  readonly type: T;
+  constructor(type: T) {
+    requireType(type);
+    this.type = type;
+  }
+}
+
+/** @throws TypeError if `type` is none, as a type marked `volatile` is anywhere but in a field of a record */
+export function requireType(type: unknown): void {
+  if (type instanceof Scalar || type instanceof Place) return;
+  throw new TypeError(
+    type instanceof Volatile
+      ? "volatile marks a whole field of a record or of the state, and nothing inside one: write votes: volatile(array(…))"
+      : `${show(type)} is no type: write range(0, 9), flag(), record({ … })`,
+  );
 }

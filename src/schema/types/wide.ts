@@ -30,6 +30,18 @@ export class WideType<V> extends InternedType<V> {
     return number;
   }
 
+  override get initial(): V {
+    return this.plain(super.initial);
+  }
+
+  override get isVolatile(): boolean {
+    return this.of.isVolatile;
+  }
+
+  override forgotten(value: V): V {
+    return this.of.forgotten(value);
+  }
+
   /** The number of a value; −1 for what is none. */
   override numberOf(value: V): number {
     try {
@@ -55,8 +67,7 @@ export class WideType<V> extends InternedType<V> {
       throw new TypeError(`${path}: only records and messages have fields`);
     record.encodePattern(fields, path);
     return record.fields.flatMap(([name, type]) => {
-      const given = fields[name as keyof V];
-      return given === undefined ? [] : [[name, plain(type, given)] as const];
+      return name in fields ? [[name, plain(type, fields[name as keyof V])] as const] : [];
     });
   }
 
@@ -95,16 +106,14 @@ function plain(type: Scalar<unknown>, value: unknown): unknown {
   // For the error, if there is one.
   type.encode(value, "");
   if (type instanceof SubsetType) {
-    const codes = (value as unknown[]).map((element) => type.of.encode(element, ""));
-    const elements = [...new Set(codes)].sort((a, b) => a - b).map((code) => type.of.decode(code));
+    const elements = type.elementsOf((value as unknown[]).map((element) => type.of.encode(element, "")));
     return oneObject(Object.freeze(elements), false);
   }
   if (type instanceof SequenceType)
     return oneObject(Object.freeze((value as unknown[]).map((item) => plain(type.item, item))), false);
   if (type instanceof RecordValueType) {
-    const one: { [name: string]: unknown } = type.tag === undefined ? {} : { type: type.tag };
-    for (const [name, field] of type.fields) one[name] = plain(field, (value as typeof one)[name]);
-    return oneObject(Object.freeze(one), false);
+    const values = type.fields.map(([name, field]) => plain(field, (value as object)[name as never]));
+    return oneObject(type.withValues(values), false);
   }
   return value;
 }

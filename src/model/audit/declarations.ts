@@ -1,8 +1,11 @@
 /** Validates the declarations of a model at run time, because it may not have been type-checked. */
 
-import { kindOf, noField } from "../schema/drafts/type.ts";
-import type { Action, Bound, Fault, Model, System } from "./model.ts";
-import type { Property } from "./property.ts";
+import { requireNamed } from "../../schema/arguments.ts";
+import { kindOf, noField } from "../../schema/drafts/type.ts";
+import { nearestTo } from "../../schema/plain/suggestion.ts";
+import { declarationOf } from "../declared.ts";
+import type { Action, Bound, Fault, Model, System } from "../model.ts";
+import type { Property, Specification } from "../property.ts";
 
 const KINDS: readonly Property<unknown>["kind"][] = [
   ...(["always", "atEnd", "sometimes", "step", "refines"] as const),
@@ -27,6 +30,7 @@ const SYSTEM: Names<System<unknown>> = [
   "isPure",
   "warnings",
 ];
+const OPTIONAL_IN_SPECIFICATION: Names<Specification<unknown>> = ["invariant", "witnesses", "outcomes"];
 const MODEL: Names<Model> = [
   "name",
   "about",
@@ -44,16 +48,40 @@ const MODEL: Names<Model> = [
  * such as a misspelt `faults`
  */
 export function checkDeclarations(declared: Model, system: System<unknown> | undefined): void {
+  try {
+    checkAll(declared, system);
+  } catch (error) {
+    // The model's own code has returned by now, so no line of it is on the stack.
+    const calls = declarationOf(culprits.get(error as Error) ?? system)?.stack?.replace(/^.*/, "");
+    if (error instanceof Error && calls !== undefined)
+      error.stack = `${error.name}: ${error.message}${calls}`;
+    throw error;
+  }
+}
+
+/** The property that an error is about. */
+const culprits = new WeakMap<Error, unknown>();
+
+function checkAll(declared: Model, system: System<unknown> | undefined): void {
   const model = declared.name;
   requireKnown(model, "the model", declared, MODEL);
   if (![undefined, "violated"].includes(declared.expected))
     refuse(model, `expected is ${JSON.stringify(declared.expected)}: write "violated", or leave it out`);
-  for (const [name, bound] of Object.entries(declared.bounds))
+  for (const [name, bound] of Object.entries(requireNamed(`${model}: its bounds`, declared.bounds)))
     requireKnown(model, `bound ${name}`, bound, BOUND);
   if (typeof system !== "object") refuse(model, `its system is ${kindOf(system)}: return system(state, …)`);
   requireKnown(model, "the system", system, SYSTEM);
-  const { init, actions, faults = {}, properties, extraProperties } = system;
+  const { init, actions, faults = {}, properties = {}, extraProperties = {} } = system;
   if (actions === undefined) refuse(model, "it has no actions");
+  for (const [what, named] of Object.entries({ actions, faults, properties, extraProperties }))
+    requireNamed(`${model}: its ${what}`, named ?? {});
+  const twice = Object.keys(extraProperties ?? {}).find((name) => Object.hasOwn(properties ?? {}, name));
+  if (twice !== undefined)
+    refuse(
+      model,
+      `${twice} is under both properties and extraProperties: rename one of them`,
+      extraProperties[twice],
+    );
   const check = (name: string, word: "action" | "fault", declaration: Partial<Action<unknown>>): void => {
     const { parameters, body } = declaration;
     if (word === "action" && "budget" in declaration)
@@ -63,6 +91,7 @@ export function checkDeclarations(declared: Model, system: System<unknown> | und
     requireKnown(model, name, declaration, word === "action" ? ACTION : FAULT);
     if (typeof parameters !== "object" || typeof body !== "function")
       refuse(model, `${name} needs parameters, if only {}, and a body: write ${word}({}, (s) => { … })`);
+    requireNamed(`${model}: the parameters of ${name}`, parameters);
     checkFairness(model, name, declaration as Action<unknown>);
   };
   if (init !== undefined) check("init", "action", init);
@@ -73,6 +102,7 @@ export function checkDeclarations(declared: Model, system: System<unknown> | und
     if (!KINDS.includes(property?.kind))
       refuse(model, `${what}: write always((s) => …), or another sort of property`);
     if (property.kind !== "refines") continue;
+    checkSpecification(model, name, property.specification);
     const { outcomes = {}, witnesses = [] } = property.specification;
     const steps = [...Object.keys(actions), ...Object.keys(faults)];
     const stray = Object.keys(outcomes).find((action) => !steps.includes(action));
@@ -87,6 +117,16 @@ export function checkDeclarations(declared: Model, system: System<unknown> | und
         model,
         `property ${name}: ${unseen} is an outcome, which changes nothing: it cannot be among the witnesses`,
       );
+  }
+}
+
+/** A specification may have members of its own, so only a name that looks like a misspelling is refused. */
+function checkSpecification(model: string, property: string, specification: Specification<unknown>): void {
+  const absent = OPTIONAL_IN_SPECIFICATION.filter((name) => !(name in specification));
+  for (const name of Object.keys(specification)) {
+    const meant = nearestTo(name, absent);
+    if (meant !== undefined)
+      refuse(model, `property ${property}: its specification has ${name}, which is not used: write ${meant}`);
   }
 }
 
@@ -110,6 +150,8 @@ function requireKnown(model: string, what: string, given: object, names: readonl
   if (stray !== undefined) throw noField(model, stray, what, names);
 }
 
-function refuse(model: string, what: string): never {
-  throw new TypeError(`${model}: ${what}`);
+function refuse(model: string, what: string, culprit?: unknown): never {
+  const error = new TypeError(`${model}: ${what}`);
+  culprits.set(error, culprit);
+  throw error;
 }

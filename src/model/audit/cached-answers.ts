@@ -1,14 +1,14 @@
 /**
- * Finds bodies that keep answers: a guard that asks a `Map` by less than what its answer depends on loses steps, and with them what
- * they lead to. A function of the state reads the same when it is run again at once; one that keeps answers reads more when it
- * makes one. So this has to come first, where nothing is kept yet.
+ * Detects bodies that cache answers by less than those depend on, and so lose steps. A function of the state reads the same bits
+ * when it runs again at once, whereas one with a cache reads more on a miss. So this check must come before the search.
  */
 
-import type { Instance } from "../model/instance.ts";
-import { choices } from "../model/plain.ts";
-import { noHabits } from "../schema/drafts/replaced.ts";
-import { Unit } from "../schema/drafts/unit.ts";
-import { Breach, type Fault, KEEPS_ANSWERS } from "./steps/fault.ts";
+import { noHabits } from "../../schema/drafts/replaced.ts";
+import { Unit } from "../../schema/drafts/unit.ts";
+import type { Instance } from "../instance.ts";
+import { choices } from "../plain.ts";
+import { Breach, KEEPS_ANSWERS } from "./breach.ts";
+import { guarded, watching } from "./guards.ts";
 
 const KEEPS = `looked at other parts of the state when it was run again: ${KEEPS_ANSWERS}`;
 
@@ -16,8 +16,17 @@ const KEEPS = `looked at other parts of the state when it was run again: ${KEEPS
 const STATES = 16;
 const CHOICES = 300;
 
-/** What is wrong with a body that was found to keep answers, in the first states of a search. */
-export function findKeeping(instance: Instance): Fault | undefined {
+/** A body that caches answers, and the packed state in which it does. */
+interface Caching {
+  readonly message: string;
+  readonly state: Int32Array;
+}
+
+/** Looks for such a body in the first states of a search. */
+export const findCachedAnswers = (instance: Instance): Caching | undefined =>
+  instance.isPure ? undefined : guarded(() => findIn(instance));
+
+function findIn(instance: Instance): Caching | undefined {
   const { root, address, transitions } = instance;
   const [state, read, wrote, added] = Array.from({ length: 4 }, () => new Int32Array(instance.words)) as [
     Int32Array,
@@ -64,12 +73,12 @@ export function findKeeping(instance: Instance): Fault | undefined {
     }
   };
   const begin = state.slice();
-  const attempt = (transition: Instance["init"], from: Int32Array): Fault | undefined => {
+  const attempt = (transition: Instance["init"], from: Int32Array): Caching | undefined => {
     try {
-      tryAll(transition, from);
+      watching(() => tryAll(transition, from));
     } catch (error) {
       // What else goes wrong is for the search to report.
-      if (error instanceof Breach) return { message: error.message, step: null, state: from, depth: -1 };
+      if (error instanceof Breach) return { message: error.message, state: from };
     }
     return undefined;
   };

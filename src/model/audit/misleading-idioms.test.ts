@@ -1,11 +1,11 @@
 /** Idioms that would mean something else on a state than on ordinary objects. */
 
 import { expect, test } from "vitest";
-import { equal } from "../schema/equal.ts";
-import { array, interned, list, option, range, record, set } from "../schema/schema.ts";
-import { inspect } from "./inspect.ts";
-import { instantiate } from "./instance.ts";
-import { model, type State, system } from "./model.ts";
+import { equal } from "../../schema/equal.ts";
+import { array, bags, interned, list, option, range, record, set } from "../../schema/schema.ts";
+import { instantiate } from "../instance.ts";
+import { model, type State, system } from "../model.ts";
+import { auditStates } from "./audit.ts";
 
 const digit = range(0, 3);
 const fields = {
@@ -16,6 +16,7 @@ const fields = {
   logs: array(1, array(2, list(digit, 1))),
   seen: set(digit),
   few: set(range(0, 2000), { capacity: 2 }),
+  letters: bags({ pings: { x: digit } }, 4),
   notes: interned<{ readonly text?: string }>({}),
 };
 type Draft = State<typeof fields>;
@@ -29,7 +30,11 @@ function look(body: Body, isFine = (_before: Draft, _after: Draft) => true): voi
       properties: { fine: step(isFine) },
     }));
   const instance = instantiate(model({ name: "idiom", about: "one idiom", bounds: {}, system: build }));
-  inspect(instance, { ...instance.root.initial, log: [1], seen: [0, 1], few: [1, 2] }, instance.properties);
+  auditStates(
+    instance,
+    [{ ...instance.root.initial, log: [1], seen: [0, 1], few: [1, 2] }],
+    instance.properties,
+  );
 }
 
 test.each<[string, Body]>([
@@ -37,18 +42,13 @@ test.each<[string, Body]>([
   ["log is no array", (s) => s.peers.flatMap(() => s.log)],
   ["seen is no array", (s) => ([] as unknown[]).concat(s.seen)],
   [
-    "seen changed during a loop",
+    "pings changed during a loop",
     (s) => {
-      for (const x of s.seen) s.seen.add(x + 1);
+      s.letters.pings.send({ x: 0 });
+      for (const { x } of s.letters.pings) s.letters.pings.send({ x: x + 1 });
     },
   ],
-  [
-    "log changed during a loop",
-    (s) => {
-      for (const x of s.log) s.log.push(x);
-    },
-  ],
-  ["few changed during a loop", (s) => s.few.count((x) => s.few.delete(x) === undefined)],
+  ["few changed during a loop", (s) => s.few.count((x) => s.few.delete(x))],
   [
     "last took a copy",
     (s) => {
@@ -80,7 +80,7 @@ test.each<Body>([
   (s) => {
     for (const x of s.seen) s.seen.delete(x);
   },
-  (s) => s.few.some((x) => s.few.delete(x) === undefined),
+  (s) => s.few.some((x) => s.few.delete(x)),
   (s) => {
     s.peers[0] = s.peers[1]!;
     s.peers[1]!.x++;

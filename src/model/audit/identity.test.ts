@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { equal } from "../schema/equal.ts";
-import { array, flag, list, range, record, set } from "../schema/schema.ts";
-import { inspect } from "./inspect.ts";
-import { instantiate } from "./instance.ts";
-import { model, type State, system } from "./model.ts";
+import { equal } from "../../schema/equal.ts";
+import { array, flag, list, range, record, set } from "../../schema/schema.ts";
+import { instantiate } from "../instance.ts";
+import { model, type State, system } from "../model.ts";
+import { auditStates } from "./audit.ts";
 
 const state = { a: record({ x: range(0, 3) }), b: record({ x: range(0, 3) }), ready: range(0, 1) };
 type Draft = State<typeof state>;
@@ -47,7 +47,7 @@ function told(test: (s: State<typeof alike>) => boolean): string | undefined {
     }),
   );
   try {
-    inspect({ ...instance, properties }, instance.root.initial, properties);
+    auditStates({ ...instance, properties }, [instance.root.initial], properties);
     return undefined;
   } catch (error) {
     return (error as Error).message;
@@ -74,12 +74,41 @@ test("Parts of a state that are compared by === are told of, in guards and in pr
   const isEqual = ({ a, b }: Draft): boolean => equal(a, b);
   for (const start of [
     { a: { x: 0 }, b: { x: 0 } },
-    { a: { x: 1 }, b: { x: 2 } },
+    { a: { x: 2 }, b: { x: 2 } },
   ]) {
     const look = ({ properties, ...instance }: ReturnType<typeof pair>) =>
-      inspect({ ...instance, properties }, { ...start, ready: 0, spent: {} }, properties);
+      auditStates({ ...instance, properties }, [{ ...start, ready: 0, spent: {} }], properties);
     expect(() => look(pair(isSame, isEqual))).toThrow("go() threw TypeError: parts of the state are never");
     expect(() => look(pair(isEqual, isSame))).toThrow("property fine threw TypeError: parts of the state");
     expect(() => look(pair(isEqual, isEqual))).not.toThrow();
   }
+});
+
+test("A variable can be tested for which of two equal parts it holds", () => {
+  const isSecond = (s: Draft): boolean => {
+    const me = s.ready === 0 ? s.b : s.a;
+    return me !== s.a && me === s.b;
+  };
+  const instance = pair(isSecond, isSecond);
+  expect(() => auditStates(instance, [instance.root.initial], instance.properties)).not.toThrow();
+});
+
+test("Code is not told off for what a stored object lacks, or for the order of its fields", () => {
+  const FRESH = { seen: [], last: { y: 0, x: 0 } };
+  const digit = range(0, 3);
+  const node = record({ seen: set(digit), last: record({ x: digit, y: digit }) });
+  const build = () =>
+    system({ node, isFine: flag() }, ({ action, always }) => ({
+      actions: {
+        reset: action({}, (s) => {
+          Object.assign(s, { node: FRESH });
+          s.isFine = s.node.seen.size === 0 && Object.keys(s.node.last)[0] === "x";
+        }),
+      },
+      properties: { fine: always((s) => !s.node.seen.has(1)) },
+    }));
+  const instance = instantiate(
+    model({ name: "reset", about: "stores a constant", bounds: {}, system: build }),
+  );
+  expect(() => auditStates(instance, [instance.root.initial], instance.properties)).not.toThrow();
 });

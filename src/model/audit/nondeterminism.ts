@@ -1,13 +1,13 @@
 /**
- * Looks whether bodies and properties are functions of the state still, when a search has seen everything. Some
- * do something else only after many runs, such as a body that counts outside of the state how often it may happen; and a
- * property that looks at no part of the state is asked only once.
+ * Detects bodies and properties that depend on more than the state, by running them again after a complete search. Some change
+ * only after many runs, such as a body that counts outside of the state. A property that reads no state is asked only once.
  */
 
-import { type Instance, pack, propertiesNamed } from "../model/instance.ts";
-import { draftOf, initialStates, isSameState, steps } from "../model/plain.ts";
-import { isFine } from "../model/property.ts";
-import { BROKEN } from "./steps/contract.ts";
+import { type Instance, pack, propertiesNamed } from "../instance.ts";
+import { draftOf, initialStates, isSameState, steps } from "../plain.ts";
+import { isFine } from "../property.ts";
+import { BROKEN } from "./breach.ts";
+import { now } from "./impure-calls.ts";
 
 /** States whose steps are taken again, each at least once. */
 const STATES_REVISITED = 8;
@@ -71,8 +71,8 @@ export class DeterminismCheck {
     const again = (): string => JSON.stringify(initialStates(this.#instance, FIRST_STATES));
     const first =
       this.#first.length > 0 ? JSON.stringify(this.#first.map((words) => this.#plain(words))) : again();
-    const deadline = performance.now() + MILLISECONDS;
-    for (let i = 0; i < FIRST_VISITS && (i === 0 || performance.now() < deadline); i++) {
+    const deadline = now() + MILLISECONDS;
+    for (let i = 0; i < FIRST_VISITS && (i === 0 || now() < deadline); i++) {
       if (again() !== first)
         return {
           what: `action ${this.#instance.init.name} ${BROKEN.differs}`,
@@ -81,10 +81,12 @@ export class DeterminismCheck {
         };
     }
     for (let i = 0; i < (this.#visits.length === 0 ? 0 : VISITS); i++) {
-      if (i >= this.#visits.length && performance.now() > deadline + MILLISECONDS) break;
+      if (i >= this.#visits.length && now() > deadline + MILLISECONDS) break;
       const visit = this.#visits[i % this.#visits.length]!;
       const { words, depth } = visit;
-      const what = this.#changeOfSteps(visit) ?? changeOfAnswers(this.#instance, visit, properties);
+      const what =
+        changeOfSteps(this.#instance, words, visit.steps) ??
+        changeOfAnswers(this.#instance, words, properties);
       if (what !== undefined) return { what, words, depth };
     }
     return undefined;
@@ -93,23 +95,29 @@ export class DeterminismCheck {
   #plain(words: Int32Array): object {
     return this.#instance.root.load(words, this.#instance.address);
   }
-
-  #changeOfSteps({ words, steps: taken }: Visit): string | undefined {
-    const { transitions } = this.#instance;
-    const now = [...steps(this.#instance, this.#plain(words))];
-    const changed =
-      transitions.find(({ name }, i) => {
-        const before = taken.filter(({ action }) => action === i);
-        return before.length !== now.filter(({ label }) => label.action === name).length;
-      })?.name ?? now.find(({ after }, i) => !isSameState(after, this.#plain(taken[i]!.after)))?.label.action;
-    return changed && `action ${changed} ${BROKEN.differs}`;
-  }
 }
 
-/** No state violates anything. */
-function changeOfAnswers(
+/** Names the action whose steps on plain data are not those that were `taken` on the packed state; `undefined` if none. */
+export function changeOfSteps(
   instance: Instance,
-  { words }: Visit,
+  words: Int32Array,
+  taken: Visit["steps"],
+): string | undefined {
+  const { root, address, transitions } = instance;
+  const found = [...steps(instance, root.load(words, address))];
+  const changed =
+    transitions.find(({ name }, i) => {
+      const before = taken.filter(({ action }) => action === i);
+      return before.length !== found.filter(({ label }) => label.action === name).length;
+    })?.name ??
+    found.find(({ after }, i) => !isSameState(after, root.load(taken[i]!.after, address)))?.label.action;
+  return changed && `action ${changed} ${BROKEN.differs}`;
+}
+
+/** Names the invariant that fails on plain data, though no packed state has violated it; `undefined` if none. */
+export function changeOfAnswers(
+  instance: Instance,
+  words: Int32Array,
   properties: readonly string[],
 ): string | undefined {
   const { root, address } = instance;

@@ -4,19 +4,23 @@ import { join, relative, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 
 /** The folder of the package: what was thrown in there was not thrown by a model file. */
-export const packageFolder = fileURLToPath(new URL("../../../../", import.meta.url));
+export const packageFolder = fileURLToPath(new URL("../../../", import.meta.url));
 
-/** `file:line:column` of the topmost call in a file of the person's own; `undefined` where the error does not say. */
+/** `file:line:column` of the topmost call in a file of the person's own, or else in a package; `undefined` where the error does not say. */
 export function locate(error: unknown): string | undefined {
   const stack = error instanceof Error ? (error.stack ?? "") : "";
+  let inPackage: string | undefined;
   for (const line of stack.split("\n")) {
     const [, place, row, column] =
       /[\s(]((?:file:\/\/|\/|[A-Za-z]:\\)[^()]*):(\d+):(\d+)\)?$/.exec(line) ?? [];
     if (place === undefined) continue;
     const file = place.startsWith("file:") ? fileURLToPath(place) : place;
-    if (!isEngine(file)) return `${nearest(file)}:${row}:${column}`;
+    if (isEngine(file)) continue;
+    const found = `${nearest(file)}:${row}:${column}`;
+    if (!file.includes(`${sep}node_modules${sep}`)) return found;
+    inPackage ??= found;
   }
-  return undefined;
+  return inPackage;
 }
 
 function isEngine(file: string): boolean {

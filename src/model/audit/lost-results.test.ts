@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
-import { received } from "../schema/received.ts";
-import { array, messages, option, range, record, set } from "../schema/schema.ts";
-import { inspect } from "./inspect.ts";
-import { instantiate } from "./instance.ts";
-import { model, type State, system } from "./model.ts";
-import { steps } from "./plain.ts";
+import { received } from "../../schema/received.ts";
+import { array, messages, option, range, record, set } from "../../schema/schema.ts";
+import { instantiate } from "../instance.ts";
+import { model, type State, system } from "../model.ts";
+import { steps } from "../plain.ts";
+import { auditStates } from "./audit.ts";
 
 const votes = range(0, 2);
 const sent = messages({ vote: { from: votes }, ask: { to: votes } });
@@ -45,7 +45,7 @@ function told(look: Body): (string | undefined)[] {
     );
     const [{ after }] = steps(instance, instance.root.initial) as unknown as [{ after: object }];
     try {
-      inspect(instance, after, instance.properties);
+      auditStates(instance, [after], instance.properties);
       return undefined;
     } catch (error) {
       return (error as Error).message;

@@ -1,0 +1,25 @@
+/** Detects `quorum.size` on an array, where it is `undefined`. Code that goes on to `length` is meant for sets and arrays alike. */
+
+import { muted } from "../../schema/drafts/alarm.ts";
+import { Misread } from "../../schema/drafts/type.ts";
+
+export class ArraySizes {
+  #asked: { readonly array: object; readonly error: Misread } | undefined;
+
+  /** Notes that the code asks an array for a name. */
+  note(array: object, name: string | symbol): void {
+    if (name === "length" && this.#asked?.array === array) this.#asked = undefined;
+    if (name !== "size") return;
+    this.#asked ??= {
+      array,
+      error: muted(() => new Misread("an array, sequence or subset has no size: write length")),
+    };
+  }
+
+  /** Returns the mistake of the run that has just ended, if it made one. */
+  take(): Misread | undefined {
+    const error = this.#asked?.error;
+    this.#asked = undefined;
+    return error;
+  }
+}

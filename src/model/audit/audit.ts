@@ -1,0 +1,238 @@
+/**
+ * The entry point of the audit, which finds mistakes in a model's code that would make a verdict wrong without an error.
+ *
+ * Checks that cost nothing while the model is right run in every state: those of `guards.ts`, and the traps of the drafts.
+ * The others need `StateAudit`, which is a hundred times slower than a search. It gets every state of a small search. Of a
+ * large one, it gets the states in which the code did something for the first time, and a sample.
+ */
+
+import { alarm } from "../../schema/drafts/alarm.ts";
+import { type Instance, pack, propertiesNamed } from "../instance.ts";
+import type { PlainStep } from "../plain.ts";
+import { watching } from "./guards.ts";
+import { now } from "./impure-calls.ts";
+import { comparedConstants, hasProbes, resetProbes, seen } from "./probes.ts";
+import { StateAudit } from "./state-audit.ts";
+
+export { findCachedAnswers } from "./cached-answers.ts";
+export { guarded, prepareLibraries, watching } from "./guards.ts";
+export { now } from "./impure-calls.ts";
+
+/** A packed state, and the length of a shortest path to it; −1 if that is unknown. */
+export interface Reached {
+  readonly state: Int32Array;
+  readonly depth: number;
+}
+
+/** A state for which a probe has asked. */
+export interface Wanted extends Reached {
+  /** Whether the run has taken its steps. */
+  readonly hasSteps: boolean;
+  /** How many it has taken by each transition, if a probe in a body has asked. */
+  readonly fired?: Float64Array;
+}
+
+/** The states that a run has visited. */
+export interface Visited {
+  readonly count: number;
+  /** Each state once, in an order whose every beginning is spread over the run. */
+  states(): Iterable<Reached>;
+  /** All are audited if that takes at most this much {@link StateAudit.work}. */
+  readonly mostWork: number;
+  /** Otherwise, a sample is audited for this long. */
+  readonly sampleMilliseconds: number;
+}
+
+/** The work for auditing a whole run: enough for a few thousand states, and a few tenths of a second. */
+export const WHOLE_WORK = 200_000;
+/** Likewise for a model in hand, which has no probes: a few seconds. */
+export const WHOLE_WORK_IN_HAND = 3_000_000;
+
+/** A sample has at least this many states, unless they take this share of the work for a whole run. */
+const [LEAST_STATES, LEAST_SHARE] = [16, 0.01];
+
+/** In a run of more states, a step that stores objects is not repeated to see whether they are constants. */
+const MOST_REPEATING = 1024;
+
+/** The audit of one run on one thread. */
+export class Audit {
+  readonly #instance: Instance;
+  readonly #properties: Instance["properties"];
+  readonly #onState: (reached: Reached) => void;
+  #wanted: Wanted[] = [];
+  /** The steps so far by transition, and the transitions that had none yet. */
+  readonly #fired: Float64Array;
+  #unfired: readonly number[];
+  /** The steps before the current state; kept only for probes. */
+  readonly #firedBefore: Float64Array;
+  #firstSteps: (Reached & { readonly actions: readonly number[] })[] = [];
+  #states: StateAudit | undefined;
+  #isWhole = false;
+
+  /**
+   * @param fired the run's counts of steps by transition
+   * @param onState is called before each state is audited
+   */
+  constructor(
+    instance: Instance,
+    properties: readonly string[],
+    fired: Float64Array,
+    onState: (reached: Reached) => void,
+  ) {
+    this.#instance = instance;
+    this.#properties = propertiesNamed(instance, properties);
+    this.#fired = fired;
+    this.#unfired = instance.isPure ? [] : [...fired.keys()];
+    this.#firedBefore = new Float64Array(hasProbes() ? fired.length : 0);
+    this.#onState = onState;
+    resetProbes();
+  }
+
+  /** To be called after the steps of each state.  @throws the error that a body has swallowed */
+  afterSteps(state: Int32Array, depth: number): void {
+    if (alarm.error !== undefined) throw alarm.error;
+    if (alarm.wantsAudit) this.#want(state, depth);
+    for (let i = 0; i < this.#firedBefore.length; i++) this.#firedBefore[i] = this.#fired[i]!;
+    for (let i = 0; i < this.#unfired.length; i++)
+      if (this.#fired[this.#unfired[i]!]! > 0) this.#noteFirstSteps(state, depth);
+  }
+
+  #want(state: Int32Array, depth: number): void {
+    const fired = this.#firedBefore.map((before, i) => this.#fired[i]! - before);
+    this.#wanted.push({ state: state.slice(), depth, hasSteps: true, fired });
+    this.afterQuestions(depth);
+  }
+
+  /** Notes the states in which the probes of properties have asked for an audit. */
+  afterQuestions(depth: number): void {
+    alarm.wantsAudit = false;
+    // The run may end before it takes the steps of a state that a property was asked about.
+    for (const asked of seen.states.splice(0)) this.#wanted.push({ ...asked, depth });
+  }
+
+  #noteFirstSteps(state: Int32Array, depth: number): void {
+    const actions = this.#unfired.filter((action) => this.#fired[action]! > 0);
+    this.#unfired = this.#unfired.filter((action) => this.#fired[action] === 0);
+    this.#firstSteps.push({ actions, state: state.slice(), depth });
+  }
+
+  /** Whether probes have seen a state compared with an equal object of the model's own, which may be a sentinel. */
+  get hasComparedConstants(): boolean {
+    return comparedConstants().length > 0;
+  }
+
+  /** Whether probes have asked for states that are not audited yet. */
+  get isWanted(): boolean {
+    return this.#wanted.length > 0;
+  }
+
+  /**
+   * Audits the states that were noted. This comes last where it can, since V8 slows down bodies that get a second kind of draft.
+   * @param also checks a state that a probe has asked for in a way of its own
+   * @throws ActionError or Misread for a mistake
+   */
+  auditNoted(also?: (wanted: Wanted) => void): void {
+    const { transitions } = this.#instance;
+    if (this.#states !== undefined) this.#states.repeatsStores = true;
+    for (const reached of this.#firstSteps.splice(0))
+      this.#audit(
+        reached,
+        [],
+        reached.actions.map((action) => transitions[action]!),
+      );
+    // An audit of all states has seen which objects are stored. Otherwise, another thread may have stored them.
+    for (const constant of this.#isWhole ? [] : comparedConstants()) this.#begin().constants.add(constant);
+    for (const reached of this.#wanted.splice(0)) {
+      this.#audit(reached, this.#properties, reached.hasSteps ? transitions : []);
+      also?.(reached);
+    }
+  }
+
+  /** Audits all visited states or a sample.  @throws ActionError or Misread for a mistake */
+  auditVisited(visited: Visited): void {
+    if (this.#instance.isPure) return;
+    const audit = this.#begin();
+    const known = audit.constants.size;
+    audit.repeatsStores = visited.count <= MOST_REPEATING || this.hasComparedConstants;
+    this.#isWhole = this.#auditAll(visited);
+    // States that were audited before a constant was known may compare with it.
+    if (this.#isWhole && audit.constants.size > known) this.#auditAll(visited);
+  }
+
+  /** @returns whether it has audited all states, and not only a sample */
+  #auditAll({ count, states, mostWork, sampleMilliseconds }: Visited): boolean {
+    const audit = this.#begin();
+    const [deadline, before] = [now() + sampleMilliseconds, audit.work];
+    let audited = 0;
+    for (const reached of states()) {
+      const work = audit.work - before;
+      const isSample = work * count > mostWork * audited;
+      if (isSample && (audited >= LEAST_STATES || work > LEAST_SHARE * mostWork) && now() > deadline)
+        return false;
+      this.#audit(reached, this.#properties, this.#instance.transitions);
+      audited++;
+    }
+    return true;
+  }
+
+  #audit(reached: Reached, properties: Instance["properties"], transitions: Instance["transitions"]): void {
+    const { root, address } = this.#instance;
+    const audit = this.#begin();
+    this.#onState(reached);
+    audit.audit(root.load(reached.state, address), properties, transitions);
+  }
+
+  /** The choice of first states is audited first, since it may store constants that later code compares with. */
+  #begin(): StateAudit {
+    if (this.#states !== undefined) return this.#states;
+    const { root, init } = this.#instance;
+    this.#states = new StateAudit(this.#instance);
+    this.#onState({ state: pack(this.#instance, root.initial), depth: -1 });
+    this.#states.audit(root.initial, [], [init]);
+    return this.#states;
+  }
+}
+
+/**
+ * Audits plain states, for runs that take few steps.
+ * @throws ActionError for a mistake in a body; Misread for one in a property
+ */
+export function auditStates(
+  instance: Instance,
+  states: Iterable<object>,
+  properties: Instance["properties"],
+  transitions = instance.transitions,
+): void {
+  if (instance.isPure) return;
+  const audit = new StateAudit(instance);
+  watching(() => {
+    for (const state of states) audit.audit(state, properties, transitions);
+  });
+}
+
+/** The number of steps at the end of a path that are audited. */
+const LAST_STEPS = 256;
+
+/**
+ * Audits the steps of a path, and `properties` in its last two states: a mistake can also cause a false counterexample.
+ * @throws as {@link auditStates} does
+ */
+export function auditPath(
+  instance: Instance,
+  { first, steps }: { readonly first: object; readonly steps: readonly PlainStep[] },
+  properties: Instance["properties"],
+): void {
+  if (instance.isPure) return;
+  const { root, init } = instance;
+  const audit = new StateAudit(instance);
+  watching(() => {
+    audit.audit(root.initial, [], [init]);
+    for (let i = Math.max(0, steps.length - LAST_STEPS); i < steps.length; i++)
+      audit.auditStep(
+        steps[i - 1]?.after ?? first,
+        i === steps.length - 1 ? properties : [],
+        steps[i]!.label,
+      );
+    audit.audit(steps.at(-1)?.after ?? first, properties, []);
+  });
+}

@@ -1,0 +1,87 @@
+/** The objects of a model's own that outlive a step, such as `const NOOP = { op: 0 }`. Code may compare a state with them. */
+
+import { isOneObject } from "../../schema/plain/one-object.ts";
+import { contentOf } from "./content.ts";
+
+/** A model with more distinct constants is probably making them as it goes. */
+const MOST_CONSTANTS = 1024;
+
+export class Constants {
+  readonly #byContent = new Map<string, object>();
+  /** The objects that were stored: `true` after once, then their content, and `null` if that has changed. */
+  readonly #stored = new WeakMap<object, true | string | null>();
+  /** The objects handed out since {@link restore}, with their fields. */
+  #lent: (readonly [object, object])[] = [];
+
+  get size(): number {
+    return this.#byContent.size;
+  }
+
+  /** Notes an object that a step has put into the state. It is a constant if an earlier step stored it, too. */
+  noteStored(object: object): void {
+    for (const own of ownObjectsIn(object)) {
+      const was = this.#stored.get(own);
+      if (was === undefined) this.#stored.set(own, true);
+      if (was === undefined || was === null) continue;
+      const is = contentOf(own);
+      this.#stored.set(own, was === true || was === is ? is : null);
+      if (was === true) this.add(own);
+    }
+  }
+
+  add(constant: object): void {
+    if (this.#byContent.size < MOST_CONSTANTS) this.#byContent.set(contentOf(constant), constant);
+  }
+
+  /** A constant with this content. Code that gets it may write to it, so {@link restore} has to follow. */
+  withContent(content: string): object | undefined {
+    const constant = this.#byContent.get(content);
+    if (constant === undefined) return undefined;
+    return this.#stored.get(constant) === null ? undefined : this.lend(constant, content);
+  }
+
+  /** Likewise for any object of the model's own, if it has this content. */
+  lend(constant: object, content: string): object | undefined {
+    if (contentOf(constant) !== content) return undefined;
+    for (const own of ownObjectsIn(constant))
+      this.#lent.push([own, Array.isArray(own) ? [...own] : { ...own }]);
+    return constant;
+  }
+
+  /** Forgets which constants were handed out, since the code did not get them after all. */
+  release(): void {
+    this.#lent.length = 0;
+  }
+
+  /** Undoes all writes to the constants that were handed out.  @returns whether there were any */
+  restore(): boolean {
+    if (this.#lent.length === 0) return false;
+    const changed = this.#lent.filter(([own, fields]) => !hasFields(own, fields));
+    for (const [own, fields] of changed) {
+      if (Array.isArray(own)) own.length = 0;
+      Object.assign(own, fields);
+    }
+    this.#lent = [];
+    return changed.length > 0;
+  }
+}
+
+function hasFields(own: object, fields: object): boolean {
+  const names = Object.keys(own);
+  return (
+    names.length === Object.keys(fields).length &&
+    names.every((name) => own[name as never] === fields[name as never])
+  );
+}
+
+/** An object and those inside it, without the parts and values of a state. */
+export function ownObjectsIn(object: object): Set<object> {
+  const found = new Set([object]);
+  for (const own of found) {
+    if ("$path" in own || isOneObject(own)) found.delete(own);
+    else
+      for (const inner of Object.values(own))
+        if (typeof inner === "object" && inner !== null) found.add(inner);
+  }
+  return found;
+}

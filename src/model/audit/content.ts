@@ -1,0 +1,36 @@
+/** The content of a part, a value or plain data as a text. Equal things have the same, whatever order their fields have. */
+
+import { elementsOf, UNORDERED } from "../../schema/drafts/collection.ts";
+import { isOneObject } from "../../schema/plain/one-object.ts";
+
+/** Deeper data of a model's own is no value of a state, and may have cycles. */
+const MOST_DEPTH = 8;
+
+export function contentOf(thing: unknown, depth = 0): string {
+  if (typeof thing === "string") return JSON.stringify(thing);
+  if (typeof thing !== "object" || thing === null) return String(thing);
+  if (isOneObject(thing)) return contentOfValue(thing);
+  return depth > MOST_DEPTH ? "…" : spell(thing, depth);
+}
+
+const ofValues = new WeakMap<object, string>();
+
+/** The content of an immutable value whose content was asked for before; otherwise `undefined`. */
+export const knownContent = (thing: object): string | undefined => ofValues.get(thing);
+
+/** The content of an immutable value. Its text is made once. */
+export function contentOfValue(value: object): string {
+  const content = ofValues.get(value) ?? spell(value, 0);
+  ofValues.set(value, content);
+  return content;
+}
+
+function spell(thing: object, depth: number): string {
+  const inner = (part: unknown): string => contentOf(part, depth + 1);
+  if (Array.isArray(thing) || ("$path" in thing && Symbol.iterator in thing)) {
+    const elements = elementsOf(thing as Iterable<unknown>).map(inner);
+    return `[${UNORDERED in thing ? elements.sort() : elements}]`;
+  }
+  const names = Object.keys(thing).sort();
+  return `{${names.map((name) => `${name}:${inner(thing[name as never])}`)}}`;
+}

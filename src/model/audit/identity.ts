@@ -1,0 +1,174 @@
+/**
+ * Detects code that expects `===` or `includes` to compare contents. A part of the state is never the same object as another
+ * part, a value, or the constant that was assigned to it. Where code has seen equal objects, it runs again with one object for
+ * all of them, and must do the same. Records in arrays stay apart from each other, because `peer !== me` is a valid test.
+ */
+
+import { Misread } from "../../schema/drafts/type.ts";
+import { equal } from "../../schema/equal.ts";
+import { type Constants, ownObjectsIn } from "./constants.ts";
+import { contentOf, contentOfValue } from "./content.ts";
+import type { Part } from "./observer.ts";
+import { isLikeValue, sortOf } from "./sorts.ts";
+
+export const COMPARED =
+  "parts of the state are never the same object as other parts, values or constants: compare them by equal(a, b), which muchado exports, not by === or includes";
+
+/**
+ * Which objects code gets for parts and values:
+ * * `own`: each part is itself, as in a search.
+ * * `shared`: equal things are one object.
+ * * `shared with values`: likewise, but two parts never are.
+ * * `apart`: a part is a new object each time that it is read.
+ */
+export type Identities = "own" | "shared" | "shared with values" | "apart";
+
+/** Each part is compared with at most this many others. */
+const MOST_PARTS = 64;
+
+/** Equal things that one object stands for. */
+interface Group {
+  readonly shown: object;
+  /** What that object shows, without its checks. */
+  readonly data: object;
+  /** The content of a value or constant. That of a part can change. */
+  readonly content: string | undefined;
+  readonly parts: ShownPart[];
+  size: number;
+}
+
+/** `state` tells the two states of a step apart. */
+type ShownPart = Pick<Part, "draft" | "type" | "path" | "isRow"> & { readonly state: number };
+
+/** Chooses the objects that one run of model code gets. */
+export class Sharing {
+  /** Whether the run has seen different objects that are equal. */
+  hasEquals = false;
+  /** The paths that the run has written to. */
+  readonly written: string[] = [];
+  readonly #identities: Identities;
+  readonly #constants: Constants;
+  readonly #keepsOrder: boolean;
+  readonly #groupOf = new Map<object, Group>();
+  readonly #ofValues = new Map<string, Group>();
+  readonly #ofParts: Group[] = [];
+  /** What the run has put into the state. */
+  readonly #stored: object[] = [];
+  #enumerated: Set<string | undefined> | undefined;
+
+  /** @param own the same code's run with its own objects */
+  constructor(identities: Identities, constants: Constants, own?: Sharing) {
+    this.#keepsOrder = own !== undefined && own.#enumerated !== undefined;
+    this.#identities = identities;
+    this.#constants = constants;
+  }
+
+  /** The paths of the parts for which another object stood, or which stood for another. */
+  get sharedPaths(): string[] {
+    const groups = [...new Set(this.#groupOf.values())].filter(({ size }) => size > 1);
+    return groups.flatMap(({ parts }) => parts.map(({ path }) => path));
+  }
+
+  part(part: Part, state: number): object {
+    if (this.#identities === "apart") return part.isRow ? part.view : new Proxy(part.view, {});
+    const known = this.#groupOf.get(part.view);
+    if (known !== undefined) return this.#shown(known, part.view);
+    // Code that copies a record field by field would make one copy of two parts.
+    if (sortOf(part.type) === undefined || this.#enumerated?.has(part.parent)) return part.view;
+    const own = { draft: part.draft, type: part.type, path: part.path, isRow: part.isRow, state };
+    const group = this.#groupFor(own) ?? this.#begin(part.view, part.draft, undefined);
+    if (!this.#hasOrderOf(group, part.draft)) return part.view;
+    group.parts.push(own);
+    return this.#join(group, part.view);
+  }
+
+  value(view: object, value: object): object {
+    const known = this.#groupOf.get(view);
+    if (known !== undefined) return this.#shown(known, view);
+    const content = contentOfValue(value);
+    const group =
+      this.#ofValues.get(content) ??
+      this.#ofConstant(content) ??
+      this.#ofParts.find(({ parts: [part] }) => isLikeValue(part!.type) && equal(part!.draft, value)) ??
+      this.#begin(view, value, content);
+    return this.#hasOrderOf(group, value) ? this.#join(group, view) : view;
+  }
+
+  /** @throws Misread if the write would go to one object that stands for several */
+  writing(path: string): void {
+    this.written.push(path);
+    if (this.#identities.startsWith("shared") && this.sharedPaths.some((shared) => overlap(shared, path)))
+      throw new Misread(COMPARED);
+  }
+
+  /** Whether the run has put an object into the state, to which a part may be equal. */
+  get hasStored(): boolean {
+    return this.#stored.length > 0;
+  }
+
+  stored(value: unknown): void {
+    if (typeof value === "object" && value !== null && !("$path" in value)) this.#stored.push(value);
+  }
+
+  enumerating(path: string | undefined): void {
+    this.#enumerated ??= new Set();
+    this.#enumerated.add(path);
+  }
+
+  #groupFor(part: ShownPart): Group | undefined {
+    const accepts = (group: Group): boolean => group.parts.every((other) => this.#canShare(part, other));
+    const rivals = this.#ofParts.filter(
+      (group) => sortOf(group.parts[0]!.type) === sortOf(part.type) && accepts(group),
+    );
+    const mayBeValue =
+      isLikeValue(part.type) && (this.#ofValues.size > 0 || this.#constants.size > 0 || this.hasStored);
+    if (rivals.length === 0 && !mayBeValue) return undefined;
+    const content = contentOf(part.draft);
+    const ofValue = mayBeValue ? (this.#ofValues.get(content) ?? this.#ofConstant(content)) : undefined;
+    if (ofValue !== undefined && accepts(ofValue)) return ofValue;
+    return rivals.find(({ parts }) => contentOf(parts[0]!.draft) === content);
+  }
+
+  /** Whether the code cannot tell `data` from that of the group by the order of their fields. */
+  #hasOrderOf(group: Group, data: object): boolean {
+    return !this.#keepsOrder || JSON.stringify(group.data) === JSON.stringify(data);
+  }
+
+  #canShare(one: ShownPart, other: ShownPart): boolean {
+    if (this.#identities === "shared with values") return false;
+    return !(one.isRow && other.isRow) || (one.state !== other.state && one.path === other.path);
+  }
+
+  #ofConstant(content: string): Group | undefined {
+    const stored = this.#stored.length === 0 ? [] : [...ownObjectsIn(this.#stored)].slice(1);
+    const constant =
+      stored.findLast((own) => this.#constants.lend(own, content)) ?? this.#constants.withContent(content);
+    if (constant === undefined) return undefined;
+    const group = this.#begin(constant, constant, content);
+    group.size++;
+    return group;
+  }
+
+  #begin(shown: object, data: object, content: string | undefined): Group {
+    const group = { shown, data, content, parts: [], size: 0 };
+    if (content !== undefined) this.#ofValues.set(content, group);
+    else if (this.#ofParts.length < MOST_PARTS) this.#ofParts.push(group);
+    return group;
+  }
+
+  #join(group: Group, view: object): object {
+    this.#groupOf.set(view, group);
+    if (++group.size > 1) this.hasEquals = true;
+    return this.#shown(group, view);
+  }
+
+  #shown({ shown }: Group, view: object): object {
+    return this.#identities === "own" ? view : shown;
+  }
+}
+
+/** Whether one path is the other, or leads to a part of it. */
+export function overlap(a: string, b: string): boolean {
+  const [short, long] = a.length < b.length ? [a, b] : [b, a];
+  return short === "" || (long.startsWith(short) && !/\w/.test(long[short.length] ?? ""));
+}

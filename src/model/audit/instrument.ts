@@ -1,0 +1,164 @@
+/**
+ * Inserts probes into the bundle of a model file: one at each branch, and one at each comparison that may be of objects. See
+ * `probes.ts` for what they do. No line moves, and the columns of the source map are corrected.
+ */
+
+import { decode, encode } from "@jridgewell/sourcemap-codec";
+import { type AnyNode, parse, type WhileStatement } from "acorn";
+import { marked } from "./probes.ts";
+
+/** A module, and the mappings of its source map. */
+export interface MappedCode {
+  readonly code: string;
+  readonly mappings: string;
+}
+
+const PROBES = new URL("./probes.js", import.meta.url);
+
+/** The module with probes. */
+export function instrument({ code, mappings }: MappedCode): MappedCode {
+  const probes = new Probes();
+  probes.visit(parse(code, { ecmaVersion: "latest", sourceType: "module" }), false);
+  const names =
+    "counts: $probeCounts, reach: $probeReach, present: $probePresent, left: $probeLeft, right: $probeRight, sought: $probeSought";
+  const prelude = `import { probesOfFile as $probesOfFile } from ${JSON.stringify(PROBES.href)}; const { ${names} } = $probesOfFile(${probes.count});`;
+  const start = code.startsWith("#!") ? code.indexOf("\n") + 1 : 0;
+  const insertions = [[start, prelude] as const, ...probes.insertions].sort(([a], [b]) => a - b);
+  return insert({ code, mappings }, insertions);
+}
+
+type Insertion = readonly [offset: number, text: string];
+
+const COMPARISONS = ["===", "!==", "==", "!="];
+const LOGICAL = ["&&=", "||=", "??="];
+const SEARCHES = ["includes", "indexOf", "lastIndexOf"];
+/** Expressions that are never an object of the state or a constant. */
+const PRIMITIVE = ["Literal", "TemplateLiteral", "UnaryExpression", "UpdateExpression", "BinaryExpression"];
+/** Statements after which the next one always runs. */
+const STRAIGHT = ["ExpressionStatement", "VariableDeclaration", "FunctionDeclaration", "ClassDeclaration"];
+
+class Probes {
+  /** In the order in which they nest. */
+  readonly insertions: Insertion[] = [];
+  count = 0;
+  /** What to put around nodes that are still to be visited. */
+  readonly #wrappers = new Map<AnyNode, (readonly [before: string, after: string])[]>();
+
+  /** @param isInFunction whether the node can run during a search */
+  visit(node: AnyNode, isInFunction: boolean): void {
+    const isInside = isInFunction || node.type.includes("Function");
+    if (isInside) this.#plan(node);
+    const wrappers = this.#wrappers.get(node) ?? [];
+    for (const [before] of wrappers) this.#add(node.start, before);
+    for (const child of childrenOf(node)) this.visit(child, isInside);
+    for (const [, after] of wrappers.toReversed()) this.#add(node.end, after);
+  }
+
+  #plan(node: AnyNode): void {
+    const { type } = node;
+    if (type === "BlockStatement") this.#statements(node.body);
+    else if (type === "SwitchCase") this.#statements(node.consequent);
+    else if (type === "IfStatement") this.#statement(node.consequent, node.alternate);
+    else if (/^(For|While|DoWhile).*Statement$/.test(type)) this.#statement((node as WhileStatement).body);
+    else if (type === "ArrowFunctionExpression" && node.expression) this.#expression(node.body);
+    else if (type === "ConditionalExpression") this.#expression(node.consequent, node.alternate);
+    else if (type === "LogicalExpression") this.#expression(node.right);
+    else if (type === "AssignmentExpression" && LOGICAL.includes(node.operator)) this.#expression(node.right);
+    else if (type === "BinaryExpression" && COMPARISONS.includes(node.operator))
+      this.#comparison(node.left, node.right, "$probeRight");
+    else if (type === "MemberExpression" && node.optional)
+      this.#wrap(node.object, " $probePresent((", `), ${this.count++})`);
+    else if (type === "CallExpression") this.#call(node);
+  }
+
+  #call({ callee, arguments: [first, second] }: AnyNode & { type: "CallExpression" }): void {
+    if (callee.type !== "MemberExpression" || callee.property.type !== "Identifier" || first === undefined)
+      return;
+    const { object, property } = callee;
+    if (object.type === "Identifier" && object.name === "Object" && property.name === "is" && second)
+      this.#comparison(first, second, "$probeRight");
+    // Parentheses would end an optional chain.
+    else if (SEARCHES.includes(property.name) && !isOptional(object))
+      this.#comparison(object, first, "$probeSought");
+  }
+
+  #comparison(left: AnyNode, right: AnyNode, note: string): void {
+    const isSkipped = (node: AnyNode): boolean =>
+      [...PRIMITIVE, "SpreadElement", "Super"].includes(node.type) ||
+      (node.type === "Identifier" && node.name === "undefined") ||
+      (node.type === "MemberExpression" &&
+        "name" in node.property &&
+        !node.computed &&
+        node.property.name === "length");
+    if (isSkipped(left) || isSkipped(right)) return;
+    this.#wrap(left, " $probeLeft((", "))");
+    this.#wrap(right, ` ${note}((`, `), ${this.count++})`);
+  }
+
+  #statements(statements: readonly AnyNode[]): void {
+    const code = statements.filter((statement) => !("directive" in statement));
+    for (const [i, statement] of code.entries())
+      if (i === 0 || !STRAIGHT.includes(code[i - 1]!.type)) this.#probe(statement, "", ";", "");
+  }
+
+  #statement(...statements: (AnyNode | null | undefined)[]): void {
+    for (const statement of statements)
+      if (statement && statement.type !== "BlockStatement") this.#probe(statement, "{", ";", "}");
+  }
+
+  #expression(...expressions: AnyNode[]): void {
+    for (const expression of expressions) this.#probe(expression, "(", ",", ")");
+  }
+
+  #probe(node: AnyNode, open: string, separator: string, close: string): void {
+    if (isHarmless(node)) return;
+    const probe = this.count++;
+    this.#wrap(node, `${open}$probeCounts[${probe}] || $probeReach(${probe})${separator}`, close);
+  }
+
+  #wrap(node: AnyNode, before: string, after: string): void {
+    this.#wrappers.set(node, [...(this.#wrappers.get(node) ?? []), [before, after]]);
+  }
+
+  #add(offset: number, text: string): void {
+    if (text !== "") this.insertions.push([offset, marked(text)]);
+  }
+}
+
+/** Whether code is too simple to hold a mistake, as `return false` is. */
+function isHarmless(node: AnyNode): boolean {
+  if (node.type === "ReturnStatement") return !node.argument || node.argument.type === "Literal";
+  return ["Literal", "BreakStatement", "ContinueStatement"].includes(node.type);
+}
+
+function isOptional(node: AnyNode): boolean {
+  if (node.type === "MemberExpression") return node.optional || isOptional(node.object);
+  return node.type === "CallExpression" && (node.optional || isOptional(node.callee));
+}
+
+function childrenOf(node: AnyNode): AnyNode[] {
+  const isNode = (value: unknown): value is AnyNode =>
+    typeof value === "object" && value !== null && "type" in value && "start" in value;
+  // A shorthand property has one node as its key and its value.
+  return [...new Set(Object.values(node).flat().filter(isNode))].sort((a, b) => a.start - b.start);
+}
+
+/** Inserts texts without line breaks, which are sorted by offset. */
+function insert({ code, mappings }: MappedCode, insertions: readonly Insertion[]): MappedCode {
+  const segments = decode(mappings);
+  let [next, lineStart] = [0, 0];
+  const lines = code.split("\n").map((line, number) => {
+    const added: Insertion[] = [];
+    for (; next < insertions.length && insertions[next]![0] <= lineStart + line.length; next++)
+      added.push([insertions[next]![0] - lineStart, insertions[next]![1]]);
+    lineStart += line.length + 1;
+    let [i, shift] = [0, 0];
+    for (const segment of segments[number] ?? []) {
+      for (; i < added.length && added[i]![0] <= segment[0]; i++) shift += added[i]![1].length;
+      segment[0] += shift;
+    }
+    const pieces = added.map(([column, text], k) => line.slice(added[k - 1]?.[0] ?? 0, column) + text);
+    return pieces.join("") + line.slice(added.at(-1)?.[0] ?? 0);
+  });
+  return { code: lines.join("\n"), mappings: encode(segments) };
+}

@@ -1,0 +1,36 @@
+/** Replaces built-in functions for a while. */
+
+import { syncBuiltinESMExports } from "node:module";
+
+// biome-ignore lint/suspicious/noExplicitAny: a replacement takes whatever the original does
+export type AnyFunction = (this: any, ...given: any[]) => any;
+
+/** The function `name` of `owner`, and how to make its replacement from it. */
+export type Patch = readonly [owner: object, name: string, replace: (original: AnyFunction) => AnyFunction];
+
+/** Whether model code may be running. Replacements behave like their originals at all other times. */
+export const watch = { isOn: false };
+
+/** Applies patches.  @returns the function that undoes them */
+export function applyPatches(patches: readonly Patch[], areOfModules: boolean): () => void {
+  const undoings = patches.map(([owner, name, replace]) => {
+    const own = Object.getOwnPropertyDescriptor(owner, name);
+    const value = replace(owner[name as never]);
+    // A host may have frozen the owner.
+    Reflect.defineProperty(owner, name, { value, writable: true, configurable: true });
+    return () => (own ? Reflect.defineProperty(owner, name, own) : Reflect.deleteProperty(owner, name));
+  });
+  if (areOfModules) syncBuiltinESMExports();
+  return () => {
+    for (const undo of undoings.reverse()) undo();
+    if (areOfModules) syncBuiltinESMExports();
+  };
+}
+
+/** One of Node's modules, if something has loaded it. Code that has not loaded it cannot call it, and loading takes time. */
+export function loadedModule(name: string): object | undefined {
+  const { moduleLoadList } = process as { moduleLoadList?: readonly string[] };
+  return moduleLoadList?.includes(`NativeModule ${name}`) === false
+    ? undefined
+    : process.getBuiltinModule(name);
+}

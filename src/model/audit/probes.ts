@@ -1,0 +1,127 @@
+/**
+ * What the probes in a model file call; `instrument.ts` inserts them. A probe changes no result. It asks for an audit of the
+ * current state when its branch runs for the first time, or when it sees `===` tell two equal objects apart.
+ */
+
+import { alarm } from "../../schema/drafts/alarm.ts";
+import { equal } from "../../schema/equal.ts";
+import { isOneObject } from "../../schema/plain/one-object.ts";
+import { contentOfValue, knownContent } from "./content.ts";
+import { valueBehind } from "./strict-values.ts";
+
+/** What probes have seen since {@link resetProbes}. */
+export const seen: {
+  /** The packed states in which a probe in a property has asked for an audit, and whether it was about a step. */
+  states: { readonly state: Int32Array; readonly hasSteps: boolean }[];
+  /** The model's own objects that were compared with an equal part or value, and whether that `===` was ever true. */
+  constants: Map<object, () => boolean>;
+  /** Has the stack of the latest such comparison, of constants or not, while `keepsStack` is set. */
+  comparison: Error | undefined;
+  keepsStack: boolean;
+} = { states: [], constants: new Map(), comparison: undefined, keepsStack: false };
+
+const MOST_CONSTANTS = 64;
+
+/** For each probe of each loaded file, whether it was reached or how often it has seen equal objects. */
+const files: Int32Array[] = [];
+
+/** Whether this thread has loaded a file with probes. */
+export const hasProbes = (): boolean => files.length > 0;
+
+/** The objects that code has compared with their equals, but for sentinels: those that it has also found to be themselves. */
+export const comparedConstants = (): object[] =>
+  [...seen.constants].filter(([, wasSame]) => !wasSame()).map(([constant]) => constant);
+
+/** Has every probe ask again. */
+export function resetProbes(): void {
+  for (const counts of files) counts.fill(0);
+  seen.states.length = 0;
+  seen.constants.clear();
+  alarm.wantsAudit = false;
+}
+
+/** The functions for the `count` probes of one file. */
+export function probesOfFile(count: number) {
+  const counts = new Int32Array(new ArrayBuffer(4 * count));
+  files.push(counts);
+  const wasSame = new Uint8Array(count);
+  let leftValue: unknown;
+
+  function compare(probe: number, a: unknown, b: object | null): void {
+    if (typeof a !== "object" || a === null || b === null) return;
+    if (a === b) {
+      wasSame[probe] = 1;
+      return;
+    }
+    if (alarm.isMuted) {
+      if (seen.keepsStack && areMistaken(valueBehind(a), valueBehind(b))) seen.comparison = new Error();
+      return;
+    }
+    if (!areMistaken(a, b)) return;
+    const times = ++counts[probe]!;
+    // A valid test of identity comes here again and again.
+    if ((times & (times - 1)) !== 0) return;
+    alarm.wantsAudit = true;
+    for (const one of [a, b])
+      if (!isOfState(one) && seen.constants.size < MOST_CONSTANTS)
+        seen.constants.set(one, () => wasSame[probe] === 1);
+  }
+
+  function search(probe: number, among: unknown, sought: object | null): void {
+    if (Array.isArray(among)) for (let i = 0; i < among.length; i++) compare(probe, among[i], sought);
+  }
+
+  function reach(probe: number): void {
+    if (alarm.isMuted) return;
+    counts[probe] = 1;
+    alarm.wantsAudit = true;
+  }
+
+  // These are tiny, so that V8 inlines them, and drops their tests for numbers.
+  return {
+    counts,
+    reach,
+    present: <V>(value: V, probe: number): V => {
+      if (counts[probe] === 0 && value !== null && value !== undefined) reach(probe);
+      return value;
+    },
+    left: <V>(value: V): V => {
+      leftValue = value;
+      return value;
+    },
+    right: <V>(value: V, probe: number): V => {
+      if (typeof value === "object") compare(probe, leftValue, value);
+      return value;
+    },
+    sought: <V>(value: V, probe: number): V => {
+      if (typeof value === "object") search(probe, leftValue, value);
+      return value;
+    },
+  };
+}
+
+const isOfState = (thing: object): boolean => "$path" in thing || isOneObject(thing);
+
+/** Whether two different objects are equal, and code would do well not to rely on their being different. */
+function areMistaken(a: object, b: object): boolean {
+  const [one, other] = [knownContent(a), knownContent(b)];
+  if (one !== undefined && other !== undefined) return a !== b && one === other;
+  if (isOneObject(a) && isOneObject(b)) return a !== b && contentOfValue(a) === contentOfValue(b);
+  if (!isOfState(a) && !isOfState(b)) return false;
+  if (isRow(a) && isRow(b) && a.$path !== b.$path) return false;
+  const isData = (thing: object): boolean =>
+    isOfState(thing) || Array.isArray(thing) || Object.getPrototypeOf(thing) === Object.prototype;
+  return isData(a) && isData(b) && equal(a, b);
+}
+
+const isRow = (thing: object): thing is { readonly $path: string } =>
+  !(Symbol.iterator in thing) && "$path" in thing && (thing.$path as string).endsWith("]");
+
+/** An insertion, after a comment that gives its length. */
+export const marked = (text: string): string => `/*$${text.length}*/${text}`;
+
+/** The source of a function as its author wrote it. */
+export function sourceOf(code: (...given: never[]) => unknown): string {
+  const [first, ...rest] = Function.prototype.toString.call(code).split(/\/\*\$(\d+)\*\//);
+  return first + rest.map((piece, i) => (i % 2 === 0 ? "" : piece.slice(Number(rest[i - 1])))).join("");
+}

@@ -1,0 +1,35 @@
+/** Detects a body whose answer holds work that nobody carries out: a generator, or the next state or record, in the manner of a reducer. */
+
+import { types } from "node:util";
+import { type AnyType, Misread } from "../../schema/drafts/type.ts";
+import { typesIn } from "../../schema/parts.ts";
+import { RecordPlace } from "../../schema/types/record.ts";
+import type { StoredObjects } from "./lost-writes.ts";
+
+/**
+ * Any other object is the value of an expression such as `s.lease = { age: 0 }`, and means that the action was enabled.
+ * @throws Misread
+ */
+export function requireNoResult(
+  answer: unknown,
+  root: RecordPlace<object, unknown>,
+  stored: StoredObjects,
+): void {
+  if (typeof answer === "function")
+    throw new Misread("the body returned a function, which nobody calls: write (s, { … }) => { … }");
+  if (typeof answer !== "object" || answer === null || "$path" in answer || stored.has(answer)) return;
+  if (types.isGeneratorObject(answer)) throw new Misread("a body cannot be a generator, which nobody runs");
+  const isState = (one: unknown): boolean => {
+    if (typeof one !== "object" || one === null || "$path" in one || stored.has(one)) return false;
+    const names = Object.keys(one);
+    const isOf = (type: AnyType): boolean =>
+      type instanceof RecordPlace &&
+      (type === root || type.names.length === names.length) &&
+      names.every((name) => type.names.includes(name));
+    return names.length > 0 && typesIn(root).some(isOf);
+  };
+  if (Array.isArray(answer) ? stored.isEmpty && answer.some(isState) : isState(answer))
+    throw new Misread(
+      "the body returned a next state, which is not used: change the state itself, as in s.count = s.count + 1",
+    );
+}

@@ -1,0 +1,61 @@
+/** Which parts of a state can stand for each other, since they have the same fields or methods. */
+
+import { type AnyType, Scalar } from "../../schema/drafts/type.ts";
+import { typesIn } from "../../schema/parts.ts";
+import { CellsPlace, RowsPlace } from "../../schema/types/array.ts";
+import { InternedType } from "../../schema/types/interned.ts";
+import { ListPlace } from "../../schema/types/list.ts";
+import { RecordPlace } from "../../schema/types/record.ts";
+import { RecordValueType } from "../../schema/types/record-values.ts";
+import { SetPlace } from "../../schema/types/set.ts";
+import type { Instance } from "../instance.ts";
+
+const sorts = new WeakMap<AnyType, string | undefined>();
+
+/** What such parts have in common; `undefined` for types whose parts are never compared. */
+export function sortOf(type: AnyType): string | undefined {
+  if (!sorts.has(type)) sorts.set(type, makeSort(type));
+  return sorts.get(type);
+}
+
+/** Whether a record has no lists, sets or arrays in it, so that it is read like a value or an ordinary object. */
+export const isLikeValue = (type: AnyType): boolean => sortOf(type)?.startsWith("value") === true;
+
+function makeSort(type: AnyType): string | undefined {
+  if (type instanceof RecordPlace || type instanceof RecordValueType) {
+    const fields: readonly (readonly [string, AnyType])[] = type.fields;
+    const isValue = ([, field]: (typeof fields)[number]): boolean =>
+      field instanceof Scalar || isLikeValue(field);
+    const names = fields.map((field) => (isValue(field) ? field[0] : `${field[0]}: ${sortOf(field[1])}`));
+    return `${fields.every(isValue) ? "value" : "record"} of ${names.sort()}`;
+  }
+  if (type instanceof ListPlace) return `list of ${type.item.size}`;
+  if (type instanceof CellsPlace) return `array of ${type.index.domain}`;
+  if (!(type instanceof SetPlace)) return undefined;
+  const { item, isBag } = type;
+  return `${isBag ? "bag" : "set"} of ${item.size} ${item instanceof RecordValueType ? item.tag : ""}`;
+}
+
+/** The types of the parts that can be equal to another part of the same state, or to a value. */
+export function typesWithEquals({ root, transitions }: Instance): ReadonlySet<AnyType> {
+  const places = placesIn(root, false);
+  const parameters = transitions.flatMap(({ parameters }) =>
+    parameters.flatMap(([, { type }]) => type ?? []),
+  );
+  const values = [root, ...parameters].flatMap(typesIn);
+  // Any record can be equal to a JSON value.
+  const hasJson = values.some((type) => type instanceof InternedType);
+  const all = [...places, ...values.filter((type) => type instanceof RecordValueType)].map(sortOf);
+  const isShared = (sort: string | undefined): boolean => all.indexOf(sort) !== all.lastIndexOf(sort);
+  return new Set(places.filter((type) => isShared(sortOf(type)) || (hasJson && type instanceof RecordPlace)));
+}
+
+/** The types of all parts: twice for those that an array repeats, but for its own records, which stay apart. */
+function placesIn(type: AnyType, isRepeated: boolean): AnyType[] {
+  const own =
+    sortOf(type) === undefined || type instanceof RecordValueType ? [] : isRepeated ? [type, type] : [type];
+  if (type instanceof RecordPlace)
+    return [...own, ...type.fields.flatMap(([, field]) => placesIn(field, isRepeated))];
+  if (!(type instanceof RowsPlace)) return own;
+  return placesIn(type.row, true).slice(type.row instanceof RecordPlace ? 1 : 0);
+}

@@ -1,0 +1,306 @@
+/** Audits single states: runs their steps and properties on strict drafts, and looks for what a search would let pass. */
+
+import { alarm, muted, takeError } from "../../schema/drafts/alarm.ts";
+import { Misread } from "../../schema/drafts/type.ts";
+import { oneObject } from "../../schema/plain/one-object.ts";
+import { isSame } from "../../schema/plain/same.ts";
+import { withPartsOf } from "../../schema/same-parts.ts";
+import { RowsPlace } from "../../schema/types/array.ts";
+import type { Instance, Transition } from "../instance.ts";
+import { ActionError, choices, labelOf, Stage, type StepLabel } from "../plain.ts";
+import type { Property } from "../property.ts";
+import { thrownText } from "../thrown.ts";
+import { ArraySizes } from "./array-size.ts";
+import { Constants } from "./constants.ts";
+import { contentOf } from "./content.ts";
+import { COMPARED, type Identities, overlap, Sharing } from "./identity.ts";
+import { StoredObjects } from "./lost-writes.ts";
+import type { Observer } from "./observer.ts";
+import { seen } from "./probes.ts";
+import { requireNoResult } from "./returned-state.ts";
+import { typesWithEquals } from "./sorts.ts";
+import { StrictValues } from "./strict-values.ts";
+
+/** Model code that can be run several times. It returns what it came to, as data that can be compared. */
+type Code = () => unknown;
+
+/** What came of one run. */
+type Outcome = { readonly sharing: Sharing } & ({ readonly result: unknown } | { readonly thrown: unknown });
+
+/** The number of audited states in which to look for a valid use of `===`. */
+const MOST_REMEMBERED = 64;
+/** The number of choices of one action that are audited in a state. */
+const MOST_CHOICES = 16_384;
+/** The work of running a body or a property, besides its reads. */
+const WORK_OF_RUN = 4;
+/** With other objects, a loop that compares them may never end. Such a run gets this much work. */
+const MOST_WORK_OF_RUN = 1_000_000;
+
+export class StateAudit {
+  /** A measure of the time that audits have taken, which does not depend on the machine. A read of the state counts 1. */
+  work = 0;
+  /** Whether code that stores objects runs again. Among many states, the next one shows its constants as well. */
+  repeatsStores = true;
+  /** The work at which the current run is given up. */
+  #mostWork = Infinity;
+  /** Whether a property is asked about two states. */
+  #isOfStep = false;
+  readonly #instance: Instance;
+  readonly constants = new Constants();
+  readonly #stored = new StoredObjects();
+  readonly #sizes = new ArraySizes();
+  readonly #stages: readonly [before: Stage, after: Stage];
+  readonly #values: StrictValues;
+  readonly #shown = (value: unknown): unknown => this.#values.within(value);
+  readonly #remembered: object[] = [];
+  #sharing = new Sharing("own", this.constants);
+  /** The actions and properties that are known to ask whether two variables hold the same part. */
+  readonly #testingIdentity = new Set<object>();
+
+  constructor(instance: Instance) {
+    const withEquals = typesWithEquals(instance);
+    const observer = (state: number): Observer => ({
+      reading: () => {
+        if (++this.work > this.#mostWork) throw new RangeError("it does not end with other objects");
+      },
+      part: (part) => {
+        const hasOwn = this.constants.size > 0 || this.#sharing.hasStored;
+        const isAlone = !withEquals.has(part.type) && !hasOwn && !this.#isOfStep;
+        return isAlone ? part.view : this.#sharing.part(part, state);
+      },
+      value: (view, value) => this.#sharing.value(view, value),
+      asking: (array, name) => this.#sizes.note(array, name),
+      writing: (path) => this.#sharing.writing(path),
+      enumerating: (path) => this.#sharing.enumerating(path),
+      stored: (value, path) => {
+        this.#stored.note(value, path);
+        this.#sharing.stored(value);
+      },
+    });
+    this.#instance = instance;
+    this.#stages = [new Stage(instance, observer(0)), new Stage(instance, observer(1))];
+    this.#values = new StrictValues(instance.root, observer(0));
+  }
+
+  /**
+   * Audits the steps of `transitions` in a state, and `properties` in that state and on those steps. It ignores errors that a
+   * search reports anyway.
+   * @throws ActionError for a mistake in a body; Misread for one in a property
+   */
+  audit(state: object, properties: Instance["properties"], transitions: Instance["transitions"]): void {
+    this.#audit(state, properties, (successors) => {
+      for (const transition of transitions)
+        this.#auditSteps(state, transition, this.#choices(state, transition), successors);
+    });
+  }
+
+  /** Likewise for one step. */
+  auditStep(state: object, properties: Instance["properties"], { action, choice }: StepLabel): void {
+    const transition = this.#instance.transitions.find(({ name }) => name === action);
+    this.#audit(state, properties, (successors) => {
+      if (transition !== undefined) this.#auditSteps(state, transition, [choice], successors);
+    });
+  }
+
+  #audit(
+    state: object,
+    properties: Instance["properties"],
+    auditSteps: (successors: object[]) => void,
+  ): void {
+    if (this.#remembered.length < MOST_REMEMBERED) this.#remembered.push(state);
+    this.work += WORK_OF_RUN + this.#instance.words;
+    this.#isOfStep = false;
+    muted(() => {
+      const successors: object[] = [];
+      auditSteps(successors);
+      this.#auditProperties(state, properties, successors);
+    });
+  }
+
+  #auditProperties(state: object, properties: Instance["properties"], successors: readonly object[]): void {
+    for (const [name, property] of properties) {
+      this.#isOfStep = property.kind === "step";
+      try {
+        for (const code of this.#questions(property, state, successors))
+          this.#auditCode(code, property, (other) => this.#questions(property, other, []));
+      } catch (error) {
+        throw new Misread(`property ${name} threw ${thrownText(error)}`, { cause: error });
+      }
+    }
+  }
+
+  /** Adds the states after the steps to `successors`. */
+  #auditSteps(
+    state: object,
+    transition: Transition,
+    all: readonly StepLabel["choice"][],
+    successors: object[],
+  ): void {
+    const elsewhere = (other: object): Code[] =>
+      this.#choices(other, transition).map((choice) => this.#step(other, transition, choice));
+    for (const choice of all) {
+      try {
+        const outcome = this.#auditCode(this.#step(state, transition, choice), transition, elsewhere);
+        if ("result" in outcome && outcome.result !== false) successors.push(outcome.result as object);
+      } catch (cause) {
+        throw new ActionError(labelOf(transition, choice), state, cause);
+      }
+    }
+  }
+
+  /** The choices of a transition; none if a function that computes them throws. */
+  #choices(state: object, transition: Transition): readonly StepLabel["choice"][] {
+    const listed = (): StepLabel["choice"][] => {
+      const found: StepLabel["choice"][] = [];
+      for (const choice of choices(this.#stages[0], transition, state, this.#shown))
+        if (found.push(choice) === MOST_CHOICES) break;
+      return found;
+    };
+    if (!transition.parameters.some(([, domain]) => domain.isComputed)) return listed();
+    let all: StepLabel["choice"][] | undefined;
+    const list = (): unknown => {
+      const found = listed();
+      all ??= found;
+      return found.length;
+    };
+    try {
+      this.#auditCode(list, transition.parameters, () => []);
+    } catch (cause) {
+      if (cause instanceof ActionError) throw cause;
+      const { name } = transition;
+      throw new ActionError({ action: name, choice: {}, text: `${name}(…)` }, state, cause);
+    }
+    return all ?? [];
+  }
+
+  /** Code that takes a step, and returns the next state or `false`. */
+  #step(state: object, transition: Transition, choice: StepLabel["choice"]): Code {
+    const [stage] = this.#stages;
+    const mayHoldParts = transition.parameters.some(
+      ([, domain]) => domain.isComputed && domain.type === undefined,
+    );
+    let values = choice;
+    // The head of a channel is an ordinary object. As a value, it gets a strict view.
+    for (const [name, { within }] of transition.parameters)
+      if (within instanceof RowsPlace)
+        values = { ...values, [name]: oneObject(Object.freeze({ ...(choice[name] as object) }), false) };
+    return () => {
+      const draft = stage.show(state);
+      const own = mayHoldParts ? withPartsOf(draft, values) : values;
+      const answer: unknown = transition.body(draft, transition.makeChoice(own, this.#shown));
+      requireNoResult(answer, this.#instance.root, this.#stored);
+      this.#stored.check();
+      return answer !== false && stage.state;
+    };
+  }
+
+  /** Code that asks a property about a state, or about each of its steps. */
+  #questions(property: Property<unknown>, state: object, successors: readonly object[]): Code[] {
+    const [before, after] = this.#stages;
+    const ask = (question: (draft: unknown) => unknown): Code => {
+      return () => {
+        const answer = question(before.show(state));
+        return typeof answer === "object" ? contentOf(answer) : answer;
+      };
+    };
+    switch (property.kind) {
+      case "always":
+        return Array.from({ length: property.parts }, (_, part) =>
+          ask((draft) => property.test(draft, part)),
+        );
+      case "step":
+        return successors.map((next) => ask((draft) => property.test(draft, after.show(next))));
+      case "refines":
+        return [ask((draft) => property.view(draft))];
+      case "leadsTo":
+        return [ask((draft) => property.from(draft)), ask((draft) => property.test(draft))];
+      default:
+        return [ask((draft) => property.test(draft))];
+    }
+  }
+
+  /**
+   * @param owner the action or property that the code belongs to
+   * @param elsewhere gives the same code in another state
+   * @throws the mistake that the code makes
+   */
+  #auditCode(code: Code, owner: object, elsewhere: (state: object) => Code[]): Outcome {
+    const own = this.#run(code, "own");
+    if ("thrown" in own) {
+      const cause = own.thrown instanceof ActionError ? own.thrown.cause : own.thrown;
+      if (cause instanceof Misread) throw own.thrown;
+      return own;
+    }
+    // A second run shows which of the stored objects are constants, and a third one whether they meet their equals.
+    let again: Outcome = own;
+    for (let runs = 1; runs < 3 && this.#noteStored(runs === 1); runs++) again = this.#run(code, "own");
+    if (!again.sharing.hasEquals || !this.#differs(code, own, "shared")) return own;
+    const isValid =
+      !this.#differs(code, own, "shared with values") && this.#testsIdentity(owner, code, elsewhere);
+    // Code that is not deterministic differs for that reason, which other checks report.
+    if (isValid || this.#differs(code, own, "own")) return own;
+    throw this.#compared(code);
+  }
+
+  /** Notes the objects that the last run has stored.  @returns whether another run would tell more */
+  #noteStored(isFirstRun: boolean): boolean {
+    if (this.#stored.isEmpty) return false;
+    const known = this.constants.size;
+    for (const object of this.#stored.all) this.constants.noteStored(object);
+    return (isFirstRun && this.repeatsStores) || this.constants.size > known;
+  }
+
+  #run(code: Code, identities: Identities, own?: Sharing): Outcome {
+    const sharing = new Sharing(identities, this.constants, own);
+    this.#sharing = sharing;
+    this.work += WORK_OF_RUN;
+    this.#mostWork = identities === "own" ? Infinity : this.work + MOST_WORK_OF_RUN;
+    this.#stored.clear();
+    alarm.error = undefined;
+    try {
+      const result = code();
+      const swallowed = takeError() ?? this.#sizes.take();
+      return swallowed === undefined ? { sharing, result } : { sharing, thrown: swallowed };
+    } catch (thrown) {
+      const first = takeError();
+      return { sharing, thrown: thrown instanceof ActionError ? thrown : (first ?? thrown) };
+    } finally {
+      this.#mostWork = Infinity;
+      this.#sizes.take();
+      if (identities === "own") this.constants.release();
+    }
+  }
+
+  /** Whether code does something else than in its `own` run when it gets other objects. */
+  #differs(code: Code, own: Outcome, identities: Identities): boolean {
+    const other = this.#run(code, identities, own.sharing);
+    const { written } = own.sharing;
+    // A write to a shared object ends the run. That says nothing if the code writes there anyway.
+    if (this.constants.restore()) return written.length === 0;
+    if (!("result" in own)) return false;
+    if ("result" in other) return !isSame(own.result, other.result);
+    return !other.sharing.sharedPaths.some((shared) => written.some((path) => overlap(shared, path)));
+  }
+
+  /** Whether the code ever relies on a part being the same object as itself, as in `me === s.primary`. */
+  #testsIdentity(owner: object, code: Code, elsewhere: (state: object) => Code[]): boolean {
+    const relies = (one: Code): boolean => this.#differs(one, this.#run(one, "own"), "apart");
+    if (
+      this.#testingIdentity.has(owner) ||
+      relies(code) ||
+      this.#remembered.some((state) => elsewhere(state).some(relies))
+    )
+      this.#testingIdentity.add(owner);
+    return this.#testingIdentity.has(owner);
+  }
+
+  /** The error for a comparison, with its stack if a probe has seen it. */
+  #compared(code: Code): Misread {
+    seen.comparison = undefined;
+    seen.keepsStack = true;
+    this.#run(code, "own");
+    seen.keepsStack = false;
+    const error = new Misread(COMPARED);
+    return Object.assign(error, seen.comparison && { stack: (seen.comparison as Error).stack });
+  }
+}

@@ -1,0 +1,12 @@
+/** Remembers where systems, actions and properties were declared, for messages about mistakes that have no stack of their own. */
+
+const declarations = new WeakMap<object, Error>();
+
+/** Notes that the caller declares `thing`, and returns it. */
+export function declared<T>(thing: T): T {
+  if (Object(thing) === thing) declarations.set(thing as object, new Error());
+  return thing;
+}
+
+/** An error with the stack of the declaration of a system, a property, or the body of an action. */
+export const declarationOf = (thing: unknown): Error | undefined => declarations.get(thing as object);

@@ -1,0 +1,34 @@
+/** Refuses arguments of declarations that would be ignored, because a model need not have been type-checked. */
+
+import { type AnyType, isCallback, show } from "./drafts/type.ts";
+import { equal } from "./equal.ts";
+
+/** Returns `type`.  @throws TypeError if `call` got a further argument, unless it is the initial value anyway */
+export function withoutInitial<T extends AnyType>(call: string, type: T, more: readonly unknown[]): T {
+  // `map` adds an index and an array.
+  if (more.length > 1 && isCallback([undefined, ...more.slice(-2)])) return type;
+  const stray = more.find((given) => given !== undefined && !equal(given, type.initial));
+  if (stray === undefined) return type;
+  throw new TypeError(
+    `${call} takes no further argument, and got ${show(stray)}: set another initial value in init`,
+  );
+}
+
+/** Returns `options`.  @throws TypeError unless they are an object with nothing but `known` names */
+export function requireOptions<O extends object>(what: string, options: O, known: readonly string[]): O {
+  if (typeof options !== "object" || options === null) {
+    const given = typeof options === "function" ? "a function" : show(options);
+    throw new TypeError(`the options of ${what} are ${given}: write { ${known[0]}: … }, or leave them out`);
+  }
+  const stray = Object.keys(options).find((name) => !known.includes(name));
+  if (stray === undefined) return options;
+  throw new TypeError(`${stray} is no option of ${what}, which has ${known.join(" and ")}`);
+}
+
+/** Returns `named`.  @throws TypeError if it keeps its entries elsewhere than in fields, as a `Map` does */
+export function requireNamed<T>(what: string, named: T): T {
+  const kind = typeof named === "object" ? Object.prototype.toString.call(named).slice(8, -1) : typeof named;
+  if (["Object", "Array", "Module"].includes(kind)) return named;
+  const advice = kind === "Map" ? "Object.fromEntries(…)" : "{ name: … }";
+  throw new TypeError(`${what} are a ${kind}, which has no names: write ${advice}`);
+}

@@ -1,0 +1,45 @@
+/** What bodies and properties can do with sets, networks and bags. */
+
+import type { Answered } from "../drafts/collection.ts";
+
+/** What can be asked of a set in the state. In a bag every copy is an element. */
+export interface Elements<V> extends Iterable<V> {
+  readonly size: number;
+  has(value: V): boolean;
+  some(test: (value: V) => boolean): boolean;
+  every(test: (value: V) => boolean): boolean;
+  find(test: (value: V) => boolean): V | undefined;
+  count(test: (value: V) => boolean): number;
+  /**
+   * The first element with the given fields, if the elements are records or messages: `sent.promise.match({ ballot })`.
+   * Quickest where the fields given are the first ones declared.
+   */
+  match(fields: Partial<V>): V | undefined;
+  /** The elements in the order of the domain. */
+  values(): V[];
+}
+
+/** A set that a body may change; adding what is there and deleting what is not change nothing. */
+export interface SetDraft<V> extends Elements<V> {
+  add(value: V): Answered<SetDraft<V>>;
+  /** Returns whether the value was there. */
+  delete(value: V): Answered<boolean>;
+  clear(): void;
+}
+
+/** The set of messages ever sent: loss, duplication, reordering and delay need no steps of their own. */
+export interface Sent<V> extends Elements<V> {
+  has(message: V | Sendable<V>): boolean;
+  send(message: Sendable<V>): void;
+}
+
+/** A bag of messages in flight: each `send` adds one copy, each `take` removes one. */
+export interface Bag<V> extends Elements<V> {
+  has(message: V | Sendable<V>): boolean;
+  send(message: Sendable<V>): void;
+  /** Removes one copy.  @throws TypeError if there is none */
+  take(message: V | Sendable<V>): void;
+}
+
+/** A message as it is named where its type is known. */
+export type Sendable<V> = Omit<V, "type">;

@@ -1,0 +1,75 @@
+/** Finds the line of a model at which a run has failed, by repeating on plain data what threw. */
+
+import { auditStates, watching } from "../model/audit/audit.ts";
+import { declarationOf } from "../model/declared.ts";
+import { type Instance, propertiesNamed } from "../model/instance.ts";
+import { draftOf, initialStates, steps } from "../model/plain.ts";
+import { isOfRuns, type Property } from "../model/property.ts";
+import { locate } from "../model/stack.ts";
+import { violationAt } from "../model/violation.ts";
+import type { Failure, Run } from "./run.ts";
+
+/** Proxies and libraries put many calls between a mistake and the model's own line. */
+const STACK_CALLS = 50;
+
+/** The run with the place of its failure: the line that threw, or else the declaration of the action or property. */
+export function withPlace(
+  run: Run,
+  { instance, properties }: { readonly instance: Instance; readonly properties: readonly string[] },
+): Run {
+  const { failure } = run;
+  if (failure === null) return run;
+  const { message } = failure;
+  const property = propertiesNamed(instance, properties).find(([name]) =>
+    message.startsWith(`property ${name} `),
+  );
+  const transition = [instance.init, ...instance.transitions].find(
+    ({ name }) => message.startsWith(`${name}(`) || message.startsWith(`action ${name} `),
+  );
+  // What does not end is not to be begun again.
+  const thrown = message.includes(" threw ") ? thrownAgain(instance, failure, property) : undefined;
+  const place = locate(thrown) ?? locate(property ? declarationOf(property[1]) : transition?.declaration);
+  return place === undefined ? run : { ...run, failure: { ...failure, message: `${message} (${place})` } };
+}
+
+/** The innermost error of doing again what has failed. */
+function thrownAgain(
+  instance: Instance,
+  { message, state, step }: Failure,
+  asked: Instance["properties"][number] | undefined,
+): unknown {
+  if (state === null) return undefined;
+  const isFirst = message.startsWith(`${instance.init.name}(`);
+  const { stackTraceLimit } = Error;
+  Error.stackTraceLimit = STACK_CALLS;
+  try {
+    watching(() => {
+      if (asked !== undefined) askAgain(instance, asked[1], state, step);
+      else if (isFirst) initialStates(instance);
+      else for (const _ of steps(instance, state));
+    });
+    auditStates(instance, [state], asked ? [asked] : [], isFirst ? [instance.init] : instance.transitions);
+    return undefined;
+  } catch (error) {
+    const inner = error instanceof Error && error.cause instanceof Error ? error.cause : error;
+    // The calls below this function are those of whoever asked for the check.
+    if (inner instanceof Error) inner.stack = inner.stack?.split(thrownAgain.name)[0] ?? "";
+    return inner;
+  } finally {
+    Error.stackTraceLimit = stackTraceLimit;
+  }
+}
+
+/** About the state and, where a step was asked about, about the steps of that name. */
+function askAgain(instance: Instance, property: Property<unknown>, state: object, step: string | null): void {
+  if (property.kind === "sometimes" || isOfRuns(property)) {
+    const draft = draftOf(instance, { state });
+    property.test(draft);
+    if (property.kind === "leadsTo") property.from(draft);
+    return;
+  }
+  violationAt(instance, property, { before: undefined, after: state });
+  if (step === null) return;
+  for (const { label, after } of steps(instance, state))
+    if (label.text === step) violationAt(instance, property, { before: state, after });
+}
