@@ -19,8 +19,8 @@ export interface Collection {
   values(): unknown[];
 }
 
-/** Names that are asked for by more than models: what turns values into text looks for them. */
-const ASKED_BY_ALL = ["toJSON", "then"];
+/** Names that more than models ask for. A debugger reads `splice` at each pause, to see whether `this` is like an array. */
+const ASKED_BY_ALL = ["toJSON", "then", "splice"];
 
 /** Where names end up that a draft does not have. It costs nothing: only what is found nowhere else is looked for here. */
 const nowhere: object = new Proxy(
@@ -92,6 +92,11 @@ export function requireOneElement(path: string, method: string, given: ArrayLike
 
 /** The prototype of lists. Like an array, a list shows a loop the elements that it has by then. */
 export const listPrototype: object = Object.create(collection, {
+  splice: {
+    value(this: Collection): never {
+      throw unknownTo(this, "splice");
+    },
+  },
   [Symbol.iterator]: {
     *value(this: { readonly length: number; at(position: number): unknown }) {
       for (let i = 0; i < this.length; i++) yield this.at(i);
