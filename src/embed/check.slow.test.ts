@@ -37,3 +37,23 @@ test("maxSeconds ends an endless step of a model in hand", async () => {
   const { verdict, failure } = await check(endless, { maxSeconds: 5 });
   expect([verdict, failure?.message]).toEqual(["inconclusive", expect.stringContaining("did not stop")]);
 });
+
+test("hundreds of small checks in one process keep little memory", async () => {
+  const tiny = model({
+    name: "tiny",
+    about: "has two states",
+    bounds: {},
+    system: () =>
+      system({ n: range(0, 1) }, ({ action }) => ({
+        actions: {
+          set: action({}, (s) => {
+            s.n = 1;
+          }),
+        },
+        properties: {},
+      })),
+  });
+  const before = process.memoryUsage.rss();
+  for (let i = 0; i < 400; i++) expect((await check(tiny)).states).toBe(2);
+  expect(process.memoryUsage.rss() - before).toBeLessThan(2 ** 29);
+});

@@ -210,22 +210,24 @@ export function indexBitsFor(states: number): number {
 /** A memory as it is sent to another thread: a view of more than 4 GiB would arrive cut short (Node 20). */
 export type MemoryBuffers = BuffersOf<Memory>;
 
+type Extent = Pick<ArrayBufferView, "buffer" | "byteLength">;
+
 type BuffersOf<Parts> = Parts extends ArrayBufferView
-  ? ArrayBufferLike
+  ? Extent
   : { readonly [part in keyof Parts]: BuffersOf<Parts[part]> };
 
 export function buffersOf(memory: Memory): MemoryBuffers {
-  return mapParts(memory, ({ buffer }: Int32Array | Float64Array) => buffer);
+  return mapParts(memory, ({ buffer, byteLength }: Extent) => ({ buffer, byteLength }));
 }
 
 /** The memory that another thread reserved. */
 export function attach(buffers: MemoryBuffers): Memory {
-  return mapParts(buffers, (buffer: ArrayBufferLike, part) =>
-    part === "transitions" ? new Float64Array(buffer) : new Int32Array(buffer),
+  return mapParts(buffers, ({ buffer, byteLength }: Extent, part) =>
+    part === "transitions" ? new Float64Array(buffer) : new Int32Array(buffer, 0, byteLength / 4),
   );
 }
 
-/** The same parts, with each view or buffer in another form. */
+/** The same parts, with each view or extent in another form. */
 function mapParts<From, To>(parts: object, convert: (part: From, name: string) => unknown): To {
   const converted = (part: unknown, name: string): unknown => {
     if (typeof part !== "object" || part === null) return part;
