@@ -9,6 +9,7 @@ import {
   followCall,
   INTERRUPTED_SECONDS,
   type Inspector,
+  postSafely,
   quietSeconds,
   watchMemory,
 } from "../../explore/calls/follow-call.ts";
@@ -111,7 +112,7 @@ async function interrupt({ post, listen }: Inspector, blockage: Blockage): Promi
     }),
   );
   void post("Debugger.enable");
-  void post("Debugger.pause");
+  void postSafely({ post }, "Debugger.pause");
   await paused;
   const expression = `process.emit(${JSON.stringify(event)}, ${JSON.stringify(blockage)})`;
   await post("Runtime.evaluate", { expression });

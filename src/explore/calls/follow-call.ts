@@ -74,7 +74,7 @@ async function follow(
   const first = await thread.pause();
   const called = first.frames.findIndex(({ url }) => isModelCode(url));
   if (called < 1) return undefined;
-  await thread.breakAt(first.frames[called - 1]!.location);
+  await postSafely(thread, "Debugger.setBreakpoint", { location: first.frames[called - 1]!.location });
   const heapBytes = await thread.heapBytes();
   /** How many frames, from the outermost, were at the same place in every pause. */
   let unmoved = first.frames.length;
@@ -150,7 +150,7 @@ class Thread {
   }
 
   async pause(): Promise<Pause> {
-    await this.post("Debugger.pause");
+    await postSafely(this, "Debugger.pause");
     return this.#paused;
   }
 
@@ -165,16 +165,6 @@ class Thread {
     }
   }
 
-  /** Sets a breakpoint. The thread must be paused. */
-  async breakAt(location: Debugger.Location): Promise<void> {
-    // V8 aborts the process if a function gets a breakpoint while a background job inlines it. It waits for all such jobs
-    // after each new breakpoint, so a function that nobody calls gets the first one.
-    const made = await this.post("Runtime.evaluate", { expression: "(function () {})" });
-    const objectId = (made as Runtime.EvaluateReturnType | undefined)?.result.objectId;
-    await this.post("Debugger.setBreakpointOnFunctionCall", { objectId });
-    await this.post("Debugger.setBreakpoint", { location });
-  }
-
   async heapBytes(): Promise<number> {
     const usage = (await this.post("Runtime.getHeapUsage")) as { usedSize: number } | undefined;
     return usage?.usedSize ?? 0;
@@ -185,6 +175,24 @@ class Thread {
       this.#onPause = resolve;
     });
   }
+}
+
+/**
+ * Posts a request that pauses a thread or sets a breakpoint. V8 aborts the process if either affects a function that a background
+ * job is inlining. It waits for all such jobs after each new breakpoint, so a function that nobody calls gets one just before.
+ */
+export async function postSafely(
+  inspector: Pick<Inspector, "post">,
+  method: string,
+  params?: object,
+): Promise<void> {
+  const made = await inspector.post("Runtime.evaluate", { expression: "(function () {})" });
+  const objectId = (made as Runtime.EvaluateReturnType | undefined)?.result.objectId;
+  // A running thread would start new jobs while the first answer is on its way.
+  await Promise.all([
+    inspector.post("Debugger.setBreakpointOnFunctionCall", { objectId }),
+    inspector.post(method, params),
+  ]);
 }
 
 /** How long a thread may show no progress before a debugger looks at it, if a call may take `seconds`. */
