@@ -1,4 +1,5 @@
 import { describe, test } from "vitest";
+import { sliceOf } from "../../src/cli/test-length.ts";
 import type { Mutant } from "../../src/index.ts";
 import { mutants as ofCasPaxos } from "./cas-paxos.ts";
 import { mutants as ofChainReplication } from "./chain-replication.ts";
@@ -20,7 +21,7 @@ const mutants: readonly Mutant[] = [
 /** Random runs seldom come upon a log merged slot by slot. */
 const isRare = ({ model }: Mutant): boolean => model.name === "multi-paxos/merges-slot-by-slot";
 
-describe.each([1, 2, 3])("random runs of seed %i", (seed) => {
+describe.each(sliceOf([1, 2, 3]))("random runs of seed %i", (seed) => {
   test.each(mutants.filter((mutant) => !isRare(mutant)))(
     "find $model.name at larger bounds than a search needs",
     async (mutant) => {

@@ -2,6 +2,7 @@
 
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { sliced } from "../../src/cli/test-length.ts";
 import { explore, instantiate, type Model } from "../../src/index.ts";
 import { theoremsOf } from "../../src/language/load.ts";
 import { overOf } from "../catalog.ts";
@@ -102,7 +103,7 @@ test("what is violated over a protocol is violated on the ADO, in programs that 
       seen[found]++;
       expect(expected).toBe(found);
     }),
-    { numRuns: 100, seed: 5 },
+    { numRuns: sliced(100), seed: 5 },
   );
   // About one in eight is violated.
   expect(Math.min(seen.holds, seen.violated)).toBeGreaterThan(2);

@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { sliceOf } from "../../src/cli/test-length.ts";
 import casPaxos from "./cas-paxos.ts";
 import multiPaxos from "./multi-paxos.ts";
 import singlePaxos from "./single-paxos.ts";
@@ -41,8 +42,11 @@ const runs: readonly Pinned[] = [
   },
 ];
 
+const isHuge = ({ counts: [states] }: Pinned): boolean => states > 1_000_000;
+const tried = [...runs.filter((run) => !isHuge(run)), ...sliceOf(runs.filter(isHuge))];
+
 describe("the Paxos family refines the ADO without being vacuous, in as many states as ever", () => {
-  test.each(runs)("$model.name with $run", ({ model, run, counts }) => {
+  test.each(tried)("$model.name with $run", ({ model, run, counts }) => {
     expect(outcome(check(model, run))).toEqual(counts);
   });
 });

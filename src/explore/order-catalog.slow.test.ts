@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { catalog } from "../../models/catalog.ts";
+import { sliced, sliceOf } from "../cli/test-length.ts";
 import { instantiate } from "../model/instance.ts";
 import { explore } from "./explore.ts";
 import { findIndependence, NoOrder } from "./order.ts";
@@ -9,7 +10,7 @@ import { compare } from "./test-order.ts";
 describe("a search reduced by partial order", () => {
   test("decides the models and mutants of the project as the full one does, or is refused", () => {
     const decided: string[] = [];
-    for (const { model } of catalog) {
+    for (const { model } of sliceOf(catalog)) {
       const instance = instantiate(model);
       const full = explore(instance, { maxStates: 200_000, maxBytes: 2 ** 30 });
       if (full.ending === "states") continue;
@@ -26,6 +27,6 @@ describe("a search reduced by partial order", () => {
         if (!(error instanceof NoSymmetry || error instanceof NoOrder)) throw error;
       }
     }
-    expect(decided.length).toBeGreaterThanOrEqual(20);
+    expect(decided.length).toBeGreaterThanOrEqual(sliced(20));
   });
 });

@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import paxos from "../../models/protocols/paxos.ts";
+import { isLong } from "../cli/test-length.ts";
 import { instantiate } from "../model/instance.ts";
 import { explore } from "./explore.ts";
 import { findIndependence } from "./order.ts";
@@ -18,20 +19,27 @@ describe("a search reduced by partial order", () => {
     expect(both).toMatchObject({ ending: "complete", states: 8_830 });
   });
 
-  test("of Paxos with four ballots has less than half the states, and with symmetry in nodes a fourteenth", () => {
-    const instance = instantiate(paxos, { ballots: 4 });
-    const order = findIndependence(instance);
-    expect(explore(instance, { order })).toMatchObject({ ending: "complete", states: 3_596_575, depth: 32 });
-    const groups = findSymmetry(instance);
-    const all = instance.defaultProperties;
-    const nodes = groups.filter(({ sort }) => sort.startsWith("a"));
-    expect(nodes).toHaveLength(1);
-    expect(
-      explore(instance, { order: findIndependence(instance, all, nodes), groups: nodes }).states,
-    ).toBeLessThanOrEqual(660_000);
-    expect(explore(instance, { order: findIndependence(instance, all, groups), groups })).toMatchObject({
-      ending: "complete",
-      states: 314_370,
-    });
-  });
+  test.runIf(isLong)(
+    "of Paxos with four ballots has less than half the states, and with symmetry in nodes a fourteenth",
+    () => {
+      const instance = instantiate(paxos, { ballots: 4 });
+      const order = findIndependence(instance);
+      expect(explore(instance, { order })).toMatchObject({
+        ending: "complete",
+        states: 3_596_575,
+        depth: 32,
+      });
+      const groups = findSymmetry(instance);
+      const all = instance.defaultProperties;
+      const nodes = groups.filter(({ sort }) => sort.startsWith("a"));
+      expect(nodes).toHaveLength(1);
+      expect(
+        explore(instance, { order: findIndependence(instance, all, nodes), groups: nodes }).states,
+      ).toBeLessThanOrEqual(660_000);
+      expect(explore(instance, { order: findIndependence(instance, all, groups), groups })).toMatchObject({
+        ending: "complete",
+        states: 314_370,
+      });
+    },
+  );
 });

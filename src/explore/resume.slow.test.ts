@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test, vi } from "vitest";
+import { sliced } from "../cli/test-length.ts";
 import type { ParallelOptions } from "./explore.ts";
 import type { Snapshot } from "./snapshot.ts";
 import { crowd, moduleOf } from "./test-parallel.ts";
@@ -74,7 +75,7 @@ describe("a run that was cut and is gone on with", () => {
 
   test("comes to the same for made-up models", async () => {
     const plans = fc.sample(fc.tuple(modelPlans, fc.array(fc.nat(60), { minLength: 1, maxLength: 3 })), {
-      numRuns: 40,
+      numRuns: sliced(40),
       seed: 5,
     });
     for (const [argument, cuts] of plans) {

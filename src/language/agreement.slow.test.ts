@@ -1,4 +1,5 @@
 import { expect, it } from "vitest";
+import { sliced } from "../cli/test-length.ts";
 import { agreeOn } from "./test-agreement.ts";
 import { checkedProgram, formedProgram, program } from "./test-programs.ts";
 
@@ -11,8 +12,8 @@ it.each([
 ])(
   "the models of theorems decide many random programs %s as whole trees and whole histories do",
   (_, kind, count) => {
-    const seen = agreeOn(count, 6000, kind, SEED);
-    // The rarest outcome comes about a dozen times.
+    const seen = agreeOn(sliced(count), 6000, kind, SEED);
+    // In the long run, the rarest outcome comes about a dozen times.
     for (const kind of ["implements", "always", "never", "sometimes", "returns"]) {
       expect(seen[`${kind} holds`]).toBeGreaterThan(0);
       expect(seen[`${kind} violated`]).toBeGreaterThan(0);

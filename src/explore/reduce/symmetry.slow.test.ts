@@ -2,6 +2,7 @@ import { describe, expect, test } from "vitest";
 import { catalog } from "../../../models/catalog.ts";
 import paxos from "../../../models/protocols/paxos.ts";
 import twoPhaseCommit from "../../../models/protocols/two-phase-commit.ts";
+import { sliced, sliceOf } from "../../cli/test-length.ts";
 import { instantiate } from "../../model/instance.ts";
 import type { Model } from "../../model/model.ts";
 import { explore } from "../explore.ts";
@@ -33,7 +34,7 @@ describe("a search reduced by symmetry", () => {
 
   test("decides the models and mutants of the project as the full one does, or is refused", () => {
     const decided: string[] = [];
-    for (const { model } of catalog) {
+    for (const { model } of sliceOf(catalog)) {
       const instance = instantiate(model, boundsWithSpareNodes(model));
       const full = explore(instance, { maxStates: 200_000, maxBytes: 2 ** 30 });
       if (full.ending === "states") continue;
@@ -44,7 +45,7 @@ describe("a search reduced by symmetry", () => {
         if (!(error instanceof NoSymmetry)) throw error;
       }
     }
-    expect(decided.length).toBeGreaterThanOrEqual(20);
+    expect(decided.length).toBeGreaterThanOrEqual(sliced(20));
   });
 });
 
