@@ -10,7 +10,7 @@ const tests = ["src", "models", "properties", "bench"].flatMap((folder) =>
 );
 const isSlow = (file) => file.endsWith(".slow.test.js");
 /** Folders whose tests start processes. One that has searched may have reserved too much memory for that. */
-const STARTING = ["bench", "models/implementations", "src/cli", "src/compiled", "src/embed"];
+const STARTING = ["bench", "models/test/implementations", "src/cli", "src/compiled", "src/embed"];
 const startsProcesses = (file) => STARTING.some((folder) => file.startsWith(`dist/${folder}/`));
 
 // No test opens a TLS connection, and each of their many processes would parse these certificates first.
@@ -23,15 +23,15 @@ const shared = {
   pool: "forks",
   // The flags that the command runs under, and fewer collections: two files at a time leave no core for V8's own threads.
   execArgv: ["--require", "./bin/engine-flags.js", "--min-semi-space-size=32", "--single-threaded-gc"],
-  globalSetup: "dist/src/cli/test-folder.js",
-  setupFiles: "dist/src/cli/test-seed.js",
+  globalSetup: "dist/src/test/fixtures/folder.js",
+  setupFiles: "dist/src/test/fixtures/seed.js",
   // Far more than any takes alone: a busy machine is no defect.
   hookTimeout: 300_000,
 };
 
 /** Files that take minutes. Without earlier timings, vitest takes short files for quick ones, and would end on one core. */
 const LONGEST =
-  /(?:language\/agreement|client-names|order|order-catalog|paxos-family|symmetry|simulation|soundness|traces)\.slow/;
+  /(?:language\/test\/agreement|client-names|order|order-catalog|paxos-family|symmetry|simulation|soundness|traces)\.slow/;
 
 class LongestFirst extends BaseSequencer {
   async sort(files) {

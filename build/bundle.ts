@@ -34,8 +34,9 @@ const ALONE = [
   "embed/vitest.js",
 ];
 
-const isShipped = (file: string): boolean =>
-  /\.js$/.test(file) && !/\.test\.js$|(^|[\\/])test-[^\\/]*$/.test(file);
+const isTest = (file: string): boolean => /(^|[\\/])test([\\/]|$)/.test(file);
+
+const isShipped = (file: string): boolean => /\.js$/.test(file) && !isTest(file);
 
 /** The modules that the package exports. */
 async function doors(): Promise<string[]> {
@@ -204,6 +205,6 @@ for (const [folder, part] of [
 for (const folder of ["models", "properties"]) {
   const from = join(dist, folder);
   const isNeeded = (file: string): boolean =>
-    !/\.[a-z]+$/.test(file) || isShipped(file.replace(/\.map$/, ""));
+    !isTest(relative(from, file)) && /^[^.]*$|\.js(\.map)?$/.test(relative(from, file));
   await cp(from, join(lib, folder), { recursive: true, filter: isNeeded });
 }

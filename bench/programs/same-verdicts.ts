@@ -5,7 +5,7 @@
 
 import { pathToFileURL } from "node:url";
 import fc from "fast-check";
-import { checkedProgram, formedProgram, program } from "../../src/language/test-programs.ts";
+import { checkedProgram, formedProgram, program } from "../../src/language/test/fixtures/programs.ts";
 import { buildOf } from "../against.ts";
 import { root } from "../contenders.ts";
 

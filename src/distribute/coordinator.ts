@@ -2,7 +2,7 @@
 
 import type { Ending, Exploration, ExploreOptions } from "../explore/explore.ts";
 import { leastFindings } from "../explore/properties/finding.ts";
-import { addCounts, addEvents, uniteHabits } from "../explore/report.ts";
+import { addCounts, addEvents, uniteHabits } from "../explore/search/report.ts";
 import { type Instance, internedTypes, propertiesNamed } from "../model/instance.ts";
 import { isOfRuns } from "../model/property.ts";
 import { gatherPaths } from "./gather-paths.ts";

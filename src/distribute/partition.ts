@@ -1,11 +1,11 @@
 /** One machine's part of a search: an ordinary search on its own threads, which follows the coordinator's orders. */
 
-import { aborted, finishUnless } from "../explore/breakable.ts";
+import type { Snapshot } from "../explore/checkpoints/snapshot.ts";
 import { exploreOnce, type ParallelOptions, type RunningSearch } from "../explore/explore.ts";
 import type { Seat } from "../explore/kernel/border.ts";
 import { Control, countStates, hasNextLevel, Stop, stop } from "../explore/kernel/memory.ts";
-import { PathsBack } from "../explore/paths-back.ts";
-import type { Snapshot } from "../explore/snapshot.ts";
+import { aborted, finishUnless } from "../explore/paths/breakable.ts";
+import { PathsBack } from "../explore/paths/paths-back.ts";
 import type { Instance } from "../model/instance.ts";
 import { Gateway } from "./gateway.ts";
 import type { Order, PartitionLink, Piece, Settled } from "./messages.ts";

@@ -2,8 +2,8 @@
 
 import { type Instance, internedTypes } from "../model/instance.ts";
 import type { ModelReference } from "../model/load.ts";
-import { EndlessWatch } from "./endless.ts";
-import { GrowthWatch } from "./growing.ts";
+import { type Snapshot, type SnapshotOptions, takeSnapshot } from "./checkpoints/snapshot.ts";
+import { SnapshotSchedule } from "./checkpoints/snapshot-schedule.ts";
 import type { BorderTask } from "./kernel/border.ts";
 import type { DiskOptions } from "./kernel/disk.ts";
 import {
@@ -20,19 +20,19 @@ import {
   stop,
 } from "./kernel/memory.ts";
 import { readState } from "./kernel/read-state.ts";
-import { modelTask } from "./model-task.ts";
 import type { Finding } from "./properties/finding.ts";
 import type { Independence } from "./reduce/stubborn.ts";
 import type { IdGroup } from "./reduce/symmetry.ts";
-import { type SearchReport, unite, withOutcomes } from "./report.ts";
-import { type Limits, Search, type SearchOptions } from "./search.ts";
-import { type Snapshot, type SnapshotOptions, takeSnapshot } from "./snapshot.ts";
-import { SnapshotSchedule } from "./snapshot-schedule.ts";
-import { newThreads, type SpareThreads } from "./spare-threads.ts";
+import { GrowthWatch } from "./search/growing.ts";
+import { type SearchReport, unite, withOutcomes } from "./search/report.ts";
+import { type Limits, Search, type SearchOptions } from "./search/search.ts";
 import { Activity } from "./steps/activity.ts";
 import type { Fault } from "./steps/fault.ts";
-import { STEP_SECONDS } from "./watchdog.ts";
-import { WorkerGroup } from "./worker-group.ts";
+import { EndlessWatch } from "./threads/endless.ts";
+import { modelTask } from "./threads/model-task.ts";
+import { newThreads, type SpareThreads } from "./threads/spare-threads.ts";
+import { STEP_SECONDS } from "./threads/watchdog.ts";
+import { WorkerGroup } from "./threads/worker-group.ts";
 
 /** What to search, and how. */
 export interface ExploreOptions extends Partial<Limits> {

@@ -1,8 +1,8 @@
 /** Whether a property of runs holds, decided when all states are known. `docs/liveness.md` says what a fair run is. */
 
-import type { Breakable } from "../explore/breakable.ts";
 import type { Exploration } from "../explore/explore.ts";
-import { Paths } from "../explore/trace.ts";
+import type { Breakable } from "../explore/paths/breakable.ts";
+import { Paths } from "../explore/paths/find-paths.ts";
 import type { Instance } from "../model/instance.ts";
 import type { RunProperty } from "../model/property.ts";
 import { type EndlessRun, follow } from "./endless-run.ts";

@@ -1,7 +1,7 @@
 /** A run that never ends, as a way and a loop on plain data, where it is made sure that it is fair and violates a property. */
 
-import type { Breakable } from "../explore/breakable.ts";
-import { Disagreement, type Path } from "../explore/trace.ts";
+import type { Breakable } from "../explore/paths/breakable.ts";
+import { Disagreement, type Path } from "../explore/paths/find-paths.ts";
 import type { Instance, Transition } from "../model/instance.ts";
 import type { Fairness } from "../model/model.ts";
 import { draftOf, isSameState, type PlainStep, steps as stepsIn } from "../model/plain.ts";

@@ -7,7 +7,7 @@
  * which it would not be due left out, and the rest is searched again (Emerson and Lei, 1987).
  */
 
-import type { Breakable } from "../explore/breakable.ts";
+import type { Breakable } from "../explore/paths/breakable.ts";
 import { FairnessRows } from "./fairness-rows.ts";
 import type { Pursuit } from "./pursuit.ts";
 import { Stack } from "./stack.ts";

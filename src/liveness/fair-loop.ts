@@ -1,6 +1,6 @@
 /** A short loop through a fair component on which every constraint is met that is due. */
 
-import type { Breakable } from "../explore/breakable.ts";
+import type { Breakable } from "../explore/paths/breakable.ts";
 import type { Pursuit } from "./pursuit.ts";
 import { Stack } from "./stack.ts";
 import type { StateGraph } from "./state-graph.ts";

@@ -3,7 +3,7 @@
  * next, as in most models whose messages and ballots only grow, there are no loops, and one pass in the order of the search suffices.
  */
 
-import type { Breakable } from "../explore/breakable.ts";
+import type { Breakable } from "../explore/paths/breakable.ts";
 import type { Pursuit } from "./pursuit.ts";
 import type { StateGraph } from "./state-graph.ts";
 

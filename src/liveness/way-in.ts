@@ -1,6 +1,6 @@
 /** The shortest way on which a violating run comes to where it can stay. */
 
-import type { Breakable } from "../explore/breakable.ts";
+import type { Breakable } from "../explore/paths/breakable.ts";
 import { compareStates, type Instance } from "../model/instance.ts";
 import { Mark } from "./fair-components.ts";
 import type { Pursuit } from "./pursuit.ts";

@@ -1,6 +1,6 @@
 /** A model explored by hand: what a way through it tells, and which steps are enabled at its end. */
 
-import type { Path } from "../explore/trace.ts";
+import type { Path } from "../explore/paths/find-paths.ts";
 import { assignmentsText } from "../model/assignments.ts";
 import { auditStates } from "../model/audit/audit.ts";
 import type { Instance } from "../model/instance.ts";

@@ -1,6 +1,6 @@
 /** Reuses threads across simulations of one instance, so that they load the model only once. */
 
-import { workerPool } from "../explore/worker-pool.ts";
+import { workerPool } from "../explore/threads/worker-pool.ts";
 
 /** The entry point of a simulation thread. */
 export const WORKER = new URL("./worker.js", import.meta.url);

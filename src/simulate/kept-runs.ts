@@ -1,7 +1,7 @@
 /** Generates complete random runs for tests that drive a real system. */
 
 import fc from "fast-check";
-import type { Path } from "../explore/trace.ts";
+import type { Path } from "../explore/paths/find-paths.ts";
 import type { Instance } from "../model/instance.ts";
 import { initialStates, isSameState, type PlainStep, steps } from "../model/plain.ts";
 

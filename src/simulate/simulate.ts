@@ -1,10 +1,10 @@
 /** Runs a simulation on several threads and merges their findings. */
 
-import { EndlessWatch } from "../explore/endless.ts";
-import { type ModelTask, modelTask } from "../explore/model-task.ts";
-import { addEvents } from "../explore/report.ts";
+import { addEvents } from "../explore/search/report.ts";
 import { Activity } from "../explore/steps/activity.ts";
-import { workerPool } from "../explore/worker-pool.ts";
+import { EndlessWatch } from "../explore/threads/endless.ts";
+import { type ModelTask, modelTask } from "../explore/threads/model-task.ts";
+import { workerPool } from "../explore/threads/worker-pool.ts";
 import type { Instance } from "../model/instance.ts";
 import type { ModelReference } from "../model/load.ts";
 import { type IdleThreads, WORKER } from "./idle-threads.ts";

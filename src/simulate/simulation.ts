@@ -1,7 +1,7 @@
 /** Random walks, run after run, until a property is violated or the budget is spent: the work of one thread. */
 
 import fc from "fast-check";
-import { withOutcomes } from "../explore/report.ts";
+import { withOutcomes } from "../explore/search/report.ts";
 import { Activity } from "../explore/steps/activity.ts";
 import { faultOf } from "../explore/steps/fault.ts";
 import { guarded, watching } from "../model/audit/audit.ts";

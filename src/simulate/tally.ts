@@ -3,7 +3,7 @@
  * times. Runs that a single thread would not have reached do not count.
  */
 
-import { addEvents } from "../explore/report.ts";
+import { addEvents } from "../explore/search/report.ts";
 import type { SimulationProgress, SimulationResult } from "./simulate.ts";
 
 /** A range of run numbers. */

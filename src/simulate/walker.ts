@@ -1,8 +1,8 @@
 /** Walks through a model: holds the current state, lists its steps, and checks the properties on each. */
 
+import { spread } from "../explore/search/visited-states.ts";
 import type { Activity } from "../explore/steps/activity.ts";
 import { EnabledSteps, type NamedStep } from "../explore/steps/enabled-steps.ts";
-import { spread } from "../explore/visited-states.ts";
 import { Audit, WHOLE_WORK, watching } from "../model/audit/audit.ts";
 import { type Instance, pack } from "../model/instance.ts";
 import { initialStates } from "../model/plain.ts";

@@ -1,8 +1,8 @@
 /** The entry point of a simulation thread, which rebuilds the model and executes runs. */
 
 import { labelThread } from "../explore/calls/watch-threads.ts";
-import { labelOf } from "../explore/endless.ts";
-import { buildModel } from "../explore/model-task.ts";
+import { labelOf } from "../explore/threads/endless.ts";
+import { buildModel } from "../explore/threads/model-task.ts";
 import type { Instance } from "../model/instance.ts";
 import type { SimulationTask } from "./simulate.ts";
 import { Simulation, type SimulationReport } from "./simulation.ts";

@@ -1,7 +1,7 @@
 /** Turns a path into a trace, with the changes, abstract view and events of each step. */
 
-import { type Breakable, finish } from "../explore/breakable.ts";
-import type { Path } from "../explore/trace.ts";
+import { type Breakable, finish } from "../explore/paths/breakable.ts";
+import type { Path } from "../explore/paths/find-paths.ts";
 import type { Instance } from "../model/instance.ts";
 import { initialStates } from "../model/plain.ts";
 import type { Property } from "../model/property.ts";

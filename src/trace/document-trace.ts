@@ -1,6 +1,6 @@
 /** Builds the trace document of a finding, adding the nodes, messages and trees that diagrams need. */
 
-import { type Breakable, finish } from "../explore/breakable.ts";
+import { type Breakable, finish } from "../explore/paths/breakable.ts";
 import { type Instance, internedTypes, type Transition } from "../model/instance.ts";
 import { draftOf } from "../model/plain.ts";
 import type { CacheTree, Property } from "../model/property.ts";

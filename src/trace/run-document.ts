@@ -1,6 +1,6 @@
 /** Builds trace documents for runs that explain a log or drive a test. */
 
-import type { Path } from "../explore/trace.ts";
+import type { Path } from "../explore/paths/find-paths.ts";
 import type { Instance } from "../model/instance.ts";
 import { describePath } from "./describe-path.ts";
 import { ANY_STATE, documentTrace, type Origin } from "./document-trace.ts";

@@ -1,6 +1,6 @@
 /** Logs as events of a model: what there is in one, and the events of each node in their order. */
 
-import type { Breakable } from "../explore/breakable.ts";
+import type { Breakable } from "../explore/paths/breakable.ts";
 import { kindOf } from "../schema/drafts/type.ts";
 import { asked, knownOf, told, wrong } from "./answers.ts";
 import { FirstAnswers } from "./first-answers.ts";

@@ -3,7 +3,7 @@
  * refused, it goes back: to other orders, other steps that an event can have been, and steps that the log does not show.
  */
 
-import type { Breakable } from "../explore/breakable.ts";
+import type { Breakable } from "../explore/paths/breakable.ts";
 import { isSameState, type PlainStep, type StepLabel } from "../model/plain.ts";
 import { isSame } from "../schema/plain/same.ts";
 import { earliest } from "./earliest.ts";

@@ -1,6 +1,6 @@
 /** Whether what a real system did is allowed by a model: its log as a run of the model. */
 
-import { type Breakable, BrokenOff, finish } from "../explore/breakable.ts";
+import { type Breakable, BrokenOff, finish } from "../explore/paths/breakable.ts";
 import { auditPath } from "../model/audit/audit.ts";
 import { type Instance, instantiatePlainly } from "../model/instance.ts";
 import type { Model } from "../model/model.ts";

@@ -1,7 +1,7 @@
 /** The verdict on a liveness property. */
 
-import { type Breakable, BrokenOff } from "../explore/breakable.ts";
 import type { Exploration } from "../explore/explore.ts";
+import { type Breakable, BrokenOff } from "../explore/paths/breakable.ts";
 import { everBegins, findViolatingRun } from "../liveness/check-runs.ts";
 import { loopOf, reasonOf } from "../liveness/describe-run.ts";
 import type { Instance } from "../model/instance.ts";

@@ -1,7 +1,7 @@
 /** Turns the findings of a simulation into a verdict, which is never "holds". */
 
-import type { Breakable } from "../explore/breakable.ts";
-import { following } from "../explore/trace.ts";
+import type { Breakable } from "../explore/paths/breakable.ts";
+import { following } from "../explore/paths/find-paths.ts";
 import type { Instance } from "../model/instance.ts";
 import { isOfRuns, type Property, witnessesOf } from "../model/property.ts";
 import type { SimulationResult } from "../simulate/simulate.ts";

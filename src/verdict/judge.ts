@@ -1,12 +1,12 @@
 /** Turns the findings of a search into a verdict: rebuilds and replays traces, explains violations, detects vacuity. */
 
-import { type Breakable, BrokenOff, finish } from "../explore/breakable.ts";
 import type { Exploration } from "../explore/explore.ts";
-import { growingFields } from "../explore/growing.ts";
+import { type Breakable, BrokenOff, finish } from "../explore/paths/breakable.ts";
+import { Disagreement, type Path, Paths } from "../explore/paths/find-paths.ts";
 import type { Finding } from "../explore/properties/finding.ts";
 import { namesOf } from "../explore/reduce/symmetry.ts";
+import { growingFields } from "../explore/search/growing.ts";
 import type { Fault } from "../explore/steps/fault.ts";
-import { Disagreement, type Path, Paths } from "../explore/trace.ts";
 import { auditPath } from "../model/audit/audit.ts";
 import { type Instance, propertiesNamed } from "../model/instance.ts";
 import { ActionError } from "../model/plain.ts";

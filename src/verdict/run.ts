@@ -1,6 +1,6 @@
 /** The result of a run as data. All reports are derived from it. */
 
-import type { Growing } from "../explore/growing.ts";
+import type { Growing } from "../explore/search/growing.ts";
 import type { Property } from "../model/property.ts";
 import type { Finding } from "../trace/document-trace.ts";
 import type { Trace } from "../trace/trace.ts";

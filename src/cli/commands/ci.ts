@@ -1,7 +1,7 @@
 /** `muchado ci`: a suite of runs with gates, for a pipeline that trusts both its green and its red. */
 
 import { setTimeout as wait } from "node:timers/promises";
-import { unlessBrokenOff } from "../../explore/breakable.ts";
+import { unlessBrokenOff } from "../../explore/paths/breakable.ts";
 import { type Certificate, certify } from "../../gate/certificate.ts";
 import { type GateFailure, pass } from "../../gate/gates.ts";
 import { surprises, type TriedMutant } from "../../gate/mutants.ts";

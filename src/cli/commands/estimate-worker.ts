@@ -3,9 +3,9 @@
 import { parentPort, workerData } from "node:worker_threads";
 import { type CostEstimate, estimateCost, FaultyModel } from "../../estimate/estimate.ts";
 import type { ExploreOptions } from "../../explore/explore.ts";
-import { buildModel, type ModelTask } from "../../explore/model-task.ts";
 import { findIndependence, NoOrder } from "../../explore/order.ts";
 import { findSymmetry, NoSymmetry } from "../../explore/reduce/interchangeable.ts";
+import { buildModel, type ModelTask } from "../../explore/threads/model-task.ts";
 import type { Instance } from "../../model/instance.ts";
 import type { Reduction } from "../../verdict/run.ts";
 import { labelOwnThread } from "../process/thread.ts";

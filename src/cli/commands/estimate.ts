@@ -1,8 +1,8 @@
 /** `muchado estimate`: what a check will cost, before it is paid for. */
 
 import { Worker } from "node:worker_threads";
-import { aborted } from "../../explore/breakable.ts";
-import { modelTask } from "../../explore/model-task.ts";
+import { aborted } from "../../explore/paths/breakable.ts";
+import { modelTask } from "../../explore/threads/model-task.ts";
 import type { LoadCatalog } from "../../model/catalog.ts";
 import { type EstimatedCheck, estimateDocument, estimateText } from "../../report/runs/estimate-text.ts";
 import { FAULT, INTERRUPTED } from "../../verdict/exit-codes.ts";

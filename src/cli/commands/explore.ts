@@ -1,7 +1,7 @@
 /** `muchado explore`: a local page on which one walks through a model, step by step. */
 
 import { spawn } from "node:child_process";
-import { aborted } from "../../explore/breakable.ts";
+import { aborted } from "../../explore/paths/breakable.ts";
 import type { LoadCatalog } from "../../model/catalog.ts";
 import { ActionError } from "../../model/plain.ts";
 import { Explorer } from "../../page/explorer.ts";

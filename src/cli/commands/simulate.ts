@@ -1,6 +1,6 @@
 /** `muchado simulate`: random runs of the targets, beyond what can be searched whole. */
 
-import { finishUnless } from "../../explore/breakable.ts";
+import { finishUnless } from "../../explore/paths/breakable.ts";
 import type { LoadCatalog } from "../../model/catalog.ts";
 import { ActionError } from "../../model/plain.ts";
 import { printableLines } from "../../report/text/printable.ts";

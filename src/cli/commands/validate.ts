@@ -1,6 +1,6 @@
 /** `muchado validate`: whether the log of a real system is a run of a model. */
 
-import { BrokenOff } from "../../explore/breakable.ts";
+import { BrokenOff } from "../../explore/paths/breakable.ts";
 import type { LoadCatalog } from "../../model/catalog.ts";
 import { ActionError } from "../../model/plain.ts";
 import {

@@ -9,7 +9,7 @@ import { createHash } from "node:crypto";
 import { closeSync, fstatSync, openSync, readSync, statSync } from "node:fs";
 import { type FileHandle, open, rename, rm } from "node:fs/promises";
 import { dirname } from "node:path";
-import type { Snapshot, SnapshotHeader } from "../../explore/snapshot.ts";
+import type { Snapshot, SnapshotHeader } from "../../explore/checkpoints/snapshot.ts";
 import { UsageError } from "../process/usage-error.ts";
 import type { Input } from "./input.ts";
 

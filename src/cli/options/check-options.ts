@@ -10,7 +10,7 @@ export interface CheckpointOptions {
 }
 
 import { availableParallelism, totalmem } from "node:os";
-import { STEP_SECONDS } from "../../explore/watchdog.ts";
+import { STEP_SECONDS } from "../../explore/threads/watchdog.ts";
 import type { Assignments } from "../../model/assignments.ts";
 import { shellWord } from "../../report/text/shell-word.ts";
 import type { TraceEncoding } from "../../trace/trace-bytes.ts";

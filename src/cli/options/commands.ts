@@ -1,6 +1,6 @@
 /** The commands and their options, as data: what the command line takes, and what the help says of it. */
 
-import { STEP_SECONDS } from "../../explore/watchdog.ts";
+import { STEP_SECONDS } from "../../explore/threads/watchdog.ts";
 import { count } from "../../report/text/figures.ts";
 import { STRATEGIES } from "../../simulate/strategy.ts";
 import { defaultLimits } from "../../validate/limits.ts";

@@ -2,7 +2,7 @@
 
 import { createHash } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";
-import { basename, dirname, join } from "node:path";
+import { dirname, join, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Certificate, CertifiedRun } from "../../gate/certificate.ts";
 import type { Demands } from "../../gate/gates.ts";
@@ -76,5 +76,4 @@ function buildDigest(): string {
   return build;
 }
 
-const isShipped = (file: string): boolean =>
-  /\.c?js$/.test(file) && !file.endsWith(".test.js") && !basename(file).startsWith("test-");
+const isShipped = (file: string): boolean => /\.c?js$/.test(file) && !file.split(sep).includes("test");

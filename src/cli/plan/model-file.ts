@@ -7,7 +7,7 @@ import { basename, dirname, extname, join, resolve, sep } from "node:path";
 import { setTimeout as wait } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 import type { BuildFailure, Plugin } from "esbuild";
-import { STEP_SECONDS } from "../../explore/watchdog.ts";
+import { STEP_SECONDS } from "../../explore/threads/watchdog.ts";
 import { prepareLibraries } from "../../model/audit/audit.ts";
 import type { ModelReference } from "../../model/load.ts";
 import type { Bound, Model } from "../../model/model.ts";

@@ -1,7 +1,7 @@
 /** What a model file reads besides its code: environment variables and files. A checkpoint stands only while these stay the same. */
 
 import { Worker } from "node:worker_threads";
-import { STEP_SECONDS } from "../../explore/watchdog.ts";
+import { STEP_SECONDS } from "../../explore/threads/watchdog.ts";
 import { type Input, variableInput } from "../files/input.ts";
 import type { InputsTask } from "./inputs-worker.ts";
 import { reachOf } from "./model-digest.ts";

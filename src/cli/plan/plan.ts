@@ -4,7 +4,7 @@ import { findIndependence, NoOrder } from "../../explore/order.ts";
 import { findSymmetry, NoSymmetry } from "../../explore/reduce/interchangeable.ts";
 import type { Independence } from "../../explore/reduce/stubborn.ts";
 import type { IdGroup } from "../../explore/reduce/symmetry.ts";
-import { STEP_SECONDS } from "../../explore/watchdog.ts";
+import { STEP_SECONDS } from "../../explore/threads/watchdog.ts";
 import { assignmentsText } from "../../model/assignments.ts";
 import type { LoadCatalog } from "../../model/catalog.ts";
 import { chosenProperties, strayProperty } from "../../model/chosen-properties.ts";

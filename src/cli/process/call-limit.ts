@@ -1,6 +1,6 @@
 /** `--step-seconds`, which holds for all model code that a process runs. */
 
-import { STEP_SECONDS } from "../../explore/watchdog.ts";
+import { STEP_SECONDS } from "../../explore/threads/watchdog.ts";
 
 let typedSeconds: number | undefined;
 

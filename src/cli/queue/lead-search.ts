@@ -6,8 +6,8 @@
 import { randomUUID } from "node:crypto";
 import { setTimeout as wait } from "node:timers/promises";
 import { coordinate, obstacleTo } from "../../distribute/coordinator.ts";
-import { aborted } from "../../explore/breakable.ts";
 import type { Exploration } from "../../explore/explore.ts";
+import { aborted } from "../../explore/paths/breakable.ts";
 import { printable } from "../../report/text/printable.ts";
 import type { CheckOptions } from "../options/check-options.ts";
 import { reachesBeyondDigest } from "../plan/model-digest.ts";

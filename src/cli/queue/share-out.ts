@@ -5,7 +5,7 @@
 
 import { randomUUID } from "node:crypto";
 import { setTimeout as wait } from "node:timers/promises";
-import { aborted } from "../../explore/breakable.ts";
+import { aborted } from "../../explore/paths/breakable.ts";
 import { IdleThreads } from "../../simulate/idle-threads.ts";
 import { type SimulationResult, simulateParallel } from "../../simulate/simulate.ts";
 import type { Total } from "../../simulate/tally.ts";

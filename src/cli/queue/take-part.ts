@@ -1,6 +1,6 @@
 /** One process among those that share a simulation: it takes stretches of runs from the queue and does them in its threads. */
 
-import { aborted } from "../../explore/breakable.ts";
+import { aborted } from "../../explore/paths/breakable.ts";
 import type { IdleThreads } from "../../simulate/idle-threads.ts";
 import { simulateParallel } from "../../simulate/simulate.ts";
 import { reportOf, type Stretch, type StretchReport } from "../../simulate/tally.ts";

@@ -1,6 +1,6 @@
 /** What a command answers: its runs in their order, then what they come to. */
 
-import { unlessBrokenOff } from "../../explore/breakable.ts";
+import { unlessBrokenOff } from "../../explore/paths/breakable.ts";
 import { runLine } from "../../report/runs/run-line.ts";
 import { runText, summaryText } from "../../report/runs/run-text.ts";
 import { painter } from "../../report/text/paint.ts";

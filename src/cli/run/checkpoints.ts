@@ -3,10 +3,10 @@
 import { createHash } from "node:crypto";
 import { existsSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
+import { NoRoom, partsToFill, restore, type Snapshot } from "../../explore/checkpoints/snapshot.ts";
 import type { Exploration, ParallelOptions } from "../../explore/explore.ts";
 import type { Seat } from "../../explore/kernel/border.ts";
 import { type IdGroup, namesOf } from "../../explore/reduce/symmetry.ts";
-import { NoRoom, partsToFill, restore, type Snapshot } from "../../explore/snapshot.ts";
 import { type Assignments, assignmentsText } from "../../model/assignments.ts";
 import type { Instance } from "../../model/instance.ts";
 import { printable } from "../../report/text/printable.ts";

@@ -2,7 +2,6 @@
 
 import { setTimeout as wait } from "node:timers/promises";
 import type { CoordinatorOptions } from "../../distribute/coordinator.ts";
-import { finishUnless } from "../../explore/breakable.ts";
 import {
   type Exploration,
   type ExploreOptions,
@@ -15,6 +14,7 @@ import {
   exploreBriefly,
   exploreKeeping,
 } from "../../explore/explore-briefly.ts";
+import { finishUnless } from "../../explore/paths/breakable.ts";
 import { findSymmetry, NoSymmetry } from "../../explore/reduce/interchangeable.ts";
 import type { IdGroup } from "../../explore/reduce/symmetry.ts";
 import { isProgram } from "../../model/packed-steps.ts";

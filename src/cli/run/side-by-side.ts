@@ -3,7 +3,7 @@
  * same time is better employed on the next run. So each begins with one worker, and gets its others when processors are left.
  */
 
-import { SpareThreads } from "../../explore/spare-threads.ts";
+import { SpareThreads } from "../../explore/threads/spare-threads.ts";
 import type { Run } from "../../verdict/run.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import type { ProgressDisplay, ProgressLine } from "./progress-display.ts";

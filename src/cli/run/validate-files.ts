@@ -1,6 +1,6 @@
 /** Carries out validations: reads the files of a log and holds them against a model. */
 
-import { BrokenOff, finishUnless } from "../../explore/breakable.ts";
+import { BrokenOff, finishUnless } from "../../explore/paths/breakable.ts";
 import { BoundsError } from "../../model/model.ts";
 import { ActionError } from "../../model/plain.ts";
 import { type LogRunCircumstances, runOfLog, unreadLog } from "../../report/runs/log-run.ts";

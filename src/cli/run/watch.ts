@@ -3,7 +3,7 @@
 import { existsSync, type FSWatcher, watch as watchFolder } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { setTimeout as wait } from "node:timers/promises";
-import { aborted } from "../../explore/breakable.ts";
+import { aborted } from "../../explore/paths/breakable.ts";
 import type { LoadCatalog } from "../../model/catalog.ts";
 import { foreignFiles } from "../../model/foreign-code.ts";
 import { BoundsError } from "../../model/model.ts";

@@ -1,6 +1,6 @@
 /** Runs as a person reads them: the verdict first, then why, then how to see it again. */
 
-import type { Growing } from "../../explore/growing.ts";
+import type { Growing } from "../../explore/search/growing.ts";
 import { assignmentsText } from "../../model/assignments.ts";
 import type { Composed } from "../../verdict/compose.ts";
 import type { Document } from "../../verdict/document.ts";

@@ -1,0 +1,128 @@
+import { describe, expect, it } from "vitest";
+import { exploreParallel, instantiate } from "../../src/index.ts";
+import {
+  entries,
+  entryOf,
+  expectFoundByName,
+  expectToHold,
+  expectViolated,
+} from "./fixtures/applications.ts";
+
+/** Theorems that hold, with what there is to see. */
+const holding = {
+  KV_abort_returns: { states: 5_248, steps: 11_416, depth: 22 },
+  KV_free_unopposed: { states: 774, steps: 3_315, depth: 15 },
+  KV_retry_returns: { states: 5_248, steps: 11_416, depth: 22 },
+  KV_correct: { states: 9_886, steps: 35_214, depth: 23 },
+  KV_consistent: { states: 1_087, steps: 3_080, depth: 23 },
+  KV_lock_outlives_its_holder: { states: 304, steps: 968, depth: 12 },
+  KV_remembering: { states: 2_291, steps: 6_986, depth: 16 },
+  mutex: { states: 2_476, steps: 9_164, depth: 18 },
+  mutex_for_three: { states: 1_962, steps: 7_098, depth: 15 },
+  mutex_over_multi_paxos: { states: 11_764, steps: 46_403, depth: 24 },
+  holder_is_owner: { states: 2_476, steps: 9_164, depth: 18 },
+  Speculator_shows_what_lasts: { states: 9_447, steps: 24_574, depth: 17 },
+  Speculator_goes_back: { states: 9_447, steps: 24_574, depth: 17 },
+  TAPIR_serializable: { states: 5_130, steps: 10_274, depth: 24 },
+  TAPIR_decision_survives: { states: 5_157, steps: 10_326, depth: 26 },
+  TAPIR_can_commit: { states: 5_157, steps: 10_326, depth: 26 },
+  TM_commits_only_what_all_want: { states: 91, steps: 126, depth: 13 },
+  TM_can_abort: { states: 91, steps: 126, depth: 13 },
+  TM_transaction: { states: 87, steps: 126, depth: 11 },
+  TM_repaired_agrees: { states: 80, steps: 120, depth: 13 },
+  TM_repaired_commits_only_what_all_want: { states: 80, steps: 120, depth: 13 },
+};
+
+/** What is to turn out violated, with the length of the shortest way there. */
+const violated = {
+  KV_abort_halfway: 24,
+  KV_free_duel: 9,
+  KV_lock_blocks: 9,
+  KV_again: 14,
+  "kv-fresh-request": 14,
+  "kv-lock-abort-goes-on": 21,
+  "kv-lock-free-fresh-request": 26,
+  "kv-lock-free-index-first": 14,
+  "kv-lock-read-without-lock": 11,
+  "kv-lock-retry-goes-on": 19,
+  "kv-lock-retry-ignores-answer": 17,
+  "kv-lock-retry-unread": 19,
+  "kv-lock-write-without-lock": 20,
+  "kv-remembers-client": 9,
+  "lock-answer-ignored": 8,
+  "lock-release-by-non-owner": 12,
+  "speculator-keeps-guess": 5,
+  "tapir-pushes-undecided": 11,
+  "tm-commit-on-fail": 11,
+  "tm-decide-not-pushed": 10,
+  "tm-ignores-no": 10,
+};
+
+/** The largest theorems. */
+const large = {
+  KV_abort: { states: 45_668, steps: 170_724, depth: 23 },
+  KV_free_no_dangling_index: { states: 22_633, steps: 79_326, depth: 20 },
+  KV_direct: { states: 12_129, steps: 43_464, depth: 14 },
+  KV_free_correct: { states: 59_322, steps: 251_150, depth: 20 },
+  KV_free_correct_for_three: { states: 349_558, steps: 1_410_306, depth: 20 },
+  KV_retry: { states: 467_939, steps: 2_016_996, depth: 32 },
+  KV_correct_for_three: { states: 23_986, steps: 106_986, depth: 22 },
+};
+
+const OF_RUNS = ["leadsTo", "infinitelyOften"];
+
+describe("the theorem", () => {
+  it.each(Object.entries(holding))("%s holds, and nothing of it is vacuous", expectToHold);
+});
+
+describe("the counterexample or mutant", () => {
+  it.each(Object.entries(violated))("%s is violated", expectViolated);
+});
+
+describe("the large theorem", () => {
+  it.each(Object.entries(large))("%s holds", async (name, figures) => {
+    for (const workers of [1, 2]) {
+      const { ending, states, transitions, depth } = await search(name, workers);
+      expect({ ending, states, steps: transitions, depth }).toEqual({ ending: "complete", ...figures });
+    }
+  });
+});
+
+describe("every other theorem, and every mutant", () => {
+  const others = entries.map(({ model }) => model.name).filter((name) => !(name in large));
+
+  it.each(others)("%s is the same to one worker and to two", async (name) => {
+    const [alone, together] = [await search(name, 1), await search(name, 2)];
+    const figures = ({ ending, states, transitions, depth }: typeof alone) => [
+      ending,
+      states,
+      transitions,
+      depth,
+    ];
+    expect(figures(together)).toEqual(figures(alone));
+    const { model } = entryOf(name);
+    // Runs are judged when the search is complete.
+    const isOfStates = instantiate(model).properties.every(([, { kind }]) => !OF_RUNS.includes(kind));
+    expect(alone.ending).toBe(model.expected === "violated" && isOfStates ? "violation" : "complete");
+    expect(together.violations.map(({ property, depth }) => [property, depth])).toEqual(
+      alone.violations.map(({ property, depth }) => [property, depth]),
+    );
+  });
+});
+
+function search(name: string, workers: number) {
+  const { model, reference } = entryOf(name);
+  return exploreParallel(instantiate(model), { workers, reference });
+}
+
+it.each([
+  ["kv-lock-abort-early-unlock", 26],
+  ["kv-lock-abort-ignores-answer", 23],
+])("%s is violated after %i steps", async (name, length) => {
+  const { violations } = await search(name, 2);
+  expect(violations.map(({ depth }) => depth)).toEqual([length]);
+});
+
+describe("an application by name", () => {
+  it.each(entries.map(({ model }) => model.name))("is the same as among all of them: %s", expectFoundByName);
+});

@@ -1,0 +1,35 @@
+import { describe, test } from "vitest";
+import type { Mutant } from "../../../src/index.ts";
+import { sliceOf } from "../../../src/test/fixtures/length.ts";
+import { mutants as ofCasPaxos } from "../../mutants/cas-paxos.ts";
+import { mutants as ofChainReplication } from "../../mutants/chain-replication.ts";
+import { mutants as ofMultiPaxos } from "../../mutants/multi-paxos.ts";
+import { mutants as ofRaft } from "../../mutants/raft.ts";
+import { mutants as ofSinglePaxos } from "../../mutants/single-paxos.ts";
+import { mutants as ofVerticalPaxos } from "../../mutants/vertical-paxos.ts";
+import { expectFound } from "../fixtures/simulation.ts";
+
+const mutants: readonly Mutant[] = [
+  ...ofSinglePaxos,
+  ...ofMultiPaxos,
+  ...ofCasPaxos,
+  ...ofVerticalPaxos,
+  ...ofChainReplication,
+  ...ofRaft,
+].filter(({ survives }) => survives === undefined);
+
+/** Random runs seldom come upon a log merged slot by slot. */
+const isRare = ({ model }: Mutant): boolean => model.name === "multi-paxos/merges-slot-by-slot";
+
+describe.each(sliceOf([1, 2, 3]))("random runs of seed %i", (seed) => {
+  test.each(mutants.filter((mutant) => !isRare(mutant)))(
+    "find $model.name at larger bounds than a search needs",
+    async (mutant) => {
+      await expectFound(mutant, seed);
+    },
+  );
+});
+
+test("random runs find a log merged slot by slot at last", async () => {
+  await expectFound(mutants.find(isRare)!, 1, 200_000);
+});

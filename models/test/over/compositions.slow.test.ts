@@ -1,0 +1,77 @@
+import { describe, expect, test } from "vitest";
+import { explore, exploreParallel, instantiate } from "../../../src/index.ts";
+import { mutants, theoremOf, theorems } from "../../over/compositions.ts";
+import { paxosRules } from "../../protocols/paxos-rules.ts";
+import { account, expectViolatedOver, find, run, small } from "../fixtures/compositions.ts";
+
+const all = [...theorems, ...mutants];
+
+test.each(all.flatMap((one) => one.over.map((over) => [one.name, over, one] as const)))(
+  "%s over %s comes to the same verdict as on the ADO",
+  (_, over, one) => {
+    for (const world of [undefined, over]) {
+      const { ending, fault, violations } = explore(instantiate(theoremOf(one, world).model));
+      expect(fault?.message).toBeUndefined();
+      expect(ending).toBe(one.expected === "holds" ? "complete" : "violation");
+      expect(violations).toHaveLength(one.expected === "holds" ? 0 : 1);
+    }
+  },
+);
+
+describe("a program over a protocol", () => {
+  test("keeps its promises, at states that are many more than on the ADO", () => {
+    const mutex = find("mutex");
+    const [onAdo, onNetwork] = [undefined, "multi-paxos(nodes = 3, ballots = 2, entries = 1)"].map((over) =>
+      run(mutex, over),
+    );
+    expect(onAdo).toMatchObject({ ending: "complete", violations: [], states: 113 });
+    expect(onNetwork).toMatchObject({ ending: "complete", violations: [], states: 11_764 });
+  });
+
+  test("is found again by a worker thread", async () => {
+    const { model, reference } = theoremOf(find("mutex"), small);
+    const found = await exploreParallel(instantiate(model), { workers: 2, reference });
+    expect(found).toMatchObject({
+      ending: "complete",
+      fault: undefined,
+      states: run(find("mutex"), small).states,
+    });
+  });
+
+  test("times out as often as may fail or be lost, and without end where neither is bounded", () => {
+    const bounded = (more: string) => {
+      const mutex = find("mutex");
+      const { model } = theoremOf({ ...mutex, given: `${mutex.given}${more}` }, small);
+      const instance = instantiate(model);
+      return { fails: instance.budgets.fails, states: explore(instance).states };
+    };
+    const [never, once, twice, always] = [
+      ", fails = 0",
+      ", fails = 0, lost = 1",
+      ", fails = 1, lost = 1",
+      "",
+    ].map(bounded);
+    expect([never, once, twice, always].map((one) => one!.fails)).toEqual([0, 1, 2, undefined]);
+    expect(never!.states).toBeLessThan(once!.states);
+    expect(once!.states).toBeLessThan(twice!.states);
+  });
+
+  test("is found out as on the ADO, also where it has several objects", () => {
+    const mutant = find("tm-decide-not-pushed");
+    for (const over of [undefined, mutant.over[0]]) expect(run(mutant, over).violations).toHaveLength(1);
+  });
+});
+
+test("The account of calls over a protocol: a pull that fails out of turn does not lack a ballot", () => {
+  const over = "vertical-paxos(ballots = 2, entries = 1)";
+  const { remarks } = account("return o.inc()?;", over, "clients = 2, each inc(), fails = 0");
+  expect(remarks).toEqual([expect.stringMatching(/^steps that end a call: inc [1-9].* and [1-9]/)]);
+});
+
+test.each<[string, Parameters<typeof expectViolatedOver>[0]]>([
+  ["one acceptor is enough to commit", (_, bounds) => paxosRules(bounds, { commit: 1 })],
+  ["one promise is enough to lead", (_, bounds) => paxosRules(bounds, { election: 1 })],
+  ["a leader adopts nothing", (rules) => ({ ...rules, adopt: ([nothing]) => nothing! })],
+])("A protocol with a defect shows in the program that runs over it: %s", (_, vary) => {
+  expectViolatedOver(vary);
+});

@@ -1,0 +1,9 @@
+import { expect, test } from "vitest";
+import raft from "../../protocols/raft.ts";
+import { check, outcome } from "../fixtures/check.ts";
+
+test("Raft refines the ADO with three terms, without a crash and with one", () => {
+  const bounds = { terms: 3 };
+  expect(outcome(check(raft, { bounds, faults: { crash: 0 } }))).toEqual([26497, 117954, 22]);
+  expect(outcome(check(raft, { bounds }))).toEqual([139437, 664095, 23]);
+});

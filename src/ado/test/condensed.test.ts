@@ -1,0 +1,21 @@
+import { describe, expect, it } from "vitest";
+import { condense, invokes, pulls, pushes, untouched } from "../condensed.ts";
+import { expectIndistinguishable } from "./fixtures/condensed.ts";
+
+describe("a condensed object", () => {
+  it.each([
+    { clients: 1, times: 2, methods: 2 },
+    { clients: 2, times: 2, methods: 1 },
+  ])(
+    "cannot be told from the whole one by $clients clients at $times times with $methods methods",
+    expectIndistinguishable,
+  );
+
+  it("is one with others that were reached in other ways", () => {
+    const [first] = pulls(untouched(0, 3), 1);
+    const owned = condense(first!.after, 1, "invoke");
+    const written = condense(invokes(owned, 1, 1, 0, false), 1, "push");
+    const [pushed] = pushes(written, 1);
+    expect(condense(pushed!.after, 1, "push")).toEqual(untouched(1, 2));
+  });
+});

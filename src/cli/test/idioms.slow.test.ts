@@ -1,0 +1,108 @@
+/** Each idiom gives what it gives on ordinary objects, or is refused, wherever in a search it runs. */
+
+import { randomInt } from "node:crypto";
+import { createRequire } from "node:module";
+import { join } from "node:path";
+import { inspect, isDeepStrictEqual } from "node:util";
+import _ from "lodash";
+import { describe, expect, test } from "vitest";
+import { check } from "../../embed/check.ts";
+import { explore } from "../../explore/explore.ts";
+import { instantiate } from "../../model/instance.ts";
+import type { Model } from "../../model/model.ts";
+import { openExports, openModule } from "../plan/model-file.ts";
+import { folder } from "./fixtures/command.ts";
+import { CHANGEABLE, CONSTANTS, FIELDS, FILLING, ORDINARY, READING, WRITING } from "./fixtures/idioms.ts";
+
+const IDIOMS = [...READING, ...WRITING];
+const IMPORTED = { _, inspect, isDeepStrictEqual, randomInt };
+const SLOPPY = 'const sloppy = (code) => new Function("x", code);';
+
+/** The source of a function that runs an idiom, and returns its answer and its effect as text. */
+const running = (idiom: string): string =>
+  `(s) => JSON.stringify([(() => ${idiom.startsWith("{") ? idiom : `(${idiom})`})(), ${CHANGEABLE}])`;
+
+/** What an idiom comes to on ordinary objects; `null` if it throws. */
+function ordinarily(idiom: string): string | null {
+  const source = `"use strict"; ${CONSTANTS} ${SLOPPY} const s = ${ORDINARY}; ${FILLING} return (${running(idiom)})(s);`;
+  try {
+    return new Function(...Object.keys(IMPORTED), source)(...Object.values(IMPORTED));
+  } catch {
+    return null;
+  }
+}
+
+/** Two counters make 60,000 states, and the search comes to this one among the last hundred. */
+const LATE = "s.n === 297 && s.m === 190";
+const PLACES = ["first", "late", "property"] as const;
+
+const FILE = `
+import { randomInt } from "node:crypto";
+import { inspect, isDeepStrictEqual } from "node:util";
+import _ from ${JSON.stringify(createRequire(import.meta.url).resolve("lodash"))};
+import { array, flag, list, model, option, range, record, sequence, set, subset, system } from "muchado";
+${CONSTANTS} ${SLOPPY}
+const placed = (place, run, expected) => model({ name: place, about: "an idiom", bounds: {}, system() {
+  const digit = range(0, 3), ballot = record({ round: digit, node: digit });
+  const [n, m] = place === "first" ? [0, 0] : [299, 199];
+  return system(${FIELDS}, ({ action, always }) => ({
+    init: action({}, (s) => { ${FILLING} }),
+    actions: {
+      n: action({}, (s) => { if (s.n >= n) return false; s.n++; }),
+      m: action({}, (s) => { if (s.m >= m) return false; s.m++; }),
+      // It is enabled in every state, so that its first step is not the one with the idiom.
+      use: action({}, (s) => {
+        if (place === "property" || s.m === 199 || (place === "late" && !(${LATE}))) return;
+        s.isOther = run(s) !== expected;
+        s.n = 299;
+        s.m = 199;
+      }),
+    },
+    properties: { same: always((s) => !s.isOther && (place !== "property" || !(${LATE}) || run(s) === expected)) },
+  }));
+} });
+${IDIOMS.map(
+  (idiom, i) =>
+    `const run${i} = ${running(idiom)};\n${PLACES.map((place) => `export const ${place}${i} = placed("${place}", run${i}, ${JSON.stringify(ordinarily(idiom))});`).join("\n")}`,
+).join("\n")}`;
+
+const path = join(folder({ "idioms.mjs": FILE }), "idioms.mjs");
+const withProbes = new Map((await openModule(path)).map((found) => [found.export, found.model]));
+const inHand = new Map((await openExports(path)).exports) as ReadonlyMap<string, Model>;
+
+type Outcome = "as ordinary objects" | "refused" | "something else";
+
+function outcomeOf(name: string): Outcome {
+  const { ending, states } = explore(instantiate(withProbes.get(name)!), { maxBytes: 2 ** 26 });
+  expect(name.startsWith("first") || states > 50_000).toBe(true);
+  return ending === "complete" ? "as ordinary objects" : ending === "fault" ? "refused" : "something else";
+}
+
+test("There are at least 200 idioms for all three places", () => {
+  expect(new Set(READING).size).toBeGreaterThanOrEqual(200);
+});
+
+const refused: number[] = [];
+
+describe.each(IDIOMS.map((idiom, i) => [idiom, i] as const))("%s", (idiom, i) => {
+  test("does the same in a first step, in a late one and in a property", async () => {
+    const [first, late, property] = PLACES.map((place) => outcomeOf(place + i));
+    expect(first).not.toBe("something else");
+    expect(late).toBe(first);
+    // A write that changes nothing, such as `push()`, is no write.
+    expect([first, ...(WRITING.includes(idiom) ? ["refused"] : [])]).toContain(property);
+    const { failure, verdict } = await check(inHand.get(`first${i}`)!, { maxBytes: 2 ** 24 });
+    expect(failure === null ? verdict : "refused", failure?.message).toBe(
+      first === "refused" ? first : "holds",
+    );
+    if (first === "refused") refused.push(i);
+  });
+});
+
+test("A model in hand, which has no probes, is refused in late states too", async () => {
+  expect(refused.length).toBeGreaterThan(50);
+  for (const [k, i] of refused.filter((_, k) => k % 8 === 0).entries()) {
+    const { failure } = await check(inHand.get(`${k % 2 === 0 ? "late" : "property"}${i}`)!);
+    expect([IDIOMS[i], failure !== null]).toEqual([IDIOMS[i], true]);
+  }
+});

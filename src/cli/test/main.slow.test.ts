@@ -1,0 +1,74 @@
+import { existsSync, openSync } from "node:fs";
+import { describe, expect, test } from "vitest";
+import { counting, expectRefused, folder, muchado } from "./fixtures/command.ts";
+import { mistakenFolder } from "./fixtures/mistakes.ts";
+
+describe.concurrent("wrong usage ends with 64 and one line", () => {
+  const cases: [string, string[], string | RegExp][] = [
+    [
+      "an unknown command with options",
+      ["chekc", "--bound", "a=1"],
+      'unknown command "chekc"; did you mean `check`?',
+    ],
+    ["an option without a command", ["--quiet"], /^say what to do/],
+    ["an option of another command", ["list", "--bound", "a=1"], "unknown option --bound"],
+    ["a target called as an option", ["check", "--", "--version"], /^unknown target "--version"/],
+    ["an unknown target", ["check", "papxos"], 'unknown target "papxos"; did you mean `paxos`?'],
+    ["a missing file", ["check", "nowhere.ts"], "nowhere.ts: there is no such file"],
+    ["a file that is no model", ["check", "notes.txt"], /^notes\.txt: not a model file; those end in \.ts, /],
+    [
+      "an unknown import",
+      ["check", "import.ts"],
+      'import.ts:1:10: No matching export in "muchado" for import "modle"',
+    ],
+    ["a module without a model", ["check", "empty.ts"], /^empty\.ts: no model is exported/],
+    [
+      "a bound that there is not",
+      ["check", "paxos", "model.ts", "--bound", "top=2"],
+      /^paxos has no bound "top"/,
+    ],
+    [
+      "a way of writing traces, and nowhere to write",
+      ["check", "model.ts", "--trace-format", "json"],
+      "--trace-format needs --out",
+    ],
+    [
+      "times of checkpoints, and nowhere to write",
+      ["check", "model.ts", "--checkpoint-every", "5"],
+      "--checkpoint-every needs --checkpoint",
+    ],
+    [
+      "a bound that is fixed",
+      ["check", "mutex", "--bound", "clients=3"],
+      /^mutex: clients can only be 2, not 3: change it in theorem `mutex`, lock\.ado:\d+:\d+$/,
+    ],
+    [
+      "a mutant of one's own",
+      ["mutants", "model.ts"],
+      /^no mutant .* called "model\.ts"; those that come with Muchado/,
+    ],
+    [
+      "an unwritable folder",
+      ["check", "model.ts", "--out", "notes.txt/runs"],
+      /^--out notes\.txt\/runs: it cannot be/,
+    ],
+    ["a program without a theorem", ["check", "kv.ado"], /^kv\.ado: it states no theorem/],
+  ];
+  test.for(cases)("%s", async ([, words, message]) => {
+    await expectRefused(words, message, { cwd: mistakenFolder() });
+  });
+});
+
+test.skipIf(!existsSync("/dev/full"))("muchado says in one line that a disk is full", async () => {
+  const cwd = folder({ "model.ts": counting() });
+  const stdout = openSync("/dev/full", "w");
+  const answers = await Promise.all(
+    [["check", "model.ts", "--quiet"], ["check", "model.ts", "--json", "--quiet"], ["list"], ["--help"]].map(
+      (words) => muchado(words, { cwd, stdout }),
+    ),
+  );
+  for (const { exitCode, stderr } of answers) {
+    expect(stderr).toBe("muchado: the output cannot be written (ENOSPC)\n");
+    expect(exitCode).toBe(70);
+  }
+});

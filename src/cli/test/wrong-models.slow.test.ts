@@ -1,0 +1,153 @@
+/** No wrong model holds, by the command or by `check`, and a refusal names the line. */
+
+import { execFileSync } from "node:child_process";
+import { mkdirSync, symlinkSync } from "node:fs";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { expect, test } from "vitest";
+import { check } from "../../embed/check.ts";
+import { exploreBriefly } from "../../explore/explore-briefly.ts";
+import { instantiate } from "../../model/instance.ts";
+import { type Model, system } from "../../model/model.ts";
+import { packageFolder } from "../../model/stack.ts";
+import { flag } from "../../schema/schema.ts";
+import { openExports } from "../plan/model-file.ts";
+import { counting, folder, muchado } from "./fixtures/command.ts";
+import { WRONG_MODELS } from "./fixtures/wrong-models.ts";
+
+/** A folder with these files, in which these packages are installed. */
+function project(files: { readonly [name: string]: string }, packages: readonly string[]): string {
+  const cwd = folder(files);
+  mkdirSync(join(cwd, "node_modules"));
+  for (const name of packages) {
+    const installed = name === "muchado" ? packageFolder : join(packageFolder, "node_modules", name);
+    symlinkSync(installed, join(cwd, "node_modules", name), "junction");
+  }
+  return cwd;
+}
+
+/** A process that has reserved much memory cannot start another one. */
+const SMALL = { maxBytes: 2 ** 24 };
+
+const cwd = project(WRONG_MODELS, ["muchado", "lodash"]);
+
+/** The model as a test has it: loaded without probes. */
+async function inHand(target: string): Promise<Model> {
+  const [file, name = "default"] = target.split(":");
+  return new Map((await openExports(join(cwd, file!))).exports).get(name) as Model;
+}
+
+/** What `check(model)` says in a process of its own, where stacks have the lines of the source. */
+function toldInHand(target: string): string {
+  const [file, name = "default"] = target.split(":");
+  const built = (module: string): string => JSON.stringify(new URL(module, import.meta.url).href);
+  const script = `const { openExports } = await import(${built("../plan/model-file.js")});
+    const { check } = await import(${built("../../embed/check.js")});
+    const model = new Map((await openExports("${file}")).exports).get("${name}");
+    console.log(await check(model).then(({ failure }) => failure?.message, ({ stack }) => stack));`;
+  return execFileSync(process.execPath, ["--input-type=module", "-e", script], { cwd, encoding: "utf8" });
+}
+
+test.each(["delete-answer.ts", "explain-why.ts", "field-order.ts", "forget-array.ts", "push-many.ts"])(
+  "%s is violated",
+  async (file) => {
+    expect((await muchado(["check", file], { cwd })).exitCode).toBe(1);
+    expect(await check(await inHand(file), SMALL)).toMatchObject({ verdict: "violated", failure: null });
+  },
+);
+
+test.each([
+  ["always-each-type.ts", 8, "write alwaysEach(3, …)"],
+  ["extra-shadows.ts", 8, "rename one of them"],
+  ["volatile-cells.ts", 5, "write votes: volatile(array(…))"],
+])("%s is refused before it is searched", async (file, line, advice) => {
+  const { exitCode, stderr } = await muchado(["check", file], { cwd });
+  expect([exitCode, stderr]).toEqual([64, expect.stringContaining(`muchado: ${file}:${line}:`)]);
+  expect(stderr).toContain(advice);
+  const told = toldInHand(file);
+  expect(told).toContain(advice);
+  expect(told).toContain(`${file}:${line}:`);
+});
+
+test.each([
+  ["caught-overflow.ts", 7, "log.length: 3 is not in 0..2"],
+  ["check-call-skips-cache-test.mjs", 10, "it must depend on the state alone"],
+  ["deep-mistakes.ts:misspelt", 15, "nn is not a field of the state; it has n, m, done"],
+  ["deep-mistakes.ts:chance", 16, "make the choice a parameter"],
+  ["deep-mistakes.ts:clock", 17, "keep the time in a field"],
+  ["lodash-set.ts", 8, "assign a new one"],
+  ["parameter-typo.ts", 6, "too is not a parameter of go; it has to"],
+  ["part-vs-message.ts", 10, "compare them by equal(a, b)"],
+  ["returns-state.ts", 6, "change the state itself"],
+  ["stored-constant.ts", 7, "compare them by equal(a, b)"],
+  ["unsampled-state.ts", 12, "write every(…) or some(…)"],
+])("%s is refused with its line", async (target, line, advice) => {
+  const { exitCode, stdout } = await muchado(["check", target, "--json"], { cwd });
+  expect(exitCode).toBe(70);
+  for (const told of [JSON.parse(stdout).runs[0].failure.message, toldInHand(target)]) {
+    expect(told).toContain(advice);
+    expect(told).toContain(`${target.split(":")[0]}:${line}:`);
+  }
+});
+
+test("A write that CommonJS code would lose is refused with its line", () => {
+  const told = execFileSync(process.execPath, ["commonjs-lost-write.cjs"], { cwd, encoding: "utf8" });
+  expect(told).toMatch(/^failed m.*\n.*\n.*age belongs to a value.*commonjs-lost-write\.cjs:8:/);
+});
+
+test("A body that counts outside of the state is refused in a late state", async () => {
+  const late = "late: action({}, (s) => s.hands.get(0) === 190 && s.hands.get(1) === 180 && calls++ > 0),";
+  const here = folder({ "model.ts": counting({ first: "let calls = 0;", top: 200, actions: late }) });
+  const { exitCode, stdout } = await muchado(["check", "model.ts"], { cwd: here });
+  expect([exitCode, stdout]).toEqual([
+    70,
+    expect.stringMatching(/action late did something else.*model\.ts:17:/),
+  ]);
+});
+
+test("Random runs refuse a mistake in a late state", async () => {
+  const late = "late: action({}, (s) => { if (s.hands.get(0) === 30) return { hands: [0, 0] }; }),";
+  const here = folder({ "model.ts": counting({ top: 40, actions: late }) });
+  const { exitCode, stdout } = await muchado(["simulate", "model.ts", "--runs", "20", "--seed", "1"], {
+    cwd: here,
+  });
+  expect([exitCode, stdout]).toEqual([70, expect.stringContaining("the body returned a next state")]);
+});
+
+test("A check leaves the built-in functions of its caller as they were", async () => {
+  const builtIns = (): unknown[] => [
+    ...[Array.prototype, Set.prototype, Map.prototype, Math, performance, process.hrtime].flatMap((owner) =>
+      Reflect.ownKeys(owner).map((name) => Object.getOwnPropertyDescriptor(owner, name)),
+    ),
+    ...[Date, Date.now, setTimeout, structuredClone, process.hrtime],
+  ];
+  const models = await Promise.all(
+    ["deep-mistakes.ts:clock", "push-many.ts", "unsampled-state.ts"].map(inHand),
+  );
+  const before = builtIns();
+  for (const model of models) await check(model, SMALL);
+  const endless = () =>
+    system({ on: flag() }, ({ action }) => ({
+      actions: {
+        spin: action({}, () => {
+          for (;;);
+        }),
+      },
+    }));
+  expect(
+    exploreBriefly(instantiate({ name: "endless", about: "", bounds: {}, system: endless }), {}),
+  ).toBeUndefined();
+  expect(builtIns()).toEqual(before);
+});
+
+test("Type errors are warnings where TypeScript is installed", async () => {
+  const files = { "right.ts": counting(), "wrong.ts": counting({ first: 'const top: number = "3";' }) };
+  const typed = project(files, ["typescript"]);
+  const { exitCode, stdout } = await muchado(["check", "wrong.ts"], { cwd: typed });
+  expect([exitCode, stdout]).toEqual([0, expect.stringMatching(/\n {2}warning: wrong\.ts:1:7: TS2322: /)]);
+  expect((await check(pathToFileURL(join(typed, "right.ts")))).warnings).toBeUndefined();
+  expect((await muchado(["check", "wrong.ts", "--no-types"], { cwd: typed })).stdout).not.toContain(
+    "warning",
+  );
+  expect((await muchado(["check", "wrong.ts"], { cwd: folder(files) })).stdout).not.toContain("warning");
+});

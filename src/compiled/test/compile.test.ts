@@ -1,0 +1,43 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { codeDigest } from "../compile.ts";
+
+function digestOf({ text = "", header = "int a;", ...others }): string {
+  const folder = mkdtempSync(join(tmpdir(), "muchado-"));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  writeFileSync(join(folder, "a.c"), `#include "a.h"\n${text}`);
+  writeFileSync(join(folder, "a.h"), header);
+  return codeDigest({ files: [join(folder, "a.c")], ...others });
+}
+
+test("the digest of code is of all that is compiled, and not of its folder", () => {
+  expect(digestOf({})).toBe(digestOf({}));
+  const sources = [{}, { text: "int b;" }, { header: "" }, { defines: { N: 1 } }, { options: ["-std=c99"] }];
+  const digests = [...sources.map(digestOf), ...[0, 1].map((byte) => codeDigest(Uint8Array.of(byte)))];
+  expect(new Set(digests).size).toBe(digests.length);
+});
+
+test.each([
+  ["#include <b.h>", (folder: string) => [`-I${folder}`]],
+  ['#include "b.h"', (folder: string) => ["-I", folder]],
+  ["#include <b.h>", (folder: string) => ["-isystem", folder]],
+  ["", (folder: string) => ["-include", join(folder, "b.h")]],
+  ["", (folder: string) => ["-include", "b.h", `-I${folder}`]],
+])("headers that options lead to count, and their folder does not (%#)", (text, optionsFor) => {
+  const digests = [0, 1].map(() => {
+    const folder = mkdtempSync(join(tmpdir(), "muchado-"));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const headers = join(folder, "include");
+    mkdirSync(headers);
+    writeFileSync(join(folder, "a.c"), text);
+    writeFileSync(join(headers, "b.h"), '#include "c.h"');
+    return ["int one;", "int two;"].map((header) => {
+      writeFileSync(join(headers, "c.h"), header);
+      return codeDigest({ files: [join(folder, "a.c")], options: optionsFor(headers) });
+    });
+  });
+  expect(new Set(digests[0]).size).toBe(2);
+  expect(digests[1]).toEqual(digests[0]);
+});

@@ -1,0 +1,20 @@
+import { expect, test } from "vitest";
+import type { Report } from "../messages.ts";
+import { RollCall } from "../roll-call.ts";
+
+test("a roll call names a partition that falls silent, once", async () => {
+  const progress: Report = {
+    kind: "progress",
+    progress: { states: 0, transitions: 0, depth: 0, frontier: 0, bytes: 0 },
+  };
+  const messages = [
+    { from: 2, report: progress },
+    ...Array.from({ length: 2000 }, (_, i) => ({ from: i % 2, report: progress })),
+    ...[0, 1, 2].map((from) => ({ from, report: { kind: "expanded" } as const })),
+  ];
+  const link = { async order() {}, receive: async () => messages.shift()! };
+  const silent: number[] = [];
+  const rollCall = new RollCall(link, 3, { onProgress() {}, onSilence: (index) => silent.push(index) });
+  await rollCall.ask(undefined, "expanded", new AbortController().signal);
+  expect(silent).toEqual([2]);
+});

@@ -1,0 +1,59 @@
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { expect, test } from "vitest";
+import { folder } from "../../cli/test/fixtures/command.ts";
+import { model, system } from "../../model/model.ts";
+import { range } from "../../schema/schema.ts";
+import { check } from "../check.ts";
+
+test("a long counterexample of a model file keeps its loop", async () => {
+  const cwd = folder({
+    "ring.ts": `import { model, range, system } from "muchado";
+      export default model({ name: "ring", about: "counts round", bounds: {},
+        system: () => system({ n: range(0, 1100) }, ({ action, eventually }) => ({
+          actions: { next: action({}, (s) => { s.n = (s.n + 1) % 1100; }, { fair: "weak" }) },
+          properties: { arrives: eventually((s) => s.n === 1100) },
+        })),
+      });`,
+  });
+  const { trace } = (await check(pathToFileURL(join(cwd, "ring.ts")))).counterexample!;
+  expect(trace!.steps).toHaveLength(1100);
+  expect(trace!.loop).toBeDefined();
+});
+
+test("maxSeconds ends an endless step of a model in hand", async () => {
+  const endless = model({
+    name: "endless",
+    about: "never gets past its first step",
+    bounds: {},
+    system: () =>
+      system({ n: range(0, 1) }, ({ action }) => ({
+        actions: {
+          sleep: action({}, () => void Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0)),
+        },
+        properties: {},
+      })),
+  });
+  const { verdict, failure } = await check(endless, { maxSeconds: 5 });
+  expect([verdict, failure?.message]).toEqual(["inconclusive", expect.stringContaining("did not stop")]);
+});
+
+test("hundreds of small checks in one process keep little memory", async () => {
+  const tiny = model({
+    name: "tiny",
+    about: "has two states",
+    bounds: {},
+    system: () =>
+      system({ n: range(0, 1) }, ({ action }) => ({
+        actions: {
+          set: action({}, (s) => {
+            s.n = 1;
+          }),
+        },
+        properties: {},
+      })),
+  });
+  const before = process.memoryUsage.rss();
+  for (let i = 0; i < 400; i++) expect((await check(tiny)).states).toBe(2);
+  expect(process.memoryUsage.rss() - before).toBeLessThan(2 ** 29);
+});

@@ -1,0 +1,48 @@
+/** Takes snapshots of a search that goes on, one after another. */
+
+import type { SearchReport } from "../search/report.ts";
+import type { WorkerGroup } from "../threads/worker-group.ts";
+import type { Snapshot, SnapshotOptions } from "./snapshot.ts";
+
+export class SnapshotSchedule {
+  readonly #keep: SnapshotOptions["keep"];
+  readonly #workers: WorkerGroup;
+  /** Gives none where the search has to begin again. */
+  readonly #take: (reports: readonly SearchReport[]) => Snapshot | undefined;
+  readonly #looksBetween: number;
+  #looks = 0;
+  #keeping: Promise<void> | undefined;
+  #isAsked = false;
+
+  constructor(
+    { keep, everySeconds }: SnapshotOptions,
+    workers: WorkerGroup,
+    looksPerSecond: number,
+    take: (reports: readonly SearchReport[]) => Snapshot | undefined,
+  ) {
+    this.#keep = keep;
+    this.#workers = workers;
+    this.#take = take;
+    this.#looksBetween = everySeconds * looksPerSecond;
+  }
+
+  /** To be called as often as the constructor was told; asks for a snapshot when it is time. */
+  look(): void {
+    if (this.#keeping !== undefined || this.#isAsked || ++this.#looks < this.#looksBetween) return;
+    this.#looks = 0;
+    this.#isAsked = true;
+    this.#workers.rest((reports) => {
+      this.#isAsked = false;
+      const snapshot = this.#take(reports);
+      if (snapshot === undefined) return;
+      this.#keeping = this.#keep(snapshot).finally(() => {
+        this.#keeping = undefined;
+      });
+    });
+  }
+
+  /** Resolves when no snapshot is being kept any longer. */
+  async done(): Promise<void> {
+    await this.#keeping;
+  }
+}

@@ -1,0 +1,242 @@
+/**
+ * All that a search knows at a moment when no worker is in the middle of a block: what it takes to go on from there. The
+ * visited table is not part of it, since the states tell all that is in it.
+ */
+
+import { type Instance, internedTypes } from "../../model/instance.ts";
+import { type Habits, noHabits } from "../../schema/drafts/replaced.ts";
+import type { Dictionary } from "../../schema/types/interned.ts";
+import { DiskControl } from "../kernel/disk.ts";
+import { indexStates } from "../kernel/index-states.ts";
+import { BLOCK, bytesUsed, Control, levelInHand, type Memory } from "../kernel/memory.ts";
+import { Representatives } from "../kernel/representatives.ts";
+import { WordsInFile } from "../kernel/state-file.ts";
+import { countTuples, growPlaces, refillTuples, wordsOfTuples } from "../kernel/tuples.ts";
+import { endsOf, type Finding, toldAs } from "../properties/finding.ts";
+import type { IdGroup } from "../reduce/symmetry.ts";
+import type { SearchReport } from "../search/report.ts";
+import { UnfoldedStates } from "./unfolded-states.ts";
+
+/** The figures of a snapshot. Only numbers and strings, so that it can be written as JSON. */
+export interface SnapshotHeader {
+  /** Words of a state. */
+  readonly words: number;
+  readonly blocks: number;
+  readonly states: number;
+  readonly depth: number;
+  /** The block that the level in hand ends before. */
+  readonly levelEnd: number;
+  /** Blocks that were taken, and whose steps are to be taken again. */
+  readonly unsettled: readonly number[];
+  readonly fired: readonly number[];
+  readonly events: { readonly [event: string]: number };
+  readonly violations: readonly SavedFinding[];
+  readonly witnesses: readonly SavedFinding[];
+  /** How many tuples each dictionary has that states are folded with; without it, they have all their words, as in the first release. */
+  readonly tuples?: readonly number[];
+  /** What the search provided for; the first release does not say. */
+  readonly habits?: Habits;
+  /** Texts and their characters, for each dictionary of interned values. */
+  readonly dictionaries: readonly (readonly [texts: number, characters: number])[];
+}
+
+interface SavedFinding {
+  readonly property: string;
+  readonly depth: number;
+  readonly state: readonly number[];
+  readonly step: { readonly action: number; readonly after: readonly number[] } | null;
+}
+
+type Part = Int32Array | Uint16Array | WordsInFile;
+
+export interface Snapshot {
+  readonly header: SnapshotHeader;
+  /** The rest, in a fixed order; the lengths follow from the header. The search may go on: what is here stays as it is. */
+  readonly parts: readonly Part[];
+}
+
+export interface SnapshotOptions {
+  readonly everySeconds: number;
+  /** Keeps a snapshot while the search goes on; the next one is not taken before it is done. Never rejects. */
+  keep(snapshot: Snapshot): Promise<void>;
+}
+
+/** A snapshot that does not fit into the memory or the file that a search may use. */
+export class NoRoom extends Error {
+  /** What it takes. */
+  readonly bytes: number;
+  readonly place: "memory" | "disk";
+  constructor(bytes: number, place: NoRoom["place"] = "memory") {
+    super(`its states take ${Math.ceil(bytes / 2 ** 20)} MiB`);
+    this.bytes = bytes;
+    this.place = place;
+  }
+}
+
+/** Takes a snapshot while all workers rest, or after the search. `report` is all that was found since the first state. */
+export function takeSnapshot(instance: Instance, memory: Memory, report: SearchReport): Snapshot {
+  const { control, fill, words } = memory;
+  const { findings, settled } = report;
+  const blocks = control[Control.blocks]!;
+  const dictionaries = dictionariesOf(instance);
+  const header: SnapshotHeader = {
+    words,
+    blocks,
+    states: fill.subarray(0, blocks).reduce((sum, states) => sum + states, 0),
+    depth: control[Control.depth]!,
+    levelEnd: control[Control.levelEnd]!,
+    unsettled: settled.unsettled,
+    fired: settled.fired,
+    events: settled.events,
+    violations: findings.violations.map(saved),
+    witnesses: findings.witnesses.map(saved),
+    tuples: memory.tuples.map(countTuples),
+    habits: { ...instance.habits },
+    dictionaries: dictionaries.map(({ size, length }) => [size, length]),
+  };
+  const [small, large] = partsOf(header, memory, dictionaries);
+  return { header, parts: [...small.map((part) => part.slice()), ...large] };
+}
+
+/**
+ * Where the parts of a snapshot belong in a memory that nothing was found in yet: fill them, then call {@link restore}.
+ * @throws NoRoom
+ */
+export function partsToFill(
+  header: SnapshotHeader,
+  instance: Instance,
+  memory: Memory,
+  maxBytes: number,
+): (Part | UnfoldedStates)[] {
+  const { control, fill, arena, tuples, disk } = memory;
+  const { blocks } = header;
+  const words = blocks * BLOCK * memory.kept;
+  if (disk && 4 * words > disk.maxBytes) throw new NoRoom(4 * words, "disk");
+  control[Control.blocks] = blocks;
+  const hasTuples = tuples.every(
+    ({ entries, width }, i) => ((header.tuples?.[i] ?? 0) + 1) * width <= entries.length,
+  );
+  const hasRoom = hasTuples && blocks <= fill.length && (disk || words <= arena.length);
+  if (!hasRoom || bytesUsed(memory) > maxBytes) throw new NoRoom(bytesUsed(memory));
+  const [small, [states, ...others]] = partsOf(header, memory, dictionariesOf(instance));
+  const areWhole = header.tuples === undefined && tuples.length > 0;
+  return [
+    ...small,
+    areWhole ? new UnfoldedStates(memory, states!, roomMaker(memory, maxBytes)) : states!,
+    ...others,
+  ];
+}
+
+/** What has the dictionaries of folded states take more, or throws NoRoom. */
+function roomMaker(memory: Memory, maxBytes: number): () => boolean {
+  return () => {
+    for (const store of memory.tuples)
+      if (!growPlaces(store, maxBytes - bytesUsed(memory))) throw new NoRoom(bytesUsed(memory));
+    return true;
+  };
+}
+
+/**
+ * Makes a memory whose parts are filled what it was when the snapshot was taken.
+ * @param groups the interchangeable ids, if another version may have chosen the representatives.
+ * @returns what was found until then.  @throws NoRoom
+ */
+export function restore(
+  header: SnapshotHeader,
+  instance: Instance,
+  memory: Memory,
+  maxBytes: number,
+  groups: readonly IdGroup[] = [],
+): SearchReport {
+  const { control, disk } = memory;
+  for (const [i, type] of internedTypes(instance).entries()) type.refill(...header.dictionaries[i]!);
+  // Finding a habit again would make the search begin anew. In the first release, bodies could replace records.
+  Object.assign(instance.habits, header.habits ?? { replacesRecords: true });
+  control[Control.states] = header.states;
+  control[Control.depth] = header.depth;
+  control[Control.levelEnd] = header.levelEnd;
+  const level = memory.origin.subarray(...levelInHand(memory));
+  control[Control.taken] = level.filter((origin) => origin === 0).length;
+  control[Control.violated] = header.violations.length > 0 ? 1 : 0;
+  const hasTuples = memory.tuples.every((store, i) =>
+    refillTuples(store, header.tuples?.[i] ?? countTuples(store), maxBytes - bytesUsed(memory)),
+  );
+  if (disk) {
+    disk.control[DiskControl.stored] = header.states;
+    disk.control[DiskControl.forgotten] = header.blocks;
+  }
+  if (!hasTuples) throw new NoRoom(bytesUsed(memory));
+  // Versions differ only in how they order ids by interned values; other models are spared the pass.
+  const mayDiffer = groups.length > 0 && header.dictionaries.length > 0;
+  const representatives = mayDiffer ? new Representatives(instance, groups) : undefined;
+  representatives?.replaceStates(memory, statesOf(memory, header.blocks), roomMaker(memory, maxBytes));
+  if (!(disk || indexStates(memory, maxBytes))) throw new NoRoom(bytesUsed(memory));
+  const { fired, unsettled } = header;
+  // Older snapshots do not tell of ends, nor of what steps told: there may have been some.
+  const ends = instance.properties.flatMap(([name, { kind }]) =>
+    kind === "atEnd" ? [[endsOf(name), 1]] : [],
+  );
+  const events = {
+    ...Object.fromEntries(ends),
+    ...(instance.account && { [toldAs("")]: 1 }),
+    ...header.events,
+  };
+  const current = (finding: Finding): Finding => representatives?.of(finding) ?? finding;
+  const findings = {
+    violations: header.violations.map(found).map(current),
+    witnesses: header.witnesses.map(found).map(current),
+    events,
+  };
+  return {
+    fired,
+    findings,
+    fault: undefined,
+    order: undefined,
+    habits: noHabits(),
+    settled: { fired, events, unsettled },
+  };
+}
+
+/** The parts of a snapshot in memory: first those that change while the search goes on, then those that only grow. */
+function partsOf(
+  { blocks, depth, tuples: counts = [], dictionaries: written }: SnapshotHeader,
+  memory: Memory,
+  dictionaries: readonly Dictionary[],
+): [small: Int32Array[], large: Part[]] {
+  const { fill, origin, levels, stateMask } = memory;
+  return [
+    [fill.subarray(0, blocks), origin.subarray(0, blocks), levels.subarray(0, depth + 2), stateMask],
+    [
+      statesOf(memory, blocks),
+      ...counts.map((count, i) => wordsOfTuples(memory.tuples[i]!, count)),
+      ...dictionaries.flatMap((dictionary, i) => dictionary.written(...written[i]!)),
+    ],
+  ];
+}
+
+function statesOf({ arena, kept, disk }: Memory, blocks: number): Int32Array | WordsInFile {
+  const words = blocks * BLOCK * kept;
+  return disk ? new WordsInFile(disk, words) : arena.subarray(0, words);
+}
+
+function dictionariesOf(instance: Instance): Dictionary[] {
+  return internedTypes(instance).map(({ dictionary }) => dictionary);
+}
+
+function saved({ property, depth, state, step }: Finding): SavedFinding {
+  return {
+    property,
+    depth,
+    state: [...state],
+    step: step === undefined ? null : { action: step.action, after: [...step.after] },
+  };
+}
+
+function found({ property, depth, state, step }: SavedFinding): Finding {
+  return {
+    property,
+    depth,
+    state: Int32Array.from(state),
+    step: step === null ? undefined : { action: step.action, after: Int32Array.from(step.after) },
+  };
+}

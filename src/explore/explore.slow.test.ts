@@ -1,3 +1,0 @@
-import { describePackedSearches } from "./test-packed-search.ts";
-
-describePackedSearches(200);

@@ -1,9 +1,0 @@
-import { describe, expect, test } from "vitest";
-import { sliced } from "../cli/test-length.ts";
-import { compareOnRandomModels } from "./test-order.ts";
-
-describe("a search reduced by partial order", () => {
-  test("decides many random models as the full one does, and most of those that can be smaller are", () => {
-    expect(compareOnRandomModels(sliced(400))).toBeGreaterThanOrEqual(sliced(20));
-  });
-});

@@ -1,0 +1,98 @@
+/** The audit of one worker's part of a search: gives `Audit` its states, and compares packed steps with plain ones. */
+
+import { Audit, type Reached, type Wanted, WHOLE_WORK } from "../../model/audit/audit.ts";
+import { BROKEN, Breach } from "../../model/audit/breach.ts";
+import { changeOfAnswers, changeOfSteps, DeterminismCheck } from "../../model/audit/nondeterminism.ts";
+import type { Instance } from "../../model/instance.ts";
+import { muted } from "../../schema/drafts/alarm.ts";
+import { Control, countStates, type Memory, Stop } from "../kernel/memory.ts";
+import { EnabledSteps } from "../steps/enabled-steps.ts";
+import { stepsOf } from "../steps/sample.ts";
+import { visitedStates } from "./visited-states.ts";
+
+/** How long a sample of a large search is audited: as a share of the search, and at least. */
+const SHARE = 0.01;
+const LEAST_MILLISECONDS = 5;
+
+interface Options {
+  readonly memory: Memory;
+  readonly properties: readonly string[];
+  readonly worker: number;
+  readonly order: object | undefined;
+  readonly auditWork?: number | undefined;
+}
+
+export class SearchAudit extends Audit {
+  /** Set if the search takes all steps of a state. */
+  readonly determinism: DeterminismCheck | undefined;
+  readonly #instance: Instance;
+  readonly #options: Options;
+  readonly #onState: (reached: Reached) => void;
+  #steps: EnabledSteps | undefined;
+
+  constructor(
+    instance: Instance,
+    options: Options,
+    fired: Float64Array,
+    onState: (reached: Reached) => void,
+  ) {
+    super(instance, options.properties, fired, onState);
+    this.#instance = instance;
+    this.#options = options;
+    this.#onState = onState;
+    if (options.order === undefined && !instance.isPure)
+      this.determinism = new DeterminismCheck(instance, options.properties);
+  }
+
+  /** @throws for a mistake in the states that probes have asked for */
+  beforeSnapshot(): void {
+    if (this.isWanted) this.auditNoted((wanted) => this.#requireSameAgain(wanted, false));
+  }
+
+  /** To be called when the search has ended, after so many milliseconds.  @throws for a mistake */
+  finish(milliseconds: number): void {
+    const { memory, worker, auditWork = WHOLE_WORK } = this.#options;
+    const isComplete = memory.control[Control.stop] === Stop.complete;
+    const isViolated = memory.control[Control.violated] === 1;
+    const change = isComplete ? this.determinism?.findChange(isViolated) : undefined;
+    if (change !== undefined) {
+      this.#onState({ state: change.words, depth: change.depth });
+      throw new Breach(change.what);
+    }
+    // Other workers look at the visited states only to see whether a constant is a sentinel there.
+    if (worker === 0 || this.hasComparedConstants)
+      this.auditVisited({
+        count: countStates(memory),
+        states: () => visitedStates(memory),
+        // Only "holds" rests on all states.
+        mostWork: isComplete ? auditWork : 0,
+        sampleMilliseconds: Math.max(LEAST_MILLISECONDS, SHARE * milliseconds),
+      });
+    this.auditNoted((wanted) => this.#requireSameAgain(wanted, isComplete && !isViolated));
+  }
+
+  /**
+   * Takes the steps of a state again, packed and plain, and asks the invariants again.
+   * @param holds whether the state is known to violate no invariant
+   * @throws Breach
+   */
+  #requireSameAgain(wanted: Wanted, holds: boolean): void {
+    const properties = holds ? this.#options.properties : [];
+    const change = muted(
+      () => this.#changeOfSteps(wanted) ?? changeOfAnswers(this.#instance, wanted.state, properties),
+    );
+    if (change !== undefined) throw new Breach(change);
+  }
+
+  #changeOfSteps({ state, hasSteps, fired }: Wanted): string | undefined {
+    if (!hasSteps) return undefined;
+    this.#steps ??= new EnabledSteps(this.#instance);
+    const taken = stepsOf(this.#steps, state);
+    if (taken === undefined) return undefined;
+    // A search that is reduced by order leaves steps out.
+    const counts = this.determinism && fired ? [...fired] : [];
+    const other = counts.findIndex((count, i) => count !== taken.filter(({ action }) => action === i).length);
+    if (other >= 0) return `action ${this.#instance.transitions[other]!.name} ${BROKEN.differs}`;
+    return changeOfSteps(this.#instance, state, taken);
+  }
+}

@@ -1,0 +1,3 @@
+import { describePackedSearches } from "./fixtures/packed-search.ts";
+
+describePackedSearches(200);

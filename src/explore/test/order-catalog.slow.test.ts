@@ -1,0 +1,32 @@
+import { describe, expect, test } from "vitest";
+import { catalog } from "../../../models/catalog.ts";
+import { instantiate } from "../../model/instance.ts";
+import { sliced, sliceOf } from "../../test/fixtures/length.ts";
+import { explore } from "../explore.ts";
+import { findIndependence, NoOrder } from "../order.ts";
+import { findSymmetry, NoSymmetry } from "../reduce/interchangeable.ts";
+import { compare } from "./fixtures/order.ts";
+
+describe("a search reduced by partial order", () => {
+  test("decides the models and mutants of the project as the full one does, or is refused", () => {
+    const decided: string[] = [];
+    for (const { model } of sliceOf(catalog)) {
+      const instance = instantiate(model);
+      const full = explore(instance, { maxStates: 200_000, maxBytes: 2 ** 30 });
+      if (full.ending === "states") continue;
+      try {
+        const order = findIndependence(instance);
+        compare(instance, full, { order });
+        decided.push(model.name);
+        const groups = findSymmetry(instance);
+        compare(instance, full, {
+          order: findIndependence(instance, instance.defaultProperties, groups),
+          groups,
+        });
+      } catch (error) {
+        if (!(error instanceof NoSymmetry || error instanceof NoOrder)) throw error;
+      }
+    }
+    expect(decided.length).toBeGreaterThanOrEqual(sliced(20));
+  });
+});

@@ -1,0 +1,147 @@
+/** Bodies that replace parts of the state, against the same bodies on ordinary objects. */
+
+import { describe, expect, test } from "vitest";
+import { type Instance, instantiate } from "../../../model/instance.ts";
+import { model, type State, system } from "../../../model/model.ts";
+import { array, list, option, range, record, set } from "../../../schema/schema.ts";
+import { explore } from "../../explore.ts";
+import { findIndependence } from "../../order.ts";
+import { searchPlainly, statesIn } from "../fixtures/plain-search.ts";
+
+const digit = range(0, 3);
+const point = record({ x: digit });
+const side = record({
+  point,
+  last: option(point),
+  log: list(digit, 2),
+  seen: set(digit),
+  few: set(range(0, 2000), { capacity: 2 }),
+  cells: array(2, digit),
+  grid: array(2, array(1, digit)),
+  rows: array(2, point),
+});
+const fields = { out: digit, a: side, b: side };
+type Draft = State<typeof fields>;
+type Body = (s: Draft, row: Draft["a"]["point"], line: Draft["a"]["cells"]) => void;
+
+const sideOf = (x: number) => ({
+  ...{ point: { x }, last: null, log: x > 1 ? [x, x] : [x], seen: [x], few: [x] },
+  ...{ cells: [x, 0], grid: [[x], [0]], rows: [{ x }, { x: 0 }] },
+});
+const first = () => ({ out: 0, a: sideOf(1), b: sideOf(2) }) as unknown as Draft;
+
+/** A model that runs `body` once, as the last of many choices that all replace a record. */
+function once(body: Body): Instance {
+  const build = () =>
+    system(fields, ({ action, chosen }) => ({
+      init: action({}, (s) => void Object.assign(s, first())),
+      actions: {
+        go: action(
+          { row: chosen((s) => [s.b.rows[1]!]), line: chosen((s) => [s.b.grid[1]!]), turn: range(0, 69) },
+          (s, { row, line, turn }) => {
+            if (s.out !== 0) return false;
+            if (turn < 69) s.a.point = { x: 1 };
+            else {
+              s.out = 3;
+              body(s, row, line);
+            }
+          },
+        ),
+      },
+    }));
+  return instantiate(model({ name: "once", about: "one step", bounds: {}, system: build }));
+}
+
+const swap =
+  <Name extends keyof Draft["a"]>(name: Name): Body =>
+  ({ a, b }) => {
+    [a[name], b[name]] = [b[name], a[name]];
+  };
+
+const bodies: { readonly [what: string]: Body } = {
+  "swaps lists": swap("log"),
+  "swaps sets": swap("seen"),
+  "swaps sets with a capacity": swap("few"),
+  "swaps arrays of values": swap("cells"),
+  "swaps arrays of arrays": swap("grid"),
+  "swaps arrays of records": swap("rows"),
+  "reads parts of a replaced record": (s) => {
+    const { log, cells } = s.a;
+    s.a = s.b;
+    s.out = cells[0]! + log.length;
+  },
+  "reads a record that it replaced twice": (s) => {
+    const old = s.a.point;
+    s.a.point = { x: 2 };
+    s.a.point = { x: 0 };
+    s.out = old.x + 1;
+  },
+  "moves a part within the record that it replaces": (s) => {
+    s.a = { ...s.a, point: { x: 0 }, last: s.a.point };
+  },
+  "changes an element that it assigned": (s) => {
+    s.a.rows[1] = { x: 2 };
+    s.a.rows[1].x--;
+  },
+  "changes a chosen record, and swaps others": (s, row) => {
+    row.x = 3;
+    [s.a.point, s.b.point] = [s.b.point, s.a.point];
+  },
+  "changes a chosen array": (_, __, line) => {
+    line[0] = 3;
+  },
+};
+
+const maxBytes = 2 ** 22;
+
+describe.each([false, true])("Where arrays are open (%s), a body", (indexesArrays) => {
+  const search = (body: Body) => {
+    const instance = once(body);
+    instance.habits.indexesArrays = indexesArrays;
+    return { instance, ...explore(instance, { maxBytes }) };
+  };
+
+  test.each(Object.entries(bodies))("%s", (_, body) => {
+    const after = first();
+    body(Object.assign(after, { out: 3 }), after.b.rows[1]!, after.b.grid[1]!);
+    const { instance, fault, memory } = search(body);
+    expect(fault?.message).toBeUndefined();
+    expect(statesIn(instance, memory).map((state) => JSON.parse(state))).toEqual([first(), after]);
+    expect(searchPlainly(instance).states.map(({ state }) => state)).toEqual([first(), after]);
+  });
+
+  test("cannot write to a part that it replaced", () => {
+    const { fault } = search((s) => {
+      const { cells } = s.a;
+      s.a = { ...s.a };
+      cells[1] = 3;
+    });
+    expect(fault?.message).toContain("a was replaced, so a write through an earlier variable would be lost");
+  });
+
+  test("needs no second run to use what it assigned", () => {
+    const { instance, ending } = search((s) => {
+      s.a = { ...s.a, point: { x: s.a.point.x + 1 } };
+      s.a.cells[1] = s.a.point.x;
+    });
+    expect([ending, instance.habits.keepsReplaced]).toEqual(["complete", false]);
+  });
+});
+
+test("Order reduction knows what a body writes by assigning an element", () => {
+  const build = () =>
+    system({ rows: array(1, point), done: set(range(0, 1)) }, ({ action, always }) => ({
+      actions: {
+        raise: action({}, (s) => {
+          s.rows[0] = { x: 1 };
+        }),
+        look: action({}, (s) => {
+          if (s.rows[0]!.x === 0) return false;
+          s.done.add(0);
+        }),
+      },
+      properties: { unseen: always((s) => s.done.size === 0) },
+    }));
+  const instance = instantiate(model({ name: "raising", about: "one row", bounds: {}, system: build }));
+  expect(findIndependence(instance).footprints.wrote[0]! & 1).toBe(1);
+});

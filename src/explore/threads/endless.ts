@@ -1,0 +1,246 @@
+/** Model code that does not end: which action or property it is, and in which state. */
+
+import { setTimeout as wait } from "node:timers/promises";
+import { type Instance, pack } from "../../model/instance.ts";
+import { callText } from "../calls/call-text.ts";
+import { INTERRUPTED_SECONDS, quietSeconds, watchMemory } from "../calls/follow-call.ts";
+import { watchThreads } from "../calls/watch-threads.ts";
+import type { Activity } from "../steps/activity.ts";
+import { type Fault, stepBetween } from "../steps/fault.ts";
+import type { ModelTask } from "./model-task.ts";
+import { type Standing, Watchdog } from "./watchdog.ts";
+import { WORKER } from "./worker-group.ts";
+import { workerPool } from "./worker-pool.ts";
+
+/** What a thread is sent that tries the steps of one state. */
+export interface TrialTask extends ModelTask {
+  /** A packed state; without one, the first states are made. */
+  readonly state: Int32Array | undefined;
+  /** Of a {@link Board}. */
+  readonly board: SharedArrayBuffer;
+}
+
+/** Something that a thread is about to try. */
+interface Attempt {
+  /** A step as a person names it, or the action whose parameters are chosen. */
+  readonly name: string;
+  readonly isStep: boolean;
+}
+
+const COUNT = 0;
+const IS_STEP = 1;
+const LENGTH = 2;
+const HEAD = 3;
+/** Characters of a name; what is longer is cut. */
+const LONGEST = 4096;
+
+/** What a thread is trying, where another one can read it: who is caught in an attempt sends no messages. */
+export class Board {
+  readonly buffer: SharedArrayBuffer;
+  readonly #head: Int32Array;
+  readonly #name: Uint16Array;
+
+  constructor(buffer = new SharedArrayBuffer(4 * HEAD + 2 * LONGEST)) {
+    this.buffer = buffer;
+    this.#head = new Int32Array(buffer, 0, HEAD);
+    this.#name = new Uint16Array(buffer, 4 * HEAD);
+  }
+
+  /** To be called before each attempt. */
+  note({ name, isStep }: Attempt): void {
+    const length = Math.min(name.length, LONGEST);
+    for (let i = 0; i < length; i++) this.#name[i] = name.charCodeAt(i);
+    this.#head[LENGTH] = length;
+    this.#head[IS_STEP] = isStep ? 1 : 0;
+    Atomics.add(this.#head, COUNT, 1);
+  }
+
+  /** Attempts noted so far. */
+  get count(): number {
+    return Atomics.load(this.#head, COUNT);
+  }
+
+  get last(): Attempt {
+    const name = String.fromCharCode(...this.#name.subarray(0, this.#head[LENGTH]!));
+    return { name, isStep: this.#head[IS_STEP] === 1 };
+  }
+}
+
+/** A worker, and what in the model keeps it. */
+export interface EndlessCode {
+  readonly worker: number;
+  readonly fault: Fault;
+}
+
+export interface EndlessOptions {
+  /** How long a step or a question may take, and how often {@link EndlessWatch.look} is called in that time. */
+  readonly seconds: number;
+  readonly looks: number;
+  readonly activities: readonly Activity[];
+  /** What else changes as a worker gets on. */
+  readonly countOf?: (worker: number) => number;
+  /** Its abort stops the workers, as soon as none of them is at model code. */
+  readonly signal: AbortSignal | undefined;
+}
+
+/** How often it is looked how far a trial is, and how long a thread is waited for that loads the model. */
+const LOOK_MILLISECONDS = 50;
+const MOST_LOADING_MILLISECONDS = 10_000;
+
+/** The label of the threads that work on a task. */
+export function labelOf({ reference, bounds, budgets }: ModelTask): string {
+  return JSON.stringify([reference, bounds, budgets]);
+}
+
+/**
+ * Watches workers for model code that does not end within some seconds. A worker that stays at a state may have very many
+ * choices there, so another thread tries them one by one and names the endless step. A debugger meanwhile follows the workers
+ * themselves, and finds what such a trial does not repeat. Workers that are to stop are given up if they stay too long.
+ */
+export class EndlessWatch {
+  /** Settles when something is found, or the workers are given up. Rejects with the place of endless code whose state is unknown. */
+  readonly outcome: Promise<EndlessCode | "given up">;
+  readonly #instance: Instance;
+  readonly #task: ModelTask;
+  readonly #options: EndlessOptions;
+  readonly #watchdog: Watchdog;
+  readonly #ended = new AbortController();
+  /** For each worker, the mark at which its steps were tried last. */
+  readonly #tried: string[] = [];
+  #looksSinceAbort = 0;
+  #tell: (outcome: EndlessCode | "given up") => void = () => {};
+  #fail: (error: unknown) => void = () => {};
+  #trial: Promise<void> | undefined;
+  /** Ends the debugger's watch, while there is one. */
+  #following: AbortController | undefined;
+  #hasFoundCall = false;
+  /** Watches the memory while some worker stays at one thing. */
+  #hasSwollen: (() => boolean) | undefined;
+
+  constructor(instance: Instance, task: ModelTask, options: EndlessOptions) {
+    this.#instance = instance;
+    this.#task = task;
+    this.#options = options;
+    this.#watchdog = new Watchdog(options.activities, options.countOf);
+    this.outcome = new Promise((resolve, reject) => {
+      this.#tell = resolve;
+      this.#fail = reject;
+    });
+  }
+
+  /** To be called at regular times. */
+  look(): void {
+    const { signal, seconds } = this.#options;
+    const workers = this.#watchdog.look();
+    const quiet = workers.filter(({ looks }) => looks >= this.#looksIn(quietSeconds(seconds)));
+    const stuck = quiet.filter(({ occupation }) => occupation !== undefined);
+    for (const worker of stuck) this.#examine(worker);
+    // A debugger slows a thread down, so it leaves workers alone that get on.
+    const isAtOneThing = workers.some(({ occupation, looks }) => occupation !== undefined && looks > 0);
+    this.#hasSwollen = isAtOneThing ? (this.#hasSwollen ?? watchMemory()) : undefined;
+    if (stuck.length > 0 || quiet.length === workers.length || this.#hasSwollen?.())
+      this.#following ??= this.#follow();
+    else {
+      this.#following?.abort();
+      this.#following = undefined;
+    }
+    if (!signal?.aborted) return;
+    // At a time limit, code that was already stuck gets the time to be named.
+    const patience = this.#isInterrupted && stuck.length > 0 ? this.#callSeconds() : 1.5 * seconds;
+    const isNaming = this.#hasFoundCall && !this.#isInterrupted;
+    if (++this.#looksSinceAbort > this.#looksIn(patience) && !isNaming) this.#tell("given up");
+  }
+
+  /** Nothing is looked for any more. */
+  async end(): Promise<void> {
+    this.#ended.abort();
+    this.#following?.abort();
+    await this.#trial;
+  }
+
+  get #isInterrupted(): boolean {
+    const { signal } = this.#options;
+    return signal?.aborted === true && signal.reason !== "time";
+  }
+
+  #callSeconds(): number {
+    return Math.min(this.#options.seconds, this.#isInterrupted ? INTERRUPTED_SECONDS : Infinity);
+  }
+
+  #looksIn(seconds: number): number {
+    return (seconds * this.#options.looks) / this.#options.seconds;
+  }
+
+  #examine({ worker, occupation, mark, looks }: Standing): void {
+    if (occupation?.kind === "question") {
+      if (looks < this.#options.looks) return;
+      const { property, before, after } = occupation;
+      const step = after === undefined ? null : stepBetween(this.#instance, before, after);
+      const [name] = this.#instance.properties[property]!;
+      this.#tell({ worker, fault: this.#fault(`property ${name}`, step, before) });
+    } else if (this.#trial === undefined && this.#tried[worker] !== mark && !this.#hasFoundCall) {
+      this.#tried[worker] = mark;
+      this.#trial = this.#try(worker, occupation?.kind === "steps" ? occupation.state : undefined);
+    }
+  }
+
+  #follow(): AbortController {
+    const following = new AbortController();
+    const options = { seconds: () => this.#callSeconds(), signal: following.signal };
+    watchThreads(labelOf(this.#task), options)
+      .then(async (call) => {
+        if (call === undefined) return;
+        if (this.#isInterrupted) return this.#tell("given up");
+        this.#hasFoundCall = true;
+        // A trial knows the step and the state, but it began later: its thread had to load the model.
+        if (call.excess !== "memory")
+          await Promise.race([this.#trial, wait(MOST_LOADING_MILLISECONDS, null, { ref: false })]);
+        throw new Error(callText(call));
+      })
+      .catch(this.#fail);
+    return following;
+  }
+
+  /** Tries the steps of a state, or else makes the first states. */
+  async #try(worker: number, state: Int32Array | undefined): Promise<void> {
+    const attempt = await this.#findEndless(state);
+    this.#trial = undefined;
+    if (attempt === undefined) return;
+    const { name, isStep } = attempt;
+    const what = isStep ? name : `the choice of the parameters of ${name}`;
+    const from = state ?? pack(this.#instance, this.#instance.root.initial);
+    this.#tell({ worker, fault: this.#fault(what, isStep ? name : null, from) });
+  }
+
+  #fault(what: string, step: string | null, state: Int32Array): Fault {
+    return { message: `${what} did not end within ${this.#options.seconds} s`, step, state, depth: -1 };
+  }
+
+  /** The attempt that does not end; `undefined` if each one does. */
+  async #findEndless(state: Int32Array | undefined): Promise<Attempt | undefined> {
+    const board = new Board();
+    const task: TrialTask = { ...this.#task, state, board: board.buffer };
+    const pool = await workerPool({ module: WORKER, threads: 1 });
+    let isOver = false;
+    const over = (): void => {
+      isOver = true;
+    };
+    pool.run(task, { name: "tryAll" }).then(over, over);
+    const begun = performance.now();
+    let [count, since] = [0, begun];
+    try {
+      for (;;) {
+        const now = performance.now();
+        if (board.count !== count) [count, since] = [board.count, now];
+        if (isOver) return undefined;
+        if (count > 0 && now - since > this.#options.seconds * 1000) return board.last;
+        // Node 20 cannot end a thread that loads modules without ending the process.
+        const hasLoaded = count > 0 || now - begun > MOST_LOADING_MILLISECONDS;
+        if (this.#ended.signal.aborted && hasLoaded) return undefined;
+        await wait(LOOK_MILLISECONDS);
+      }
+    } finally {
+      await pool.destroy();
+    }
+  }
+}

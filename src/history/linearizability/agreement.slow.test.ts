@@ -1,6 +1,0 @@
-import { test } from "vitest";
-import { compareWithForce, objects } from "./test-agreement.ts";
-
-test.each(objects)("the checker agrees with brute force on many small histories of $name", (one) => {
-  compareWithForce(one, 5000);
-});

@@ -1,0 +1,6 @@
+import { test } from "vitest";
+import { compareWithForce, objects } from "../fixtures/agreement.ts";
+
+test.each(objects)("the checker agrees with brute force on many small histories of $name", (one) => {
+  compareWithForce(one, 5000);
+});

@@ -1,0 +1,18 @@
+import { expect, it } from "vitest";
+import { stuck } from "../fixtures/returning.ts";
+
+it("a call that tries again and again is said to lack times where it can go on for ever without coming back to where it was", () => {
+  const counter = "ADO C { shared n : int := 0; method add() { this.n := this.n + 1; return this.n; } }";
+  const app = "DApp D(o: C) { proc go() { while (o.add()? != 0) { } } }";
+  const given = "clients = 1, each go(), times = 2, fails = 0";
+  expect(stuck(`${counter} ${app} theorem t: D returns given ${given};`)).toBe(
+    "c1's go cannot return from here in the times left",
+  );
+});
+
+it("so is one that fills a map for ever", () => {
+  const log = "ADO L { shared seen : [bool] := []; method note() { seen[request] := true; return false; } }";
+  const app = "DApp D(o: L) { proc go() { while (!o.note()!!) { } } }";
+  const given = "clients = 1, each go(), times = 2, fails = 0";
+  expect(stuck(`${log} ${app} theorem t: D returns given ${given};`)).toMatch(/in the times left$/);
+});

@@ -1,6 +1,0 @@
-import { expect, test } from "vitest";
-import { comparePackedMoves } from "./test-packed-moves.ts";
-
-test("packed steps give the states, counts and findings of plain steps on 200 random programs", () => {
-  expect(comparePackedMoves(200)).toEqual(["complete", "violation"]);
-});

@@ -1,9 +1,0 @@
-import { describe, expect, test } from "vitest";
-import { compareRandomModels } from "./test-agreement.ts";
-
-describe("properties of runs", () => {
-  test("have the verdicts of a plain search on random models, and every loop replays", () => {
-    const { held, forward, loops, rests } = compareRandomModels(40, 25);
-    expect(Math.min(held, forward, loops, rests)).toBeGreaterThan(20);
-  });
-});

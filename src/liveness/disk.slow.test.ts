@@ -1,8 +1,0 @@
-import { expect, test } from "vitest";
-import { diskHolding } from "../explore/test-disk.ts";
-import { compareRandomModels } from "./test-agreement.ts";
-
-test("whole runs through states on disk get the verdicts of a plain search", () => {
-  const seen = compareRandomModels(60, 27, diskHolding(2));
-  expect(Math.min(...Object.values(seen))).toBeGreaterThan(0);
-});

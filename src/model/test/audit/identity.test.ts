@@ -1,0 +1,114 @@
+import { expect, test } from "vitest";
+import { equal } from "../../../schema/equal.ts";
+import { array, flag, list, range, record, set } from "../../../schema/schema.ts";
+import { auditStates } from "../../audit/audit.ts";
+import { instantiate } from "../../instance.ts";
+import { model, type State, system } from "../../model.ts";
+
+const state = { a: record({ x: range(0, 3) }), b: record({ x: range(0, 3) }), ready: range(0, 1) };
+type Draft = State<typeof state>;
+
+/** Two records, whose equality a guard and a property ask for. */
+const pair = (guard: (s: Draft) => boolean, isFine: (s: Draft) => boolean) =>
+  instantiate(
+    model({
+      name: "pair",
+      about: "two records",
+      bounds: {},
+      system: () =>
+        system(state, ({ action, always }) => ({
+          actions: {
+            go: action({}, (s) => {
+              if (guard(s)) return false;
+              s.a.x = 1;
+            }),
+          },
+          properties: { fine: always(isFine) },
+        })),
+    }),
+  );
+
+const alike = {
+  peers: array(2, record({ log: list(range(0, 3), 2), seen: set(range(0, 3)) })),
+  logs: array(range(1, 2), list(range(0, 1), 2)),
+  committed: list(range(0, 3), 2),
+  votes: array(2, flag()),
+  acks: array(2, flag()),
+};
+
+/** Why looking at the first state of these fields throws, where a property asks `test`. */
+function told(test: (s: State<typeof alike>) => boolean): string | undefined {
+  const { properties, ...instance } = instantiate(
+    model({
+      name: "alike",
+      about: "parts of one sort",
+      bounds: {},
+      system: () => system(alike, ({ always }) => ({ actions: {}, properties: { fine: always(test) } })),
+    }),
+  );
+  try {
+    auditStates({ ...instance, properties }, [instance.root.initial], properties);
+    return undefined;
+  } catch (error) {
+    return (error as Error).message;
+  }
+}
+
+test.each([
+  (s: State<typeof alike>) => s.peers[0]!.log === s.peers[1]!.log,
+  (s: State<typeof alike>) => s.peers[0]!.log !== s.committed,
+  (s: State<typeof alike>) => new Set(s.peers.map(({ seen }) => seen)).size === 2,
+  (s: State<typeof alike>) => s.logs[1] === s.logs[2],
+  (s: State<typeof alike>) => s.votes === s.acks,
+])("Lists, sets and arrays that are compared so are told of, wherever they stand: %s", (test) => {
+  expect(told(test)).toContain("parts of the state are never the same object");
+});
+
+test("Records of one array can be told apart", () => {
+  const others = (s: State<typeof alike>, me: number) => s.peers.filter((peer) => peer !== s.peers[me]);
+  expect(told((s) => others(s, 0).length === 1 && s.peers.indexOf(s.peers[1]!) === 1)).toBeUndefined();
+});
+
+test("Parts of a state that are compared by === are told of, in guards and in properties", () => {
+  const isSame = ({ a, b }: Draft): boolean => a === b;
+  const isEqual = ({ a, b }: Draft): boolean => equal(a, b);
+  for (const start of [
+    { a: { x: 0 }, b: { x: 0 } },
+    { a: { x: 2 }, b: { x: 2 } },
+  ]) {
+    const look = ({ properties, ...instance }: ReturnType<typeof pair>) =>
+      auditStates({ ...instance, properties }, [{ ...start, ready: 0, spent: {} }], properties);
+    expect(() => look(pair(isSame, isEqual))).toThrow("go() threw TypeError: parts of the state are never");
+    expect(() => look(pair(isEqual, isSame))).toThrow("property fine threw TypeError: parts of the state");
+    expect(() => look(pair(isEqual, isEqual))).not.toThrow();
+  }
+});
+
+test("A variable can be tested for which of two equal parts it holds", () => {
+  const isSecond = (s: Draft): boolean => {
+    const me = s.ready === 0 ? s.b : s.a;
+    return me !== s.a && me === s.b;
+  };
+  const instance = pair(isSecond, isSecond);
+  expect(() => auditStates(instance, [instance.root.initial], instance.properties)).not.toThrow();
+});
+
+test("Code is not told off for what a stored object lacks, or for the order of its fields", () => {
+  const FRESH = { seen: [], last: { y: 0, x: 0 } };
+  const digit = range(0, 3);
+  const node = record({ seen: set(digit), last: record({ x: digit, y: digit }) });
+  const build = () =>
+    system({ node, isFine: flag() }, ({ action, always }) => ({
+      actions: {
+        reset: action({}, (s) => {
+          Object.assign(s, { node: FRESH });
+          s.isFine = s.node.seen.size === 0 && Object.keys(s.node.last)[0] === "x";
+        }),
+      },
+      properties: { fine: always((s) => !s.node.seen.has(1)) },
+    }));
+  const instance = instantiate(
+    model({ name: "reset", about: "stores a constant", bounds: {}, system: build }),
+  );
+  expect(() => auditStates(instance, [instance.root.initial], instance.properties)).not.toThrow();
+});

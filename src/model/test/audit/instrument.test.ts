@@ -1,0 +1,69 @@
+import { readFileSync } from "node:fs";
+import { createRequire } from "node:module";
+import { parse } from "acorn";
+import { expect, test } from "vitest";
+import { alarm } from "../../../schema/drafts/alarm.ts";
+import { instrument } from "../../audit/instrument.ts";
+import { probesOfFile, resetProbes, sourceOf } from "../../audit/probes.ts";
+
+/** The value of an expression with probes. */
+function probed<T>(expression: string): T {
+  const { code } = instrument({ code: `const value = ${expression};`, mappings: "" });
+  const body = code.replace(/import .*? from ".*?";/, "");
+  return new Function("$probesOfFile", `${body} return value;`)(probesOfFile);
+}
+
+/** Whether a call asks for an audit. */
+function asks(call: () => unknown): boolean {
+  alarm.wantsAudit = false;
+  call();
+  return alarm.wantsAudit;
+}
+
+test.each([
+  "(x) => { if (x > 1) x++; return x; }",
+  "(x) => { if (x < 2) return false; return x; }",
+  "(x) => { if (x < 2) return 0; else if (x > 5) return 1; else return x; }",
+  "(x) => (x > 1 ? -x : 0)",
+  "(x) => x > 1 && -x",
+  "(x) => [0, 1][x] ?? -x",
+  "(x) => [null, null, [x]][x]?.length",
+  "(x) => { let y = x < 2; y ||= -x; return y; }",
+  "(x) => { for (let i = 1; i < x; i++) x--; return x; }",
+  "(x) => { switch (x) { case 2: x++; } return x; }",
+  "(x) => { try { 'ab'[x].length; } catch { x++; } return x; }",
+])("The first run of a branch asks for an audit, and no later one: %s", (source) => {
+  const [code, plain] = [probed<(x: number) => unknown>(source), new Function(`return ${source}`)()];
+  expect([0, 1, 2, 2].map((x) => asks(() => expect(code(x)).toBe(plain(x))))).toEqual([
+    true,
+    false,
+    true,
+    false,
+  ]);
+  resetProbes();
+  expect(asks(() => code(2))).toBe(true);
+  expect(sourceOf(code)).toBe(source);
+});
+
+test("Probes keep the meaning of optional chains, `this` and directives", () => {
+  const source = `function (a) { "use strict"; return [this, a?.b.includes(a), a?.b === a?.c, [a].includes(a), Object.is(a, a)]; }`;
+  expect(probed<(a?: object) => unknown>(source)()).toEqual([undefined, undefined, true, true, true]);
+});
+
+test("A large library still works with probes", () => {
+  const library = readFileSync(createRequire(import.meta.url).resolve("lodash"), "utf8");
+  const source = `(module) => { const exports = module.exports; ${library} }`;
+  expect(() =>
+    parse(instrument({ code: `${source};`, mappings: "" }).code, {
+      ecmaVersion: "latest",
+      sourceType: "module",
+    }),
+  ).not.toThrow();
+  const module = { exports: {} as typeof import("lodash") };
+  probed<(into: object) => void>(source)(module);
+  const { isEqual, sortBy, cloneDeep, uniqWith } = module.exports;
+  expect(uniqWith(sortBy(cloneDeep([{ x: 2 }, { x: 1 }, { x: 2 }]), "x"), isEqual)).toEqual([
+    { x: 1 },
+    { x: 2 },
+  ]);
+});

@@ -1,3 +1,0 @@
-import { describeRandomDrafts } from "./test-random-drafts.ts";
-
-describeRandomDrafts(300);

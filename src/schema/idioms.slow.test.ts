@@ -1,3 +1,0 @@
-import { describeIdioms } from "./test-idioms.ts";
-
-describeIdioms(60);

@@ -1,0 +1,3 @@
+import { describeRandomDrafts } from "./fixtures/random-drafts.ts";
+
+describeRandomDrafts(300);

@@ -1,0 +1,10 @@
+import { test } from "vitest";
+import { kindsOfStates } from "../fixtures/states.ts";
+import { expectNoted } from "../fixtures/views.ts";
+
+test.each(kindsOfStates)(
+  "a recording view of %s notes every bit that matters in many states",
+  (_, states) => {
+    expectNoted(states, 300);
+  },
+);

@@ -1,0 +1,51 @@
+import fc from "fast-check";
+import { describe, expect, test } from "vitest";
+import { range, record } from "../../schema.ts";
+import { outcome } from "../fixtures/operations.ts";
+import { Packed } from "../fixtures/packed.ts";
+import { kindsOfStates, states } from "../fixtures/states.ts";
+import { expectNoted, scenesOf } from "../fixtures/views.ts";
+
+const scenes = scenesOf(states);
+
+describe("a recording view", () => {
+  test("reads what the draft of a body reads", () => {
+    const property = fc.property(scenes, ([{ type }, value, _, operations]) => {
+      const packed = new Packed(type);
+      packed.value = value;
+      const [body, view] = [packed.draft(), packed.draft(new Int32Array(packed.words.length))];
+      for (const question of operations.filter(({ writes }) => !writes)) {
+        expect(outcome(question, view)).toEqual(outcome(question, body));
+      }
+    });
+    fc.assert(property);
+  });
+
+  test.each(kindsOfStates)("%s notes every bit that matters: the rest may be anything", (_, states) => {
+    expectNoted(states, 25);
+  });
+
+  test("refuses to be written to", () => {
+    const property = fc.property(scenes, ([{ type }, value, _, operations]) => {
+      const packed = new Packed(type);
+      packed.value = value;
+      const before = packed.words.slice();
+      const view = packed.draft(new Int32Array(before.length));
+      for (const operation of operations.filter(({ writes }) => writes)) {
+        expect(() => operation.run(view)).toThrow("a property only looks");
+      }
+      expect(packed.words).toEqual(before);
+    });
+    fc.assert(property);
+  });
+
+  test("notes no more than it reads", () => {
+    const type = record({ x: range(0, 3), y: range(0, 3) });
+    const packed = new Packed(type);
+    const touched = new Int32Array(1);
+    const view = packed.draft(touched) as { y: number };
+    expect(touched).toEqual(Int32Array.of(0));
+    expect(view.y).toBe(0);
+    expect(touched).toEqual(Int32Array.of(0b1100));
+  });
+});

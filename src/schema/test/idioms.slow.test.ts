@@ -1,0 +1,3 @@
+import { describeIdioms } from "./fixtures/idioms.ts";
+
+describeIdioms(60);
