@@ -8,7 +8,6 @@ import { measure } from "./measure.ts";
 import { median } from "./rounds.ts";
 
 /** The commit of the last release. */
-export const RELEASE = "b0b7cbb";
 
 /** Searches that both builds make, each with one worker: large ones for the hot path, small ones for the start. */
 export const ROWS: readonly string[] = [

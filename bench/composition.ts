@@ -1,4 +1,4 @@
-/** Writes `docs/composition.md`: the same programs on the ADO and over protocols, and what follows from one for the other. */
+/** Writes `bench/composition.md`: the same programs on the ADO and over protocols. */
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { type Composition, mutants, theoremOf, theorems } from "../models/over/compositions.ts";
@@ -62,6 +62,6 @@ for (const one of mutants) {
 
 const text = readFileSync(new URL("bench/composition.template.md", root), "utf8");
 writeFileSync(
-  new URL("docs/composition.md", root),
+  new URL("bench/composition.md", root),
   text.replace("{held}", held.join("\n")).replace("{caught}", caught.join("\n")),
 );

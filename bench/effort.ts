@@ -79,21 +79,17 @@ for (const entry of catalog) if (entry.model.name in proofs) rows.push(await row
 
 writeFileSync(
   new URL("docs/effort.md", root),
-  `# What it takes
+  `# Modelling effort
 
-Written by \`npm run effort\`. Lines are those of the formatted file, comments included. The Coq figures are the authors'
-(Honoré et al., OOPSLA 2021): an instance stands on a common development of about 5,000 lines; the Paxos instances here
-stand on \`paxos-core.ts\` and \`paxos-rules.ts\` beside them, ${linesOf("models/protocols/paxos-core.ts") + linesOf("models/protocols/paxos-rules.ts")} lines, and Raft on \`raft-core.ts\`,
-${linesOf("models/protocols/raft-core.ts")} lines. A proof is for all bounds; a run is for the bounds of its row, and takes one worker the CPU time given, start included.
+\`npm run effort\` writes this page. It compares models with the Coq proofs of Honoré et al. (OOPSLA 2021), which cover all bounds.
+Lines include comments. The proofs share about 5,000 more lines, the Paxos models ${linesOf("models/protocols/paxos-core.ts") + linesOf("models/protocols/paxos-rules.ts")}, and the Raft models ${linesOf("models/protocols/raft-core.ts")}.
+Times are CPU times of one worker, including startup.
 
 | protocol | lines | lines of Coq | mutants | bounds and faults | states | steps | time to verdict |
 |---|---|---|---|---|---|---|---|
 ${rows.join("\n")}
 
-Raft with 3 terms, 2 entries of each leader and a crash has 1,873,098 states and 14,120,751 steps, which take one worker half a minute; with
-\`--reduce symmetry\`, there are 312,632. How far reconfiguration goes stands in [limits.md](limits.md#how-far-a-search-goes).
-
-The authors tie Multi-Paxos in C to the ADO as well: some 2,600 lines of C take 43,900 of proof. Here the same is checked of a smaller implementation, at small bounds.
+The authors verify 2,600 lines of C with 43,900 lines of proof. Muchado checks a smaller Multi-Paxos, at small bounds:
 
 | code | lines of C | lines of the model | mutants | bounds and faults | states | steps | time to verdict |
 |---|---|---|---|---|---|---|---|

@@ -1,6 +1,6 @@
 /**
  * How soon Muchado answers: `npm run response`. The least checks there are, of a model that comes with it and of one in a file, from
- * their start to their end, by turns with the release; and a watched model, from the moment it is saved to the line with the
+ * their start to their end; and a watched model, from the moment it is saved to the line with the
  * verdict. Writes the medians of `--rounds` into README.md beside this file.
  */
 
@@ -10,7 +10,6 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
-import { buildOf, RELEASE } from "./against.ts";
 import { root } from "./contenders.ts";
 import { insert, machine } from "./report.ts";
 import { median } from "./rounds.ts";
@@ -48,24 +47,21 @@ async function savedMilliseconds(): Promise<number> {
   return median(times);
 }
 
-const release = `${buildOf(RELEASE, console.error)}bin/muchado.js`;
 const checks = {
   "the least check": ["two-phase-commit"],
   "the same of a file": [file, "--faults", "expire=0"],
 };
 const times = <T>(take: () => T): T[] => Array.from({ length: rounds }, take);
 const lines = [
-  `| | ms | of the time of ${RELEASE} |`,
-  "| --- | ---: | ---: |",
-  `| Node alone | ${median(times(() => startMilliseconds(["--eval", "0"]))).toFixed(0)} | |`,
+  "| | ms |",
+  "| --- | ---: |",
+  `| Node alone | ${median(times(() => startMilliseconds(["--eval", "0"]))).toFixed(0)} |`,
 ];
 for (const [name, words] of Object.entries(checks)) {
-  const time = (build: string): number => startMilliseconds([build, "check", ...words, "--quiet"]);
-  const turns = times(() => ({ ours: time(launcher), theirs: time(release) }));
-  const ratio = median(turns.map(({ ours, theirs }) => ours / theirs));
-  lines.push(`| ${name} | ${median(turns.map(({ ours }) => ours)).toFixed(0)} | ${ratio.toFixed(2)} |`);
+  const milliseconds = median(times(() => startMilliseconds([launcher, "check", ...words, "--quiet"])));
+  lines.push(`| ${name} | ${milliseconds.toFixed(0)} |`);
 }
-lines.push(`| from save to verdict | ${(await savedMilliseconds()).toFixed(0)} | |`);
+lines.push(`| from save to verdict | ${(await savedMilliseconds()).toFixed(0)} |`);
 rmSync(folder, { recursive: true });
 const page = `${root}bench/README.md`;
 writeFileSync(
