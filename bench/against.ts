@@ -7,8 +7,6 @@ import { root } from "./contenders.ts";
 import { measure } from "./measure.ts";
 import { median } from "./rounds.ts";
 
-/** The commit of the last release. */
-
 /** Searches that both builds make, each with one worker: large ones for the hot path, small ones for the start. */
 export const ROWS: readonly string[] = [
   "two-phase-commit --bound participants=9",

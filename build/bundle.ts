@@ -9,7 +9,7 @@ import { cp, mkdir, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { dirname, join, relative } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { build, type Plugin } from "esbuild";
-import { joinPart } from "../src/cli/files/page-assets.ts";
+import { joinPart } from "../src/runner/files/page-assets.ts";
 
 const root = fileURLToPath(new URL("../../", import.meta.url));
 const [dist, lib] = [join(root, "dist"), join(root, "lib")];
@@ -28,11 +28,14 @@ async function modulesBelow(folder: string): Promise<string[]> {
 
 /** Modules that need next to nothing of the engine: a thread that begins soon, and what waits for packages that can only be imported. */
 const ALONE = [
-  "cli/process/attention-worker.js",
+  "runner/process/main-thread-watch-worker.js",
   "explore/calls/follow-call.js",
   "compiled/clang-package.js",
   "embed/vitest.js",
 ];
+
+/** The modules with which the scripts of `bin` start a process. */
+const MAINS = ["cli/main.js", "runner/child-main.js"];
 
 const isTest = (file: string): boolean => /(^|[\\/])test([\\/]|$)/.test(file);
 
@@ -46,7 +49,7 @@ async function doors(): Promise<string[]> {
 
 /** What others load by name: besides those, what models import, and what threads begin with. */
 async function entries(): Promise<string[]> {
-  const found = new Set([...(await doors()), join(engine, "cli/main.js")]);
+  const found = new Set([...(await doors()), ...MAINS.map((main) => join(engine, main))]);
   for (const folder of ["models", "properties", "src"]) {
     const isEngine = folder === "src";
     for (const module of await modulesBelow(join(dist, folder))) {

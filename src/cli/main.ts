@@ -1,22 +1,21 @@
 /** The command line from end to end: what was typed, what is done about it, and the exit code. */
 
 import type { LoadCatalog } from "../model/catalog.ts";
-import { thrownText } from "../model/thrown.ts";
-import { printable, printableLines } from "../report/text/printable.ts";
-import { FAULT, USAGE } from "../verdict/exit-codes.ts";
+import { MOST_SECONDS } from "../runner/plan/defaults.ts";
+import { limitCalls } from "../runner/process/call-limit.ts";
+import { end, refuseOtherEnds } from "../runner/process/exit.ts";
+import { preparing } from "../runner/process/interrupts.ts";
+import { expectTargets } from "../runner/process/main-thread-watch.ts";
+import { explain, remark } from "../runner/process/notices.ts";
+import { readTool } from "../runner/process/tool.ts";
+import { FAULT } from "../verdict/exit-codes.ts";
 import type { Typed } from "./options/command-line.ts";
 import type { Command } from "./options/commands.ts";
 import { helpAsked, helpText } from "./options/help.ts";
-import { MOST_SECONDS, seconds } from "./options/option-values.ts";
-import { expectTasks } from "./process/attention.ts";
-import { limitCalls } from "./process/call-limit.ts";
-import { end, refuseOtherEnds } from "./process/ending.ts";
-import { preparing } from "./process/interrupts.ts";
-import { noAnswer, promiseDocument } from "./process/no-answer.ts";
-import { optionWords } from "./process/option-words.ts";
-import { flush, guardStreams, print, remark, terminalWidth } from "./process/streams.ts";
-import { readTool } from "./process/tool.ts";
-import { ProgramError, UsageError } from "./process/usage-error.ts";
+import { seconds } from "./options/option-values.ts";
+import { optionWords } from "./options/option-words.ts";
+import { showNotices } from "./output/notices.ts";
+import { flush, guardStreams, print, terminalWidth } from "./output/streams.ts";
 
 /** Does what `words` say, and ends the process. */
 export async function main(words: readonly string[], loadCatalog: LoadCatalog): Promise<never> {
@@ -32,7 +31,7 @@ export async function main(words: readonly string[], loadCatalog: LoadCatalog): 
 
 /** Does what `words` say, and says what is wrong with them.  @returns the exit code */
 export async function answer(words: readonly string[], loadCatalog: LoadCatalog): Promise<number> {
-  promiseDocument(words);
+  showNotices(words);
   return obey(words, loadCatalog).catch(explain);
 }
 
@@ -85,29 +84,11 @@ async function understand(
   words: readonly string[],
   loadCatalog: LoadCatalog,
 ): Promise<() => number | Promise<number>> {
-  if (words.some((word) => /\.[cm]?[jt]s(:|$)/.test(word))) expectTasks();
+  expectTargets(words);
   const { readCommandLine } = await import("./options/command-line.ts");
   const { kind, typed } = readCommandLine(words);
   const step = typed.value("step-seconds");
   limitCalls(step === undefined ? undefined : seconds("step-seconds", step, { max: MOST_SECONDS }));
   const command = await COMMANDS[kind]();
   return () => command(typed, loadCatalog);
-}
-
-function explain(error: unknown): number {
-  if (error instanceof ProgramError)
-    return noAnswer(USAGE, printableLines(error.message).map(shortened).join("\n"));
-  if (error instanceof UsageError)
-    return noAnswer(USAGE, shortened(printable(error.message.replaceAll(/\s*\n\s*/g, " "))));
-  const account = error instanceof Error ? (error.stack ?? error.message) : thrownText(error);
-  return noAnswer(FAULT, `a defect of the tool, please report it: ${account}`);
-}
-
-const MOST_CHARACTERS = 1500;
-const LAST_CHARACTERS = 300;
-
-/** What was typed or read may be of any length; what is said of it is not. */
-function shortened(line: string): string {
-  if (line.length <= MOST_CHARACTERS) return line;
-  return `${line.slice(0, MOST_CHARACTERS - LAST_CHARACTERS)} … ${line.slice(-LAST_CHARACTERS)}`;
 }

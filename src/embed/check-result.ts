@@ -5,7 +5,7 @@ import { runText } from "../report/runs/run-text.ts";
 import { painter } from "../report/text/paint.ts";
 import type { Trace } from "../trace/trace.ts";
 import type { PropertyResult, Run } from "../verdict/run.ts";
-import { holds } from "./matchers.ts";
+import { holdsFully } from "../verdict/run.ts";
 
 export interface CheckResult extends Run {
   /** Whether the search was complete, nothing is violated, and all happened that should. `verdict` does not say the last. */
@@ -27,7 +27,7 @@ export function checkResult(run: Run): CheckResult {
   const text = (): string => runText(run, { width: undefined, paint: painter(false), hasCoverage: false });
   const hidden = (value: unknown): PropertyDescriptor => ({ value, enumerable: false });
   return Object.defineProperties({ ...run } as CheckResult, {
-    holds: hidden(holds(run)),
+    holds: hidden(holdsFully(run)),
     counterexample: hidden(run.properties.find(({ verdict }) => verdict === "violated")),
     toString: hidden(text),
     [inspect.custom]: hidden(text),

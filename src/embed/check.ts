@@ -1,37 +1,14 @@
 /** One call that checks a model, for a test or a program. */
 
+import { fileURLToPath } from "node:url";
 import type { Model } from "../model/model.ts";
-import type { Reduction } from "../verdict/run.ts";
+import { nearest } from "../model/stack.ts";
+import type { CheckFileOptions, CheckOptions } from "../runner/plan/request.ts";
+import type { Run } from "../verdict/run.ts";
 import type { CheckResult } from "./check-result.ts";
 import { requireOptions } from "./require-options.ts";
 
-/** What to check, and how far; what is left out is as `muchado check` has it. */
-export interface CheckOptions<B extends string = string> {
-  /** Bounds of the model by name. */
-  readonly bounds?: { readonly [K in B]?: number };
-  /** How often each fault can happen. */
-  readonly faults?: { readonly [name: string]: number };
-  /** Names of the properties to check; those that the model has by default without it. */
-  readonly properties?: readonly string[];
-  /** What need not be told apart is not; without it, `"none"` for a model in hand. */
-  readonly reduce?: "none" | Reduction | "symmetry,order";
-  /** Whether to go on after a violation, until every property is decided. */
-  readonly all?: boolean;
-  /** Where to stop; a run that was stopped is inconclusive. */
-  readonly maxStates?: number;
-  readonly maxDepth?: number;
-  readonly maxSeconds?: number;
-  /** What states may take, in bytes. */
-  readonly maxBytes?: number;
-}
-
-/** Likewise for a model that is named and not in hand: other processes search it. */
-export interface CheckFileOptions extends CheckOptions {
-  /** Threads; one for each core without it. */
-  readonly workers?: number;
-  /** Its abort ends the search: of a test, for instance. */
-  readonly signal?: AbortSignal;
-}
+export type { CheckFileOptions, CheckOptions };
 
 /**
  * Checks a model: every state that it can reach within its bounds. The thread that calls searches a model in hand, and does
@@ -50,14 +27,30 @@ export async function check(
 ): Promise<CheckResult> {
   const isNamed = typeof model === "string" || model instanceof URL;
   requireOptions(options, isNamed);
-  // Models import this file, and do without what carries checks out.
+  // Every model imports this file, so it loads the runner only when it is called.
   const { checkResult } = await import("./check-result.ts");
-  if (isNamed) {
-    const { checkFile } = await import("./check-file.ts");
-    return checkResult(await checkFile(model, options));
-  }
+  if (isNamed) return checkResult(await checkNamed(model, options));
   if (typeof Object(model).system !== "function")
     throw new TypeError("check takes a model, as model({ … }) makes it, or the URL of a model file");
-  const { checkHere } = await import("./check-here.ts");
-  return checkResult(checkHere(model, options));
+  const { checkInHand } = await import("../runner/check-in-hand.ts");
+  return checkResult(await checkInHand(model, options));
+}
+
+async function checkNamed(model: URL | string, { signal, ...options }: CheckFileOptions): Promise<Run> {
+  const { checkInChild } = await import("../runner/check-in-child.ts");
+  const target = typeof model === "string" ? model : targetOf(model);
+  const reply = await checkInChild({ ...options, target }, signal);
+  if ("error" in reply) throw new Error(reply.error);
+  const { runs } = reply.document;
+  if (runs.length === 1) return runs[0]!;
+  throw new Error(
+    `${target} has several models: say which, as ${runs.map((run) => run.target).join(" or ")}`,
+  );
+}
+
+/** A URL as the name of a target: `lease.ts`, or `models.ts:lease` for `models.ts#lease`. */
+function targetOf(url: URL): string {
+  const name = decodeURIComponent(url.hash.slice(1));
+  const file = nearest(fileURLToPath(new URL(url.pathname, url)));
+  return name === "" ? file : `${file}:${name}`;
 }

@@ -1,6 +1,7 @@
 /** What tests expect of a check, for `expect.extend` of vitest and jest. */
 
 import type { Run } from "../verdict/run.ts";
+import { holdsFully } from "../verdict/run.ts";
 import type { CheckResult } from "./check-result.ts";
 
 interface Outcome {
@@ -19,7 +20,7 @@ interface Situation {
  */
 export function toHold(this: Situation, result: CheckResult): Outcome {
   requireResult("toHold", result);
-  const isPassed = this.isNot === true ? !isViolated(result) : holds(result);
+  const isPassed = this.isNot === true ? !isViolated(result) : holdsFully(result);
   return {
     pass: isPassed,
     message: () => (this.isNot === true ? `expected a violation\n\n${result}` : `${result}`),
@@ -45,10 +46,6 @@ export function toViolate(this: Situation, result: CheckResult, property?: strin
   const what = property ?? "some property";
   const expected = `expected ${what} ${this.isNot === true ? "to hold" : "to be violated"}`;
   return { pass, message: () => `${expected}\n\n${result}` };
-}
-
-export function holds({ verdict, vacuous, failure }: Run): boolean {
-  return verdict === "holds" && vacuous.length === 0 && failure === null;
 }
 
 function isViolated({ verdict, failure }: Run): boolean {

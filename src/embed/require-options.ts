@@ -1,8 +1,8 @@
 /** What the options of `check` can be: not every caller has types, and an option that is passed over changes the answer. */
 
 import { inspect } from "node:util";
+import type { CheckFileOptions } from "../runner/plan/request.ts";
 import { didYouMean } from "../schema/plain/suggestion.ts";
-import type { CheckFileOptions } from "./check.ts";
 
 type Rule = readonly [wanted: string, accepts: (value: unknown) => boolean];
 

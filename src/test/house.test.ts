@@ -54,7 +54,9 @@ const ROOMS = [
   ["validate"],
   ["gate"],
   ["report"],
-  ["page", "testing", "embed"],
+  ["page", "testing"],
+  ["runner"],
+  ["embed"],
   ["cli"],
 ];
 /** Folders of the large rooms, likewise; what stands in the room itself comes last. */
@@ -64,7 +66,20 @@ const FOLDERS: { readonly [room: string]: readonly string[] } = {
   report: ["text", "traces", "runs", "exports", "histories", "pipeline"],
   explore: ["calls", "steps", "reduce", "kernel", "properties", "paths", "search", "threads", "checkpoints"],
   language: ["syntax", "types", "compile", "theorem", "editor"],
-  cli: ["process", "files", "options", "plan", "run", "queue", "commands"],
+  runner: [
+    "process",
+    "files",
+    "targets",
+    "plan",
+    "old-formats",
+    "checkpoints",
+    "run",
+    "queue",
+    "logs",
+    "histories",
+    "suite",
+  ],
+  cli: ["options", "output", "servers", "commands"],
 };
 /** What models and properties may import of the engine: the files that the package exports as modules. */
 const DOORS = [
@@ -185,13 +200,14 @@ describe("the house", () => {
     const entrances = [
       "src/index.ts",
       "src/cli/main.ts",
+      "src/runner/child-main.ts",
       ...MATCHERS,
       "src/compiled/compiled-system.ts",
       "src/testing/drive.ts",
       "src/compiled/clang-package.ts",
       "src/explore/threads/worker.ts",
-      "src/cli/commands/history-worker.ts",
-      "src/cli/process/attention-worker.ts",
+      "src/runner/histories/history-worker.ts",
+      "src/runner/process/main-thread-watch-worker.ts",
       "src/simulate/worker.ts",
       "src/page/client/trace-page.ts",
       "src/page/client/explorer-page.ts",

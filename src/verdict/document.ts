@@ -1,6 +1,7 @@
 /** The JSON result of a command: all runs and their combined verdict. */
 
-import { isLong, toPatches } from "../trace/patched-trace.ts";
+import type { PatchedTrace } from "../trace/patched-trace.ts";
+import { fromPatches, isLong, toPatches } from "../trace/patched-trace.ts";
 import type { Composed } from "./compose.ts";
 import type { Run, Verdict } from "./run.ts";
 
@@ -26,4 +27,17 @@ export function toldRun(run: Run): object {
 /** The JSON form of a document with several runs. */
 export function toldDocument<D extends { readonly runs: readonly Run[] }>(document: D): object {
   return { ...document, runs: document.runs.map(toldRun) };
+}
+
+type Trace = NonNullable<Run["properties"][number]["trace"]>;
+type LongTrace = PatchedTrace<Trace["first"], Trace["steps"][number], "state" | "view">;
+
+/** The inverse of {@link toldRun}: restores the states of long traces. */
+export function readRun(run: Run): Run {
+  const properties = run.properties.map((result) => {
+    if (!result.trace?.steps.some((step) => "patch" in step)) return result;
+    const { first, steps } = result.trace as unknown as LongTrace;
+    return { ...result, trace: { ...result.trace, steps: fromPatches({ first, steps }, ["state", "view"]) } };
+  });
+  return { ...run, properties };
 }

@@ -1,4 +1,4 @@
-/** The verdict on a liveness property. */
+/** Checks the liveness properties of a run, after its search. */
 
 import type { Exploration } from "../explore/explore.ts";
 import { type Breakable, BrokenOff } from "../explore/paths/breakable.ts";
@@ -6,11 +6,24 @@ import { everBegins, findViolatingRun } from "../liveness/check-runs.ts";
 import { loopOf, reasonOf } from "../liveness/describe-run.ts";
 import type { Instance } from "../model/instance.ts";
 import type { RunProperty } from "../model/property.ts";
+import { isOfRuns } from "../model/property.ts";
 import { describing } from "../trace/describe-path.ts";
-import type { Judged } from "./judge.ts";
+import type { Circumstances } from "./blank-run.ts";
+import type { Answers, FinishedSearch, Judged } from "./judge-properties.ts";
+import { judgeAll } from "./judge-properties.ts";
+
+/** The results for the liveness properties, each violation with its fair loop. */
+export function checkLiveness(
+  { instance, exploration }: FinishedSearch,
+  circumstances: Pick<Circumstances, "properties">,
+): Breakable<Answers> {
+  return judgeAll(instance, circumstances, function* (name, property) {
+    return isOfRuns(property) ? [yield* judgeRuns(instance, exploration, name, property)] : [];
+  });
+}
 
 /** Liveness needs all states, so the result is inconclusive if the search was incomplete or this check is interrupted. */
-export function* judgeRuns(
+function* judgeRuns(
   instance: Instance,
   exploration: Exploration,
   name: string,
@@ -40,5 +53,5 @@ export function* judgeRuns(
 
 function remarkOn({ transitions }: Instance): { readonly remark?: string } {
   if (transitions.some(({ fairness }) => fairness !== undefined)) return {};
-  return { remark: "no action is fair, so it holds whatever is put off for ever" };
+  return { remark: "no action is fair, so it holds even if actions are postponed for ever" };
 }

@@ -8,7 +8,8 @@ import type { SimulationResult } from "../simulate/simulate.ts";
 import { describing } from "../trace/describe-path.ts";
 import { blankRun, type Circumstances } from "./blank-run.ts";
 import { cover } from "./coverage.ts";
-import { failureIn, type Judged, judgeAll, reason, withTrace } from "./judge.ts";
+import type { Judged } from "./judge-properties.ts";
+import { failureIn, judgeAll, reason, withTrace } from "./judge-properties.ts";
 import type { Run, SimulationFigures } from "./run.ts";
 import { findVacuity, missing } from "./vacuity.ts";
 

@@ -194,3 +194,8 @@ export function verdictOf(runs: readonly Run[]): Verdict {
 function isViolation({ verdict, expected }: Run): boolean {
   return verdict === "violated" && expected === "holds";
 }
+
+/** Whether a run holds and also says something: it is not vacuous, and nothing failed. */
+export function holdsFully({ verdict, vacuous, failure }: Run): boolean {
+  return verdict === "holds" && vacuous.length === 0 && failure === null;
+}

@@ -1,18 +1,16 @@
-/** `muchado check`: every state that the targets can reach within their bounds, and what is to be said of it. */
+/** `muchado check`: reads its options, has the runner search every reachable state of the targets, and prints the results. */
 
 import type { LoadCatalog } from "../../model/catalog.ts";
+import type { Queue } from "../../runner/check.ts";
+import { checkTargets } from "../../runner/check.ts";
+import { MACHINES, MOST_MACHINES } from "../../runner/plan/defaults.ts";
+import { remark } from "../../runner/process/notices.ts";
+import { UsageError } from "../../runner/process/usage-error.ts";
 import { type CheckOptions, checkOptions } from "../options/check-options.ts";
 import type { Typed } from "../options/command-line.ts";
-import { MACHINES, MOST_MACHINES } from "../options/defaults.ts";
 import { wholeNumber } from "../options/option-values.ts";
 import { MOST_SEED } from "../options/simulate-options.ts";
-import { planRuns } from "../plan/plan.ts";
-import { wholePlan } from "../plan/whole-plan.ts";
-import { remark } from "../process/streams.ts";
-import { UsageError } from "../process/usage-error.ts";
-import { answer } from "../run/answer.ts";
-import { planCheckpoints } from "../run/checkpoints.ts";
-import { carryOut } from "../run/one-run.ts";
+import { printRuns } from "../output/print-runs.ts";
 
 /** @returns the exit code.  @throws UsageError */
 export async function check(typed: Typed, loadCatalog: LoadCatalog): Promise<number> {
@@ -28,21 +26,17 @@ export async function check(typed: Typed, loadCatalog: LoadCatalog): Promise<num
     );
     if (other !== undefined)
       throw new UsageError(`--watch prints one answer after another: leave out --${other}`);
-    const { watch } = await import("../run/watch.ts");
+    const { watch } = await import("./watch.ts");
     return watch(options, loadCatalog);
   }
-  if (typed.value("queue") !== undefined) return checkOnMachines(typed, options, loadCatalog);
-  return answer(options, async () => {
-    const plans = await planRuns(options, loadCatalog);
-    const checkpoints = await planCheckpoints(plans, options);
-    return plans.map((planned, i) => {
-      const plan = (checkpoints[i]?.isWhole && wholePlan(planned)) || planned;
-      return { plan, carryOut: (turn) => carryOut(plan, options, turn, checkpoints[i]) };
-    });
-  });
+  const url = typed.value("queue");
+  const settings =
+    url === undefined ? options : { ...options, isSequential: true, queue: queueOf(url, typed, options) };
+  return printRuns(options, (observer) => checkTargets(settings, loadCatalog, observer));
 }
 
-function checkOnMachines(typed: Typed, options: CheckOptions, loadCatalog: LoadCatalog): Promise<number> {
+/** @throws UsageError for options that do not go with `--queue` */
+function queueOf(url: string, typed: Typed, options: CheckOptions): Queue {
   const machines = wholeNumber("machines", typed.value("machines") ?? `${MACHINES}`, {
     min: 2,
     max: MOST_MACHINES,
@@ -53,13 +47,5 @@ function checkOnMachines(typed: Typed, options: CheckOptions, loadCatalog: LoadC
     throw new UsageError("--queue keeps the states in the memory of several machines: leave out --disk");
   if (options.reductions.includes("order"))
     throw new UsageError("--reduce order needs all states on one machine: leave out --queue");
-  return answer({ ...options, isSequential: true }, async () => {
-    const plans = await planRuns(options, loadCatalog);
-    const { planSharedSearches } = await import("../queue/lead-search.ts");
-    const searches = await planSharedSearches(plans, options, typed.value("queue")!, machines);
-    return plans.map((plan, i) => ({
-      plan,
-      carryOut: (turn) => carryOut(plan, { ...options, canBeBrief: false, shared: searches[i]! }, turn),
-    }));
-  });
+  return { url, machines };
 }

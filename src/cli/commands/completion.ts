@@ -1,7 +1,7 @@
 /** `muchado completion`: the script with which a shell asks this program, at each completion, what can stand there. */
 
 import { basename } from "node:path";
-import { print } from "../process/streams.ts";
+import { print } from "../output/streams.ts";
 
 const BASH = `_muchado() {
   local IFS=$'\\n'

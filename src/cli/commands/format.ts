@@ -3,12 +3,12 @@
 import { readFileSync } from "node:fs";
 import { extname } from "node:path";
 import { formatProgram } from "../../language/syntax/format.ts";
+import { readText } from "../../runner/files/text-file.ts";
+import { writeWhole } from "../../runner/files/whole-file.ts";
+import { UsageError } from "../../runner/process/usage-error.ts";
 import { VIOLATED } from "../../verdict/exit-codes.ts";
-import { readText } from "../files/text-file.ts";
-import { writeWhole } from "../files/whole-file.ts";
 import type { Typed } from "../options/command-line.ts";
-import { print } from "../process/streams.ts";
-import { UsageError } from "../process/usage-error.ts";
+import { print } from "../output/streams.ts";
 
 /** Names each file that it changes, or would change.  @returns the exit code.  @throws UsageError */
 export function format(typed: Typed): number {

@@ -7,9 +7,9 @@ import { completionsAt } from "../../language/editor/completion.ts";
 import { hoverAt } from "../../language/editor/hover.ts";
 import type { Program } from "../../language/syntax/ast.ts";
 import { formatProgram } from "../../language/syntax/format.ts";
-import { allowOtherEnds } from "../process/ending.ts";
-import { UsageError } from "../process/usage-error.ts";
-import { OpenPrograms } from "./open-programs.ts";
+import { allowOtherEnds } from "../../runner/process/exit.ts";
+import { UsageError } from "../../runner/process/usage-error.ts";
+import { OpenPrograms } from "../servers/open-programs.ts";
 
 /** The parts of the two packages that are used here: they are optional, and the project compiles without them. */
 interface Packages {

@@ -1,6 +1,5 @@
 /** `muchado linearize`: whether recorded histories are what a sequential object could have shown. */
 
-import { Worker } from "node:worker_threads";
 import { defaultLimits } from "../../history/linearizability/linearize.ts";
 import {
   type AnswerAmongOthers,
@@ -9,21 +8,22 @@ import {
 } from "../../report/histories/histories.ts";
 import { printableLines } from "../../report/text/printable.ts";
 import { shellWord } from "../../report/text/shell-word.ts";
+import { historyFiles, readStandardInput, STANDARD_INPUT } from "../../runner/histories/find-histories.ts";
+import type { HistoryReply, HistoryTask } from "../../runner/histories/history-worker.ts";
+import { judgeHistories } from "../../runner/histories/judge-histories.ts";
+import { byteCount } from "../../runner/plan/amounts.ts";
+import { MOST_SECONDS } from "../../runner/plan/defaults.ts";
+import { watchForInterrupts } from "../../runner/process/interrupts.ts";
+import { noAnswer, remark } from "../../runner/process/notices.ts";
+import { readTool } from "../../runner/process/tool.ts";
+import { ProgramError, UsageError } from "../../runner/process/usage-error.ts";
 import { FAULT, gravest, INTERRUPTED, USAGE } from "../../verdict/exit-codes.ts";
-import { historyFiles, readStandardInput, STANDARD_INPUT } from "../files/find-histories.ts";
 import type { Typed } from "../options/command-line.ts";
-import { byteCount, MOST_SECONDS, seconds, wholeNumber } from "../options/option-values.ts";
-import { comparisonOf } from "../plan/comparison.ts";
-import { watchForInterrupts } from "../process/interrupts.ts";
-import { noAnswer } from "../process/no-answer.ts";
-import { hasColor, print, remark, terminalWidth } from "../process/streams.ts";
-import { faultOfThread } from "../process/thread.ts";
-import { readTool } from "../process/tool.ts";
-import { ProgramError, UsageError } from "../process/usage-error.ts";
-import { ProgressDisplay } from "../run/progress-display.ts";
-import type { HistoryReply, HistoryTask } from "./history-worker.ts";
+import { comparisonOf } from "../options/comparison.ts";
+import { seconds, wholeNumber } from "../options/option-values.ts";
+import { hasColor, print, terminalWidth } from "../output/streams.ts";
+import { TerminalProgress } from "../output/terminal-progress.ts";
 
-const MILLISECONDS_BETWEEN_PROGRESS = 500;
 const MEBIBYTE = 2 ** 20;
 const MOST_BYTES = 2 ** 40;
 /** What an index of configurations can count. */
@@ -56,15 +56,15 @@ export async function linearizeHistory(typed: Typed): Promise<number> {
     tool: readTool(),
     shared,
   };
-  const display = new ProgressDisplay(process.stderr, typed.has("quiet"));
+  const display = new TerminalProgress(process.stderr, typed.has("quiet"));
   if (files.length === 1) {
-    const [reply] = await carriedOut(task, interrupts.signal, display, () => {});
+    const [reply] = await judgeHistories(task, interrupts.signal, display, () => {});
     if (reply === undefined) return noAnswer(INTERRUPTED, "interrupted before there was an answer");
     if (reply.kind !== "judged") return told(reply);
     print(reply.printed);
     return reply.exitCode;
   }
-  const replies = await carriedOut(task, interrupts.signal, display, (reply) => {
+  const replies = await judgeHistories(task, interrupts.signal, display, (reply) => {
     if (reply.kind === "judged") {
       if (!isJson) print(reply.printed);
     } else if (reply.isAboutHistory) remark(messageOf(reply));
@@ -127,49 +127,6 @@ function limitsOf(typed: Typed): Pick<HistoryTask, "maxConfigurations" | "maxByt
         ? defaultLimits.maxBytes
         : byteCount("--max-memory", memory, { min: MEBIBYTE, max: MOST_BYTES }),
   };
-}
-
-/** Runs the task in a thread of its own. Each reply is told when it is there.  @returns all of them, one for each history unless
- *  they were interrupted or the specification is at fault */
-async function carriedOut(
-  task: HistoryTask,
-  signal: AbortSignal,
-  display: ProgressDisplay,
-  hear: (reply: HistoryReply) => void,
-): Promise<HistoryReply[]> {
-  const replies: HistoryReply[] = [];
-  const start = performance.now();
-  const line = display.begin(task.histories.length === 1 ? task.histories[0]!.file : "histories");
-  const timer = setInterval(() => {
-    line.showCount(Atomics.load(task.shared, 1), "configuration", (performance.now() - start) / 1000);
-  }, MILLISECONDS_BETWEEN_PROGRESS);
-  try {
-    await new Promise<void>((resolve, reject) => {
-      const worker = new Worker(new URL("./history-worker.js", import.meta.url), {
-        workerData: task,
-        // What is read mostly stays, and to move it about while it is young is a fifth of the work on a long history.
-        resourceLimits: { maxYoungGenerationSizeMb: 192 },
-      });
-      let isDone = false;
-      worker.on("message", (reply: HistoryReply | "done") => {
-        if (reply === "done") {
-          isDone = true;
-          resolve();
-          return;
-        }
-        replies.push(reply);
-        hear(reply);
-      });
-      faultOfThread(worker, signal).then((message) => {
-        if (!isDone && !signal.aborted) replies.push({ kind: "failed", isAboutHistory: false, message });
-        resolve();
-      }, reject);
-    });
-    return replies;
-  } finally {
-    clearInterval(timer);
-    line.end();
-  }
 }
 
 function repeatCommand(file: string, typed: Typed): string {

@@ -3,7 +3,7 @@
 import type { LoadCatalog } from "../../model/catalog.ts";
 import { listDocument, listText } from "../../report/runs/listing.ts";
 import type { Typed } from "../options/command-line.ts";
-import { print, terminalWidth } from "../process/streams.ts";
+import { print, terminalWidth } from "../output/streams.ts";
 
 /** @returns the exit code. */
 export async function list(typed: Typed, loadCatalog: LoadCatalog): Promise<number> {

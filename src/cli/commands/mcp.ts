@@ -4,11 +4,9 @@ import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { launch } from "../../embed/launch.ts";
-import { USAGE } from "../../verdict/exit-codes.ts";
-import { readTool } from "../process/tool.ts";
-import { UsageError } from "../process/usage-error.ts";
-import { TOOLS, type Tool } from "./mcp-tools.ts";
+import { readTool } from "../../runner/process/tool.ts";
+import { UsageError } from "../../runner/process/usage-error.ts";
+import { TOOLS, type Tool } from "../servers/mcp-tools.ts";
 
 /** What an assistant can take in at once. */
 const MOST_CHARACTERS = 20_000;
@@ -60,15 +58,14 @@ async function call(
   fields: never,
   { folder, signal }: { readonly folder: string; readonly signal: AbortSignal },
 ): Promise<Answer> {
-  const { exitCode, stdout, stderr } = await launch(tool.words(fields, folder), signal);
-  const text = stdout + stderr;
+  const { text, isError } = await tool.call(fields, { folder, signal });
   const rest = text.length - MOST_CHARACTERS;
   // The end has the file of a trace, and what several runs come to.
   const told =
     rest <= 0
       ? text
       : `${text.slice(0, MOST_CHARACTERS / 2)}\n… ${rest} more characters: ask for fewer steps, or for one field\n${text.slice(-MOST_CHARACTERS / 2)}`;
-  return { content: [{ type: "text", text: told }], isError: exitCode === null || exitCode >= USAGE };
+  return { content: [{ type: "text", text: told }], isError };
 }
 
 const SDK = "@modelcontextprotocol/server";

@@ -6,16 +6,16 @@ import type { LoadCatalog } from "../../model/catalog.ts";
 import { matrixDocument, matrixText } from "../../report/runs/kill-matrix.ts";
 import { plural } from "../../report/text/figures.ts";
 import { painter } from "../../report/text/paint.ts";
+import { chosenMutants, planPlaces } from "../../runner/plan/planned-mutants.ts";
+import { watchForInterrupts } from "../../runner/process/interrupts.ts";
+import { carryOut } from "../../runner/run/carry-out.ts";
+import { type Job, schedule } from "../../runner/run/scheduler.ts";
+import { targetOf } from "../../runner/targets/targets.ts";
 import { INTERRUPTED } from "../../verdict/exit-codes.ts";
 import { checkOptions } from "../options/check-options.ts";
 import type { Typed } from "../options/command-line.ts";
-import { chosenMutants, planPlaces } from "../plan/planned-mutants.ts";
-import { targetOf } from "../plan/targets.ts";
-import { watchForInterrupts } from "../process/interrupts.ts";
-import { hasColor, print } from "../process/streams.ts";
-import { carryOut } from "../run/one-run.ts";
-import { ProgressDisplay } from "../run/progress-display.ts";
-import { type Job, sideBySide } from "../run/side-by-side.ts";
+import { hasColor, print } from "../output/streams.ts";
+import { TerminalProgress } from "../output/terminal-progress.ts";
 
 /** @returns the exit code: 3 if a mutant is not caught as its model says.  @throws UsageError */
 export async function mutants(typed: Typed, loadCatalog: LoadCatalog): Promise<number> {
@@ -25,11 +25,11 @@ export async function mutants(typed: Typed, loadCatalog: LoadCatalog): Promise<n
   const planned = chosen.map((entry) => planPlaces(targetOf(entry), entry.mutant!, options));
   const jobs = planned
     .flatMap(({ plans }) => plans)
-    .map(({ plan }): Job => ({ plan, carryOut: (turn) => carryOut(plan, options, turn) }));
+    .map(({ plan }): Job => ({ plan, carryOut: (resources) => carryOut(plan, options, resources) }));
   const { workers, isSequential, limits } = options;
-  const answers = sideBySide(jobs, {
+  const answers = schedule(jobs, {
     ...{ workers, isSequential, maxBytes: limits.maxBytes, signal: interrupts.signal },
-    display: new ProgressDisplay(process.stderr, options.isQuiet),
+    display: new TerminalProgress(process.stderr, options.isQuiet),
   });
   const tried: TriedMutant[] = [];
   for (const { mutant, plans } of planned) {

@@ -7,20 +7,20 @@ import { ActionError } from "../../model/plain.ts";
 import { replayText } from "../../report/runs/replay-text.ts";
 import { painter } from "../../report/text/paint.ts";
 import { printableLines } from "../../report/text/printable.ts";
+import { build } from "../../runner/plan/plan.ts";
+import { noAnswer } from "../../runner/process/notices.ts";
+import { readTool } from "../../runner/process/tool.ts";
+import { UsageError } from "../../runner/process/usage-error.ts";
+import { findTargets, modelFileOf } from "../../runner/targets/targets.ts";
 import { Misread } from "../../schema/drafts/type.ts";
 import { jsonText } from "../../schema/plain/json-text.ts";
 import { propertyNamed } from "../../trace/document-trace.ts";
 import { boundsOn, faultsOn, type Replay, replay as run } from "../../trace/replay.ts";
 import { isJustRun, type TraceDocument } from "../../trace/trace-document.ts";
 import { FAULT, VACUOUS, VIOLATED } from "../../verdict/exit-codes.ts";
-import { readTraceFile } from "../files/trace-file.ts";
 import type { Typed } from "../options/command-line.ts";
-import { build } from "../plan/plan.ts";
-import { findTargets, modelFileOf } from "../plan/targets.ts";
-import { noAnswer } from "../process/no-answer.ts";
-import { hasColor, print } from "../process/streams.ts";
-import { readTool } from "../process/tool.ts";
-import { UsageError } from "../process/usage-error.ts";
+import { readTraceFile } from "../options/trace-file.ts";
+import { hasColor, print } from "../output/streams.ts";
 
 /** The exit code of a trace that cannot be followed, or that no longer shows what it was to be a witness of. */
 const DIVERGED = VACUOUS;

@@ -3,18 +3,18 @@
 import { showText } from "../../report/runs/show-text.ts";
 import { painter } from "../../report/text/paint.ts";
 import { isPartOf, pathsOf, type Selection } from "../../report/traces/trace-selection.ts";
+import { PageFile } from "../../runner/files/page-file.ts";
+import { writeWhole } from "../../runner/files/whole-file.ts";
+import { checkWritable } from "../../runner/files/writable.ts";
+import { UsageError } from "../../runner/process/usage-error.ts";
 import { jsonPieces } from "../../schema/plain/json-text.ts";
 import { didYouMean } from "../../schema/plain/suggestion.ts";
 import { stored } from "../../trace/stored-trace.ts";
 import type { TraceDocument } from "../../trace/trace-document.ts";
-import { PageFile } from "../files/page-file.ts";
-import { readTraceFile } from "../files/trace-file.ts";
-import { writeWhole } from "../files/whole-file.ts";
-import { checkWritable } from "../files/writable.ts";
 import type { Typed } from "../options/command-line.ts";
 import { wholeNumber } from "../options/option-values.ts";
-import { hasColor, print, printPieces, terminalWidth } from "../process/streams.ts";
-import { UsageError } from "../process/usage-error.ts";
+import { readTraceFile } from "../options/trace-file.ts";
+import { hasColor, print, printPieces, terminalWidth } from "../output/streams.ts";
 
 /** @returns the exit code.  @throws UsageError */
 export async function show(typed: Typed): Promise<number> {

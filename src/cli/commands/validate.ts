@@ -10,6 +10,15 @@ import {
 } from "../../report/runs/validation.ts";
 import { painter } from "../../report/text/paint.ts";
 import { printableLines } from "../../report/text/printable.ts";
+import { writeWhole } from "../../runner/files/whole-file.ts";
+import { checkWritable } from "../../runner/files/writable.ts";
+import { type PlannedLog, planLog } from "../../runner/logs/planned-logs.ts";
+import { nameOfLog, validateFiles } from "../../runner/logs/validate-files.ts";
+import { MOST_SECONDS } from "../../runner/plan/defaults.ts";
+import { watchForInterrupts } from "../../runner/process/interrupts.ts";
+import { noAnswer } from "../../runner/process/notices.ts";
+import { readTool } from "../../runner/process/tool.ts";
+import { UsageError } from "../../runner/process/usage-error.ts";
 import { Misread } from "../../schema/drafts/type.ts";
 import { jsonText } from "../../schema/plain/json-text.ts";
 import { documentRun } from "../../trace/run-document.ts";
@@ -17,17 +26,10 @@ import { encodeTrace } from "../../trace/trace-bytes.ts";
 import { defaultLimits, type SearchLimits } from "../../validate/limits.ts";
 import type { Validation } from "../../validate/validate.ts";
 import { FAULT, INCONCLUSIVE, INTERRUPTED, VIOLATED } from "../../verdict/exit-codes.ts";
-import { writeWhole } from "../files/whole-file.ts";
-import { checkWritable } from "../files/writable.ts";
 import type { Typed } from "../options/command-line.ts";
-import { assignments, MOST_SECONDS, seconds, wholeNumber } from "../options/option-values.ts";
-import { type PlannedLog, planLog } from "../plan/planned-logs.ts";
-import { watchForInterrupts } from "../process/interrupts.ts";
-import { noAnswer } from "../process/no-answer.ts";
-import { hasColor, print } from "../process/streams.ts";
-import { readTool } from "../process/tool.ts";
-import { UsageError } from "../process/usage-error.ts";
-import { nameOfLog, validateFiles } from "../run/validate-files.ts";
+import { assignments, seconds, wholeNumber } from "../options/option-values.ts";
+import { hasColor, print } from "../output/streams.ts";
+import { TerminalProgress } from "../output/terminal-progress.ts";
 
 /** @returns the exit code.  @throws UsageError */
 export async function validateLog(typed: Typed, loadCatalog: LoadCatalog): Promise<number> {
@@ -39,7 +41,10 @@ export async function validateLog(typed: Typed, loadCatalog: LoadCatalog): Promi
   const start = performance.now();
   let validation: Validation;
   try {
-    validation = await validateFiles(plan, { signal: interrupts.signal, isQuiet: typed.has("quiet") });
+    validation = await validateFiles(plan, {
+      signal: interrupts.signal,
+      display: new TerminalProgress(process.stderr, typed.has("quiet")),
+    });
   } catch (error) {
     if (error instanceof BrokenOff)
       return error.limit === "time"

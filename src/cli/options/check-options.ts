@@ -1,79 +1,28 @@
-/** What `muchado check` was told, every value read and validated. */
+/** Reads and validates the options of `muchado check`. */
 
-/** Where a command leaves checkpoints, and which it goes on from. */
-export interface CheckpointOptions {
-  /** Where to write: a file, or a folder with one for each run. */
-  readonly checkpoint: string | undefined;
-  readonly checkpointSeconds: number;
-  /** What to go on from: a file, or a folder. */
-  readonly resume: string | undefined;
-}
-
-import { availableParallelism, totalmem } from "node:os";
+import { totalmem } from "node:os";
 import { STEP_SECONDS } from "../../explore/threads/watchdog.ts";
-import type { Assignments } from "../../model/assignments.ts";
 import { shellWord } from "../../report/text/shell-word.ts";
+import type { DiskLimits } from "../../runner/files/disk-file.ts";
+import { byteCount } from "../../runner/plan/amounts.ts";
+import { CHECKPOINT_SECONDS, MOST_SECONDS } from "../../runner/plan/defaults.ts";
+import { reductionsNamed } from "../../runner/plan/reductions.ts";
+import type { CheckLimits, CheckSettings } from "../../runner/plan/settings.ts";
+import { defaultBytes, LEAST_BYTES, usableWorkers } from "../../runner/plan/settings.ts";
+import { UsageError } from "../../runner/process/usage-error.ts";
 import type { TraceEncoding } from "../../trace/trace-bytes.ts";
-import { REDUCTIONS, type Reduction } from "../../verdict/run.ts";
-import type { DiskLimits } from "../files/disk-file.ts";
-import { remark } from "../process/streams.ts";
-import { UsageError } from "../process/usage-error.ts";
 import type { Typed } from "./command-line.ts";
-import { CHECKPOINT_SECONDS, MEMORY_PERCENT } from "./defaults.ts";
-import { assignments, byteCount, MOST_SECONDS, seconds, wholeNumber } from "./option-values.ts";
+import { assignments, seconds, wholeNumber } from "./option-values.ts";
 
-export interface CheckOptions extends CheckpointOptions {
-  readonly targets: readonly string[];
-  readonly bounds: Assignments;
-  readonly faults: Assignments;
-  /** Names of properties to check; all where there are none. */
-  readonly properties: readonly string[];
-  readonly reductions: readonly Reduction[];
-  /** Whether the search may use what reductions are known to pay. */
-  readonly mayReduce: boolean;
-  readonly workers: number;
-  /** Whether a search that takes next to no time can do without them. */
-  readonly canBeBrief: boolean;
-  readonly limits: CheckLimits;
-  /** Whether one run is to be done after another, each by all workers. */
-  readonly isSequential: boolean;
-  /** How long one step may take. */
-  readonly stepSeconds: number;
-  /** What a run that was stopped means for the exit code. */
-  readonly inconclusive: "fail" | "warn";
-  /** Where to write a file for each run. */
-  readonly out: string | undefined;
-  /** Where to write a page with the traces. */
-  readonly html: string | undefined;
-  readonly traceEncoding: TraceEncoding;
+export interface CheckOptions extends CheckSettings {
   readonly isJson: boolean;
   readonly isQuiet: boolean;
   readonly isPlain: boolean;
   readonly hasCoverage: boolean;
-  /** Whether model files are type-checked beside their search. */
-  readonly checksTypes: boolean;
-  /** Whether to tell all of several runs that came out as they should. */
+  /** Whether to print in full even those of several runs that ended as expected. */
   readonly isVerbose: boolean;
 }
 
-export interface CheckLimits {
-  readonly maxStates: number | undefined;
-  readonly maxDepth: number | undefined;
-  readonly maxSeconds: number | undefined;
-  readonly maxBytes: number;
-  /** Where states are kept, if not in memory. */
-  readonly disk?: DiskLimits | undefined;
-  /** Whether a violation does not end the search. */
-  readonly pastViolations?: boolean;
-  /** Limits as they were typed, for the command that repeats a run. */
-  readonly typed: readonly string[];
-}
-
-const MEBIBYTE = 2 ** 20;
-const GIBIBYTE = 2 ** 30;
-/** Less would not hold an empty table. */
-export const LEAST_BYTES = MEBIBYTE;
-const MOST_DEFAULT_BYTES = 16 * GIBIBYTE;
 const MOST_DISK_BYTES = 2 ** 50;
 const MOST_WORKERS = 256;
 
@@ -110,7 +59,7 @@ export function checkOptions(typed: Typed): CheckOptions {
     bounds: assignments("bound", typed.values("bound")),
     faults: assignments("faults", typed.values("faults")),
     properties: typed.values("property"),
-    reductions: reductions(typed.value("reduce")),
+    reductions: reductionsNamed(typed.value("reduce") ?? "none"),
     mayReduce: typed.value("reduce") === "auto",
     workers: workersOf(typed),
     canBeBrief: ["1", undefined].includes(typed.value("workers")),
@@ -158,23 +107,12 @@ export function memoryOf(typed: Typed): number {
     : byteCount("--max-memory", text, { min: LEAST_BYTES, max: totalmem() });
 }
 
-/** What a search may take where nothing is said. */
-export function defaultBytes(): number {
-  return Math.max(
-    LEAST_BYTES,
-    Math.min(MOST_DEFAULT_BYTES, Math.floor((process.availableMemory() * MEMORY_PERCENT) / 100)),
-  );
-}
-
-/** How many workers are asked for, by `--workers` or else by `standard`; more than there are cores would only wait. */
+/** The workers that `--workers` asks for, or else `standard`. */
 export function workersOf(typed: Typed, standard?: number): number {
-  const cores = availableParallelism();
   const text = typed.value("workers");
-  const asked = text === undefined ? standard : wholeNumber("workers", text, { min: 1, max: MOST_WORKERS });
-  if (asked !== undefined && asked > cores) {
-    remark(`${asked} workers are asked for and ${cores} cores are available: ${cores} workers are used`);
-  }
-  return Math.min(asked ?? cores, cores);
+  return usableWorkers(
+    text === undefined ? standard : wholeNumber("workers", text, { min: 1, max: MOST_WORKERS }),
+  );
 }
 
 function traceEncoding(text = "msgpack"): TraceEncoding {
@@ -182,17 +120,6 @@ function traceEncoding(text = "msgpack"): TraceEncoding {
     throw new UsageError(`--trace-format: ${JSON.stringify(text)} is neither msgpack nor json`);
   }
   return text;
-}
-
-/** Some of {@link REDUCTIONS}, `none`, or `auto`, which asks for none. */
-function reductions(text = "none"): readonly Reduction[] {
-  if (text === "none" || text === "auto") return [];
-  return [...new Set(text.split(","))].map((name) => {
-    const known = REDUCTIONS.find((reduction) => reduction === name);
-    if (known !== undefined) return known;
-    const choices = `${REDUCTIONS.join(", ")}, ${REDUCTIONS.join()}, none or auto`;
-    throw new UsageError(`--reduce: ${JSON.stringify(name)} is no reduction; choose ${choices}`);
-  });
 }
 
 function meaningOfInconclusive(text = "fail"): "fail" | "warn" {

@@ -1,10 +1,10 @@
 /** The command line as a person types it: a command with its options, or what is wrong with it in one line. */
 
 import yargs, { type Options } from "yargs";
+import { UsageError } from "../../runner/process/usage-error.ts";
 import { didYouMean } from "../../schema/plain/suggestion.ts";
-import { optionWords } from "../process/option-words.ts";
-import { UsageError } from "../process/usage-error.ts";
 import { type Command, type CommandInfo, commandForm, commands, commandWord, isCommand } from "./commands.ts";
+import { optionWords } from "./option-words.ts";
 
 /** What was typed. */
 export interface Invocation {

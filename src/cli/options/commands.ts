@@ -2,9 +2,6 @@
 
 import { STEP_SECONDS } from "../../explore/threads/watchdog.ts";
 import { count } from "../../report/text/figures.ts";
-import { STRATEGIES } from "../../simulate/strategy.ts";
-import { defaultLimits } from "../../validate/limits.ts";
-import { optionWords } from "../process/option-words.ts";
 import {
   CHECKPOINT_SECONDS,
   DEFAULT_RUNS,
@@ -13,7 +10,10 @@ import {
   MACHINES,
   MEMORY_PERCENT,
   STANDARD_PARTS,
-} from "./defaults.ts";
+} from "../../runner/plan/defaults.ts";
+import { STRATEGIES } from "../../simulate/strategy.ts";
+import { defaultLimits } from "../../validate/limits.ts";
+import { optionWords } from "./option-words.ts";
 
 export interface Option {
   readonly about: string;

@@ -1,8 +1,8 @@
 /** The help. It loads next to nothing, since those who ask are in a hurry. */
 
 import { wrap } from "../../report/text/wrap.ts";
-import { optionWords } from "../process/option-words.ts";
 import { type Command, type CommandInfo, commandForm, commands, isCommand } from "./commands.ts";
+import { optionWords } from "./option-words.ts";
 
 const ABOUT = "Checks models of replicated systems: every state they can reach within stated bounds.";
 

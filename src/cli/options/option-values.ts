@@ -1,7 +1,7 @@
 /** Values of options, read strictly: what is not plainly a value of the kind asked for is a mistake, never a guess. */
 
 import type { Assignments } from "../../model/assignments.ts";
-import { UsageError } from "../process/usage-error.ts";
+import { UsageError } from "../../runner/process/usage-error.ts";
 
 interface Range {
   readonly min: number;
@@ -17,9 +17,6 @@ export function wholeNumber(option: string, text: string, { min, max }: Range): 
   return value;
 }
 
-/** What a timer can wait. */
-export const MOST_SECONDS = 2_000_000;
-
 /** A time such as `90` or `0.5`, in seconds. */
 export function seconds(option: string, text: string, { max }: { max: number }): number {
   const value = Number(text);
@@ -29,21 +26,6 @@ export function seconds(option: string, text: string, { max }: { max: number }):
     );
   }
   return value;
-}
-
-const UNITS = ["", "k", "m", "g", "t"];
-
-/** An amount of memory such as `500M`, `1.5G` or `512MiB`; the units are powers of 1024. `what` it is for is named in errors. */
-export function byteCount(what: string, text: string, { min, max }: Range): number {
-  const [, amount, unit = ""] = /^(\d+(?:\.\d+)?)([kmgt]?)(?:i?b)?$/i.exec(text) ?? [];
-  const bytes = Math.floor(Number(amount) * 1024 ** UNITS.indexOf(unit.toLowerCase()));
-  if (amount === undefined || bytes < min || bytes > max) {
-    const [least, most] = [min, max].map((limit) => `${Math.floor(limit / 2 ** 20)}M`);
-    throw new UsageError(
-      `${what}: ${JSON.stringify(text)} is not an amount of memory from ${least} to ${most}, for instance 500M`,
-    );
-  }
-  return bytes;
 }
 
 /** What `--bound a=1 --bound b=2` and `--faults a=1,b=2` say. */

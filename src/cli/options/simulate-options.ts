@@ -1,28 +1,17 @@
 /** What `muchado simulate` was told. What it shares with `check` means the same there. */
 
 import { randomInt } from "node:crypto";
+import { DEFAULT_RUNS, DEFAULT_STEPS } from "../../runner/plan/defaults.ts";
+import type { SimulationSettings } from "../../runner/plan/settings.ts";
+import { UsageError } from "../../runner/process/usage-error.ts";
 import { didYouMean } from "../../schema/plain/suggestion.ts";
 import { MOST_RUNS } from "../../simulate/shared.ts";
 import { STRATEGIES, type StrategyName } from "../../simulate/strategy.ts";
-import { UsageError } from "../process/usage-error.ts";
 import { type CheckOptions, checkOptions } from "./check-options.ts";
 import type { Typed } from "./command-line.ts";
-import { DEFAULT_RUNS, DEFAULT_STEPS } from "./defaults.ts";
 import { wholeNumber } from "./option-values.ts";
 
-export interface SimulateOptions extends CheckOptions {
-  readonly seed: number;
-  readonly strategy: StrategyName;
-  /** The most steps of a run. */
-  readonly steps: number;
-  /** The runs to do, by number. */
-  readonly from: number;
-  readonly to: number;
-  /** The budget as it is typed: `--runs 10000`. */
-  readonly budget: string;
-  /** The address of a server by which the runs are shared with other machines. */
-  readonly queue: string | undefined;
-}
+export interface SimulateOptions extends CheckOptions, SimulationSettings {}
 
 const MOST_STEPS = 1_000_000;
 export const MOST_SEED = 2 ** 31 - 1;

@@ -10,7 +10,7 @@ import { check } from "../../embed/check.ts";
 import { explore } from "../../explore/explore.ts";
 import { instantiate } from "../../model/instance.ts";
 import type { Model } from "../../model/model.ts";
-import { openExports, openModule } from "../plan/model-file.ts";
+import { openExports, openModule } from "../../runner/targets/model-file.ts";
 import { folder } from "./fixtures/command.ts";
 import { CHANGEABLE, CONSTANTS, FIELDS, FILLING, ORDINARY, READING, WRITING } from "./fixtures/idioms.ts";
 

@@ -4,7 +4,7 @@ import { cpSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, expect, test } from "vitest";
 import { loadCatalog } from "../../../models/catalog.ts";
-import { moduleDigest } from "../plan/model-digest.ts";
+import { moduleDigest } from "../../runner/targets/model-digest.ts";
 import { folder, muchado } from "./fixtures/command.ts";
 
 const cwd = folder();

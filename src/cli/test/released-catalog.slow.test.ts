@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { loadCatalog } from "../../../models/catalog.ts";
-import { isReleasedDigest } from "../plan/released-model.ts";
+import { isReleasedDigest } from "../../runner/old-formats/release-1-digests.ts";
 import { muchado } from "./fixtures/command.ts";
 
 const cwd = fileURLToPath(new URL("../../../../results/released/catalog/", import.meta.url));

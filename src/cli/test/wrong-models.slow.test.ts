@@ -10,8 +10,8 @@ import { exploreBriefly } from "../../explore/explore-briefly.ts";
 import { instantiate } from "../../model/instance.ts";
 import { type Model, system } from "../../model/model.ts";
 import { packageFolder } from "../../model/stack.ts";
+import { openExports } from "../../runner/targets/model-file.ts";
 import { flag } from "../../schema/schema.ts";
-import { openExports } from "../plan/model-file.ts";
 import { counting, folder, muchado } from "./fixtures/command.ts";
 import { WRONG_MODELS } from "./fixtures/wrong-models.ts";
 
@@ -41,7 +41,7 @@ async function inHand(target: string): Promise<Model> {
 function toldInHand(target: string): string {
   const [file, name = "default"] = target.split(":");
   const built = (module: string): string => JSON.stringify(new URL(module, import.meta.url).href);
-  const script = `const { openExports } = await import(${built("../plan/model-file.js")});
+  const script = `const { openExports } = await import(${built("../../runner/targets/model-file.js")});
     const { check } = await import(${built("../../embed/check.js")});
     const model = new Map((await openExports("${file}")).exports).get("${name}");
     console.log(await check(model).then(({ failure }) => failure?.message, ({ stack }) => stack));`;

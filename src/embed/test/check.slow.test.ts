@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { expect, test } from "vitest";
-import { folder } from "../../cli/test/fixtures/command.ts";
+import { counting, folder } from "../../cli/test/fixtures/command.ts";
 import { model, system } from "../../model/model.ts";
 import { range } from "../../schema/schema.ts";
 import { check } from "../check.ts";
@@ -56,4 +56,9 @@ test("hundreds of small checks in one process keep little memory", async () => {
   const before = process.memoryUsage.rss();
   for (let i = 0; i < 400; i++) expect((await check(tiny)).states).toBe(2);
   expect(process.memoryUsage.rss() - before).toBeLessThan(2 ** 29);
+});
+
+test("what a model file prints does not spoil its result", async () => {
+  const cwd = folder({ "loud.ts": counting({ first: 'console.log("loading {");' }) });
+  expect(await check(pathToFileURL(join(cwd, "loud.ts")))).toMatchObject({ verdict: "holds", states: 16 });
 });

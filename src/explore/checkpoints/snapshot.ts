@@ -15,7 +15,6 @@ import { countTuples, growPlaces, refillTuples, wordsOfTuples } from "../kernel/
 import { endsOf, type Finding, toldAs } from "../properties/finding.ts";
 import type { IdGroup } from "../reduce/symmetry.ts";
 import type { SearchReport } from "../search/report.ts";
-import { UnfoldedStates } from "./unfolded-states.ts";
 
 /** The figures of a snapshot. Only numbers and strings, so that it can be written as JSON. */
 export interface SnapshotHeader {
@@ -98,6 +97,12 @@ export function takeSnapshot(instance: Instance, memory: Memory, report: SearchR
   return { header, parts: [...small.map((part) => part.slice()), ...large] };
 }
 
+/** Where a part belongs: an array, or something that takes its elements piece by piece as one would. */
+export type PartToFill = Pick<Part, "BYTES_PER_ELEMENT" | "byteLength" | "set">;
+
+/** Stands between a file that stores its states in another layout, and the part for the states. */
+export type ConvertStates = (memory: Memory, states: Part, makeRoom: () => boolean) => PartToFill;
+
 /**
  * Where the parts of a snapshot belong in a memory that nothing was found in yet: fill them, then call {@link restore}.
  * @throws NoRoom
@@ -107,7 +112,8 @@ export function partsToFill(
   instance: Instance,
   memory: Memory,
   maxBytes: number,
-): (Part | UnfoldedStates)[] {
+  convertStates: ConvertStates = (_, states) => states,
+): PartToFill[] {
   const { control, fill, arena, tuples, disk } = memory;
   const { blocks } = header;
   const words = blocks * BLOCK * memory.kept;
@@ -119,12 +125,7 @@ export function partsToFill(
   const hasRoom = hasTuples && blocks <= fill.length && (disk || words <= arena.length);
   if (!hasRoom || bytesUsed(memory) > maxBytes) throw new NoRoom(bytesUsed(memory));
   const [small, [states, ...others]] = partsOf(header, memory, dictionariesOf(instance));
-  const areWhole = header.tuples === undefined && tuples.length > 0;
-  return [
-    ...small,
-    areWhole ? new UnfoldedStates(memory, states!, roomMaker(memory, maxBytes)) : states!,
-    ...others,
-  ];
+  return [...small, convertStates(memory, states!, roomMaker(memory, maxBytes)), ...others];
 }
 
 /** What has the dictionaries of folded states take more, or throws NoRoom. */

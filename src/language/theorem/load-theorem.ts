@@ -21,7 +21,7 @@ export interface TheoremSource {
 
 /** Where the model of a theorem is found. */
 export function theoremReference(argument: TheoremSource): ModelReference {
-  return { module: import.meta.url, export: loadTheorem.name, argument };
+  return { module: import.meta.url, export: "loadTheorem", argument };
 }
 
 /** The model of one theorem.  @throws Error if the program has none with that name */

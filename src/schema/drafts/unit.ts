@@ -86,19 +86,9 @@ export class Unit {
     if (notes) this.#constants.set(notes.read, "read");
     if (notes?.look) this.#constants.set(notes.look, "look");
     if (notes?.written) this.#constants.set(notes.written.wrote, "wrote").set(notes.written.added, "added");
-    for (const known of [
-      hide,
-      seal,
-      bitCount,
-      refuse,
-      overflow,
-      missing,
-      unmatched,
-      readonly,
-      choosing,
-      join,
-    ])
-      this.#constants.set(known, known.name);
+    // A bundler may rename functions, so the keys give the names.
+    const known = { hide, seal, bitCount, refuse, overflow, missing, unmatched, readonly, choosing, join };
+    for (const [name, value] of Object.entries(known)) this.#constants.set(value, name);
   }
 
   /** A variable name that nothing else in the unit uses. */

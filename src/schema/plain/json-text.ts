@@ -40,3 +40,17 @@ function inert(json: string): string {
 function isWritten(whole: object, part: unknown): boolean {
   return Array.isArray(whole) || !["undefined", "function", "symbol"].includes(typeof part);
 }
+
+const PASSAGE_CHARACTERS = 2 ** 20;
+
+/** Joins small pieces of text into passages that are worth one write each. */
+export function* inPassages(pieces: Iterable<string>): Generator<string, void, undefined> {
+  let passage = "";
+  for (const piece of pieces) {
+    passage += piece;
+    if (passage.length < PASSAGE_CHARACTERS) continue;
+    yield passage;
+    passage = "";
+  }
+  yield passage;
+}

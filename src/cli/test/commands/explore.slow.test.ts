@@ -1,8 +1,8 @@
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
+import { writeWhole } from "../../../runner/files/whole-file.ts";
 import { documentsOf, pinging } from "../../../trace/test/fixtures/documents.ts";
 import { encodeTrace } from "../../../trace/trace-bytes.ts";
-import { writeWhole } from "../../files/whole-file.ts";
 import { counting, folder, muchado } from "../fixtures/command.ts";
 
 /** Runs the explorer until it has told its address, which is asked for the page, and then interrupts it. */

@@ -1,6 +1,6 @@
 import { pathToFileURL } from "node:url";
 import { expect, test } from "vitest";
-import { OpenPrograms } from "../../commands/open-programs.ts";
+import { OpenPrograms } from "../../servers/open-programs.ts";
 import { folder, muchado } from "../fixtures/command.ts";
 
 const source = `enum bool { NO, YES }

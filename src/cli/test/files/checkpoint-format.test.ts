@@ -3,8 +3,8 @@ import { join } from "node:path";
 import { fc, test } from "@fast-check/vitest";
 import { describe, expect } from "vitest";
 import type { Snapshot } from "../../../explore/checkpoints/snapshot.ts";
-import { CheckpointReader, type Identity, writeCheckpoint } from "../../files/checkpoint-format.ts";
-import { UsageError } from "../../process/usage-error.ts";
+import { CheckpointReader, type Identity, writeCheckpoint } from "../../../runner/files/checkpoint-format.ts";
+import { UsageError } from "../../../runner/process/usage-error.ts";
 import { folder } from "../fixtures/command.ts";
 
 const identity: Identity = {

@@ -1,6 +1,6 @@
 import { gzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
-import { decodeText } from "../../files/decode-text.ts";
+import { decodeText } from "../../../runner/files/decode-text.ts";
 
 const most = { mostBytes: 1000 };
 const text = '{"value": "é漢𝄞"}\r\n';

@@ -2,7 +2,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
-import { EventLog } from "../../files/event-log.ts";
+import { EventLog } from "../../../runner/logs/event-log.ts";
 import { folder } from "../fixtures/command.ts";
 
 const { signal } = new AbortController();

@@ -4,7 +4,7 @@ import { instantiate } from "../../../model/instance.ts";
 import { Explorer } from "../../../page/explorer.ts";
 import { documentsOf, pinging } from "../../../trace/test/fixtures/documents.ts";
 import { encodeTrace } from "../../../trace/trace-bytes.ts";
-import { type ExplorerServer, isFromHere, serveExplorer } from "../../files/explorer-server.ts";
+import { type ExplorerServer, isFromHere, serveExplorer } from "../../servers/explorer-server.ts";
 
 const origin = { tool: { name: "muchado", version: "0" }, target: "pinging", repeat: "" };
 let server: ExplorerServer;

@@ -1,7 +1,7 @@
 import { existsSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { makeFolder } from "../../files/make-folder.ts";
+import { makeFolder } from "../../../runner/files/make-folder.ts";
 import { counting, folder, muchado } from "../fixtures/command.ts";
 
 describe("a folder", () => {

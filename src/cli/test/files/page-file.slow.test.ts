@@ -1,9 +1,9 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
+import { writeWhole } from "../../../runner/files/whole-file.ts";
 import { documentsOf, pinging } from "../../../trace/test/fixtures/documents.ts";
 import { encodeTrace } from "../../../trace/trace-bytes.ts";
-import { writeWhole } from "../../files/whole-file.ts";
 import { counting, folder, muchado } from "../fixtures/command.ts";
 
 describe("--html", () => {

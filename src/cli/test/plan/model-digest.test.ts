@@ -5,7 +5,7 @@ import { theoremsOf } from "../../../language/load.ts";
 import { noteForeignCode } from "../../../model/foreign-code.ts";
 import { instantiate } from "../../../model/instance.ts";
 import { loadModel } from "../../../model/load.ts";
-import { modelDigest, moduleDigest } from "../../plan/model-digest.ts";
+import { modelDigest, moduleDigest } from "../../../runner/targets/model-digest.ts";
 import { folder } from "../fixtures/command.ts";
 
 const program = `

@@ -3,7 +3,7 @@ import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
 import { instantiate } from "../../../model/instance.ts";
 import { loadModel } from "../../../model/load.ts";
-import { openModule } from "../../plan/model-file.ts";
+import { openModule } from "../../../runner/targets/model-file.ts";
 import { folder } from "../fixtures/command.ts";
 
 /** A model file and what it imports, in a folder of their own. */

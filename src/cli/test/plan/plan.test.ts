@@ -4,10 +4,10 @@ import { dirname, join } from "node:path";
 import { describe, expect, test } from "vitest";
 import type { CatalogEntry } from "../../../model/catalog.ts";
 import { model, system } from "../../../model/model.ts";
+import { type PlannedRun, planRuns } from "../../../runner/plan/plan.ts";
 import { flag, range } from "../../../schema/schema.ts";
 import { checkOptions } from "../../options/check-options.ts";
 import { readCommandLine } from "../../options/command-line.ts";
-import { type PlannedRun, planRuns } from "../../plan/plan.ts";
 
 const lamp = model({
   name: "lamp",

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { findSpecification, loadSpecification } from "../../plan/specification-source.ts";
-import { UsageError } from "../../process/usage-error.ts";
+import { findSpecification, loadSpecification } from "../../../runner/histories/specification-source.ts";
+import { UsageError } from "../../../runner/process/usage-error.ts";
 import { folder } from "../fixtures/command.ts";
 
 const available =

@@ -1,6 +1,6 @@
 import { totalmem } from "node:os";
 import { expect, test } from "vitest";
-import { bytesOf, Spending } from "../../plan/spending.ts";
+import { bytesOf, Spending } from "../../../runner/suite/budget.ts";
 
 test("a run may take the memory that it is given, be that more than is usual, but no more than all may", () => {
   const all = totalmem();

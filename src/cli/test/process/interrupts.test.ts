@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process";
 import { expect, test } from "vitest";
 
 test("an interrupt that comes while the thread is busy preparing is not lost", () => {
-  const module = new URL("../../process/interrupts.js", import.meta.url).href;
+  const module = new URL("../../../runner/process/interrupts.js", import.meta.url).href;
   const busy = `
     const { preparing } = await import(${JSON.stringify(module)});
     await preparing(async () => {

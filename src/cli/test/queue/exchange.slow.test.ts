@@ -1,6 +1,6 @@
 import { Redis } from "ioredis";
 import { expect, test } from "vitest";
-import { Exchange } from "../../queue/exchange.ts";
+import { Exchange } from "../../../runner/queue/exchange.ts";
 import { describeWithRedis, startRedis } from "../fixtures/redis.ts";
 
 describeWithRedis("an exchange", () => {

@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { loadCatalog } from "../../../../models/catalog.ts";
+import { readTool } from "../../../runner/process/tool.ts";
+import { type Announcement, planAnnounced, readAnnouncement } from "../../../runner/queue/announcement.ts";
 import { noHabits } from "../../../schema/drafts/replaced.ts";
-import { readTool } from "../../process/tool.ts";
-import { type Announcement, planAnnounced, readAnnouncement } from "../../queue/announcement.ts";
 import { counting, expectRefused, folder } from "../fixtures/command.ts";
 import { stranger } from "../fixtures/stranger.ts";
 

@@ -1,6 +1,6 @@
 import { getEventListeners, once } from "node:events";
 import { expect, test } from "vitest";
-import { withGrace } from "../../run/clock.ts";
+import { withGrace } from "../../../runner/run/clock.ts";
 
 test("However many runs wait for a signal a moment longer, it is listened to once", async () => {
   const controller = new AbortController();

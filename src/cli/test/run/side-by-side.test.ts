@@ -1,14 +1,15 @@
 import { setImmediate } from "node:timers/promises";
 import { beforeEach, describe, expect, test } from "vitest";
+import type { PlannedRun } from "../../../runner/plan/plan.ts";
+import type { Resources } from "../../../runner/run/run-context.ts";
+import { type Job, type ScheduleOptions, schedule } from "../../../runner/run/scheduler.ts";
 import type { Run } from "../../../verdict/run.ts";
-import type { PlannedRun } from "../../plan/plan.ts";
-import { ProgressDisplay } from "../../run/progress-display.ts";
-import { type Job, type SideBySideOptions, sideBySide, type Turn } from "../../run/side-by-side.ts";
+import { TerminalProgress } from "../../output/terminal-progress.ts";
 
 /** A job that goes on until it is told what it came to. */
 interface Held {
   readonly title: string;
-  readonly turn: Turn;
+  readonly turn: Resources;
   hasOthers: boolean;
   readonly come: (limit: Run["limit"]) => Promise<void>;
   readonly fail: (error: Error) => Promise<void>;
@@ -53,11 +54,11 @@ function held(title: string): Job {
 }
 
 /** The runs of some jobs, and what they have come to so far. */
-function start(names: string, options: Partial<SideBySideOptions> = {}) {
+function start(names: string, options: Partial<ScheduleOptions> = {}) {
   const answers: string[] = [];
-  const display = new ProgressDisplay(process.stderr, true);
+  const display = new TerminalProgress(process.stderr, true);
   const { signal } = new AbortController();
-  const runs = sideBySide([...names].map(held), {
+  const runs = schedule([...names].map(held), {
     ...{ workers: 2, isSequential: false, maxBytes: 1000, signal, display },
     ...options,
   });

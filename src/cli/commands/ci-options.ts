@@ -1,0 +1,79 @@
+/** What `muchado ci` was told, on its command line and by its configuration. */
+
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { nearest } from "../../model/stack.ts";
+import { STANDARD_PARTS } from "../../runner/plan/defaults.ts";
+import { UsageError } from "../../runner/process/usage-error.ts";
+import { CertificateFolder } from "../../runner/suite/certificate-folder.ts";
+import { type ConfigFile, readConfig } from "../../runner/suite/config-file.ts";
+import { type Part, partOf } from "../../runner/suite/suite-parts.ts";
+import type { SuiteSettings } from "../../runner/suite/suite-settings.ts";
+import { workersOf } from "../options/check-options.ts";
+import type { Typed } from "../options/command-line.ts";
+import { type Asked, Reporters } from "../output/reporters.ts";
+
+export interface CiOptions extends SuiteSettings {
+  readonly reporters: Reporters;
+  /** The part of the suite that is to be run, if not all of it. */
+  readonly part: Part | undefined;
+  readonly isQuiet: boolean;
+  readonly isPlain: boolean;
+}
+
+/** Where certificates are kept if the configuration does not say. */
+const STANDARD_FOLDER = "results/certificates";
+
+/** @throws UsageError */
+export async function ciOptions(typed: Typed): Promise<CiOptions> {
+  if (typed.targets.length > 0) {
+    throw new UsageError(
+      `unexpected argument ${JSON.stringify(typed.targets[0])}: the configuration names the runs`,
+    );
+  }
+  const file = await readConfig(typed.value("config"));
+  const isCertifying = typed.has("certify");
+  const [shard, merged] = [typed.value("shard"), typed.value("merge")];
+  if (shard !== undefined && merged !== undefined)
+    throw new UsageError("--shard runs a part and --merge puts parts together: write one of them");
+  if (shard !== undefined && isCertifying)
+    throw new UsageError(
+      "certificates are written where all parts are put together: write --certify with --merge",
+    );
+  return {
+    file,
+    reporters: new Reporters(reportersAsked(typed, file), process.env.GITHUB_STEP_SUMMARY),
+    certificates: openCertificates(file, isCertifying),
+    isCertifying,
+    part: shard === undefined ? undefined : partOf(shard),
+    parts: merged ?? typed.value("parts") ?? STANDARD_PARTS,
+    isMerging: merged !== undefined,
+    isFresh: typed.has("fresh"),
+    workers: workersOf(typed, file.config.workers),
+    isQuiet: typed.has("quiet"),
+    isPlain: typed.has("no-color"),
+  };
+}
+
+/** Those of the command line, or else those of the configuration. */
+function reportersAsked(typed: Typed, { config, folder, place }: ConfigFile): Asked[] {
+  const words = [...typed.values("reporter"), ...(typed.has("json") ? ["json"] : [])];
+  if (words.length > 0) return words.map((text) => ({ text, folder: ".", by: "--reporter" }));
+  return (config.reporters ?? []).map((text, i) => ({ text, folder, by: place(["reporters", i]) }));
+}
+
+function openCertificates(
+  { config, folder, place }: ConfigFile,
+  isCertifying: boolean,
+): CertificateFolder | undefined {
+  if (config.certificates === false) {
+    if (isCertifying)
+      throw new UsageError(`${place(["certificates"])}: no certificates are kept, so --certify has no use`);
+    return undefined;
+  }
+  const path = nearest(join(folder, config.certificates ?? STANDARD_FOLDER));
+  if (config.certificates === undefined && !isCertifying && !existsSync(path)) return undefined;
+  const certificates = new CertificateFolder(path);
+  if (isCertifying) certificates.checkWritable();
+  return certificates;
+}

@@ -1,0 +1,121 @@
+/** `muchado check FILE --watch`: the process stays, warm, and checks what is saved, the smallest bounds first. */
+
+import { resolve } from "node:path";
+import { setTimeout as wait } from "node:timers/promises";
+import { aborted } from "../../explore/paths/breakable.ts";
+import type { LoadCatalog } from "../../model/catalog.ts";
+import { foreignFiles } from "../../model/foreign-code.ts";
+import { BoundsError } from "../../model/model.ts";
+import { runText, standingOf } from "../../report/runs/run-text.ts";
+import { printableLines } from "../../report/text/printable.ts";
+import { type PlannedRun, planRun } from "../../runner/plan/plan.ts";
+import { hearSignals, watchForInterrupts } from "../../runner/process/interrupts.ts";
+import { remark } from "../../runner/process/notices.ts";
+import { UsageError } from "../../runner/process/usage-error.ts";
+import { carryOut } from "../../runner/run/carry-out.ts";
+import { wholeMachine } from "../../runner/run/run-context.ts";
+import { sourcesOf } from "../../runner/targets/model-file.ts";
+import { SourceWatcher } from "../../runner/targets/source-watcher.ts";
+import { findTargets, modelFileOf, type Target } from "../../runner/targets/targets.ts";
+import { INTERRUPTED } from "../../verdict/exit-codes.ts";
+import type { Run } from "../../verdict/run.ts";
+import type { CheckOptions } from "../options/check-options.ts";
+import { terminalStyle, textOfRun } from "../output/print-runs.ts";
+import { print } from "../output/streams.ts";
+import { TerminalProgress } from "../output/terminal-progress.ts";
+
+/** Editors write a file in several goes. */
+const SAVING_MILLISECONDS = 5;
+const CLEAR = "\x1b[2J\x1b[3J\x1b[H";
+
+/** Checks until it is interrupted.  @returns the exit code.  @throws UsageError if there is nothing to watch */
+export async function watch(options: CheckOptions, loadCatalog: LoadCatalog): Promise<number> {
+  const files = new Map(options.targets.map((target) => [target, modelFileOf(target)]));
+  const [named] = [...files].find(([, file]) => file === undefined) ?? [];
+  if (named !== undefined || files.size === 0)
+    throw new UsageError(`--watch needs model files${named === undefined ? "" : `, and ${named} is none`}`);
+  const { signal } = watchForInterrupts();
+  const sources = new SourceWatcher([...files.keys()], (name) => {
+    const file = files.get(name)!;
+    return [resolve(file), ...sourcesOf(file), ...foreignFiles];
+  });
+  const display = new TerminalProgress(process.stderr, options.isQuiet);
+  /** What was said of each target, to be said again on a cleared screen. */
+  const said = new Map<string, (() => void)[]>();
+  while (!signal.aborted) {
+    const ending = AbortSignal.any([signal, sources.next()]);
+    for (const name of sources.due) said.set(name, []);
+    if (process.stdout.isTTY) {
+      print(CLEAR);
+      for (const say of [...said.values()].flat()) say();
+    }
+    const search: Search = async (plan) => {
+      sources.update();
+      const line = display.begin(plan.target);
+      return carryOut(plan, options, wholeMachine(ending, line)).finally(() => line.end());
+    };
+    for (const name of sources.due) {
+      for await (const say of answersTo(name, options, loadCatalog, search)) {
+        sources.update();
+        if (ending.aborted) break;
+        said.get(name)!.push(say);
+        say();
+      }
+      await hearSignals();
+      if (ending.aborted) break;
+      sources.due.delete(name);
+    }
+    await aborted(ending);
+    await wait(SAVING_MILLISECONDS);
+  }
+  sources.close();
+  return INTERRUPTED;
+}
+
+type Search = (plan: PlannedRun) => Promise<Run>;
+
+/** Checks all models of a target. Each answer prints a run, or what is wrong with the target. */
+async function* answersTo(
+  name: string,
+  options: CheckOptions,
+  loadCatalog: LoadCatalog,
+  search: Search,
+): AsyncGenerator<() => void> {
+  const style = terminalStyle(options);
+  try {
+    const targets = await findTargets(name, loadCatalog, options);
+    // Planning drops a signal that waits for its handler, so all of it comes before the searches.
+    await hearSignals();
+    const plans = targets.map((target) => [leastPlan(target, options), planRun(target, options)] as const);
+    for (const [small, asked] of plans) {
+      const first = small && (await search(small));
+      const least = first && standingOf(first) === "violated" ? first : undefined;
+      if (least !== undefined) yield () => print(runText(least, style));
+      // What is violated within the smallest bounds may hold within those that are asked for.
+      const run = await search(asked);
+      if (least === undefined || violatedIn(least) !== violatedIn(run))
+        yield () => print(textOfRun(run, [], targets.length, style));
+    }
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    yield () => remark(printableLines(error.message).join("\n"));
+  }
+}
+
+const violatedIn = ({ properties }: Run): string =>
+  properties.flatMap(({ name, verdict }) => (verdict === "violated" ? [name] : [])).join();
+
+/** The run within the smallest bounds, where a violation is found first and is the easiest to read. */
+function leastPlan(target: Target, options: CheckOptions): PlannedRun | undefined {
+  const { bounds } = target.model;
+  const least = Object.fromEntries(Object.entries(bounds).map(([name, { min }]) => [name, min]));
+  if (Object.keys(options.bounds).length > 0 || Object.values(bounds).every((one) => one.min === one.default))
+    return undefined;
+  try {
+    return planRun(target, { ...options, bounds: least });
+  } catch (error) {
+    // Some bounds make no sense together.
+    if (error instanceof UsageError || error instanceof BoundsError) return undefined;
+    throw error;
+  }
+}

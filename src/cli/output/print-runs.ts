@@ -1,0 +1,60 @@
+/** Shows the runs of a check or a simulation, as text or as one JSON document. */
+
+import { runLine } from "../../report/runs/run-line.ts";
+import { runText, summaryText } from "../../report/runs/run-text.ts";
+import type { Painter } from "../../report/text/paint.ts";
+import { painter } from "../../report/text/paint.ts";
+import { noAnswer } from "../../runner/process/notices.ts";
+import type { TraceFiles } from "../../runner/run/result-files.ts";
+import type { Observer, Results } from "../../runner/run/run-jobs.ts";
+import { jsonPieces } from "../../schema/plain/json-text.ts";
+import { toldDocument } from "../../verdict/document.ts";
+import { FAULT } from "../../verdict/exit-codes.ts";
+import type { Run } from "../../verdict/run.ts";
+import type { CheckOptions } from "../options/check-options.ts";
+import { hasColor, print, printPieces, terminalWidth } from "./streams.ts";
+import { TerminalProgress } from "./terminal-progress.ts";
+
+/** How runs are laid out as text. */
+export interface TextStyle extends Pick<CheckOptions, "isVerbose" | "hasCoverage"> {
+  readonly width: number | undefined;
+  readonly paint: Painter;
+}
+
+export function terminalStyle({ isVerbose, hasCoverage, isPlain }: CheckOptions): TextStyle {
+  return { isVerbose, hasCoverage, width: terminalWidth(), paint: painter(hasColor(isPlain)) };
+}
+
+/** Prints each run as it ends, and then a summary.  @returns the exit code */
+export async function printRuns(
+  options: CheckOptions,
+  start: (observer: Observer) => Promise<Results>,
+): Promise<number> {
+  const results = await start({
+    display: new TerminalProgress(process.stderr, options.isQuiet),
+    onRun(run, traceFiles, plannedRuns) {
+      if (!options.isJson) print(textOfRun(run, traceFiles, plannedRuns, terminalStyle(options)));
+    },
+  });
+  const { document, unwritten } = results;
+  if (options.isJson) printPieces(jsonPieces(toldDocument(document)));
+  else print(textOfSummary(results, terminalStyle(options)));
+  return unwritten === undefined ? document.exitCode : noAnswer(FAULT, unwritten);
+}
+
+/** One line for a run among several that ended as expected, and the full report otherwise. */
+export function textOfRun(run: Run, traceFiles: TraceFiles, plannedRuns: number, style: TextStyle): string {
+  const options = { ...style, traceFiles: new Map(traceFiles) };
+  return (isInFull(plannedRuns, style) ? undefined : runLine(run, options)) ?? runText(run, options);
+}
+
+export function textOfSummary({ document, traceFiles, seconds }: Results, style: TextStyle): string {
+  const { runs } = document;
+  const begun = runs.slice(0, traceFiles.length);
+  return summaryText({ ...document, runs: begun }, runs.length, seconds, isInFull(runs.length, style));
+}
+
+/** The full report of a single run fits a screen. */
+function isInFull(plannedRuns: number, { isVerbose, hasCoverage }: TextStyle): boolean {
+  return isVerbose || hasCoverage || plannedRuns === 1;
+}

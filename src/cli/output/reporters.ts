@@ -1,0 +1,121 @@
+/** Which reports a pipeline wants, where they go, and their writing. */
+
+import { appendFileSync, existsSync, statSync } from "node:fs";
+import { resolve } from "node:path";
+import { nearest } from "../../model/stack.ts";
+import { annotations } from "../../report/pipeline/annotations.ts";
+import { outcomeDocument } from "../../report/pipeline/ci-json.ts";
+import { junitXml } from "../../report/pipeline/junit.ts";
+import { markdownSummary } from "../../report/pipeline/markdown.ts";
+import type { PipelineReport } from "../../report/pipeline/pipeline-report.ts";
+import { sarifLog } from "../../report/pipeline/sarif.ts";
+import { writeWhole } from "../../runner/files/whole-file.ts";
+import { checkFolder, checkWritable } from "../../runner/files/writable.ts";
+import { UsageError } from "../../runner/process/usage-error.ts";
+import { didYouMean } from "../../schema/plain/suggestion.ts";
+import { writePages } from "./report-pages.ts";
+import { print } from "./streams.ts";
+
+/** Reports that are documents of their own. */
+const DOCUMENTS: { readonly [kind: string]: (report: PipelineReport) => string } = {
+  json: ({ outcome }) => outcomeDocument(outcome),
+  junit: junitXml,
+  sarif: sarifLog,
+  markdown: (report) => markdownSummary(report),
+};
+
+/** Reports that share stdout line by line. */
+const SHARING = ["text", "github"];
+/** The report that is a folder of files. */
+const PAGES = "html";
+const KINDS = [...SHARING, ...Object.keys(DOCUMENTS), PAGES];
+
+/** How much GitHub takes of a step's summary. */
+const SUMMARY_BYTES = 1024 * 1024;
+
+export interface Asked {
+  /** `junit=report.xml` */
+  readonly text: string;
+  /** From which its file is found. */
+  readonly folder: string;
+  /** Who asks, for messages. */
+  readonly by: string;
+}
+
+export class Reporters {
+  /** Whether text is printed as the runs go. */
+  readonly isText: boolean;
+  readonly #isGithub: boolean;
+  /** Kinds of documents with their files; without one, it is stdout. */
+  readonly #documents: readonly { readonly kind: string; readonly file: string | undefined }[];
+  readonly #folders: readonly string[];
+  readonly #summary: string | undefined;
+
+  /** @throws UsageError; nothing is written before all has been found to be possible. */
+  constructor(asked: readonly Asked[], summary: string | undefined) {
+    const read = asked.map(readReporter);
+    const printed = read.filter(({ kind, file }) => file === undefined && !SHARING.includes(kind));
+    const sharing = read.filter(({ kind }) => SHARING.includes(kind));
+    if (printed.length > 1 || (printed.length === 1 && sharing.length > 0)) {
+      const [one, other] = [...printed, ...sharing];
+      throw new UsageError(
+        `${other!.by}: ${other!.kind} and ${one!.kind} would both be printed; write one to a file: ${one!.kind}=FILE`,
+      );
+    }
+    const files = read.flatMap(({ kind, file, by }) => (file === undefined ? [] : [{ kind, file, by }]));
+    for (const [i, { kind, file, by }] of files.entries()) {
+      if (files.findIndex((other) => resolve(other.file) === resolve(file)) < i) {
+        throw new UsageError(`${by}: two reports would be written to ${file}`);
+      }
+      if (kind === PAGES) checkFolder(file);
+      else checkWritable(`${by}: ${file}`, file);
+    }
+    this.isText = printed.length === 0;
+    this.#isGithub = read.some(({ kind }) => kind === "github");
+    this.#documents = read.filter(({ kind }) => Object.hasOwn(DOCUMENTS, kind));
+    this.#folders = files.filter(({ kind }) => kind === PAGES).map(({ file }) => file);
+    this.#summary = summary === "" ? undefined : summary;
+    if (this.#isGithub && this.#summary !== undefined) checkWritable("GITHUB_STEP_SUMMARY", this.#summary);
+  }
+
+  async write(report: PipelineReport): Promise<void> {
+    if (this.#isGithub) {
+      print(annotations(report));
+      if (this.#summary !== undefined) appendSummary(this.#summary, report);
+    }
+    for (const folder of this.#folders) await writePages(folder, report);
+    // What is printed comes last: the other files may yet fail, and a document that is printed is the answer.
+    const filesFirst = this.#documents.toSorted(
+      (a, b) => Number(a.file === undefined) - Number(b.file === undefined),
+    );
+    for (const { kind, file } of filesFirst) {
+      const text = DOCUMENTS[kind]!(report);
+      if (file === undefined) {
+        print(text);
+        continue;
+      }
+      writeWhole(file, text);
+    }
+  }
+}
+
+function readReporter({ text, folder, by }: Asked): { kind: string; file: string | undefined; by: string } {
+  const [, kind = "", named] = /^([^=]*)(?:=([\s\S]*))?$/.exec(text) ?? [];
+  if (!KINDS.includes(kind)) {
+    const suggestion = didYouMean(kind, KINDS) ?? `known are ${KINDS.join(", ")}`;
+    throw new UsageError(`${by}: there is no reporter ${JSON.stringify(kind)}; ${suggestion}`);
+  }
+  if (named !== undefined && SHARING.includes(kind))
+    throw new UsageError(`${by}: ${kind} is printed, it takes no file`);
+  const noun = kind === PAGES ? "folder" : "file";
+  if (named === "" || (kind === PAGES && named === undefined))
+    throw new UsageError(`${by}: ${kind}= needs a ${noun}`);
+  const file = named === undefined ? undefined : folder === "." ? named : nearest(resolve(folder, named));
+  return { kind, file, by };
+}
+
+/** Other steps of the job may have written there, and the limit is for all of it. */
+function appendSummary(file: string, report: PipelineReport): void {
+  const taken = existsSync(file) ? statSync(file).size : 0;
+  appendFileSync(file, markdownSummary(report, { mostBytes: SUMMARY_BYTES - taken }));
+}

@@ -1,0 +1,67 @@
+/** The two streams that the command line writes to: results to stdout, everything else to stderr. */
+
+import { interrupt } from "../../runner/process/interrupts.ts";
+import { inPassages } from "../../schema/plain/json-text.ts";
+
+let isReaderGone = false;
+let isPrinted = false;
+let clear = (): void => {};
+
+/** Calls `onFailure` where stdout cannot be written to, a full disk for instance. If only its reader is gone, as in
+ *  `muchado … | head`, that counts as an interrupt, and later output is dropped. */
+export function guardStreams(onFailure: (error: NodeJS.ErrnoException) => void): void {
+  process.stdout.on("error", (error: NodeJS.ErrnoException) => {
+    if (error.code !== "EPIPE") {
+      onFailure(error);
+      return;
+    }
+    if (!isReaderGone) interrupt();
+    isReaderGone = true;
+  });
+  process.stderr.on("error", () => {});
+}
+
+/** Calls `clearLine` before anything is written: what is shown for the moment only has to go. */
+export function beforeWriting(clearLine: () => void): void {
+  clear = clearLine;
+}
+
+/** Prints results. */
+export function print(text: string): void {
+  isPrinted = true;
+  clear();
+  if (!isReaderGone) process.stdout.write(text);
+}
+
+/** Prints results that may be longer than a string can be. */
+export function printPieces(pieces: Iterable<string>): void {
+  for (const passage of inPassages(pieces)) print(passage);
+}
+
+/** Whether there are results already. */
+export function hasPrinted(): boolean {
+  return isPrinted;
+}
+
+export function printError(text: string): void {
+  clear();
+  process.stderr.write(text);
+}
+
+/** Resolves when all that was printed is written. */
+export async function flush(): Promise<void> {
+  if (!isReaderGone) await new Promise((resolve) => process.stdout.write("", resolve));
+}
+
+/** The width of the terminal behind stdout; none where it is a file or a pipe. */
+export function terminalWidth(): number | undefined {
+  return process.stdout.isTTY ? process.stdout.columns || undefined : undefined;
+}
+
+/** Whether results are coloured: what the option says, then `NO_COLOR`, then `FORCE_COLOR`, then whether it is a terminal. */
+export function hasColor(isRefused: boolean): boolean {
+  const { NO_COLOR, FORCE_COLOR, TERM } = process.env;
+  if (isRefused || (NO_COLOR ?? "") !== "") return false;
+  if (FORCE_COLOR !== undefined) return FORCE_COLOR !== "0" && FORCE_COLOR !== "false";
+  return process.stdout.isTTY === true && TERM !== "dumb";
+}

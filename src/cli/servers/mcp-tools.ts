@@ -1,0 +1,124 @@
+/** The tools that the MCP server offers to assistants. */
+
+import { painter } from "../../report/text/paint.ts";
+import { checkInChild } from "../../runner/check-in-child.ts";
+import type { CheckRequest } from "../../runner/plan/request.ts";
+import { launch } from "../../runner/process/launch.ts";
+import { noticeLine } from "../../runner/process/notices.ts";
+import { USAGE } from "../../verdict/exit-codes.ts";
+import { textOfRun, textOfSummary } from "../output/print-runs.ts";
+
+export interface Tool {
+  readonly name: string;
+  readonly description: string;
+  /** A JSON Schema of the fields. */
+  readonly inputSchema: object;
+  /** Answers for fields that the schema allows. `folder` is for the files that it leaves. */
+  call(
+    fields: never,
+    context: { readonly folder: string; readonly signal: AbortSignal },
+  ): Promise<ToolAnswer>;
+}
+
+export interface ToolAnswer {
+  readonly text: string;
+  readonly isError: boolean;
+}
+
+interface TraceFields {
+  readonly trace: string;
+  readonly from?: number;
+  readonly to?: number;
+  readonly only?: string;
+}
+
+const text = (description: string): object => ({ type: "string", description });
+const step = (description: string): object => ({ type: "integer", minimum: 0, description });
+const numbers = (description: string): object => ({
+  type: "object",
+  additionalProperties: { type: "integer", minimum: 0 },
+  description,
+});
+const fields = (properties: object, ...required: string[]): object => ({
+  type: "object",
+  properties,
+  required,
+  additionalProperties: false,
+});
+
+const trace = text("the file of a counterexample, as `check` names it");
+
+export const TOOLS: readonly Tool[] = [
+  {
+    name: "check",
+    description:
+      "Checks a model of a replicated system exhaustively within its bounds: every reachable state. Answers whether its properties hold, with the figures of the search, or a shortest counterexample step by step and the file that holds it.",
+    inputSchema: fields(
+      {
+        target: text(
+          "a name from `list`, or a model file (.ts, .js, .ado), perhaps with :export or :theorem",
+        ),
+        bounds: numbers("bounds of the model by name, such as nodes: 3; smaller ones are quicker"),
+        faults: numbers("how often each fault can happen, by name"),
+        properties: { type: "array", items: { type: "string" }, description: "check these only" },
+        reduce: { enum: ["none", "symmetry", "order", "symmetry,order"], description: "search less" },
+        all: { type: "boolean", description: "go on after a violation, until every property is decided" },
+        maxSeconds: { type: "number", exclusiveMinimum: 0, description: "stop then; 60 unless given" },
+      },
+      "target",
+    ),
+    call: ({ maxSeconds = 60, ...request }: CheckRequest, { folder, signal }) =>
+      check({ ...request, maxSeconds, out: folder }, signal),
+  },
+  {
+    name: "explain",
+    description:
+      "Tells a counterexample step by step: who did what, what changed, and the abstract object beside it. Long ones are best read in parts.",
+    inputSchema: fields(
+      {
+        trace,
+        from: step("begin at this step; 0 is the first state"),
+        to: step("end at this step"),
+        only: text("tell only what changes in this field of the state"),
+      },
+      "trace",
+    ),
+    call: ({ trace, from, to, only }: TraceFields, { signal }) =>
+      command(signal, [
+        "show",
+        ...(from === undefined ? [] : [`--from=${from}`]),
+        ...(to === undefined ? [] : [`--to=${to}`]),
+        ...(only === undefined ? [] : [`--only=${only}`]),
+        ...["--", trace],
+      ]),
+  },
+  {
+    name: "state",
+    description: "Tells the whole state of a counterexample after a step.",
+    inputSchema: fields({ trace, step: step("steps from the first state, which is 0") }, "trace", "step"),
+    call: ({ trace, step }: TraceFields & { readonly step: number }, { signal }) =>
+      command(signal, ["show", "--full", `--from=${step}`, `--to=${step}`, "--", trace]),
+  },
+  {
+    name: "list",
+    description: "Lists the models that can be checked by name, with their bounds.",
+    inputSchema: fields({}),
+    call: (_, { signal }) => command(signal, ["list"]),
+  },
+];
+
+async function check(request: CheckRequest, signal: AbortSignal): Promise<ToolAnswer> {
+  const reply = await checkInChild(request, signal);
+  if ("error" in reply) return { text: noticeLine(reply.error), isError: true };
+  const { document, traceFiles, remarks, unwritten } = reply;
+  const style = { width: undefined, paint: painter(false), isVerbose: false, hasCoverage: false };
+  const runs = traceFiles.map((files, i) => textOfRun(document.runs[i]!, files, document.runs.length, style));
+  const notices = unwritten === undefined ? remarks : remarks + noticeLine(unwritten);
+  return { text: runs.join("") + textOfSummary(reply, style) + notices, isError: document.exitCode >= USAGE };
+}
+
+/** The output of a command that only shows something. */
+async function command(signal: AbortSignal, words: readonly string[]): Promise<ToolAnswer> {
+  const { exitCode, stdout, stderr } = await launch("muchado.js", words, signal);
+  return { text: stdout + stderr, isError: exitCode === null || exitCode >= USAGE };
+}

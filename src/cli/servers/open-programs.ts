@@ -1,0 +1,107 @@
+/** The programs that are open in an editor, each with the files that it imports. */
+
+import { dirname, join, resolve } from "node:path";
+import { fileURLToPath, pathToFileURL } from "node:url";
+import { definitionAt } from "../../language/editor/definition.ts";
+import { readProgram } from "../../language/read-program.ts";
+import type { Import, Program, Span } from "../../language/syntax/ast.ts";
+import { fileAt, type LanguageError } from "../../language/syntax/errors.ts";
+import { parseWithImports } from "../../language/syntax/join-imports.ts";
+import { checkProgram } from "../../language/types/check.ts";
+import type { TypedProgram } from "../../language/types/typed.ts";
+import { readText } from "../../runner/files/text-file.ts";
+
+/** A text that is open in an editor. */
+export interface OpenText {
+  readonly uri: string;
+  getText(): string;
+}
+
+/** A part of a line, as the protocol has it: lines and characters count from 0. */
+interface Range {
+  readonly start: { readonly line: number; readonly character: number };
+  readonly end: { readonly line: number; readonly character: number };
+}
+
+/** As the protocol numbers them. */
+const Severity = { error: 1, warning: 2 } as const;
+
+export class OpenPrograms<Text extends OpenText> {
+  readonly #documents: { all(): readonly Text[] };
+
+  constructor(documents: { all(): readonly Text[] }) {
+    this.#documents = documents;
+  }
+
+  /** What the text spells, as far as it can be read. */
+  programIn(text: Text, source = text.getText()): Program {
+    return parseWithImports(source, pathOf(text), this.#read).program;
+  }
+
+  /** Likewise with types, as far as they can be inferred. */
+  typedIn(text: Text, source?: string): TypedProgram {
+    return checkProgram(this.programIn(text, source)).typed;
+  }
+
+  /** The texts whose errors may be others since `changed` is: itself, and all that import something. */
+  concernedBy(changed: Text): Text[] {
+    const others = this.#documents.all().filter(({ uri }) => uri !== changed.uri);
+    return [changed, ...others.filter((text) => importsOf(this.programIn(text)).length > 0)];
+  }
+
+  /** The errors and warnings of a program. Those in other files stand where these are imported. */
+  diagnosticsOf(text: Text): object[] {
+    const file = pathOf(text);
+    const read = readProgram(text.getText(), file, this.#read);
+    const all = [...read.errors, ...("typed" in read ? read.typed.warnings : [])];
+    const imports = all.every((error) => error.file === file) ? [] : importsOf(this.programIn(text));
+    return all.map((error, i) => {
+      const by = imports.find(({ name }) => join(dirname(file), name.text) === error.file) ?? imports[0];
+      const isElsewhere = error.file !== file && by !== undefined;
+      const place = isElsewhere ? `${error.file}:${error.line}:${error.column}: ` : "";
+      const message = `${place}${error.message}${error.hint === undefined ? "" : `\n${error.hint}`}`;
+      return {
+        range: isElsewhere ? rangeOf(by.name.span) : placeOf(error),
+        severity: i < read.errors.length ? Severity.error : Severity.warning,
+        source: "muchado",
+        message,
+      };
+    });
+  }
+
+  /** Where the name at a place of a text is declared; for the path of an import, the beginning of that file. */
+  definitionAt(text: Text, offset: number): { readonly uri: string; readonly range: Range } | undefined {
+    const typed = this.typedIn(text);
+    const { program } = typed;
+    const found = definitionAt(typed, offset);
+    if (found === undefined) return undefined;
+    const { name } = found;
+    if (importsOf(program).some((one) => one.name === name)) {
+      const start = { line: 0, character: 0 };
+      return { uri: uriOf(join(dirname(program.file), name.text)), range: { start, end: start } };
+    }
+    const file = fileAt(program, name.span);
+    return { uri: file === program.file ? text.uri : uriOf(file), range: rangeOf(name.span) };
+  }
+
+  /** A file that is open counts as it is in the editor. Editors differ in what they escape in a URI, so paths are compared. */
+  readonly #read = (path: string): string =>
+    this.#documents
+      .all()
+      .find((text) => pathOf(text) === resolve(path))
+      ?.getText() ?? readText(path);
+}
+
+const importsOf = ({ declarations }: Program): Import[] =>
+  declarations.filter(({ kind }) => kind === "import") as Import[];
+
+const pathOf = ({ uri }: OpenText): string => (uri.startsWith("file:") ? fileURLToPath(uri) : uri);
+const uriOf = (path: string): string => pathToFileURL(resolve(path)).href;
+
+const placeOf = ({ line, column, length }: Pick<LanguageError, "line" | "column" | "length">): Range => ({
+  start: { line: line - 1, character: column - 1 },
+  end: { line: line - 1, character: column - 1 + length },
+});
+
+/** The range of a name, which does not go beyond its line. */
+const rangeOf = ({ line, column, start, end }: Span): Range => placeOf({ line, column, length: end - start });

@@ -1,0 +1,36 @@
+/**
+ * Checks a named target in a child process, for callers that must outlive the check: a model may loop, exit or use up the
+ * memory. The request is an argument of the child. The reply comes on a pipe of its own, so what a model prints cannot spoil it.
+ */
+
+import type { Document } from "../verdict/document.ts";
+import { readRun } from "../verdict/document.ts";
+import type { CheckRequest } from "./plan/request.ts";
+import { launch } from "./process/launch.ts";
+import type { Results } from "./run/run-jobs.ts";
+
+/** The results, or why there are none. */
+export type Reply = Results | { readonly error: string };
+
+/** @returns the reply, and what the child wrote to stderr.  @throws the reason of `signal` once that is aborted */
+export async function checkInChild(
+  request: CheckRequest,
+  signal?: AbortSignal,
+): Promise<Reply & { readonly remarks: string }> {
+  // JSON has no infinity, which is no limit anyway.
+  const json = JSON.stringify(request, (_, value) => (value === Infinity ? undefined : value));
+  const { reply, stderr } = await launch("check-child.js", ["check", json], signal);
+  return { ...readReply(reply, stderr), remarks: stderr };
+}
+
+function readReply(json: string, remarks: string): Reply {
+  let reply: Reply;
+  try {
+    reply = JSON.parse(json) as Reply;
+  } catch {
+    return { error: remarks.trim() || "the check ended without an answer" };
+  }
+  if ("error" in reply) return reply;
+  const document: Document = { ...reply.document, runs: reply.document.runs.map(readRun) };
+  return { ...reply, document };
+}

@@ -1,0 +1,53 @@
+/** Checks named targets in this process: plans a run for each model, and runs them. Start reading the runner here. */
+
+import type { LoadCatalog } from "../model/catalog.ts";
+import { planCheckpoints } from "./checkpoints/checkpoints.ts";
+import type { PlannedRun } from "./plan/plan.ts";
+import { planRuns } from "./plan/plan.ts";
+import type { CheckSettings } from "./plan/settings.ts";
+import { carryOut } from "./run/carry-out.ts";
+import type { Observer, Results } from "./run/run-jobs.ts";
+import { runJobs } from "./run/run-jobs.ts";
+import type { Job } from "./run/scheduler.ts";
+
+/** A Redis server that shares each search among several processes. */
+export interface Queue {
+  readonly url: string;
+  readonly machines: number;
+}
+
+/** @throws UsageError for a target, a bound or a file that is wrong; no search has begun then */
+export function checkTargets(
+  settings: CheckSettings & { readonly queue?: Queue },
+  loadCatalog: LoadCatalog,
+  observer: Observer,
+): Promise<Results> {
+  const { queue } = settings;
+  const planJobs = async (): Promise<Job[]> => {
+    const plans = await planRuns(settings, loadCatalog);
+    return queue === undefined ? localJobs(plans, settings) : queueJobs(plans, settings, queue);
+  };
+  return runJobs(planJobs, settings, observer);
+}
+
+async function localJobs(plans: readonly PlannedRun[], settings: CheckSettings): Promise<Job[]> {
+  const all = await planCheckpoints(plans, settings);
+  return plans.map((planned, i) => {
+    const checkpoints = all[i];
+    const plan = checkpoints?.planToResume(planned) ?? planned;
+    return { plan, carryOut: (resources) => carryOut(plan, { ...settings, checkpoints }, resources) };
+  });
+}
+
+async function queueJobs(
+  plans: readonly PlannedRun[],
+  settings: CheckSettings,
+  queue: Queue,
+): Promise<Job[]> {
+  const { planSharedSearches } = await import("./queue/lead-search.ts");
+  const searches = await planSharedSearches(plans, settings, queue.url, queue.machines);
+  return plans.map((plan, i) => ({
+    plan,
+    carryOut: (resources) => carryOut(plan, { ...settings, machines: searches[i]! }, resources),
+  }));
+}

@@ -1,0 +1,81 @@
+/** The identity of a search, which a checkpoint must share with the run that resumes it. */
+
+import { createHash } from "node:crypto";
+import type { Seat } from "../../explore/kernel/border.ts";
+import { namesOf } from "../../explore/reduce/symmetry.ts";
+import type { Assignments } from "../../model/assignments.ts";
+import { assignmentsText } from "../../model/assignments.ts";
+import type { Instance } from "../../model/instance.ts";
+import type { Identity } from "../files/checkpoint-format.ts";
+import { changedInputs } from "../files/input.ts";
+import type { PlannedRun } from "../plan/plan.ts";
+import { readTool } from "../process/tool.ts";
+import { UsageError } from "../process/usage-error.ts";
+import { modelDigest } from "../targets/model-digest.ts";
+import { inputsOf } from "./model-inputs.ts";
+
+/** @throws UsageError, which names the differences, unless the two are of the same search */
+export function refuseOther(path: string, then: Identity, now: Identity): void {
+  const differences = compare(then, now);
+  if (differences.length > 0)
+    throw new UsageError(`${path}: this run cannot go on from there: ${differences.join("; ")}`);
+}
+
+/** What a run searches; with a `seat`, one partition of that. */
+export async function identityOf(plan: PlannedRun, seat?: Seat): Promise<Identity> {
+  const { instance, origin, properties, groups } = plan;
+  const inputs = await inputsOf(plan);
+  const { model, bounds, budgets: faults } = instance;
+  return {
+    version: readTool().version,
+    model: model.name,
+    code: await modelDigest(origin, instance),
+    ...(inputs && { inputs }),
+    layout: layoutDigest(instance),
+    ...{ bounds, faults, properties },
+    interchangeable: groups.map((group) => namesOf(instance, group)),
+    ...(model.whole && { leavesOut: true }),
+    ...(seat && { partition: `${seat.index + 1} of ${seat.count}` }),
+  };
+}
+
+/** Where each part of a state is in its words. */
+function layoutDigest({ address, words, isTiny }: Instance): string {
+  return createHash("sha256")
+    .update(JSON.stringify([address, words, isTiny]))
+    .digest("hex");
+}
+
+/** What differs between two searches, in words. */
+function compare(then: Identity, now: Identity): string[] {
+  const differ = <T>(what: string, was: T, is: T, show: (value: T) => string): string[] =>
+    JSON.stringify(was) === JSON.stringify(is) ? [] : [`${what} ${show(was)} there and ${show(is)} here`];
+  const list = (values: Assignments): string => assignmentsText(values) || "none";
+  const isOther = then.model !== now.model;
+  return [
+    ...differ("Muchado is version", then.version, now.version, String),
+    ...differ("the model is", then.model, now.model, String),
+    ...(isOther || then.code === now.code
+      ? []
+      : ["the model's code has changed since, or it is another model of that name"]),
+    ...(then.code === now.code && then.inputs && now.inputs
+      ? changedInputs(then.inputs, now.inputs)
+      : []
+    ).map((name) => `the model reads ${name}, which has changed since`),
+    ...(isOther || then.code !== now.code || then.layout === now.layout
+      ? []
+      : ["states are laid out in another way"]),
+    ...differ("the states are", then.partition, now.partition, (part) =>
+      part ? `partition ${part}` : "all",
+    ),
+    ...differ("bounds are", then.bounds, now.bounds, list),
+    ...differ("faults are", then.faults, now.faults, list),
+    ...differ(
+      "interchangeable are",
+      then.interchangeable,
+      now.interchangeable,
+      (groups) => groups.map((names) => names.join(", ")).join("; ") || "none",
+    ),
+    ...differ("properties are", then.properties, now.properties, (names) => names.join(", ") || "none"),
+  ];
+}

@@ -1,0 +1,55 @@
+/** What a model file reads besides its code: environment variables and files. A checkpoint stands only while these stay the same. */
+
+import { Worker } from "node:worker_threads";
+import { STEP_SECONDS } from "../../explore/threads/watchdog.ts";
+import { type Input, variableInput } from "../files/input.ts";
+import type { PlannedRun } from "../plan/plan.ts";
+import { reachOf } from "../targets/model-digest.ts";
+import type { InputsTask } from "./inputs-worker.ts";
+
+/**
+ * The variables that the model's code names, and what it is seen to read while it loads and builds its system. They are all
+ * its inputs unless its reach is open.  @returns `undefined` if the model could not be watched.
+ */
+export async function inputsOf({
+  file,
+  origin,
+  reference,
+  instance,
+}: PlannedRun): Promise<Input[] | undefined> {
+  if (file === undefined) return [];
+  const { variables, isOpen } = await reachOf(origin);
+  const seen = isOpen
+    ? await watchLoading({ reference, bounds: instance.bounds, faults: instance.budgets })
+    : [];
+  return seen && [...variables.map((name) => variableInput(name, process.env[name])), ...seen];
+}
+
+/** What `--resume` must say because it cannot compare all inputs; `then` are those of the checkpoint. */
+export async function inputsWarning(
+  { target, file, origin }: PlannedRun,
+  then: readonly Input[] | undefined,
+): Promise<string | undefined> {
+  if (file === undefined) return undefined;
+  const { variables, isOpen } = await reachOf(origin);
+  return isOpen || (variables.length > 0 && then === undefined)
+    ? `${target} may read files or the environment: the verdict is right only if they are as they were when the search began`
+    : undefined;
+}
+
+/** Loads the model again in a thread of its own, since watching replaces functions of Node. */
+function watchLoading(task: InputsTask): Promise<Input[] | undefined> {
+  // The model has printed once already.
+  const options = { workerData: task, stdout: true, stderr: true };
+  const thread = new Worker(new URL("./inputs-worker.js", import.meta.url), options);
+  return new Promise((resolve) => {
+    const end = (inputs?: Input[]): void => {
+      clearTimeout(timer);
+      void thread.terminate();
+      resolve(inputs);
+    };
+    const timer = setTimeout(end, STEP_SECONDS * 1000);
+    thread.once("message", end).on("error", () => end());
+    thread.once("exit", () => end());
+  });
+}

@@ -1,0 +1,110 @@
+/** How a history is judged, whatever it is held against. */
+
+import { parseHistory } from "../../history/formats/history-file.ts";
+import { valueOfWord } from "../../history/formats/value-text.ts";
+import { demandsOf, type IsolationLevel } from "../../history/isolation/isolation-level.ts";
+import { transactionRecording } from "../../history/isolation/transaction.ts";
+import { CONFIGURATIONS_BETWEEN_QUESTIONS } from "../../history/linearizability/search.ts";
+import { startingWith } from "../../history/objects/specifications.ts";
+import type { Value } from "../../history/operations/value.ts";
+import { type HistoryAnswer, historyDocument } from "../../report/histories/history-document.ts";
+import { type HistoryTextOptions, historyText } from "../../report/histories/history-text.ts";
+import { isolationDocument } from "../../report/histories/isolation-document.ts";
+import { isolationText } from "../../report/histories/isolation-text.ts";
+import { type HistoryJudgement, judgeHistory } from "../../verdict/judge-history.ts";
+import { type IsolationJudgement, judgeIsolation } from "../../verdict/judge-isolation.ts";
+import { UsageError } from "../process/usage-error.ts";
+import type { SpecificationSource } from "./specification-source.ts";
+import { loadSpecification } from "./specification-source.ts";
+
+/** What histories are checked against: a sequential object, or an isolation level. */
+export type Comparison =
+  | {
+      readonly kind: "object";
+      readonly specification: SpecificationSource;
+      /** As it is called on the command line. */
+      readonly name: string;
+    }
+  | { readonly kind: "isolation"; readonly level: IsolationLevel };
+
+/** Judges what is written in a file.  @throws HistoryFileError */
+export type HistoryJudge = (written: string, file: string, limits: JudgingLimits) => JudgedHistory;
+
+interface JudgingLimits {
+  readonly maxConfigurations: number;
+  readonly maxBytes: number;
+  /** Whether to go on, asked after so many further configurations. */
+  readonly keepGoing: (configurations: number) => boolean;
+}
+
+export interface JudgedHistory {
+  readonly verdict: (HistoryJudgement | IsolationJudgement)["verdict"];
+  /** Whether a limit or an interrupt came before the verdict. */
+  readonly wasCut: boolean;
+  /** The answer as a JSON document, or as text if there are options for that. */
+  readonly print: (about: AboutAnswer, options: HistoryTextOptions | undefined) => string;
+}
+
+/** What answers say whatever was judged. */
+export type AboutAnswer = Pick<HistoryAnswer, "tool" | "exitCode" | "file" | "seconds" | "repeat"> & {
+  readonly isInterrupted: boolean;
+};
+
+/** @param initial what the object, or each key, begins with, as typed.  @throws UsageError */
+export async function judgeOf(comparison: Comparison, initial: string | undefined): Promise<HistoryJudge> {
+  const value = initial === undefined ? undefined : refusing(() => valueOfWord(initial));
+  return comparison.kind === "isolation"
+    ? isolationJudge(comparison.level, value ?? null)
+    : await objectJudge(comparison, value);
+}
+
+async function objectJudge(
+  { specification: source, name }: Extract<Comparison, { kind: "object" }>,
+  initial: Value | undefined,
+): Promise<HistoryJudge> {
+  const loaded = await loadSpecification(source);
+  const specification = initial === undefined ? loaded : refusing(() => startingWith(loaded, initial));
+  return (written, file, { keepGoing, ...limits }) => {
+    const recorded = parseHistory(written, { file, recording: specification.recording });
+    const judgement = judgeHistory(recorded, specification, {
+      ...limits,
+      keepGoing: () => keepGoing(CONFIGURATIONS_BETWEEN_QUESTIONS),
+    });
+    return {
+      verdict: judgement.verdict,
+      wasCut: judgement.limit !== null,
+      print({ isInterrupted, ...about }, options) {
+        const limit = isInterrupted ? "interrupted" : judgement.limit;
+        const answer = { ...about, specification: name, judgement, limit } as const;
+        return options === undefined ? historyDocument(answer) : historyText(answer, options);
+      },
+    };
+  };
+}
+
+function isolationJudge(level: IsolationLevel, initial: Value): HistoryJudge {
+  return (written, file, { maxConfigurations: maxSteps, keepGoing }) => {
+    const endsAreEnough = !demandsOf[level].keepsTime;
+    const recorded = parseHistory(written, { file, recording: transactionRecording, endsAreEnough });
+    const judgement = judgeIsolation(recorded, { level, initial, maxSteps, keepGoing: () => keepGoing(1) });
+    return {
+      verdict: judgement.verdict,
+      wasCut: judgement.limit !== null,
+      print({ isInterrupted, ...about }, options) {
+        const limit = isInterrupted ? "interrupted" : judgement.limit;
+        const answer = { ...about, judgement, limit } as const;
+        return options === undefined ? isolationDocument(answer) : isolationText(answer, options);
+      },
+    };
+  };
+}
+
+/** Words for a first value that is none, or that the object cannot have, are the user's mistake. */
+function refusing<Result>(run: () => Result): Result {
+  try {
+    return run();
+  } catch (error) {
+    if (error instanceof RangeError) throw new UsageError(`--initial: ${error.message}`);
+    throw error;
+  }
+}

@@ -1,0 +1,114 @@
+/** A worker thread that judges histories one after another, so that the main one can be interrupted. */
+
+import { parentPort, workerData } from "node:worker_threads";
+import { HistoryFileError } from "../../history/formats/text-cursor.ts";
+import { painter } from "../../report/text/paint.ts";
+import { INCONCLUSIVE, INTERRUPTED, VIOLATED } from "../../verdict/exit-codes.ts";
+import { readText } from "../files/text-file.ts";
+import { labelOwnThread } from "../process/task-thread.ts";
+import type { Tool } from "../process/tool.ts";
+import { ProgramError, UsageError } from "../process/usage-error.ts";
+import type { Comparison } from "./history-judge.ts";
+import { type HistoryJudge, type JudgedHistory, judgeOf } from "./history-judge.ts";
+
+export interface HistoryTask {
+  readonly histories: readonly HistoryToJudge[];
+  readonly comparison: Comparison;
+  /** What the object, or each key, begins with, as typed. */
+  readonly initial: string | undefined;
+  readonly maxConfigurations: number;
+  readonly maxBytes: number;
+  readonly maxSeconds: number;
+  /** How answers are written. */
+  readonly print: {
+    readonly isJson: boolean;
+    readonly width: number | undefined;
+    readonly hasColor: boolean;
+  };
+  readonly tool: Tool;
+  /** At 0, not 0 once the search is to stop; at 1, how many configurations it has explored. */
+  readonly shared: Int32Array;
+}
+
+export interface HistoryToJudge {
+  readonly file: string;
+  /** What was read from standard input; otherwise the file is read. */
+  readonly text: string | undefined;
+  /** The command that judges it again. */
+  readonly repeat: string;
+}
+
+/** What comes of a history: an answer in print, or else a mistake in it, or in the words and the specification that all
+ *  histories share, or what the specification or the tool ran into. */
+export type HistoryReply =
+  | {
+      readonly kind: "judged";
+      readonly verdict: JudgedHistory["verdict"];
+      readonly exitCode: number;
+      readonly printed: string;
+    }
+  | {
+      readonly kind: "usage" | "program" | "failed";
+      /** Whether others may still have an answer. */
+      readonly isAboutHistory: boolean;
+      readonly message: string;
+    };
+
+const EXIT_CODES: { readonly [Verdict in JudgedHistory["verdict"]]: number } = {
+  linearizable: 0,
+  "not-linearizable": VIOLATED,
+  satisfied: 0,
+  violated: VIOLATED,
+  unknown: INCONCLUSIVE,
+};
+
+async function work(task: HistoryTask, reply: (reply: HistoryReply) => void): Promise<void> {
+  try {
+    const judge = await judgeOf(task.comparison, task.initial);
+    for (const [index, history] of task.histories.entries()) {
+      // Of the first there is always something to say.
+      if (index > 0 && Atomics.load(task.shared, 0) !== 0) return;
+      Atomics.store(task.shared, 1, 0);
+      reply(answerTo(history, judge, task));
+    }
+  } catch (error) {
+    reply(mistakeOf(error, false));
+  }
+}
+
+function answerTo(
+  { file, text, repeat }: HistoryToJudge,
+  judge: HistoryJudge,
+  { shared, maxSeconds, print, tool, ...limits }: HistoryTask,
+): HistoryReply {
+  const start = performance.now();
+  const isInterrupted = (): boolean => Atomics.load(shared, 0) !== 0;
+  const keepGoing = (configurations: number): boolean => {
+    Atomics.add(shared, 1, configurations);
+    return performance.now() < start + maxSeconds * 1000 && !isInterrupted();
+  };
+  try {
+    const judged = judge(text ?? readText(file), file, { ...limits, keepGoing });
+    const wasInterrupted = judged.wasCut && isInterrupted();
+    const exitCode = wasInterrupted ? INTERRUPTED : EXIT_CODES[judged.verdict];
+    const seconds = (performance.now() - start) / 1000;
+    const about = { tool, exitCode, file, seconds, repeat, isInterrupted: wasInterrupted };
+    const options = { width: print.width, paint: painter(print.hasColor) };
+    const printed = judged.print(about, print.isJson ? undefined : options);
+    return { kind: "judged", verdict: judged.verdict, exitCode, printed };
+  } catch (error) {
+    return mistakeOf(error, true);
+  }
+}
+
+function mistakeOf(error: unknown, isAboutHistory: boolean): HistoryReply {
+  const message = error instanceof Error ? error.message : String(error);
+  if (error instanceof ProgramError) return { kind: "program", isAboutHistory, message };
+  const isUsage = error instanceof UsageError || error instanceof HistoryFileError;
+  return { kind: isUsage ? "usage" : "failed", isAboutHistory, message };
+}
+
+labelOwnThread();
+void work(workerData as HistoryTask, (reply) => parentPort!.postMessage(reply)).then(() =>
+  parentPort!.postMessage("done"),
+);

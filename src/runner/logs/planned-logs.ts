@@ -1,0 +1,105 @@
+/** Logs with the models that are to explain them: what `muchado validate` and a configuration ask for. */
+
+import { resolve } from "node:path";
+import type { Budget, ConfiguredLog } from "../../gate/config.ts";
+import type { LoadCatalog } from "../../model/catalog.ts";
+import { nearest } from "../../model/stack.ts";
+import { shellWord } from "../../report/text/shell-word.ts";
+import { defaultLimits } from "../../validate/limits.ts";
+import type { Mapping } from "../../validate/mapping.ts";
+import type { ValidateOptions } from "../../validate/validate.ts";
+import { requireFile } from "../files/text-file.ts";
+import { UsageError } from "../process/usage-error.ts";
+import { openExports } from "../targets/model-file.ts";
+import { findTargets, type Target } from "../targets/targets.ts";
+
+export interface PlannedLog {
+  readonly files: readonly string[];
+  readonly target: Target;
+  readonly mapping: Mapping;
+  readonly options: Omit<ValidateOptions, "onProgress">;
+  /** When it is stopped; never without it. */
+  readonly seconds: number | undefined;
+  /** The command that repeats it. */
+  readonly repeat: string;
+}
+
+/** What a log is held against, by names. */
+export interface LogNames {
+  readonly files: readonly string[];
+  readonly target: string;
+  readonly mapping: string;
+}
+
+/** @throws UsageError for a model, a mapping or a file that there is not */
+export async function planLog(
+  { files, ...names }: LogNames,
+  { options, seconds }: Pick<PlannedLog, "options" | "seconds">,
+  { folder = ".", loadCatalog }: { readonly folder?: string; readonly loadCatalog: LoadCatalog },
+): Promise<PlannedLog> {
+  const found = (file: string): string => (folder === "." ? file : nearest(resolve(folder, file)));
+  const [target, ...more] = await findTargets(names.target, loadCatalog, { folder });
+  if (more.length > 0)
+    throw new UsageError(`${names.target}: it has several models; say which, for instance ${target!.name}`);
+  const known = {
+    files: files.map((file) => (file === "-" ? file : found(file))),
+    target: target!,
+    options,
+    seconds,
+  };
+  const mapping = found(names.mapping);
+  return { ...known, mapping: await readMapping(mapping), repeat: repeatOf(known, mapping) };
+}
+
+/** Plans a log of a configuration.  @throws UsageError */
+export function planConfiguredLog(
+  { log, target, mapping, budget, ...options }: ConfiguredLog,
+  surroundings: { readonly folder: string; readonly loadCatalog: LoadCatalog; readonly runBudget: Budget },
+): Promise<PlannedLog> {
+  const files = typeof log === "string" ? [log] : log;
+  const { seconds, states: places } = { ...surroundings.runBudget, ...budget };
+  for (const file of files) requireFile(nearest(resolve(surroundings.folder, file)));
+  return planLog(
+    { files, target, mapping },
+    { options: { ...options, ...(places !== undefined && { places }) }, seconds },
+    surroundings,
+  );
+}
+
+async function readMapping(name: string): Promise<Mapping> {
+  const [, path = name, wanted] = /^(.+\.\w+):([\p{L}_$][\p{L}\d_$]*)$/u.exec(name) ?? [];
+  requireFile(path);
+  const { exports } = await openExports(path);
+  const found = exports.find(
+    ([other, value]) => isMapping(value) && (wanted === undefined || other === wanted),
+  );
+  if (found !== undefined) return found[1] as Mapping;
+  throw new UsageError(
+    `${name}: no mapping is exported; write \`export default { event: … } satisfies Mapping\``,
+  );
+}
+
+const isMapping = (value: unknown): boolean =>
+  typeof value === "object" && value !== null && "event" in value && typeof value.event === "function";
+
+function repeatOf(
+  { files, target, options, seconds }: Omit<PlannedLog, "mapping" | "repeat">,
+  mapping: string,
+): string {
+  const { bounds = {}, faults = {}, properties = [], places, ...limits } = options;
+  const assigned = (name: string, values: { readonly [name: string]: number }): string[] =>
+    Object.entries(values).map(([key, value]) => `--${name} ${shellWord(`${key}=${value}`)}`);
+  const changed = (["fill", "back", "skew"] as const).flatMap((name) =>
+    (limits[name] ?? defaultLimits[name]) === defaultLimits[name] ? [] : [`--${name} ${limits[name]}`],
+  );
+  return [
+    ...["muchado validate", ...files.map(shellWord)],
+    ...[`--target ${shellWord(target.name)}`, `--mapping ${shellWord(mapping)}`],
+    ...assigned("bound", bounds),
+    ...assigned("faults", faults),
+    ...properties.map((name) => `--property ${shellWord(name)}`),
+    ...changed,
+    ...(places === undefined || places === defaultLimits.places ? [] : [`--max-states ${places}`]),
+    ...(seconds === undefined ? [] : [`--max-seconds ${seconds}`]),
+  ].join(" ");
+}

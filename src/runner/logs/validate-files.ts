@@ -1,0 +1,79 @@
+/** Carries out validations: reads the files of a log and holds them against a model. */
+
+import { BrokenOff, finishUnless } from "../../explore/paths/breakable.ts";
+import { BoundsError } from "../../model/model.ts";
+import { ActionError } from "../../model/plain.ts";
+import { type LogRunCircumstances, runOfLog, unreadLog } from "../../report/runs/log-run.ts";
+import { Misread } from "../../schema/drafts/type.ts";
+import { MappingError } from "../../validate/mapping.ts";
+import { type Validation, validating } from "../../validate/validate.ts";
+import { bareFailure, type Run } from "../../verdict/run.ts";
+import { UsageError } from "../process/usage-error.ts";
+import { startClock } from "../run/clock.ts";
+import type { ProgressDisplay } from "../run/progress.ts";
+import { EventLog } from "./event-log.ts";
+import type { PlannedLog } from "./planned-logs.ts";
+
+/** What a log is called. */
+export const nameOfLog = (files: readonly string[]): string =>
+  files.map((file) => (file === "-" ? "standard input" : file)).join(", ");
+
+interface Surroundings {
+  readonly signal: AbortSignal;
+  readonly display: ProgressDisplay;
+}
+
+/** @throws UsageError where the log cannot be read, or makes no sense; ActionError or Misread where the model throws */
+export async function validateFiles(
+  { files, target, mapping, options, seconds }: PlannedLog,
+  { signal, display }: Surroundings,
+): Promise<Validation> {
+  const clock = startClock({ maxSeconds: seconds });
+  const ending = AbortSignal.any([signal, clock.signal]);
+  const start = performance.now();
+  const line = display.begin(nameOfLog(files));
+  let log: EventLog | undefined;
+  try {
+    log = await EventLog.open(files, ending);
+    const showing = (what: string) => (number: number) =>
+      line.showCount(number, what, (performance.now() - start) / 1000);
+    const told = { onRead: showing("line"), onProgress: showing("event") };
+    return await finishUnless(validating(target.model, log, mapping, { ...options, ...told }), ending);
+  } catch (error) {
+    if (error instanceof MappingError || error instanceof BoundsError) throw new UsageError(error.message);
+    throw error;
+  } finally {
+    line.end();
+    clock.stop();
+    log?.close();
+  }
+}
+
+/** A log as a run of a pipeline, which goes on whatever becomes of it, with the place to look at. */
+export async function runLog(
+  plan: PlannedLog,
+  surroundings: Surroundings,
+): Promise<{ readonly run: Run; readonly place: { readonly file: string; readonly line?: number } }> {
+  const start = performance.now();
+  const circumstances = (): LogRunCircumstances => ({
+    ...{ log: nameOfLog(plan.files), target: plan.target.name, repeat: plan.repeat },
+    seconds: (performance.now() - start) / 1000,
+  });
+  const place = { file: plan.files[0]! };
+  try {
+    const validation = await validateFiles(plan, surroundings);
+    const { refusals, violations } = validation;
+    const event = refusals[0]?.event ?? violations[0]?.event;
+    const isKnown = event?.file !== undefined;
+    return {
+      run: runOfLog(validation, circumstances()),
+      place: isKnown ? { file: event.file, line: Number(event.place.slice(event.file.length + 1)) } : place,
+    };
+  } catch (error) {
+    if (error instanceof BrokenOff)
+      return { run: { ...unreadLog(circumstances()), limit: error.limit }, place };
+    if (!(error instanceof UsageError || error instanceof ActionError || error instanceof Misread))
+      throw error;
+    return { run: { ...unreadLog(circumstances()), failure: bareFailure(error.message) }, place };
+  }
+}

@@ -1,0 +1,117 @@
+/** Plans the run of one model: builds it at its bounds, chooses its properties, and prepares the reductions that were asked for. */
+
+import { chosenProperties, strayProperty } from "../../model/chosen-properties.ts";
+import type { Instance } from "../../model/instance.ts";
+import { instantiate } from "../../model/instance.ts";
+import type { ModelReference } from "../../model/load.ts";
+import { BoundsError } from "../../model/model.ts";
+import { locate } from "../../model/stack.ts";
+import { thrownText } from "../../model/thrown.ts";
+import type { Reduction } from "../../verdict/run.ts";
+import { REDUCTIONS } from "../../verdict/run.ts";
+import { UsageError } from "../process/usage-error.ts";
+import type { Target } from "../targets/targets.ts";
+import type { Reducers } from "./reductions.ts";
+import { ANALYSES, NO_REDUCERS } from "./reductions.ts";
+import type { CheckSettings } from "./settings.ts";
+
+/** A run that is ready to begin. */
+export interface Plan extends Reducers {
+  /** What the user calls the model. */
+  readonly target: string;
+  readonly instance: Instance;
+  /** Where other threads load the model. A model in hand has none, so only the calling thread can search it. */
+  readonly reference?: ModelReference;
+  /** The model file, if the user named one. */
+  readonly file?: string | undefined;
+  /** Names of the properties to check. */
+  readonly properties: readonly string[];
+  /** The reductions that were asked for and that the model allows. */
+  readonly reductions: readonly Reduction[];
+  /** Whether to add symmetry unasked: the catalog says so, or there are enough clients for it to pay. */
+  readonly canReduce: boolean;
+  /** The command or the call that repeats the run. */
+  readonly repeat: string;
+}
+
+type Subject = Pick<Target, "name" | "model" | "pinned">;
+
+export interface ModelOptions
+  extends Pick<CheckSettings, "bounds" | "faults" | "properties" | "reductions">,
+    Partial<Pick<CheckSettings, "mayReduce">> {}
+
+/** Runs model code that may never return. `lack` says what has not happened then; an analysis `isLong` even if it does return. */
+export type Guard = <T>(task: { readonly lack: string; readonly isLong: boolean }, code: () => T) => T;
+
+/** The model does not allow a reduction that was asked for. */
+export class ReductionRefused extends UsageError {
+  readonly reduction: Reduction;
+
+  constructor(reduction: Reduction, message: string, cause: Error) {
+    super(message, { cause });
+    this.reduction = reduction;
+  }
+}
+
+/** @throws UsageError, whose `cause` is the error that a caller of the library expects */
+export function planModel(subject: Subject, options: ModelOptions, guard: Guard): Omit<Plan, "repeat"> {
+  const instance = buildInstance(subject, options, guard);
+  const stray = strayProperty(instance, options.properties);
+  if (stray !== undefined) {
+    const message = `${subject.name} ${stray}`;
+    throw new UsageError(message, { cause: new RangeError(message) });
+  }
+  const properties = chosenProperties(instance, options.properties);
+  let reducers = NO_REDUCERS;
+  for (const reduction of REDUCTIONS.filter((known) => options.reductions.includes(known))) {
+    const { goal, refusal, find } = ANALYSES[reduction];
+    try {
+      const task = { lack: `the search for ${goal} did not end`, isLong: true };
+      const found = guard(task, () => find(instance, properties, reducers));
+      reducers = { ...reducers, ...found };
+    } catch (error) {
+      throw error instanceof refusal
+        ? new ReductionRefused(reduction, renamed(subject, error), error)
+        : error;
+    }
+  }
+  const pays = subject.pinned?.reduce === "symmetry" || hasManyClients(instance);
+  return {
+    ...{ target: subject.name, instance, properties, reductions: options.reductions },
+    ...reducers,
+    canReduce: (options.mayReduce ?? false) && pays,
+  };
+}
+
+/** Builds a model at the given bounds and faults, and at the pinned ones otherwise.  @throws UsageError */
+export function buildInstance(
+  subject: Subject,
+  { bounds, faults }: Pick<ModelOptions, "bounds" | "faults">,
+  guard: Guard,
+): Instance {
+  const { name, model, pinned } = subject;
+  try {
+    return guard({ lack: "its system was not built", isLong: false }, () =>
+      instantiate(model, { ...pinned?.bounds, ...bounds }, { ...pinned?.faults, ...faults }),
+    );
+  } catch (cause) {
+    const message =
+      cause instanceof BoundsError
+        ? renamed(subject, cause)
+        : `${locate(cause) ?? name}: ${thrownText(cause)}`;
+    throw new UsageError(message, { cause });
+  }
+}
+
+/** An error's message, with the name that the user typed in place of the model's own. */
+function renamed({ name, model }: Subject, { message }: Error): string {
+  return message.startsWith(model.name) ? name + message.slice(model.name.length) : message;
+}
+
+/** From this many interchangeable clients on, symmetry saves more than it costs. */
+const MANY_CLIENTS = 3;
+
+/** Whether the model declares its clients interchangeable, as programs do, and has many. */
+function hasManyClients({ model, bounds }: Instance): boolean {
+  return (bounds.clients ?? 0) >= MANY_CLIENTS && "asymmetry" in model && model.asymmetry === undefined;
+}

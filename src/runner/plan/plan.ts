@@ -1,0 +1,156 @@
+/** Plans the runs of named targets. Everything is loaded and validated before the first search starts. */
+
+import { STEP_SECONDS } from "../../explore/threads/watchdog.ts";
+import { assignmentsText } from "../../model/assignments.ts";
+import type { LoadCatalog } from "../../model/catalog.ts";
+import type { Instance } from "../../model/instance.ts";
+import type { ModelReference } from "../../model/load.ts";
+import type { Model } from "../../model/model.ts";
+import { printable } from "../../report/text/printable.ts";
+import { shellWord } from "../../report/text/shell-word.ts";
+import { hearSignals, suspendHandlers } from "../process/interrupts.ts";
+import { attend } from "../process/main-thread-watch.ts";
+import { remark } from "../process/notices.ts";
+import { ProgramError, UsageError } from "../process/usage-error.ts";
+import { findTargets, pinnedSuite, type Target } from "../targets/targets.ts";
+import type { Guard, ModelOptions, Plan } from "./plan-model.ts";
+import { buildInstance, planModel, ReductionRefused } from "./plan-model.ts";
+import type { CheckSettings } from "./settings.ts";
+
+/** The commands that runs are planned for: it is the same one that repeats a run. */
+type Command = "check" | "simulate";
+
+/** The plan for a model that other threads and processes can load. */
+export interface PlannedRun extends Plan {
+  readonly reference: ModelReference;
+  /** Where the model's author wrote it. */
+  readonly origin: ModelReference;
+  readonly file: string | undefined;
+}
+
+/** @throws UsageError for a target, a bound, a fault or a property that there is not. */
+export async function planRuns(
+  options: CheckSettings,
+  loadCatalog: LoadCatalog,
+  command: Command = "check",
+): Promise<PlannedRun[]> {
+  const { targets, bounds, faults, properties, reductions, stepSeconds } = options;
+  const planAll = async (found: readonly Target[]): Promise<PlannedRun[]> => {
+    const plans: PlannedRun[] = [];
+    const refusals: ReductionRefused[] = [];
+    for (const target of found) {
+      await hearSignals();
+      plans.push(planReduced(target, options, command, refusals));
+    }
+    for (const refusal of refusals) {
+      // One of several targets does not keep the others from being searched; but what is possible nowhere was asked in vain.
+      if (!plans.some((plan) => plan.reductions.includes(refusal.reduction))) throw refusal;
+      remark(printable(refusal.message.replace("check it without", "it is searched without")));
+    }
+    return plans;
+  };
+  if (targets.length > 0) {
+    const found: Target[] = [];
+    const wrong: string[] = [];
+    for (const name of new Set(targets)) {
+      if (targets.filter((other) => other === name).length > 1)
+        remark(printable(`${name} is named more than once: it is run once`));
+      try {
+        found.push(...(await findTargets(name, loadCatalog, { stepSeconds })));
+      } catch (error) {
+        if (!(error instanceof ProgramError)) throw error;
+        wrong.push(error.message);
+      }
+    }
+    // Who mends programs wants to see all that is wrong with them.
+    if (wrong.length > 0) throw new ProgramError(wrong.join("\n"));
+    return planAll(found);
+  }
+  const [given] = Object.entries({ bound: bounds, faults, property: properties, reduce: reductions }).find(
+    ([, values]) => Object.keys(values).length > 0,
+  ) ?? [undefined];
+  if (given !== undefined) {
+    throw new UsageError(
+      `--${given} needs a target: the runs of the pinned suite say themselves what they check`,
+    );
+  }
+  return planAll(await pinnedSuite(loadCatalog));
+}
+
+/** Plans a run with as much of the reductions as its model allows; what it refuses is added to `refusals`. */
+function planReduced(
+  target: Target,
+  options: RunOptions,
+  command: Command,
+  refusals: ReductionRefused[],
+): PlannedRun {
+  try {
+    return planRun(target, options, command);
+  } catch (error) {
+    if (!(error instanceof ReductionRefused)) throw error;
+    refusals.push(error);
+    const reductions = options.reductions.filter((reduction) => reduction !== error.reduction);
+    return planReduced(target, { ...options, reductions }, command, refusals);
+  }
+}
+
+/** The settings of a run besides its target. */
+export interface RunOptions
+  extends ModelOptions,
+    Partial<Pick<CheckSettings, "inconclusive" | "stepSeconds">> {
+  readonly limits: { readonly typed: readonly string[] };
+}
+
+/** @throws UsageError */
+export function planRun(target: Target, options: RunOptions, command: Command = "check"): PlannedRun {
+  const simulated = command === "simulate" ? simulatedBounds(target.model) : {};
+  const bounds = { ...simulated, ...options.bounds };
+  const plan = planModel(target, { ...options, bounds }, guardOf(target, options.stepSeconds));
+  const { reference, origin, file } = target;
+  const repeat = [`muchado ${command}`, ...words(target.name, plan.instance, options)].join(" ");
+  return { ...plan, reference, origin, file, repeat };
+}
+
+/** The bounds at which random runs do not take the default. */
+function simulatedBounds({ bounds }: Model): { readonly [bound: string]: number } {
+  return Object.fromEntries(
+    Object.entries(bounds).flatMap(([name, { simulated }]) =>
+      simulated === undefined ? [] : [[name, simulated]],
+    ),
+  );
+}
+
+/** Builds a target without planning a run.  @throws UsageError */
+export function build(
+  target: Target,
+  options: Pick<RunOptions, "bounds" | "faults" | "stepSeconds">,
+): Instance {
+  return buildInstance(target, options, guardOf(target, options.stepSeconds));
+}
+
+/** Lets an interrupt end the process while model code blocks this thread, and watches the code of a script for endless loops. */
+function guardOf({ file }: Target, seconds = STEP_SECONDS): Guard {
+  // The evaluator of programs limits its own steps.
+  const isScript = file !== undefined && !file.endsWith(".ado");
+  return ({ lack, isLong }, code) => {
+    const restoreHandlers = isLong ? suspendHandlers() : undefined;
+    try {
+      return isScript ? attend({ path: file, lack, seconds }, code) : code();
+    } finally {
+      restoreHandlers?.();
+    }
+  };
+}
+
+/** Bounds and budgets are spelt out, so that the command means the same when a model's defaults change. */
+function words(target: string, { bounds, budgets }: Instance, options: RunOptions): string[] {
+  return [
+    shellWord(target),
+    ...Object.entries(bounds).map(([name, value]) => `--bound ${name}=${value}`),
+    ...(Object.keys(budgets).length > 0 ? [`--faults ${assignmentsText(budgets, ",")}`] : []),
+    ...[...new Set(options.properties)].map((name) => `--property ${shellWord(name)}`),
+    ...(options.reductions.length > 0 ? [`--reduce ${options.reductions.join(",")}`] : []),
+    ...options.limits.typed,
+    ...(options.inconclusive === "warn" ? ["--inconclusive=warn"] : []),
+  ];
+}

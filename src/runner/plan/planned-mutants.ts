@@ -1,0 +1,47 @@
+/** Which mutants are to be tried, and their runs. */
+
+import { extname } from "node:path";
+import type { CatalogEntry, Mutant, PinnedRun } from "../../model/catalog.ts";
+import { didYouMean } from "../../schema/plain/suggestion.ts";
+import { UsageError } from "../process/usage-error.ts";
+import type { Target } from "../targets/targets.ts";
+import { type PlannedRun, planRun, type RunOptions } from "./plan.ts";
+
+/** A mutant and its runs: first where it should be caught, then where it should not. */
+export interface PlannedMutant {
+  readonly mutant: Mutant;
+  readonly plans: readonly { readonly at: PinnedRun; readonly plan: PlannedRun }[];
+}
+
+/** @throws UsageError */
+export function planPlaces(target: Target, mutant: Mutant, options: RunOptions): PlannedMutant {
+  const { at: caughtAt, survivesAt = [] } = mutant;
+  const plans = [caughtAt, ...survivesAt].map((at) => ({
+    at,
+    plan: planRun({ ...target, pinned: at }, { ...options, mayReduce: true }),
+  }));
+  return { mutant, plans };
+}
+
+/**
+ * The mutants of the catalog that `names` mean, by their own or their parent's; without a name all that need no compiler.
+ * @throws UsageError
+ */
+export function chosenMutants(catalog: readonly CatalogEntry[], names: readonly string[]): CatalogEntry[] {
+  const all = catalog.filter(({ mutant }) => mutant !== undefined);
+  const known = all.flatMap(({ model, mutant }) => [model.name, mutant!.of]);
+  for (const name of names) {
+    if (known.includes(name)) continue;
+    const suggestion =
+      didYouMean(name, known) ??
+      (extname(name) === ""
+        ? "`muchado list` shows the names"
+        : 'those that come with Muchado are tried; a mutant of your own is a model with `expected: "violated"`, for `check` and `ci`');
+    throw new UsageError(
+      `no mutant and no model with mutants is called ${JSON.stringify(name)}; ${suggestion}`,
+    );
+  }
+  return all.filter(({ model, mutant, needsCompiler }) =>
+    names.length === 0 ? !needsCompiler : names.includes(model.name) || names.includes(mutant!.of),
+  );
+}

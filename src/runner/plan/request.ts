@@ -1,0 +1,78 @@
+/** The options of `check()` and of the MCP server, and their translation into settings. */
+
+import { STEP_SECONDS } from "../../explore/threads/watchdog.ts";
+import type { Reduction } from "../../verdict/run.ts";
+import { CHECKPOINT_SECONDS, MOST_SECONDS } from "./defaults.ts";
+import { reductionsNamed } from "./reductions.ts";
+import type { CheckSettings } from "./settings.ts";
+import { defaultBytes, usableWorkers } from "./settings.ts";
+
+/** What to check, and how far. The defaults are those of `muchado check`. */
+export interface CheckOptions<B extends string = string> {
+  /** Bounds of the model by name. */
+  readonly bounds?: { readonly [K in B]?: number };
+  /** How often each fault can happen. */
+  readonly faults?: { readonly [name: string]: number };
+  /** Names of the properties to check, in place of the model's default ones. */
+  readonly properties?: readonly string[];
+  /** Reductions of the state space. For a model in hand, the default is `"none"`. */
+  readonly reduce?: "none" | Reduction | "symmetry,order";
+  /** Whether to go on after a violation, until every property is decided. */
+  readonly all?: boolean;
+  /** Where to stop; a run that was stopped is inconclusive. */
+  readonly maxStates?: number;
+  readonly maxDepth?: number;
+  readonly maxSeconds?: number;
+  /** The memory for states, in bytes. */
+  readonly maxBytes?: number;
+}
+
+/** The options for a model file or a model of the catalog, which a child process searches. */
+export interface CheckFileOptions extends CheckOptions {
+  /** The number of threads; by default one for each core. */
+  readonly workers?: number;
+  /** Aborting it ends the search. */
+  readonly signal?: AbortSignal;
+}
+
+/** A check as plain data, which can be sent to another process. */
+export interface CheckRequest extends Omit<CheckFileOptions, "signal"> {
+  readonly target: string;
+  /** The folder for trace files. */
+  readonly out?: string;
+}
+
+/** @throws UsageError for an unknown reduction */
+export function settingsOf(request: CheckRequest): CheckSettings {
+  const { maxStates, maxDepth, maxSeconds, maxBytes, all = false, workers } = request;
+  const reduce: string = request.reduce ?? "auto";
+  const given = { states: maxStates, depth: maxDepth, seconds: maxSeconds, memory: maxBytes };
+  const typed = definedIn(given).map(([name, value]) => `--max-${name} ${value}`);
+  return {
+    targets: [request.target],
+    bounds: Object.fromEntries(definedIn(request.bounds)),
+    faults: Object.fromEntries(definedIn(request.faults)),
+    properties: request.properties ?? [],
+    reductions: reductionsNamed(reduce),
+    mayReduce: reduce === "auto",
+    workers: usableWorkers(workers),
+    canBeBrief: (workers ?? 1) === 1,
+    limits: {
+      ...{ maxStates, maxDepth, pastViolations: all },
+      maxSeconds: maxSeconds && Math.min(maxSeconds, MOST_SECONDS),
+      maxBytes: maxBytes ?? defaultBytes(),
+      typed: all ? [...typed, "--all"] : typed,
+    },
+    isSequential: maxSeconds !== undefined,
+    stepSeconds: STEP_SECONDS,
+    ...{ checkpoint: undefined, checkpointSeconds: CHECKPOINT_SECONDS, resume: undefined },
+    inconclusive: "fail",
+    ...{ out: request.out, html: undefined, traceEncoding: "msgpack" },
+    checksTypes: true,
+  };
+}
+
+/** The entries that have a value: `{ nodes: undefined }` asks for nothing. */
+function definedIn(values: { readonly [name: string]: number | undefined } = {}): [string, number][] {
+  return Object.entries(values).flatMap(([name, value]) => (value === undefined ? [] : [[name, value]]));
+}

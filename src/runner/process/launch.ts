@@ -1,0 +1,57 @@
+/** Starts a script of `bin` as a child process, and collects its output. */
+
+import { type ChildProcess, spawn } from "node:child_process";
+import type { Readable } from "node:stream";
+import { text } from "node:stream/consumers";
+import { fileURLToPath } from "node:url";
+
+const BIN = new URL("../../../../bin/", import.meta.url);
+
+/** The file descriptor on which a child replies. */
+export const REPLY_PIPE = 3;
+
+export interface Launched {
+  readonly exitCode: number | null;
+  readonly stdout: string;
+  readonly stderr: string;
+  /** What it wrote to {@link REPLY_PIPE}. */
+  readonly reply: string;
+}
+
+/** Children must not outlive this process. */
+const going = new Set<ChildProcess>();
+const endAll = (): void => {
+  for (const child of going) child.kill();
+};
+
+/** @throws the reason of `signal` once that is aborted */
+export async function launch(
+  script: string,
+  words: readonly string[],
+  signal?: AbortSignal,
+): Promise<Launched> {
+  signal?.throwIfAborted();
+  const child = spawn(process.execPath, [fileURLToPath(new URL(script, BIN)), ...words], {
+    stdio: ["ignore", "pipe", "pipe", "pipe"],
+  });
+  const read = (pipe: number): Promise<string> => text(child.stdio[pipe] as Readable);
+  const closed = new Promise<number | null>((resolve, reject) => {
+    child.on("close", resolve);
+    child.on("error", reject);
+  });
+  const end = (): void => {
+    child.kill();
+  };
+  signal?.addEventListener("abort", end);
+  if (going.size === 0) process.on("exit", endAll);
+  going.add(child);
+  try {
+    const [stdout, stderr, reply, exitCode] = await Promise.all([read(1), read(2), read(REPLY_PIPE), closed]);
+    signal?.throwIfAborted();
+    return { exitCode, stdout, stderr, reply };
+  } finally {
+    going.delete(child);
+    if (going.size === 0) process.off("exit", endAll);
+    signal?.removeEventListener("abort", end);
+  }
+}

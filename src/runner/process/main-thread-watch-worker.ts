@@ -1,0 +1,161 @@
+/** The thread that looks on while the main thread runs model code, and speaks up if that is blocked. */
+
+import { writeSync } from "node:fs";
+import { Session } from "node:inspector";
+import { constants } from "node:os";
+import { setTimeout as wait } from "node:timers/promises";
+import { parentPort, receiveMessageOnPort, workerData } from "node:worker_threads";
+import {
+  followCall,
+  INTERRUPTED_SECONDS,
+  type Inspector,
+  postSafely,
+  quietSeconds,
+  watchMemory,
+} from "../../explore/calls/follow-call.ts";
+import type { Attention, Blockage } from "./main-thread-watch.ts";
+
+const LOOK_MILLISECONDS = 50;
+/** By how much the pulse may be late. */
+const SPARE_MILLISECONDS = 500;
+/** For how long the main thread may go on when it was interrupted: it may be blocked outside of JavaScript. */
+const GRACE_MILLISECONDS = 5000;
+/** For how long a signal may wait while the main thread runs many calls, or the engine's own code. */
+const MOST_DEAF_MILLISECONDS = 15_000;
+
+const { patience, hasTask, pulse, hasHandlers, isReady, isAttached, isExiting, signals, event } =
+  workerData as Attention;
+/** Whether a signal has come, and whether the main thread has yet to get to it. */
+let [isSignalled, isUnheard] = [false, false];
+
+overhearSignals();
+Atomics.store(isReady, 0, 1);
+Atomics.notify(isReady, 0);
+void look();
+
+async function look(): Promise<void> {
+  let blockage: Blockage | undefined;
+  while (blockage === undefined) blockage = await untilPulse();
+  const timer = setTimeout(kill, GRACE_MILLISECONDS, blockage);
+  await attached((inspector) => interrupt(inspector, blockage));
+  clearTimeout(timer);
+}
+
+/** Waits for the next pulse.  @returns what keeps the main thread, if the pulse does not come in time */
+async function untilPulse(): Promise<Blockage | undefined> {
+  const last = Atomics.load(pulse, 0);
+  const over = new AbortController();
+  // It counts looks, so that the time for which the whole process was suspended does not count.
+  let [blocked, deaf, quiet] = [0, 0, 0];
+  let hasSwollen = watchMemory();
+  let following: Promise<void> | undefined;
+  let found: Blockage | undefined;
+  const follow = async (): Promise<void> => {
+    const limit = (): number => Math.min(patience[0]!, isSignalled ? INTERRUPTED_SECONDS : Infinity);
+    const call = await attached((inspector) =>
+      followCall(inspector, { seconds: limit, signal: over.signal }),
+    );
+    if (call !== undefined) found = { kind: isSignalled ? "signal" : "call", call };
+    [following, quiet, hasSwollen] = [undefined, 0, watchMemory()];
+  };
+  try {
+    while (found === undefined) {
+      await wait(LOOK_MILLISECONDS);
+      if (Atomics.load(pulse, 0) !== last || Atomics.load(isExiting, 0) !== 0) {
+        isUnheard = false;
+        return undefined;
+      }
+      blocked += LOOK_MILLISECONDS;
+      quiet += LOOK_MILLISECONDS;
+      if (isUnheard) deaf += LOOK_MILLISECONDS;
+      if (deaf > MOST_DEAF_MILLISECONDS) return { kind: "signal" };
+      const [isTask, seconds] = [Atomics.load(hasTask, 0) !== 0, patience[0]!];
+      if (isTask && blocked > 1000 * seconds + SPARE_MILLISECONDS) return { kind: "task" };
+      const isLate = !isTask && quiet > Math.max(SPARE_MILLISECONDS, 1000 * quietSeconds(seconds));
+      if (isLate || hasSwollen()) following ??= follow();
+    }
+    return found;
+  } finally {
+    over.abort();
+    await following;
+  }
+}
+
+/** Does something with the inspector of the main thread. */
+async function attached<T>(use: (inspector: Inspector) => Promise<T>): Promise<T> {
+  const session = new Session();
+  Atomics.store(isAttached, 0, 1);
+  session.connectToMainThread();
+  try {
+    return await use({
+      post: (method, params) =>
+        new Promise((resolve) => session.post(method, params, (_, result) => resolve(result))),
+      listen(listener) {
+        session.removeAllListeners("inspectorNotification");
+        session.on("inspectorNotification", ({ method, params }) => listener(method, params));
+      },
+    });
+  } finally {
+    session.disconnect();
+    // The main thread takes note of that between two instructions.
+    await wait(LOOK_MILLISECONDS);
+    Atomics.store(isAttached, 0, 0);
+    Atomics.notify(isAttached, 0);
+  }
+}
+
+/** Has the main thread emit the event where it is blocked, and then give up what it does there. */
+async function interrupt({ post, listen }: Inspector, blockage: Blockage): Promise<void> {
+  const paused = new Promise<void>((resolve) =>
+    listen((method) => {
+      if (method === "Debugger.paused") resolve();
+    }),
+  );
+  void post("Debugger.enable");
+  void postSafely({ post }, "Debugger.pause");
+  await paused;
+  const expression = `process.emit(${JSON.stringify(event)}, ${JSON.stringify(blockage)})`;
+  await post("Runtime.evaluate", { expression });
+  void post("Runtime.terminateExecution");
+  await post("Debugger.disable");
+}
+
+function kill({ kind }: Blockage): void {
+  let complaint: unknown = "the model's code does not end";
+  for (let next = receiveMessageOnPort(parentPort!); next; next = receiveMessageOnPort(parentPort!))
+    if (kind === "task") complaint = next.message;
+  if (kind === "signal") complaint = "the command was interrupted";
+  writeSync(2, `muchado: ${complaint}, and cannot be stopped: the process is killed\n`);
+  process.kill(process.pid, "SIGKILL");
+}
+
+/** The handle behind `process.on("SIGINT")`. */
+interface SignalHandle {
+  onsignal: () => void;
+  start(signal: number): void;
+  stop(): void;
+}
+
+/**
+ * Hears signals beside the main thread. Node has no public way for a worker to do so. Where the private one is missing,
+ * endless code still ends when its time is up.
+ */
+function overhearSignals(): void {
+  try {
+    const internals = process as unknown as { binding(name: string): { Signal: new () => SignalHandle } };
+    const { Signal } = internals.binding("signal_wrap");
+    for (const signal of signals) {
+      const handle = new Signal();
+      handle.onsignal = () => {
+        isSignalled = isUnheard = true;
+        if (Atomics.load(hasHandlers, 0) !== 0) return;
+        // Without this listener, the system would have ended the process.
+        handle.stop();
+        process.kill(process.pid, signal);
+      };
+      handle.start(constants.signals[signal]);
+    }
+  } catch {
+    // Signals then wait until the main thread gets to them.
+  }
+}

@@ -1,0 +1,55 @@
+/** Tells the user what is not part of a result: remarks, and the reason why a process has no answer. */
+
+import { thrownText } from "../../model/thrown.ts";
+import { printable, printableLines } from "../../report/text/printable.ts";
+import { FAULT, USAGE } from "../../verdict/exit-codes.ts";
+import { ProgramError, UsageError } from "./usage-error.ts";
+
+/** Shows notices. The command line and the child process of a check each have their own. */
+export interface NoticeSink {
+  remark(text: string): void;
+  /** Must write synchronously, because the process may end right afterwards. */
+  noAnswer(exitCode: number, message: string): void;
+}
+
+/** A notice as it is written to stderr. */
+export const noticeLine = (text: string): string => `muchado: ${text}\n`;
+
+let sink: NoticeSink = {
+  remark: (text) => process.stderr.write(noticeLine(text)),
+  noAnswer: (_, message) => remark(message),
+};
+
+export function sendNoticesTo(receiver: Partial<NoticeSink>): void {
+  sink = { ...sink, ...receiver };
+}
+
+/** Says something about the command, rather than about a model: one line, or a passage of a file with it. */
+export function remark(text: string): void {
+  sink.remark(text);
+}
+
+/** Says why there is no answer.  @returns the exit code */
+export function noAnswer(exitCode: number, message: string): number {
+  sink.noAnswer(exitCode, message);
+  return exitCode;
+}
+
+/** Reports an error that ends a command: a user's mistake in one line, anything else with its stack.  @returns the exit code */
+export function explain(error: unknown): number {
+  if (error instanceof ProgramError)
+    return noAnswer(USAGE, printableLines(error.message).map(shortened).join("\n"));
+  if (error instanceof UsageError)
+    return noAnswer(USAGE, shortened(printable(error.message.replaceAll(/\s*\n\s*/g, " "))));
+  const account = error instanceof Error ? (error.stack ?? error.message) : thrownText(error);
+  return noAnswer(FAULT, `a defect of the tool, please report it: ${account}`);
+}
+
+const MOST_CHARACTERS = 1500;
+const LAST_CHARACTERS = 300;
+
+/** A message may quote input of any length. */
+function shortened(line: string): string {
+  if (line.length <= MOST_CHARACTERS) return line;
+  return `${line.slice(0, MOST_CHARACTERS - LAST_CHARACTERS)} … ${line.slice(-LAST_CHARACTERS)}`;
+}

@@ -1,0 +1,225 @@
+/**
+ * What a simulation or a search tells those who may take part: which model it is about, and how they make sure that they have the
+ * same one. Models are named and never sent, so a worker runs no other code than that in its own folder.
+ */
+
+import { createHash } from "node:crypto";
+import { isAbsolute, resolve, sep } from "node:path";
+import { Ajv2020 } from "ajv/dist/2020.js";
+import type { IdGroup } from "../../explore/reduce/symmetry.ts";
+import type { LoadCatalog } from "../../model/catalog.ts";
+import { foreignCodeIn } from "../../model/foreign-code.ts";
+import type { Instance } from "../../model/instance.ts";
+import { nearest } from "../../model/stack.ts";
+import { printable } from "../../report/text/printable.ts";
+import type { Habits } from "../../schema/drafts/replaced.ts";
+import type { SimulationOptions } from "../../simulate/simulation.ts";
+import { STRATEGIES } from "../../simulate/strategy.ts";
+import { MOST_MACHINES } from "../plan/defaults.ts";
+import { type PlannedRun, planRun } from "../plan/plan.ts";
+import { remark } from "../process/notices.ts";
+import { readTool } from "../process/tool.ts";
+import { UsageError } from "../process/usage-error.ts";
+import { forgetCode, moduleDigest } from "../targets/model-digest.ts";
+import { findTargets, modelFileOf } from "../targets/targets.ts";
+import type { Server } from "./server.ts";
+
+/** A run, as another machine finds it. */
+export interface NamedRun {
+  readonly version: string;
+  /** A name of the catalog, or a file by its path from the folder in which the run was started. */
+  readonly target: string;
+  readonly digest: string;
+  /** Digests of the compiled code that the model runs, which are known only once it is built. */
+  readonly foreignCode?: readonly string[];
+  readonly bounds: { readonly [name: string]: number };
+  readonly faults: { readonly [name: string]: number };
+  readonly properties: readonly string[];
+  readonly stepSeconds: number;
+}
+
+export interface SimulationAnnouncement
+  extends NamedRun,
+    Pick<SimulationOptions, "seed" | "strategy" | "steps"> {
+  /** The name of its queue. */
+  readonly id: string;
+}
+
+/** One attempt at a search. */
+export interface SearchAnnouncement extends NamedRun {
+  readonly id: string;
+  readonly partitions: number;
+  readonly shape: string;
+  readonly groups: readonly IdGroup[];
+  readonly habits: Habits;
+  /** What the paths of its checkpoints begin with, and of those that it goes on from (`partition-files.ts`). */
+  readonly saveTo?: string | undefined;
+  readonly resumeFrom?: string | undefined;
+}
+
+export type Announcement = SimulationAnnouncement | SearchAnnouncement;
+
+export const kindOf = (announcement: Announcement): "search" | "simulation" =>
+  "partitions" in announcement ? "search" : "simulation";
+
+const ANNOUNCEMENT_MILLISECONDS = 1000;
+
+/** Where runs are announced, again and again while they last, and where it is said that one is over. */
+export const ANNOUNCEMENTS = "simulations";
+/** Where workers say why they do not take part in a run. */
+export const refusalsOf = (id: string): string => `refusals:${id}`;
+
+interface Refusal {
+  readonly worker: string;
+  readonly why: string;
+}
+
+/** Announces a run until `over` is aborted, and passes on to the user why workers refuse it. */
+export async function keepAnnouncing(
+  server: Server,
+  announcement: Announcement,
+  over: AbortSignal,
+): Promise<void> {
+  const refusals = refusalsOf(announcement.id);
+  await server.listen(refusals, (message) => {
+    const { worker, why } = message as Refusal;
+    remark(printable(`${worker} takes no part in this: ${why}`));
+  });
+  server.say(ANNOUNCEMENTS, announcement);
+  const again = setInterval(() => server.say(ANNOUNCEMENTS, announcement), ANNOUNCEMENT_MILLISECONDS);
+  over.addEventListener("abort", () => {
+    clearInterval(again);
+    server.say(ANNOUNCEMENTS, { over: announcement.id });
+    server.leave(refusals);
+  });
+}
+
+/** @throws UsageError for a model that others would not find by its path */
+export async function nameRun(
+  { target, file, origin, instance, properties }: PlannedRun,
+  stepSeconds: number,
+): Promise<NamedRun> {
+  return {
+    version: readTool().version,
+    target: file === undefined ? target : pathFromHere(file) + target.slice(file.length),
+    digest: await moduleDigest(origin),
+    foreignCode: foreignCodeIn(instance.root),
+    bounds: instance.bounds,
+    faults: instance.budgets,
+    ...{ properties, stepSeconds },
+  };
+}
+
+/** A digest of the layout of states and the names of actions. The same code builds others if it reads files or the environment. */
+export function shapeOf({ root, address, words, transitions }: Instance): string {
+  const used = new Int32Array(words);
+  root.mark(used, address);
+  const shape = JSON.stringify([address, [...used], transitions.map(({ name }) => name)]);
+  return createHash("sha256").update(shape).digest("hex");
+}
+
+/** @throws UsageError for a path outside of the working folder */
+export function pathFromHere(file: string): string {
+  const path = nearest(resolve(file));
+  if (isAbsolute(path))
+    throw new UsageError(
+      `--queue: ${file} is outside of this folder, and workers look for it by its path from theirs: start in a folder that has it`,
+    );
+  return path.replaceAll(sep, "/");
+}
+
+const counts = { type: "object", additionalProperties: { type: "integer" } };
+const texts = { type: "array", items: { type: "string" } };
+const ajv = new Ajv2020({ strictRequired: false });
+/** What all versions have in common. */
+const isAnnouncement = ajv.compile<Announcement>({
+  type: "object",
+  required: ["id", "version", "target"],
+  properties: {
+    id: { type: "string", pattern: "^[0-9a-f-]+$" },
+    version: { type: "string" },
+    target: { type: "string" },
+  },
+});
+const isWhole = ajv.compile<Announcement>({
+  type: "object",
+  required: ["digest", "bounds", "faults", "properties", "stepSeconds"],
+  anyOf: [
+    { required: ["seed", "strategy", "steps"] },
+    { required: ["partitions", "shape", "groups", "habits"] },
+  ],
+  properties: {
+    digest: { type: "string" },
+    foreignCode: texts,
+    bounds: counts,
+    faults: counts,
+    properties: texts,
+    seed: { type: "integer", minimum: 0 },
+    strategy: { enum: STRATEGIES },
+    steps: { type: "integer", minimum: 1 },
+    stepSeconds: { type: "number", exclusiveMinimum: 0 },
+    partitions: { type: "integer", minimum: 1, maximum: MOST_MACHINES },
+    shape: { type: "string" },
+    groups: {
+      type: "array",
+      items: {
+        type: "object",
+        required: ["sort", "first", "size"],
+        properties: { sort: { type: "string" }, first: { type: "integer" }, size: { type: "integer" } },
+      },
+    },
+    habits: { type: "object", additionalProperties: { type: "boolean" } },
+    saveTo: { type: "string" },
+    resumeFrom: { type: "string" },
+  },
+});
+
+/** A message on the channel {@link ANNOUNCEMENTS}; anything else is passed over. */
+export function readAnnouncement(message: unknown): Announcement | { readonly over: string } | undefined {
+  if (isAnnouncement(message)) return message;
+  const { over } = Object(message) as { readonly over?: unknown };
+  return typeof over === "string" ? { over } : undefined;
+}
+
+/** The same run on this machine, from the files that are here now.  @throws UsageError where it is another one, or not here */
+export async function planAnnounced(
+  announcement: Announcement,
+  loadCatalog: LoadCatalog,
+): Promise<PlannedRun> {
+  const { version, target: name, digest, bounds, faults, properties, stepSeconds } = announcement;
+  const kind = kindOf(announcement);
+  const own = readTool().version;
+  if (version !== own)
+    throw new UsageError(`the worker has version ${own} of Muchado, and the ${kind} ${version}`);
+  if (!isWhole(announcement)) throw new UsageError(`the ${kind} is not told in full`);
+  const checkpoints = "partitions" in announcement ? [announcement.saveTo, announcement.resumeFrom] : [];
+  if (checkpoints.some((path) => path !== undefined && !isBelow(`${path}.checkpoint`)))
+    throw new UsageError("its checkpoints are outside of the worker's folder");
+  const file = modelFileOf(name);
+  if (file !== undefined && !isBelow(file))
+    throw new UsageError(`${name} is outside of the worker's folder, and only models in there are loaded`);
+  const targets = await findTargets(name, loadCatalog, { stepSeconds });
+  const target = targets.find((one) => one.name === name) ?? targets[0]!;
+  forgetCode();
+  if ((await moduleDigest(target.origin)) !== digest)
+    throw new UsageError(
+      `the worker's ${name} is not the model of the ${kind}: bring both folders to the same state`,
+    );
+  const options = { bounds, faults, properties, reductions: [], limits: { typed: [] }, stepSeconds };
+  const plan = planRun(target, options);
+  if (foreignCodeIn(plan.instance.root).join() !== (announcement.foreignCode ?? []).join())
+    throw new UsageError(
+      `the worker's ${name} runs other compiled code than the ${kind}: bring both folders to the same state`,
+    );
+  if ("shape" in announcement && announcement.shape !== shapeOf(plan.instance))
+    throw new UsageError(
+      `the worker's ${name} builds other states or actions from the same code: does it read a file or the environment?`,
+    );
+  return plan;
+}
+
+/** Whether a path leads to a file of the working folder's own, and not to an installed package. */
+function isBelow(file: string): boolean {
+  const path = nearest(resolve(file));
+  return !isAbsolute(file) && !isAbsolute(path) && !path.split(sep).includes("node_modules");
+}

@@ -1,0 +1,67 @@
+/** One process among those that share a search: it takes a free partition and keeps it until the search is over. */
+
+import { keepPartition, type PartitionOptions } from "../../distribute/partition.ts";
+import type { Seat } from "../../explore/kernel/border.ts";
+import { openCheckpoint, resuming, tryToWrite } from "../checkpoints/checkpoints.ts";
+import { identityOf } from "../checkpoints/identity.ts";
+import type { Identity } from "../files/checkpoint-format.ts";
+import type { PlannedRun } from "../plan/plan.ts";
+import { releaseMemory } from "../run/release-memory.ts";
+import type { SearchAnnouncement } from "./announcement.ts";
+import { Exchange } from "./exchange.ts";
+import { fileOf, setOf } from "./partition-files.ts";
+import type { Server } from "./server.ts";
+
+export interface Joining {
+  readonly workers: number;
+  readonly maxBytes: number;
+  /** Its abort makes this process leave. */
+  readonly signal: AbortSignal;
+  /** Called with the partition that it got, if one was free. */
+  readonly onSeat: (seat: Seat | undefined) => void;
+}
+
+/** Resolves when this process has no part in the search any more.  @throws Error if the server does not let it join */
+export async function joinSearch(
+  server: Server,
+  announcement: SearchAnnouncement,
+  plan: PlannedRun,
+  { workers, maxBytes, signal, onSeat }: Joining,
+): Promise<void> {
+  const { id, partitions, groups, habits, stepSeconds } = announcement;
+  const { instance, reference, properties } = plan;
+  const exchange = new Exchange(server, id, partitions);
+  try {
+    const taken = await exchange.takeSeat();
+    if (taken === undefined) return onSeat(undefined);
+    const seat = { index: taken.index, count: partitions };
+    onSeat(seat);
+    const over = new AbortController();
+    const end = (): void => over.abort();
+    exchange.coordinatorGone().then(end, end);
+    Object.assign(instance.habits, habits);
+    await keepPartition(instance, {
+      ...{ seat, reference, properties, groups, workers, maxBytes, stepSeconds },
+      ...checkpointsOf(announcement, await identityOf({ ...plan, groups }, seat), seat),
+      link: taken.link,
+      signal: AbortSignal.any([signal, over.signal]),
+    });
+  } finally {
+    await exchange.leave();
+    await releaseMemory();
+  }
+}
+
+function checkpointsOf(
+  { saveTo, resumeFrom }: SearchAnnouncement,
+  identity: Identity,
+  seat: Seat,
+): Pick<PartitionOptions, "keep" | "resume"> {
+  const from = resumeFrom && fileOf(resumeFrom, seat);
+  return {
+    ...(saveTo && {
+      keep: (snapshot) => tryToWrite(fileOf(setOf(saveTo, snapshot.header.depth), seat), identity, snapshot),
+    }),
+    ...(from && { resume: (...into) => resuming(from, openCheckpoint(from, identity))(...into) }),
+  };
+}

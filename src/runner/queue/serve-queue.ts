@@ -1,0 +1,104 @@
+/** A worker of a queue: joins the simulations and searches that are announced there, one after another. */
+
+import type { LoadCatalog } from "../../model/catalog.ts";
+import { plural } from "../../report/text/figures.ts";
+import { printable } from "../../report/text/printable.ts";
+import { IdleThreads } from "../../simulate/idle-threads.ts";
+import type { PlannedRun } from "../plan/plan.ts";
+import { remark } from "../process/notices.ts";
+import { UsageError } from "../process/usage-error.ts";
+import type { Announcement, SearchAnnouncement, SimulationAnnouncement } from "./announcement.ts";
+import { kindOf, planAnnounced, refusalsOf } from "./announcement.ts";
+import { AnnouncementFeed } from "./announcement-feed.ts";
+import { joinSearch } from "./join-search.ts";
+import type { Participant } from "./join-simulation.ts";
+import { takePart } from "./join-simulation.ts";
+import type { Server } from "./server.ts";
+
+export interface QueueWorker {
+  readonly server: Server;
+  readonly by: Participant;
+  readonly maxBytes: number;
+  readonly ending: AbortSignal;
+  /** Hears what the worker does. */
+  readonly tell: (text: string) => void;
+}
+
+/** Works until `ending` is aborted. */
+export async function serveQueue(worker: QueueWorker, loadCatalog: LoadCatalog): Promise<void> {
+  const { server, by, ending, tell } = worker;
+  const feed = await AnnouncementFeed.of(server);
+  tell(
+    `waits for simulations and searches at ${server.name} with ${plural(by.threads, "thread")}; Ctrl-C ends it`,
+  );
+  while (!ending.aborted) {
+    const announcement = await feed.next(ending);
+    if (announcement === undefined) break;
+    const plan = await planOrRefuse(announcement, loadCatalog, server, by);
+    if (plan === undefined) continue;
+    await ("partitions" in announcement
+      ? search(announcement, plan, worker)
+      : simulate(announcement, plan, worker, feed.endOf(announcement.id)));
+  }
+}
+
+async function simulate(
+  announcement: SimulationAnnouncement,
+  plan: PlannedRun,
+  { server, by, ending, tell }: QueueWorker,
+  over: AbortSignal,
+): Promise<void> {
+  const { id, target, seed } = announcement;
+  tell(`takes part in the simulation of ${target} with seed ${seed}`);
+  const signal = AbortSignal.any([ending, over]);
+  const idleThreads = new IdleThreads();
+  let done = 0;
+  const onDone = (runs: number): void => {
+    done += runs;
+  };
+  await takePart(server, announcement, plan, { by, idleThreads, signal, onDone });
+  await idleThreads.dismiss();
+  // Who looked for jobs once more after the end has left a trace at the server.
+  if (over.aborted && !server.lost.aborted) await server.remove(id).catch(() => {});
+  tell(`did ${plural(done, "run")} of ${target}`);
+}
+
+async function search(
+  announcement: SearchAnnouncement,
+  plan: PlannedRun,
+  { server, by, maxBytes, ending, tell }: QueueWorker,
+): Promise<void> {
+  const what = `the search of ${announcement.target}`;
+  let hasSeat = false;
+  await joinSearch(server, announcement, plan, {
+    workers: by.threads,
+    maxBytes,
+    signal: ending,
+    onSeat(seat) {
+      hasSeat = seat !== undefined;
+      tell(seat ? `keeps partition ${seat.index + 1} of ${seat.count} in ${what}` : `stands by for ${what}`);
+    },
+  }).catch((error: Error) => refuse(announcement, error.message, server, by));
+  if (hasSeat) tell(`has left ${what}`);
+}
+
+function refuse(announcement: Announcement, why: string, server: Server, { name }: Participant): void {
+  remark(printable(`takes no part in the ${kindOf(announcement)} of ${announcement.target}: ${why}`));
+  server.say(refusalsOf(announcement.id), { worker: name, why });
+}
+
+/** The run that was announced; nothing where this machine cannot do the same one, which is said here and there. */
+async function planOrRefuse(
+  announcement: Announcement,
+  loadCatalog: LoadCatalog,
+  server: Server,
+  by: Participant,
+): Promise<PlannedRun | undefined> {
+  try {
+    return await planAnnounced(announcement, loadCatalog);
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    refuse(announcement, error.message, server, by);
+    return undefined;
+  }
+}

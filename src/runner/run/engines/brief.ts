@@ -1,0 +1,13 @@
+/** Tries a short search on the calling thread, which often ends before worker threads would have started. */
+
+import { exploreBriefly } from "../../../explore/explore-briefly.ts";
+import type { Engine } from "./engine.ts";
+
+export const searchBriefly: Engine = ({ plan, settings, hasMoment }, options) => {
+  const { canBeBrief = true, limits, checkpoints } = settings;
+  if (!canBeBrief || !hasMoment) return undefined;
+  const canWait = limits.maxSeconds === undefined && checkpoints === undefined;
+  const found = exploreBriefly(plan.instance, options, canWait);
+  // A run with checkpoints needs the workers. The brief search has still shown how the bodies use their drafts.
+  return checkpoints === undefined ? found : undefined;
+};

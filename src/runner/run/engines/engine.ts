@@ -1,0 +1,14 @@
+/** The contract of an engine: one way to search the states of a run. */
+
+import type { ExploreOptions } from "../../../explore/explore.ts";
+import type { FinishedSearch } from "../../../verdict/judge-properties.ts";
+import type { Reducers } from "../../plan/reductions.ts";
+import type { RunContext } from "../run-context.ts";
+
+export type EngineOptions = ExploreOptions & Reducers;
+
+/** Searches, or answers `undefined` to leave the run to the next engine. */
+export type Engine = (
+  context: RunContext,
+  options: EngineOptions,
+) => FinishedSearch | undefined | Promise<FinishedSearch | undefined>;

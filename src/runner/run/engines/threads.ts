@@ -1,0 +1,29 @@
+/** Searches on the worker threads of this machine, with checkpoints and a file for the states if the run has them. */
+
+import { setTimeout as wait } from "node:timers/promises";
+import { exploreParallel } from "../../../explore/explore.ts";
+import { isProgram } from "../../../model/packed-steps.ts";
+import type { Engine } from "./engine.ts";
+
+/** Each worker fills its own tables of a program's steps, which is most of a short search. So one begins alone. */
+const ALONE_MILLISECONDS = 1000;
+
+export const searchOnThreads: Engine = async (context, options) => {
+  const { instance, reference, file } = context.plan;
+  if (reference === undefined) return undefined;
+  const { workers, stepSeconds, canBeBrief = true, checkpoints } = context.settings;
+  const { others, spare } = context.resources;
+  const beginsAlone = canBeBrief && isProgram(instance);
+  const aloneFor = Math.max(0, ALONE_MILLISECONDS - 1000 * context.seconds);
+  const exploration = await exploreParallel(instance, {
+    ...options,
+    ...{ workers, reference, stepSeconds, disk: context.disk },
+    others: beginsAlone ? Promise.all([others, wait(aloneFor, null, { ref: false })]) : others,
+    // A model file may keep something of one run in its variables.
+    spare: isProgram(instance) || file === undefined ? spare : undefined,
+    ...checkpoints?.options,
+    signal: context.ending,
+    onProgress: (progress) => context.showProgress(progress),
+  });
+  return { instance, exploration };
+};

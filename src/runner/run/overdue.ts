@@ -1,0 +1,36 @@
+/** Stops the code of a model in hand that runs far beyond the time limit. No other thread watches such a model. */
+
+import { runInNewContext } from "node:vm";
+import { guarded } from "../../model/audit/guards.ts";
+import type { CheckLimits } from "../plan/settings.ts";
+
+/** How long a check may go on after `maxSeconds`, to end its step and to rebuild traces. */
+const LEAST_GRACE_SECONDS = 10;
+/** The longest time limit that Node takes for a script. */
+const MOST_MILLISECONDS = 2 ** 32 - 1;
+
+export class Overdue extends Error {
+  override readonly name = "Overdue";
+
+  constructor() {
+    super(
+      "the model's code did not stop at maxSeconds; does it loop for ever? Check the model by the URL of its file to learn where",
+    );
+  }
+}
+
+/** Calls `code`, and breaks it off wherever it is once the grace is over.  @throws Overdue in that case */
+export function unlessOverdue<T>(
+  { maxSeconds }: Pick<CheckLimits, "maxSeconds">,
+  spentSeconds: number,
+  code: () => T,
+): T {
+  if (maxSeconds === undefined) return code();
+  const seconds = maxSeconds + Math.max(LEAST_GRACE_SECONDS, maxSeconds) - spentSeconds;
+  const timeout = Math.min(Math.max(1, Math.ceil(1000 * seconds)), MOST_MILLISECONDS);
+  try {
+    return guarded(() => runInNewContext("code()", { code }, { timeout }) as T);
+  } catch (error) {
+    throw Object(error).code === "ERR_SCRIPT_EXECUTION_TIMEOUT" ? new Overdue() : error;
+  }
+}

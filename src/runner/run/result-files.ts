@@ -1,0 +1,69 @@
+/** Writes the files of `--out` and `--html` as the runs finish. A file that cannot be written does not stop the runs. */
+
+import { unlessBrokenOff } from "../../explore/paths/breakable.ts";
+import type { Instance } from "../../model/instance.ts";
+import { documenting } from "../../trace/document-trace.ts";
+import type { TraceEncoding } from "../../trace/trace-bytes.ts";
+import type { Document } from "../../verdict/document.ts";
+import { findingsOf } from "../../verdict/run.ts";
+import { OutFolder } from "../files/out-folder.ts";
+import { PageFile } from "../files/page-file.ts";
+import type { CheckSettings } from "../plan/settings.ts";
+import { remark } from "../process/notices.ts";
+import { withGrace } from "./clock.ts";
+
+/** The trace files of a run, as pairs of a property's name and a path. */
+export type TraceFiles = readonly (readonly [property: string, path: string])[];
+
+export class ResultFiles {
+  readonly #page: PageFile | undefined;
+  readonly #folder: OutFolder | undefined;
+  readonly #encoding: TraceEncoding;
+  #firstError: string | undefined;
+
+  /** @throws UsageError if the files cannot be written */
+  constructor({ out, html, traceEncoding }: Pick<CheckSettings, "out" | "html" | "traceEncoding">) {
+    this.#page = html === undefined ? undefined : new PageFile(html);
+    // This makes a folder, so it comes after everything else that can be refused.
+    this.#folder = out === undefined ? undefined : new OutFolder(out);
+    this.#encoding = traceEncoding;
+  }
+
+  /** Writes the document of one run, and its traces. */
+  async add(instance: Instance, document: Document, interrupt: AbortSignal): Promise<TraceFiles> {
+    if (this.#page === undefined && this.#folder === undefined) return [];
+    const run = document.runs[0]!;
+    this.#page?.addRun(run);
+    await this.#attempt(() => this.#folder?.writeRun(document));
+    const { target, repeat, simulation } = run;
+    const origin = { tool: document.tool, target, repeat, ...(simulation && { seed: simulation.seed }) };
+    const grace = withGrace(interrupt);
+    const files: [string, string][] = [];
+    for (const finding of findingsOf(run.properties)) {
+      const trace = await unlessBrokenOff(documenting(instance, finding, origin), grace);
+      if (trace === undefined) {
+        remark(`interrupted before the trace of ${finding.name} was written`);
+        continue;
+      }
+      this.#page?.add(trace);
+      const file = await this.#attempt(() => this.#folder?.writeTrace(trace, this.#encoding));
+      if (file !== undefined) files.push([finding.name, file]);
+    }
+    return files;
+  }
+
+  /** Writes the page.  @returns why some file could not be written, if so */
+  async close(): Promise<string | undefined> {
+    await this.#attempt(() => this.#page?.write());
+    return this.#firstError;
+  }
+
+  async #attempt<T>(write: () => T | Promise<T>): Promise<T | undefined> {
+    try {
+      return await write();
+    } catch (error) {
+      this.#firstError ??= `a file cannot be written: ${(error as Error).message}`;
+      return undefined;
+    }
+  }
+}

@@ -1,0 +1,115 @@
+/** What the stages of one run share: its plan, its settings, its part of the machine, and its clock. */
+
+import type { CoordinatorOptions } from "../../distribute/coordinator.ts";
+import type { Exploration, Progress } from "../../explore/explore.ts";
+import { BRIEF_SECONDS } from "../../explore/explore-briefly.ts";
+import type { Breakable } from "../../explore/paths/breakable.ts";
+import { finish, finishUnless } from "../../explore/paths/breakable.ts";
+import type { IdGroup } from "../../explore/reduce/symmetry.ts";
+import type { SpareThreads } from "../../explore/threads/spare-threads.ts";
+import type { Circumstances } from "../../verdict/blank-run.ts";
+import type { RunCheckpoints } from "../checkpoints/checkpoints.ts";
+import { DiskFile } from "../files/disk-file.ts";
+import type { Plan } from "../plan/plan-model.ts";
+import type { CheckSettings } from "../plan/settings.ts";
+import type { Clock } from "./clock.ts";
+import { startClock, withGrace } from "./clock.ts";
+import { unlessOverdue } from "./overdue.ts";
+import type { ProgressLine } from "./progress.ts";
+
+export interface RunSettings extends Pick<CheckSettings, "workers" | "limits" | "stepSeconds"> {
+  /** Whether a very short search may do without workers; by default it may. */
+  readonly canBeBrief?: boolean;
+  readonly checkpoints?: RunCheckpoints | undefined;
+  readonly machines?: SearchOnMachines;
+}
+
+/** Searches on several machines, in place of this one's threads. */
+export type SearchOnMachines = (
+  options: Omit<CoordinatorOptions, "link" | "partitions"> & { readonly groups: readonly IdGroup[] },
+) => Promise<Exploration>;
+
+/** The part of the machine that the scheduler gives to a run. */
+export interface Resources {
+  /** Aborted by an interrupt. */
+  readonly signal: AbortSignal;
+  /** Resolves when the workers after the first may start. Without it they start at once. */
+  readonly others: Promise<void> | undefined;
+  /** The run's share of the memory. A run that exhausts its share is repeated alone. */
+  readonly maxBytes: number;
+  readonly line: ProgressLine;
+  /** Threads that earlier runs have left. */
+  readonly spare?: SpareThreads;
+}
+
+/** The resources of a run that has the machine to itself. */
+export function wholeMachine(signal: AbortSignal, line: ProgressLine): Resources {
+  return { signal, others: undefined, maxBytes: Infinity, line };
+}
+
+export class RunContext {
+  readonly plan: Plan;
+  readonly settings: RunSettings;
+  readonly resources: Resources;
+  /** Aborted by the time limit or an interrupt. */
+  readonly ending: AbortSignal;
+  readonly disk: DiskFile | undefined;
+  /** How far the search has come, for the result of a run that breaks. */
+  progress: Progress | undefined;
+  readonly #start = performance.now();
+  readonly #clock: Clock;
+  #grace: AbortSignal | undefined;
+
+  /** @throws UsageError if the file for `--disk` cannot be made */
+  constructor(plan: Plan, settings: RunSettings, resources: Resources) {
+    this.plan = plan;
+    this.settings = settings;
+    this.resources = resources;
+    this.disk = settings.limits.disk && new DiskFile(settings.limits.disk);
+    this.#clock = startClock(settings.limits);
+    this.ending = AbortSignal.any([resources.signal, this.#clock.signal]);
+  }
+
+  get seconds(): number {
+    return (performance.now() - this.#start) / 1000;
+  }
+
+  /** When the time limit is reached, on the clock of `performance.now()`. */
+  get deadline(): number {
+    return this.#start + 1000 * (this.settings.limits.maxSeconds ?? Infinity);
+  }
+
+  /** Aborted a moment after {@link ending}, and no sooner than a moment after its first use. Most traces take less. */
+  get grace(): AbortSignal {
+    this.#grace ??= withGrace(this.ending);
+    return this.#grace;
+  }
+
+  /** Whether there is time for a brief search, during which this thread hears neither timers nor signals. */
+  get hasMoment(): boolean {
+    return (this.settings.limits.maxSeconds ?? Infinity) >= BRIEF_SECONDS && !this.ending.aborted;
+  }
+
+  /** Does interruptible work, and breaks it off once `signal` is aborted. */
+  finish<T>(work: Breakable<T>, signal: AbortSignal): T | Promise<T> {
+    if (this.plan.reference !== undefined) return finishUnless(work, signal);
+    // A test that checks a model in hand may have replaced the timers, so this must not wait for one.
+    return unlessOverdue(this.settings.limits, this.seconds, () => finish(work));
+  }
+
+  showProgress(progress: Progress): void {
+    this.progress = progress;
+    this.resources.line.show(progress, this.seconds);
+  }
+
+  /** What a result says about how its run was made. */
+  circumstances(workers = this.settings.workers): Circumstances {
+    const { target, repeat, properties } = this.plan;
+    return { target, repeat, properties, workers, seconds: this.seconds };
+  }
+
+  close(): void {
+    this.#clock.stop();
+    this.disk?.close();
+  }
+}

@@ -1,0 +1,39 @@
+/** The search stage of a run: finds an engine that takes it. */
+
+import type { ExploreOptions } from "../../explore/explore.ts";
+import type { FinishedSearch } from "../../verdict/judge-properties.ts";
+import type { Reducers } from "../plan/reductions.ts";
+import { searchBriefly } from "./engines/brief.ts";
+import type { Engine, EngineOptions } from "./engines/engine.ts";
+import { searchInHand } from "./engines/in-hand.ts";
+import { searchOnMachines } from "./engines/machines.ts";
+import { searchOnThreads } from "./engines/threads.ts";
+import type { RunContext } from "./run-context.ts";
+
+/** The first engine that answers is used. */
+const ENGINES: readonly Engine[] = [searchInHand, searchOnMachines, searchBriefly, searchOnThreads];
+
+/** Searches with the first choice of reductions, and with the next if the model fails: an unasked reduction must not fail a run. */
+export async function search(context: RunContext, choices: readonly Reducers[]): Promise<FinishedSearch> {
+  const [reducers, ...others] = choices;
+  const found = await searchOnce(context, { ...limitsOf(context), ...reducers! });
+  return found.exploration.fault === undefined || others.length === 0 ? found : search(context, others);
+}
+
+async function searchOnce(context: RunContext, options: EngineOptions): Promise<FinishedSearch> {
+  for (const engine of ENGINES) {
+    const found = await engine(context, options);
+    if (found !== undefined) return found;
+  }
+  throw new Error("no engine takes this run");
+}
+
+function limitsOf({ plan, settings: { limits }, resources }: RunContext): ExploreOptions {
+  return {
+    properties: plan.properties,
+    maxBytes: Math.min(limits.maxBytes, resources.maxBytes),
+    ...(limits.maxStates !== undefined && { maxStates: limits.maxStates }),
+    ...(limits.maxDepth !== undefined && { maxDepth: limits.maxDepth }),
+    pastViolations: limits.pastViolations ?? false,
+  };
+}

@@ -1,0 +1,86 @@
+/** Holds the runs of a suite against their certificates: skips those that are certified, and reports those that differ. */
+
+import { setTimeout as wait } from "node:timers/promises";
+import type { Certificate } from "../../gate/certificate.ts";
+import type { Run } from "../../verdict/run.ts";
+import { oldFormatsOf } from "../old-formats/old-formats.ts";
+import type { PlannedRun } from "../plan/plan.ts";
+import { modelDigest, reachesBeyondDigest } from "../targets/model-digest.ts";
+import { canBeSealed, certifiedRunOf, isSealed, recalled } from "./certified-runs.ts";
+import type { Suite } from "./plan-suite.ts";
+import type { SuiteSettings } from "./suite-settings.ts";
+
+/** What is known of a run before it begins. */
+export interface Recalled {
+  readonly digest?: string | undefined;
+  /** Its result, if its certificate replaces the search. */
+  readonly run?: Run;
+}
+
+/** Finds the runs that need no search. */
+export async function recall(
+  runs: Suite["runs"],
+  { certificates, isFresh, isMerging }: SuiteSettings,
+  signal: AbortSignal,
+): Promise<readonly Recalled[]> {
+  const all: Recalled[] = [];
+  for (const { plan, demands, certifiedAs } of runs) {
+    const kept = isFresh || isMerging ? undefined : certificates?.of(certifiedRunOf(plan, certifiedAs));
+    if (kept === undefined || !canBeSealed(demands) || !isSealed(kept)) {
+      all.push({});
+      continue;
+    }
+    const digest = await digestOf(plan, signal);
+    const isSame = digest === kept.digest && !(await reachesBeyondDigest(plan.origin));
+    all.push(isSame ? { digest, run: recalled(plan, kept) } : { digest });
+  }
+  return all;
+}
+
+/** How much later this process may hear of an interrupt than its children. */
+const INTERRUPT_MILLISECONDS = 100;
+
+/**
+ * The digest of a run's model, or that of its `standing` certificate if an earlier version wrote that for the same model.
+ * There is none after an interrupt, which also ends the program that bundles a model's code.
+ */
+export async function digestOf(
+  plan: PlannedRun,
+  signal: AbortSignal,
+  standing?: Certificate,
+): Promise<string | undefined> {
+  try {
+    if (signal.aborted) return undefined;
+    const digest = `sha256:${await modelDigest(plan.origin, plan.instance)}`;
+    if (standing === undefined || standing.digest === digest) return digest;
+    return (await oldFormatsOf(plan).ownsCertificate(standing)) ? standing.digest : digest;
+  } catch (error) {
+    await wait(INTERRUPT_MILLISECONDS);
+    if (signal.aborted) return undefined;
+    throw error;
+  }
+}
+
+/** Compares a new certificate with the kept one. With `--certify` it writes the new one, if the run passes the other gates. */
+export function settle(
+  plan: PlannedRun,
+  certificate: Certificate,
+  { certificates, isCertifying }: SuiteSettings,
+  passes: boolean,
+): { readonly written?: string; readonly message?: string } {
+  if (certificates === undefined) return {};
+  const kept = certificates.of(certificate);
+  const isDue = isCertifying && certificate.seal !== undefined && kept !== undefined && !isSealed(kept);
+  const objection = certificates.objection(certificate) ?? (isDue ? "it is of another build" : undefined);
+  if (objection === undefined) return {};
+  if (isCertifying && passes) {
+    try {
+      return { written: certificates.write(certificate) };
+    } catch (error) {
+      return { message: `${objection}; it cannot be written (${(error as Error).message})` };
+    }
+  }
+  const change = kept?.digest === certificate.digest ? oldFormatsOf(plan).changeSince(kept) : undefined;
+  const remedy = `${change === undefined ? "" : `${change}; `}\`muchado ci --certify\` writes it`;
+  return { message: `${objection}; ${remedy}${passes ? "" : " once the run passes the other gates"}` };
+}

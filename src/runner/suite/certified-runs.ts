@@ -1,0 +1,79 @@
+/** Runs that need no search: a certificate says what it came to, and neither the model nor Muchado has changed since. */
+
+import { createHash } from "node:crypto";
+import { readdirSync, readFileSync } from "node:fs";
+import { dirname, join, sep } from "node:path";
+import { fileURLToPath } from "node:url";
+import type { Certificate, CertifiedRun } from "../../gate/certificate.ts";
+import type { Demands } from "../../gate/gates.ts";
+import { propertiesNamed } from "../../model/instance.ts";
+import { witnessesOf } from "../../model/property.ts";
+import { jsonText } from "../../schema/plain/json-text.ts";
+import { blankRun, withTheorem } from "../../verdict/blank-run.ts";
+import type { Run } from "../../verdict/run.ts";
+import type { PlannedRun } from "../plan/plan.ts";
+import { engineFiles } from "../process/tool.ts";
+
+/** A certificate that says by which build of Muchado the search was made, so that it can stand for the search. */
+export function sealed(certificate: Certificate): Certificate {
+  return { ...certificate, seal: sealOf(certificate) };
+}
+
+/** Whether this very build made the search, and nobody has changed what it found. */
+export function isSealed(certificate: Certificate): boolean {
+  return certificate.seal === sealOf(certificate);
+}
+
+/** Whether a certificate can stand for the search: where something may be absent, it does not say what was. */
+export const canBeSealed = ({ absent = [] }: Demands): boolean => absent.length === 0;
+
+/** The run as its certificate tells it, which takes no time. */
+export function recalled(plan: PlannedRun, certificate: Certificate): Run {
+  const { instance, target, repeat, properties } = plan;
+  const { reductions, states, transitions, depth, exact, collisionProbability, coverage } = certificate;
+  const blank = blankRun(instance, { target, repeat, properties, workers: certificate.workers, seconds: 0 });
+  const kinds = new Map(instance.properties.map(([name, { kind }]) => [name, kind]));
+  const run: Run = {
+    ...blank,
+    ...{ verdict: "holds", states, transitions, depth, exact, collisionProbability, coverage },
+    reductions: plan.reductions.filter((reduction) => reductions.includes(reduction)),
+    properties: certificate.properties.map((name) => ({
+      name,
+      kind: kinds.get(name) ?? "sometimes",
+      verdict: "holds",
+      why: null,
+      trace: null,
+    })),
+    isRecalled: true,
+  };
+  return withTheorem(run, instance, properties);
+}
+
+/** What the certificate of a run is found by, before the run. */
+export function certifiedRunOf(plan: PlannedRun, target: string): CertifiedRun {
+  const { instance, reductions } = plan;
+  const properties = propertiesNamed(instance, plan.properties).flatMap(([name, property]) => [
+    ...(property.kind === "sometimes" ? [] : [name]),
+    ...witnessesOf(name, property),
+  ]);
+  return { target, bounds: instance.bounds, faults: instance.budgets, properties, reductions };
+}
+
+function sealOf({ seal: _, ...rest }: Certificate): string {
+  return `sha256:${createHash("sha256").update(buildDigest()).update(jsonText(rest)).digest("hex")}`;
+}
+
+let build: string | undefined;
+
+/** A digest of all code of the engine: a version says less, since it stays the same from commit to commit. */
+function buildDigest(): string {
+  if (build !== undefined) return build;
+  const hash = createHash("sha256");
+  const folder = dirname(fileURLToPath(engineFiles.get("muchado")!));
+  const files = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter(isShipped).sort();
+  for (const file of files) hash.update(file).update(readFileSync(join(folder, file)));
+  build = hash.digest("hex");
+  return build;
+}
+
+const isShipped = (file: string): boolean => /\.c?js$/.test(file) && !file.split(sep).includes("test");

@@ -1,0 +1,55 @@
+/** Runs one part of a suite, as `muchado ci --shard` does on each machine. */
+
+import { createHash } from "node:crypto";
+import { INTERRUPTED } from "../../verdict/exit-codes.ts";
+import { exitCodeOf, type Run } from "../../verdict/run.ts";
+import { remark } from "../process/notices.ts";
+import { readTool } from "../process/tool.ts";
+import { modelDigest } from "../targets/model-digest.ts";
+import { runsIn, type Suite } from "./plan-suite.ts";
+import { runWithinBudget } from "./run-within-budget.ts";
+import { inPart, type Part, writePart } from "./suite-parts.ts";
+import type { SuiteObserver, SuiteSettings } from "./suite-settings.ts";
+import { budgetOptions } from "./suite-settings.ts";
+
+/**
+ * Runs a part and writes what it came to. Gates are judged where all parts are put together.
+ * @returns the exit code of its own runs, mutants left aside  @throws UsageError if the part cannot be written
+ */
+export async function runPart(
+  suite: Suite,
+  part: Part,
+  settings: SuiteSettings,
+  observer: SuiteObserver,
+): Promise<number> {
+  const { parts } = settings;
+  const all = runsIn(suite);
+  const digests = await digestsOf(suite);
+  const runs: Run[] = [];
+  for await (const run of runWithinBudget(inPart(all, part), budgetOptions(settings, observer))) {
+    runs.push(run);
+    observer.onRun(run, []);
+  }
+  if (observer.signal.aborted) return INTERRUPTED;
+  remark(
+    `wrote ${writePart(parts, part, digests, runs)}; \`muchado ci --merge ${parts}\` judges all parts together`,
+  );
+  const isMutant = inPart(
+    all.map((_, i) => i >= suite.runs.length),
+    part,
+  );
+  return exitCodeOf(runs.filter((_, i) => !isMutant[i]));
+}
+
+/** A digest of each run of a suite: of its model's code, what is expected of it, and how and by which version it is searched. */
+export function digestsOf(suite: Suite): Promise<string[]> {
+  const { version } = readTool();
+  return Promise.all(
+    runsIn(suite).map(async ({ plan: { origin, instance, properties, reductions }, budget }) => {
+      const { bounds, budgets, model } = instance;
+      const search = [version, bounds, budgets, properties, reductions, budget];
+      const how = JSON.stringify([await modelDigest(origin, instance), model.expected ?? "holds", search]);
+      return createHash("sha256").update(how).digest("hex");
+    }),
+  );
+}

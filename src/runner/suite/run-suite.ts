@@ -1,0 +1,158 @@
+/** Runs a suite, as `muchado ci` does: its searches, logs and mutants, each through its gates. */
+
+import { unlessBrokenOff } from "../../explore/paths/breakable.ts";
+import type { Certificate } from "../../gate/certificate.ts";
+import { certify } from "../../gate/certificate.ts";
+import type { GateFailure } from "../../gate/gates.ts";
+import { pass } from "../../gate/gates.ts";
+import type { TriedMutant } from "../../gate/mutants.ts";
+import { surprises } from "../../gate/mutants.ts";
+import type { Outcome } from "../../gate/outcome.ts";
+import { outcomeCode, outcomeVerdict, runsOf } from "../../gate/outcome.ts";
+import type { RunSource } from "../../report/pipeline/pipeline-report.ts";
+import { documenting } from "../../trace/document-trace.ts";
+import type { TraceDocument } from "../../trace/trace-document.ts";
+import { INTERRUPTED } from "../../verdict/exit-codes.ts";
+import type { Run } from "../../verdict/run.ts";
+import { findingsOf } from "../../verdict/run.ts";
+import { runLog } from "../logs/validate-files.ts";
+import { oldFormatsOf } from "../old-formats/old-formats.ts";
+import type { PlannedRun } from "../plan/plan.ts";
+import { readTool } from "../process/tool.ts";
+import { startClock, withGrace } from "../run/clock.ts";
+import type { Recalled } from "./certificate-gate.ts";
+import { digestOf, recall, settle } from "./certificate-gate.ts";
+import { canBeSealed, certifiedRunOf, sealed } from "./certified-runs.ts";
+import type { Suite } from "./plan-suite.ts";
+import { runsIn } from "./plan-suite.ts";
+import { digestsOf } from "./run-part.ts";
+import { runWithinBudget } from "./run-within-budget.ts";
+import { fileOf, fromRoot, placesOfActions } from "./source-places.ts";
+import { readParts } from "./suite-parts.ts";
+import type { SuiteObserver, SuiteSettings } from "./suite-settings.ts";
+import { budgetOptions } from "./suite-settings.ts";
+
+export interface SuiteResults {
+  readonly outcome: Outcome;
+  /** For each run, the places that a report can point at. */
+  readonly sources: readonly RunSource[];
+}
+
+export async function runSuite(
+  suite: Suite,
+  settings: SuiteSettings,
+  observer: SuiteObserver,
+): Promise<SuiteResults> {
+  const { signal, display } = observer;
+  const recalled = await recall(suite.runs, settings, signal);
+  const due = suite.runs.filter((_, i) => recalled[i]!.run === undefined);
+  const clock = startClock({ maxSeconds: settings.file.config.budget?.seconds });
+  const ending = AbortSignal.any([signal, clock.signal]);
+  const searches = settings.isMerging
+    ? readParts(settings.parts, await digestsOf(suite)).values()
+    : runWithinBudget(runsIn({ ...suite, runs: due }), budgetOptions(settings, observer));
+  const next = async (): Promise<Run> => (await searches.next()).value!;
+
+  const gated: Gated[] = [];
+  const sources: RunSource[] = [];
+  const failures: GateFailure[] = [];
+  const add = (one: Gated, source: RunSource): void => {
+    const own = one.failures.map((failure): GateFailure => ({ ...failure, run: gated.length }));
+    gated.push(one);
+    sources.push(source);
+    failures.push(...own);
+    observer.onRun(one.run, own);
+  };
+  for (const [i, entry] of suite.runs.entries()) {
+    const { run, digest } = recalled[i]!;
+    const one = await gateSearch(entry, { run: run ?? (await next()), digest }, settings, observer);
+    add(one, await sourceOf(entry.plan, one.run, ending));
+  }
+  for (const log of suite.logs) {
+    const { run, place } = await runLog(log, { signal: ending, display });
+    add(pass(run, {}), { ...place, file: fromRoot(place.file), actions: {}, traces: [] });
+  }
+  const mutants: TriedMutant[] = [];
+  for (const { mutant, plans } of suite.mutants) {
+    const runs = [];
+    for (const { at } of plans) runs.push({ at, run: await next() });
+    const tried: TriedMutant = { mutant, runs };
+    mutants.push(tried);
+    failures.push(
+      ...surprises(tried).map((message): GateFailure => ({ gate: "mutants", run: null, message })),
+    );
+    observer.onMutant(tried);
+  }
+  clock.stop();
+
+  const known = gated.flatMap(({ certificate }) => certificate ?? []);
+  const orphans = signal.aborted ? [] : (settings.certificates?.leftOver(known) ?? []);
+  failures.push(...orphans.map((message): GateFailure => ({ gate: "certificate", run: null, message })));
+  const parts = { runs: gated.map(({ run }) => run), mutants, failures };
+  const isInterrupted = runsOf(parts).some(({ limit }) => limit === "interrupted");
+  const exitCode = isInterrupted ? INTERRUPTED : outcomeCode(parts);
+  const certified = gated.flatMap(({ written }) => written ?? []);
+  const outcome = { tool: readTool(), verdict: outcomeVerdict(parts), exitCode, ...parts, certified };
+  return { outcome, sources };
+}
+
+/** A run that has been through its gates. */
+interface Gated {
+  readonly run: Run;
+  readonly failures: readonly Omit<GateFailure, "run">[];
+  readonly certificate?: Certificate | undefined;
+  /** The file to which the certificate was written, if it was. */
+  readonly written?: string | undefined;
+}
+
+/** Holds a search against the demands of its entry in the configuration, and against its certificate. */
+async function gateSearch(
+  { plan, budget, demands, certifiedAs }: Suite["runs"][number],
+  searched: Recalled & { readonly run: Run },
+  settings: SuiteSettings,
+  observer: SuiteObserver,
+): Promise<Gated> {
+  const { certificates, isCertifying } = settings;
+  const standing = isCertifying ? undefined : certificates?.of(certifiedRunOf(plan, certifiedAs));
+  const digest = searched.digest ?? (await digestOf(plan, observer.signal, standing));
+  const gate = (result: Run): Gated => {
+    const { run, failures } = pass(result, demands);
+    const bare =
+      digest === undefined ? undefined : certify(run, { target: certifiedAs, digest, tool: readTool() });
+    const certificate = bare && canBeSealed(demands) ? sealed(bare) : bare;
+    if (certificate === undefined || run.verdict !== "holds") return { run, failures, certificate };
+    const { written, message } = settle(plan, certificate, settings, failures.length === 0);
+    const more = message === undefined ? [] : [{ gate: "certificate", message } as const];
+    return { run, failures: [...failures, ...more], certificate, written };
+  };
+  const gated = gate(searched.run);
+  // Pinned figures may be those of a version that searched more steps. Then they must hold for its search.
+  const earlier =
+    !isCertifying && hasOtherFigures(gated, settings) ? oldFormatsOf(plan).earlierPlan() : undefined;
+  if (earlier === undefined) return gated;
+  const { value } = await runWithinBudget(
+    [{ plan: earlier, budget }],
+    budgetOptions(settings, observer),
+  ).next();
+  const again = gate(value as Run);
+  return again.failures.length === 0 ? again : gated;
+}
+
+/** Whether a run misses its pinned counts, or differs from a certificate of the same model. */
+function hasOtherFigures({ failures, certificate }: Gated, { certificates }: SuiteSettings): boolean {
+  const isOfModel = certificate !== undefined && certificates?.of(certificate)?.digest === certificate.digest;
+  return failures.some(({ gate }) => gate === "counts" || (gate === "certificate" && isOfModel));
+}
+
+/** Where a run's model stands, and its counterexamples, if there is something to point at. */
+async function sourceOf(plan: PlannedRun, run: Run, signal: AbortSignal): Promise<RunSource> {
+  const violations = findingsOf(run.properties).filter(({ verdict }) => verdict === "violated");
+  const origin = { tool: readTool(), target: run.target, repeat: run.repeat };
+  const patience = withGrace(signal);
+  const traces: TraceDocument[] = [];
+  for (const finding of violations) {
+    const trace = await unlessBrokenOff(documenting(plan.instance, finding, origin), patience);
+    if (trace !== undefined) traces.push(trace);
+  }
+  return { file: fileOf(plan), actions: violations.length > 0 ? placesOfActions(plan.instance) : {}, traces };
+}

@@ -1,0 +1,116 @@
+/** Parts of a suite that were run on different machines: one JSON file each, judged together in the end. */
+
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { jsonText } from "../../schema/plain/json-text.ts";
+import type { Run } from "../../verdict/run.ts";
+import { makeFolder } from "../files/make-folder.ts";
+import { writeWhole } from "../files/whole-file.ts";
+import { UsageError } from "../process/usage-error.ts";
+
+/** Which of how many parts: `2/5`. */
+export interface Part {
+  readonly number: number;
+  readonly of: number;
+}
+
+/** What stands in the file of a part. */
+interface PartFile extends Part {
+  readonly kind: "muchado suite part";
+  readonly version: 1;
+  /** Says by their digests which runs the whole suite has, so that only parts of one suite are put together. */
+  readonly suite: readonly string[];
+  /** The runs of this part, in the order of the suite. */
+  readonly runs: readonly Run[];
+}
+
+/** @throws UsageError */
+export function partOf(text: string): Part {
+  const [, number, of] = /^(\d{1,4})\/(\d{1,4})$/.exec(text)?.map(Number) ?? [];
+  if (number === undefined || of === undefined || number < 1 || number > of)
+    throw new UsageError(`--shard ${text}: write which part of how many, as in 2/5`);
+  return { number, of };
+}
+
+/** Those of the suite's runs that belong to a part: every `of`-th, so that neighbours, which often take as long, are shared out. */
+export function inPart<T>(all: readonly T[], { number, of }: Part): T[] {
+  return all.filter((_, i) => i % of === number - 1);
+}
+
+/** @returns the path of the file.  @throws UsageError */
+export function writePart(
+  folder: string,
+  part: Part,
+  suite: readonly string[],
+  runs: readonly Run[],
+): string {
+  const path = join(folder, `${part.number}-of-${part.of}.json`);
+  const file: PartFile = { kind: "muchado suite part", version: 1, ...part, suite, runs };
+  try {
+    makeFolder(folder);
+    writeWhole(path, jsonText(file));
+  } catch (error) {
+    throw new UsageError(`${path}: it cannot be written (${(error as Error).message})`);
+  }
+  return path;
+}
+
+/** The runs of a whole suite from the files of all its parts, in its order.  @throws UsageError where one is missing or of another suite */
+export function readParts(folder: string, suite: readonly string[]): Run[] {
+  const parts = filesIn(folder).map((path) => ({ path, ...read(path) }));
+  const [first] = parts;
+  if (first === undefined) throw new UsageError(`${folder}: there are no parts of a suite in it`);
+  const { of } = first;
+  const runs: Run[] = [];
+  const seen = new Map<number, string>();
+  for (const { path, number, of: others, suite: theirs, runs: own } of parts) {
+    if (others !== of)
+      throw new UsageError(`${path}: it is one of ${others} parts, and ${first.path} one of ${of}`);
+    const twin = seen.get(number);
+    if (twin !== undefined) throw new UsageError(`${path}: part ${number} is there twice, in ${twin} too`);
+    seen.set(number, path);
+    const changed = suite.findIndex((digest, i) => digest !== theirs[i]);
+    if (changed >= 0 || theirs.length !== suite.length)
+      throw new UsageError(
+        `${path}: it is of another suite or version of Muchado, or a model has changed since; run all parts again`,
+      );
+    for (const [i, run] of own.entries()) runs[i * of + number - 1] = run;
+  }
+  const missing = Array.from({ length: of }, (_, i) => i + 1).filter((number) => !seen.has(number));
+  if (missing.length > 0)
+    throw new UsageError(
+      `${folder}: of ${of} parts, ${missing.map((number) => `${number}/${of}`).join(", ")} ${missing.length === 1 ? "is" : "are"} missing`,
+    );
+  const absent = suite.findIndex((_, i) => runs[i] === undefined);
+  if (absent >= 0)
+    throw new UsageError(`${folder}: part ${(absent % of) + 1}/${of} has no answer for each of its runs`);
+  return runs;
+}
+
+function filesIn(folder: string): string[] {
+  try {
+    return readdirSync(folder)
+      .filter((name) => /^\d+-of-\d+\.json$/.test(name))
+      .sort()
+      .map((name) => join(folder, name));
+  } catch (error) {
+    throw new UsageError(`--merge ${folder}: it cannot be read (${(error as Error).message})`);
+  }
+}
+
+function read(path: string): PartFile {
+  let file: Partial<PartFile>;
+  try {
+    file = JSON.parse(readFileSync(path, "utf8")) as Partial<PartFile>;
+  } catch (error) {
+    throw new UsageError(`${path}: it is no part of a suite (${(error as Error).message})`);
+  }
+  if (
+    file?.kind !== "muchado suite part" ||
+    file.version !== 1 ||
+    !Array.isArray(file.runs) ||
+    !Array.isArray(file.suite)
+  )
+    throw new UsageError(`${path}: it is no part of a suite that this version knows`);
+  return file as PartFile;
+}

@@ -1,0 +1,40 @@
+/** The settings of a suite's run, and how a caller follows it. */
+
+import type { GateFailure } from "../../gate/gates.ts";
+import type { TriedMutant } from "../../gate/mutants.ts";
+import type { Run } from "../../verdict/run.ts";
+import type { ProgressDisplay } from "../run/progress.ts";
+import type { CertificateFolder } from "./certificate-folder.ts";
+import type { ConfigFile } from "./config-file.ts";
+import type { BudgetOptions } from "./run-within-budget.ts";
+
+export interface SuiteSettings {
+  readonly file: ConfigFile;
+  /** Where certificates are kept, if they are wanted. */
+  readonly certificates: CertificateFolder | undefined;
+  /** Whether to rewrite certificates that no longer match. */
+  readonly isCertifying: boolean;
+  /** The folder in which the parts of a suite are written, or read when they are merged. */
+  readonly parts: string;
+  readonly isMerging: boolean;
+  /** Whether to search again what is certified and has not changed. */
+  readonly isFresh: boolean;
+  readonly workers: number;
+}
+
+export interface SuiteObserver {
+  readonly display: ProgressDisplay;
+  /** Aborted by an interrupt. */
+  readonly signal: AbortSignal;
+  /** Hears of each run, with the gates that it fails. */
+  onRun(run: Run, failures: readonly GateFailure[]): void;
+  onMutant(tried: TriedMutant): void;
+}
+
+/** The options for the searches of a suite. */
+export function budgetOptions(
+  { file, workers }: SuiteSettings,
+  { display, signal }: SuiteObserver,
+): BudgetOptions {
+  return { workers, display, signal, budget: file.config.budget ?? {} };
+}

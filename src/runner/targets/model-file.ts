@@ -1,0 +1,269 @@
+/** Model files: TypeScript or JavaScript modules anywhere on disk that export models, or specifications of histories. */
+
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { readFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { basename, dirname, extname, join, resolve, sep } from "node:path";
+import { setTimeout as wait } from "node:timers/promises";
+import { pathToFileURL } from "node:url";
+import type { BuildFailure, Plugin } from "esbuild";
+import { STEP_SECONDS } from "../../explore/threads/watchdog.ts";
+import { prepareLibraries } from "../../model/audit/audit.ts";
+import type { ModelReference } from "../../model/load.ts";
+import type { Bound, Model } from "../../model/model.ts";
+import { locate, nearest } from "../../model/stack.ts";
+import { thrownText } from "../../model/thrown.ts";
+import { attend, type Task } from "../process/main-thread-watch.ts";
+import { engineFiles, engineNameOf } from "../process/tool.ts";
+import { UsageError } from "../process/usage-error.ts";
+
+/** A model that was found in a file, and the export it was found under. */
+export interface FoundModel {
+  readonly export: string;
+  readonly model: Model;
+  readonly reference: ModelReference;
+  /** Where the model's author wrote it. */
+  readonly origin: ModelReference;
+}
+
+/** What a module exports, the default export first, and where to import it from. */
+export interface OpenedModule {
+  readonly module: string;
+  readonly exports: readonly (readonly [name: string, value: unknown])[];
+}
+
+/**
+ * Opens the module at `path`. It is bundled into a temporary one, which worker threads can load too; that is removed
+ * when the process ends.
+ * @throws UsageError with file, line and column where the module cannot be read.
+ */
+export async function openExports(path: string, seconds = STEP_SECONDS): Promise<OpenedModule> {
+  return openBundle(path, await bundle(path, false), seconds);
+}
+
+async function openBundle(path: string, module: string, seconds: number): Promise<OpenedModule> {
+  prepareLibraries();
+  process.setSourceMapsEnabled(true);
+  const exports = Object.entries(await load(module, { path, lack: "it was not loaded", seconds })).sort(
+    ([a], [b]) => Number(b === "default") - Number(a === "default"),
+  );
+  return { module, exports };
+}
+
+/** All models that the module at `path` exports, which has some seconds to load.  @throws UsageError */
+export async function openModule(path: string, seconds = STEP_SECONDS): Promise<FoundModel[]> {
+  const opened = await openBundle(path, await bundle(path, true), seconds);
+  return explaining(path, () => modelsIn(path, opened));
+}
+
+/** @throws UsageError */
+function modelsIn(path: string, { module, exports }: OpenedModule): FoundModel[] {
+  const found = exports.filter(([, value]) => isModelLike(value));
+  if (found.length === 0) {
+    throw new UsageError(`${path}: no model is exported; write \`export default model({ … })\``);
+  }
+  const models = found.filter(([, model], i) => found.findIndex(([, other]) => other === model) === i);
+  return models.map(([name, model]) => {
+    const wrong = problem(model as Model);
+    if (wrong !== undefined) throw new UsageError(`${path}: export ${name}: ${wrong}`);
+    const origin = { module: pathToFileURL(resolve(path)).href, export: name };
+    return { export: name, model: model as Model, reference: { module, export: name }, origin };
+  });
+}
+
+type Exports = { readonly [name: string]: unknown };
+
+async function load(module: string, task: Task): Promise<Exports> {
+  const { path, lack, seconds } = task;
+  const loading = explaining(path, () => attend(task, () => import(module) as Promise<Exports>));
+  const ended = new AbortController();
+  const late = wait(seconds * 1000, undefined, { signal: ended.signal }).then(() => {
+    throw new UsageError(`${path}: ${lack} within ${seconds} s; does it wait for what never happens?`);
+  });
+  return Promise.race([loading, late]).finally(() => ended.abort());
+}
+
+/** Does something with what the file at `path` says, which may throw anything at any time.  @throws UsageError */
+export async function explaining<T>(path: string, read: () => T | Promise<T>): Promise<T> {
+  try {
+    return await read();
+  } catch (error) {
+    if (error instanceof UsageError) throw error;
+    const what = error instanceof Error ? thrownText(error) : `threw ${thrownText(error)}`;
+    throw new UsageError(`${locate(error) ?? path}: ${what}`);
+  }
+}
+
+function isModelLike(value: unknown): boolean {
+  return typeof value === "object" && value !== null && typeof (value as Model).system === "function";
+}
+
+/** What is missing in a model that was not written through the types; nothing if it is whole. */
+function problem({ name, about, bounds }: Model): string | undefined {
+  if (typeof name !== "string" || typeof about !== "string")
+    return "a model has a `name` and says what it is `about`";
+  if (typeof bounds !== "object" || bounds === null) return "a model has `bounds`, if only {}";
+  for (const [bound, limits] of Object.entries<Partial<Bound> | null>(bounds)) {
+    const { default: standard, min, max } = limits ?? {};
+    if (![standard, min, max].every(Number.isSafeInteger)) {
+      return `bound ${bound} has a default, a min and a max, all whole numbers`;
+    }
+    if (standard! < min! || standard! > max!)
+      return `bound ${bound}: its default of ${standard} is not in ${min}..${max}`;
+  }
+  return undefined;
+}
+
+let folder: string | undefined;
+let bundles = 0;
+
+/** A fresh file in a folder that does not outlive the process. */
+export function temporaryFile(path: string, extension: string): string {
+  if (folder === undefined) {
+    const made = mkdtempSync(join(tmpdir(), "muchado-"));
+    process.on("exit", () => rmSync(made, { recursive: true, force: true }));
+    folder = made;
+  }
+  return join(folder, `${bundles++}-${basename(path, extname(path))}${extension}`);
+}
+
+/** By the path of each module or program, the files that went into it. */
+const sources = new Map<string, readonly string[]>();
+
+/** Remembers what the module or program at `path` is made of. */
+export function noteSources(path: string, files: readonly string[]): void {
+  sources.set(
+    resolve(path),
+    files.map((file) => resolve(file)),
+  );
+}
+
+/** The files that the module or program at `path` was made of when it was opened last. */
+export const sourcesOf = (path: string): readonly string[] => sources.get(resolve(path)) ?? [];
+
+const CHATTER = ["log", "info", "debug", "dir", "table"];
+
+/** CommonJS files in a bundle require Node's modules and installed packages. */
+const requireBeside = (path: string): string =>
+  `import { createRequire as $createRequire } from "node:module"; const require = $createRequire(${JSON.stringify(path)});`;
+
+/** Bundles a module with what it imports from near it, and with the probes of the audit if asked.  @returns the URL of the bundle. */
+async function bundle(path: string, hasProbes: boolean): Promise<string> {
+  const { build } = await import("esbuild");
+  const outfile = temporaryFile(path, ".mjs");
+  const files = new Set<string>();
+  try {
+    const building = build({
+      entryPoints: [resolve(path)],
+      outfile,
+      bundle: true,
+      platform: "node",
+      format: "esm",
+      target: "node20",
+      sourcemap: "external",
+      write: false,
+      logLevel: "silent",
+      // stdout belongs to the results.
+      define: Object.fromEntries(CHATTER.map((method) => [`console.${method}`, "console.error"])),
+      banner: { js: requireBeside(resolve(path)) },
+      plugins: [engine, installedPackages, noting(files), ownPlaces],
+    });
+    // The parser loads while the other process builds.
+    const [{ outputFiles }, probes] = await Promise.all([
+      building,
+      hasProbes ? import("../../model/audit/instrument.ts") : undefined,
+    ]);
+    const textOf = (ending: string): string => outputFiles.find(({ path }) => path.endsWith(ending))!.text;
+    const map = JSON.parse(textOf(".mjs.map")) as { readonly mappings: string };
+    const plain = { code: textOf(".mjs"), mappings: map.mappings };
+    const { code, mappings } = probes?.instrument(plain) ?? plain;
+    const inline = Buffer.from(JSON.stringify({ ...map, mappings })).toString("base64");
+    writeFileSync(outfile, `${code}//# sourceMappingURL=data:application/json;base64,${inline}\n`);
+  } catch (error) {
+    const [first] = (error as Partial<BuildFailure>).errors ?? [];
+    if (first === undefined) throw error;
+    const { file, line, column } = first.location ?? { file: path };
+    const place = line === undefined ? path : `${nearest(resolve(file))}:${line}:${column! + 1}`;
+    throw new UsageError(`${place}: ${first.text.replace("engine:muchado", "muchado")}`);
+  } finally {
+    noteSources(path, [...files]);
+  }
+  return pathToFileURL(outfile).href;
+}
+
+/** Collects the files of a bundle, also of one that fails, and those that it looks for: they may be saved yet. */
+const noting = (files: Set<string>): Plugin => ({
+  name: "noting",
+  setup(build) {
+    build.onResolve({ filter: /^\./ }, ({ path, resolveDir }) => {
+      const stem = path.replace(/\.js$/, "");
+      for (const name of [path, `${stem}.ts`, `${stem}.js`]) files.add(resolve(resolveDir, name));
+      return undefined;
+    });
+    build.onLoad({ filter: /^/, namespace: "file" }, ({ path }) => void files.add(path));
+  },
+});
+
+/**
+ * Resolves `muchado`, and the sources of this very package, to the engine that is running. Its exports are listed one by
+ * one, so that a name it does not have is an error with a place.
+ */
+const engine: Plugin = {
+  name: "engine",
+  setup(build) {
+    build.onResolve({ filter: /^muchado(\/|$)/ }, ({ path }) =>
+      engineFiles.has(path) ? { path, namespace: "engine" } : undefined,
+    );
+    build.onResolve({ filter: /^\..*\.[tj]s$/ }, ({ path, resolveDir }) => {
+      const name = engineNameOf(resolve(resolveDir, path));
+      return name === undefined ? undefined : { path: name, namespace: "engine" };
+    });
+    build.onResolve({ filter: /^file:/ }, ({ path }) => ({ path, external: true }));
+    build.onLoad({ filter: /^/, namespace: "engine" }, async ({ path }) => {
+      const { href } = engineFiles.get(path)!;
+      const names = Object.keys((await import(href)) as object);
+      return { contents: `export { ${names.join(", ")} } from ${JSON.stringify(href)};` };
+    });
+  },
+};
+
+/** A module that asks where it is, to read what lies beside it, is told the file that its author wrote. */
+const ownPlaces: Plugin = {
+  name: "own-places",
+  setup(build) {
+    build.onLoad({ filter: /\.[cm]?[jt]s$/ }, async ({ path }) => {
+      const text = await readFile(path, "utf8");
+      if (!/import\.meta\.|__dirname|__filename/.test(text)) return undefined;
+      const [file, folder] = [JSON.stringify(path), JSON.stringify(dirname(path))];
+      const transformed = build.esbuild.transform(text, {
+        loader: /\.[cm]?ts$/.test(path) ? "ts" : "js",
+        sourcefile: path,
+        sourcemap: "inline",
+        define: {
+          "import.meta.url": JSON.stringify(pathToFileURL(path).href),
+          "import.meta.filename": file,
+          "import.meta.dirname": folder,
+          __filename: file,
+          __dirname: folder,
+        },
+      });
+      return transformed.then(
+        ({ code }) => ({ contents: code }),
+        ({ errors }: BuildFailure) => ({ errors }),
+      );
+    });
+  },
+};
+
+/** Leaves installed packages where they are and imports them from there, but for JSON, which not every Node imports. */
+const installedPackages: Plugin = {
+  name: "installed-packages",
+  setup(build) {
+    build.onResolve({ filter: /^[^./]/ }, async ({ path, kind, resolveDir, pluginData }) => {
+      if (pluginData === installedPackages || kind === "entry-point" || path.includes(":")) return undefined;
+      const found = await build.resolve(path, { kind, resolveDir, pluginData: installedPackages });
+      if (!found.path.includes(`${sep}node_modules${sep}`) || found.path.endsWith(".json")) return found;
+      return { path: kind === "require-call" ? found.path : pathToFileURL(found.path).href, external: true };
+    });
+  },
+};

@@ -1,0 +1,126 @@
+/** Rebuilds and replays the traces of a search: to violations of safety properties, to witnesses, and to a fault of the model. */
+
+import type { Exploration } from "../explore/explore.ts";
+import type { Breakable } from "../explore/paths/breakable.ts";
+import { Paths } from "../explore/paths/find-paths.ts";
+import type { Finding } from "../explore/properties/finding.ts";
+import type { Fault } from "../explore/steps/fault.ts";
+import type { Instance } from "../model/instance.ts";
+import type { Property, StepProperty } from "../model/property.ts";
+import { isOfRuns, witnessesOf } from "../model/property.ts";
+import { violationAt } from "../model/violation.ts";
+import { describing } from "../trace/describe-path.ts";
+import type { Circumstances } from "./blank-run.ts";
+import type { Answers, FinishedSearch, Judged } from "./judge-properties.ts";
+import { failureIn, judgeAll, reason, withTrace } from "./judge-properties.ts";
+import type { Failure } from "./run.ts";
+
+/** The results for all properties but those of liveness. An interruption keeps the verdicts and omits unfinished traces. */
+export function* buildTraces(
+  { instance, exploration }: FinishedSearch,
+  circumstances: Pick<Circumstances, "properties">,
+): Breakable<Answers> {
+  const paths = new Paths(instance, exploration, [...exploration.violations, ...exploration.witnesses]);
+  const answers = yield* judgeAll(instance, circumstances, function* (name, property) {
+    const results: Judged[] = [];
+    if (!isOfRuns(property) && property.kind !== "sometimes")
+      results.push(yield* judgeProperty(instance, exploration, paths, name, property));
+    for (const key of witnessesOf(name, property))
+      results.push(yield* judgeWitness(instance, exploration, paths, key, property));
+    return results;
+  });
+  return { ...answers, failure: (yield* explainFault(instance, exploration)) ?? answers.failure };
+}
+
+function* judgeProperty(
+  instance: Instance,
+  { ending, violations, ends }: Exploration,
+  paths: Paths,
+  name: string,
+  property: StepProperty<unknown>,
+): Breakable<Judged> {
+  const common = { name, kind: property.kind };
+  const violation = violations.find((finding) => finding.property === name);
+  if (violation === undefined) {
+    const verdict = ending === "complete" ? "holds" : "inconclusive";
+    const remark =
+      verdict === "holds" && ends[name] === 0
+        ? { remark: "nothing ever ends here, so it was asked of no state and says nothing" }
+        : {};
+    return { result: { ...common, verdict, why: null, trace: null, ...remark } };
+  }
+  const violated = { ...common, verdict: "violated", why: null } as const;
+  const judged = yield* withTrace(violated, stepsTo(violation), function* () {
+    const path = yield* paths.to(violation);
+    return {
+      why: reason(instance, path, property),
+      trace: yield* describing(instance, path, property),
+    };
+  });
+  const { result, limit } = judged;
+  return limit === undefined
+    ? judged
+    : { limit, result: { ...result, why: reasonAt(instance, violation, property) } };
+}
+
+/** Whether a witness was found, with a shortest trace to it. `property` supplies the trace's abstract level. */
+function* judgeWitness(
+  instance: Instance,
+  { ending, witnesses }: Exploration,
+  paths: Paths,
+  name: string,
+  property: Property<unknown>,
+): Breakable<Judged> {
+  const common = { name, kind: "sometimes" as const };
+  const witness = witnesses.find((finding) => finding.property === name);
+  if (witness !== undefined) {
+    return yield* withTrace({ ...common, verdict: "holds", why: null }, stepsTo(witness), function* () {
+      return { trace: yield* describing(instance, yield* paths.to(witness), property) };
+    });
+  }
+  if (ending !== "complete")
+    return { result: { ...common, verdict: "inconclusive", why: null, trace: null } };
+  const why = "no reachable state or step is a witness";
+  return { result: { ...common, verdict: "vacuous", why, trace: null } };
+}
+
+const stepsTo = ({ depth, step }: Finding): number => depth + (step === undefined ? 0 : 1);
+
+/** Explains a violation from the offending state or step alone, without a path. */
+function reasonAt(
+  instance: Instance,
+  { state, step }: Finding,
+  property: StepProperty<unknown>,
+): string | null {
+  const found = instance.root.load(state, instance.address);
+  const arrival =
+    step === undefined
+      ? { before: undefined, after: found }
+      : { before: found, after: instance.root.load(step.after, instance.address) };
+  return violationAt(instance, property, arrival) ?? null;
+}
+
+function* explainFault(instance: Instance, exploration: Exploration): Breakable<Failure | null> {
+  const { fault } = exploration;
+  if (fault === undefined) return null;
+  const state = instance.root.load(fault.state, instance.address);
+  return failureIn(instance, { ...fault, state }, yield* labelsTo(instance, exploration, fault));
+}
+
+function* labelsTo(
+  instance: Instance,
+  exploration: Exploration,
+  { state, depth }: Fault,
+): Breakable<Failure["way"]> {
+  if (depth < 0) return null;
+  for (const at of [depth, depth + 1]) {
+    const goal = { depth: at, state, step: undefined };
+    try {
+      const { steps } = yield* new Paths(instance, exploration, [goal]).to(goal);
+      return steps.map(({ label }) => label.text);
+    } catch {
+      // The same error may recur along the path, or time may have run out.
+    }
+  }
+  return null;
+}

@@ -1,0 +1,104 @@
+/** The parts of a verdict that searches and simulations share: results of single properties, and their traces. */
+
+import type { Exploration } from "../explore/explore.ts";
+import type { Breakable } from "../explore/paths/breakable.ts";
+import { BrokenOff } from "../explore/paths/breakable.ts";
+import type { Path } from "../explore/paths/find-paths.ts";
+import { Disagreement } from "../explore/paths/find-paths.ts";
+import { auditPath } from "../model/audit/audit.ts";
+import type { Instance } from "../model/instance.ts";
+import { propertiesNamed } from "../model/instance.ts";
+import { ActionError } from "../model/plain.ts";
+import type { Property, StepProperty } from "../model/property.ts";
+import { violationAt } from "../model/violation.ts";
+import { Misread } from "../schema/drafts/type.ts";
+import { viewOf } from "../trace/abstraction.ts";
+import type { Circumstances } from "./blank-run.ts";
+import type { Failure, Limit, PropertyResult } from "./run.ts";
+import { bareFailure } from "./run.ts";
+
+/** A search that has ended, and the instance that it searched. */
+export interface FinishedSearch {
+  readonly instance: Instance;
+  readonly exploration: Exploration;
+}
+
+/** The result for one property. `limit` is set if a limit prevented building its trace. */
+export interface Judged {
+  readonly result: PropertyResult;
+  readonly limit?: Limit;
+}
+
+/** The results for all checked properties. */
+export interface Answers {
+  readonly results: readonly PropertyResult[];
+  readonly failure: Failure | null;
+  /** Whether a trace failed to replay. There are no results then. */
+  readonly hasDisagreed: boolean;
+  /** The limit that prevented building some trace. */
+  readonly limit: Limit | null;
+}
+
+/** Applies `judgeOne` to each checked property. Returns a failure instead if a trace does not replay. */
+export function* judgeAll(
+  instance: Instance,
+  { properties }: Pick<Circumstances, "properties">,
+  judgeOne: (name: string, property: Property<unknown>) => Breakable<readonly Judged[]>,
+): Breakable<Answers> {
+  const judged: Judged[] = [];
+  const failed = (failure: Failure): Answers => ({ results: [], failure, hasDisagreed: true, limit: null });
+  for (const [name, property] of propertiesNamed(instance, properties)) {
+    try {
+      judged.push(...(yield* judgeOne(name, property)));
+    } catch (error) {
+      if (error instanceof ActionError) {
+        const { message, label, state } = error;
+        return failed(failureIn(instance, { message, step: label.text, state }));
+      }
+      if (error instanceof Misread) return failed(bareFailure(error.message));
+      if (!(error instanceof Disagreement)) throw error;
+      const message = `${error.message}; is some action or property not a function of the state?`;
+      return failed(bareFailure(`property ${name}: ${message}`));
+    }
+  }
+  const limit = judged.find((one) => one.limit !== undefined)?.limit ?? null;
+  return { results: judged.map(({ result }) => result), failure: null, hasDisagreed: false, limit };
+}
+
+/** Adds the trace from `describe` to a result. If that is interrupted, records only the number of `steps`. */
+export function* withTrace(
+  result: Omit<PropertyResult, "trace">,
+  steps: number,
+  describe: () => Breakable<Pick<PropertyResult, "trace"> & Partial<PropertyResult>>,
+): Breakable<Judged> {
+  try {
+    return { result: { ...result, ...(yield* describe()) } };
+  } catch (error) {
+    if (!(error instanceof BrokenOff)) throw error;
+    return { result: { ...result, trace: null, missingSteps: steps }, limit: error.limit };
+  }
+}
+
+/** A failure in a state, with the state's fields printed. */
+export function failureIn(
+  { root }: Instance,
+  { message, step, state }: { message: string; step: string | null; state: object },
+  way: Failure["way"] = null,
+): Failure {
+  const values = state as { readonly [field: string]: unknown };
+  const fields = root.fields.map(([name, type]) => `${name}: ${type.print(values[name])}`);
+  return { message, step, state, fields, way };
+}
+
+/** Rechecks on plain states that the end of a path violates a property, and says why. @throws Disagreement if it does not. */
+export function reason(instance: Instance, path: Path, property: StepProperty<unknown>): string {
+  const states = [path.first, ...path.steps.map(({ after }) => after)];
+  auditPath(
+    instance,
+    path,
+    instance.properties.filter(([, other]) => other === property),
+  );
+  const why = violationAt(instance, property, { before: states.at(-2), after: states.at(-1)! }, viewOf);
+  if (why !== undefined) return why;
+  throw new Disagreement("the property is violated on packed states and holds on plain ones");
+}
