@@ -2,7 +2,8 @@
 
 import type { Mutant, PinnedRun } from "../../src/index.ts";
 import { multiPaxos } from "../protocols/multi-paxos.ts";
-import { type Data, isLater, paxosRules } from "../protocols/paxos-rules.ts";
+import type { Data } from "../protocols/paxos-core.ts";
+import { isLater, paxosRules } from "../protocols/paxos-rules.ts";
 import { mutantsOf } from "./mutants-of.ts";
 
 const at = (ballots: number, entries: number, crash = 0): PinnedRun => ({

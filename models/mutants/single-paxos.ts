@@ -1,8 +1,8 @@
 /** Single-Paxos with one defect each. */
 
 import type { Mutant, PinnedRun } from "../../src/index.ts";
-import type { Server } from "../protocols/paxos-core.ts";
-import { isLater, type PaxosBounds, type PaxosRules, paxosRules } from "../protocols/paxos-rules.ts";
+import type { PaxosBounds, PaxosRules, Server } from "../protocols/paxos-core.ts";
+import { isLater, paxosRules } from "../protocols/paxos-rules.ts";
 import { singlePaxos } from "../protocols/single-paxos.ts";
 import { mutantsOf } from "./mutants-of.ts";
 

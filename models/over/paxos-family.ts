@@ -19,8 +19,8 @@ import {
 } from "../../src/index.ts";
 import { multiPaxos } from "../protocols/multi-paxos.ts";
 import { methodName } from "../protocols/past-rounds.ts";
-import type { PaxosState } from "../protocols/paxos-core.ts";
-import { type PaxosRules, paxosBounds } from "../protocols/paxos-rules.ts";
+import type { PaxosRules, PaxosState } from "../protocols/paxos-core.ts";
+import { paxosBounds } from "../protocols/paxos-rules.ts";
 import { verticalPaxos } from "../protocols/vertical-paxos.ts";
 
 /** Makes a model of the family by the rules that `vary` makes of the proper ones. */

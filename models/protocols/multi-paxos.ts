@@ -2,15 +2,14 @@
 
 import { BoundsError, isBoundless, type Model, model, oneOf, sequence } from "../../src/index.ts";
 import { methodName } from "./past-rounds.ts";
-import { paxosSystem } from "./paxos-core.ts";
 import {
   type Data,
   type PaxosBounds,
   type PaxosInstance,
   type PaxosRules,
-  paxosBounds,
-  paxosRules,
-} from "./paxos-rules.ts";
+  paxosSystem,
+} from "./paxos-core.ts";
+import { paxosBounds, paxosRules } from "./paxos-rules.ts";
 
 const LONGEST = 6;
 

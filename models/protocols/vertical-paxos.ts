@@ -6,8 +6,8 @@
 
 import { array, type Model, model, range, type State, system } from "../../src/index.ts";
 import { replicatedLog } from "./multi-paxos.ts";
-import { paxosFields, paxosParts } from "./paxos-core.ts";
-import { lastVote, type PaxosBounds, type PaxosRules, paxosBounds, paxosRules } from "./paxos-rules.ts";
+import { type PaxosBounds, type PaxosRules, paxosFields, paxosParts } from "./paxos-core.ts";
+import { lastVote, paxosBounds, paxosRules } from "./paxos-rules.ts";
 
 type VerticalState = State<ReturnType<typeof verticalFields>>;
 

@@ -3,12 +3,12 @@
 import type { ModelReference } from "../model/load.ts";
 import type { Model } from "../model/model.ts";
 import { EvaluationError } from "./compile/evaluate.ts";
+import type { ReadFile } from "./parser/join-imports.ts";
 import { readProgram } from "./read-program.ts";
 import type { LogEntry, ReplicatedLog } from "./replicated-object.ts";
 import { type ProgramCall, type ProgramClient, RunnableProgram } from "./runnable-program.ts";
 import type { Theorem } from "./syntax/ast.ts";
 import { errorAt, formatError, formatErrors, type LanguageError } from "./syntax/errors.ts";
-import type { ReadFile } from "./syntax/join-imports.ts";
 import { compileNamed, theoremReference } from "./theorem/load-theorem.ts";
 import { theoremModel } from "./theorem/theorem-model.ts";
 import { type FindProtocol, protocolErrors } from "./types/check-protocol.ts";

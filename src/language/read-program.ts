@@ -1,8 +1,8 @@
 /** From the text of a program to what can be compiled. */
 
 import { existsSync, readFileSync } from "node:fs";
+import { parseWithImports, type ReadFile } from "./parser/join-imports.ts";
 import type { LanguageError } from "./syntax/errors.ts";
-import { parseWithImports, type ReadFile } from "./syntax/join-imports.ts";
 import { type Checked, checkProgram } from "./types/check.ts";
 
 /** Parses and checks in one go, with what the program imports. Names and types are looked at only if all texts can be read. */

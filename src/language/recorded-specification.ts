@@ -9,11 +9,11 @@ import { didYouMean } from "../schema/plain/suggestion.ts";
 import { type CompiledAdo, compileAdo, withDeclared } from "./compile/flow.ts";
 import { callOf, specificationOf } from "./compile/specification.ts";
 import type { Value } from "./compile/values.ts";
+import { parseWithImports, type ReadFile } from "./parser/join-imports.ts";
 import { readProgram } from "./read-program.ts";
 import { formsOf, type MethodForms, type RecordedForm, recordedForm } from "./recorded-value.ts";
 import type { Ado } from "./syntax/ast.ts";
 import { fileAt, formatErrors } from "./syntax/errors.ts";
-import { parseWithImports, type ReadFile } from "./syntax/join-imports.ts";
 import type { TypedProgram } from "./types/typed.ts";
 import type { Type } from "./types/types.ts";
 

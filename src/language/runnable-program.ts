@@ -1,12 +1,12 @@
 /** From a theorem to a system: the application that it speaks of, run by clients on objects that are replicated logs. */
 
 import { canonicalText, type Value as Recorded } from "../history/operations/value.ts";
+import { type CompiledTheorem, trustsPushesOnly } from "./compile/compile-theorem.ts";
 import { beginCall, type Fault, requestAt, resume } from "./compile/run-procedure.ts";
 import { isFail, type Value } from "./compile/values.ts";
 import { formsOf, type MethodForms } from "./recorded-value.ts";
 import { type ReplicatedLog, ReplicatedObject } from "./replicated-object.ts";
-import { faultText } from "./theorem/client.ts";
-import { type CompiledTheorem, trustsPushesOnly } from "./theorem/compile-theorem.ts";
+import { faultText } from "./steps/client.ts";
 import type { TypedProgram } from "./types/typed.ts";
 
 /** A call of a procedure; arguments and results are written as in a recorded history. */

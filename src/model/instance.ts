@@ -15,7 +15,6 @@ import { choiceMaker, type MakeChoice } from "./choice.ts";
 import { declarationOf } from "./declared.ts";
 import { foreignWarningsIn } from "./foreign-code.ts";
 import { type Action, BoundsError, type Fairness, type Fault, type Model, type System } from "./model.ts";
-import { packedSteps } from "./packed-steps.ts";
 import type { DrawnObject, Property } from "./property.ts";
 
 /** An action with its ordered parameters. A fault also counts its occurrences in the state. */
@@ -63,6 +62,9 @@ export interface Instance {
   readonly account: System<unknown>["account"];
   readonly cost: System<unknown>["cost"];
 }
+
+/** The system that the transitions of an instance came from. A copy of an instance with other transitions has none. */
+export const systemOf = new WeakMap<Instance["transitions"], System<unknown>>();
 
 /** The instance with all steps, where its model leaves out some. */
 export function wholeOf({ model, bounds, budgets }: Instance): Instance | undefined {
@@ -180,7 +182,7 @@ function build(
     warnings: [...(system.warnings ?? []), ...foreignWarningsIn(root)],
   };
   checkParameters(instance);
-  packedSteps.set(transitions, packedSteps.get(system));
+  systemOf.set(transitions, system);
   return instance;
 }
 

@@ -1,6 +1,6 @@
 /** Steps that a generated system takes on packed states by itself. The search uses them; all else runs the bodies of its actions. */
 
-import type { Instance } from "./instance.ts";
+import { type Instance, systemOf } from "./instance.ts";
 import type { System } from "./model.ts";
 
 /** Takes all steps of one state, in any order. They must be exactly those of the system's actions and faults. */
@@ -19,13 +19,15 @@ export interface PackedSteps {
 /** Called once for each search, when the numbers of interned values are settled. */
 type MakePackedSteps = (instance: Instance) => PackedSteps;
 
-/** By a system, and by the transitions of its instances. A field would be copied to systems with other actions. */
-export const packedSteps = new WeakMap<
-  System<unknown> | Instance["transitions"],
-  MakePackedSteps | undefined
->();
+/** The packed steps of each system that has them. A field would be copied to systems with other actions. */
+export const packedSteps = new WeakMap<System<unknown>, MakePackedSteps>();
+
+export function packedStepsOf({ transitions }: Instance): MakePackedSteps | undefined {
+  const system = systemOf.get(transitions);
+  return system && packedSteps.get(system);
+}
 
 /** Whether an instance is a program on the ADO: its steps are packed, and its types decide whether clients are interchangeable. */
-export function isProgram({ transitions }: Instance): boolean {
-  return packedSteps.get(transitions) !== undefined;
+export function isProgram(instance: Instance): boolean {
+  return packedStepsOf(instance) !== undefined;
 }

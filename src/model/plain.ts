@@ -10,9 +10,9 @@ import { isSame } from "../schema/plain/same.ts";
 import type { Domain } from "../schema/received.ts";
 import { withPartsOf } from "../schema/same-parts.ts";
 import { RecordPlace } from "../schema/types/record.ts";
-import type { Observer } from "./audit/observer.ts";
-import { strictDraft } from "./audit/strict-draft.ts";
-import { StrictValues } from "./audit/strict-values.ts";
+import type { Observer } from "./audit/strict/observer.ts";
+import { strictDraft } from "./audit/strict/strict-draft.ts";
+import { StrictValues } from "./audit/strict/strict-values.ts";
 import type { Instance, Transition } from "./instance.ts";
 import { thrownText } from "./thrown.ts";
 

@@ -63,7 +63,7 @@ const FOLDERS: { readonly [room: string]: readonly string[] } = {
   history: ["operations", "formats", "objects", "linearizability", "isolation"],
   report: ["text", "traces", "runs", "exports", "histories", "pipeline"],
   explore: ["calls", "steps", "reduce", "kernel", "properties", "paths", "search", "threads", "checkpoints"],
-  language: ["syntax", "types", "compile", "theorem", "editor"],
+  language: ["syntax", "parser", "types", "compile", "steps", "theorem", "editor"],
   cli: ["process", "files", "options", "plan", "run", "queue", "commands"],
 };
 /** What models and properties may import of the engine: the files that the package exports as modules. */

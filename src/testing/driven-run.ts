@@ -9,7 +9,7 @@ import { painter } from "../report/text/paint.ts";
 import { traceLines } from "../report/traces/trace-text.ts";
 import { describePath } from "../trace/describe-path.ts";
 import type { Trace } from "../trace/trace.ts";
-import type { DrivenSystem } from "./drive.ts";
+import type { DrivenSystem } from "./driven-system.ts";
 import { differenceOf, hasValues } from "./observed.ts";
 
 /** The system did not do as the model: the message says what is different, and after which steps. */

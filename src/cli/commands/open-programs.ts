@@ -3,10 +3,10 @@
 import { dirname, join, resolve } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { definitionAt } from "../../language/editor/definition.ts";
+import { parseWithImports } from "../../language/parser/join-imports.ts";
 import { readProgram } from "../../language/read-program.ts";
 import type { Import, Program, Span } from "../../language/syntax/ast.ts";
 import { fileAt, type LanguageError } from "../../language/syntax/errors.ts";
-import { parseWithImports } from "../../language/syntax/join-imports.ts";
 import { checkProgram } from "../../language/types/check.ts";
 import type { TypedProgram } from "../../language/types/typed.ts";
 import { readText } from "../files/text-file.ts";

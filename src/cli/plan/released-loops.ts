@@ -2,8 +2,8 @@
 
 import { isDeepStrictEqual } from "node:util";
 import { type Code, isOperation } from "../../language/compile/code.ts";
+import type { CompiledTheorem } from "../../language/compile/compile-theorem.ts";
 import { withLiveness } from "../../language/compile/liveness.ts";
-import type { CompiledTheorem } from "../../language/theorem/compile-theorem.ts";
 
 /** The theorem with the locals that the release kept; `undefined` if they are the same. */
 export function withDeadLocals(theorem: CompiledTheorem): CompiledTheorem | undefined {

@@ -1,6 +1,6 @@
 /** Runs with the steps that the first release took, so that its checkpoints, certificates and counts stand. */
 
-import { withAllSteps } from "../../language/theorem/compile-theorem.ts";
+import { withAllSteps } from "../../language/compile/compile-theorem.ts";
 import { compileNamed, type TheoremSource } from "../../language/theorem/load-theorem.ts";
 import { theoremModel } from "../../language/theorem/theorem-model.ts";
 import { checkProgram } from "../../language/types/check.ts";

@@ -3,7 +3,7 @@
 import { BROKEN } from "../../model/audit/breach.ts";
 import { sourceOf } from "../../model/audit/probes.ts";
 import type { Instance } from "../../model/instance.ts";
-import { type PackedSteps, packedSteps } from "../../model/packed-steps.ts";
+import { type PackedSteps, packedStepsOf } from "../../model/packed-steps.ts";
 import type { Unit } from "../../schema/drafts/unit.ts";
 import type { StubbornSteps } from "../reduce/stubborn.ts";
 import { Canonicalizer, type IdGroup } from "../reduce/symmetry.ts";
@@ -71,7 +71,7 @@ export class KernelSource {
 
   /** Functions that take all steps of a state, and calls of them. Several actions share one: see {@link TOGETHER}. */
   actions(isAudited: boolean): { functions: string; calls: string } {
-    const packed = packedSteps.get(this.#instance.transitions);
+    const packed = packedStepsOf(this.#instance);
     // Packed steps do not say by which choice they are.
     if (packed !== undefined && this.#names.note === undefined) return this.#packed(packed(this.#instance));
     const groups: string[] = [];

@@ -4,9 +4,15 @@ import type { History } from "../operations/history.ts";
 import { type Recording, recordingOf, shapes } from "../operations/recording.ts";
 import type { SequentialObject } from "../operations/sequential-object.ts";
 import type { Value } from "../operations/value.ts";
+import { bank, withAnswers } from "./bank.ts";
+import { attempt, balances, contains, members, number, step, transaction, transfer } from "./call-shapes.ts";
+import { counter } from "./counter.ts";
 import { keyValueStore } from "./key-value-store.ts";
-import { readyMadeSpecifications } from "./ready-made.ts";
+import { listAppend } from "./list-append.ts";
+import { lock } from "./lock.ts";
+import { queue } from "./queue.ts";
 import { register } from "./register.ts";
+import { valueSet } from "./value-set.ts";
 
 /** An object to compare recorded histories with. */
 export interface Specification {
@@ -58,5 +64,64 @@ export const builtInSpecifications: readonly Specification[] = [
       cas: { shape: shapes.compareAndSet },
     }),
   },
-  ...readyMadeSpecifications,
+  {
+    name: "lock",
+    about: "a lock with acquire and release, at first free",
+    object: lock(),
+    startingAt: lock,
+    recording: recordingOf("instance", {
+      acquire: { shape: attempt, names: ["lock"] },
+      release: { shape: attempt, names: ["unlock"] },
+    }),
+  },
+  {
+    name: "set",
+    about: "a set with add, remove, contains and read, at first empty",
+    object: valueSet(),
+    startingAt: valueSet,
+    recording: recordingOf("instance", {
+      add: { shape: shapes.update, names: ["insert", "broadcast"] },
+      remove: { shape: shapes.update, names: ["delete"] },
+      contains: { shape: contains },
+      read: { shape: members },
+    }),
+  },
+  {
+    name: "queue",
+    about: "a first-in, first-out queue with enqueue and dequeue, at first empty",
+    object: queue(),
+    startingAt: queue,
+    recording: recordingOf("instance", {
+      enqueue: { shape: shapes.update, names: ["offer", "send"] },
+      dequeue: { shape: shapes.query, names: ["poll", "receive"] },
+    }),
+  },
+  {
+    name: "counter",
+    about: "a counter with add, subtract, increment, decrement and read, at first 0",
+    object: counter(),
+    startingAt: counter,
+    recording: recordingOf("instance", {
+      read: { shape: shapes.query },
+      add: { shape: number },
+      subtract: { shape: number },
+      increment: { shape: step, names: ["inc"] },
+      decrement: { shape: step, names: ["dec"] },
+    }),
+  },
+  {
+    name: "bank",
+    about: "accounts with transfer and read, at first as the first read says",
+    object: bank(),
+    startingAt: bank,
+    callsOf: withAnswers,
+    recording: recordingOf("instance", { transfer: { shape: transfer }, read: { shape: balances } }),
+  },
+  {
+    name: "list-append",
+    about: "transactions of reads, writes and appends, as Elle has them, at first without keys",
+    object: listAppend(),
+    startingAt: listAppend,
+    recording: recordingOf("instance", { txn: { shape: transaction } }),
+  },
 ];

@@ -7,10 +7,10 @@ import { isBound } from "../types/check-theorem.ts";
 import { type Definition, dependenciesOf, namedIn } from "../types/constants.ts";
 import { type TypedDapp, type TypedProgram, takesObjects } from "../types/typed.ts";
 import type { ObjectInstance } from "../types/types.ts";
+import { emitCall } from "./calling-forms.ts";
 import type { Code } from "./code.ts";
 import { evaluate } from "./evaluate.ts";
 import { expandBody } from "./lower-body.ts";
-import { emitCall } from "./lower-call.ts";
 import { lowerExpression } from "./lower-expression.ts";
 import { Lowering, type Owner } from "./lowering.ts";
 import { nothingValue, type Value } from "./values.ts";
@@ -129,7 +129,7 @@ export function compileAdo(
 
 /** The value of an expression that has only constants in it; `me` is the client it is evaluated for. */
 export function constantValue(owner: Owner, expression: Expression, me?: number): Value {
-  const term = lowerExpression(new Lowering(owner), expression);
+  const term = lowerExpression(new Lowering(owner, expandBody), expression);
   return evaluate(term, [], me === undefined ? {} : { me });
 }
 
@@ -236,7 +236,7 @@ function objectsOf(typed: TypedProgram, declaration: Dapp, dapp: TypedDapp, owne
 }
 
 function compileBody(owner: Owner, procedure: Procedure): Code {
-  const lowering = new Lowering(owner);
+  const lowering = new Lowering(owner, expandBody);
   for (const parameter of procedure.parameters) lowering.parameter(parameter.name.text);
   expandBody(lowering, procedure);
   lowering.emit({
@@ -249,7 +249,7 @@ function compileBody(owner: Owner, procedure: Procedure): Code {
 
 /** `proc m(args) { return o.m(args)?; }` */
 function compileWrapper(owner: Owner, method: Procedure): Code {
-  const lowering = new Lowering(owner);
+  const lowering = new Lowering(owner, expandBody);
   const { span } = method.name;
   for (const parameter of method.parameters) lowering.parameter(parameter.name.text);
   const parameters = method.parameters.map((_, i) => lowering.term(owner.owned.length + i, span));

@@ -3,8 +3,7 @@
 import type { Expression, Procedure, Span, Statement } from "../syntax/ast.ts";
 import { assignedNames } from "../syntax/visit.ts";
 import type { Access, Term } from "./code.ts";
-import { lowerCall } from "./lower-call.ts";
-import { keep, lowerAll, lowerExpression, runsProcedure } from "./lower-expression.ts";
+import { keep, lowerAll, lowerCall, lowerExpression, runsProcedure } from "./lower-expression.ts";
 import type { Lowering } from "./lowering.ts";
 import { fail, nothingValue, unset } from "./values.ts";
 

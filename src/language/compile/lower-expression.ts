@@ -1,11 +1,11 @@
-/** Lowers expressions to pure terms and emits their side effects as instructions. */
+/** Lowers expressions to pure terms and emits their side effects as instructions. Procedures are inlined. */
 
-import type { Expression } from "../syntax/ast.ts";
-import { appliedIn, expressionsIn } from "../syntax/visit.ts";
+import type { Expression, OperationCall, Procedure, Span } from "../syntax/ast.ts";
+import { appliedIn, assignedNames, expressionsIn } from "../syntax/visit.ts";
+import { emitCall } from "./calling-forms.ts";
 import type { Term } from "./code.ts";
-import { lowerApply, lowerCall } from "./lower-call.ts";
 import type { Lowering } from "./lowering.ts";
-import { fail } from "./values.ts";
+import { fail, nothingValue } from "./values.ts";
 
 /** The term that answers what `expression` does. Operations and procedures inside it are emitted first, in the order of
  *  the text; what they answer waits in hidden locals. */
@@ -218,4 +218,76 @@ function lowerQuantifier(lowering: Lowering, quantifier: Expression & { kind: "q
     (inner, head) => ({ kind: "quantifier", quantifier: quantifier.quantifier, ...head, body: inner, span }),
     body,
   );
+}
+
+/** An operation on an object, in the form in which it is called. */
+export function lowerCall(lowering: Lowering, call: OperationCall, isAnswerWanted: boolean): Term {
+  const { span } = call;
+  const [object, ...given] = lowerAll(lowering, [call.object, ...call.arguments]);
+  const name = call.operation.text;
+  const result = isAnswerWanted || call.form !== "" ? lowering.slot(`#${name}`) : -1;
+  const answer: Term =
+    result < 0 ? { kind: "literal", value: nothingValue, span } : lowering.term(result, span);
+  if (name === "pull" || name === "push") {
+    lowering.operation({ kind: name, object: object!, result, span });
+    return answer;
+  }
+  const type = lowering.typeOf(call.object);
+  const ado = type.kind === "object" ? type.instance.ado : "";
+  const asksRequest = lowering.owner.asksRequest(ado, name);
+  emitCall(
+    lowering,
+    { object: object!, method: name, arguments: given, asksRequest, result, span },
+    call.form,
+  );
+  return answer;
+}
+
+/** A built-in function, or a procedure, which is expanded here. A variable handed over is the procedure's own parameter:
+ *  what it assigns to it is assigned to the variable. */
+function lowerApply(lowering: Lowering, apply: Expression & { kind: "apply" }): Term {
+  const { span } = apply;
+  const name = apply.name.text;
+  if (!apply.isOwn && (name === "hash" || name === "len" || name === "the")) {
+    return { kind: "apply", builtIn: name, argument: lowerExpression(lowering, apply.arguments[0]!), span };
+  }
+  const procedure = lowering.owner.procedures.get(name)!;
+  const given = lowerAll(lowering, apply.arguments, true);
+  const parameters = new Map<string, number>();
+  const handed = new Map<string, Term>();
+  const assigned = new Set(assignedNames(procedure.body).map(({ text }) => text));
+  procedure.parameters.forEach(({ name: { text } }, i) => {
+    const argument = given[i]!;
+    const isVariable = apply.arguments[i]!.kind === "name" && argument.kind === "slot";
+    // Which object it is stays known, unless a loop gives the name to others.
+    const isObject = lowering.typeOf(apply.arguments[i]!).kind === "object";
+    if (isObject && !isVariable && !assigned.has(text)) handed.set(text, argument);
+    else {
+      const place = isVariable ? argument : keep(lowering, argument);
+      parameters.set(text, (place as Term & { kind: "slot" }).slot);
+    }
+  });
+  return expandProcedure(lowering, procedure, { parameters, handed }, span);
+}
+
+function expandProcedure(
+  lowering: Lowering,
+  procedure: Procedure,
+  { parameters, handed }: { parameters: Map<string, number>; handed: Map<string, Term> },
+  span: Span,
+): Term {
+  const { locals, handed: outer, expansion } = lowering;
+  const loops = lowering.loops.splice(0);
+  const result = lowering.slot(`#${procedure.name.text}`);
+  lowering.locals = parameters;
+  lowering.handed = handed;
+  lowering.expansion = { result, returns: [] };
+  lowering.expandInner(procedure);
+  lowering.set(result, { kind: "literal", value: nothingValue, span }, span);
+  lowering.aim(lowering.expansion.returns, lowering.here);
+  lowering.locals = locals;
+  lowering.handed = outer;
+  lowering.expansion = expansion;
+  lowering.loops.push(...loops);
+  return lowering.term(result, span);
 }

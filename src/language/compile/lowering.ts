@@ -32,9 +32,13 @@ export interface Owner {
   readonly clientVariables?: readonly string[];
 }
 
+/** Lowers the statements of a procedure. Statements contain expressions, and expressions inline procedures. */
+type ExpandBody = (lowering: Lowering, procedure: Procedure, isInner: boolean) => void;
+
 /** One body being compiled: its slots, its instructions so far, and what names mean at this point. */
 export class Lowering {
   readonly owner: Owner;
+  readonly #expandBody: ExpandBody;
   readonly #slots: string[];
   readonly #instructions: Instruction[] = [];
   #parameters = 0;
@@ -51,8 +55,9 @@ export class Lowering {
   /** Where `return` of an expanded procedure leaves its answer and its jump; absent in the outermost. */
   expansion: { readonly result: number; readonly returns: number[] } | undefined;
 
-  constructor(owner: Owner) {
+  constructor(owner: Owner, expandBody: ExpandBody) {
     this.owner = owner;
+    this.#expandBody = expandBody;
     this.#slots = [...owner.owned];
   }
 
@@ -73,6 +78,11 @@ export class Lowering {
   parameter(name: string): void {
     this.locals.set(name, this.slot(name));
     this.#parameters++;
+  }
+
+  /** Inlines the body of a called procedure here. */
+  expandInner(procedure: Procedure): void {
+    this.#expandBody(this, procedure, true);
   }
 
   emit(instruction: Instruction): number {

@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
+import { compileTheorem } from "../compile/compile-theorem.ts";
+import { parseProgram } from "../parser/parse.ts";
 import { readProgram } from "../read-program.ts";
 import { formatError } from "../syntax/errors.ts";
-import { parseProgram } from "../syntax/parse.ts";
 import { printProgram, sameTree } from "../syntax/print.ts";
-import { compileTheorem } from "../theorem/compile-theorem.ts";
 
 const folder = new URL("../../../../models/applications/", import.meta.url);
 const files = ["", "mutants/"].flatMap((inner) =>

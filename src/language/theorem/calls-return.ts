@@ -6,11 +6,11 @@ import type { Action, Fairness, Vocabulary } from "../../model/model.ts";
 import type { RunProperty } from "../../model/property.ts";
 import { range } from "../../schema/schema.ts";
 import type { NodeType } from "../../schema/types/values.ts";
+import type { CompiledTheorem } from "../compile/compile-theorem.ts";
+import type { Kind } from "../steps/attempts.ts";
+import type { Cells, Move, Moves } from "../steps/moves.ts";
+import type { Observed } from "../steps/observer.ts";
 import { RETURNING, type Returning } from "../syntax/ast.ts";
-import type { Kind } from "./attempts.ts";
-import type { Observed } from "./claim.ts";
-import type { CompiledTheorem } from "./compile-theorem.ts";
-import type { Cells, Move, Moves } from "./moves.ts";
 
 type Claim = CompiledTheorem["claim"];
 

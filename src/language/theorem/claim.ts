@@ -3,18 +3,12 @@
 import type { Vocabulary } from "../../model/model.ts";
 import type { Answer, Property } from "../../model/property.ts";
 import { entry } from "../../schema/plain/entry.ts";
-import type { World } from "../compile/evaluate-world.ts";
+import { type CompiledTheorem, evaluatePredicate, type Predicate } from "../compile/compile-theorem.ts";
+import type { World } from "../compile/evaluate.ts";
 import type { Value } from "../compile/values.ts";
+import { faultText } from "../steps/client.ts";
+import type { Observed } from "../steps/observer.ts";
 import { callsReturn, isOfRuns } from "./calls-return.ts";
-import { type ClientState, faultText } from "./client.ts";
-import { type CompiledTheorem, evaluatePredicate, type Predicate } from "./compile-theorem.ts";
-import type { Seen } from "./observer.ts";
-
-/** What a claim speaks of in a state, besides objects: each part is read and replaced whole. */
-export interface Observed {
-  readonly clients: { [name: string]: ClientState };
-  seen?: Seen;
-}
 
 /** What else there is to know of a state with draft `D`. */
 export interface Outlook<D> {

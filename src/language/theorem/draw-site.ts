@@ -2,8 +2,8 @@
 
 import type { CacheTree, DrawnCache, DrawnObject } from "../../model/property.ts";
 import { printState } from "../compile/print-state.ts";
-import { type Ledger, replay, tenureOf } from "./ledger.ts";
-import { type Site, waiting } from "./network-moves.ts";
+import { type Ledger, replay, tenureOf } from "../steps/ledger.ts";
+import { type Site, waiting } from "../steps/network-moves.ts";
 
 const EMPTY: CacheTree = { caches: [], log: [], answers: [] };
 

@@ -3,10 +3,10 @@
 import type { AdoImplementation } from "../../model/implementation.ts";
 import type { ModelReference } from "../../model/load.ts";
 import type { Model } from "../../model/model.ts";
+import { type CompiledTheorem, compileTheorem } from "../compile/compile-theorem.ts";
 import type { Program } from "../syntax/ast.ts";
 import { checkProgram } from "../types/check.ts";
 import type { TypedProgram } from "../types/typed.ts";
-import { type CompiledTheorem, compileTheorem } from "./compile-theorem.ts";
 import { theoremModel } from "./theorem-model.ts";
 
 /** What it takes to build a theorem's model again. */

@@ -12,22 +12,22 @@ import {
   type Vocabulary,
 } from "../../model/model.ts";
 import { byNode, byObject, interned, range, record } from "../../schema/schema.ts";
+import type { CompiledTheorem } from "../compile/compile-theorem.ts";
 import { printState } from "../compile/print-state.ts";
-import { accountOf } from "./account.ts";
-import { isOfRuns } from "./calls-return.ts";
-import { propertiesOf } from "./claim.ts";
-import { clientsOf } from "./client.ts";
-import type { CompiledTheorem } from "./compile-theorem.ts";
-import { drawSite } from "./draw-site.ts";
-import { emptyLedger, type Ledger, printLedger, replay } from "./ledger.ts";
+import { accountOf } from "../steps/account.ts";
+import { clientsOf } from "../steps/client.ts";
+import { emptyLedger, type Ledger, printLedger, replay } from "../steps/ledger.ts";
 import {
   type NetworkDraft,
   type NetworkKind,
   type NetworkMove,
   NetworkMoves,
   type Site,
-} from "./network-moves.ts";
-import { Observer } from "./observer.ts";
+} from "../steps/network-moves.ts";
+import { Observer } from "../steps/observer.ts";
+import { isOfRuns } from "./calls-return.ts";
+import { propertiesOf } from "./claim.ts";
+import { drawSite } from "./draw-site.ts";
 import { actionsOf, isUsed, kindsIn, product } from "./workload.ts";
 
 type Protocol = NonNullable<CompiledTheorem["protocol"]>;

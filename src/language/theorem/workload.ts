@@ -1,8 +1,8 @@
 /** What the calls of a theorem's clients can lead to. */
 
 import { isOperation, type Operation } from "../compile/code.ts";
+import type { CompiledTheorem } from "../compile/compile-theorem.ts";
 import { mayEndAtOnce } from "../compile/ownership.ts";
-import type { CompiledTheorem } from "./compile-theorem.ts";
 
 /** A sort of step that a workload can lead to; a `call` is one that takes a step of its own, before its first operation. */
 export type StepKind = "call" | "pull" | "pullFails" | "invoke" | "push" | "pushFails";

@@ -5,18 +5,22 @@ import type { Expression, OperationCall, Span } from "../syntax/ast.ts";
 import { builtInOperations, builtIns } from "../syntax/names.ts";
 import { type Checking, counted } from "./checking.ts";
 import { foreignFunction, foreignPart, foreignValue } from "./foreign-names.ts";
-import { infer } from "./infer.ts";
-import { meaningOf, type Scope } from "./scope.ts";
+import { type InferPart, meaningOf, type Scope } from "./scope.ts";
 import type { Signature, TypedAdo } from "./typed.ts";
 import { int, nothing, type ObjectInstance, type Type, typeName } from "./types.ts";
 
 /** `hash(k)`, `len(v)`, `the(x)`, or a procedure of the same application. */
-export function inferApply(checking: Checking, scope: Scope, apply: Expression & { kind: "apply" }): Type {
+export function inferApply(
+  checking: Checking,
+  scope: Scope,
+  apply: Expression & { kind: "apply" },
+  inferPart: InferPart,
+): Type {
   const { text, span } = apply.name;
   const isBuiltIn = !apply.isOwn && (builtIns as readonly string[]).includes(text);
   const signature = scope.place === "procedure" && !isBuiltIn ? scope.procedures.get(text) : undefined;
   const given = apply.arguments.map((argument, i) =>
-    infer(checking, scope, argument, signature?.parameters[i]?.kind === "object" ? "object" : "value"),
+    inferPart(argument, signature?.parameters[i]?.kind === "object" ? "object" : "value"),
   );
   if (isBuiltIn) return inferBuiltIn(checking, apply, given);
   if (signature !== undefined) {
@@ -74,8 +78,8 @@ function settleLength(checking: Checking, apply: Expression & { kind: "apply" },
 }
 
 /** `o.m(args)` in any form, `o.pull()`, `o.push()`. */
-export function inferCall(checking: Checking, scope: Scope, call: OperationCall): Type {
-  const given = call.arguments.map((argument) => infer(checking, scope, argument));
+export function inferCall(checking: Checking, scope: Scope, call: OperationCall, inferPart: InferPart): Type {
+  const given = call.arguments.map((argument) => inferPart(argument));
   if (reportPart(checking, scope, call)) return checking.unifier.fresh();
   if (scope.place !== "procedure") {
     const hint =
@@ -85,7 +89,7 @@ export function inferCall(checking: Checking, scope: Scope, call: OperationCall)
     checking.error(call.span, "objects are called from procedures only", hint);
     return checking.unifier.fresh();
   }
-  const type = checking.unifier.look(infer(checking, scope, call.object, "object"));
+  const type = checking.unifier.look(inferPart(call.object, "object"));
   if (type.kind !== "object") {
     const isUnknown = call.object.kind === "name" && meaningOf(checking, scope, call.object) === undefined;
     if (!isUnknown) {

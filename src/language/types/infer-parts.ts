@@ -5,18 +5,21 @@ import type { Expression, Name } from "../syntax/ast.ts";
 import { builtInStatuses } from "../syntax/names.ts";
 import { type Checking, counted } from "./checking.ts";
 import { foreignPart } from "./foreign-names.ts";
-import { infer, inferAs } from "./infer.ts";
 import { pushedTuple } from "./push-answers.ts";
-import type { Scope } from "./scope.ts";
+import type { InferPart, Scope } from "./scope.ts";
 import { bool, int, type Type, typeName } from "./types.ts";
 
 /** `Tx { ts: 1, decision: COMMIT }`: every field, each once. */
-export function inferRecord(checking: Checking, scope: Scope, record: Expression & { kind: "record" }): Type {
+export function inferRecord(
+  checking: Checking,
+  record: Expression & { kind: "record" },
+  inferPart: InferPart,
+): Type {
   const declared = checking.records.get(record.name.text);
   if (declared === undefined) {
     const hint = "declare it: `record Name { field : type; }`";
     checking.unknown(record.name.span, "record", record.name.text, checking.names.records.keys(), hint);
-    for (const field of record.fields) infer(checking, scope, field.value);
+    for (const field of record.fields) inferPart(field.value);
     return checking.unifier.fresh();
   }
   const types = new Map(declared);
@@ -25,9 +28,9 @@ export function inferRecord(checking: Checking, scope: Scope, record: Expression
     const type = types.get(name.text);
     if (type === undefined) {
       checking.unknown(name.span, "field", name.text, missing);
-      infer(checking, scope, value);
+      inferPart(value);
     } else {
-      inferAs(checking, scope, value, type, `the field \`${name.text}\``);
+      checking.expect(value.span, inferPart(value), type, `the field \`${name.text}\``);
       if (!missing.delete(name.text)) checking.error(name.span, `\`${name.text}\` is given twice`);
     }
   }
@@ -40,12 +43,17 @@ export function inferRecord(checking: Checking, scope: Scope, record: Expression
 
 /** `tx.decision` of a record; `s.owner` of a pulled state; in a predicate also `lk.owner` of an object and `c.ts` of a
  *  client. */
-export function inferField(checking: Checking, scope: Scope, field: Expression & { kind: "field" }): Type {
+export function inferField(
+  checking: Checking,
+  scope: Scope,
+  field: Expression & { kind: "field" },
+  inferPart: InferPart,
+): Type {
   if (field.of.kind === "name" && !field.of.isOwn && scope.clients.has(field.of.name)) {
     return inferClientField(checking, scope, field.name);
   }
   const errorCount = checking.errors.length;
-  const of = infer(checking, scope, field.of, "object");
+  const of = inferPart(field.of, "object");
   const result = checking.unifier.fresh();
   // What stands before it is wrong already.
   if (checking.errors.length > errorCount) return result;
@@ -142,9 +150,13 @@ function fieldHint({ kind }: Type, name: string): string | undefined {
 }
 
 /** `pair[0]` of a tuple by a number, `kv[k]` of a map by a key. */
-export function inferIndex(checking: Checking, scope: Scope, index: Expression & { kind: "index" }): Type {
-  const of = infer(checking, scope, index.of);
-  const key = infer(checking, scope, index.key);
+export function inferIndex(
+  checking: Checking,
+  index: Expression & { kind: "index" },
+  inferPart: InferPart,
+): Type {
+  const of = inferPart(index.of);
+  const key = inferPart(index.key);
   const result = checking.unifier.fresh();
   checking.postpone((isLast) => settleIndex(checking, index, of, key, result, isLast));
   return result;

@@ -5,12 +5,9 @@ import type { Checking } from "./checking.ts";
 import { foreignValue } from "./foreign-names.ts";
 import { inferApply, inferCall } from "./infer-call.ts";
 import { inferField, inferIndex, inferRecord } from "./infer-parts.ts";
-import { meaningOf, namesIn, type Scope } from "./scope.ts";
+import { type Allowed, type InferPart, meaningOf, namesIn, type Scope } from "./scope.ts";
 import { objectNamed } from "./typed.ts";
 import { bool, int, request, string, type Type } from "./types.ts";
-
-/** What may stand in a place beside ordinary values: FAIL, or an object. */
-export type Allowed = "value" | "fail" | "object";
 
 /** The type of `expression`; what is wrong with it is reported. A type that cannot be told is a fresh variable, so that one
  *  mistake gives one error. */
@@ -46,6 +43,7 @@ export function inferAs(
 
 function inferBare(checking: Checking, scope: Scope, expression: Expression, allowed: Allowed): Type {
   const fresh = () => checking.unifier.fresh();
+  const inferPart: InferPart = (part, allowed) => infer(checking, scope, part, allowed);
   switch (expression.kind) {
     case "integer":
       return int;
@@ -87,23 +85,23 @@ function inferBare(checking: Checking, scope: Scope, expression: Expression, all
     case "name":
       return inferName(checking, scope, expression);
     case "some":
-      return { kind: "option", of: infer(checking, scope, expression.value) };
+      return { kind: "option", of: inferPart(expression.value) };
     case "tuple":
-      return { kind: "tuple", elements: expression.elements.map((e) => infer(checking, scope, e)) };
+      return { kind: "tuple", elements: expression.elements.map((e) => inferPart(e)) };
     case "list":
       return inferList(checking, scope, expression, allowed);
     case "series":
       return inferSeries(checking, scope, expression, allowed);
     case "record":
-      return inferRecord(checking, scope, expression);
+      return inferRecord(checking, expression, inferPart);
     case "field":
-      return inferField(checking, scope, expression);
+      return inferField(checking, scope, expression, inferPart);
     case "index":
-      return inferIndex(checking, scope, expression);
+      return inferIndex(checking, expression, inferPart);
     case "apply":
-      return inferApply(checking, scope, expression);
+      return inferApply(checking, scope, expression, inferPart);
     case "call":
-      return inferCall(checking, scope, expression);
+      return inferCall(checking, scope, expression, inferPart);
     case "unary":
       return inferUnary(checking, scope, expression);
     case "binary":

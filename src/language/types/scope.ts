@@ -23,6 +23,12 @@ export interface Scope {
   readonly mayFail: (expression: Expression) => boolean;
 }
 
+/** What may stand in a place beside ordinary values: FAIL, or an object. */
+export type Allowed = "value" | "fail" | "object";
+
+/** Infers the type of a subexpression, in the scope of the expression that contains it. */
+export type InferPart = (part: Expression, allowed?: Allowed) => Type;
+
 /** The scope of a constant: members of enumerations and other constants only. */
 export const constantScope: Scope = {
   place: "constant",

@@ -9,14 +9,14 @@
 import { alarm } from "../../schema/drafts/alarm.ts";
 import { type Instance, pack, propertiesNamed } from "../instance.ts";
 import type { PlainStep } from "../plain.ts";
-import { watching } from "./guards.ts";
-import { now } from "./impure-calls.ts";
+import { watching } from "./built-ins/guards.ts";
+import { now } from "./built-ins/impure-calls.ts";
 import { comparedConstants, hasProbes, resetProbes, seen } from "./probes.ts";
 import { StateAudit } from "./state-audit.ts";
 
+export { guarded, prepareLibraries, watching } from "./built-ins/guards.ts";
+export { now } from "./built-ins/impure-calls.ts";
 export { findCachedAnswers } from "./cached-answers.ts";
-export { guarded, prepareLibraries, watching } from "./guards.ts";
-export { now } from "./impure-calls.ts";
 
 /** A packed state, and the length of a shortest path to it; −1 if that is unknown. */
 export interface Reached {

@@ -8,7 +8,7 @@ import { Unit } from "../../schema/drafts/unit.ts";
 import type { Instance } from "../instance.ts";
 import { choices } from "../plain.ts";
 import { Breach, KEEPS_ANSWERS } from "./breach.ts";
-import { guarded, watching } from "./guards.ts";
+import { guarded, watching } from "./built-ins/guards.ts";
 
 const KEEPS = `looked at other parts of the state when it was run again: ${KEEPS_ANSWERS}`;
 

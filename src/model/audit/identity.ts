@@ -8,8 +8,8 @@ import { Misread } from "../../schema/drafts/type.ts";
 import { equal } from "../../schema/equal.ts";
 import { type Constants, ownObjectsIn } from "./constants.ts";
 import { contentOf, contentOfValue } from "./content.ts";
-import type { Part } from "./observer.ts";
 import { isLikeValue, sortOf } from "./sorts.ts";
+import type { Part } from "./strict/observer.ts";
 
 export const COMPARED =
   "parts of the state are never the same object as other parts, values or constants: compare them by equal(a, b), which muchado exports, not by === or includes";

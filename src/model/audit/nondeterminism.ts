@@ -7,7 +7,7 @@ import { type Instance, pack, propertiesNamed } from "../instance.ts";
 import { draftOf, initialStates, isSameState, steps } from "../plain.ts";
 import { isFine } from "../property.ts";
 import { BROKEN } from "./breach.ts";
-import { now } from "./impure-calls.ts";
+import { now } from "./built-ins/impure-calls.ts";
 
 /** States whose steps are taken again, each at least once. */
 const STATES_REVISITED = 8;

@@ -7,7 +7,7 @@ import { alarm } from "../../schema/drafts/alarm.ts";
 import { equal } from "../../schema/equal.ts";
 import { isOneObject } from "../../schema/plain/one-object.ts";
 import { contentOfValue, knownContent } from "./content.ts";
-import { valueBehind } from "./strict-values.ts";
+import { valueBehind } from "./strict/strict-values.ts";
 
 /** What probes have seen since {@link resetProbes}. */
 export const seen: {

@@ -15,11 +15,11 @@ import { Constants } from "./constants.ts";
 import { contentOf } from "./content.ts";
 import { COMPARED, type Identities, overlap, Sharing } from "./identity.ts";
 import { StoredObjects } from "./lost-writes.ts";
-import type { Observer } from "./observer.ts";
 import { seen } from "./probes.ts";
 import { requireNoResult } from "./returned-state.ts";
 import { typesWithEquals } from "./sorts.ts";
-import { StrictValues } from "./strict-values.ts";
+import type { Observer } from "./strict/observer.ts";
+import { StrictValues } from "./strict/strict-values.ts";
 
 /** Model code that can be run several times. It returns what it came to, as data that can be compared. */
 type Code = () => unknown;

@@ -4,7 +4,7 @@ import type { HistoryExplanation, JudgedOperation } from "../../verdict/judge-hi
 import { plural } from "../text/figures.ts";
 import type { Painter } from "../text/paint.ts";
 import { printable } from "../text/printable.ts";
-import { callText, shortened, valueText } from "./history-text.ts";
+import { callText, shortened, valueText } from "./call-text.ts";
 
 /** How many operations are shown; those that ended last. */
 const MOST_OPERATIONS = 12;

@@ -1,6 +1,6 @@
 /** What is to be said of a recorded history, as a person reads it: the verdict first, then why. */
 
-import { canonicalText, type Value } from "../../history/operations/value.ts";
+import { canonicalText } from "../../history/operations/value.ts";
 import type {
   HistoryAttempt,
   HistoryExplanation,
@@ -11,6 +11,7 @@ import { count, duration, plural } from "../text/figures.ts";
 import type { Painter } from "../text/paint.ts";
 import { printable } from "../text/printable.ts";
 import { shellWord } from "../text/shell-word.ts";
+import { callText, shortened, valueText } from "./call-text.ts";
 import { diagramLines } from "./history-diagram.ts";
 import type { HistoryAnswer } from "./history-document.ts";
 
@@ -165,22 +166,6 @@ function attemptLines(
 
 const stepText = (operation: JudgedOperation): string =>
   `${callText(operation)} by ${printable(operation.client)}`;
-
-/** `write(1)` */
-export function callText({ method, args }: Pick<JudgedOperation, "method" | "args">): string {
-  return `${printable(method)}(${args.map(valueText).join(", ")})`;
-}
-
-const LONGEST_VALUE = 60;
-
-/** A value as JSON has it, cut if it is long. */
-export function valueText(value: Value): string {
-  return shortened(printable(canonicalText(value)), LONGEST_VALUE);
-}
-
-export function shortened(text: string, length: number): string {
-  return text.length <= length ? text : `${text.slice(0, Math.max(0, length - 1))}…`;
-}
 
 /** Lines of at most `width` columns, each behind `indent`; a word that is longer stands alone. */
 export function wrapped(text: string, width: number, indent: string): string[] {

@@ -7,7 +7,7 @@ import { nameOfKey } from "../../history/operations/recording.ts";
 import { isList, isSame, type Value } from "../../history/operations/value.ts";
 import type { JudgedTransaction } from "../../verdict/judge-isolation.ts";
 import { printable } from "../text/printable.ts";
-import { shortened, valueText } from "./history-text.ts";
+import { shortened, valueText } from "./call-text.ts";
 
 /** A sentence, and below it others that it rests on. */
 export interface Reason {

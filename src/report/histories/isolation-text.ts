@@ -5,7 +5,8 @@ import type { IsolationJudgement } from "../../verdict/judge-isolation.ts";
 import { count, duration, plural } from "../text/figures.ts";
 import { printable } from "../text/printable.ts";
 import { shellWord } from "../text/shell-word.ts";
-import { type HistoryTextOptions, roomIn, stopped, valueText, wrapped } from "./history-text.ts";
+import { valueText } from "./call-text.ts";
+import { type HistoryTextOptions, roomIn, stopped, wrapped } from "./history-text.ts";
 import type { IsolationAnswer } from "./isolation-document.ts";
 import {
   doubtText,

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 
-import { strictDraft } from "../../model/audit/strict-draft.ts";
+import { strictDraft } from "../../model/audit/strict/strict-draft.ts";
 import type { DraftOf } from "../drafts/type.ts";
 import {
   array,

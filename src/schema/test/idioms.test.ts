@@ -1,7 +1,7 @@
 /** Parts of a state, looked at in the ways in which plain data are, against plain data. */
 
 import { expect, test } from "vitest";
-import { strictDraft } from "../../model/audit/strict-draft.ts";
+import { strictDraft } from "../../model/audit/strict/strict-draft.ts";
 import { equal } from "../equal.ts";
 import { array, interned, list, range, record, sequence } from "../schema.ts";
 import type { Cells } from "../types/array.ts";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { condense, invokes, pulls, pushes, untouched } from "../../../ado/condensed.ts";
 import { objectLines } from "../../../report/traces/tree-text.ts";
-import { drawObject } from "../../compile/draw-object.ts";
+import { drawObject } from "../../theorem/draw-object.ts";
 
 test("an object is drawn with its owner, what is committed, and what stands on that", () => {
   const lines = (object: Parameters<typeof drawObject>[2]): string[] =>

@@ -3,7 +3,7 @@ import { coloursOf } from "../../editor/colours.ts";
 import { completionsAt } from "../../editor/completion.ts";
 import { definitionAt } from "../../editor/definition.ts";
 import { hoverAt } from "../../editor/hover.ts";
-import { parseProgram } from "../../syntax/parse.ts";
+import { parseProgram } from "../../parser/parse.ts";
 import { checkProgram } from "../../types/check.ts";
 
 const source = `enum Vote { YES, NO }

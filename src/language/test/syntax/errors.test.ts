@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
+import { parseProgram } from "../../parser/parse.ts";
 import { formatError, formatErrors } from "../../syntax/errors.ts";
-import { parseProgram } from "../../syntax/parse.ts";
 
 describe("errors are printed", () => {
   it("with as much of a long line as is near the place", () => {

@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { parseProgram } from "../../parser/parse.ts";
 import { readProgram } from "../../read-program.ts";
 import { formatError } from "../../syntax/errors.ts";
-import { parseProgram } from "../../syntax/parse.ts";
 import { signs, words } from "../../syntax/tokens.ts";
 
 /** The programs of the talk, letter by letter where the talk prints them; what it leaves out is filled in. */

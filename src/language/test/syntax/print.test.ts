@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
+import { parseProgram } from "../../parser/parse.ts";
 import type {
   Binding,
   Declaration,
@@ -13,7 +14,6 @@ import type {
 } from "../../syntax/ast.ts";
 import { RETURNING } from "../../syntax/ast.ts";
 import { formatError } from "../../syntax/errors.ts";
-import { parseProgram } from "../../syntax/parse.ts";
 import { printProgram, sameTree } from "../../syntax/print.ts";
 
 const span: Span = { start: 0, end: 0, line: 1, column: 1 };

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
+import { compileTheorem, evaluatePredicate } from "../../compile/compile-theorem.ts";
 import type { Value } from "../../compile/values.ts";
-import { compileTheorem, evaluatePredicate } from "../../theorem/compile-theorem.ts";
 import { typedProgram } from "../fixtures/typed-program.ts";
 
 const source = `

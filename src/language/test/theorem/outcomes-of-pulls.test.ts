@@ -3,7 +3,7 @@
 import { describe, expect, it } from "vitest";
 import { explore } from "../../../explore/explore.ts";
 import { instantiate } from "../../../model/instance.ts";
-import { compileTheorem } from "../../theorem/compile-theorem.ts";
+import { compileTheorem } from "../../compile/compile-theorem.ts";
 import { theoremModel } from "../../theorem/theorem-model.ts";
 import { typedProgram } from "../fixtures/typed-program.ts";
 

@@ -1,0 +1,82 @@
+/** A program with the declarations of the files that it imports, as if all stood in one. */
+
+import { dirname, join, resolve } from "node:path";
+import type { Declaration, Import, Program, Span } from "../syntax/ast.ts";
+import { errorAt, inOrder, type LanguageError } from "../syntax/errors.ts";
+import { type Parsed, parseProgram } from "./parse.ts";
+
+/** The text of a file.  @throws Error that says why there is none */
+export type ReadFile = (path: string) => string;
+
+/** The program that `source` spells, its own declarations behind those that it imports. Theorems of other files are left out. */
+export function parseWithImports(source: string, file: string, read: ReadFile): Parsed {
+  return new Joining(source, read).join(parseProgram(source, file));
+}
+
+class Joining {
+  readonly #read: ReadFile;
+  readonly #imported: { readonly file: string; readonly start: number }[] = [];
+  readonly #errors: LanguageError[] = [];
+  /** The paths of all files that have been imported. */
+  readonly #known = new Set<string>();
+  #source: string;
+
+  constructor(source: string, read: ReadFile) {
+    this.#source = source;
+    this.#read = read;
+  }
+
+  join(parsed: Parsed): Parsed {
+    const declarations = [...this.#importedBy(parsed, []), ...parsed.program.declarations];
+    const imported = this.#imported.length > 0 ? { imported: this.#imported } : {};
+    return {
+      program: { ...parsed.program, source: this.#source, ...imported, declarations },
+      errors: inOrder(this.#errors),
+    };
+  }
+
+  /** What a file imports, which was come to by way of `importers`. */
+  #importedBy({ program, errors }: Parsed, importers: readonly string[]): Declaration[] {
+    this.#errors.push(...errors);
+    return program.declarations.flatMap((one) =>
+      one.kind === "import" ? this.#import(one, program, [...importers, program.file]) : [],
+    );
+  }
+
+  #import({ name }: Import, importer: Program, importers: readonly string[]): Declaration[] {
+    const file = join(dirname(importer.file), name.text);
+    const fail = (message: string, hint: string): Declaration[] => {
+      this.#errors.push(errorAt(importer, name.span, message, hint));
+      return [];
+    };
+    const first = importers.findIndex((one) => resolve(one) === resolve(file));
+    if (first >= 0) {
+      const circle = [...importers.slice(first), file].join(" → ");
+      return fail(`imports go in a circle: ${circle}`, "move what both need into a file of its own");
+    }
+    if (this.#known.has(resolve(file))) return [];
+    this.#known.add(resolve(file));
+    let text: string;
+    try {
+      text = this.#read(file);
+    } catch (error) {
+      return fail((error as Error).message, "a path begins in the folder of the file that imports");
+    }
+    const start = this.#source.length + 1;
+    this.#source += `\n${text}`;
+    this.#imported.push({ file, start });
+    const parsed = parseProgram(text, file);
+    const own = parsed.program.declarations.filter(({ kind }) => kind !== "theorem" && kind !== "import");
+    return [...this.#importedBy(parsed, importers), ...moved(own, start)];
+  }
+}
+
+/** The declarations with their places in a text that has theirs from `start` on. */
+function moved(declarations: readonly Declaration[], start: number): Declaration[] {
+  const text = JSON.stringify(declarations, (key, value: unknown) => {
+    if (key !== "span") return value;
+    const span = value as Span;
+    return { ...span, start: span.start + start, end: span.end + start };
+  });
+  return JSON.parse(text) as Declaration[];
+}

@@ -1,0 +1,65 @@
+/** The entry point of the parser: turns source text into a syntax tree and a list of errors. */
+
+import type { Declaration, Program, Span } from "../syntax/ast.ts";
+import { errorAt, inOrder, type LanguageError, type Report } from "../syntax/errors.ts";
+import { tokenize } from "../syntax/lexer.ts";
+import { as } from "../syntax/tokens.ts";
+import { reportDeepest } from "./nesting.ts";
+import { readDeclaration } from "./read-declaration.ts";
+import { splitDeclarations } from "./split-tokens.ts";
+
+export interface Parsed {
+  /** Of what is wrong, as much as could be read. */
+  readonly program: Program;
+  /** Every syntax error, in the order of the text. */
+  readonly errors: readonly LanguageError[];
+}
+
+/** How long a program may be, in characters: hundreds of times longer than those that people write. */
+export const MOST_CHARACTERS = 1_000_000;
+
+/** The program that `source` spells, in time linear in its length. Never throws: whatever is wrong is in `errors`. */
+export function parseProgram(source: string, file: string): Parsed {
+  const errors: LanguageError[] = [];
+  const report: Report = (at, message, hint) => {
+    errors.push(errorAt({ file, source }, at, message, hint));
+  };
+  const result = (declarations: readonly Declaration[]): Parsed => ({
+    program: { file, source, declarations },
+    errors: inOrder(errors),
+  });
+  if (source.length > MOST_CHARACTERS) {
+    const [most, length] = [MOST_CHARACTERS, source.length].map((count) => count.toLocaleString("en"));
+    const start = { start: 0, end: 1, line: 1, column: 1 };
+    report(start, `this program has ${length} characters, more than ${most}`, "split it up");
+    return result([]);
+  }
+  const strange = strangeCharacter(source);
+  if (strange !== undefined) {
+    report(strange, "this is not a text file (UTF-8)", "save it as UTF-8");
+    return result([]);
+  }
+  const { tokens, damaged } = tokenize(source, report);
+  if (reportDeepest(tokens, report)) return result([]);
+  const inParser: Report = (at, message, hint) => {
+    if (!damaged.has(at.line)) report(at, message, hint);
+  };
+  const end = tokens.at(-1)!;
+  const pieces = splitDeclarations(tokens.slice(0, -1));
+  const declarations = pieces.flatMap((piece, i) => {
+    const next = pieces[i + 1];
+    const first = next?.tokens[0];
+    return (
+      readDeclaration(piece, first === undefined ? end : as(next?.kind ?? "stop", first), inParser) ?? []
+    );
+  });
+  return result(declarations);
+}
+
+/** The first character that a text does not have: a NUL, or what stands for bytes that are no character. */
+function strangeCharacter(source: string): Span | undefined {
+  const start = source.search(/[\0\ufffd]/);
+  if (start < 0) return undefined;
+  const lines = source.slice(0, start).split("\n");
+  return { start, end: start + 1, line: lines.length, column: lines.at(-1)!.length + 1 };
+}

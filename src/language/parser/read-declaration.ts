@@ -1,0 +1,123 @@
+/** Runs the parsers on one declaration and recovers from errors between its members. */
+
+import type { Ado, Dapp, Declaration, Procedure, Variable } from "../syntax/ast.ts";
+import type { Report } from "../syntax/errors.ts";
+import { declarationWords, labelOf, type Token } from "../syntax/tokens.ts";
+import { isShallow } from "./nesting.ts";
+import {
+  parseAdoHead,
+  parseDappHead,
+  parseDeclaration,
+  parseProcedure,
+  parseVariable,
+} from "./parse-declaration.ts";
+import { hasMembers, type Piece, splitMembers } from "./split-tokens.ts";
+import { TokenReader, Unreadable } from "./token-reader.ts";
+
+/** Reads one declaration, before `next`; the members of an ADO or DApp one by one, so that an error in one hides none in the
+ *  others. */
+export function readDeclaration(piece: Piece, next: Token, report: Report): Declaration | undefined {
+  const { kind, tokens, superfluous } = piece;
+  const reader = new TokenReader([...tokens, next], report);
+  const declarations = declarationWords.map(labelOf);
+  if (reader.next.kind !== kind) reader.complain("declaration", ...declarations);
+  if (kind === undefined) return undefined;
+  const members = hasMembers(kind) ? new Members(piece, next, report) : undefined;
+  const read = members ? members.read() : attempt(() => parseDeclaration(reader, kind));
+  const declaration = read && isShallow(read, report) ? read : undefined;
+  if ((members ?? reader).missesBrace) return declaration;
+  for (const { span } of superfluous) {
+    report(span, "there is one `}` too many", "take it out, or open what it closes");
+  }
+  return declaration;
+}
+
+/** What `read` answers, unless it comes upon what cannot be read. */
+function attempt<T>(read: () => T): T | undefined {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof Unreadable) return undefined;
+    throw error;
+  }
+}
+
+/** The words of members, in an ADO and in a DApp. */
+const counterparts = new Map([
+  ["shared", "var"],
+  ["method", "proc"],
+  ["var", "shared"],
+  ["proc", "method"],
+]);
+
+/** Reads an ADO or a DApp. */
+class Members {
+  missesBrace = false;
+  readonly #owner: "ADO" | "DApp";
+  readonly #piece: Piece;
+  readonly #next: Token;
+  readonly #report: Report;
+  readonly #variables: Variable[] = [];
+  readonly #procedures: Procedure[] = [];
+
+  constructor(piece: Piece, next: Token, report: Report) {
+    this.#owner = piece.kind === "ADO" ? "ADO" : "DApp";
+    this.#piece = piece;
+    this.#next = next;
+    this.#report = report;
+  }
+
+  read(): Ado | Dapp | undefined {
+    const { tokens } = this.#piece;
+    const [head, ...members] = splitMembers(tokens);
+    const isAdo = this.#owner === "ADO";
+    const read = this.#piecewise(head!, members[0], (reader) =>
+      isAdo
+        ? ({ kind: "ado", ...parseAdoHead(reader) } as const)
+        : ({ kind: "dapp", ...parseDappHead(reader) } as const),
+    );
+    members.forEach((member, i) => {
+      this.#piecewise(member, members[i + 1], (reader) => this.#readMember(reader));
+    });
+    if (read === undefined) return undefined;
+    const first = tokens[0]!.span;
+    const span = { ...first, end: tokens.at(-1)!.span.end };
+    const [variables, procedures] = [this.#variables, this.#procedures];
+    if (read.kind === "ado") return { ...read, fields: variables, methods: procedures, span };
+    return { ...read, variables, procedures, span };
+  }
+
+  /** Reads the head or a member, and the closing brace behind the last one. */
+  #piecewise<T>(
+    tokens: readonly Token[],
+    following: readonly Token[] | undefined,
+    read: (reader: TokenReader) => T,
+  ) {
+    const reader = new TokenReader([...tokens, following?.[0] ?? this.#next], this.#report);
+    const found = attempt(() => {
+      const part = read(reader);
+      const isLast = following === undefined;
+      if (isLast && reader.takeIf("}") === undefined) this.#failBehind(reader);
+      if (!reader.isOver) this.#failBehind(reader);
+      return part;
+    });
+    this.missesBrace ||= reader.missesBrace;
+    return found;
+  }
+
+  #failBehind(reader: TokenReader): never {
+    const members = this.#owner === "ADO" ? ["`shared`", "`method`"] : ["`var`", "`proc`"];
+    return reader.fail(this.#owner === "ADO" ? "ado" : "dapp", ...members, "`}`");
+  }
+
+  #readMember(reader: TokenReader): void {
+    const { kind, text, span } = reader.take();
+    const isForeign = (kind === "var" || kind === "proc") === (this.#owner === "ADO");
+    if (isForeign) {
+      const whose = this.#owner === "ADO" ? "a DApp" : "an ADO";
+      this.#report(span, `\`${text}\` belongs into ${whose}`, `write \`${counterparts.get(kind)}\` instead`);
+    }
+    if (kind === "shared" || kind === "var") this.#variables.push(parseVariable(reader));
+    else this.#procedures.push(parseProcedure(reader));
+  }
+}

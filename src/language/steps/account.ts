@@ -1,0 +1,109 @@
+/** What the steps of a theorem's system tell of its calls, and what that comes to in a complete run. */
+
+import type { Account } from "../../model/model.ts";
+import { count } from "../../schema/plain/count.ts";
+import { type Code, type Instruction, successorsOf } from "../compile/code.ts";
+import type { CompiledTheorem } from "../compile/compile-theorem.ts";
+import { fail, isFail, nothingValue, type Value } from "../compile/values.ts";
+import { unchangedIn } from "./readings.ts";
+
+/** What a step tells of a call that ends, or of an invocation, by what that answered. */
+export const toldOf = (what: "call" | "invocation", name: string, answer: Value): string =>
+  `${what} of ${name} ${isFail(answer) ? "failed" : "answered"}`;
+/** What a pull tells that could not succeed for want of times, ballots or whatever the bound is called. */
+export const ranOut = (bound: string): string => `${bound} ran out`;
+/** What an invocation tells that failed because its client may invoke no more before it pulls again. */
+export const noRoomFor = (name: string): string => `no room for ${name}`;
+
+/** A bound that pulls use up, by its name in the plural. */
+export interface Supply {
+  readonly bound: string;
+  readonly value: number;
+  readonly max: number;
+}
+
+type Told = { readonly [what: string]: number };
+
+/**
+ * A theorem that holds where no call succeeds says nothing, unless it asks for no more than that something can happen.
+ * Where a supply ran out, a defect may show only with more of it.
+ */
+export function accountOf(theorem: CompiledTheorem, supplies: readonly Supply[], told: Told): Account {
+  const { application, workloads, claim } = theorem;
+  const procedures = [...new Set(workloads.flat(2).map(({ procedure }) => procedure))];
+  const calls = procedures.map((name) => ({ name, ...countsOf("call", name, told) }));
+  const methods = new Map(application.objects.flatMap(({ type }) => [...type.methods]));
+  const futile = [...methods.keys()].flatMap((name) => {
+    const { answered, failed } = countsOf("invocation", name, told);
+    if (answered > 0) return [];
+    // Who has no room has pulled.
+    if (told[noRoomFor(name)] !== undefined)
+      return [`${name} ever succeeded: its client may invoke no more methods from one pull to the next`];
+    return failed > 0 ? [`${name} ever succeeded: its client has to pull first, as ${name}(…)! does`] : [];
+  });
+  const unanswered = calls
+    .filter(({ answered }) => answered === 0)
+    .flatMap(({ name }) => {
+      if (canAnswer(application.procedures.get(name)!)) return [`no call of ${name} ever succeeded`];
+      // One without a counterpart is not part of the history.
+      const isCompared = claim.kind === "implements" && claim.specification.methods.has(name);
+      return isCompared
+        ? [`no call of ${name} ever succeeded: each ends at \`return;\`, which answers FAIL`]
+        : [];
+    });
+  const undecided = [...methods].filter(
+    ([name, code]) => countsOf("invocation", name, told).answered > 0 && isUndecided(code),
+  );
+  const unchanged = unchangedIn(theorem, told);
+  const short = supplies.filter(({ bound }) => told[ranOut(bound)] !== undefined);
+  const ends = calls.map(
+    ({ name, answered, failed }) =>
+      `${name} ${count(answered)} with an answer and ${count(failed)} with FAIL`,
+  );
+  return {
+    vacuous:
+      claim.kind === "sometimes" ? [] : [...unanswered, ...futile.map((what) => `no invocation of ${what}`)],
+    remarks: [
+      `steps that end a call: ${ends.join("; ")}`,
+      ...unchanged.map((name) => `no step changes ${name}, which the claim reads`),
+      ...short.map((supply) => shortage(supply, told[ranOut(supply.bound)]!)),
+      ...undecided.map(
+        ([name]) =>
+          `${name} answers a value, and nothing where it says \`return;\`: \`return false;\` says no`,
+      ),
+    ],
+    usedUp: short.map(({ bound }) => bound),
+    unchanged,
+  };
+}
+
+function shortage({ bound, value, max }: Supply, steps: number): string {
+  const more = value < max ? ` (--bound ${bound}=${value + 1})` : "";
+  const one = bound.replace(/s$/, "");
+  return `steps that find no ${one} left: ${count(steps)}; with more ${bound} there may be more to see${more}`;
+}
+
+function countsOf(what: "call" | "invocation", name: string, told: Told) {
+  const counted = (answer: Value) => told[toldOf(what, name, answer)] ?? 0;
+  return { answered: counted(null), failed: counted(fail) };
+}
+
+/** Whether a procedure can answer anything but FAIL. */
+const canAnswer = (code: Code): boolean =>
+  returnsOf(code).some(({ value }) => !(value.kind === "literal" && isFail(value.value)));
+
+/** Whether a method answers nothing at a `return;`, and a value at another one. At its end it answers nothing anyway. */
+function isUndecided(code: Code): boolean {
+  const returns = returnsOf(code);
+  const isNothing = ({ value }: (typeof returns)[number]): boolean =>
+    value.kind === "literal" && value.value === nothingValue;
+  const end = code.instructions.at(-1);
+  return !returns.every(isNothing) && returns.some((one) => one !== end && isNothing(one));
+}
+
+/** Where the code can end. */
+function returnsOf({ instructions }: Code): (Instruction & { kind: "return" })[] {
+  const reachable = new Set([0]);
+  for (const at of reachable) for (const next of successorsOf(instructions[at]!, at)) reachable.add(next);
+  return [...reachable].map((at) => instructions[at]!).filter((one) => one.kind === "return");
+}

@@ -1,0 +1,333 @@
+/** Enumerates the possible outcomes of a client's next operation. */
+
+import type { Method } from "../../ado/ado-r.ts";
+import { type Condensed, countOf, ownerOf } from "../../ado/condensed.ts";
+import type { After, SharedObjects } from "../../ado/shared-objects.ts";
+import { entry } from "../../schema/plain/entry.ts";
+import type { CompiledCall, CompiledTheorem } from "../compile/compile-theorem.ts";
+import type { CompiledObject } from "../compile/flow.ts";
+import { printState } from "../compile/print-state.ts";
+import { type Request, runRequest } from "../compile/run-procedure.ts";
+import { fail, isFail, printValue, type Value } from "../compile/values.ts";
+import { noRoomFor, ranOut, toldOf } from "./account.ts";
+import { type Client, type ClientState, callText, faultText, type Intent, type Progress } from "./client.ts";
+import { changesOf } from "./readings.ts";
+
+/** What sort of step something is; each is an action or a fault of the model. */
+export type Kind = "call" | "pull" | "pullFails" | "invoke" | "push" | "pushFails" | "lost" | "fails";
+
+/** One outcome of something that a client can do, as far as the client and the object it works on are concerned. */
+export type Attempt = {
+  readonly kind: Kind;
+  /** `c1: set("a", "x"): lk.pull() = OK at time 2` */
+  readonly text: () => string;
+} & (Taken | { readonly broken: string });
+
+export interface Taken {
+  readonly client: ClientState;
+  /** What becomes of an object; none for a call without operation. */
+  readonly object?: { readonly index: number; readonly after: Condensed } | undefined;
+  /** What a history shows of it, if a call begins or ends. */
+  readonly event?: CallEvent | undefined;
+  /** What there is to count of it. */
+  readonly told: readonly string[];
+}
+
+/** The beginning of a call, its end, or both at once. */
+export interface CallEvent {
+  readonly me: number;
+  /** Which of the client's calls it is, from 0. */
+  readonly call: number;
+  readonly procedure: string;
+  /** The arguments with which it begins. */
+  readonly began?: readonly Value[];
+  readonly ended?: Value;
+}
+
+/** An answer that an operation may have, or why there is none. */
+type Answer = { readonly kind: Kind; readonly how: () => string; readonly told?: string } & (
+  | { readonly value: Value; readonly after: After }
+  | { readonly broken: string }
+);
+
+/** What a client comes to by an answer, and what a history shows of that. */
+interface Reaction {
+  readonly progress: Progress;
+  readonly event: CallEvent;
+}
+
+/** What may come of the intents of clients. Equal parts of attempts are the same object, as long as they come from the same intent. */
+export class Attempts {
+  readonly #theorem: CompiledTheorem;
+  readonly #objects: SharedObjects;
+  readonly #reactions = new WeakMap<Intent, Map<Value, Reaction>>();
+
+  constructor(theorem: CompiledTheorem, objects: SharedObjects) {
+    this.#theorem = theorem;
+    this.#objects = objects;
+  }
+
+  /**
+   * Everything that may come of an intent of a client, whose object, if it needs one, is `object`: by kind, since some cannot
+   * happen at all.
+   */
+  of(client: Client, intent: Intent, object: Condensed | undefined): (kind: Kind) => readonly Attempt[] {
+    if (intent.kind !== "operation") {
+      const call = callAttempt(client, intent);
+      return (kind) => (kind === "call" ? [call] : []);
+    }
+    const answers = answersOf(this.#theorem, this.#objects, client, intent.request, object!);
+    return (kind) => {
+      const attempts = answers(kind).map((answer) => this.#answered(client, intent, object!, answer));
+      return attempts.length > 1 ? distinct(attempts) : attempts;
+    };
+  }
+
+  #answered(
+    client: Client,
+    intent: Intent & { kind: "operation" },
+    object: Condensed,
+    answer: Answer,
+  ): Attempt {
+    const { kind, how, told } = answer;
+    const text = () => `${askedText(client, intent)} = ${how()}`;
+    if ("broken" in answer) return { kind, text, broken: answer.broken };
+    const { progress, event } = this.#reaction(client, intent, answer.value);
+    if (progress.kind === "broken") return { kind, text, broken: progress.message };
+    const index = intent.request.object;
+    const after = answer.after(client.claims(progress.state)[index]!);
+    const changes = this.#changes(index, object, after);
+    return attempt(kind, text, progress, { object: { index, after }, event, told, changes });
+  }
+
+  /** What is told of the committed fields that are changed, where the claim has a predicate. */
+  #changes(index: number, before: Condensed, after: Condensed): readonly string[] {
+    const { application, claim } = this.#theorem;
+    if (before.committed === after.committed || !("predicate" in claim)) return [];
+    const { name, type } = application.objects[index]!;
+    const names = type.fields.map((field) => `${name}.${field}`);
+    return changesOf(names, before.committed as readonly Value[], after.committed as readonly Value[]);
+  }
+
+  #reaction(client: Client, intent: Intent & { kind: "operation" }, answer: Value): Reaction {
+    const known = entry(this.#reactions, intent, () => new Map<Value, Reaction>());
+    return entry(known, answer, () => {
+      const progress = client.after(intent, answer);
+      return { progress, event: eventOf(client, intent.from, intent.began, progress) };
+    });
+  }
+}
+
+/** A call that needs no operation, or what goes wrong before there is one. */
+export function callAttempt(client: Client, intent: Intent & { kind: "call" | "broken" }): Attempt {
+  const { me } = client;
+  const { began } = intent;
+  const text = () =>
+    `c${me}${began === undefined ? " goes on" : `: ${callText(began.procedure, began.arguments)}`}`;
+  if (intent.kind === "broken") return { kind: "call", text, broken: intent.message };
+  const { call, progress } = intent;
+  const { procedure } = intent.began;
+  return attempt("call", text, progress, {
+    event: eventOf(client, { call, procedure }, intent.began, progress),
+  });
+}
+
+/** `c1: set("a", "x"): lk.pull()` */
+export function askedText(client: Client, { began, request }: Intent & { kind: "operation" }): string {
+  const start = began === undefined ? "" : `${callText(began.procedure, began.arguments)}: `;
+  return `c${client.me}: ${start}${client.operationText(request)}`;
+}
+
+/** What a history shows of a call that brings its client to `progress`, and with which it began, if it did. */
+export function eventOf(
+  { me }: Client,
+  { call, procedure }: Pick<CallEvent, "call" | "procedure">,
+  began: CompiledCall | undefined,
+  progress: Progress,
+): CallEvent {
+  const ended = progress.kind === "moved" ? progress.ended : undefined;
+  return {
+    me,
+    call,
+    procedure,
+    ...(began !== undefined && { began: began.arguments }),
+    ...(ended !== undefined && { ended }),
+  };
+}
+
+/** An attempt that brings the client to `progress`; `event` says so if the call ends with it. */
+export function attempt(
+  kind: Kind,
+  text: () => string,
+  progress: Progress,
+  {
+    event,
+    object,
+    told,
+    changes = [],
+  }: {
+    event: CallEvent;
+    object?: NonNullable<Taken["object"]>;
+    told?: string | undefined;
+    /** What is told of the object's fields. */
+    changes?: readonly string[];
+  },
+): Attempt {
+  if (progress.kind === "broken") return { kind, text, broken: progress.message };
+  const { state, ended } = progress;
+  const own = told === undefined ? [] : [told];
+  if (ended !== undefined) own.push(toldOf("call", event.procedure, ended));
+  return {
+    kind,
+    text: ended === undefined ? text : () => `${text()}, ${endText(ended)}`,
+    client: state,
+    object,
+    event: ended === undefined && event.began === undefined ? undefined : event,
+    told: own.concat(changes, progress.changes),
+  };
+}
+
+function endText(ended: Value): string {
+  if (isFail(ended)) return "gives up";
+  return Array.isArray(ended) && ended.length === 0 ? "returns" : `returns ${printValue(ended)}`;
+}
+
+/** Of attempts of one kind that lead to the same, the first. */
+function distinct(attempts: readonly Attempt[]): readonly Attempt[] {
+  return attempts.filter((one, i) => !attempts.some((other, j) => j < i && areSame(one, other)));
+}
+
+function areSame(one: Attempt, other: Attempt): boolean {
+  if ("broken" in one || "broken" in other)
+    return "broken" in one && "broken" in other && one.broken === other.broken;
+  if (one.object?.after !== other.object?.after) return false;
+  return (
+    (one.client === other.client && one.event === other.event) ||
+    JSON.stringify([one.client, one.event]) === JSON.stringify([other.client, other.event])
+  );
+}
+
+/** What an operation may answer, by kind. */
+function answersOf(
+  theorem: CompiledTheorem,
+  objects: SharedObjects,
+  { me }: Client,
+  request: Request,
+  object: Condensed,
+): (kind: Kind) => readonly Answer[] {
+  if (request.kind === "pull")
+    return answersOfPull(theorem, objects, me, theorem.application.objects[request.object]!, object);
+  const answers =
+    request.kind === "invoke"
+      ? [answerOfInvoke(theorem, objects, me, request, object)]
+      : answersOfPush(theorem, objects, me, object);
+  return (kind) => answers.filter((answer) => answer.kind === kind);
+}
+
+/** A pull may fail though it could succeed; one that fails may still take away what others own. One that succeeds may skip
+ *  times, which is as if somebody's pull had failed there, and counts as that. */
+function answersOfPull(
+  { bounds, skipsTimes, spendsTimes }: CompiledTheorem,
+  objects: SharedObjects,
+  me: number,
+  { type }: CompiledObject,
+  object: Condensed,
+): (kind: Kind) => Answer[] {
+  const failing = bounds.fails === undefined ? "pullFails" : "fails";
+  const owner = ownerOf(object);
+  const won = (kind: Kind, from: number, to: number): Answer[] =>
+    objects.pulls(object, me, from, to).map(({ after, seen, at, skipped, owner: latest }) => {
+      const how = () => {
+        const notes = [
+          printState(type.fields, seen as readonly Value[]),
+          ...(at === "" ? [] : ["not all of it committed"]),
+          ...(latest === me && owner > 0 && owner !== me ? [`pre-empts c${owner}`] : []),
+          ...(latest === me ? [] : ["at a time that has passed"]),
+          ...(skipped === 0 ? [] : [`skips ${skipped === 1 ? "a time" : `${skipped} times`}`]),
+        ];
+        return `OK (${notes.join("; ")})`;
+      };
+      return { kind, value: seen as readonly Value[], after, how };
+    });
+  const asItWas: After = (claim) => objects.condense(object, me, claim);
+  const skipping = (kind: Kind): Answer[] => (skipsTimes ? won(kind, 1, object.left) : []);
+  const next = won("pull", 0, 1);
+  if (next.length === 0) {
+    const how = () => "FAIL, no time is left";
+    return (kind) =>
+      kind === "pull" ? [{ kind, value: fail, after: asItWas, how, told: ranOut("times") }] : [];
+  }
+  return (kind) => {
+    if (kind === "pull") return failing === "fails" ? next : [...next, ...skipping(kind)];
+    if (kind !== failing) return [];
+    const losses = spendsTimes ? objects.preempted(object, me, skipsTimes ? object.left : 1) : [];
+    return [
+      ...(kind === "fails" ? skipping(kind) : []),
+      { kind, value: fail, after: asItWas, how: () => "FAIL" },
+      ...losses.map((after, i): Answer => {
+        const how = () => {
+          const spent = i === 0 ? "its time is spent" : `${i + 1} times are spent`;
+          const loss = owner === 0 ? spent : `pre-empts c${owner}${i === 0 ? "" : `; ${spent}`}`;
+          return `FAIL, but ${loss}`;
+        };
+        return { kind, value: fail, after, how };
+      }),
+    ];
+  };
+}
+
+/** An invocation fails where it must, and only there: it takes no message. */
+function answerOfInvoke(
+  theorem: CompiledTheorem,
+  objects: SharedObjects,
+  me: number,
+  request: Request & { kind: "invoke" },
+  object: Condensed,
+): Answer {
+  const { methods } = theorem.bounds;
+  const isOver = methods !== undefined && countOf(object, me) >= methods;
+  const state = isOver ? undefined : objects.stateForNext(object, me);
+  if (state === undefined) {
+    const after: After = (claim) => objects.condense(object, me, claim);
+    const told = isOver ? noRoomFor(request.method) : toldOf("invocation", request.method, fail);
+    const how = () => (isOver || !objects.hasOwnersOnly ? "FAIL" : "too late to matter");
+    return { kind: "invoke", value: fail, after, how, told };
+  }
+  const { type } = theorem.application.objects[request.object]!;
+  const done = objects.effectOf(request, state, () =>
+    runRequest(type, state as readonly Value[], me, request),
+  );
+  if (done.kind === "fault") return { kind: "invoke", broken: faultText(theorem, done), how: () => "?" };
+  const value = objects.valueOf(done.answer as Method) as Value;
+  const after = objects.invokes(object, me, done.state as Method, value as Method, methods !== undefined);
+  const told = toldOf("invocation", request.method, value);
+  return { kind: "invoke", value, after, how: () => answerText(value), told };
+}
+
+/** A push may fail though it could succeed, and may succeed without its client's hearing of it. */
+function answersOfPush(
+  { bounds }: CompiledTheorem,
+  objects: SharedObjects,
+  me: number,
+  object: Condensed,
+): Answer[] {
+  const asItWas: After = (claim) => objects.condense(object, me, claim);
+  const won = objects.pushes(object, me).flatMap(({ after, seen, count }): Answer[] => {
+    const value = seen as Value;
+    const what = count === 1 ? "" : `, with ${count - 1} before it`;
+    return [
+      { kind: "push", value, after, how: () => `${answerText(value)}${what}` },
+      { kind: "lost", value: fail, after, how: () => `FAIL, though it was committed${what}` },
+    ];
+  });
+  if (won.length === 0) {
+    const how = () => "FAIL, there is nothing that it may commit";
+    return [{ kind: "push", value: fail, after: asItWas, how }];
+  }
+  const kind = bounds.fails === undefined ? "pushFails" : "fails";
+  return [...won, { kind, value: fail, after: asItWas, how: () => "FAIL" }];
+}
+
+export function answerText(value: Value): string {
+  return Array.isArray(value) && value.length === 0 ? "OK" : printValue(value);
+}

@@ -1,0 +1,63 @@
+/** The checks that watch built-in functions in every state. They are in place only while a model is being run. */
+
+import { alarm } from "../../../schema/drafts/alarm.ts";
+import { cloning, deepComparisons } from "./deep-copies.ts";
+import {
+  impureExports,
+  impureGlobals,
+  keptByLibraries,
+  notePromises,
+  refuseGlobalCrypto,
+} from "./impure-calls.ts";
+import { lostResults } from "./lost-results.ts";
+import { applyPatches, watch } from "./patch.ts";
+
+let isGuarded = false;
+
+/**
+ * Runs `code` with built-in functions replaced, and restores them. They refuse nothing outside of {@link watching}. A time limit
+ * of `node:vm` skips `finally` blocks, so it belongs inside of `code`.
+ */
+export function guarded<T>(code: () => T): T {
+  const before = { isGuarded, isOn: watch.isOn, isMuted: alarm.isMuted };
+  const undoings = isGuarded ? [] : installGuards();
+  isGuarded = true;
+  try {
+    return code();
+  } finally {
+    for (const undo of undoings) undo();
+    isGuarded = before.isGuarded;
+    watch.isOn = before.isOn;
+    alarm.isMuted = before.isMuted;
+  }
+}
+
+/** @returns the functions that remove them */
+function installGuards(): (() => void)[] {
+  const patches = [impureGlobals, impureExports, lostResults, cloning, deepComparisons].flatMap((of) => of());
+  return [applyPatches(patches, true), refuseGlobalCrypto(), notePromises()];
+}
+
+/** Runs code that calls the model.  @throws what the model threw, or the error that it swallowed */
+export function watching<T>(code: () => T): T {
+  if (!isGuarded) return guarded(() => watching(code));
+  const [wasOn, earlier] = [watch.isOn, alarm.error];
+  watch.isOn = true;
+  alarm.error = undefined;
+  try {
+    const answer = code();
+    if (alarm.error !== undefined) throw alarm.error;
+    return answer;
+  } finally {
+    watch.isOn = wasOn;
+    alarm.error = earlier;
+  }
+}
+
+let hasPrepared = false;
+
+/** To be called before a model file is loaded, on a thread of Muchado's own: its libraries then keep guarded functions. */
+export function prepareLibraries(): void {
+  if (!hasPrepared) applyPatches(keptByLibraries(), false);
+  hasPrepared = true;
+}

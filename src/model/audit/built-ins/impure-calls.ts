@@ -1,0 +1,88 @@
+/** Detects calls whose results do not depend on the state: clocks, random numbers, timers and promises. */
+
+import { promiseHooks } from "node:v8";
+import { alarm } from "../../../schema/drafts/alarm.ts";
+import { Misread } from "../../../schema/drafts/type.ts";
+import { type AnyFunction, loadedModule, type Patch, watch } from "./patch.ts";
+
+const CLOCK = "reads a clock: keep the time in a field, and let an action advance it";
+const CHANCE = "draws at random: make the choice a parameter of the action, so that every value is tried";
+const LATER = "puts work off, and no step waits for it: make that work an action of its own";
+const PROMISE =
+  "an async function was called, for which nobody waits: its promise counts as true; leave out async and await";
+
+/** Milliseconds on a clock that the engine may read while it watches model code. */
+export function now(): number {
+  const { isOn } = watch;
+  watch.isOn = false;
+  const time = performance.now();
+  watch.isOn = isOn;
+  return time;
+}
+
+/** @param owner how the model's author names the object that has the function */
+function refusing(object: object, owner: string, name: string, why: string): Patch {
+  const apply = (original: AnyFunction, self: unknown, given: unknown[]): unknown => {
+    if (watch.isOn) throw new Misread(`${owner}${name}() ${why}`);
+    return original.apply(self, given);
+  };
+  return [object, name, (original) => new Proxy(original, { apply })];
+}
+
+/** The functions that libraries such as lodash keep from the time they load. */
+export const keptByLibraries = (): Patch[] => [
+  refusing(Math, "Math.", "random", CHANCE),
+  refusing(Date, "Date.", "now", CLOCK),
+];
+
+export function impureGlobals(): Patch[] {
+  const clock = (): never => {
+    throw new Misread(`new Date() ${CLOCK}`);
+  };
+  const date: ProxyHandler<AnyFunction> = {
+    apply: (original) => (watch.isOn ? clock() : original()),
+    construct: (original, given, target) =>
+      watch.isOn && given.length === 0 ? clock() : Reflect.construct(original, given, target),
+  };
+  return [
+    ...keptByLibraries(),
+    [globalThis, "Date", (original) => new Proxy(original, date)],
+    refusing(performance, "performance.", "now", CLOCK),
+    refusing(process.hrtime, "process.hrtime.", "bigint", CLOCK),
+    ...["hrtime", "uptime"].map((name) => refusing(process, "process.", name, CLOCK)),
+    ...["setTimeout", "setInterval", "setImmediate", "queueMicrotask"].map((name) =>
+      refusing(globalThis, "", name, LATER),
+    ),
+  ];
+}
+
+export function impureExports(): Patch[] {
+  const crypto = loadedModule("crypto") as typeof import("node:crypto") | undefined;
+  if (crypto === undefined) return [];
+  return [
+    ...["randomBytes", "randomInt", "randomUUID", "randomFillSync"].map((name) =>
+      refusing(crypto, "", name, CHANCE),
+    ),
+    ...["getRandomValues", "randomUUID"].map((name) => refusing(crypto.webcrypto, "crypto.", name, CHANCE)),
+  ];
+}
+
+/** Refuses the global `crypto`, which loads its module when it is first read.  @returns the function that stops this */
+export function refuseGlobalCrypto(): () => void {
+  const own = Object.getOwnPropertyDescriptor(globalThis, "crypto");
+  if (own?.get === undefined) return () => {};
+  const get = (): unknown => {
+    if (watch.isOn) throw new Misread(`crypto ${CHANCE}`);
+    return own.get!.call(globalThis);
+  };
+  Reflect.defineProperty(globalThis, "crypto", { ...own, get });
+  return () => Reflect.defineProperty(globalThis, "crypto", own);
+}
+
+/** Notes an error for each promise that model code creates.  @returns the function that stops this */
+export function notePromises(): () => void {
+  return promiseHooks.onInit(() => {
+    // The hook cannot throw, so the caller of the model code does.
+    if (watch.isOn) alarm.error ??= new Misread(PROMISE);
+  }) as () => void;
+}

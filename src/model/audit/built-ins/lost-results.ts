@@ -1,0 +1,72 @@
+/**
+ * Detects results that JavaScript drops silently. `forEach` ignores what its callback returns, so a guard in there always
+ * passes. `flat` and `flatMap` open only arrays, and keep a whole list or set as one element.
+ */
+
+import { unopened } from "../../../schema/drafts/collection.ts";
+import { Misread } from "../../../schema/drafts/type.ts";
+import { type AnyFunction, type Patch, watch } from "./patch.ts";
+
+const FOR_EACH =
+  "forEach does nothing with what its function returns: write every(…) or some(…), or a loop, for (const … of …)";
+
+export const lostResults = (): Patch[] => [
+  ...[Array, Set, Map].map(({ prototype }): Patch => [prototype, "forEach", heedingAnswers]),
+  [Array.prototype, "flat", refusingCollections],
+  [Array.prototype, "flatMap", refusingMappedCollections],
+];
+
+function heedingAnswers(forEach: AnyFunction): AnyFunction {
+  return function (call: AnyFunction, self: unknown) {
+    if (!watch.isOn || typeof call !== "function") return forEach.call(this, call, self);
+    return forEach.call(this, (value: unknown, key: unknown, all: unknown) => {
+      const answer: unknown = call.call(self, value, key, all);
+      if ((typeof answer === "boolean" || typeof answer === "string") && hasStatements(call))
+        throw new Misread(FOR_EACH);
+    });
+  };
+}
+
+const withStatements = new Map<string, boolean>();
+
+/** Whether a function's returns are explicit. `(x) => (all &&= x)` returns a value only by accident. */
+function hasStatements(call: AnyFunction): boolean {
+  const text = Function.prototype.toString.call(call);
+  if (!withStatements.has(text)) withStatements.set(text, !hasExpressionBody(text));
+  return withStatements.get(text)!;
+}
+
+function hasExpressionBody(text: string): boolean {
+  let depth = 0;
+  for (let i = 0; i < text.length; i++) {
+    if ("([{".includes(text[i]!)) depth++;
+    else if (")]}".includes(text[i]!)) depth--;
+    else if (depth === 0 && text.startsWith("=>", i)) return !/^\s*\{/.test(text.slice(i + 2));
+  }
+  return false;
+}
+
+function refusingCollections(flat: AnyFunction): AnyFunction {
+  return function (depth = 1) {
+    if (watch.isOn) requireOpens(this, depth + 1);
+    return flat.call(this, depth);
+  };
+}
+
+function refusingMappedCollections(flatMap: AnyFunction): AnyFunction {
+  return function (map: AnyFunction, self: unknown) {
+    if (!watch.isOn || typeof map !== "function") return flatMap.call(this, map, self);
+    return flatMap.call(this, (value: unknown, index: number, all: unknown) => {
+      const mapped: unknown = map.call(self, value, index, all);
+      requireOpens(mapped, 1);
+      return mapped;
+    });
+  };
+}
+
+function requireOpens(value: unknown, depth: number): void {
+  if (depth < 1 || typeof value !== "object" || value === null) return;
+  if (Array.isArray(value))
+    for (let i = 0; depth > 1 && i < value.length; i++) requireOpens(value[i], depth - 1);
+  else if ("$path" in value && Symbol.iterator in value) throw unopened(value.$path as string);
+}

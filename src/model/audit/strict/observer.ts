@@ -1,0 +1,35 @@
+/** What a strict draft reports about the code that uses it. */
+
+import type { AnyType, OutOfRange } from "../../../schema/drafts/type.ts";
+
+/** A mutable part of the state, as a strict draft shows it. */
+export interface Part {
+  readonly view: object;
+  /** What the view shows, without its checks. */
+  readonly draft: object;
+  readonly type: AnyType;
+  readonly path: string;
+  /** The path of the record or array that holds it. */
+  readonly parent: string;
+  /** Whether it is a record in an array, which code may tell from the others by `===`. */
+  readonly isRow: boolean;
+}
+
+export interface Observer {
+  /** The code reads a field or an element. */
+  reading?(): void;
+  /** The code gets a part. Returns the object that it gets instead. */
+  part?(part: Part): object;
+  /** Likewise for an immutable record or array: `view` shows `value`. */
+  value?(view: object, value: object): object;
+  /** The code asks an array, which is a part or a value, for a name. */
+  asking?(array: object, name: string | symbol): void;
+  /** The code is about to write to `path`. */
+  writing?(path: string): void;
+  /** The state at `path` has taken a copy of `value`. */
+  stored?(value: unknown, path: string): void;
+  /** The code goes through all fields of the record at `path`, or of a value. */
+  enumerating?(path: string | undefined): void;
+  /** The code reads an index that an array lacks. That is no error unless something throws because of it. */
+  missing?(error: () => OutOfRange): void;
+}

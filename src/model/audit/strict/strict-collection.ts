@@ -1,0 +1,89 @@
+/** The strict view of a set, list or network; see `strict-draft.ts`. */
+
+import { inspect } from "node:util";
+import { type Collection, refusal } from "../../../schema/drafts/collection.ts";
+import { type AnyType, Misread } from "../../../schema/drafts/type.ts";
+import { SetPlace } from "../../../schema/types/set.ts";
+import type { Observer } from "./observer.ts";
+import type { Method, StrictValues } from "./strict-values.ts";
+
+const WRITING = new Set(["add", "send", "push", "set", "delete", "take", "clear", "shift", "truncate"]);
+/** Methods that take a test, with the answer that ends them. */
+const ASKING = new Map([
+  ["some", true],
+  ["find", true],
+  ["every", false],
+  ["count", undefined],
+]);
+
+export function strictCollection(
+  type: AnyType,
+  draft: Collection,
+  values: StrictValues,
+  observer: Observer,
+): object {
+  const path = draft.$path;
+  const refuse = (): never => {
+    throw refusal(path);
+  };
+  function* iterate(): Generator<unknown> {
+    const isBag = type instanceof SetPlace && type.isBag;
+    for (const element of isBag ? unchangedAhead(draft) : (draft as unknown as Iterable<unknown>))
+      yield values.of(element);
+  }
+  const get = (_: object, name: string | symbol): unknown => {
+    if (name === Symbol.iterator) return iterate;
+    const value: unknown = draft[name as never];
+    if (typeof value !== "function" || typeof name === "symbol") return values.of(value);
+    const method = values.method(draft, value as Method, WRITING.has(name) ? path : undefined);
+    if (name === "add") return (...given: unknown[]) => method(...given) && view;
+    if (type instanceof SetPlace && !type.isReadAtOnce && ASKING.has(name))
+      return (test: Method) => method(unchanging(draft, test, ASKING.get(name)));
+    return method;
+  };
+  const set = (_: object, name: string | symbol, value: unknown): boolean => {
+    observer.writing?.(path);
+    if (Reflect.set(draft, name, value)) return true;
+    const advice = name === "length" ? "truncate(…)" : "its methods";
+    throw new Misread(`${path}.${String(name)} cannot be assigned: write ${advice}`);
+  };
+  // `console.log` looks past a proxy at its target, and asks that for index 0.
+  const target = { [inspect.custom]: () => draft.values() };
+  const has = (_: object, name: string | symbol): boolean => name in draft;
+  const view: object = new Proxy(target, {
+    get,
+    set,
+    has,
+    ownKeys: refuse,
+    getPrototypeOf: refuse,
+    deleteProperty: refuse,
+  });
+  return view;
+}
+
+/** A loop over a bag sees the copies that were there at its start, so it may not change those still to come. */
+function* unchangedAhead(bag: Collection): Generator<unknown> {
+  const all = bag.values();
+  const seen = new Set<unknown>();
+  const ahead = (elements: unknown[]): unknown[] => elements.filter((element) => !seen.has(element));
+  for (const element of all) {
+    yield element;
+    seen.add(element);
+    requireSame(bag, ahead(all), ahead(bag.values()));
+  }
+}
+
+/** `test`, which may change the set only as it gives the `last` answer. */
+function unchanging(draft: Collection, test: Method, last: boolean | undefined): Method {
+  const all = draft.values();
+  return (element) => {
+    const answer = test(element);
+    if (Boolean(answer) !== last) requireSame(draft, all, draft.values());
+    return answer;
+  };
+}
+
+function requireSame({ $path: path }: Collection, before: unknown[], now: unknown[]): void {
+  if (before.length !== now.length || before.some((element, i) => element !== now[i]))
+    throw new Misread(`${path} changed during a loop over it: loop over ${path}.values(), which is a copy`);
+}

@@ -1,0 +1,146 @@
+/**
+ * A view of a plain draft that refuses what a packed draft would let pass, such as unknown names on arrays and values, and
+ * writes that sloppy-mode code would lose. It is slow, so only the audit uses it.
+ */
+
+import { muted } from "../../../schema/drafts/alarm.ts";
+import type { Collection } from "../../../schema/drafts/collection.ts";
+import { type AnyType, join, Misread, OutOfRange, Scalar } from "../../../schema/drafts/type.ts";
+import { isAskedByLibraries, unknownField } from "../../../schema/drafts/unknown-names.ts";
+import { CellsPlace, elementPath, RowsPlace } from "../../../schema/types/array.ts";
+import { beginsLate } from "../../../schema/types/array-elements.ts";
+import { RecordPlace } from "../../../schema/types/record.ts";
+import type { Observer, Part } from "./observer.ts";
+import { strictCollection } from "./strict-collection.ts";
+import { type Method, StrictValues } from "./strict-values.ts";
+
+/** An index, or what a faulty calculation of one gives. */
+const INDEX = /^(-?\d.*|NaN|null|undefined)$/;
+
+/** A strict view of the plain `draft` of a whole state.  @throws Misread from code that misuses the view */
+export function strictDraft<D>(root: AnyType, draft: D, observer: Observer = {}): D {
+  return new StrictViews(new StrictValues(root, observer), observer).of(root, draft as object, "") as D;
+}
+
+class StrictViews {
+  readonly #values: StrictValues;
+  readonly #observer: Observer;
+  /** By their drafts, so that a part is one object however often it is read. */
+  readonly #parts = new WeakMap<object, Part>();
+
+  constructor(values: StrictValues, observer: Observer) {
+    this.#values = values;
+    this.#observer = observer;
+  }
+
+  of(type: AnyType, draft: object, path: string): object {
+    if (type instanceof RecordPlace) return this.#record(type, draft, path);
+    if (type instanceof RowsPlace || (type instanceof CellsPlace && type.index.low >= 0))
+      return this.#array(type, draft, path);
+    return strictCollection(type, draft as Collection, this.#values, this.#observer);
+  }
+
+  /** What code gets when it reads a field or an element. */
+  #inner(type: AnyType, draft: unknown, parent: string, isElement: boolean): unknown {
+    this.#observer.reading?.();
+    if (type instanceof Scalar) return this.#values.of(draft);
+    let part = this.#parts.get(draft as object);
+    if (part === undefined) {
+      const path = (draft as Collection).$path;
+      const isRow = isElement && type instanceof RecordPlace;
+      part = {
+        view: this.of(type, draft as object, path),
+        draft: draft as object,
+        type,
+        path,
+        parent,
+        isRow,
+      };
+      this.#parts.set(part.draft, part);
+    }
+    return this.#observer.part?.(part) ?? part.view;
+  }
+
+  #assign(target: object, name: string | symbol, value: unknown, path: string): true {
+    this.#observer.writing?.(path);
+    // In strict mode, this throws where the caller's own assignment might not.
+    (target as { [name: string | symbol]: unknown })[name] = value;
+    this.#observer.stored?.(value, path);
+    return true;
+  }
+
+  #record(type: RecordPlace<object, unknown>, draft: object, path: string): object {
+    const fields = new Map(type.fields);
+    return new Proxy(draft, {
+      get: (target, name) => {
+        const value: unknown = target[name as never];
+        if (typeof name === "symbol") return value;
+        const field = fields.get(name);
+        if (field !== undefined) return this.#inner(field, value, path, false);
+        if (name === "$forget") this.#observer.writing?.(path);
+        if (name in target || isAskedByLibraries(name)) return value;
+        throw unknownField(path, name, type.names);
+      },
+      set: (target, name, value) => {
+        if (typeof name === "string" && !fields.has(name)) throw unknownField(path, name, type.names);
+        return this.#assign(target, name, value, join(path, String(name)));
+      },
+      deleteProperty(_, name) {
+        throw new Misread(
+          `${join(path, String(name))} cannot be deleted: make it an option, and assign null`,
+        );
+      },
+      ownKeys: (target) => {
+        this.#observer.enumerating?.(path);
+        return Reflect.ownKeys(target);
+      },
+    });
+  }
+
+  #array(type: RowsPlace<unknown, unknown> | CellsPlace<unknown>, draft: object, path: string): object {
+    const { index } = type;
+    const element = type instanceof RowsPlace ? type.row : type.item;
+    const fromZero = (): void => {
+      if (type instanceof CellsPlace && index.low > 0) throw new Misread(beginsLate(path));
+    };
+    const outside = (name: string): OutOfRange =>
+      new OutOfRange(`${path}.index`, name === "null" ? null : Number(name), index.domain);
+    const resized = (): never => {
+      throw new Misread(`${path} is an array of fixed length: assign its elements, or make it a list`);
+    };
+    return new Proxy(draft, {
+      get: (target, name) => {
+        const value: unknown = target[name as never];
+        this.#observer.asking?.(target, name);
+        if (typeof name === "symbol" || name === "length") return value;
+        if (value !== undefined && typeof value !== "function" && name !== "$path")
+          return this.#inner(element, value, path, true);
+        if (INDEX.test(name)) this.#observer.missing?.(() => outside(name));
+        else if (typeof value === "function" && Object.hasOwn(target, name))
+          return this.#values.method(target, value as Method, name === "set" ? path : undefined);
+        else if (!(name in target) && !isAskedByLibraries(name))
+          throw new Misread(`${name} is not a field of ${path}, which is an array`);
+        return value;
+      },
+      set: (target, name, value) => {
+        if (name === "length") return value === (target as unknown[]).length || resized();
+        if (typeof name === "string" && !Object.hasOwn(target, name))
+          throw new Misread(
+            INDEX.test(name)
+              ? muted(() => outside(name)).message
+              : `${path}.${name} is no element of the array`,
+          );
+        return this.#assign(target, name, value, elementPath(path, index, Number(name) - index.low));
+      },
+      deleteProperty: resized,
+      ownKeys(target) {
+        fromZero();
+        return Reflect.ownKeys(target);
+      },
+      has(target, name) {
+        if (typeof name === "string" && Number(name) < index.low) fromZero();
+        return Reflect.has(target, name);
+      },
+    });
+  }
+}
