@@ -187,9 +187,19 @@ function* runAll(
   }
 }
 
-/** The names of the parameters whose values can be anything, even parts of the state. */
-export function computedParameters({ parameters }: Transition): string[] {
-  return parameters.filter(([, { type, within }]) => (type ?? within) === undefined).map(([name]) => name);
+/** Whether the values of a parameter can be anything, even parts of the state. */
+export function isUntyped([, { type, within }]: Transition["parameters"][number]): boolean {
+  return (type ?? within) === undefined;
+}
+
+/** The choice that a body gets when it runs on `draft`: a chosen part of the state is replaced by that part of `draft`. */
+export function choiceOn(
+  draft: unknown,
+  { parameters, makeChoice }: Transition,
+  choice: StepLabel["choice"],
+  shown?: (value: unknown) => unknown,
+): unknown {
+  return makeChoice(parameters.some(isUntyped) ? withPartsOf(draft, { ...choice }) : choice, shown);
 }
 
 function* tryAll(
@@ -198,13 +208,12 @@ function* tryAll(
   state: object,
   onTry?: (label: StepLabel) => void,
 ): Generator<{ readonly choice: StepLabel["choice"]; readonly after: object | undefined }> {
-  const mayHoldParts = computedParameters(transition).length > 0;
   for (const choice of choices(stage, transition, state)) {
     onTry?.(labelOf(transition, choice));
     let enabled: unknown;
     try {
       const draft = stage.show(state);
-      const own = transition.makeChoice(mayHoldParts ? withPartsOf(draft, choice) : choice);
+      const own = choiceOn(draft, transition, choice);
       enabled = unswallowed(() => {
         const answer: unknown = transition.body(draft, own);
         if (answer instanceof Promise) throw new TypeError("a body cannot be async");

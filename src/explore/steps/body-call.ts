@@ -1,9 +1,8 @@
 /** Calls of the bodies of actions on packed states. */
 
 import type { Instance, Transition } from "../../model/instance.ts";
-import { computedParameters, Stage, type StepLabel } from "../../model/plain.ts";
+import { choiceOn, isUntyped, Stage, type StepLabel } from "../../model/plain.ts";
 import type { Unit } from "../../schema/drafts/unit.ts";
-import { withPartsOf } from "../../schema/same-parts.ts";
 import { each } from "./word-source.ts";
 
 /**
@@ -36,17 +35,12 @@ export function bodyCall(runs: SecondRuns, transition: Transition, choice: strin
 
 /** Source of what a body gets as its choice. An open array that was chosen is closed by now, and has to be given again. */
 function choiceSource(unit: Unit, transition: Transition, choice: string): string {
-  const computed = unit.opensArrays ? computedParameters(transition) : [];
+  const computed = unit.opensArrays ? transition.parameters.filter(isUntyped) : [];
   if (computed.length === 0) return choice;
   const holdsArray = computed.map(
-    (name) => `Array.isArray(${choice}.${name}) && "$path" in ${choice}.${name}`,
+    ([name]) => `Array.isArray(${choice}.${name}) && "$path" in ${choice}.${name}`,
   );
   return `${holdsArray.join(" || ")} ? ${unit.bind(choiceOn, "choiceOn")}(draft, ${unit.bind(transition, "transition")}, ${choice}) : ${choice}`;
-}
-
-/** A choice whose parts of the state are those of `draft`. */
-function choiceOn(draft: unknown, { makeChoice }: Transition, choice: StepLabel["choice"]): unknown {
-  return makeChoice(withPartsOf(draft, { ...choice }));
 }
 
 /** Runs interrupted bodies again on plain data. */

@@ -203,9 +203,7 @@ export function auditStates(
   properties: Instance["properties"],
   transitions = instance.transitions,
 ): void {
-  if (instance.isPure) return;
-  const audit = new StateAudit(instance);
-  watching(() => {
+  withAudit(instance, (audit) => {
     for (const state of states) audit.audit(state, properties, transitions);
   });
 }
@@ -222,11 +220,8 @@ export function auditPath(
   { first, steps }: { readonly first: object; readonly steps: readonly PlainStep[] },
   properties: Instance["properties"],
 ): void {
-  if (instance.isPure) return;
-  const { root, init } = instance;
-  const audit = new StateAudit(instance);
-  watching(() => {
-    audit.audit(root.initial, [], [init]);
+  withAudit(instance, (audit) => {
+    audit.audit(instance.root.initial, [], [instance.init]);
     for (let i = Math.max(0, steps.length - LAST_STEPS); i < steps.length; i++)
       audit.auditStep(
         steps[i - 1]?.after ?? first,
@@ -235,4 +230,11 @@ export function auditPath(
       );
     audit.audit(steps.at(-1)?.after ?? first, properties, []);
   });
+}
+
+/** Calls `use` with a new audit while the guards watch. A pure instance needs no audit. */
+function withAudit(instance: Instance, use: (audit: StateAudit) => void): void {
+  if (instance.isPure) return;
+  const audit = new StateAudit(instance);
+  watching(() => use(audit));
 }

@@ -4,10 +4,9 @@ import { alarm, muted, takeError } from "../../schema/drafts/alarm.ts";
 import { Misread } from "../../schema/drafts/type.ts";
 import { oneObject } from "../../schema/plain/one-object.ts";
 import { isSame } from "../../schema/plain/same.ts";
-import { withPartsOf } from "../../schema/same-parts.ts";
 import { RowsPlace } from "../../schema/types/array.ts";
 import type { Instance, Transition } from "../instance.ts";
-import { ActionError, choices, labelOf, Stage, type StepLabel } from "../plain.ts";
+import { ActionError, choiceOn, choices, labelOf, Stage, type StepLabel } from "../plain.ts";
 import type { Property } from "../property.ts";
 import { thrownText } from "../thrown.ts";
 import { ArraySizes } from "./array-size.ts";
@@ -176,9 +175,6 @@ export class StateAudit {
   /** Code that takes a step, and returns the next state or `false`. */
   #step(state: object, transition: Transition, choice: StepLabel["choice"]): Code {
     const [stage] = this.#stages;
-    const mayHoldParts = transition.parameters.some(
-      ([, domain]) => domain.isComputed && domain.type === undefined,
-    );
     let values = choice;
     // The head of a channel is an ordinary object. As a value, it gets a strict view.
     for (const [name, { within }] of transition.parameters)
@@ -186,8 +182,7 @@ export class StateAudit {
         values = { ...values, [name]: oneObject(Object.freeze({ ...(choice[name] as object) }), false) };
     return () => {
       const draft = stage.show(state);
-      const own = mayHoldParts ? withPartsOf(draft, values) : values;
-      const answer: unknown = transition.body(draft, transition.makeChoice(own, this.#shown));
+      const answer: unknown = transition.body(draft, choiceOn(draft, transition, values, this.#shown));
       requireNoResult(answer, this.#instance.root, this.#stored);
       this.#stored.check();
       return answer !== false && stage.state;
