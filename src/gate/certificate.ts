@@ -1,19 +1,22 @@
-/** Certificates: what a run that holds has shown, of exactly which model, so that it cannot pass for another's. */
+/**
+ * Creates and compares certificates. A certificate records a successful run with the digest of its model, so it is valid for
+ * no other.
+ */
 
 import type { Coverage, Run } from "../verdict/run.ts";
 
 export const CERTIFICATE_FORMAT = "muchado-certificate";
 export const CERTIFICATE_VERSION = 1;
 
-/** Which run a certificate speaks of. */
+/** The settings that identify the run of a certificate. */
 export interface CertifiedRun {
-  /** As the configuration names it, so that it is the same on every machine. */
+  /** The target as the configuration names it, so that it is the same on every machine. */
   readonly target: string;
   readonly bounds: { readonly [name: string]: number };
   readonly faults: { readonly [name: string]: number };
   /** Names of the properties that hold. */
   readonly properties: readonly string[];
-  /** By what the search was reduced. */
+  /** The reductions that the search used. */
   readonly reductions: readonly string[];
 }
 
@@ -21,23 +24,23 @@ export interface Certificate extends CertifiedRun {
   readonly format: typeof CERTIFICATE_FORMAT;
   readonly version: typeof CERTIFICATE_VERSION;
   readonly tool: { readonly name: string; readonly version: string };
-  /** Of the model's program and all that it reaches except Muchado itself: `sha256:…`. */
+  /** The digest of the model's code and of everything that it imports, except Muchado itself: `sha256:…`. */
   readonly digest: string;
   readonly theorem: string | null;
   readonly states: number;
   readonly transitions: number;
   readonly depth: number;
-  /** Whether states were compared whole; if not, the probability that two were taken for one. */
+  /** Whether whole states were compared. If not, `collisionProbability` is the chance that two were mistaken for one. */
   readonly exact: boolean;
   readonly collisionProbability: number;
   readonly coverage: Coverage;
   readonly workers: number;
   readonly seconds: number;
-  /** Of all that stands above and the build of Muchado that searched: while it is right, nothing need be searched again. */
+  /** A hash of the fields above and of the Muchado build that searched. While it matches, the search need not be repeated. */
   readonly seal?: string;
 }
 
-/** What is known of the model and the tool beside the run itself. */
+/** The model and the tool that a run came from. */
 export interface Provenance {
   readonly target: string;
   readonly digest: string;
@@ -70,7 +73,7 @@ export function certify(run: Run, { target, digest, tool }: Provenance): Certifi
   };
 }
 
-/** Whether two certificates speak of the same run. */
+/** Whether two certificates are for the same run. */
 export function isSameRun(a: CertifiedRun, b: CertifiedRun): boolean {
   return keyOf(a) === keyOf(b);
 }
@@ -86,7 +89,7 @@ function keyOf({ target, bounds, faults, properties, reductions }: CertifiedRun)
   ]);
 }
 
-/** How a certificate that was kept differs from that of the run as it is now, in a sentence; nothing if it stands. */
+/** A sentence that says how a stored certificate differs from that of the current run; `undefined` if it is still valid. */
 export function differenceOf(kept: Certificate, now: Certificate): string | undefined {
   if (kept.digest !== now.digest) return "the model has changed since it was certified";
   for (const figure of ["states", "transitions", "depth"] as const) {

@@ -1,4 +1,4 @@
-/** Everything in an outcome that is not as it should be, as single statements: what reports to machines list. */
+/** Flattens the outcome of `muchado ci` into a list of complaints, for annotations, SARIF and Markdown. */
 
 import { endAt } from "../verdict/run.ts";
 import type { Gate } from "./gates.ts";
@@ -7,7 +7,7 @@ import type { Outcome } from "./outcome.ts";
 
 export type Rule = "failure" | "violated" | Gate | "inconclusive";
 
-/** What each rule complains of, the gravest first. */
+/** The description of each rule, the most severe first. */
 export const RULES: { readonly [R in Rule]: string } = {
   failure: "The tool or a model broke.",
   violated: "A property is violated.",
@@ -19,21 +19,21 @@ export const RULES: { readonly [R in Rule]: string } = {
   inconclusive: "A run was cut short.",
 };
 
-/** How grave a pipeline is to take what a rule complains of. */
+/** The severity that a pipeline gives to a rule. */
 export function levelOf(rule: Rule): "error" | "warning" {
   return rule === "inconclusive" ? "warning" : "error";
 }
 
 export interface Complaint {
   readonly rule: Rule;
-  /** Which of the runs, from 0; `null` where it is none of them. */
+  /** The index of the run; `null` if the complaint is about no run. */
   readonly run: number | null;
   /** The property at fault. */
   readonly property: string | null;
   readonly message: string;
 }
 
-/** The gravest first; complaints of one rule in the order of the runs. */
+/** All complaints, the most severe first. Those of one rule are in the order of the runs. */
 export function complaintsOf({ runs, mutants, failures }: Outcome): Complaint[] {
   const complaints: Complaint[] = failures.map(({ gate, run, message }) => ({
     rule: gate,

@@ -1,58 +1,61 @@
-/** What `muchado ci` is told: the runs, what is expected of them, and how their answers are reported. */
+/** The configuration of `muchado ci`: the runs, their expected results, and the reporters. */
 
 import type { Reduction } from "../verdict/run.ts";
 
-/** The content of `muchado.config.ts`, `.js` or `.json`; `config.schema.json` describes it too, and is what is enforced. */
+/** The content of `muchado.config.ts`, `.js` or `.json`. It is validated against `config.schema.json`. */
 export interface Config {
-  /** For editors; nothing here reads it. */
+  /** The JSON schema, for editors. Muchado ignores it. */
   readonly $schema?: string;
-  /** What is checked, in this order; without it and without `logs`, the pinned suite. */
+  /** The runs to check, in order. Without `runs` and `logs`, the pinned suite is checked. */
   readonly runs?: readonly ConfiguredRun[];
-  /** Logs of real systems, each with the model that is to explain it. */
+  /** Logs of real systems, each with the model that must explain it. */
   readonly logs?: readonly ConfiguredLog[];
-  /** Models with a known defect that has to be found: by name, by the name of their parent, by file, or all that come along. */
+  /**
+   * Models with a known defect that must be found: by name, by their parent's name, by file, or `true` for all built-in
+   * ones.
+   */
   readonly mutants?: true | readonly (string | ConfiguredMutant)[];
-  /** For everything together. */
+  /** The limits for the whole suite. */
   readonly budget?: Budget;
-  /** For each run that says nothing else. */
+  /** The limits for each run that has no `budget` of its own. */
   readonly runBudget?: Budget;
   /** How often each action, fault and event has to happen in each complete run. */
   readonly coverage?: number;
-  /** The folder of the certificates, from the folder of the configuration; `false` where none are kept. */
+  /** The folder of the certificates, relative to the configuration; `false` keeps none. */
   readonly certificates?: string | false;
-  /** As with `--reporter`: `junit=report.xml`. A file is found from the folder of the configuration. */
+  /** As with `--reporter`: `junit=report.xml`. Files are relative to the configuration. */
   readonly reporters?: readonly string[];
-  /** Worker threads; one for each core without it. */
+  /** The number of worker threads; by default one for each core. */
   readonly workers?: number;
 }
 
-/** One model at given bounds, and what its run has to come to. */
+/** One model at given bounds, with the expected result. */
 export interface ConfiguredRun {
-  /** A name from `muchado list`, or a model file, from the folder of the configuration. */
+  /** A name from `muchado list`, or a model file relative to the configuration. */
   readonly target: string;
   readonly bounds?: { readonly [name: string]: number };
   readonly faults?: { readonly [name: string]: number };
-  /** Names of the properties to check; those that the model has by default without it. */
+  /** The names of the properties to check; by default the model's default properties. */
   readonly properties?: readonly string[];
-  /** As with `--reduce`; `"none"` without it. */
+  /** As with `--reduce`; by default `"none"`. */
   readonly reduce?: "none" | Reduction | "symmetry,order";
-  /** Without it, what the model says of itself. */
+  /** The expected verdict; by default the one that the model declares. */
   readonly expected?: "holds" | "violated";
   /** Figures that a complete run has to have. */
   readonly counts?: Counts;
-  /** How often these actions, faults and events have to happen, instead of the floor for all. */
+  /** How often these actions, faults and events must happen. It overrides the suite's `coverage`. */
   readonly coverage?: { readonly [name: string]: number };
   /** Actions, faults, events and witnesses that cannot occur at these bounds, so that the run is not vacuous without them. */
   readonly absent?: readonly string[];
   readonly budget?: Budget;
 }
 
-/** A log that has to be explained by a model, as `muchado validate` tells it. Its files are found from the folder of the configuration. */
+/** A log that a model must explain, as with `muchado validate`. Its files are relative to the configuration. */
 export interface ConfiguredLog {
   /** A file of JSON lines, or several that belong together. */
   readonly log: string | readonly string[];
   readonly target: string;
-  /** The file that says what the events are to the model. */
+  /** The file that maps events to the model's actions. */
   readonly mapping: string;
   readonly bounds?: { readonly [name: string]: number };
   readonly faults?: { readonly [name: string]: number };
@@ -60,11 +63,11 @@ export interface ConfiguredLog {
   readonly fill?: number;
   readonly back?: number;
   readonly skew?: number;
-  /** Of `states`, places are meant that are looked at for one event. */
+  /** Here `states` limits the states that are searched for one event. */
   readonly budget?: Pick<Budget, "seconds" | "states">;
 }
 
-/** A mutant, or a model of one's own, that a gate wants to see caught. */
+/** A mutant, or any model with a known defect, in which a violation must be found. */
 export interface ConfiguredMutant {
   readonly target: string;
   /** Bounds at which it has to be caught. */
@@ -78,7 +81,7 @@ export interface Counts {
   readonly depth?: number;
 }
 
-/** Where to stop; a run that was stopped is inconclusive. */
+/** The limits of a run. A run that reaches one is inconclusive. */
 export interface Budget {
   readonly seconds?: number;
   readonly states?: number;
@@ -86,5 +89,5 @@ export interface Budget {
   readonly memory?: number | string;
 }
 
-/** Gives a configuration its type. */
+/** Declares a configuration. Returns its argument, and gives editors its type. */
 export const defineConfig = (config: Config): Config => config;

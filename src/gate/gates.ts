@@ -1,4 +1,4 @@
-/** What a pipeline asks of runs beyond that nothing is violated. */
+/** Applies the gates of `muchado ci` to a run: vacuity, coverage and pinned counts. */
 
 import type { Run } from "../verdict/run.ts";
 import { missing } from "../verdict/vacuity.ts";
@@ -8,23 +8,23 @@ export type Gate = "vacuity" | "coverage" | "counts" | "certificate" | "mutants"
 
 export interface GateFailure {
   readonly gate: Gate;
-  /** Which of the runs it is about, from 0; `null` where it is about none of them. */
+  /** The index of the run; `null` if the failure is about no run. */
   readonly run: number | null;
   readonly message: string;
 }
 
-/** What a run has to show. */
+/** What the gates require of a run. */
 export interface Demands {
   readonly counts?: Counts;
-  /** The least number of each action, fault and event. */
+  /** The minimum count of each action, fault and event. */
   readonly floor?: number;
-  /** Those of some by name, instead. */
+  /** Minimum counts by name, which override `floor`. */
   readonly coverage?: { readonly [name: string]: number };
-  /** What cannot occur, and is not missed. */
+  /** The names of what cannot occur, and whose absence does not make the run vacuous. */
   readonly absent?: readonly string[];
 }
 
-/** A run without the vacuity that is accepted, and what it fails to show; a run that was cut or failed shows nothing. */
+/** Returns the run without its accepted vacuity, and the gates that it fails. Counts are checked only if the run holds. */
 export function pass(
   run: Run,
   demands: Demands,

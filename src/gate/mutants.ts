@@ -1,4 +1,4 @@
-/** Mutants that were tried, and which of them did not end as they should. */
+/** Compares the runs of mutants with their expected results. */
 
 import { assignmentsText } from "../model/assignments.ts";
 import type { Mutant, PinnedRun } from "../model/catalog.ts";
@@ -17,7 +17,7 @@ export function fateOf({ verdict, failure }: Run): Fate {
   return verdict === "violated" ? "killed" : verdict === "holds" ? "survives" : "inconclusive";
 }
 
-/** What is not as it should be; nothing if all is. A run that did not come to its end is no surprise yet. */
+/** A message for each run whose result is not the expected one. Runs that failed or were cut short do not count. */
 export function surprises({ mutant, runs }: TriedMutant): string[] {
   return runs.flatMap(({ at, run }, i) => {
     const expected: Fate = i === 0 && mutant.survives === undefined ? "killed" : "survives";

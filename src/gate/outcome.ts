@@ -1,4 +1,4 @@
-/** What a pipeline's runs come to: the answer of `muchado ci`, as data. */
+/** The result of `muchado ci` as data, with its overall verdict and exit code. */
 
 import { FAULT, gravest, INCONCLUSIVE, VACUOUS } from "../verdict/exit-codes.ts";
 import { exitCodeOf, type Run, type Verdict, verdictOf } from "../verdict/run.ts";
@@ -11,13 +11,13 @@ export interface Outcome {
   readonly exitCode: number;
   readonly runs: readonly Run[];
   readonly mutants: readonly TriedMutant[];
-  /** Gates that failed; runs may hold nevertheless. */
+  /** The gates that failed. A run may hold and still fail a gate. */
   readonly failures: readonly GateFailure[];
   /** Files of the certificates that were written. */
   readonly certified: readonly string[];
 }
 
-/** The exit code of runs, mutants and gates together; the gravest wins. */
+/** The exit code of runs, mutants and gates together: the most severe one. */
 export function outcomeCode({
   runs,
   mutants,
@@ -31,7 +31,7 @@ export function outcomeCode({
   return gravest(codes);
 }
 
-/** The verdict of all runs and mutants; mutants that are caught are as they should be. */
+/** The verdict of all runs and mutants. A killed mutant does not count as a violation. */
 export function outcomeVerdict({ runs, mutants }: Pick<Outcome, "runs" | "mutants">): Verdict {
   const verdict = verdictOf(runs);
   const isCut = runsOf({ runs: [], mutants }).some((run) => run.verdict === "inconclusive");

@@ -1,4 +1,4 @@
-/** Whether a configuration is one, and if not, what is wrong where. */
+/** Validates a configuration against its JSON schema, and words the first error. */
 
 import { Ajv2020, type ErrorObject, type ValidateFunction } from "ajv/dist/2020.js";
 import { didYouMean } from "../schema/plain/suggestion.ts";
@@ -7,23 +7,23 @@ import schema from "./config.schema.json" with { type: "json" };
 export interface Problem {
   /** Names and indices from the outermost value to the one that is wrong. */
   readonly path: readonly string[];
-  /** What was expected, and what is there instead. */
+  /** What was expected, and what was found. */
   readonly message: string;
 }
 
-/** Made when it is needed first. */
+/** Compiled on first use. */
 let isValid: ValidateFunction | undefined;
 
-/** The first thing that is wrong with a configuration; nothing if it is as its schema says. */
+/** The first error in a configuration; `undefined` if it matches the schema. */
 export function findProblem(value: unknown): Problem | undefined {
   isValid ??= new Ajv2020({ verbose: true, allowUnionTypes: true, strictTypes: false }).compile(schema);
   if (isValid(value)) return undefined;
-  // What follows from another error says less than that one.
+  // An `if` error only summarizes another, more specific one.
   const [first = isValid.errors![0]!] = isValid.errors!.filter(({ keyword }) => keyword !== "if");
   return { path: pathOf(first), message: explain(first) };
 }
 
-/** `runs[2].bounds.nodes`; nothing for the whole. */
+/** `runs[2].bounds.nodes`; empty for the root. */
 export function pathText(path: readonly string[]): string {
   return path.map((part, i) => (/^\d+$/.test(part) ? `[${part}]` : `${i === 0 ? "" : "."}${part}`)).join("");
 }

@@ -19,7 +19,7 @@ export interface CatalogEntry {
   readonly over?: Over;
 }
 
-/** Gives the models that are known by name, or at least the one that `name` names, or those of the pinned suite. It is called only when models are needed. */
+/** Loads catalog entries on demand: all of them, at least the one called `name`, or those of the pinned suite. */
 export type LoadCatalog = (name?: string, only?: "pinned") => Promise<readonly CatalogEntry[]>;
 
 /** The bounds, fault budgets and search options of a run. Omitted values take the model's defaults. */

@@ -1,15 +1,18 @@
-/** The object in which a body gets its parameters. It refuses a misspelt name, which would read as `undefined`. */
+/**
+ * Builds the object in which a body gets its parameters. The object rejects a misspelt name, which would read as
+ * `undefined`.
+ */
 
 import { Misread } from "../schema/drafts/type.ts";
 import { refusingNames } from "../schema/drafts/unknown-names.ts";
 
-/** Makes such an object with what `shown` makes of the given values; the others are `undefined` until they are assigned. */
+/** Makes a choice from `values`, each mapped by `shown`. Missing parameters are `undefined` until they are assigned. */
 export type MakeChoice = (
   values?: { readonly [parameter: string]: unknown },
   shown?: (value: unknown) => unknown,
 ) => { [parameter: string]: unknown };
 
-/** @param isOptional whether the body has a reason to ask for a name that is no parameter of this action */
+/** @param isOptional whether the body may read this name although it is not a parameter of this action */
 export function choiceMaker(
   action: string,
   names: readonly string[],
@@ -20,7 +23,7 @@ export function choiceMaker(
       ? undefined
       : new Misread(`${name} is not a parameter of ${action}; it has ${names.join(", ") || "none"}`),
   );
-  // The fields of a class are defined without asking the trap, and its objects are quick to make and to read.
+  // Defining class fields does not trigger the prototype's trap, and instances of a class are fast to create and to read.
   const keys = names.map((name) => `[${JSON.stringify(name)}]`);
   const Choice = new Function(`return class {
     ${keys.map((key) => `${key};`).join(" ")}

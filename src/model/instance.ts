@@ -1,4 +1,4 @@
-/** A model at given bounds and fault budgets: what is explored. */
+/** Instantiates a model: fixes its bounds and fault budgets, and lays out its state in words. A search explores an instance. */
 
 import { shareOrders } from "../schema/common-order.ts";
 import { boundlessly } from "../schema/drafts/boundless.ts";
@@ -28,7 +28,7 @@ export interface Transition {
   /** Its fairness, and the parameters for whose values fairness applies separately. */
   readonly fairness: { readonly kind: Fairness; readonly per: readonly string[] } | undefined;
   readonly tells: ((choice: unknown) => readonly string[]) | undefined;
-  /** Has the stack of its declaration, if `action` or `fault` made it. */
+  /** An error that holds the stack of its declaration, if `action` or `fault` made it. */
   readonly declaration: Error | undefined;
   /** Makes the object that the body gets as its `choice`. */
   readonly makeChoice: MakeChoice;
@@ -66,12 +66,12 @@ export interface Instance {
 /** The system that the transitions of an instance came from. A copy of an instance with other transitions has none. */
 export const systemOf = new WeakMap<Instance["transitions"], System<unknown>>();
 
-/** The instance with all steps, where its model leaves out some. */
+/** The same instance of the full model, if its model omits unobservable steps; see {@link Model.whole}. */
 export function wholeOf({ model, bounds, budgets }: Instance): Instance | undefined {
   return model.whole && instantiate(model.whole(), bounds, budgets);
 }
 
-/** A state is copied for every step. */
+/** The largest packed state, in words. Every step copies a state. */
 const MOST_WORDS = 2 ** 16;
 
 /** The maximum number of parameter choices with separate fairness. */
@@ -204,8 +204,8 @@ export function pack({ root, address, words }: Instance, state: object): Int32Ar
 }
 
 /**
- * Which of two packed states comes first when one of several is to be reported: by what they cost, then by their words, or by
- * their plain values where numbers depend on which worker came first.
+ * Orders packed states, so that a report picks the same one in every run: by their cost, then by their words. Interned
+ * values are numbered by whichever worker meets them first, so states that have some are compared by their plain values.
  */
 export function compareStates(instance: Instance, a: Int32Array, b: Int32Array): number {
   const { root, address, cost } = instance;
@@ -256,7 +256,7 @@ function checkParameters(instance: Instance): void {
   }
 }
 
-/** How many fields of records in `type` are the very type `sought`. */
+/** Counts the record fields within `type` whose type is the same object as `sought`. */
 function occurrences(type: AnyType, sought: AnyType): number {
   if (type === sought) return 1;
   if (!(type instanceof RecordPlace)) return 0;
@@ -315,7 +315,7 @@ function withBudget({ body, ...rest }: Transition, budget: number): Transition {
   };
 }
 
-/** @param most what a bound can be besides what the model declares */
+/** @param most the maximum of a bound whose declared maximum is smaller */
 function chooseBounds(
   model: Model,
   bounds: { readonly [name: string]: number },

@@ -188,7 +188,7 @@ const vocabulary: Vocabulary<unknown> = {
     only("refines(specification, view)", more, { kind: "refines", specification, view }),
 };
 
-/** Returns what `call` has made.  @throws TypeError if it got further arguments, which it would ignore */
+/** Returns `made`.  @throws TypeError if the builder `call` got further arguments, which it would ignore */
 function only<const T>(call: string, more: readonly unknown[], made: T): T {
   if (more.every((given) => given === undefined) || isCallback([undefined, ...more])) return declared(made);
   throw new TypeError(`${call} takes no further argument: join tests by &&, and give fairness to actions`);
@@ -276,7 +276,7 @@ export interface Model<B extends string = string, Choices = unknown> {
   ): System<any, Choices>;
 }
 
-/** Gives a model its type. */
+/** Declares a model. Returns its argument, and infers its type. */
 export const model = <const B extends string, Choices = unknown>(
   parts: Model<B, Choices>,
 ): Model<B, Choices> => parts;

@@ -1,4 +1,7 @@
-/** Steps that a generated system takes on packed states by itself. The search uses them; all else runs the bodies of its actions. */
+/**
+ * Lets a generated system take steps directly on packed states. Only the search does so; everything else runs the bodies of
+ * its actions.
+ */
 
 import { type Instance, systemOf } from "./instance.ts";
 import type { System } from "./model.ts";
@@ -6,7 +9,7 @@ import type { System } from "./model.ts";
 /** Takes all steps of one state, in any order. They must be exactly those of the system's actions and faults. */
 export interface PackedSteps {
   /**
-   * For each step, writes what it changes to `after` and calls `take` with its transition and what it tells. `after` equals `before`
+   * For each step, writes its changes to `after` and calls `take` with its transition and its notes. `after` equals `before`
    * at first, and again when `take` returns.
    */
   expand(

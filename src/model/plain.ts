@@ -241,14 +241,14 @@ export function labelOf(
   };
 }
 
-/** Every choice of the parameters of an action in a state. The tests of `where` get what `shown` makes of a value. */
+/** Every choice of the parameters of an action in a state. The tests of `where` get each value mapped by `shown`. */
 export function* choices(
   stage: Pick<Stage, "root" | "state" | "show">,
   { name: action, parameters }: Pick<Transition, "name" | "parameters">,
   state: object,
   shown?: (value: unknown) => unknown,
 ): Generator<StepLabel["choice"]> {
-  // All values come first, since a caller may run bodies on the stage between two choices.
+  // Compute all values first, because a caller may run bodies on the stage between two choices.
   const values: (readonly unknown[])[] = [];
   for (const parameter of parameters) {
     values.push(valuesOf(stage, action, parameter, state, shown));

@@ -68,7 +68,7 @@ export interface CacheTree {
   readonly answers: readonly string[];
 }
 
-/** One of several abstract objects in a state, as a drawing has it. */
+/** One of several abstract objects in a state, prepared for drawing. */
 export interface DrawnObject {
   readonly name: string;
   /** Who owns its latest round, if anybody does. */
@@ -109,7 +109,7 @@ export function isWitness<D>({ test }: Sometimes<D>, state: D): boolean {
 /** The explanation of a step that leaves the view unchanged. */
 export const STUTTER = { events: [] } satisfies Explanation;
 
-/** Has a specification explain a step. @throws TypeError if the result is not an {@link Explanation} */
+/** Asks a specification to explain a step. @throws TypeError if the result is not an {@link Explanation} */
 export function explanationOf<A>(specification: Specification<A>, before: A, after: A): Explanation {
   if (JSON.stringify(before) === JSON.stringify(after)) return STUTTER;
   const explanation: unknown = specification.explain(before, after);

@@ -1,12 +1,12 @@
-/** Where in a person's own file something was thrown. */
+/** Finds the place in the user's code where an error was thrown, and tells the engine's files from the user's. */
 
 import { join, relative, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 
-/** The folder of the package: what was thrown in there was not thrown by a model file. */
+/** The root folder of this package. Stack frames in its engine folders do not belong to a model file. */
 export const packageFolder = fileURLToPath(new URL("../../../", import.meta.url));
 
-/** `file:line:column` of the topmost call in a file of the person's own, or else in a package; `undefined` where the error does not say. */
+/** `file:line:column` of the topmost stack frame in the user's own code, or else in a package; `undefined` if there is none. */
 export function locate(error: unknown): string | undefined {
   const stack = error instanceof Error ? (error.stack ?? "") : "";
   let inPackage: string | undefined;
@@ -29,17 +29,17 @@ function isEngine(file: string): boolean {
   );
 }
 
-/** Where the engine's own files are: the sources, the modules built from them, and those joined into few. */
+/** The folders of the engine: its sources, the compiled modules, and the bundle. */
 export const engineFolders = ["src", join("dist", "src"), join("lib", "src")].map((folder) =>
   join(packageFolder, folder),
 );
 
-/** Whether a built file is one of the engine's own, rather than of a model that comes with it. */
+/** Whether a built file belongs to the engine, rather than to a built-in model. */
 export function isEngineFile(file: string): boolean {
   return engineFolders.slice(1).some((folder) => file.startsWith(folder + sep));
 }
 
-/** A path as a person in the working directory would write it. */
+/** The path relative to the working directory, or the absolute path if the file is outside of it. */
 export function nearest(file: string): string {
   const path = relative(process.cwd(), file);
   return path === "" || path.split(sep)[0] === ".." ? file : path;

@@ -1,3 +1,5 @@
+/** Formats thrown values for error messages. */
+
 import { show } from "../schema/drafts/type.ts";
 
 /** Converts any thrown value to text, including values that have no string conversion. */

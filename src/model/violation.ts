@@ -17,7 +17,7 @@ export function checkFirstView<A>(specification: Specification<A>, view: A): str
   return objection(specification.invariant?.(view)) ?? objection(specification.initial(view));
 }
 
-/** What a specification has against a view. Its author may answer as the test of a property does. */
+/** The error message in a specification's answer, if any. A specification may answer like the test of a property. */
 function objection(answer: unknown): string | undefined {
   return answer === undefined || answer === null || isFine(answer) ? undefined : inWords(answer as Answer);
 }

@@ -2,7 +2,7 @@
 
 import { activityWords } from "../explore/steps/activity.ts";
 
-/** What threads tell each other while they work. */
+/** The buffers through which threads coordinate and report progress. */
 export interface Shared {
   /** See {@link SharedAt}. */
   readonly control: Int32Array;

@@ -20,16 +20,16 @@ export interface ParallelSimulationOptions extends SimulationOptions {
   readonly idleThreads?: IdleThreads;
   /** Called periodically. */
   readonly onProgress?: (progress: SimulationProgress) => void;
-  /** Its abort ends the simulation; a reason of `"time"` is the time limit, anything else an interrupt. */
+  /** Aborting ends the simulation. The reason `"time"` means the time limit, and any other an interrupt. */
   readonly signal?: AbortSignal;
 }
 
 export interface SimulationProgress {
-  /** Runs that were finished. */
+  /** The number of finished runs. */
   readonly runs: number;
-  /** Steps they took. */
+  /** The total number of their steps. */
   readonly taken: number;
-  /** Steps of the longest. */
+  /** The length of the longest run. */
   readonly longest: number;
 }
 
@@ -44,7 +44,7 @@ export interface SimulationResult extends SimulationProgress {
   readonly fault: SimulationFault | undefined;
 }
 
-/** What a worker is sent. */
+/** The task of one worker thread. */
 export interface SimulationTask extends ModelTask {
   readonly options: SimulationOptions;
   readonly shared: Shared;

@@ -1,4 +1,4 @@
-/** Random walks, run after run, until a property is violated or the budget is spent: the work of one thread. */
+/** Runs the random walks of one thread, until a property is violated or the budget is spent. */
 
 import fc from "fast-check";
 import { withOutcomes } from "../explore/search/report.ts";
@@ -30,7 +30,7 @@ export interface SimulationOptions {
   readonly isRaw?: boolean;
 }
 
-/** What one thread found. Everything in it can be sent between threads. */
+/** The findings of one thread, as data that can be sent between threads. */
 export interface SimulationReport {
   readonly fired: readonly number[];
   readonly events: { readonly [event: string]: number };
@@ -48,7 +48,7 @@ export interface FoundPath {
   readonly states: readonly object[];
   /** The names of the actions between the states. */
   readonly actions: readonly string[];
-  /** How long it was before it was shrunk. */
+  /** Its length before shrinking. */
   readonly stepsBefore: number;
 }
 

@@ -1,4 +1,4 @@
-/** How a walk chooses among the steps it could take. */
+/** The strategies by which a random walk chooses its next step. */
 
 import type { Random } from "fast-check";
 
@@ -8,7 +8,7 @@ export interface Offer {
   /** The action of the i-th step. The steps of one action are contiguous. */
   action(i: number): number;
   isFault(i: number): boolean;
-  /** Who takes it. */
+  /** The agent that takes the i-th step. */
   agent(i: number): number;
 }
 
@@ -141,7 +141,7 @@ export function chooser(
   return all[any(random, all.length)]![1](random, walk);
 }
 
-/** One of 0 … count−1. */
+/** A random integer in 0 … count−1. */
 function any(random: Random, count: number): number {
   return count < 2 ? 0 : random.nextInt(0, count - 1);
 }

@@ -1,6 +1,6 @@
 /**
- * Adds up a simulation whose runs are distributed in ranges (stretches). A stretch counts once, even if it ran several
- * times. Runs that a single thread would not have reached do not count.
+ * Adds up a simulation whose runs are distributed in ranges. A range counts once, even if it ran several times. Runs that a
+ * single thread would not have reached do not count.
  */
 
 import { addEvents } from "../explore/search/report.ts";
@@ -12,7 +12,7 @@ export interface Stretch {
   readonly to: number;
 }
 
-/** The result of a stretch, as plain data. It omits paths, which can be reproduced from the run number. */
+/** The result of a range of runs, as plain data. It omits paths, which can be reproduced from the run number. */
 export interface StretchReport extends Stretch, SimulationProgress {
   readonly fired: readonly number[];
   readonly events: { readonly [event: string]: number };

@@ -105,7 +105,10 @@ export class Walker implements Offer {
     return this.agents.of(this.action(i), before, after, this.#moves[i]! * before.length);
   }
 
-  /** Audits the states in which the code did something for the first time, and those of the last walk. @throws ActionError or Misread */
+  /**
+   * Audits the states in which the code did something for the first time, and those of the last walk.
+   * @throws ActionError or Misread
+   */
   audit(): void {
     const { words } = this.instance;
     const count = this.#length + 1;
@@ -215,7 +218,7 @@ export class Walker implements Offer {
     this.#states.set(after, (this.#length + 1) * words);
   }
 
-  /** The steps taken, and the last `more` that are noted. */
+  /** The path of the steps taken, followed by `more` steps that were only recorded. */
   #path(more = 0): PackedPath {
     const length = this.#length + more;
     return {

@@ -1,4 +1,4 @@
-/** The commands and their options, as data: what the command line takes, and what the help says of it. */
+/** Declares the commands and their options as data, for the parser and the help. */
 
 import { STEP_SECONDS } from "../../explore/threads/watchdog.ts";
 import { count } from "../../report/text/figures.ts";
@@ -17,13 +17,13 @@ import {
 
 export interface Option {
   readonly about: string;
-  /** What the help calls its value; a flag has none. */
+  /** The name of its value in the help. A flag has none. */
   readonly value?: string;
-  /** Its value where it is not given. */
+  /** Its default value. */
   readonly standard?: string;
 }
 
-/** The words that are no options: any number of them, or one at the most. */
+/** The positional arguments of a command: any number, or at most one. */
 interface Operand {
   readonly name: string;
   readonly isMany: boolean;
@@ -340,7 +340,7 @@ export function commandForm(name: string, { operand }: CommandInfo): string {
   return operand === undefined ? name : `${name} [${operand.name}${operand.isMany ? ".." : ""}]`;
 }
 
-/** The first word that is no option: the command, if there is one of that name. */
+/** The first word that is not an option. It should name a command. */
 export function commandWord(words: readonly string[]): string | undefined {
   return optionWords(words).find((word) => !word.startsWith("-"));
 }

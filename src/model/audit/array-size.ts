@@ -1,4 +1,7 @@
-/** Detects `quorum.size` on an array, where it is `undefined`. Code that goes on to `length` is meant for sets and arrays alike. */
+/**
+ * Detects `quorum.size` on an array, where it is `undefined`. Code that then reads `length` is allowed: it handles both sets
+ * and arrays.
+ */
 
 import { muted } from "../../schema/drafts/alarm.ts";
 import { Misread } from "../../schema/drafts/type.ts";
@@ -6,7 +9,7 @@ import { Misread } from "../../schema/drafts/type.ts";
 export class ArraySizes {
   #asked: { readonly array: object; readonly error: Misread } | undefined;
 
-  /** Notes that the code asks an array for a name. */
+  /** Notes that the code reads the property `name` of an array. */
   note(array: object, name: string | symbol): void {
     if (name === "length" && this.#asked?.array === array) this.#asked = undefined;
     if (name !== "size") return;

@@ -28,14 +28,14 @@ export interface Reached {
 export interface Wanted extends Reached {
   /** Whether the run has taken its steps. */
   readonly hasSteps: boolean;
-  /** How many it has taken by each transition, if a probe in a body has asked. */
+  /** The number of its steps by transition, if a probe in a body asked. */
   readonly fired?: Float64Array;
 }
 
 /** The states that a run has visited. */
 export interface Visited {
   readonly count: number;
-  /** Each state once, in an order whose every beginning is spread over the run. */
+  /** Yields each state once, in an order such that every prefix is spread over the whole run. */
   states(): Iterable<Reached>;
   /** All are audited if that takes at most this much {@link StateAudit.work}. */
   readonly mostWork: number;
@@ -45,7 +45,7 @@ export interface Visited {
 
 /** The work for auditing a whole run: enough for a few thousand states, and a few tenths of a second. */
 export const WHOLE_WORK = 200_000;
-/** Likewise for a model in hand, which has no probes: a few seconds. */
+/** The same for a model that is passed as an object, and so has no probes: a few seconds. */
 export const WHOLE_WORK_IN_HAND = 3_000_000;
 
 /** A sample has at least this many states, unless they take this share of the work for a whole run. */
@@ -127,8 +127,8 @@ export class Audit {
   }
 
   /**
-   * Audits the states that were noted. This comes last where it can, since V8 slows down bodies that get a second kind of draft.
-   * @param also checks a state that a probe has asked for in a way of its own
+   * Audits the states that were noted. Call it last if possible: V8 slows down bodies that get a second kind of draft.
+   * @param also runs a further check on each state that a probe asked for
    * @throws ActionError or Misread for a mistake
    */
   auditNoted(also?: (wanted: Wanted) => void): void {

@@ -1,6 +1,9 @@
-/** The promises of a model's code, and the words for breaking them. */
+/**
+ * The error and the messages for model code that breaks its contract: bodies are deterministic and synchronous, and test
+ * before they write.
+ */
 
-/** A body that is not deterministic, or not done with its guards when it writes. */
+/** The error for a body that is not deterministic, or that writes before its guards have passed. */
 export class Breach extends Error {}
 
 export const BROKEN = {
@@ -10,6 +13,6 @@ export const BROKEN = {
   generator: "answered a generator, which nobody runs",
 } as const;
 
-/** Why a body or property looks at other parts of the state the second time. */
+/** The explanation for a body or property that reads other parts of the state when it runs again. */
 export const KEEPS_ANSWERS =
   "it keeps answers in a variable of its own, where one may be that of another state; it must depend on the state alone";

@@ -1,6 +1,7 @@
 /**
- * Detects bodies that cache answers by less than those depend on, and so lose steps. A function of the state reads the same bits
- * when it runs again at once, whereas one with a cache reads more on a miss. So this check must come before the search.
+ * Detects bodies that cache results under an incomplete key, and so lose steps. A pure function reads the same bits when it
+ * runs twice in a row, whereas one with a cache reads more on a miss. The search would fill the cache, so this check comes
+ * first.
  */
 
 import { noHabits } from "../../schema/drafts/replaced.ts";
@@ -12,7 +13,7 @@ import { guarded, watching } from "./built-ins/guards.ts";
 
 const KEEPS = `looked at other parts of the state when it was run again: ${KEEPS_ANSWERS}`;
 
-/** States whose steps are tried, and how many choices in all. */
+/** The number of states whose steps are tried, and the total number of choices. */
 const STATES = 16;
 const CHOICES = 300;
 
@@ -34,7 +35,7 @@ function findIn(instance: Instance): Caching | undefined {
     Int32Array,
     Int32Array,
   ];
-  // An element that a body assigns must not stand in the draft from then on.
+  // An element that a body assigns must not stay in the draft afterwards.
   const habits = { ...noHabits(), assignsElements: true };
   const unit = new Unit(state, { read, written: { wrote, added } }, habits);
   const draft: unknown = unit.evaluate(
@@ -57,7 +58,7 @@ function findIn(instance: Instance): Caching | undefined {
       state.set(from);
       return draft;
     };
-    /** What `look` answers, and must read twice. */
+    /** Calls `look` twice, and returns its first result.  @throws Breach if the two calls read different bits */
     const twice = <R>(look: () => R): R => {
       read.fill(0);
       const answer = look();
@@ -77,7 +78,7 @@ function findIn(instance: Instance): Caching | undefined {
     try {
       watching(() => tryAll(transition, from));
     } catch (error) {
-      // What else goes wrong is for the search to report.
+      // The search reports all other errors.
       if (error instanceof Breach) return { message: error.message, state: from };
     }
     return undefined;

@@ -1,4 +1,7 @@
-/** The objects of a model's own that outlive a step, such as `const NOOP = { op: 0 }`. Code may compare a state with them. */
+/**
+ * Tracks the constants of a model: objects that outlive a step, such as `const NOOP = { op: 0 }`. Code may compare a state
+ * with them.
+ */
 
 import { isOneObject } from "../../schema/plain/one-object.ts";
 import { contentOf } from "./content.ts";
@@ -8,7 +11,7 @@ const MOST_CONSTANTS = 1024;
 
 export class Constants {
   readonly #byContent = new Map<string, object>();
-  /** The objects that were stored: `true` after once, then their content, and `null` if that has changed. */
+  /** For each stored object: `true` if it was stored once, then its content, and `null` if the content has changed. */
   readonly #stored = new WeakMap<object, true | string | null>();
   /** The objects handed out since {@link restore}, with their fields. */
   #lent: (readonly [object, object])[] = [];
@@ -40,7 +43,7 @@ export class Constants {
     return this.#stored.get(constant) === null ? undefined : this.lend(constant, content);
   }
 
-  /** Likewise for any object of the model's own, if it has this content. */
+  /** Like {@link withContent}, for a given object of the model: hands it out if it has this content. */
   lend(constant: object, content: string): object | undefined {
     if (contentOf(constant) !== content) return undefined;
     for (const own of ownObjectsIn(constant))

@@ -1,9 +1,12 @@
-/** The content of a part, a value or plain data as a text. Equal things have the same, whatever order their fields have. */
+/**
+ * Converts a part of the state, a value or plain data to canonical text. Equal things have the same text, whatever their
+ * field order.
+ */
 
 import { elementsOf, UNORDERED } from "../../schema/drafts/collection.ts";
 import { isOneObject } from "../../schema/plain/one-object.ts";
 
-/** Deeper data of a model's own is no value of a state, and may have cycles. */
+/** Data that is nested deeper cannot be a value of a state, and may have cycles. */
 const MOST_DEPTH = 8;
 
 export function contentOf(thing: unknown, depth = 0): string {

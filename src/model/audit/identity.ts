@@ -26,10 +26,10 @@ export type Identities = "own" | "shared" | "shared with values" | "apart";
 /** Each part is compared with at most this many others. */
 const MOST_PARTS = 64;
 
-/** Equal things that one object stands for. */
+/** A group of equal things that one object represents. */
 interface Group {
   readonly shown: object;
-  /** What that object shows, without its checks. */
+  /** The data behind that object, without the checks of a strict view. */
   readonly data: object;
   /** The content of a value or constant. That of a part can change. */
   readonly content: string | undefined;
@@ -63,7 +63,7 @@ export class Sharing {
     this.#constants = constants;
   }
 
-  /** The paths of the parts for which another object stood, or which stood for another. */
+  /** The paths of the parts that share their object with something else. */
   get sharedPaths(): string[] {
     const groups = [...new Set(this.#groupOf.values())].filter(({ size }) => size > 1);
     return groups.flatMap(({ parts }) => parts.map(({ path }) => path));

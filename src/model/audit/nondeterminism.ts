@@ -9,12 +9,15 @@ import { isFine } from "../property.ts";
 import { BROKEN } from "./breach.ts";
 import { now } from "./built-ins/impure-calls.ts";
 
-/** States whose steps are taken again, each at least once. */
+/** The number of states whose steps are taken again, each at least once. */
 const STATES_REVISITED = 8;
-/** First states that are made again, and how often. */
+/** The number of first states that are created again, and how often. */
 const FIRST_STATES = 16;
 const FIRST_VISITS = 16;
-/** How often a state is visited again, all together, and when that is given up: in a small run chance has few chances to show. */
+/**
+ * The total number of revisits, and their time limit. A small run gives randomness few chances to show, so states are
+ * repeated.
+ */
 const VISITS = 64;
 const MILLISECONDS = 10;
 
@@ -25,7 +28,7 @@ interface Visit {
   readonly steps: { readonly action: number; readonly after: Int32Array }[];
 }
 
-/** A state of which something is not as it was. */
+/** A state whose steps or property results differ from those of the search. */
 export interface Change {
   readonly what: string;
   readonly words: Int32Array;
@@ -36,7 +39,7 @@ export class DeterminismCheck {
   readonly #instance: Instance;
   readonly #properties: readonly string[];
   readonly #visits: Visit[] = [];
-  /** The one whose steps are taken now. */
+  /** The visit whose steps are being taken. */
   #open: Visit | undefined;
   /** The first states, where this worker made them. */
   readonly #first: Int32Array[] = [];
@@ -54,17 +57,19 @@ export class DeterminismCheck {
     if (this.#open !== undefined) this.#visits.push(this.#open);
   }
 
-  /** Notes a step of that state, by the number of its action, or a first state with −1 for it. */
+  /** Notes a step of that state by the index of its action, or a first state if `action` is −1. */
   note(action: number, after: Int32Array): void {
     if (action >= 0) this.#open?.steps.push({ action, after: after.slice() });
     else if (this.#first.length < FIRST_STATES) this.#first.push(after.slice());
   }
 
-  // What follows runs bodies on plain data, and so comes last: V8 compiles those worse that were given two sorts of drafts.
+  // The methods below run bodies on plain data, so they are called last: V8 optimizes a body less well once it has seen two
+  // kinds of draft.
 
   /**
-   * Makes first states again, takes the steps of all states noted, and asks the properties about them, on plain data.
-   * @param isViolated whether some state violates a property: then it is not known of which these hold.
+   * Recomputes the first states, and the steps and properties of the noted states, on plain data.
+   * @param isViolated whether some state violates a property. Properties are then skipped, since they may fail in the noted
+   * states.
    */
   findChange(isViolated: boolean): Change | undefined {
     const properties = isViolated ? [] : this.#properties;

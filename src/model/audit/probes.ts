@@ -1,6 +1,6 @@
 /**
- * What the probes in a model file call; `instrument.ts` inserts them. A probe changes no result. It asks for an audit of the
- * current state when its branch runs for the first time, or when it sees `===` tell two equal objects apart.
+ * The runtime of the probes that `instrument.ts` inserts into a model file. A probe changes no result. It asks for an audit
+ * of the current state when its branch runs for the first time, or when it sees `===` tell two equal objects apart.
  */
 
 import { alarm } from "../../schema/drafts/alarm.ts";
@@ -15,7 +15,7 @@ export const seen: {
   states: { readonly state: Int32Array; readonly hasSteps: boolean }[];
   /** The model's own objects that were compared with an equal part or value, and whether that `===` was ever true. */
   constants: Map<object, () => boolean>;
-  /** Has the stack of the latest such comparison, of constants or not, while `keepsStack` is set. */
+  /** Holds the stack of the latest comparison of equal objects, while `keepsStack` is set. */
   comparison: Error | undefined;
   keepsStack: boolean;
 } = { states: [], constants: new Map(), comparison: undefined, keepsStack: false };
@@ -28,11 +28,11 @@ const files: Int32Array[] = [];
 /** Whether this thread has loaded a file with probes. */
 export const hasProbes = (): boolean => files.length > 0;
 
-/** The objects that code has compared with their equals, but for sentinels: those that it has also found to be themselves. */
+/** The objects that code has compared with equal ones. Sentinels, for which the comparison was sometimes true, are left out. */
 export const comparedConstants = (): object[] =>
   [...seen.constants].filter(([, wasSame]) => !wasSame()).map(([constant]) => constant);
 
-/** Has every probe ask again. */
+/** Resets all probes, so that each asks for an audit again. */
 export function resetProbes(): void {
   for (const counts of files) counts.fill(0);
   seen.states.length = 0;
@@ -102,7 +102,7 @@ export function probesOfFile(count: number) {
 
 const isOfState = (thing: object): boolean => "$path" in thing || isOneObject(thing);
 
-/** Whether two different objects are equal, and code would do well not to rely on their being different. */
+/** Whether two distinct objects are equal in content, so that comparing them by `===` is probably a mistake. */
 function areMistaken(a: object, b: object): boolean {
   const [one, other] = [knownContent(a), knownContent(b)];
   if (one !== undefined && other !== undefined) return a !== b && one === other;
@@ -117,7 +117,7 @@ function areMistaken(a: object, b: object): boolean {
 const isRow = (thing: object): thing is { readonly $path: string } =>
   !(Symbol.iterator in thing) && "$path" in thing && (thing.$path as string).endsWith("]");
 
-/** An insertion, after a comment that gives its length. */
+/** Prefixes inserted code with a comment that gives its length, so that {@link sourceOf} can remove it. */
 export const marked = (text: string): string => `/*$${text.length}*/${text}`;
 
 /** The source of a function as its author wrote it. */

@@ -1,4 +1,7 @@
-/** Detects a body whose answer holds work that nobody carries out: a generator, or the next state or record, in the manner of a reducer. */
+/**
+ * Detects a body that returns work instead of doing it: a function, a generator, or the next state or record, as a reducer
+ * would.
+ */
 
 import { types } from "node:util";
 import { type AnyType, Misread } from "../../schema/drafts/type.ts";

@@ -1,4 +1,7 @@
-/** Which parts of a state can stand for each other, since they have the same fields or methods. */
+/**
+ * Groups the types of a state into sorts. Parts of one sort have the same fields or methods, so the audit can substitute one
+ * for another.
+ */
 
 import { type AnyType, Scalar } from "../../schema/drafts/type.ts";
 import { typesIn } from "../../schema/parts.ts";
@@ -12,7 +15,7 @@ import type { Instance } from "../instance.ts";
 
 const sorts = new WeakMap<AnyType, string | undefined>();
 
-/** What such parts have in common; `undefined` for types whose parts are never compared. */
+/** A key that is equal for types of the same sort; `undefined` for types whose parts are never compared. */
 export function sortOf(type: AnyType): string | undefined {
   if (!sorts.has(type)) sorts.set(type, makeSort(type));
   return sorts.get(type);
@@ -50,7 +53,10 @@ export function typesWithEquals({ root, transitions }: Instance): ReadonlySet<An
   return new Set(places.filter((type) => isShared(sortOf(type)) || (hasJson && type instanceof RecordPlace)));
 }
 
-/** The types of all parts: twice for those that an array repeats, but for its own records, which stay apart. */
+/**
+ * The types of all parts. A type that an array repeats is listed twice, except the array's own records, which are never
+ * shared.
+ */
 function placesIn(type: AnyType, isRepeated: boolean): AnyType[] {
   const own =
     sortOf(type) === undefined || type instanceof RecordValueType ? [] : isRepeated ? [type, type] : [type];

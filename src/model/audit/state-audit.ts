@@ -1,4 +1,7 @@
-/** Audits single states: runs their steps and properties on strict drafts, and looks for what a search would let pass. */
+/**
+ * Audits single states: runs their steps and properties on strict drafts, and looks for mistakes that a search would not
+ * notice.
+ */
 
 import { alarm, muted, takeError } from "../../schema/drafts/alarm.ts";
 import { Misread } from "../../schema/drafts/type.ts";
@@ -20,10 +23,10 @@ import { typesWithEquals } from "./sorts.ts";
 import type { Observer } from "./strict/observer.ts";
 import { StrictValues } from "./strict/strict-values.ts";
 
-/** Model code that can be run several times. It returns what it came to, as data that can be compared. */
+/** Model code that can be run several times. It returns its result as comparable data. */
 type Code = () => unknown;
 
-/** What came of one run. */
+/** The result of one run, or its exception. */
 type Outcome = { readonly sharing: Sharing } & ({ readonly result: unknown } | { readonly thrown: unknown });
 
 /** The number of audited states in which to look for a valid use of `===`. */
@@ -38,7 +41,7 @@ const MOST_WORK_OF_RUN = 1_000_000;
 export class StateAudit {
   /** A measure of the time that audits have taken, which does not depend on the machine. A read of the state counts 1. */
   work = 0;
-  /** Whether code that stores objects runs again. Among many states, the next one shows its constants as well. */
+  /** Whether to rerun code that stores objects, to find constants. In a large run, the next state reveals them anyway. */
   repeatsStores = true;
   /** The work at which the current run is given up. */
   #mostWork = Infinity;
@@ -93,7 +96,7 @@ export class StateAudit {
     });
   }
 
-  /** Likewise for one step. */
+  /** Like {@link audit}, for one step. */
   auditStep(state: object, properties: Instance["properties"], { action, choice }: StepLabel): void {
     const transition = this.#instance.transitions.find(({ name }) => name === action);
     this.#audit(state, properties, (successors) => {
@@ -226,7 +229,7 @@ export class StateAudit {
       if (cause instanceof Misread) throw own.thrown;
       return own;
     }
-    // A second run shows which of the stored objects are constants, and a third one whether they meet their equals.
+    // A second run shows which stored objects are constants, and a third whether the code sees objects equal to them.
     let again: Outcome = own;
     for (let runs = 1; runs < 3 && this.#noteStored(runs === 1); runs++) again = this.#run(code, "own");
     if (!again.sharing.hasEquals || !this.#differs(code, own, "shared")) return own;
@@ -237,7 +240,7 @@ export class StateAudit {
     throw this.#compared(code);
   }
 
-  /** Notes the objects that the last run has stored.  @returns whether another run would tell more */
+  /** Notes the objects that the last run has stored.  @returns whether another run could reveal more */
   #noteStored(isFirstRun: boolean): boolean {
     if (this.#stored.isEmpty) return false;
     const known = this.constants.size;
@@ -266,7 +269,7 @@ export class StateAudit {
     }
   }
 
-  /** Whether code does something else than in its `own` run when it gets other objects. */
+  /** Whether code behaves differently from its `own` run when it gets other objects. */
   #differs(code: Code, own: Outcome, identities: Identities): boolean {
     const other = this.#run(code, identities, own.sharing);
     const { written } = own.sharing;

@@ -1,4 +1,4 @@
-/** The space-time diagram of a trace as an SVG document, readable in light and dark. */
+/** Exports the space-time diagram of a trace as an SVG document with light and dark colours. */
 
 import { type Arrow, layOut, type Point, type Row } from "../../trace/space-time.ts";
 import type { TraceDocument } from "../../trace/trace-document.ts";

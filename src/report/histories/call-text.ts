@@ -11,7 +11,7 @@ export function callText({ method, args }: Pick<JudgedOperation, "method" | "arg
 
 const LONGEST_VALUE = 60;
 
-/** A value as JSON has it, cut if it is long. */
+/** A value as JSON, shortened if it is long. */
 export function valueText(value: Value): string {
   return shortened(printable(canonicalText(value)), LONGEST_VALUE);
 }

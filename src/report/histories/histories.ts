@@ -1,10 +1,10 @@
-/** Several histories judged in one run. */
+/** Combines the results of `muchado linearize` for several histories, as text and as JSON. */
 
 import type { HistoryJudgement } from "../../verdict/judge-history.ts";
 import type { IsolationJudgement } from "../../verdict/judge-isolation.ts";
 import { count } from "../text/figures.ts";
 
-/** What came of one of them. */
+/** The result for one of several histories. */
 export type AnswerAmongOthers = { readonly file: string } & (
   | { readonly kind: (HistoryJudgement | IsolationJudgement)["verdict"]; readonly printed: string }
   | {
@@ -24,7 +24,7 @@ const KINDS: readonly AnswerAmongOthers["kind"][] = [
   "not looked at",
 ];
 
-/** How many came to what, in a line below their texts. */
+/** A summary line that counts the histories by result. */
 export function historiesText(answers: readonly AnswerAmongOthers[]): string {
   const parts = KINDS.flatMap((kind) => {
     const number = answers.filter((answer) => answer.kind === kind).length;
@@ -39,7 +39,7 @@ interface HistoriesAnswer {
   readonly answers: readonly AnswerAmongOthers[];
 }
 
-/** One document with those of all histories, each as it would be by itself. */
+/** One JSON document that contains the document of each history unchanged. */
 export function historiesDocument({ tool, exitCode, answers }: HistoriesAnswer): string {
   const documents = answers.map((answer) => {
     if ("printed" in answer) return answer.printed.trimEnd();

@@ -1,4 +1,4 @@
-/** Operations as bars in time: which overlap, and which came before which. */
+/** Draws the operations of a history as bars on a timeline, to show their order and overlaps. */
 
 import type { HistoryExplanation, JudgedOperation } from "../../verdict/judge-history.ts";
 import { plural } from "../text/figures.ts";
@@ -6,11 +6,11 @@ import type { Painter } from "../text/paint.ts";
 import { printable } from "../text/printable.ts";
 import { callText, shortened, valueText } from "./call-text.ts";
 
-/** How many operations are shown; those that ended last. */
+/** The maximum number of operations shown. Those that ended last are chosen. */
 const MOST_OPERATIONS = 12;
 const LONGEST_CLIENT = 12;
 const LEAST_CALL = 12;
-/** What a line takes at least, save the bar; that has two columns for each operation at most. */
+/** The minimum width of a line without its bar. The bar takes at most two columns for each operation. */
 const LEAST_ROOM = 36;
 const INDENT = "  ";
 
@@ -23,7 +23,7 @@ export function diagramLines(
 ): string[] {
   const endOf = ({ isPending, ended }: JudgedOperation): number =>
     isPending || ended === null || ended > position ? Infinity : ended;
-  // What is pending since long ago is as good a suspect as what has just been called, and no better.
+  // Rank a pending operation by its call, so that old ones do not crowd out recent operations.
   const recency = (operation: JudgedOperation): number =>
     operation.isPending ? operation.called : Math.min(endOf(operation), position);
   const shown = known
@@ -74,7 +74,7 @@ export function diagramLines(
 
 const HEAD = ["line", "client", "call", "time"];
 
-/** `read() → 1`; a call whose return nobody saw, or not before the end, has a question mark. */
+/** `read() → 1`. A call that is still open at the end of the prefix gets a question mark. */
 function answeredText(operation: JudgedOperation, isOpen: boolean): string {
   const { result } = operation;
   const answer = isOpen ? " → ?" : result === undefined ? "" : ` → ${valueText(result)}`;

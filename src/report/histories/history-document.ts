@@ -1,24 +1,24 @@
-/** The JSON document that answers `muchado linearize`. */
+/** Formats the result of `muchado linearize` as JSON. */
 
 import type { Value } from "../../history/operations/value.ts";
 import type { HistoryJudgement, HistoryLimit } from "../../verdict/judge-history.ts";
 
-/** Everything that there is to say of a history. */
+/** The complete result for one history. */
 export interface HistoryAnswer {
   readonly tool: { readonly name: string; readonly version: string };
   readonly exitCode: number;
   readonly file: string;
-  /** As it is called on the command line. */
+  /** The specification's name on the command line. */
   readonly specification: string;
   readonly judgement: HistoryJudgement;
-  /** What ended the search before the verdict was known; `null` where it is. */
+  /** The limit that ended the search without a verdict; `null` if there is a verdict. */
   readonly limit: HistoryLimit | "interrupted" | null;
   readonly seconds: number;
   /** The command that repeats the run. */
   readonly repeat: string;
 }
 
-/** The document as text, with a final newline. Integers that JSON readers would round stand as strings. */
+/** The document as text, with a final newline. Integers that JSON readers would round are written as strings. */
 export function historyDocument(answer: HistoryAnswer): string {
   const { tool, exitCode, file, specification, judgement, limit, seconds, repeat } = answer;
   const { verdict, configurations, operations, linearization, explanation } = judgement;

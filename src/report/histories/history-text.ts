@@ -1,4 +1,4 @@
-/** What is to be said of a recorded history, as a person reads it: the verdict first, then why. */
+/** Formats the result of `muchado linearize` for a terminal: the verdict first, then the explanation. */
 
 import { canonicalText } from "../../history/operations/value.ts";
 import type {
@@ -16,14 +16,14 @@ import { diagramLines } from "./history-diagram.ts";
 import type { HistoryAnswer } from "./history-document.ts";
 
 export interface HistoryTextOptions {
-  /** Columns of the terminal; none where lines may be of any length. */
+  /** The terminal width; `undefined` if it is unknown. */
   readonly width: number | undefined;
   readonly paint: Painter;
 }
 
 const DEFAULT_WIDTH = 80;
 const LEAST_WIDTH = 40;
-/** How many of the last steps of an order are told. */
+/** How many of the last steps of an order are printed. */
 const TOLD_STEPS = 8;
 const LONGEST_STATE = 160;
 
@@ -53,7 +53,7 @@ export function historyText(answer: HistoryAnswer, { width, paint }: HistoryText
   return `${lines.join("\n")}\n`;
 }
 
-/** How many columns lines take. */
+/** The width to which lines are wrapped. */
 export function roomIn(width: number | undefined): number {
   return Math.max(LEAST_WIDTH, width ?? DEFAULT_WIDTH);
 }
@@ -74,7 +74,7 @@ function figures({
   ].join(", ");
 }
 
-/** What ended a search. */
+/** Says which limit ended a search. */
 export function stopped(limit: HistoryAnswer["limit"]): string {
   switch (limit) {
     case "interrupted":
@@ -122,7 +122,7 @@ function explanationLines(
   ];
 }
 
-/** What the log or the command may have got wrong. */
+/** Hints at likely mistakes in the log or the command line. */
 function hintsOf({ failed, initial }: HistoryExplanation): string[] {
   const hints: string[] = [];
   if (failed !== null) {
@@ -167,7 +167,7 @@ function attemptLines(
 const stepText = (operation: JudgedOperation): string =>
   `${callText(operation)} by ${printable(operation.client)}`;
 
-/** Lines of at most `width` columns, each behind `indent`; a word that is longer stands alone. */
+/** Wraps text into indented lines of at most `width` columns. A longer word gets a line of its own. */
 export function wrapped(text: string, width: number, indent: string): string[] {
   const lines: string[] = [];
   let line = indent;

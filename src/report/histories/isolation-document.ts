@@ -1,4 +1,4 @@
-/** The JSON document that answers `muchado linearize --consistency LEVEL` for transactions. */
+/** Formats the result of an isolation check, `muchado linearize --consistency LEVEL`, as JSON. */
 
 import type { Link } from "../../history/isolation/explain-order.ts";
 import type { Value } from "../../history/operations/value.ts";
@@ -11,23 +11,23 @@ import {
   type Reason,
 } from "./isolation-reasons.ts";
 
-/** Everything that there is to say of how transactions were kept apart. */
+/** The complete result of an isolation check. */
 export interface IsolationAnswer {
   readonly tool: { readonly name: string; readonly version: string };
   readonly exitCode: number;
   readonly file: string;
   readonly judgement: IsolationJudgement;
-  /** What ended the search before the verdict was known; `null` where it is. */
+  /** The limit that ended the search without a verdict; `null` if there is a verdict. */
   readonly limit: IsolationJudgement["limit"] | "interrupted";
   readonly seconds: number;
   /** The command that repeats the run. */
   readonly repeat: string;
 }
 
-/** How many anomalies the document has; more are only counted. */
+/** The maximum number of anomalies that are listed. The rest are only counted. */
 const MOST_ANOMALIES = 1000;
 
-/** The document as text, with a final newline. Integers that JSON readers would round stand as strings. */
+/** The document as text, with a final newline. Integers that JSON readers would round are written as strings. */
 export function isolationDocument(answer: IsolationAnswer): string {
   const { tool, exitCode, file, judgement, limit, seconds, repeat } = answer;
   const { level, verdict, transactions, order, anomalies, conflicts, doubts } = judgement;

@@ -1,4 +1,4 @@
-/** Why transactions were not kept apart, in sentences. */
+/** Explains isolation anomalies and dependency cycles in sentences. */
 
 import type { Conflict } from "../../history/isolation/check-isolation.ts";
 import type { Link } from "../../history/isolation/explain-order.ts";
@@ -9,15 +9,15 @@ import type { JudgedTransaction } from "../../verdict/judge-isolation.ts";
 import { printable } from "../text/printable.ts";
 import { shortened, valueText } from "./call-text.ts";
 
-/** A sentence, and below it others that it rests on. */
+/** A sentence, with the reasons that support it. */
 export interface Reason {
   readonly text: string;
   readonly because: readonly Reason[];
 }
 
-/** What is wrong with some transactions. They are called T1, T2 and so on, in the order in which they stand here. */
+/** An anomaly among some transactions. Its text calls them T1, T2 and so on, in the order of `transactions`. */
 export interface Problem {
-  /** As the literature calls it, or Elle, whose names many know. */
+  /** Its name in the literature, or in Elle. */
   readonly name: string;
   readonly transactions: readonly number[];
   readonly reasons: readonly Reason[];
@@ -65,7 +65,7 @@ export function problemOfConflict(
   return { name: isAnyOrder ? "no-order" : nameOfCycle(cycle), transactions, reasons };
 }
 
-/** The phenomena of Adya (1999) by what a cycle is made of, with the endings that Elle gives them. */
+/** Names a cycle by the kinds of its edges, after Adya (1999) and with Elle's suffixes. */
 function nameOfCycle(cycle: readonly Link[]): string {
   const has = (kind: Link["kind"]): number => cycle.filter((link) => link.kind === kind).length;
   const name =
@@ -77,7 +77,7 @@ function reasonOf(link: Link, named: readonly number[], known: readonly JudgedTr
   const { key, value, witness, because = [] } = link;
   const [from, to] = [nameIn(named, link.from), nameIn(named, link.to)];
   const name = keyText(key);
-  /** What the transaction added to the list that was read, or what it wrote. */
+  /** The value that the transaction wrote, or that it appended to the list that was read. */
   const writeOf = (writer: number): string => {
     const isIn = (one: Value): boolean => isList(value) && value.some((element) => isSame(element, one));
     const writes = known[writer]!.steps.filter((step) => step.kind !== "read" && isSame(step.key, key));
@@ -126,7 +126,7 @@ const readText = (key: Value, value: Value): string => `read(${keyText(key)}) â†
 
 const LONGEST_KEY = 40;
 
-/** How much of a list is shown: its end says who wrote last. */
+/** The maximum length of a printed list. Its end is kept, because that shows who wrote last. */
 const LONGEST_LIST = 48;
 
 function readValueText(value: Value): string {

@@ -1,4 +1,4 @@
-/** What is to be said of how transactions were kept apart, as a person reads it: the verdict first, then why. */
+/** Formats the result of an isolation check for a terminal: the verdict first, then the anomalies. */
 
 import { canonicalText } from "../../history/operations/value.ts";
 import type { IsolationJudgement } from "../../verdict/judge-isolation.ts";
@@ -17,9 +17,9 @@ import {
   stepsText,
 } from "./isolation-reasons.ts";
 
-/** How many anomalies and doubts are told. */
+/** How many anomalies and doubts are printed. */
 const TOLD_PROBLEMS = 3;
-/** How deep reasons of reasons are told. */
+/** The maximum depth of nested reasons. */
 const TOLD_DEPTH = 4;
 
 const STANDINGS = { satisfied: "good", violated: "bad", unknown: "doubtful" } as const;
@@ -63,14 +63,14 @@ function figures({ judgement: { transactions }, seconds }: IsolationAnswer): str
   ].join(", ");
 }
 
-/** What the log or the command may have got wrong. */
+/** Hints at likely mistakes in the log or the command line. */
 function hintsOf({ anomalies }: IsolationJudgement): string[] {
   const hints: string[] = [];
   if (anomalies.some(({ kind }) => kind === "aborted-read"))
     hints.push(
       "What may have committed all the same, such as a request that timed out, has to end in info, not in fail.",
     );
-  // A value that was read from a register is the one that nobody wrote; of a list, an element is.
+  // Only for a register is the unwritten value the whole value that was read. For a list, it is one element.
   const unwritten = anomalies.filter(({ kind, value, other }) => kind === "garbage-read" && value === other);
   const first = unwritten[0]?.value;
   if (first !== undefined && unwritten.every(({ value }) => value === first)) {
@@ -112,7 +112,7 @@ function reasonLines({ text, because }: Reason, room: number, depth: number): st
   ];
 }
 
-/** Lines of which all but the first stand two columns further in. */
+/** Wraps text with a hanging indent of two columns. */
 function hanging(text: string, room: number, indent: string): string[] {
   const [first, ...more] = wrapped(text, room, indent);
   return more.length === 0

@@ -1,17 +1,17 @@
-/** GitHub's workflow commands: lines in a log that become annotations of a pull request. */
+/** Formats complaints as GitHub workflow commands: log lines that become annotations of a pull request. */
 
 import { type Complaint, complaintsOf, levelOf } from "../../gate/complaints.ts";
 import { plural } from "../text/figures.ts";
 import { printable } from "../text/printable.ts";
 import { type PipelineReport, type Place, runTitle } from "./pipeline-report.ts";
 
-/** More of one level in a step are not shown. */
+/** GitHub shows at most this many annotations of one level for a step. */
 const MOST_OF_A_LEVEL = 10;
 const MOST_CHARACTERS = 4000;
 
 type Level = "error" | "warning";
 
-/** A line for each complaint; the last one says how many more there are. */
+/** One line for each complaint. If there are too many, the last line counts the rest. */
 export function annotations(report: PipelineReport): string {
   const complaints = complaintsOf(report.outcome);
   return (["error", "warning"] as const)

@@ -1,4 +1,4 @@
-/** The answer of a pipeline as one JSON document, which `ci.schema.json` describes. */
+/** Formats the outcome of `muchado ci` as JSON; see `ci.schema.json`. */
 
 import type { Outcome } from "../../gate/outcome.ts";
 import { jsonText } from "../../schema/plain/json-text.ts";

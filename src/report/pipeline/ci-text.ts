@@ -1,4 +1,4 @@
-/** What a pipeline's gates say, as a person reads it, and what it all comes to. */
+/** Formats the failed gates and the summary of `muchado ci` for a terminal. */
 
 import type { GateFailure } from "../../gate/gates.ts";
 import type { Outcome } from "../../gate/outcome.ts";
@@ -14,7 +14,7 @@ export function gateText(failures: readonly GateFailure[], paint: Painter): stri
     .join("");
 }
 
-/** The last lines: how many runs, mutants and gates, what they took, and the exit code. */
+/** The summary: the numbers of runs, mutants and failed gates, the time, and the exit code. */
 export function outcomeText(outcome: Outcome, seconds: number, paint: Painter): string {
   const { runs, mutants, failures, certified, exitCode } = outcome;
   const general = gateText(

@@ -1,4 +1,7 @@
-/** JUnit XML: a suite for each run, a case for each property, and one for each thing that is asked of a run beside that. */
+/**
+ * Formats the outcome of `muchado ci` as JUnit XML: a suite for each run, with a case for the search, each property and each
+ * failed gate.
+ */
 
 import type { GateFailure } from "../../gate/gates.ts";
 import { fateOf, surprises, type TriedMutant } from "../../gate/mutants.ts";
@@ -8,7 +11,7 @@ import { painter } from "../text/paint.ts";
 import { type Element, element, xmlDocument } from "../text/xml.ts";
 import { type PipelineReport, runTitle } from "./pipeline-report.ts";
 
-/** How a case ended: nothing where it passed. */
+/** How a case ended, unless it passed. */
 type End = { readonly kind: "skipped" | "error" | "failure"; readonly type: string; readonly text: string };
 
 interface Case {
@@ -23,7 +26,7 @@ interface Suite {
   readonly cases: readonly Case[];
   readonly seconds: number;
   readonly properties: { readonly [name: string]: string | number };
-  /** What is printed of the run. */
+  /** The run's text report. */
   readonly output: string | undefined;
 }
 
@@ -55,10 +58,7 @@ export function junitXml({ outcome, startedAt }: PipelineReport): string {
   );
 }
 
-/**
- * Names the cases of a document in their order. Readers know a case by its class and name alone, so where it would share both
- * with one before it, it is numbered.
- */
+/** Makes the names of cases unique. JUnit readers identify a case by its class and name, so a repeated pair gets a number. */
 function naming(): (one: Case) => string {
   const seen = new Map<string, number>();
   return ({ classname, name }) => {
@@ -70,8 +70,8 @@ function naming(): (one: Case) => string {
 }
 
 /**
- * The class of what is said of a target: `models/lease.ts` is `models.lease`. What stands before the last dot is a package to
- * readers, so a name has no dots of its own.
+ * The class name of a target: `models/lease.ts` becomes `models.lease`. Readers take everything before the last dot for a
+ * package, so dots within a name are replaced.
  */
 function classOf(target: string): string {
   const parts = target
@@ -123,7 +123,7 @@ function prefixed(prefix: string, values: { readonly [name: string]: number }): 
   return Object.fromEntries(Object.entries(values).map(([name, value]) => [`${prefix} ${name}`, value]));
 }
 
-/** A search that ends at a counterexample has done what it is for. */
+/** The result of the search itself. A search that stops at a counterexample passes. */
 function endOfSearch({ failure, verdict, limit }: Run): End | undefined {
   if (failure !== null) {
     const text = failure.step === null ? failure.message : `${failure.message}\nat the step ${failure.step}`;

@@ -1,4 +1,4 @@
-/** The summary of a pipeline in Markdown, for the page of a build. */
+/** Formats the outcome of `muchado ci` as Markdown, for the summary page of a build. */
 
 import { type Complaint, complaintsOf } from "../../gate/complaints.ts";
 import type { TraceDocument } from "../../trace/trace-document.ts";
@@ -12,7 +12,7 @@ import { traceLines } from "../traces/trace-text.ts";
 import { type PipelineReport, runTitle } from "./pipeline-report.ts";
 
 export interface MarkdownOptions {
-  /** What does not fit in it is left out, and that is said. */
+  /** The size limit. Sections beyond it are left out, with a note. */
   readonly mostBytes?: number;
 }
 
@@ -77,10 +77,10 @@ function section(complaint: Complaint, { outcome, sources }: PipelineReport): st
   return `${parts.join("\n\n")}\n\n`;
 }
 
-/** What Mermaid draws unless it is told otherwise. */
+/** The default limit of Mermaid on the size of a diagram. */
 const MOST_DIAGRAM_CHARACTERS = 50_000;
 
-/** The counterexample as a picture, where it is not too large to be drawn. */
+/** The counterexample as a Mermaid diagram, unless it is too large. */
 function diagram(document: TraceDocument | undefined): string[] {
   const text = document && mermaidText(document);
   if (text === undefined) return [];
@@ -89,7 +89,7 @@ function diagram(document: TraceDocument | undefined): string[] {
     : [fenced(text.trimEnd(), "mermaid")];
 }
 
-/** Text in which nothing is markup, also in a table. */
+/** A code span that is safe from markup, even in a table. */
 function code(text: string): string {
   const plain = printable(text).replaceAll("|", "\\|");
   const ticks = "`".repeat(longestRun(plain) + 1);
@@ -97,7 +97,7 @@ function code(text: string): string {
   return ticks + padding + plain + padding + ticks;
 }
 
-/** Lines in a block that none of them can end. */
+/** A fenced code block that its content cannot close. */
 function fenced(text: string, language: string): string {
   const ticks = "`".repeat(Math.max(3, longestRun(text) + 1));
   return `${ticks}${language}\n${text}\n${ticks}`;

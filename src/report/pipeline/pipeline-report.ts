@@ -1,4 +1,4 @@
-/** What the reports of a pipeline are made from. */
+/** The input that all reporters of `muchado ci` share: the outcome, with source locations and traces. */
 
 import type { Outcome } from "../../gate/outcome.ts";
 import type { TraceDocument } from "../../trace/trace-document.ts";
@@ -10,17 +10,20 @@ export interface PipelineReport {
   /** For each run of the outcome, in its order. */
   readonly sources: readonly RunSource[];
   readonly startedAt: Date;
-  /** The file that says what is run, for complaints about nothing that is in another file. Written as those of the runs. */
+  /**
+   * The configuration file, which locates complaints that have no other file. Its path is written like {@link
+   * RunSource.file}.
+   */
   readonly configuration: string;
 }
 
-/** Where a run's model was written, and its traces in full. */
+/** The source locations of a run's model, and its full traces. */
 export interface RunSource {
-  /** From the root of the repository, with `/` between folders; none for a model that is not in a file of it. */
+  /** The path from the repository root, with `/` between folders; `undefined` for a model outside the repository. */
   readonly file: string | undefined;
-  /** The line that is to blame, where that is none of an action: of a log. */
+  /** The line at fault if no action is: a line of a log. */
   readonly line?: number;
-  /** Where the bodies of its actions and faults are, as far as that is known. */
+  /** The known locations of the bodies of its actions and faults. */
   readonly actions: { readonly [action: string]: Place };
   /** One for each property that is violated. */
   readonly traces: readonly TraceDocument[];

@@ -1,4 +1,7 @@
-/** SARIF 2.1.0: a result for each complaint, and for a counterexample a code flow with one thread flow for each node. */
+/**
+ * Formats the outcome of `muchado ci` as SARIF 2.1.0: a result for each complaint, and for a counterexample a code flow with
+ * one thread flow for each node.
+ */
 
 import { createHash } from "node:crypto";
 import { type Complaint, complaintsOf, levelOf, RULES, type Rule } from "../../gate/complaints.ts";
@@ -13,7 +16,7 @@ const SCHEMA = "https://json.schemastore.org/sarif-2.1.0.json";
 
 const RULE_NAMES = Object.keys(RULES) as Rule[];
 
-/** What each rule means, and what is to be done: pages that list results show both. */
+/** The description and the help text of each rule. Result viewers show both. */
 const EXPLANATIONS: { readonly [R in Rule]: readonly [full: string, help: string] } = {
   failure: [
     "An action or a property threw an exception or never came to an end, or the tool itself broke, so there is no verdict.",
@@ -95,14 +98,14 @@ function describeRule(rule: Rule): object {
 }
 
 /**
- * By what a result is known again, and told from the others. GitHub reads `primaryLocationLineHash` alone, and would take it
- * from the line, which results that one action is to blame for have in common.
+ * Makes fingerprints, which identify a result across runs. GitHub reads only `primaryLocationLineHash`. By default it would
+ * hash the source line, which all results of one action share.
  */
 function fingerprints(): (complaint: Complaint, runs: readonly Run[]) => object {
   const seen = new Map<string, number>();
   return ({ rule, run, property, message }, runs) => {
     const about = [rule, run === null ? "" : runTitle(runs[run]!), property ?? ""].join("|");
-    // Of complaints about no property there may be several. Their figures change from time to time.
+    // Several complaints may have no property. Their messages tell them apart, without the numbers, which can change.
     const hash = digest(property === null ? `${about}|${message.replaceAll(/\d+/g, "")}` : about);
     const number = (seen.get(hash) ?? 0) + 1;
     seen.set(hash, number);
@@ -139,12 +142,12 @@ function statement({ run, property, message }: Complaint, runs: readonly Run[]):
   return messageText([...about.filter((part) => part !== undefined), message].join(": "));
 }
 
-/** Steps of no node in particular. */
+/** The thread of the steps that belong to no node. */
 const ENVIRONMENT = "environment";
 
 interface Surroundings {
   readonly source: RunSource | undefined;
-  /** For steps of which it is not known where they are written. */
+  /** The location of steps whose own location is unknown. */
   readonly location: Place;
 }
 
@@ -189,7 +192,7 @@ function locationOf({ file, line, column }: Place): { physicalLocation: object }
   };
 }
 
-/** Text of a message, in which braces and links have a meaning. */
+/** Escapes braces and links, which have a meaning in SARIF messages. */
 function messageText(text: string): string {
   return printableLines(text).join("\n").replaceAll(/[{}]/g, "$&$&").replaceAll("](", "]\\(");
 }

@@ -1,4 +1,4 @@
-/** What a check is expected to cost, as a person reads it and as a document. */
+/** Formats the result of `muchado estimate` as text and as JSON. */
 
 import type { CostEstimate } from "../../estimate/estimate.ts";
 import { assignmentsText } from "../../model/assignments.ts";
@@ -14,7 +14,7 @@ export interface EstimatedCheck extends CostEstimate {
   readonly repeat: string;
 }
 
-/** How many of the runs it rests on are shown: the largest. */
+/** How many of the measured runs are shown, largest first. */
 const SHOWN = 5;
 
 export function estimateText(check: EstimatedCheck): string {

@@ -1,14 +1,14 @@
-/** The JSON document of a command that has no answer, which `failure.schema.json` describes. */
+/** Formats the JSON document of a command that ends with an error; see `failure.schema.json`. */
 
 import { jsonText } from "../../schema/plain/json-text.ts";
 
-/** Where a message begins with a place, perhaps of the file alone. */
+/** Matches `file:line:column: ` or `file: ` at the start of a message. */
 const PLACE = /^(?:([^\n]+?):(\d+):(\d+)|(?!-)(\S+\.\w+)): /;
 
 export interface FailedCommand {
   readonly tool: { readonly name: string; readonly version: string };
   readonly exitCode: number;
-  /** Why there is no answer, as it is printed. */
+  /** The error message, as it is printed. */
   readonly message: string;
 }
 

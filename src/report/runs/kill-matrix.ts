@@ -1,4 +1,4 @@
-/** Which mutants are caught, at which bounds, by what: as text and as JSON. */
+/** Formats the kill matrix as text and as JSON: which mutants are caught, at which bounds, and by which property. */
 
 import { fateOf, showBounds, surprises, type TriedMutant } from "../../gate/mutants.ts";
 import { jsonText } from "../../schema/plain/json-text.ts";
@@ -7,14 +7,14 @@ import { count } from "../text/figures.ts";
 import type { Painter } from "../text/paint.ts";
 import { printable } from "../text/printable.ts";
 
-/** The property that a run violates, and the length of the shortest way there. */
+/** The violated property with the shortest counterexample, and its length. */
 function caught({ properties }: Run): { by: string; why: string | null; length: number } | undefined {
   const violated = properties.filter(({ verdict }) => verdict === "violated");
   const [first] = violated.sort((a, b) => (a.trace?.steps.length ?? 0) - (b.trace?.steps.length ?? 0));
   return first && { by: first.name, why: first.why, length: first.trace?.steps.length ?? 0 };
 }
 
-/** A few lines a mutant. */
+/** The lines for one mutant. */
 export function matrixText(tried: TriedMutant, paint: Painter): string {
   const { mutant, runs } = tried;
   const lines = runs.map(({ at, run }) => {
@@ -33,7 +33,7 @@ export function matrixDocument(tried: readonly TriedMutant[]): string {
   return jsonText({ mutants: matrixRows(tried) });
 }
 
-/** What JSON says of each mutant. */
+/** The JSON object of each mutant. */
 export function matrixRows(tried: readonly TriedMutant[]): object[] {
   return tried.map(({ mutant, runs }) => {
     const found = caught(runs[0]!.run);

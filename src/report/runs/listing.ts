@@ -1,4 +1,4 @@
-/** What can be checked by name, as text and as JSON. */
+/** Formats the catalog for `muchado list`, as text and as JSON. */
 
 import type { CatalogEntry } from "../../model/catalog.ts";
 import type { Bound } from "../../model/model.ts";
@@ -6,7 +6,7 @@ import { jsonText } from "../../schema/plain/json-text.ts";
 import { printable } from "../text/printable.ts";
 import { wrap } from "../text/wrap.ts";
 
-/** One line a target, in columns; below each other what they say where they are wider than `width`. */
+/** A table with one line for each target. If it is wider than `width`, each target gets a paragraph instead. */
 export function listText(catalog: readonly CatalogEntry[], width = Infinity): string {
   const rows = catalog.map(({ kind, model, mutant }) =>
     [

@@ -1,10 +1,10 @@
-/** What a log is to a model as the run of a pipeline, beside searches. */
+/** Converts the validation of a log to a `Run`, so that `muchado ci` reports it like a search. */
 
 import type { Validation } from "../../validate/validate.ts";
 import type { Run } from "../../verdict/run.ts";
 import { refusalText } from "./validation.ts";
 
-/** What is known of a log besides the answer. */
+/** What a report needs besides the validation itself. */
 export interface LogRunCircumstances {
   readonly log: string;
   readonly target: string;
@@ -12,10 +12,10 @@ export interface LogRunCircumstances {
   readonly repeat: string;
 }
 
-/** The property of a log that it is a run of its model. */
+/** The name of the property that the log is a run of its model. */
 const EXPLAINED = "explained";
 
-/** The run that a validation is: each step is an event or was filled in. */
+/** The validation as a run. Each step is an event of the log, or was filled in. */
 export function runOfLog(validation: Validation, circumstances: LogRunCircumstances): Run {
   const { verdict, limit, events, others, explained, filled, violations, instance } = validation;
   const isViolated = verdict === "not explained" || violations.length > 0;
@@ -43,7 +43,7 @@ export function runOfLog(validation: Validation, circumstances: LogRunCircumstan
   };
 }
 
-/** The run of a log of which nothing is known. */
+/** An inconclusive run, for a log that has not been validated. */
 export function unreadLog({ log, target, seconds, repeat }: LogRunCircumstances): Run {
   return {
     ...{ target: `${log} by ${target}`, theorem: `the log is a run of ${target}`, seconds, repeat },

@@ -1,10 +1,10 @@
-/** How fast a search goes and whether its end is in sight, from its progress reports. */
+/** Estimates the rate and the remaining time of a search from its progress reports. */
 
 import type { Progress } from "../../explore/explore.ts";
 
 /** Rates are those of the last few seconds. */
 const WINDOW_SECONDS = 3;
-/** The part of a level to be done before its successors are taken for typical. */
+/** The share of a level that must be expanded before its growth is extrapolated. */
 const TELLING_PART = 0.1;
 
 interface Sample {
@@ -17,7 +17,7 @@ interface Sample {
 export class Pace {
   #samples: Sample[] = [];
   #depth = 0;
-  /** States known when each of the last levels began: all of its own are among them. */
+  /** The number of known states at the start of each of the last levels. It includes all states of that level. */
   #known: number[] = [];
   #latest: Progress | undefined;
 
@@ -35,14 +35,14 @@ export class Pace {
     }
   }
 
-  /** New states a second. */
+  /** New states per second. */
   get rate(): number {
     return this.#perSecond("states");
   }
 
   /**
-   * Seconds left, once levels get smaller and if they go on to: each as much smaller than the last as this one is.
-   * `undefined` while they grow, or where that cannot be told.
+   * The seconds left, assuming that levels keep shrinking by the current ratio. `undefined` while they grow, or without
+   * enough samples.
    */
   get secondsLeft(): number | undefined {
     const [first, second, third] = this.#known;

@@ -1,14 +1,14 @@
-/** How far a search is, for the person who waits. */
+/** Formats the progress of a search for a terminal or a log file. */
 
 import type { Progress } from "../../explore/explore.ts";
 import { bytes, count, duration, plural, roughly, rounded } from "../text/figures.ts";
 import { printable } from "../text/printable.ts";
 import type { Pace } from "./pace.ts";
 
-/** One line of at most `width` columns; what matters least is left out first. */
+/** One line of at most `width` columns. The least important parts are dropped first. */
 export function progressLine(title: string, progress: Progress, pace: Pace, width: number): string {
   const left = pace.secondsLeft;
-  // In the order of appearance, each with how dearly it is kept.
+  // The parts in display order, each with its priority.
   const parts: [number, string][] = [
     [2, printable(title)],
     [7, `${rounded(progress.states)} states`],
@@ -31,7 +31,7 @@ export function progressLine(title: string, progress: Progress, pace: Pace, widt
   return line().slice(0, Math.max(0, width));
 }
 
-/** The same for a log file. */
+/** The progress as a sentence, for a log file. */
 export function progressSentence(title: string, progress: Progress, pace: Pace): string {
   const left = pace.secondsLeft;
   return [
@@ -47,7 +47,7 @@ export function progressSentence(title: string, progress: Progress, pace: Pace):
 
 const stillGrowing = (field: string): string => `${printable(field)} is still growing`;
 
-/** The same where nothing is known but a number. */
+/** A progress sentence for work that reports only a count. */
 export function countSentence(
   title: string,
   number: number,

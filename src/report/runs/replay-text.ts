@@ -1,4 +1,4 @@
-/** What became of a trace that was run again, in words. */
+/** Formats the result of `muchado replay`. */
 
 import type { Refusal, Replay } from "../../trace/replay.ts";
 import { isJustRun, type TraceDocument } from "../../trace/trace-document.ts";
@@ -7,7 +7,7 @@ import type { Painter } from "../text/paint.ts";
 import { printable } from "../text/printable.ts";
 import { configuration } from "./run-text.ts";
 
-/** More are left out. */
+/** The maximum number of lines of a list. */
 const MOST_LINES = 12;
 
 /** @param target the model the trace was run on, as it was named. */
@@ -56,7 +56,7 @@ export function replayText(
   return `${lines.join("\n")}\n`;
 }
 
-/** Why a step cannot be taken, and then what there was to read or to choose. */
+/** Why a step cannot be taken, followed by what its guard read or by the available choices. */
 export function refusalLines(refusal: Refusal): string[] {
   switch (refusal.kind) {
     case "first state":

@@ -1,4 +1,4 @@
-/** A run that came out as it should, in one line: what several of them have in a suite. */
+/** Formats a run with the expected verdict as one line, for a suite of several runs. */
 
 import type { Run } from "../../verdict/run.ts";
 import { duration, plural } from "../text/figures.ts";
@@ -6,8 +6,8 @@ import { printable } from "../text/printable.ts";
 import { configuration, STANDINGS, standingOf, type TextOptions } from "./run-text.ts";
 
 /**
- * The verdict, what it is of, and what it rests on: everything that makes it say less than it seems to stands there too.
- * `undefined` where there is more to tell.
+ * The verdict, the target, the figures, and every caveat that weakens the verdict. `undefined` if the run needs a full
+ * report.
  */
 export function runLine(run: Run, { paint }: Pick<TextOptions, "paint">): string | undefined {
   const standing = standingOf(run);

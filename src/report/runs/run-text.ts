@@ -1,4 +1,4 @@
-/** Runs as a person reads them: the verdict first, then why, then how to see it again. */
+/** Formats runs for a terminal: the verdict first, then its reasons, then the command that repeats the run. */
 
 import type { Growing } from "../../explore/search/growing.ts";
 import { assignmentsText } from "../../model/assignments.ts";
@@ -21,7 +21,7 @@ import { wrap } from "../text/wrap.ts";
 import { traceLines } from "../traces/trace-text.ts";
 
 export interface TextOptions {
-  /** Columns of the terminal; none where lines may be of any length. */
+  /** The terminal width; `undefined` disables wrapping. */
   readonly width: number | undefined;
   readonly paint: Painter;
   /** Whether to tell how often each action, fault and event happened. */
@@ -31,9 +31,9 @@ export interface TextOptions {
 }
 
 /**
- * A verdict, or what is to be said in its place: a run that failed has none, a vacuous one should not look as if it held,
- * a counterexample that was asked for is no bad news, and where all that is claimed is that something can happen, it is false
- * if nothing did.
+ * The word that heads a run's report. It refines the verdict: `failed` if an error left no verdict, `vacuous` if the run
+ * holds only vacuously, `refuted` if a counterexample was expected, and `false` if all its properties are `sometimes` and
+ * none has a witness.
  */
 type Standing = "holds" | "refuted" | "vacuous" | "false" | "violated" | "inconclusive" | "failed";
 
@@ -84,8 +84,8 @@ export function runText(run: Run, options: TextOptions): string {
 }
 
 /**
- * What several runs come to in some `seconds`, and what is not among them, then what follows from them: in a few lines, unless
- * all is to be told. Nothing for a single run that was finished.
+ * The summary of several runs: how many had each status, how many never began, and the theorems that follow from them, in
+ * full only if `isVerbose` or if there are few. Empty if only one run was planned.
  */
 export function summaryText(
   { runs, exitCode, composed = [] }: Document,
@@ -107,10 +107,10 @@ export function summaryText(
   return ["", total, ...follows(composed), ""].join("\n");
 }
 
-/** The most theorems that follow from runs and are told whole where little is to be told. */
+/** Without `--verbose`, at most this many composed theorems are printed in full. */
 const MOST_SPELT_OUT = 2;
 
-/** How many theorems follow, of what. */
+/** Summarizes the composed theorems in one line. */
 function composedBriefly(composed: readonly Composed[]): string[] {
   const named = (names: readonly string[]): string => [...new Set(names)].map(printable).join(", ");
   const programs = plural(new Set(composed.map(({ program }) => program)).size, "program");
@@ -120,7 +120,7 @@ function composedBriefly(composed: readonly Composed[]): string[] {
   ];
 }
 
-/** What follows from pairs of runs. */
+/** Lists the theorems that follow from a run of a program and a run of a protocol. */
 function composedLines(composed: readonly Composed[]): string[] {
   if (composed.length === 0) return [];
   return [
@@ -136,14 +136,14 @@ export function standingOf({ verdict, expected, vacuous, failure, properties }: 
   if (failure !== null) return "failed";
   if (verdict === "violated" && expected === "violated") return "refuted";
   if (verdict !== "holds" || vacuous.length === 0) return verdict;
-  // Nothing else is amiss, such as an action that never happened.
+  // The missing witnesses must be the only vacuity: no action may be missing, for instance.
   const isFalse =
     vacuous.length === properties.length &&
     properties.every((one) => one.verdict === "vacuous" && one.kind === "sometimes");
   return isFalse ? "false" : "vacuous";
 }
 
-/** A run of fewer states is mostly the start of its workers: a rate would say nothing. */
+/** A smaller run is dominated by the start of its workers, so no rate is printed. */
 const TELLING_STATES = 10_000;
 
 /** ` (nodes=3, ballots=2; faults: crash=1)` */
@@ -221,7 +221,7 @@ function standingLines(run: Run, standing: Standing, { traceFiles }: TextOptions
   }
 }
 
-/** What is not known of a run that is violated, and how to know it. */
+/** Lists the properties that a violated run left undecided, and how to decide them. */
 export function undecidedLines(run: Run): string[] {
   const unsettled = unsettledLines(run.properties);
   const names = undecided(run).filter((name) => !run.properties.some((one) => one.name === name && one.why));
@@ -269,13 +269,13 @@ function growingText({ field, unit, least, most, levels }: Growing): string {
   return `${printable(field)} (${sizes.join(", ")}${most === null ? "" : declared})`;
 }
 
-/** How a run was cut short, with the option that has a say in it. */
+/** Says which limit ended a run, and names its option. */
 function cutBy(limit: Limit | null): string {
   if (limit === null || limit === "interrupted") return endAt(limit);
   return `${endAt(limit)} (--${limit === "runs" ? limit : `max-${limit === "time" ? "seconds" : limit}`})`;
 }
 
-/** What random runs showed besides violations. */
+/** The findings of a simulation other than violations. */
 function simulationLines(
   { failingRun, stepsBeforeShrinking, unseen }: NonNullable<Run["simulation"]>,
   { properties }: Run,

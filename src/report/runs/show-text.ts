@@ -1,4 +1,4 @@
-/** A trace file as a person reads it: what it is of, then its steps, then how to go on from there. */
+/** Formats a trace file for `muchado show`: a heading, the steps, and the commands that repeat it. */
 
 import { fairnessOf } from "../../trace/describe-loop.ts";
 import { isJustRun, type TraceDocument } from "../../trace/trace-document.ts";

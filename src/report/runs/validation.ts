@@ -1,4 +1,4 @@
-/** What a log is to a model, as a person reads it and as a document. */
+/** Formats the result of `muchado validate` as text and as JSON. */
 
 import type { EventRefusal, OtherState } from "../../validate/refusals.ts";
 import type { Validation } from "../../validate/validate.ts";
@@ -8,7 +8,7 @@ import { printable } from "../text/printable.ts";
 import { refusalLines } from "./replay-text.ts";
 import { configuration, logFigures } from "./run-text.ts";
 
-/** What is known of a validation besides its answer. */
+/** What a report needs besides the validation itself. */
 export interface ValidationCircumstances {
   readonly tool: { readonly name: string; readonly version: string };
   readonly log: string;
@@ -22,7 +22,7 @@ export interface ValidationCircumstances {
 
 const COLOURS = { explained: "good", "not explained": "bad", inconclusive: "doubtful" } as const;
 
-/** More of the actions that an event could have been are left out. */
+/** The maximum number of rejected actions that are listed for one event. */
 const MOST_REFUSALS = 8;
 const LONGEST_EVENT = 200;
 const LOGGED_ADVICE =

@@ -1,4 +1,4 @@
-/** Numbers as people read them. */
+/** Formats counts, sizes and durations for people. */
 
 import { count } from "../../schema/plain/count.ts";
 
@@ -32,7 +32,7 @@ export function duration(seconds: number): string {
   return `${Math.floor(whole / 3600)} h ${Math.floor((whole % 3600) / 60)} min`;
 }
 
-/** `less than a second`, `about 12 s`, `about 3 min`: no more than an estimate knows. */
+/** `less than a second`, `about 12 s`, `about 3 min`: a duration with the precision of an estimate. */
 export function roughly(seconds: number): string {
   if (seconds < 1) return "less than a second";
   if (seconds < 90) return `about ${Math.round(seconds)} s`;
@@ -42,7 +42,10 @@ export function roughly(seconds: number): string {
   return days < 1000 ? `about ${Math.round(days)} days` : "years";
 }
 
-/** In the first unit, each `base` times the one before, in which it is less than 1000, or in the last. */
+/**
+ * Formats a value in the first unit in which it is below 1000, or else in the last. Each unit is `base` times the one
+ * before.
+ */
 function scaled(value: number, base: number, units: readonly string[]): string {
   const at = units.findIndex((_, i) => value / base ** (i + 1) < 999.5);
   const place = at < 0 ? units.length - 1 : at;

@@ -1,4 +1,4 @@
-/** Colours by meaning. */
+/** Colours terminal text by its meaning. */
 
 import { styleText } from "node:util";
 

@@ -1,15 +1,14 @@
-/** Text of models and files made safe for a terminal, and for the log of a pipeline. */
+/** Escapes text from models and files, so that it is safe to print in a terminal or a CI log. */
 
 /**
- * What a pipeline takes for a command where it reads a log: GitHub `::error::…` at the start of a line, and `##[group]`
- * anywhere; Azure `##vso[…]`, TeamCity `##teamcity[…]`. Text that begins with the first may come to begin a line.
+ * Matches what a CI system executes in a log: GitHub's `::error::…` at the start of a line, and `##[group]` anywhere;
+ * Azure's `##vso[…]`; TeamCity's `##teamcity[…]`. The start of any text may end up at the start of a line.
  */
 const LOG_COMMAND = /(?<=^\s*):(?=:[a-z][\w-]*(?:[ ]|::|$))|(?<=#)#(?=(?:vso|teamcity)?\[)/gi;
 
 /**
- * `text` on one line, with control and formatting characters written out, so that a model cannot move the cursor, and
- * those that no document can hold: halves of characters and what Unicode calls no character. What would be a command in the
- * log of a pipeline is none either.
+ * `text` on one line. It escapes control and formatting characters, so that a model cannot move the cursor; lone surrogates
+ * and noncharacters, which no document can hold; and CI log commands.
  */
 export function printable(text: string): string {
   const plain = text.replaceAll(

@@ -1,6 +1,6 @@
 /**
- * `text` in lines of at most `width` characters, broken at spaces where there are some. Lines after the first begin with `hang`
- * blanks, so that one sees where the next text begins.
+ * Wraps `text` into lines of at most `width` characters, at spaces where possible. Continuation lines are indented by `hang`
+ * spaces, so that the start of the next text stands out.
  */
 export function wrap(text: string, width: number, hang = 0): string[] {
   const lines: string[] = [];

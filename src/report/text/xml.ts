@@ -1,4 +1,4 @@
-/** XML by elements, so that nothing a model says can end one. */
+/** Builds XML from a tree of elements and escapes all text, so that a model's output cannot inject markup. */
 
 import { printable, printableLines } from "./printable.ts";
 
@@ -16,7 +16,7 @@ export function element(
   return { name, attributes, content };
 }
 
-/** A whole document, indented; text stands as it is, and lines of it are kept. */
+/** Prints an indented document. Text keeps its line breaks and is not indented. */
 export function xmlDocument(root: Element): string {
   return `<?xml version="1.0" encoding="UTF-8"?>\n${print(root, "")}`;
 }

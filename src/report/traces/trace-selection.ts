@@ -67,12 +67,12 @@ export function isPartOf(text: string, whole: string): boolean {
   return text.startsWith(whole) && /^($|[.[:])/.test(text.slice(whole.length));
 }
 
-/** A client that stays in its call: `clients.c1: in set(k = 1) before lk.pull() → lk.acquire()`. */
+/** Shortens the change of a client that stays in its call: `clients.c1: in set(k = 1) before lk.pull() → lk.acquire()`. */
 function withCallOnce(change: string): string {
   return change.replace(/^(clients\.c\d+: (in .*?\) before ).* → )\2/, "$1");
 }
 
-/** `n1: promise(at: n1)`, or of a program `c1: lk.pull() = OK`. */
+/** A step with its node: `n1: promise(at: n1)`, or in a program `c1: lk.pull() = OK`. */
 function deed({ label, nodes, isFault }: DocumentedStep): string {
   const [node] = nodes;
   const who = [...(isFault ? ["fault"] : []), ...(node === undefined ? [] : [node])].join(" at ");

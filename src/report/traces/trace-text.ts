@@ -29,16 +29,16 @@ interface Line {
 
 /** A state that is shown, with the step that led there. */
 export interface Shown {
-  /** Steps from the first state. */
+  /** The number of steps from the first state. */
   readonly number: number;
-  /** Who did what. */
+  /** The label of the step. */
   readonly label: string;
   /** The lines that describe the state. */
   readonly fields: readonly string[];
   readonly events: readonly string[];
   /** The abstract state, or `null`. It is printed only if it differs from the one shown before. */
   readonly view: readonly string[] | null;
-  /** What is wrong here. */
+  /** The violation in this state, if any. */
   readonly wrong?: { readonly level: "concrete" | "abstract"; readonly what: string };
 }
 

@@ -16,7 +16,7 @@ function plain(value: unknown, opensCollections: boolean, seen = new Map<object,
   if (isList && !Array.isArray(value) && !opensCollections) return value;
   if (!isPart && Object.getPrototypeOf(value) !== (isList ? Array : Object).prototype) return value;
   const copy = isList ? [] : {};
-  // Equal values are one object, but code may change their copies one by one.
+  // Equal values are one object, but each occurrence needs its own copy, which code may change.
   if (!isPart && !isOneObject(value)) seen.set(value, copy);
   const entries = isList ? elementsOf(value as Iterable<unknown>).entries() : Object.entries(value);
   for (const [name, part] of entries) Object.assign(copy, { [name]: plain(part, opensCollections, seen) });

@@ -1,4 +1,7 @@
-/** The checks that watch built-in functions in every state. They are in place only while a model is being run. */
+/**
+ * Installs the guards: replacements of built-in functions that detect mistakes in every state. They are in place only while
+ * a model runs.
+ */
 
 import { alarm } from "../../../schema/drafts/alarm.ts";
 import { cloning, deepComparisons } from "./deep-copies.ts";
@@ -56,7 +59,7 @@ export function watching<T>(code: () => T): T {
 
 let hasPrepared = false;
 
-/** To be called before a model file is loaded, on a thread of Muchado's own: its libraries then keep guarded functions. */
+/** Call this on one of Muchado's own threads before a model file loads, so that its libraries capture the guarded functions. */
 export function prepareLibraries(): void {
   if (!hasPrepared) applyPatches(keptByLibraries(), false);
   hasPrepared = true;

@@ -29,7 +29,7 @@ function refusing(object: object, owner: string, name: string, why: string): Pat
   return [object, name, (original) => new Proxy(original, { apply })];
 }
 
-/** The functions that libraries such as lodash keep from the time they load. */
+/** The functions that libraries such as lodash capture when they load. */
 export const keptByLibraries = (): Patch[] => [
   refusing(Math, "Math.", "random", CHANCE),
   refusing(Date, "Date.", "now", CLOCK),

@@ -1,4 +1,4 @@
-/** Replaces built-in functions for a while. */
+/** Replaces built-in functions temporarily. */
 
 import { syncBuiltinESMExports } from "node:module";
 

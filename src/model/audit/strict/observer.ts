@@ -1,11 +1,11 @@
-/** What a strict draft reports about the code that uses it. */
+/** The callbacks through which a strict draft reports what model code does with it. */
 
 import type { AnyType, OutOfRange } from "../../../schema/drafts/type.ts";
 
 /** A mutable part of the state, as a strict draft shows it. */
 export interface Part {
   readonly view: object;
-  /** What the view shows, without its checks. */
+  /** The draft behind the view, without its checks. */
   readonly draft: object;
   readonly type: AnyType;
   readonly path: string;
@@ -22,7 +22,7 @@ export interface Observer {
   part?(part: Part): object;
   /** Likewise for an immutable record or array: `view` shows `value`. */
   value?(view: object, value: object): object;
-  /** The code asks an array, which is a part or a value, for a name. */
+  /** The code reads a property of an array, which is a part or a value. */
   asking?(array: object, name: string | symbol): void;
   /** The code is about to write to `path`. */
   writing?(path: string): void;

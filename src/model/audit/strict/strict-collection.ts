@@ -8,7 +8,7 @@ import type { Observer } from "./observer.ts";
 import type { Method, StrictValues } from "./strict-values.ts";
 
 const WRITING = new Set(["add", "send", "push", "set", "delete", "take", "clear", "shift", "truncate"]);
-/** Methods that take a test, with the answer that ends them. */
+/** Methods that take a predicate, with the result that ends their loop. */
 const ASKING = new Map([
   ["some", true],
   ["find", true],
@@ -73,7 +73,7 @@ function* unchangedAhead(bag: Collection): Generator<unknown> {
   }
 }
 
-/** `test`, which may change the set only as it gives the `last` answer. */
+/** Wraps `test` so that it may change the set only when it returns `last`, which ends the loop. */
 function unchanging(draft: Collection, test: Method, last: boolean | undefined): Method {
   const all = draft.values();
   return (element) => {

@@ -40,7 +40,7 @@ class StrictViews {
     return strictCollection(type, draft as Collection, this.#values, this.#observer);
   }
 
-  /** What code gets when it reads a field or an element. */
+  /** The view that code gets when it reads a field or an element. */
   #inner(type: AnyType, draft: unknown, parent: string, isElement: boolean): unknown {
     this.#observer.reading?.();
     if (type instanceof Scalar) return this.#values.of(draft);

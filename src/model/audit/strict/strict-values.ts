@@ -66,7 +66,7 @@ export class StrictValues {
   }
 
   /**
-   * A method of a part of the state, which answers with views and gives views to the functions that it calls.
+   * Wraps a method of a part of the state, so that it returns views and passes views to its callbacks.
    * @param written the path of the part, if the method changes it
    */
   method(target: object, method: Method, written: string | undefined): Method {
@@ -92,7 +92,7 @@ export class StrictValues {
         if (typeof name === "string" && !(name in target)) this.#requireOptional(value, name);
         return current!.of(target[name as never]);
       },
-      // What is kept as JSON is copied if it is a part of the state.
+      // A JSON field copies a value that has `$path`, like any part of the state.
       has: (target, name) => name === "$path" || name in target,
       ownKeys(target) {
         current!.#observer.enumerating?.(undefined);
@@ -111,7 +111,7 @@ export class StrictValues {
     return view;
   }
 
-  /** @throws Misread unless code has a reason to ask `value` for a name that it lacks */
+  /** @throws Misread unless code may legitimately read `name`, which `value` lacks */
   #requireOptional(value: object, name: string): void {
     if (Array.isArray(value)) {
       if (isAskedByLibraries(name) || /^(\d|NaN$|null$|undefined$)/.test(name)) return;
