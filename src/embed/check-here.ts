@@ -6,8 +6,8 @@ import { explore } from "../explore/explore.ts";
 import { exploreKeeping } from "../explore/explore-briefly.ts";
 import { findIndependence } from "../explore/order.ts";
 import { findSymmetry } from "../explore/reduce/interchangeable.ts";
-import { guarded, WHOLE_WORK_IN_HAND } from "../model/audit/audit.ts";
-import { chosenProperties, strayProperty } from "../model/chosen-properties.ts";
+import { guarded, WHOLE_WORK_WITHOUT_PROBES } from "../model/audit/audit.ts";
+import { chosenProperties, unknownPropertyError } from "../model/chosen-properties.ts";
 import { type Instance, instantiate } from "../model/instance.ts";
 import type { Model } from "../model/model.ts";
 import { type Circumstances, withTheorem } from "../verdict/blank-run.ts";
@@ -23,7 +23,7 @@ export function checkHere(model: Model, options: CheckOptions): Run {
   const { maxStates, maxDepth, maxBytes } = options;
   const start = performance.now();
   const instance = instantiate(model, defined(bounds), defined(faults));
-  const stray = strayProperty(instance, asked);
+  const stray = unknownPropertyError(instance, asked);
   if (stray !== undefined) throw new RangeError(`${model.name} ${stray}`);
   const properties = chosenProperties(instance, asked);
   const reductions = reduce.split(",");
@@ -40,7 +40,7 @@ export function checkHere(model: Model, options: CheckOptions): Run {
     const exploration =
       exploreKeeping(instance)?.exploration ??
       explore(instance, {
-        ...{ properties, groups, pastViolations: all, auditWork: WHOLE_WORK_IN_HAND },
+        ...{ properties, groups, pastViolations: all, auditWork: WHOLE_WORK_WITHOUT_PROBES },
         ...(reductions.includes("order") && { order: findIndependence(instance, properties, groups) }),
         ...(maxStates !== undefined && { maxStates }),
         ...(maxDepth !== undefined && { maxDepth }),

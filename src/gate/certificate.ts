@@ -97,6 +97,6 @@ export function differenceOf(kept: Certificate, now: Certificate): string | unde
       return `the certificate has ${figure} ${kept[figure]}, and there are ${now[figure]}, though the model is the same`;
     }
   }
-  if (kept.exact && !now.exact) return "the certificate is of a search that was exact, and this one was not";
+  if (kept.exact && !now.exact) return "the certified search was exact, but this one was not";
   return undefined;
 }

@@ -2,7 +2,7 @@
 
 import { endAt } from "../verdict/run.ts";
 import type { Gate } from "./gates.ts";
-import { fateOf } from "./mutants.ts";
+import { mutantResultOf } from "./mutants.ts";
 import type { Outcome } from "./outcome.ts";
 
 export type Rule = "failure" | "violated" | Gate | "inconclusive";
@@ -14,7 +14,7 @@ export const RULES: { readonly [R in Rule]: string } = {
   vacuity: "Something that should have happened never did.",
   coverage: "Something happened less often than it has to.",
   counts: "The figures of a run are not those that are pinned.",
-  certificate: "A certificate is missing, or is of another model.",
+  certificate: "A certificate is missing, or belongs to another model.",
   mutants: "A known defect did not end as it should.",
   inconclusive: "A run was cut short.",
 };
@@ -57,7 +57,7 @@ export function complaintsOf({ runs, mutants, failures }: Outcome): Complaint[] 
   }
   for (const { mutant, runs: tries } of mutants) {
     for (const { run } of tries) {
-      const fate = fateOf(run);
+      const fate = mutantResultOf(run);
       if (fate !== "failed" && fate !== "inconclusive") continue;
       const message = run.failure?.message ?? endAt(run.limit);
       const rule = fate === "failed" ? "failure" : "inconclusive";

@@ -14,7 +14,7 @@ export interface GateFailure {
 }
 
 /** What the gates require of a run. */
-export interface Demands {
+export interface GateRequirements {
   readonly counts?: Counts;
   /** The minimum count of each action, fault and event. */
   readonly floor?: number;
@@ -25,9 +25,9 @@ export interface Demands {
 }
 
 /** Returns the run without its accepted vacuity, and the gates that it fails. Counts are checked only if the run holds. */
-export function pass(
+export function applyGates(
   run: Run,
-  demands: Demands,
+  demands: GateRequirements,
 ): { readonly run: Run; readonly failures: Omit<GateFailure, "run">[] } {
   const vacuous = run.vacuous.filter((sentence) => !isAccepted(sentence, demands.absent ?? []));
   const isComplete = run.verdict === "holds";
@@ -36,7 +36,11 @@ export function pass(
     failures: [
       ...vacuous.map((message) => ({ gate: "vacuity", message }) as const),
       ...(isComplete
-        ? [...presences(run, demands), ...shortfalls(run, demands), ...drifts(run, demands)]
+        ? [
+            ...unexpectedOccurrences(run, demands),
+            ...coverageFailures(run, demands),
+            ...countFailures(run, demands),
+          ]
         : []),
     ],
   };
@@ -46,7 +50,10 @@ function isAccepted(sentence: string, absent: readonly string[]): boolean {
   return absent.some((name) => Object.values(missing).some((say) => say(name) === sentence));
 }
 
-function presences({ coverage, properties }: Run, { absent = [] }: Demands): Omit<GateFailure, "run">[] {
+function unexpectedOccurrences(
+  { coverage, properties }: Run,
+  { absent = [] }: GateRequirements,
+): Omit<GateFailure, "run">[] {
   const seen: { readonly [name: string]: number } = {
     ...coverage.events,
     ...coverage.faults,
@@ -58,12 +65,12 @@ function presences({ coverage, properties }: Run, { absent = [] }: Demands): Omi
     );
   return absent
     .filter((name) => (seen[name] ?? 0) > 0 || isWitnessed(name))
-    .map((name) => ({ gate: "vacuity", message: `${name} is said to be absent, and occurred` }));
+    .map((name) => ({ gate: "vacuity", message: `${name} is listed as absent, but occurred` }));
 }
 
-function shortfalls(
+function coverageFailures(
   { coverage: { actions, faults, events } }: Run,
-  demands: Demands,
+  demands: GateRequirements,
 ): Omit<GateFailure, "run">[] {
   const { floor = 0, coverage = {}, absent = [] } = demands;
   const seen = new Map(Object.entries({ ...events, ...faults, ...actions }));
@@ -77,7 +84,7 @@ function shortfalls(
   });
 }
 
-function drifts(run: Run, { counts = {} }: Demands): Omit<GateFailure, "run">[] {
+function countFailures(run: Run, { counts = {} }: GateRequirements): Omit<GateFailure, "run">[] {
   return (["states", "transitions", "depth"] as const).flatMap((figure) => {
     const expected = counts[figure];
     if (expected === undefined || expected === run[figure]) return [];

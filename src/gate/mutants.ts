@@ -10,18 +10,18 @@ export interface TriedMutant {
   readonly runs: readonly { readonly at: PinnedRun; readonly run: Run }[];
 }
 
-export type Fate = "killed" | "survives" | "inconclusive" | "failed";
+export type MutantResult = "killed" | "survives" | "inconclusive" | "failed";
 
-export function fateOf({ verdict, failure }: Run): Fate {
+export function mutantResultOf({ verdict, failure }: Run): MutantResult {
   if (failure !== null) return "failed";
   return verdict === "violated" ? "killed" : verdict === "holds" ? "survives" : "inconclusive";
 }
 
 /** A message for each run whose result is not the expected one. Runs that failed or were cut short do not count. */
-export function surprises({ mutant, runs }: TriedMutant): string[] {
+export function unexpectedResults({ mutant, runs }: TriedMutant): string[] {
   return runs.flatMap(({ at, run }, i) => {
-    const expected: Fate = i === 0 && mutant.survives === undefined ? "killed" : "survives";
-    const fate = fateOf(run);
+    const expected: MutantResult = i === 0 && mutant.survives === undefined ? "killed" : "survives";
+    const fate = mutantResultOf(run);
     return fate === expected || fate === "inconclusive" || fate === "failed"
       ? []
       : [`${mutant.model.name} at ${showBounds(at)}: ${fate}, expected ${expected}`];

@@ -3,7 +3,7 @@
 import { FAULT, gravest, INCONCLUSIVE, VACUOUS } from "../verdict/exit-codes.ts";
 import { exitCodeOf, type Run, type Verdict, verdictOf } from "../verdict/run.ts";
 import type { GateFailure } from "./gates.ts";
-import { fateOf, type TriedMutant } from "./mutants.ts";
+import { mutantResultOf, type TriedMutant } from "./mutants.ts";
 
 export interface Outcome {
   readonly tool: { readonly name: string; readonly version: string };
@@ -23,7 +23,7 @@ export function outcomeCode({
   mutants,
   failures,
 }: Pick<Outcome, "runs" | "mutants"> & { readonly failures: readonly unknown[] }): number {
-  const fates = mutants.flatMap((tried) => tried.runs.map(({ run }) => fateOf(run)));
+  const fates = mutants.flatMap((tried) => tried.runs.map(({ run }) => mutantResultOf(run)));
   const codes = [exitCodeOf(runs)];
   if (fates.includes("failed")) codes.push(FAULT);
   if (failures.length > 0) codes.push(VACUOUS);

@@ -43,7 +43,7 @@ function explain({ keyword, params, data, parentSchema, message }: ErrorObject):
     case "additionalProperties": {
       const known = Object.keys(properties);
       const suggestion = didYouMean(String(params.additionalProperty), known);
-      return `there is no such field; ${suggestion ?? `known are ${known.join(", ")}`}`;
+      return `there is no such field; ${suggestion ?? `the fields are ${known.join(", ")}`}`;
     }
     case "required":
       return `the field ${params.missingProperty} is missing`;

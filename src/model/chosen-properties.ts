@@ -11,7 +11,7 @@ export function chosenProperties(instance: Instance, asked: readonly string[]): 
 }
 
 /** An error about an unknown property, worded to follow the model's name; `undefined` if all names exist. */
-export function strayProperty({ properties }: Instance, asked: readonly string[]): string | undefined {
+export function unknownPropertyError({ properties }: Instance, asked: readonly string[]): string | undefined {
   const known = properties.map(([name]) => name);
   const stray = asked.find((name) => !known.includes(name));
   if (stray === undefined) return undefined;

@@ -75,7 +75,7 @@ export function wholeOf({ model, bounds, budgets }: Instance): Instance | undefi
 const MOST_WORDS = 2 ** 16;
 
 /** The maximum number of parameter choices with separate fairness. */
-const MOST_OWED = 1024;
+const MOST_FAIR_CHOICES = 1024;
 
 /** The name of the field of the state that counts faults. */
 const SPENT = "spent";
@@ -98,7 +98,7 @@ export function instantiate(
   const instance = build(model, { chosen, system, budgets }, layOut);
   if (instance.words > MOST_WORDS) {
     throw new BoundsError(
-      `${model.name}: a state takes ${instance.words} words of 32 bits, and ${MOST_WORDS} are the most: choose smaller bounds`,
+      `${model.name}: a state takes ${instance.words} words of 32 bits, and the limit is ${MOST_WORDS}: choose smaller bounds`,
     );
   }
   return instance;
@@ -238,15 +238,15 @@ export function locate({ root, address }: Instance, within: AnyType): Address | 
 /** @throws RangeError if a parameter is drawn from something that is not in the state, or there more than once. */
 function checkParameters(instance: Instance): void {
   for (const { name, parameters, fairness } of [instance.init, ...instance.transitions]) {
-    let owed = 1;
+    let fairChoices = 1;
     for (const [parameter, { within, numbering }] of parameters) {
       const where = `${instance.model.name}: parameter ${parameter} of ${name}`;
-      if (fairness?.per.includes(parameter)) owed *= numbering?.count ?? Infinity;
-      if (owed > MOST_OWED)
+      if (fairness?.per.includes(parameter)) fairChoices *= numbering?.count ?? Infinity;
+      if (fairChoices > MOST_FAIR_CHOICES)
         throw new RangeError(
           `${where} has too many values for the action to be fair to each: choose one with few, such as a node`,
         );
-      if (!/^[a-z_]\w*$/i.test(parameter)) throw new RangeError(`${where} has no proper name`);
+      if (!/^[a-z_]\w*$/i.test(parameter)) throw new RangeError(`${where} is not a valid identifier`);
       const fields = within === undefined ? 1 : occurrences(instance.root, within);
       const what = `${where} is drawn from a set or network`;
       if (fields === 0)

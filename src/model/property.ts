@@ -102,7 +102,7 @@ export function isFine(answer: unknown): boolean {
 export function isWitness<D>({ test }: Sometimes<D>, state: D): boolean {
   const answer: unknown = test(state);
   if (typeof answer !== "boolean")
-    throw new TypeError(`the test answered ${kindOf(answer)}: that of a witness answers true or false`);
+    throw new TypeError(`the test answered ${kindOf(answer)}: the test of a witness answers true or false`);
   return answer;
 }
 

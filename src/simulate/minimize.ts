@@ -2,7 +2,7 @@
 
 import fc from "fast-check";
 import type { NamedStep } from "../explore/steps/enabled-steps.ts";
-import { carryOut, type Finding, type Given, GivenWalk, type Goal, type Walk, Walks } from "./walk.ts";
+import { type Finding, type Given, GivenWalk, type Goal, runWalk, type Walk, Walks } from "./walk.ts";
 import type { PackedPath, Walker } from "./walker.ts";
 
 export interface MinimizeOptions {
@@ -73,7 +73,7 @@ function improve(walker: Walker, finding: Finding, { goal, attempts, isStopped }
 /** Whether a walk finds nothing. A walk in which the model throws counts as finding nothing. */
 function survives(walker: Walker, walk: Walk): boolean {
   try {
-    return carryOut(walker, walk);
+    return runWalk(walker, walk);
   } catch {
     return true;
   }

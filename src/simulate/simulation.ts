@@ -12,7 +12,7 @@ import { muted } from "../schema/drafts/alarm.ts";
 import { type MinimizeOptions, minimize } from "./minimize.ts";
 import { BATCH_RUNS, CountAt, type Shared, SharedAt } from "./shared.ts";
 import type { StrategyName } from "./strategy.ts";
-import { carryOut, type Finding, type Walk, Walks } from "./walk.ts";
+import { type Finding, runWalk, type Walk, Walks } from "./walk.ts";
 import { Walker } from "./walker.ts";
 
 /** Which random runs to do. */
@@ -111,7 +111,7 @@ export class Simulation {
     }
     this.#activity.rest();
     const fired = [...this.#walker.fired];
-    const { events } = this.#walker.watch;
+    const { events } = this.#walker.monitor;
     return {
       fired,
       events: withOutcomes(this.#instance, this.#options.properties, { fired, events }).events,
@@ -133,7 +133,7 @@ export class Simulation {
       if (isStopped() || run > this.#leastRun) return true;
       this.#shared.counts[CountAt.run] = run;
       const isFine = this.#guard(run, () =>
-        carryOut(this.#walker, walk, (witness) => {
+        runWalk(this.#walker, walk, (witness) => {
           const { property: name } = witness;
           const isKnown = this.#witnesses.has(name) || fresh.has(name);
           if (!isKnown && this.#wanted.has(name)) fresh.set(name, { ...witness, run });
@@ -215,7 +215,7 @@ export class Simulation {
     } catch (error) {
       const { root, address } = this.#instance;
       const { message, step, state } = faultOf(error, this.#instance, {
-        question: this.#walker.watch.openQuestion,
+        question: this.#walker.monitor.openQuestion,
         state: this.#walker.state,
         depth: this.#walker.length,
         onPlain: () => [...steps(this.#instance, root.load(this.#walker.state, address))],

@@ -3,7 +3,7 @@
 import type { Random } from "fast-check";
 
 /** The candidate steps: those that change the state. */
-export interface Offer {
+export interface Candidates {
   readonly count: number;
   /** The action of the i-th step. The steps of one action are contiguous. */
   action(i: number): number;
@@ -13,7 +13,7 @@ export interface Offer {
 }
 
 /** The index of the chosen step; `turn` counts the steps taken before. */
-export type Choose = (offer: Offer, turn: number) => number;
+export type Choose = (candidates: Candidates, turn: number) => number;
 
 /** Creates the chooser for a walk of at most `steps` steps among `agents` agents. */
 type Strategy = (random: Random, walk: { readonly steps: number; readonly agents: number }) => Choose;
@@ -29,10 +29,10 @@ const RARER = 4;
 const PRIORITY_CHANGES = 3;
 
 /** Each enabled step is as likely as the others, every choice of its parameters counting as a step. */
-const uniform: Strategy = (random) => (offer) => any(random, offer.count);
+const uniform: Strategy = (random) => (candidates) => any(random, candidates.count);
 
 /** Each enabled action is as likely as the others, then each of its choices. */
-const actions: Strategy = (random) => (offer) => among(random, offer, () => true);
+const actions: Strategy = (random) => (candidates) => among(random, candidates, () => true);
 
 /**
  * Prefers steps that the previous step enabled, so that one protocol round finishes before another starts. It detects
@@ -48,26 +48,26 @@ const consequences: Strategy = (random, { agents }) => {
     return known;
   };
   let before = new Map<number, number>();
-  return (offer) => {
+  return (candidates) => {
     const choices = new Map<number, number>();
-    const kindOf = (i: number): number => offer.action(i) * agents + offer.agent(i);
-    const kinds = Array.from({ length: offer.count }, (_, i) => kindOf(i));
+    const kindOf = (i: number): number => candidates.action(i) * agents + candidates.agent(i);
+    const kinds = Array.from({ length: candidates.count }, (_, i) => kindOf(i));
     for (const kind of kinds) choices.set(kind, (choices.get(kind) ?? 0) + 1);
     const known = before;
     before = choices;
     const goesOn = random.nextDouble() < patience;
     const isNew = (i: number): boolean => choices.get(kinds[i]!)! > (known.get(kinds[i]!) ?? 0);
-    return among(random, offer, (i) => !goesOn || isNew(i), oddsOf);
+    return among(random, candidates, (i) => !goesOn || isNew(i), oddsOf);
   };
 };
 
 /** Usually stays with the same agent for as long as it has a step. */
 const fewSwitches: Strategy = (random) => {
   let last = -1;
-  return (offer) => {
+  return (candidates) => {
     const isOn = any(random, STEPS_WITHOUT_SWITCH) > 0;
-    const chosen = among(random, offer, (i) => !isOn || offer.agent(i) === last);
-    last = offer.agent(chosen);
+    const chosen = among(random, candidates, (i) => !isOn || candidates.agent(i) === last);
+    last = candidates.agent(chosen);
     return chosen;
   };
 };
@@ -75,18 +75,18 @@ const fewSwitches: Strategy = (random) => {
 /** Faults happen only in the first turns, each time with probability ½. */
 const faultsEarly: Strategy = (random, { steps }) => {
   const end = 1 + any(random, Math.ceil(steps / 8));
-  return (offer, turn) => {
+  return (candidates, turn) => {
     const wantsFault = turn < end && any(random, 2) === 0;
-    return among(random, offer, (i) => offer.isFault(i) === wantsFault);
+    return among(random, candidates, (i) => candidates.isFault(i) === wantsFault);
   };
 };
 
 /** Faults happen only after a random turn, then with probability ½. */
 const faultsLate: Strategy = (random, { steps }) => {
   const start = 1 + any(random, Math.ceil(steps / 2));
-  return (offer, turn) => {
+  return (candidates, turn) => {
     const wantsFault = turn >= start && any(random, 2) === 0;
-    return among(random, offer, (i) => offer.isFault(i) === wantsFault);
+    return among(random, candidates, (i) => candidates.isFault(i) === wantsFault);
   };
 };
 
@@ -99,17 +99,17 @@ const priorities: Strategy = (random, { steps, agents }) => {
   const ranks = Array.from({ length: agents }, () => random.nextDouble());
   const changes = new Set(Array.from({ length: PRIORITY_CHANGES }, () => any(random, steps)));
   let lowest = 0;
-  const first = (offer: Offer): number => {
-    let best = offer.agent(0);
-    for (let i = 1; i < offer.count; i++) {
-      if (ranks[offer.agent(i)]! > ranks[best]!) best = offer.agent(i);
+  const first = (candidates: Candidates): number => {
+    let best = candidates.agent(0);
+    for (let i = 1; i < candidates.count; i++) {
+      if (ranks[candidates.agent(i)]! > ranks[best]!) best = candidates.agent(i);
     }
     return best;
   };
-  return (offer, turn) => {
-    if (changes.has(turn)) ranks[first(offer)] = --lowest;
-    const agent = first(offer);
-    return among(random, offer, (i) => offer.agent(i) === agent);
+  return (candidates, turn) => {
+    if (changes.has(turn)) ranks[first(candidates)] = --lowest;
+    const agent = first(candidates);
+    return among(random, candidates, (i) => candidates.agent(i) === agent);
   };
 };
 
@@ -152,17 +152,17 @@ function any(random: Random, count: number): number {
  */
 function among(
   random: Random,
-  offer: Offer,
+  candidates: Candidates,
   isWanted: (i: number) => boolean,
   oddsOf: (action: number) => number = () => 1,
 ): number {
-  const all = Array.from({ length: offer.count }, (_, i) => i);
+  const all = Array.from({ length: candidates.count }, (_, i) => i);
   const wanted = all.filter(isWanted);
   const steps = wanted.length > 0 ? wanted : all;
   const starts = steps.flatMap((step, i) =>
-    i === 0 || offer.action(step) !== offer.action(steps[i - 1]!) ? [i] : [],
+    i === 0 || candidates.action(step) !== candidates.action(steps[i - 1]!) ? [i] : [],
   );
-  const odds = starts.map((start) => oddsOf(offer.action(steps[start]!)));
+  const odds = starts.map((start) => oddsOf(candidates.action(steps[start]!)));
   let left = random.nextDouble() * odds.reduce((sum, one) => sum + one, 0);
   let pick = 0;
   while (pick < odds.length - 1 && left >= odds[pick]!) left -= odds[pick++]!;

@@ -7,13 +7,13 @@ import { addEvents } from "../explore/search/report.ts";
 import type { SimulationProgress, SimulationResult } from "./simulate.ts";
 
 /** A range of run numbers. */
-export interface Stretch {
+export interface RunRange {
   readonly from: number;
   readonly to: number;
 }
 
 /** The result of a range of runs, as plain data. It omits paths, which can be reproduced from the run number. */
-export interface StretchReport extends Stretch, SimulationProgress {
+export interface RunRangeReport extends RunRange, SimulationProgress {
   readonly fired: readonly number[];
   readonly events: { readonly [event: string]: number };
   /** The run that found a violation or an error in the model. It is the last run that was executed. */
@@ -23,7 +23,7 @@ export interface StretchReport extends Stretch, SimulationProgress {
 }
 
 /** Summarizes a single-threaded simulation, without its paths. */
-export function reportOf({ from, to }: Stretch, result: SimulationResult): StretchReport {
+export function reportOf({ from, to }: RunRange, result: SimulationResult): RunRangeReport {
   const { runs, taken, longest, fired, events, violation, fault, witnesses } = result;
   const failing = fault
     ? { run: fault.run, why: fault.message }
@@ -36,7 +36,7 @@ export function reportOf({ from, to }: Stretch, result: SimulationResult): Stret
   };
 }
 
-export interface Total extends SimulationProgress, Pick<StretchReport, "fired" | "events" | "failing"> {
+export interface Total extends SimulationProgress, Pick<RunRangeReport, "fired" | "events" | "failing"> {
   readonly witnesses: ReadonlyMap<string, number>;
 }
 
@@ -44,7 +44,7 @@ export class Tally {
   /** The first run that is not counted yet. */
   #next: number;
   /** Reports that arrived out of order, by their first run. */
-  readonly #early = new Map<number, StretchReport>();
+  readonly #early = new Map<number, RunRangeReport>();
   #total: Total;
 
   /** @param transitions the number of transitions in the model */
@@ -75,11 +75,11 @@ export class Tally {
     return this.#total.failing !== null;
   }
 
-  has({ from }: Stretch): boolean {
+  has({ from }: RunRange): boolean {
     return from < this.#next || this.#early.has(from);
   }
 
-  add(report: StretchReport): void {
+  add(report: RunRangeReport): void {
     if (this.has(report) || this.isDecided) return;
     this.#early.set(report.from, report);
     for (;;) {
@@ -98,7 +98,7 @@ export class Tally {
     return this.#total;
   }
 
-  #count(report: StretchReport): void {
+  #count(report: RunRangeReport): void {
     this.#early.delete(report.from);
     this.#next = report.to;
     const { runs, taken, longest, fired, events, witnesses } = this.#total;

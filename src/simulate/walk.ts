@@ -22,14 +22,14 @@ export interface Walk {
   isSought(property: string, isViolated: boolean): boolean;
   /** Index of its first state. */
   first(walker: Walker): number;
-  turns(walker: Walker): Iterable<Turn>;
+  commands(walker: Walker): Iterable<StepCommand>;
 }
 
 /**
  * One step of a model run. In fast-check's terms, the walker is the model (it knows the guards) and the walk is the
  * real system.
  */
-type Turn = fc.Command<Walker, Walk>;
+type StepCommand = fc.Command<Walker, Walk>;
 
 /** The goal of a walk: any violation, or a witness of one property. */
 export type Goal = "violation" | { readonly witness: string };
@@ -61,11 +61,11 @@ export class GivenWalk implements Walk {
     return this.#given.first;
   }
 
-  *turns(walker: Walker): Iterable<Turn> {
+  *commands(walker: Walker): Iterable<StepCommand> {
     const { steps, isLoose = false } = this.#given;
     for (const step of steps) {
       if (walker.hasEnded) return;
-      yield turn((there) => (isLoose ? there.findLike(step) : there.find(step)));
+      yield stepCommand((there) => (isLoose ? there.findLike(step) : there.find(step)));
     }
   }
 }
@@ -89,20 +89,20 @@ class DrawnWalk implements Walk {
     return firstStates === 1 ? 0 : this.#random.clone().nextInt(0, firstStates - 1);
   }
 
-  *turns(walker: Walker): Iterable<Turn> {
+  *commands(walker: Walker): Iterable<StepCommand> {
     const { strategy, steps, isStopped } = this.#options;
     const random = this.#random.clone();
     random.nextInt(0, 1); // what the first state was drawn from
     const agents = walker.agents.names.length;
     const hasFaults = walker.instance.transitions.some(({ budget }) => budget !== undefined);
     const choose: Choose = chooser(strategy, random, { steps, agents, hasFaults });
-    const chosen = turn((there) => choose(there, there.length));
+    const chosen = stepCommand((there) => choose(there, there.length));
     while (walker.length < steps && walker.count > 0 && !walker.hasEnded && !isStopped()) yield chosen;
   }
 }
 
 /** A command that runs if `find` finds a candidate step. */
-function turn(find: (walker: Walker) => number): Turn {
+function stepCommand(find: (walker: Walker) => number): StepCommand {
   let step = -1;
   return {
     check(walker) {
@@ -150,7 +150,7 @@ export class Walks extends fc.Arbitrary<Walk> {
  * Executes a walk as a model run, calling `onWitness` for every witness along the path.
  * @returns whether it ended without reaching its goal
  */
-export function carryOut(
+export function runWalk(
   walker: Walker,
   walk: Walk,
   onWitness: (witness: Finding) => void = () => {},
@@ -165,6 +165,6 @@ export function carryOut(
     return property !== undefined;
   };
   walker.begin(walk.first(walker));
-  fc.modelRun(() => ({ model: walker, real: walk }), walk.turns(walker));
+  fc.modelRun(() => ({ model: walker, real: walk }), walk.commands(walker));
   return walk.finding === undefined;
 }

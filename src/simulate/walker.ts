@@ -7,8 +7,8 @@ import { Audit, WHOLE_WORK, watching } from "../model/audit/audit.ts";
 import { type Instance, pack } from "../model/instance.ts";
 import { initialStates } from "../model/plain.ts";
 import { Agents } from "./agents.ts";
-import type { Offer } from "./strategy.ts";
-import { type Found, Watch } from "./watch.ts";
+import { type Found, PropertyMonitor } from "./property-monitor.ts";
+import type { Candidates } from "./strategy.ts";
 
 /** A path of packed states. */
 export interface PackedPath {
@@ -29,10 +29,10 @@ const AUDITED_STATES = 1024;
  * Checks every enabled step of the current state, not only the one that the walk takes. They are computed anyway, and
  * this finds violations one step off the path.
  */
-export class Walker implements Offer {
+export class Walker implements Candidates {
   readonly instance: Instance;
   readonly agents: Agents;
-  readonly watch: Watch;
+  readonly monitor: PropertyMonitor;
   /** The number of checked steps, by transition. */
   readonly fired: Float64Array;
   /** Called with the path to each violation or witness. Returns whether to end the walk. */
@@ -58,7 +58,7 @@ export class Walker implements Offer {
     this.#activity = activity;
     this.instance = instance;
     this.agents = new Agents(instance);
-    this.watch = new Watch(instance, properties, activity);
+    this.monitor = new PropertyMonitor(instance, properties, activity);
     this.fired = new Float64Array(instance.transitions.length);
     this.#steps = new EnabledSteps(instance);
     this.#after = new Int32Array(instance.words);
@@ -128,7 +128,7 @@ export class Walker implements Offer {
     this.hasEnded = false;
     before.set(this.#firstStates[first]!);
     this.#states.set(before);
-    const found = this.watch.first(before);
+    const found = this.monitor.first(before);
     if (found !== undefined) this.hasEnded = this.onFound(found, this.#path());
     if (!this.hasEnded) this.#look();
   }
@@ -184,7 +184,7 @@ export class Walker implements Offer {
     const { words } = this.instance;
     const steps = this.#steps;
     const after = this.#after;
-    this.watch.source(steps.before);
+    this.monitor.source(steps.before);
     this.#activity.takeStepsOf(steps.before);
     steps.list();
     if (this.#audited++ < AUDITED_STATES) steps.listAgain();
@@ -194,7 +194,7 @@ export class Walker implements Offer {
       const action = steps.actions[step]!;
       this.fired[action]!++;
       for (let i = 0; i < words; i++) after[i] = steps.after[step * words + i]!;
-      const found = this.watch.step(action, steps.before, after);
+      const found = this.monitor.step(action, steps.before, after);
       if (found !== undefined) {
         this.#note(action, after);
         this.hasEnded ||= this.onFound(found, this.#path(1));
@@ -202,7 +202,7 @@ export class Walker implements Offer {
       }
       if (steps.changes(step)) this.#moves[this.#count++] = step;
     }
-    const found = this.watch.left(steps.before);
+    const found = this.monitor.left(steps.before);
     this.#audit?.afterSteps(steps.before, this.#length);
     if (found !== undefined) this.hasEnded ||= this.onFound(found, this.#path());
   }

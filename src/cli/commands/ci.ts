@@ -3,8 +3,8 @@
 import { setTimeout as wait } from "node:timers/promises";
 import { unlessBrokenOff } from "../../explore/paths/breakable.ts";
 import { type Certificate, certify } from "../../gate/certificate.ts";
-import { type GateFailure, pass } from "../../gate/gates.ts";
-import { surprises, type TriedMutant } from "../../gate/mutants.ts";
+import { applyGates, type GateFailure } from "../../gate/gates.ts";
+import { type TriedMutant, unexpectedResults } from "../../gate/mutants.ts";
 import { type Outcome, outcomeCode, outcomeVerdict, runsOf } from "../../gate/outcome.ts";
 import type { LoadCatalog } from "../../model/catalog.ts";
 import { gateText, outcomeText } from "../../report/pipeline/ci-text.ts";
@@ -97,7 +97,7 @@ async function carryOutSuite(
       : options.certificates?.of(certifiedRunOf(plan, certifiedAs));
     const digest = expected[i]!.digest ?? (await digestOf(plan, signal, standing));
     const judge = (answer: Run) => {
-      const { run, failures: found } = pass(answer, demands);
+      const { run, failures: found } = applyGates(answer, demands);
       const own = found.map((failure): GateFailure => ({ ...failure, run: runs.length }));
       const bare = digest === undefined ? undefined : certify(run, { target: certifiedAs, digest, tool });
       const certificate = bare && canBeSealed(demands) ? sealed(bare) : bare;
@@ -130,7 +130,7 @@ async function carryOutSuite(
   }
   for (const log of suite.logs) {
     const answer = await runLog(log, { signal: ending, isQuiet });
-    const { run, failures: found } = pass(answer.run, {});
+    const { run, failures: found } = applyGates(answer.run, {});
     const own = found.map((failure): GateFailure => ({ ...failure, run: runs.length }));
     runs.push(run);
     failures.push(...own);
@@ -143,7 +143,7 @@ async function carryOutSuite(
     const tried: TriedMutant = { mutant, runs: runsAt };
     mutants.push(tried);
     failures.push(
-      ...surprises(tried).map((message): GateFailure => ({ gate: "mutants", run: null, message })),
+      ...unexpectedResults(tried).map((message): GateFailure => ({ gate: "mutants", run: null, message })),
     );
     say(matrixText(tried, paint));
   }

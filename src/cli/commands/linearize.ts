@@ -2,11 +2,7 @@
 
 import { Worker } from "node:worker_threads";
 import { defaultLimits } from "../../history/linearizability/linearize.ts";
-import {
-  type AnswerAmongOthers,
-  historiesDocument,
-  historiesText,
-} from "../../report/histories/histories.ts";
+import { type BatchAnswer, historiesDocument, historiesText } from "../../report/histories/histories.ts";
 import { printableLines } from "../../report/text/printable.ts";
 import { shellWord } from "../../report/text/shell-word.ts";
 import { FAULT, gravest, INTERRUPTED, USAGE } from "../../verdict/exit-codes.ts";
@@ -102,7 +98,7 @@ function exitCodeOf(reply: HistoryReply): number {
   return reply.kind === "failed" ? FAULT : USAGE;
 }
 
-function answerOf(file: string, reply: HistoryReply | undefined): AnswerAmongOthers {
+function answerOf(file: string, reply: HistoryReply | undefined): BatchAnswer {
   if (reply === undefined)
     return { kind: "not looked at", file, exitCode: INTERRUPTED, message: "interrupted before its turn" };
   if (reply.kind === "judged") return { kind: reply.verdict, file, printed: reply.printed };

@@ -1,6 +1,11 @@
 /** `muchado mutants`: whether the checker would notice, tried on models with one known defect each. */
 
-import { type Fate, fateOf, surprises, type TriedMutant } from "../../gate/mutants.ts";
+import {
+  type MutantResult,
+  mutantResultOf,
+  type TriedMutant,
+  unexpectedResults,
+} from "../../gate/mutants.ts";
 import { outcomeCode } from "../../gate/outcome.ts";
 import type { LoadCatalog } from "../../model/catalog.ts";
 import { matrixDocument, matrixText } from "../../report/runs/kill-matrix.ts";
@@ -46,15 +51,17 @@ export async function mutants(typed: Typed, loadCatalog: LoadCatalog): Promise<n
   else print(summary(tried, planned.length));
   return interrupts.signal.aborted
     ? INTERRUPTED
-    : outcomeCode({ runs: [], mutants: tried, failures: tried.flatMap(surprises) });
+    : outcomeCode({ runs: [], mutants: tried, failures: tried.flatMap(unexpectedResults) });
 }
 
-const DECIDED: readonly Fate[] = ["killed", "survives"];
+const DECIDED: readonly MutantResult[] = ["killed", "survives"];
 
 function summary(tried: readonly TriedMutant[], planned: number): string {
-  const killed = tried.filter(({ runs }) => fateOf(runs[0]!.run) === "killed").length;
-  const unexpected = tried.flatMap(surprises);
-  const open = tried.filter(({ runs }) => runs.some(({ run }) => !DECIDED.includes(fateOf(run)))).length;
+  const killed = tried.filter(({ runs }) => mutantResultOf(runs[0]!.run) === "killed").length;
+  const unexpected = tried.flatMap(unexpectedResults);
+  const open = tried.filter(({ runs }) =>
+    runs.some(({ run }) => !DECIDED.includes(mutantResultOf(run))),
+  ).length;
   const rest =
     unexpected.length > 0
       ? `${unexpected.length} unexpected`

@@ -3,11 +3,7 @@
 import { BrokenOff } from "../../explore/paths/breakable.ts";
 import type { LoadCatalog } from "../../model/catalog.ts";
 import { ActionError } from "../../model/plain.ts";
-import {
-  type ValidationCircumstances,
-  validationDocument,
-  validationText,
-} from "../../report/runs/validation.ts";
+import { type ValidationContext, validationDocument, validationText } from "../../report/runs/validation.ts";
 import { painter } from "../../report/text/paint.ts";
 import { printableLines } from "../../report/text/printable.ts";
 import { Misread } from "../../schema/drafts/type.ts";
@@ -60,7 +56,7 @@ export async function validateLog(typed: Typed, loadCatalog: LoadCatalog): Promi
         );
   if (document !== undefined)
     writeWhole(out!, encodeTrace(document, out!.endsWith(".json") ? "json" : "msgpack"));
-  const circumstances: ValidationCircumstances = {
+  const circumstances: ValidationContext = {
     ...{ tool, repeat, log: nameOfLog(plan.files), target: target.name },
     seconds: (performance.now() - start) / 1000,
     exitCode: exitCodeOf(validation, typed.value("inconclusive") === "warn"),

@@ -59,27 +59,27 @@ const output = {
 const search = {
   workers: text("N", "worker threads; by default one for each core"),
   "max-states": text("N", "stop after this many states"),
-  "max-depth": text("N", "stop after this many steps from the first states"),
+  "max-depth": text("N", "stop at this depth, in steps from the first states"),
   "max-seconds": text("N", "stop each run after this time, in seconds"),
   "max-memory": text(
     "SIZE",
-    `stop when states take this much, for instance 4G; by default ${MEMORY_PERCENT} % of what is free`,
+    `stop when states take this much memory, for instance 4G; by default ${MEMORY_PERCENT} % of what is free`,
   ),
   "step-seconds": text(
     "N",
-    `a step, or any other call of the model's code, that takes longer than this is a fault; by default ${STEP_SECONDS}`,
+    `fail if a step, or any other call of the model's code, takes more seconds than this; by default ${STEP_SECONDS}`,
   ),
   quiet: flag("print no progress"),
 };
 
 const bounds = {
-  bound: text("NAME=N", "a bound of the model (repeatable)"),
+  bound: text("NAME=N", "set a bound of the model (repeatable)"),
   faults: text("NAME=N,…", "how often each fault can happen (repeatable)"),
 };
 
 const runs = {
   property: text("NAME", "check this property only (repeatable)"),
-  inconclusive: text("HOW", "warn or fail: what a run that was stopped does to the exit code", "fail"),
+  inconclusive: text("HOW", "warn or fail: how a run that was stopped early affects the exit code", "fail"),
   out: text(
     "FOLDER",
     "write each run to a JSON file in this folder, and each trace to a file for `muchado show`",
@@ -87,69 +87,63 @@ const runs = {
   html: text("FILE", "write a page with the traces to this file; it opens in any browser"),
   "trace-format": text("FORMAT", "msgpack or json: how traces are written, by default msgpack"),
   coverage: flag("print how often each action, fault and event happened"),
-  "no-types": flag("do not check the types of a model file, where TypeScript is installed"),
-  verbose: flag("print the theorem, the figures and the witnesses of each of several runs"),
+  "no-types": flag("do not type-check a model file, even if TypeScript is installed"),
+  verbose: flag("with several runs, print the theorem, the figures and the witnesses of each"),
 };
 
 export const commands = {
   check: {
     about: "check models exhaustively; without a target, the pinned suite",
     operand: targets(
-      "a name from `muchado list`, or a file (.ts, .js, .mjs, .ado), perhaps with :export or :theorem",
+      "a name from `muchado list`, or a file (.ts, .js, .mjs, .ado), optionally with :export or :theorem",
     ),
     options: {
       ...bounds,
       reduce: text(
         "HOW",
-        "symmetry, order, symmetry,order, or none: what need not be told apart is not; auto: the clients of a program, from three on",
+        "symmetry, order (partial-order reduction), symmetry,order, or none; auto uses symmetry for a program with three or more clients",
         "auto",
       ),
-      watch: flag("stay, and check again whenever a model file is saved"),
+      watch: flag("keep running, and check again whenever a model file is saved"),
       all: flag("go on after a violation, until every property is decided"),
       ...search,
-      seed: text(
-        "N",
-        "accepted, and changes nothing: a search that visits every state draws nothing at random",
-      ),
+      seed: text("N", "ignored: an exhaustive search makes no random choices"),
       disk: text("FOLDER", "keep the states in a file in this folder, and only the latest of them in memory"),
-      "max-disk": text("SIZE", "fail when that file takes this much; by default a quarter of what is free"),
-      checkpoint: text(
-        "PATH",
-        "leave what a run that is stopped needs to go on in this file, or in this folder",
-      ),
+      "max-disk": text("SIZE", "fail when that file reaches this size; by default a quarter of what is free"),
+      checkpoint: text("PATH", "when a run is stopped, write a checkpoint to this file or folder"),
       "checkpoint-every": text(
         "N",
-        `also write it now and then, with so many seconds between; by default ${CHECKPOINT_SECONDS}`,
+        `also write the checkpoint every N seconds; by default ${CHECKPOINT_SECONDS}`,
       ),
-      resume: text("PATH", "go on from the checkpoint in this file, or from those in this folder"),
+      resume: text("PATH", "continue from the checkpoint in this file, or from those in this folder"),
       queue: text(
         "URL",
-        "split the states with those who do `muchado worker --queue URL`; the address of a Redis server",
+        "distribute the states among `muchado worker --queue URL` processes, through the Redis server at this address",
       ),
-      machines: text("N", `how many processes split them, this one included; by default ${MACHINES}`),
+      machines: text("N", `how many processes share the states, including this one; by default ${MACHINES}`),
       ...runs,
       ...output,
     },
   },
   simulate: {
     about:
-      "walk at random beyond what can be checked; a violation is shrunk, and finding none proves nothing",
+      "run random walks at bounds too large to check; a violation is shrunk, and finding none proves nothing",
     operand: targets("a name from `muchado list`, or a model file (.ts, .js, .mjs, .ado)"),
     options: {
       ...bounds,
       runs: text("N", `stop after this many random runs; ${DEFAULT_RUNS} unless a time is given`),
       "max-seconds": search["max-seconds"],
-      steps: text("N", `the most steps of a run; ${DEFAULT_STEPS} unless given`),
+      steps: text("N", `the maximum length of a run; by default ${DEFAULT_STEPS}`),
       keep: text(
         "WHICH",
-        "all or covering: write runs to --out, as JSON and ITF, for tests; covering keeps those with an action, or two in a row, that none before had",
+        "all or covering: write runs to --out, as JSON and ITF, for tests; covering keeps those with a new action or a new pair of consecutive actions",
       ),
       strategy: text("NAME", `how steps are chosen: ${STRATEGIES.join(", ")}`),
       seed: text("N", "repeat the runs of this seed"),
-      path: text("PATH", "of the seed's runs, repeat this one only"),
+      path: text("PATH", "repeat only this run of the seed"),
       queue: text(
         "URL",
-        "share the runs with all who do `muchado worker --queue URL`; the address of a Redis server, such as redis://127.0.0.1:6379",
+        "distribute the runs among `muchado worker --queue URL` processes, through the Redis server at this address, such as redis://127.0.0.1:6379",
       ),
       "step-seconds": search["step-seconds"],
       workers: search.workers,
@@ -159,18 +153,17 @@ export const commands = {
     },
   },
   worker: {
-    about:
-      "take part in every `simulate --queue` and `check --queue` on the same server, until it is interrupted",
+    about: "work on every `simulate --queue` and `check --queue` of the same server, until interrupted",
     options: {
       queue: text("URL", "the address of a Redis server, such as redis://127.0.0.1:6379"),
       workers: search.workers,
       "max-memory": search["max-memory"],
-      quiet: flag("do not tell in what it takes part"),
+      quiet: flag("do not print which jobs it joins"),
     },
   },
   mutants: {
     about: "show which known defects the checker catches, and at which bounds",
-    operand: targets("a mutant, or a model whose mutants are meant"),
+    operand: targets("a mutant, or a model to run all of its mutants"),
     options: { ...search, ...output },
   },
   show: {
@@ -183,12 +176,12 @@ export const commands = {
       to: text("N", "end at this step"),
       html: text("FILE", "write a page with the trace to this file instead; it opens in any browser"),
       export: text("FORMAT", "itf, mermaid or svg: print the trace in that format instead"),
-      out: text("FILE", "write what is exported to this file"),
+      out: text("FILE", "write the export to this file"),
       ...output,
     },
   },
   replay: {
-    about: "run a trace file again, on its model as it is now",
+    about: "run a trace file again, on the current version of its model",
     operand: traceFile,
     options: {
       target: text("TARGET", "another model to run the trace on, such as a repaired one"),
@@ -201,12 +194,13 @@ export const commands = {
     operand: {
       name: "history",
       isMany: true,
-      about: "a file of JSON lines, EDN, CSV or what Jepsen prints, or a folder of such; - is standard input",
+      about:
+        "a file of JSON lines, EDN, CSV or Jepsen's console output, or a folder of such files; - is standard input",
     },
     options: {
       spec: text(
         "SPEC",
-        "what a history is compared with: register, kv, lock, set, queue, counter, bank, list-append, FILE.ado:Name, or FILE.ts:export",
+        "the specification: register, kv, lock, set, queue, counter, bank, list-append, FILE.ado:Name, or FILE.ts:export",
       ),
       consistency: text(
         "LEVEL",
@@ -214,14 +208,14 @@ export const commands = {
       ),
       initial: text(
         "VALUE",
-        "what the object begins with, for instance 0; for kv, what an absent key reads as",
+        "the object's initial value, for instance 0; for kv, the value of an absent key",
       ),
       "max-configurations": text(
         "N",
         "stop after this many configurations; 4,000,000 unless there is a time limit",
       ),
       "max-seconds": search["max-seconds"],
-      "max-memory": text("SIZE", "stop when configurations take this much; by default 1G"),
+      "max-memory": text("SIZE", "stop when configurations take this much memory; by default 1G"),
       "step-seconds": search["step-seconds"],
       quiet: search.quiet,
       ...output,
@@ -233,33 +227,37 @@ export const commands = {
       name: "log",
       isMany: true,
       about:
-        "a file of JSON lines, one event each, perhaps packed by gzip; several are read side by side; - is standard input",
+        "a file of JSON lines, one event each, optionally gzipped; several files are read as one log; - is standard input",
     },
     options: {
       target: text("TARGET", "the model: a name from `muchado list`, or a file"),
       mapping: text(
         "FILE",
-        "what events are to the model: a file (.ts, .js) that exports a mapping, perhaps with :export",
+        "a file (.ts, .js) that exports the mapping from events to actions, optionally with :export",
       ),
       bound: text(
         "NAME=N",
-        "a bound of the model, where the mapping does not take it from the log (repeatable)",
+        "set a bound of the model, unless the mapping takes it from the log (repeatable)",
       ),
       faults: text(
         "NAME=N,…",
         "how often each fault can happen; by default any number of times (repeatable)",
       ),
-      property: text("NAME", "look at this property only (repeatable)"),
+      property: text("NAME", "check this property only (repeatable)"),
       fill: text(
         "N",
-        "the most steps that are filled in to explain one more event",
+        "the maximum number of unlogged steps to fill in for one event",
         String(defaultLimits.fill),
       ),
-      back: text("N", "how many events back other ways are looked for", String(defaultLimits.back)),
-      skew: text("MS", "by how many milliseconds the clocks of nodes disagree", String(defaultLimits.skew)),
+      back: text("N", "how many events the search may backtrack", String(defaultLimits.back)),
+      skew: text(
+        "MS",
+        "the maximum difference between the nodes' clocks, in milliseconds",
+        String(defaultLimits.skew),
+      ),
       "max-states": text(
         "N",
-        `look at this many states for one event at the most; by default ${count(defaultLimits.places)}`,
+        `search at most this many states for one event; by default ${count(defaultLimits.places)}`,
       ),
       "max-seconds": search["max-seconds"],
       "step-seconds": search["step-seconds"],
@@ -270,13 +268,13 @@ export const commands = {
     },
   },
   estimate: {
-    about: "tell how many states a check has at least, and guess its cost from smaller bounds",
+    about: "give a lower bound on the states of a check, and estimate its cost from smaller bounds",
     operand: targets("as for `check`"),
     options: {
       ...bounds,
-      property: text("NAME", "as if only this property were checked (repeatable)"),
-      reduce: text("HOW", "symmetry, order: as if the check were reduced by them", "none"),
-      "max-seconds": text("N", `how long to look at smaller bounds; by default ${ESTIMATE_SECONDS}`),
+      property: text("NAME", "estimate a check of this property only (repeatable)"),
+      reduce: text("HOW", "estimate a check with these reductions: symmetry, order", "none"),
+      "max-seconds": text("N", `how many seconds to measure for; by default ${ESTIMATE_SECONDS}`),
       "step-seconds": search["step-seconds"],
       quiet: search.quiet,
       ...output,
@@ -288,13 +286,13 @@ export const commands = {
       config: text("FILE", "the configuration; by default muchado.config.ts, .js or .json in this folder"),
       reporter: text(
         "NAME",
-        "text, json, junit, sarif, markdown or github, with =FILE where it is not to be printed; or html=FOLDER (repeatable)",
+        "text, json, junit, sarif, markdown or github, with =FILE to write it to a file; or html=FOLDER (repeatable)",
       ),
-      certify: flag("write the certificates that are missing or no longer stand"),
-      shard: text("I/N", "run one of N parts of the suite only, and write what it came to"),
-      parts: text("DIR", `where --shard writes it; by default ${STANDARD_PARTS}`),
-      merge: text("DIR", "run nothing: judge the parts in this folder together"),
-      fresh: flag("search again what is certified and has not changed"),
+      certify: flag("write the certificates that are missing or out of date"),
+      shard: text("I/N", "run only part I of N of the suite, and save its results"),
+      parts: text("DIR", `the folder for the results of --shard; by default ${STANDARD_PARTS}`),
+      merge: text("DIR", "run nothing, and combine the results of the shards in this folder"),
+      fresh: flag("repeat the searches of certified models, even if they have not changed"),
       "step-seconds": search["step-seconds"],
       workers: search.workers,
       quiet: search.quiet,
@@ -303,20 +301,20 @@ export const commands = {
   },
   list: { about: "list the models that can be checked by name", options: output },
   mcp: {
-    about: "serve assistants on standard input and output: the Model Context Protocol",
+    about: "run a Model Context Protocol server for assistants, on standard input and output",
     options: {},
   },
   format: {
-    about: "lay out programs in .ado; their files are written anew, comments included",
+    about: "format .ado programs in place, keeping their comments",
     operand: { name: "program", isMany: true, about: "a file that ends in .ado" },
     options: { check: flag("write nothing, and exit with 1 if a file would change") },
   },
   "language-server": {
-    about: "serve editors on standard input and output: the Language Server Protocol, for .ado",
+    about: "run a Language Server Protocol server for .ado, on standard input and output",
     options: {},
   },
   completion: {
-    about: "print the script with which a shell completes commands, options and names of models",
+    about: "print a shell completion script for commands, options and model names",
     options: {},
   },
   explore: {
@@ -324,9 +322,9 @@ export const commands = {
     operand: targets("as for `check`; one model"),
     options: {
       ...bounds,
-      property: text("NAME", "watch this property at first"),
+      property: text("NAME", "the property to watch at the start"),
       trace: text("FILE", "begin where this trace ends"),
-      port: text("N", "listen on this port; by default on any that is free"),
+      port: text("N", "listen on this port; by default any free port"),
       open: flag("open the page in a browser"),
       "step-seconds": search["step-seconds"],
     },

@@ -5,7 +5,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Certificate, CertifiedRun } from "../../gate/certificate.ts";
-import type { Demands } from "../../gate/gates.ts";
+import type { GateRequirements } from "../../gate/gates.ts";
 import { propertiesNamed } from "../../model/instance.ts";
 import { witnessesOf } from "../../model/property.ts";
 import { jsonText } from "../../schema/plain/json-text.ts";
@@ -25,7 +25,7 @@ export function isSealed(certificate: Certificate): boolean {
 }
 
 /** Whether a certificate can stand for the search: where something may be absent, it does not say what was. */
-export const canBeSealed = ({ absent = [] }: Demands): boolean => absent.length === 0;
+export const canBeSealed = ({ absent = [] }: GateRequirements): boolean => absent.length === 0;
 
 /** The run as its certificate tells it, which takes no time. */
 export function recalled(plan: PlannedRun, certificate: Certificate): Run {

@@ -7,7 +7,7 @@ import type { IdGroup } from "../../explore/reduce/symmetry.ts";
 import { STEP_SECONDS } from "../../explore/threads/watchdog.ts";
 import { assignmentsText } from "../../model/assignments.ts";
 import type { LoadCatalog } from "../../model/catalog.ts";
-import { chosenProperties, strayProperty } from "../../model/chosen-properties.ts";
+import { chosenProperties, unknownPropertyError } from "../../model/chosen-properties.ts";
 import { type Instance, instantiate } from "../../model/instance.ts";
 import type { ModelReference } from "../../model/load.ts";
 import { BoundsError, type Model } from "../../model/model.ts";
@@ -137,7 +137,7 @@ export interface RunOptions
 export function planRun(target: Target, options: RunOptions, command: Command = "check"): PlannedRun {
   const simulated = command === "simulate" ? simulatedBounds(target.model) : {};
   const instance = build(target, { ...options, bounds: { ...simulated, ...options.bounds } });
-  const stray = strayProperty(instance, options.properties);
+  const stray = unknownPropertyError(instance, options.properties);
   if (stray !== undefined) throw new UsageError(`${target.name} ${stray}`);
   const properties = chosenProperties(instance, options.properties);
   const groups = options.reductions.includes("symmetry")

@@ -2,7 +2,7 @@
 
 import { posix } from "node:path";
 import type { Budget, ConfiguredMutant, ConfiguredRun } from "../../gate/config.ts";
-import type { Demands } from "../../gate/gates.ts";
+import type { GateRequirements } from "../../gate/gates.ts";
 import type { CatalogEntry, LoadCatalog, PinnedRun } from "../../model/catalog.ts";
 import { type Instance, propertiesNamed } from "../../model/instance.ts";
 import { witnessesOf } from "../../model/property.ts";
@@ -18,7 +18,7 @@ import { findTargets, pinnedSuite, targetOf } from "./targets.ts";
 
 export interface SuiteRun {
   readonly plan: PlannedRun;
-  readonly demands: Demands;
+  readonly demands: GateRequirements;
   readonly budget: Budget;
   /** What the target is called in its certificate. */
   readonly certifiedAs: string;
@@ -56,7 +56,7 @@ export async function planSuite(file: ConfigFile, loadCatalog: LoadCatalog): Pro
   }
   if (config.runs === undefined && config.logs === undefined) {
     for (const target of await pinnedSuite(loadCatalog)) {
-      const demands: Demands = { ...(config.coverage !== undefined && { floor: config.coverage }) };
+      const demands: GateRequirements = { ...(config.coverage !== undefined && { floor: config.coverage }) };
       const budget = config.runBudget ?? {};
       runs.push({ plan: planRun(target, optionsOf({}, budget)), demands, budget, certifiedAs: target.name });
     }
@@ -97,7 +97,7 @@ async function planConfigured(
       throw new UsageError("counts are of a complete run, and this one ends at a counterexample");
     }
     checkNames(plan, [...Object.keys(coverage ?? {}), ...(absent ?? [])]);
-    const demands: Demands = {
+    const demands: GateRequirements = {
       ...(config.coverage !== undefined && { floor: config.coverage }),
       ...(counts && { counts }),
       ...(coverage && { coverage }),

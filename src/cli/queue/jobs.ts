@@ -1,7 +1,7 @@
 /** The jobs of a shared simulation: stretches of runs that wait for whoever takes them, and the answers that come back. */
 
 import type { Queue, QueueEvents } from "bullmq";
-import { type Stretch, Tally } from "../../simulate/tally.ts";
+import { type RunRange, Tally } from "../../simulate/tally.ts";
 import type { Server } from "./server.ts";
 import type { Answer } from "./take-part.ts";
 
@@ -18,7 +18,7 @@ export class Jobs {
   readonly tally: Tally;
   /** Resolves when the first run that fails is known, or all runs are done; rejects where a job cannot be done. */
   readonly done: Promise<void>;
-  readonly #queue: Queue<Stretch>;
+  readonly #queue: Queue<RunRange>;
   readonly #events: QueueEvents;
   readonly #to: number;
   /** The first run that was not put into the queue yet. */
@@ -27,7 +27,7 @@ export class Jobs {
   readonly #threads = new Map<string, number>();
 
   /** @param id of the queue  @param transitions of the model */
-  constructor(server: Server, id: string, { from, to }: Stretch, transitions: number) {
+  constructor(server: Server, id: string, { from, to }: RunRange, transitions: number) {
     this.tally = new Tally(from, transitions);
     [this.#next, this.#to] = [from, to];
     this.#queue = server.queue(id);
@@ -79,7 +79,7 @@ export class Jobs {
   }
 
   /** The stretches that begin in a range of runs. */
-  *#stretches(from: number, end: number): Generator<Stretch> {
+  *#stretches(from: number, end: number): Generator<RunRange> {
     for (let at = from; at < end; ) {
       const to = Math.min(this.#to, at + STRETCH_RUNS);
       yield { from: at, to };
@@ -87,7 +87,7 @@ export class Jobs {
     }
   }
 
-  #put(stretches: readonly Stretch[]): void {
+  #put(stretches: readonly RunRange[]): void {
     if (stretches.length === 0) return;
     const jobs = stretches.map((data) => ({
       name: "runs",

@@ -3,13 +3,13 @@
 import { aborted } from "../../explore/paths/breakable.ts";
 import type { IdleThreads } from "../../simulate/idle-threads.ts";
 import { simulateParallel } from "../../simulate/simulate.ts";
-import { reportOf, type Stretch, type StretchReport } from "../../simulate/tally.ts";
+import { type RunRange, type RunRangeReport, reportOf } from "../../simulate/tally.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import type { SimulationAnnouncement } from "./announcement.ts";
 import type { Server } from "./server.ts";
 
 /** What a stretch came to, and who did it: the answer to a job. */
-export interface Answer extends StretchReport {
+export interface Answer extends RunRangeReport {
   readonly by: Participant;
 }
 
@@ -36,7 +36,7 @@ export async function takePart(
 ): Promise<void> {
   const options = { properties, strategy, steps, seed, stepSeconds, reference, idleThreads, signal };
   // Walks go on in threads: while this one is free, the server hears that their jobs are in hand.
-  const worker = server.worker<Stretch, Answer>(id, by.threads, async ({ from, to }) => {
+  const worker = server.worker<RunRange, Answer>(id, by.threads, async ({ from, to }) => {
     const result = await simulateParallel(instance, { ...options, from, to, workers: 1, isRaw: true });
     if (result.ending === "interrupted") return undefined;
     onDone?.(result.runs);

@@ -3,7 +3,7 @@
 import { BrokenOff, finishUnless } from "../../explore/paths/breakable.ts";
 import { BoundsError } from "../../model/model.ts";
 import { ActionError } from "../../model/plain.ts";
-import { type LogRunCircumstances, runOfLog, unreadLog } from "../../report/runs/log-run.ts";
+import { type LogRunContext, runOfLog, unreadLog } from "../../report/runs/log-run.ts";
 import { Misread } from "../../schema/drafts/type.ts";
 import { MappingError } from "../../validate/mapping.ts";
 import { type Validation, validating } from "../../validate/validate.ts";
@@ -55,7 +55,7 @@ export async function runLog(
   surroundings: Surroundings,
 ): Promise<{ readonly run: Run; readonly place: { readonly file: string; readonly line?: number } }> {
   const start = performance.now();
-  const circumstances = (): LogRunCircumstances => ({
+  const circumstances = (): LogRunContext => ({
     ...{ log: nameOfLog(plan.files), target: plan.target.name, repeat: plan.repeat },
     seconds: (performance.now() - start) / 1000,
   });

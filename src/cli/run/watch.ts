@@ -8,7 +8,7 @@ import type { LoadCatalog } from "../../model/catalog.ts";
 import { foreignFiles } from "../../model/foreign-code.ts";
 import { BoundsError } from "../../model/model.ts";
 import { runLine } from "../../report/runs/run-line.ts";
-import { runText, standingOf } from "../../report/runs/run-text.ts";
+import { runText, statusOf } from "../../report/runs/run-text.ts";
 import { painter } from "../../report/text/paint.ts";
 import { printableLines } from "../../report/text/printable.ts";
 import { INTERRUPTED } from "../../verdict/exit-codes.ts";
@@ -92,7 +92,7 @@ async function* answersTo(
     const plans = targets.map((target) => [leastPlan(target, options), planRun(target, options)] as const);
     for (const [small, asked] of plans) {
       const first = small && (await search(small));
-      const least = first && standingOf(first) === "violated" ? first : undefined;
+      const least = first && statusOf(first) === "violated" ? first : undefined;
       if (least !== undefined) yield () => print(runText(least, text));
       // What is violated within the smallest bounds may hold within those that are asked for.
       const run = await search(asked);

@@ -126,7 +126,7 @@ describe.concurrent("a model that is at fault", () => {
     ["undefined", "nothing"],
   ])("is told that a witness is true or false, not %s", async (answer, what) => {
     expect(await fault({ properties: `seen: sometimes(() => (${answer}))` })).toContain(
-      `property seen threw TypeError: the test answered ${what}: that of a witness answers true or false`,
+      `property seen threw TypeError: the test answered ${what}: the test of a witness answers true or false`,
     );
   });
 

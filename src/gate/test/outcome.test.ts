@@ -5,8 +5,8 @@ import { bareFailure, type Run } from "../../verdict/run.ts";
 import { bareRun } from "../../verdict/test/fixtures/run.ts";
 import { certify, differenceOf, isSameRun } from "../certificate.ts";
 import { complaintsOf } from "../complaints.ts";
-import { type GateFailure, pass } from "../gates.ts";
-import { surprises } from "../mutants.ts";
+import { applyGates, type GateFailure } from "../gates.ts";
+import { unexpectedResults } from "../mutants.ts";
 import { outcomeCode } from "../outcome.ts";
 
 const holding: Run = {
@@ -38,10 +38,10 @@ const mutant = (run: Run) => ({
 });
 
 test("a mutant that was cut is no surprise, but one that survived elsewhere is", () => {
-  expect(surprises(mutant(cut))).toEqual([]);
-  expect(surprises(mutant(failed))).toEqual([]);
+  expect(unexpectedResults(mutant(cut))).toEqual([]);
+  expect(unexpectedResults(mutant(failed))).toEqual([]);
   const runs = [holding, cut].map((run) => ({ at: {}, run }));
-  expect(surprises({ ...mutant(holding), runs })).toEqual([
+  expect(unexpectedResults({ ...mutant(holding), runs })).toEqual([
     "m at its default bounds: survives, expected killed",
   ]);
 });
@@ -94,16 +94,16 @@ describe("the exit code of an outcome", () => {
 });
 
 describe("gates", () => {
-  const messages = (run: Run, demands: Parameters<typeof pass>[1]): string[] =>
-    pass(run, demands).failures.map(({ gate: name, message }) => `${name}: ${message}`);
+  const messages = (run: Run, demands: Parameters<typeof applyGates>[1]): string[] =>
+    applyGates(run, demands).failures.map(({ gate: name, message }) => `${name}: ${message}`);
 
   test("let a run pass of which nothing is asked", () => {
     expect(messages(holding, {})).toEqual([]);
   });
 
-  test("see vacuity, but for what is said to be absent", () => {
+  test("see vacuity, but for what is listed as absent", () => {
     expect(messages(vacuous, {})).toEqual(["vacuity: action idle never happened"]);
-    expect(pass(vacuous, { absent: ["idle"] })).toEqual({ run: holding, failures: [] });
+    expect(applyGates(vacuous, { absent: ["idle"] })).toEqual({ run: holding, failures: [] });
     expect(messages(vacuous, { absent: ["idl"] })).toEqual(["vacuity: action idle never happened"]);
     expect(messages(holding, { absent: ["use", "Push", "seen"] })).toHaveLength(3);
   });
@@ -142,9 +142,7 @@ describe("a certificate", () => {
     expect(differenceOf(kept, { ...kept, depth: 6 })).toMatch(
       /^the certificate has depth 5, and there are 6/,
     );
-    expect(differenceOf(kept, { ...kept, exact: false })).toMatch(
-      /^the certificate is of a search that was exact/,
-    );
+    expect(differenceOf(kept, { ...kept, exact: false })).toMatch(/^the certified search was exact/);
   });
 
   test("is of one choice of bounds, faults, properties and reductions", () => {

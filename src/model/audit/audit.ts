@@ -46,7 +46,7 @@ export interface Visited {
 /** The work for auditing a whole run: enough for a few thousand states, and a few tenths of a second. */
 export const WHOLE_WORK = 200_000;
 /** The same for a model that is passed as an object, and so has no probes: a few seconds. */
-export const WHOLE_WORK_IN_HAND = 3_000_000;
+export const WHOLE_WORK_WITHOUT_PROBES = 3_000_000;
 
 /** A sample has at least this many states, unless they take this share of the work for a whole run. */
 const [LEAST_STATES, LEAST_SHARE] = [16, 0.01];

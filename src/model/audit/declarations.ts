@@ -109,7 +109,7 @@ function checkAll(declared: Model, system: System<unknown> | undefined): void {
     if (stray !== undefined)
       refuse(
         model,
-        `property ${name}: ${stray} is among the outcomes, and no action; there are ${steps.join(", ")}`,
+        `property ${name}: ${stray} is listed under outcomes, but is not an action; there are ${steps.join(", ")}`,
       );
     const unseen = witnesses.find((event) => Object.values(outcomes).includes(event));
     if (unseen !== undefined)
@@ -135,13 +135,13 @@ function checkFairness(model: string, name: string, { fair, per, parameters }: A
     refuse(model, `${name}: fair is ${JSON.stringify(fair)}: write "weak" or "strong", or leave it out`);
   if (per === undefined) return;
   if (fair === undefined)
-    refuse(model, `${name}: per says for what the action is fair: write fair: "weak" or "strong" beside it`);
+    refuse(model, `${name}: per needs fairness: write fair: "weak" or "strong" beside it`);
   const names = Object.keys(parameters);
   const stray = Array.isArray(per) ? per.find((parameter) => !names.includes(parameter)) : String(per);
   if (stray !== undefined)
     refuse(
       model,
-      `${name}: per is a list of its parameters, and has ${JSON.stringify(stray)}; there are ${names.join(", ") || "none"}`,
+      `${name}: per must list its parameters, but has ${JSON.stringify(stray)}; there are ${names.join(", ") || "none"}`,
     );
 }
 

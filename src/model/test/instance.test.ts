@@ -164,7 +164,7 @@ test.each<[string, (words: Vocabulary<unknown>) => unknown]>([
     ({ fault }) => ({ actions: { up: fault({}, () => {}) } }),
   ],
   [
-    "broken: property fits: op is among the outcomes, and no action; there are up",
+    "broken: property fits: op is listed under outcomes, but is not an action; there are up",
     ({ action, refines }) => ({
       actions: { up: action({}, () => {}) },
       properties: {
@@ -187,7 +187,7 @@ test.each<[string, (words: Vocabulary<unknown>) => unknown]>([
     }),
   ],
   [
-    'up: per is a list of its parameters, and has "at"; there are none',
+    'up: per must list its parameters, but has "at"; there are none',
     ({ action }) => ({ actions: { up: { ...action({}, () => {}), fair: "weak", per: ["at"] } } }),
   ],
   [

@@ -5,7 +5,7 @@ import type { IsolationJudgement } from "../../verdict/judge-isolation.ts";
 import { count } from "../text/figures.ts";
 
 /** The result for one of several histories. */
-export type AnswerAmongOthers = { readonly file: string } & (
+export type BatchAnswer = { readonly file: string } & (
   | { readonly kind: (HistoryJudgement | IsolationJudgement)["verdict"]; readonly printed: string }
   | {
       readonly kind: "unreadable" | "not looked at";
@@ -14,7 +14,7 @@ export type AnswerAmongOthers = { readonly file: string } & (
     }
 );
 
-const KINDS: readonly AnswerAmongOthers["kind"][] = [
+const KINDS: readonly BatchAnswer["kind"][] = [
   "linearizable",
   "not-linearizable",
   "satisfied",
@@ -25,7 +25,7 @@ const KINDS: readonly AnswerAmongOthers["kind"][] = [
 ];
 
 /** A summary line that counts the histories by result. */
-export function historiesText(answers: readonly AnswerAmongOthers[]): string {
+export function historiesText(answers: readonly BatchAnswer[]): string {
   const parts = KINDS.flatMap((kind) => {
     const number = answers.filter((answer) => answer.kind === kind).length;
     return number === 0 ? [] : [`${count(number)} ${kind.replace("-", " ")}`];
@@ -36,7 +36,7 @@ export function historiesText(answers: readonly AnswerAmongOthers[]): string {
 interface HistoriesAnswer {
   readonly tool: { readonly name: string; readonly version: string };
   readonly exitCode: number;
-  readonly answers: readonly AnswerAmongOthers[];
+  readonly answers: readonly BatchAnswer[];
 }
 
 /** One JSON document that contains the document of each history unchanged. */

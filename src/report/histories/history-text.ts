@@ -24,10 +24,10 @@ export interface HistoryTextOptions {
 const DEFAULT_WIDTH = 80;
 const LEAST_WIDTH = 40;
 /** How many of the last steps of an order are printed. */
-const TOLD_STEPS = 8;
+const SHOWN_STEPS = 8;
 const LONGEST_STATE = 160;
 
-const STANDINGS = {
+const STATUS_COLOURS = {
   linearizable: "good",
   "not-linearizable": "bad",
   unknown: "doubtful",
@@ -37,9 +37,9 @@ const STANDINGS = {
 export function historyText(answer: HistoryAnswer, { width, paint }: HistoryTextOptions): string {
   const room = roomIn(width);
   const { judgement, file, specification, repeat } = answer;
-  const standing = judgement.verdict.replace("-", " ");
+  const status = judgement.verdict.replace("-", " ");
   const lines = [
-    `${paint[STANDINGS[judgement.verdict]](standing)} ${paint.strong(printable(file))} (${printable(specification)}): ${figures(answer)}`,
+    `${paint[STATUS_COLOURS[judgement.verdict]](status)} ${paint.strong(printable(file))} (${printable(specification)}): ${figures(answer)}`,
     ...(judgement.operations.length === 0
       ? ["  there was nothing to decide: no call can have taken effect"]
       : []),
@@ -149,7 +149,7 @@ function attemptLines(
   operations: readonly JudgedOperation[],
   room: number,
 ): string[] {
-  const before = Math.max(0, steps.length - TOLD_STEPS);
+  const before = Math.max(0, steps.length - SHOWN_STEPS);
   const told = steps.slice(before).map(({ operation }) => {
     const step = operations[operation]!;
     return step.isPending ? `${stepText(step)} (pending)` : stepText(step);

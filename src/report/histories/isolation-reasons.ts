@@ -41,14 +41,14 @@ export function problemOfAnomaly(anomaly: Anomaly): Problem {
   const [first, second] = anomaly.transactions.map((index) => nameIn(transactions, index));
   const [name, seen, part] = [keyText(key), `has ${readText(key, value)}`, readValueText(other)];
   const texts: { readonly [Kind in AnomalyKind]: string } = {
-    "aborted-read": `${first} ${seen}, where ${part} is of ${second}, which failed.`,
+    "aborted-read": `${first} ${seen}, where ${part} was written by ${second}, which failed.`,
     "intermediate-read": `${first} ${seen}, where ${part} is not the last that ${second} wrote to ${name}.`,
     "garbage-read": `${first} ${seen}, and no other transaction wrote ${part}.`,
     "unseen-own-write": `${first} ${seen}, though it had written ${part} itself.`,
     "unrepeatable-read": `${first} ${seen}, though it had read ${part} before and not written since.`,
-    "duplicate-element": `${first} ${seen}, where ${part} stands twice; it was appended once.`,
-    "incompatible-order": `${first} ${seen}, and ${second} has read ${part}: neither list is a beginning of the other.`,
-    "reordered-appends": `${first} ${seen}, where ${part} does not stand as ${second} appended it.`,
+    "duplicate-element": `${first} ${seen}, where ${part} occurs twice; it was appended once.`,
+    "incompatible-order": `${first} ${seen}, and ${second} has read ${part}: neither list is a prefix of the other.`,
+    "reordered-appends": `${first} ${seen}, where ${part} is not in the order in which ${second} appended it.`,
     "lost-update": `${first} ${seen}, so has ${second}, and both wrote to ${name}: one update is lost.`,
   };
   return { name: NAMES[kind], transactions, reasons: [{ text: texts[kind], because: [] }] };
@@ -92,7 +92,7 @@ function reasonOf(link: Link, named: readonly number[], known: readonly JudgedTr
     case "time":
       return say(`${from} had returned when ${to} was called.`);
     case "read":
-      return say(`${to} has ${readText(key, value)}, where ${writeOf(link.from)} is of ${from}.`);
+      return say(`${to} has ${readText(key, value)}, where ${writeOf(link.from)} was written by ${from}.`);
     case "missed":
       return witness === undefined
         ? say(`${from} has ${readText(key, value)}, without ${writeOf(link.to)} of ${to}.`)
@@ -113,7 +113,7 @@ export function doubtText(
   const lines = transactions.slice(0, 2).map((index) => `line ${known[index]!.line}`);
   const name = keyText(key);
   return kind === "repeated-append"
-    ? `${valueText(value)} was appended to ${name} more than once (${[...new Set(lines)].join(", ")}), so a read does not tell whose it is.`
+    ? `${valueText(value)} was appended to ${name} more than once (${[...new Set(lines)].join(", ")}), so a read does not show who appended it.`
     : `${name} is appended to and written over (${[...new Set(lines)].join(", ")}), so a read does not tell who wrote before.`;
 }
 

@@ -18,31 +18,33 @@ import {
 } from "./isolation-reasons.ts";
 
 /** How many anomalies and doubts are printed. */
-const TOLD_PROBLEMS = 3;
+const SHOWN_PROBLEMS = 3;
 /** The maximum depth of nested reasons. */
-const TOLD_DEPTH = 4;
+const SHOWN_DEPTH = 4;
 
-const STANDINGS = { satisfied: "good", violated: "bad", unknown: "doubtful" } as const;
+const STATUS_COLOURS = { satisfied: "good", violated: "bad", unknown: "doubtful" } as const;
 
 /** A line with the verdict and the figures, then indented lines. */
 export function isolationText(answer: IsolationAnswer, { width, paint }: HistoryTextOptions): string {
   const room = roomIn(width);
   const { judgement, file, limit, repeat } = answer;
   const { level, verdict, transactions, anomalies, conflicts, doubts } = judgement;
-  const standing = { satisfied: level, violated: `not ${level}`, unknown: "unknown" }[verdict];
+  const status = { satisfied: level, violated: `not ${level}`, unknown: "unknown" }[verdict];
   const about = verdict === "unknown" ? ` (${level})` : "";
   const told = [
-    ...anomalies.slice(0, TOLD_PROBLEMS).map(problemOfAnomaly),
-    ...conflicts.slice(0, TOLD_PROBLEMS).map((conflict) => problemOfConflict(conflict, transactions)),
+    ...anomalies.slice(0, SHOWN_PROBLEMS).map(problemOfAnomaly),
+    ...conflicts.slice(0, SHOWN_PROBLEMS).map((conflict) => problemOfConflict(conflict, transactions)),
   ];
   const untold = anomalies.length + conflicts.length - told.length;
   const lines = [
-    `${paint[STANDINGS[verdict]](standing)} ${paint.strong(printable(file))}${about}: ${figures(answer)}`,
+    `${paint[STATUS_COLOURS[verdict]](status)} ${paint.strong(printable(file))}${about}: ${figures(answer)}`,
     ...(transactions.some(({ outcome }) => outcome !== "failed")
       ? []
       : ["  there was nothing to decide: no transaction can have committed"]),
     ...(limit === null ? [] : [`  ${stopped(limit)}: it may be ${level} or not`]),
-    ...doubts.slice(0, TOLD_PROBLEMS).flatMap((doubt) => wrapped(doubtText(doubt, transactions), room, "  ")),
+    ...doubts
+      .slice(0, SHOWN_PROBLEMS)
+      .flatMap((doubt) => wrapped(doubtText(doubt, transactions), room, "  ")),
     ...(doubts.length > 0 ? ["  Nothing else is wrong."] : []),
     ...told.flatMap((problem) => problemLines(problem, answer, room)),
     ...(untold > 0 ? [`  (${plural(untold, "anomaly").replace(/ys$/, "ies")} more; --json has them)`] : []),
@@ -81,7 +83,7 @@ function hintsOf({ anomalies }: IsolationJudgement): string[] {
 }
 
 /** How many transactions of an anomaly are shown. */
-const TOLD_TRANSACTIONS = 12;
+const SHOWN_TRANSACTIONS = 12;
 
 function problemLines(
   { name, transactions, reasons }: Problem,
@@ -92,8 +94,8 @@ function problemLines(
     transactions.length === 1
       ? `No order explains this transaction (${name}):`
       : `No order explains these ${count(transactions.length)} transactions (${name}):`;
-  const untold = transactions.length - TOLD_TRANSACTIONS;
-  const rows = transactions.slice(0, TOLD_TRANSACTIONS).flatMap((index, at) => {
+  const untold = transactions.length - SHOWN_TRANSACTIONS;
+  const rows = transactions.slice(0, SHOWN_TRANSACTIONS).flatMap((index, at) => {
     const transaction = judgement.transactions[index]!;
     const { client, line, outcome } = transaction;
     const state = outcome === "committed" ? "" : ` (${outcome})`;
@@ -105,7 +107,7 @@ function problemLines(
 }
 
 function reasonLines({ text, because }: Reason, room: number, depth: number): string[] {
-  if (depth > TOLD_DEPTH) return [];
+  if (depth > SHOWN_DEPTH) return [];
   return [
     ...hanging(text, room, "  ".repeat(depth)),
     ...because.flatMap((reason) => reasonLines(reason, room, depth + 1)),

@@ -23,7 +23,7 @@ export function annotations(report: PipelineReport): string {
       return [
         ...shown.map((complaint) => annotation(complaint, report)),
         ...(isTooMany
-          ? [command(level, {}, `${plural(rest, "more complaint")}: the summary and the log have all`)]
+          ? [command(level, {}, `${plural(rest, "more complaint")}: the summary and the log list them all`)]
           : []),
       ];
     })

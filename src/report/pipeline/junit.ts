@@ -4,7 +4,7 @@
  */
 
 import type { GateFailure } from "../../gate/gates.ts";
-import { fateOf, surprises, type TriedMutant } from "../../gate/mutants.ts";
+import { mutantResultOf, type TriedMutant, unexpectedResults } from "../../gate/mutants.ts";
 import { endAt, type PropertyResult, type Run } from "../../verdict/run.ts";
 import { configuration, runText } from "../runs/run-text.ts";
 import { painter } from "../text/paint.ts";
@@ -170,8 +170,8 @@ function suiteOfMutants(mutants: readonly TriedMutant[]): Suite {
 }
 
 function endOfMutant(tried: TriedMutant): End | undefined {
-  const fates = tried.runs.map(({ run }) => fateOf(run));
-  const text = surprises(tried).join("\n");
+  const fates = tried.runs.map(({ run }) => mutantResultOf(run));
+  const text = unexpectedResults(tried).join("\n");
   if (fates.includes("failed")) {
     const failures = tried.runs.flatMap(({ run }) => run.failure?.message ?? []);
     return { kind: "error", type: "failure", text: failures.join("\n") };

@@ -4,7 +4,7 @@ import { type Complaint, complaintsOf } from "../../gate/complaints.ts";
 import type { TraceDocument } from "../../trace/trace-document.ts";
 import type { Run } from "../../verdict/run.ts";
 import { mermaidText } from "../exports/export-mermaid.ts";
-import { standingOf, undecidedLines } from "../runs/run-text.ts";
+import { statusOf, undecidedLines } from "../runs/run-text.ts";
 import { count, duration, plural } from "../text/figures.ts";
 import { painter } from "../text/paint.ts";
 import { printable, printableLines } from "../text/printable.ts";
@@ -44,7 +44,7 @@ function headline(exitCode: number, complaints: readonly Complaint[]): string {
 function table(runs: readonly Run[]): string {
   if (runs.length === 0) return "";
   const rows = runs.map((run) => [
-    `**${standingOf(run)}**`,
+    `**${statusOf(run)}**`,
     code(runTitle(run)),
     count(run.states),
     count(run.transitions),

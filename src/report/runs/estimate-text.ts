@@ -34,11 +34,11 @@ export function estimateText(check: EstimatedCheck): string {
 }
 
 function costLines({ isExact, atLeast, hasSizes, states, seconds, bytes: memory }: EstimatedCheck): string[] {
-  const seen = `states   at least ${count(atLeast)}: the check was not done after so many`;
+  const seen = `states   at least ${count(atLeast)}: the check had not finished by then`;
   if (states === undefined || seconds === undefined || memory === undefined) {
     const why = hasSizes
       ? "the smaller runs are too few or too far from it; --max-seconds gives them more time"
-      : "nothing of it can be made smaller";
+      : "no bound can be made smaller";
     return [seen, `cannot tell: there is no guess, because ${why}`];
   }
   const cost = [`time     ${roughly(seconds.value)}, with one worker`, `memory   ${bytes(memory.value)}`];

@@ -1,6 +1,6 @@
 /** Formats the kill matrix as text and as JSON: which mutants are caught, at which bounds, and by which property. */
 
-import { fateOf, showBounds, surprises, type TriedMutant } from "../../gate/mutants.ts";
+import { mutantResultOf, showBounds, type TriedMutant, unexpectedResults } from "../../gate/mutants.ts";
 import { jsonText } from "../../schema/plain/json-text.ts";
 import type { Run } from "../../verdict/run.ts";
 import { count } from "../text/figures.ts";
@@ -20,9 +20,9 @@ export function matrixText(tried: TriedMutant, paint: Painter): string {
   const lines = runs.map(({ at, run }) => {
     const found = caught(run);
     const how = found === undefined ? "" : ` by ${found.by} in ${found.length} steps: ${found.why}`;
-    return `  ${fateOf(run)} at ${showBounds(at)}${how} (${count(run.states)} states)`;
+    return `  ${mutantResultOf(run)} at ${showBounds(at)}${how} (${count(run.states)} states)`;
   });
-  const wrong = surprises(tried).map((surprise) => paint.bad(printable(`  UNEXPECTED: ${surprise}`)));
+  const wrong = unexpectedResults(tried).map((message) => paint.bad(printable(`  UNEXPECTED: ${message}`)));
   const survives = mutant.survives === undefined ? [] : [`  expected to survive: ${mutant.survives}`];
   const title = `${mutant.model.name}: ${mutant.model.about}`;
   return `${[...[title, ...lines, ...survives].map(printable), ...wrong].join("\n")}\n`;
@@ -45,11 +45,11 @@ export function matrixRows(tried: readonly TriedMutant[]): object[] {
       why: found?.why ?? null,
       length: found?.length ?? null,
       expected: mutant.survives === undefined ? "killed" : "survives",
-      verdict: fateOf(runs[0]!.run),
+      verdict: mutantResultOf(runs[0]!.run),
       runs: runs.map(({ run }) => ({
         bounds: run.bounds,
         faults: run.faults,
-        verdict: fateOf(run),
+        verdict: mutantResultOf(run),
         states: run.states,
         seconds: run.seconds,
       })),

@@ -5,7 +5,7 @@ import type { Run } from "../../verdict/run.ts";
 import { refusalText } from "./validation.ts";
 
 /** What a report needs besides the validation itself. */
-export interface LogRunCircumstances {
+export interface LogRunContext {
   readonly log: string;
   readonly target: string;
   readonly seconds: number;
@@ -16,12 +16,12 @@ export interface LogRunCircumstances {
 const EXPLAINED = "explained";
 
 /** The validation as a run. Each step is an event of the log, or was filled in. */
-export function runOfLog(validation: Validation, circumstances: LogRunCircumstances): Run {
+export function runOfLog(validation: Validation, context: LogRunContext): Run {
   const { verdict, limit, events, others, explained, filled, violations, instance } = validation;
   const isViolated = verdict === "not explained" || violations.length > 0;
   const isKnown = { explained: "holds", "not explained": "violated", inconclusive: "inconclusive" } as const;
   return {
-    ...unreadLog(circumstances),
+    ...unreadLog(context),
     bounds: instance.bounds,
     verdict: isViolated ? "violated" : isKnown[verdict],
     limit: limit === "places" ? "states" : limit,
@@ -44,7 +44,7 @@ export function runOfLog(validation: Validation, circumstances: LogRunCircumstan
 }
 
 /** An inconclusive run, for a log that has not been validated. */
-export function unreadLog({ log, target, seconds, repeat }: LogRunCircumstances): Run {
+export function unreadLog({ log, target, seconds, repeat }: LogRunContext): Run {
   return {
     ...{ target: `${log} by ${target}`, theorem: `the log is a run of ${target}`, seconds, repeat },
     ...{ bounds: {}, faults: {}, workers: 1, reductions: [], interchangeable: [] },

@@ -22,9 +22,9 @@ export function progressLine(title: string, progress: Progress, pace: Pace, widt
   const shown = parts.filter(([, text]) => text !== "");
   const line = (): string => shown.map(([, text]) => text).join("  ");
   while (line().length > width && shown.length > 1) {
-    const least = Math.min(...shown.map(([dearness]) => dearness));
+    const least = Math.min(...shown.map(([priority]) => priority));
     shown.splice(
-      shown.findIndex(([dearness]) => dearness === least),
+      shown.findIndex(([priority]) => priority === least),
       1,
     );
   }

@@ -46,8 +46,8 @@ export function replayText(
   if (difference !== null) {
     lines.push(
       difference.step === 0
-        ? "  the first state is another:"
-        : `  from step ${difference.step} on its states are others:`,
+        ? "  the first state differs:"
+        : `  from step ${difference.step} on, the states differ:`,
       ...(difference.fields.length === 0
         ? ["    in a way that does not show when they are printed"]
         : cut(difference.fields).map((line) => `    ${line}`)),

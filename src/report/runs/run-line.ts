@@ -3,16 +3,16 @@
 import type { Run } from "../../verdict/run.ts";
 import { duration, plural } from "../text/figures.ts";
 import { printable } from "../text/printable.ts";
-import { configuration, STANDINGS, standingOf, type TextOptions } from "./run-text.ts";
+import { configuration, STATUS_COLOURS, statusOf, type TextOptions } from "./run-text.ts";
 
 /**
  * The verdict, the target, the figures, and every caveat that weakens the verdict. `undefined` if the run needs a full
  * report.
  */
 export function runLine(run: Run, { paint }: Pick<TextOptions, "paint">): string | undefined {
-  const standing = standingOf(run);
+  const status = statusOf(run);
   const { target, states, seconds, reductions, properties, usedUp = [], unchanged = [] } = run;
-  if ((standing !== "holds" && standing !== "refuted") || run.warnings !== undefined) return undefined;
+  if ((status !== "holds" && status !== "refuted") || run.warnings !== undefined) return undefined;
   const remarks = properties.flatMap(({ name, remark }) =>
     remark === undefined ? [] : [`${name}: ${remark}`],
   );
@@ -25,5 +25,5 @@ export function runLine(run: Run, { paint }: Pick<TextOptions, "paint">): string
     ...unchanged.map((name) => `${printable(name)} never changes`),
     ...usedUp.map((bound) => `${printable(bound)} ran out`),
   ];
-  return `${paint[STANDINGS[standing]](standing)} ${paint.strong(printable(target))}${configuration(run)}: ${parts.join(", ")}\n`;
+  return `${paint[STATUS_COLOURS[status]](status)} ${paint.strong(printable(target))}${configuration(run)}: ${parts.join(", ")}\n`;
 }

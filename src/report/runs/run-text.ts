@@ -35,9 +35,9 @@ export interface TextOptions {
  * holds only vacuously, `refuted` if a counterexample was expected, and `false` if all its properties are `sometimes` and
  * none has a witness.
  */
-type Standing = "holds" | "refuted" | "vacuous" | "false" | "violated" | "inconclusive" | "failed";
+type RunStatus = "holds" | "refuted" | "vacuous" | "false" | "violated" | "inconclusive" | "failed";
 
-export const STANDINGS: { readonly [S in Standing]: "good" | "bad" | "doubtful" } = {
+export const STATUS_COLOURS: { readonly [S in RunStatus]: "good" | "bad" | "doubtful" } = {
   holds: "good",
   refuted: "good",
   vacuous: "doubtful",
@@ -50,19 +50,19 @@ export const STANDINGS: { readonly [S in Standing]: "good" | "bad" | "doubtful" 
 /** One run: a line with the verdict and the figures, then indented lines. */
 export function runText(run: Run, options: TextOptions): string {
   const { paint } = options;
-  const standing = standingOf(run);
+  const status = statusOf(run);
   const target = printable(run.target);
   const head = wrap(
-    `${standing} ${target}${configuration(run)}: ${figures(run)}`,
+    `${status} ${target}${configuration(run)}: ${figures(run)}`,
     options.width ?? Number.POSITIVE_INFINITY,
     4,
   ).join("\n");
   const lines = [
     head.replace(
-      `${standing} ${target}`,
-      () => `${paint[STANDINGS[standing]](standing)} ${paint.strong(target)}`,
+      `${status} ${target}`,
+      () => `${paint[STATUS_COLOURS[status]](status)} ${paint.strong(target)}`,
     ),
-    ...standingLines(run, standing, options).map((line) => `  ${line}`),
+    ...statusLines(run, status, options).map((line) => `  ${line}`),
     ...(run.warnings ?? []).map((warning) => `  warning: ${printable(warning)}`),
     ...(run.isRecalled
       ? [
@@ -95,20 +95,20 @@ export function summaryText(
 ): string {
   const missing = planned - runs.length;
   if (planned === 1) return "";
-  const standings = runs.map(standingOf);
-  const parts = (Object.keys(STANDINGS) as Standing[]).flatMap((standing) => {
-    const number = standings.filter((other) => other === standing).length;
+  const statuses = runs.map(statusOf);
+  const parts = (Object.keys(STATUS_COLOURS) as RunStatus[]).flatMap((status) => {
+    const number = statuses.filter((other) => other === status).length;
     if (number === 0) return [];
-    return [`${count(number)} ${standing === "holds" && number > 1 ? "hold" : standing}`];
+    return [`${count(number)} ${status === "holds" && number > 1 ? "hold" : status}`];
   });
   const notRun = missing > 0 ? `; interrupted, ${plural(missing, "run")} not begun` : "";
   const total = `${plural(runs.length, "run")} in ${duration(seconds)}: ${parts.join(", ")}${notRun} (exit code ${exitCode})`;
-  const follows = isVerbose || composed.length <= MOST_SPELT_OUT ? composedLines : composedBriefly;
+  const follows = isVerbose || composed.length <= MOST_IN_FULL ? composedLines : composedBriefly;
   return ["", total, ...follows(composed), ""].join("\n");
 }
 
 /** Without `--verbose`, at most this many composed theorems are printed in full. */
-const MOST_SPELT_OUT = 2;
+const MOST_IN_FULL = 2;
 
 /** Summarizes the composed theorems in one line. */
 function composedBriefly(composed: readonly Composed[]): string[] {
@@ -132,7 +132,7 @@ function composedLines(composed: readonly Composed[]): string[] {
   ];
 }
 
-export function standingOf({ verdict, expected, vacuous, failure, properties }: Run): Standing {
+export function statusOf({ verdict, expected, vacuous, failure, properties }: Run): RunStatus {
   if (failure !== null) return "failed";
   if (verdict === "violated" && expected === "violated") return "refuted";
   if (verdict !== "holds" || vacuous.length === 0) return verdict;
@@ -144,7 +144,7 @@ export function standingOf({ verdict, expected, vacuous, failure, properties }: 
 }
 
 /** A smaller run is dominated by the start of its workers, so no rate is printed. */
-const TELLING_STATES = 10_000;
+const LEAST_STATES_FOR_RATE = 10_000;
 
 /** ` (nodes=3, ballots=2; faults: crash=1)` */
 export function configuration({ bounds, faults }: Pick<Run, "bounds" | "faults">): string {
@@ -178,14 +178,14 @@ function figures(run: Run): string {
     plural(transitions, "step"),
     `depth ${depth}`,
     `${duration(seconds)} with ${plural(workers, "worker")}`,
-    ...(states < TELLING_STATES ? [] : [`${rounded(states / seconds)} states/s`]),
+    ...(states < LEAST_STATES_FOR_RATE ? [] : [`${rounded(states / seconds)} states/s`]),
     bytes(used),
   ].join(", ");
 }
 
-function standingLines(run: Run, standing: Standing, { traceFiles }: TextOptions): string[] {
+function statusLines(run: Run, status: RunStatus, { traceFiles }: TextOptions): string[] {
   const { failure, theorem, limit, growing = [], vacuous, properties, remarks = [] } = run;
-  switch (standing) {
+  switch (status) {
     case "failed":
       return failureLines(failure!);
     case "holds":
@@ -320,7 +320,9 @@ function violations(
       ...(trace === null ? [] : traceLines(trace, { paint, width }, broken).map((line) => `  ${line}`)),
       ...(missingSteps === undefined
         ? []
-        : [`  ${cutBy(limit)}: the way there, ${plural(missingSteps, "step")} long, is not known`]),
+        : [
+            `  ${cutBy(limit)}: the counterexample has ${plural(missingSteps, "step")}, but was not reconstructed`,
+          ]),
       ...(file === undefined
         ? []
         : [

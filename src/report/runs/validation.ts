@@ -9,7 +9,7 @@ import { refusalLines } from "./replay-text.ts";
 import { configuration, logFigures } from "./run-text.ts";
 
 /** What a report needs besides the validation itself. */
-export interface ValidationCircumstances {
+export interface ValidationContext {
   readonly tool: { readonly name: string; readonly version: string };
   readonly log: string;
   readonly target: string;
@@ -30,7 +30,7 @@ const LOGGED_ADVICE =
 
 export function validationText(
   validation: Validation,
-  { log, target, seconds, repeat, file }: ValidationCircumstances,
+  { log, target, seconds, repeat, file }: ValidationContext,
   paint: Painter,
 ): string {
   const { verdict, events, others, violations, instance } = validation;
@@ -100,7 +100,7 @@ function otherStateText({ label, why }: OtherState): string {
 /** What `muchado validate --json` prints. */
 export function validationDocument(
   { instance, run, limits, limit, refusals, violations, ...answer }: Validation,
-  { tool, log, target, seconds, exitCode, repeat }: ValidationCircumstances,
+  { tool, log, target, seconds, exitCode, repeat }: ValidationContext,
 ): object {
   return {
     ...{ tool, log, target, bounds: instance.bounds, verdict: answer.verdict, limit },

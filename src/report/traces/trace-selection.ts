@@ -29,7 +29,7 @@ export function select({ property, trace }: TraceDocument, { isFull, only, from,
     const changes = (step?.changes ?? first.chosen ?? []).filter(isIn);
     return {
       number,
-      label: step === undefined ? "first state" : deed(step),
+      label: step === undefined ? "first state" : stepHeading(step),
       fields: [
         ...(isFull ? wholeState(fields, step === undefined ? [] : changes, isIn) : changes.map(withCallOnce)),
         ...returnTo(trace, number),
@@ -73,7 +73,7 @@ function withCallOnce(change: string): string {
 }
 
 /** A step with its node: `n1: promise(at: n1)`, or in a program `c1: lk.pull() = OK`. */
-function deed({ label, nodes, isFault }: DocumentedStep): string {
+function stepHeading({ label, nodes, isFault }: DocumentedStep): string {
   const [node] = nodes;
   const who = [...(isFault ? ["fault"] : []), ...(node === undefined ? [] : [node])].join(" at ");
   const [, client, move] = /^\w+\(move: (c\d+): (.*)\)$/.exec(label) ?? [];

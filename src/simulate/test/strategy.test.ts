@@ -1,12 +1,12 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { chooser, type Offer, STRATEGIES, type StrategyName } from "../strategy.ts";
+import { type Candidates, chooser, STRATEGIES, type StrategyName } from "../strategy.ts";
 
 const FAULT = 9;
 const TURNS = 80;
 
 /** Steps on offer: who takes each, and by which action. */
-function offer(steps: readonly { readonly agent: number; readonly action: number }[]): Offer {
+function offer(steps: readonly { readonly agent: number; readonly action: number }[]): Candidates {
   return {
     count: steps.length,
     action: (i) => steps[i]!.action,
@@ -18,9 +18,9 @@ function offer(steps: readonly { readonly agent: number; readonly action: number
 /** What a strategy chooses turn by turn in a walk where the offer is always the same. */
 class Choices extends fc.Arbitrary<number[]> {
   readonly #name: StrategyName;
-  readonly #offer: Offer;
+  readonly #offer: Candidates;
 
-  constructor(name: StrategyName, offered: Offer) {
+  constructor(name: StrategyName, offered: Candidates) {
     super();
     this.#name = name;
     this.#offer = offered;
@@ -41,7 +41,7 @@ class Choices extends fc.Arbitrary<number[]> {
   }
 }
 
-const walks = (name: StrategyName, offered: Offer): number[][] =>
+const walks = (name: StrategyName, offered: Candidates): number[][] =>
   fc.sample(new Choices(name, offered), { numRuns: 60, seed: 1 });
 
 /** The part of all choices that is `choice`. */

@@ -4,7 +4,7 @@ import { planned } from "../../explore/test/fixtures/models.ts";
 import { modelPlans } from "../../explore/test/fixtures/plans.ts";
 import { instantiate } from "../../model/instance.ts";
 import { simulate } from "../simulate.ts";
-import { reportOf, type StretchReport, Tally } from "../tally.ts";
+import { type RunRangeReport, reportOf, Tally } from "../tally.ts";
 
 const RUNS = 60;
 
@@ -26,7 +26,7 @@ test("stretches come to what one simulation does, in whatever order and however 
         isRaw: true,
       } as const;
       const whole = await simulate(instance, { ...options, from: 0, to: RUNS });
-      const reports: StretchReport[] = [];
+      const reports: RunRangeReport[] = [];
       for (let [from, i] = [0, 0]; from < RUNS; i++) {
         const stretch = { from, to: Math.min(RUNS, from + sizes[i]!) };
         reports.push(reportOf(stretch, await simulate(instance, { ...options, ...stretch })));
@@ -51,7 +51,7 @@ test("stretches come to what one simulation does, in whatever order and however 
 });
 
 test("what was done before its turn counts in the end, up to the first run that failed", () => {
-  const report = (from: number, failing: number | null): StretchReport => ({
+  const report = (from: number, failing: number | null): RunRangeReport => ({
     ...{ from, to: from + 10, runs: failing === null ? 10 : failing - from + 1, taken: 1, longest: 1 },
     ...{ fired: [1], events: {}, witnesses: [["seen", from]] },
     failing: failing === null ? null : { run: failing, why: "it is violated" },

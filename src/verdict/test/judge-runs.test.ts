@@ -6,7 +6,7 @@ import { instantiate } from "../../model/instance.ts";
 import { type Fairness, type Model, model, system } from "../../model/model.ts";
 import { itfText } from "../../report/exports/export-itf.ts";
 import { mermaidText } from "../../report/exports/export-mermaid.ts";
-import { standingOf } from "../../report/runs/run-text.ts";
+import { statusOf } from "../../report/runs/run-text.ts";
 import { array, flag, oneOf, range } from "../../schema/schema.ts";
 import { fairnessOf } from "../../trace/describe-loop.ts";
 import { documentTrace } from "../../trace/document-trace.ts";
@@ -165,7 +165,7 @@ describe("a property of whole runs", () => {
       vacuous: ["served never began: no reachable state passes its first test"],
       properties: [{ verdict: "vacuous" }],
     });
-    expect(standingOf(never)).toBe("vacuous");
+    expect(statusOf(never)).toBe("vacuous");
     // That the state which begins it is also its end is enough.
     for (const asked of [0, 1, 2])
       expect(judged(served(asked))).toMatchObject({ vacuous: [], properties: [{ verdict: "holds" }] });

@@ -12,7 +12,7 @@ describe.concurrent("muchado estimate", () => {
     ]);
     expect(known.stdout).toMatch(/\n {2}states {3}at least [\d,]+: /);
     expect(known.stdout).toMatch(/cannot tell: .* more time/);
-    expect(unknown.stdout).toMatch(/cannot tell: .* nothing of it can be made smaller\n/);
+    expect(unknown.stdout).toMatch(/cannot tell: .* no bound can be made smaller\n/);
     expect(await estimated(["far.ts", ...far], cwd)).toMatchObject({ states: null, isExact: false });
   });
 

@@ -7,9 +7,9 @@ import { type AnyFunction, loadedModule, type Patch, watch } from "./patch.ts";
 
 const CLOCK = "reads a clock: keep the time in a field, and let an action advance it";
 const CHANCE = "draws at random: make the choice a parameter of the action, so that every value is tried";
-const LATER = "puts work off, and no step waits for it: make that work an action of its own";
+const LATER = "defers work, and no step waits for it: make that work an action of its own";
 const PROMISE =
-  "an async function was called, for which nobody waits: its promise counts as true; leave out async and await";
+  "an async function was called, but nothing awaits it: its promise counts as true; leave out async and await";
 
 /** Milliseconds on a clock that the engine may read while it watches model code. */
 export function now(): number {

@@ -173,7 +173,7 @@ describe("annotations", () => {
       .split("\n")
       .slice(0, -1);
     expect(lines).toHaveLength(10);
-    expect(lines[9]).toBe("::error::16 more complaints: the summary and the log have all");
+    expect(lines[9]).toBe("::error::16 more complaints: the summary and the log list them all");
   });
 });
 

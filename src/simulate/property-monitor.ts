@@ -16,7 +16,7 @@ export interface Found {
   readonly witnessed: readonly string[];
 }
 
-export class Watch {
+export class PropertyMonitor {
   readonly #checks: Checks;
   readonly #asksOfAllSteps: boolean;
   readonly #stateMask: Int32Array;
