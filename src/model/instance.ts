@@ -1,4 +1,4 @@
-/** A model at given bounds and fault budgets: what is explored. */
+/** Instantiates a model: fixes its bounds and fault budgets, and lays out its state in words. A search explores an instance. */
 
 import { shareOrders } from "../schema/common-order.ts";
 import { boundlessly } from "../schema/drafts/boundless.ts";
@@ -15,7 +15,6 @@ import { choiceMaker, type MakeChoice } from "./choice.ts";
 import { declarationOf } from "./declared.ts";
 import { foreignWarningsIn } from "./foreign-code.ts";
 import { type Action, BoundsError, type Fairness, type Fault, type Model, type System } from "./model.ts";
-import { packedSteps } from "./packed-steps.ts";
 import type { DrawnObject, Property } from "./property.ts";
 
 /** An action with its ordered parameters. A fault also counts its occurrences in the state. */
@@ -29,7 +28,7 @@ export interface Transition {
   /** Its fairness, and the parameters for whose values fairness applies separately. */
   readonly fairness: { readonly kind: Fairness; readonly per: readonly string[] } | undefined;
   readonly tells: ((choice: unknown) => readonly string[]) | undefined;
-  /** Has the stack of its declaration, if `action` or `fault` made it. */
+  /** An error that holds the stack of its declaration, if `action` or `fault` made it. */
   readonly declaration: Error | undefined;
   /** Makes the object that the body gets as its `choice`. */
   readonly makeChoice: MakeChoice;
@@ -64,16 +63,19 @@ export interface Instance {
   readonly cost: System<unknown>["cost"];
 }
 
-/** The instance with all steps, where its model leaves out some. */
+/** The system that the transitions of an instance came from. A copy of an instance with other transitions has none. */
+export const systemOf = new WeakMap<Instance["transitions"], System<unknown>>();
+
+/** The same instance of the full model, if its model omits unobservable steps; see {@link Model.whole}. */
 export function wholeOf({ model, bounds, budgets }: Instance): Instance | undefined {
   return model.whole && instantiate(model.whole(), bounds, budgets);
 }
 
-/** A state is copied for every step. */
+/** The largest packed state, in words. Every step copies a state. */
 const MOST_WORDS = 2 ** 16;
 
 /** The maximum number of parameter choices with separate fairness. */
-const MOST_OWED = 1024;
+const MOST_FAIR_CHOICES = 1024;
 
 /** The name of the field of the state that counts faults. */
 const SPENT = "spent";
@@ -96,7 +98,7 @@ export function instantiate(
   const instance = build(model, { chosen, system, budgets }, layOut);
   if (instance.words > MOST_WORDS) {
     throw new BoundsError(
-      `${model.name}: a state takes ${instance.words} words of 32 bits, and ${MOST_WORDS} are the most: choose smaller bounds`,
+      `${model.name}: a state takes ${instance.words} words of 32 bits, and the limit is ${MOST_WORDS}: choose smaller bounds`,
     );
   }
   return instance;
@@ -180,7 +182,7 @@ function build(
     warnings: [...(system.warnings ?? []), ...foreignWarningsIn(root)],
   };
   checkParameters(instance);
-  packedSteps.set(transitions, packedSteps.get(system));
+  systemOf.set(transitions, system);
   return instance;
 }
 
@@ -202,8 +204,8 @@ export function pack({ root, address, words }: Instance, state: object): Int32Ar
 }
 
 /**
- * Which of two packed states comes first when one of several is to be reported: by what they cost, then by their words, or by
- * their plain values where numbers depend on which worker came first.
+ * Orders packed states, so that a report picks the same one in every run: by their cost, then by their words. Interned
+ * values are numbered by whichever worker meets them first, so states that have some are compared by their plain values.
  */
 export function compareStates(instance: Instance, a: Int32Array, b: Int32Array): number {
   const { root, address, cost } = instance;
@@ -236,15 +238,15 @@ export function locate({ root, address }: Instance, within: AnyType): Address | 
 /** @throws RangeError if a parameter is drawn from something that is not in the state, or there more than once. */
 function checkParameters(instance: Instance): void {
   for (const { name, parameters, fairness } of [instance.init, ...instance.transitions]) {
-    let owed = 1;
+    let fairChoices = 1;
     for (const [parameter, { within, numbering }] of parameters) {
       const where = `${instance.model.name}: parameter ${parameter} of ${name}`;
-      if (fairness?.per.includes(parameter)) owed *= numbering?.count ?? Infinity;
-      if (owed > MOST_OWED)
+      if (fairness?.per.includes(parameter)) fairChoices *= numbering?.count ?? Infinity;
+      if (fairChoices > MOST_FAIR_CHOICES)
         throw new RangeError(
           `${where} has too many values for the action to be fair to each: choose one with few, such as a node`,
         );
-      if (!/^[a-z_]\w*$/i.test(parameter)) throw new RangeError(`${where} has no proper name`);
+      if (!/^[a-z_]\w*$/i.test(parameter)) throw new RangeError(`${where} is not a valid identifier`);
       const fields = within === undefined ? 1 : occurrences(instance.root, within);
       const what = `${where} is drawn from a set or network`;
       if (fields === 0)
@@ -254,7 +256,7 @@ function checkParameters(instance: Instance): void {
   }
 }
 
-/** How many fields of records in `type` are the very type `sought`. */
+/** Counts the record fields within `type` whose type is the same object as `sought`. */
 function occurrences(type: AnyType, sought: AnyType): number {
   if (type === sought) return 1;
   if (!(type instanceof RecordPlace)) return 0;
@@ -313,7 +315,7 @@ function withBudget({ body, ...rest }: Transition, budget: number): Transition {
   };
 }
 
-/** @param most what a bound can be besides what the model declares */
+/** @param most the maximum of a bound whose declared maximum is smaller */
 function chooseBounds(
   model: Model,
   bounds: { readonly [name: string]: number },

@@ -10,9 +10,9 @@ import { isSame } from "../schema/plain/same.ts";
 import type { Domain } from "../schema/received.ts";
 import { withPartsOf } from "../schema/same-parts.ts";
 import { RecordPlace } from "../schema/types/record.ts";
-import type { Observer } from "./audit/observer.ts";
-import { strictDraft } from "./audit/strict-draft.ts";
-import { StrictValues } from "./audit/strict-values.ts";
+import type { Observer } from "./audit/strict/observer.ts";
+import { strictDraft } from "./audit/strict/strict-draft.ts";
+import { StrictValues } from "./audit/strict/strict-values.ts";
 import type { Instance, Transition } from "./instance.ts";
 import { thrownText } from "./thrown.ts";
 
@@ -187,9 +187,19 @@ function* runAll(
   }
 }
 
-/** The names of the parameters whose values can be anything, even parts of the state. */
-export function computedParameters({ parameters }: Transition): string[] {
-  return parameters.filter(([, { type, within }]) => (type ?? within) === undefined).map(([name]) => name);
+/** Whether the values of a parameter can be anything, even parts of the state. */
+export function isUntyped([, { type, within }]: Transition["parameters"][number]): boolean {
+  return (type ?? within) === undefined;
+}
+
+/** The choice that a body gets when it runs on `draft`: a chosen part of the state is replaced by that part of `draft`. */
+export function choiceOn(
+  draft: unknown,
+  { parameters, makeChoice }: Transition,
+  choice: StepLabel["choice"],
+  shown?: (value: unknown) => unknown,
+): unknown {
+  return makeChoice(parameters.some(isUntyped) ? withPartsOf(draft, { ...choice }) : choice, shown);
 }
 
 function* tryAll(
@@ -198,13 +208,12 @@ function* tryAll(
   state: object,
   onTry?: (label: StepLabel) => void,
 ): Generator<{ readonly choice: StepLabel["choice"]; readonly after: object | undefined }> {
-  const mayHoldParts = computedParameters(transition).length > 0;
   for (const choice of choices(stage, transition, state)) {
     onTry?.(labelOf(transition, choice));
     let enabled: unknown;
     try {
       const draft = stage.show(state);
-      const own = transition.makeChoice(mayHoldParts ? withPartsOf(draft, choice) : choice);
+      const own = choiceOn(draft, transition, choice);
       enabled = unswallowed(() => {
         const answer: unknown = transition.body(draft, own);
         if (answer instanceof Promise) throw new TypeError("a body cannot be async");
@@ -232,14 +241,14 @@ export function labelOf(
   };
 }
 
-/** Every choice of the parameters of an action in a state. The tests of `where` get what `shown` makes of a value. */
+/** Every choice of the parameters of an action in a state. The tests of `where` get each value mapped by `shown`. */
 export function* choices(
   stage: Pick<Stage, "root" | "state" | "show">,
   { name: action, parameters }: Pick<Transition, "name" | "parameters">,
   state: object,
   shown?: (value: unknown) => unknown,
 ): Generator<StepLabel["choice"]> {
-  // All values come first, since a caller may run bodies on the stage between two choices.
+  // Compute all values first, because a caller may run bodies on the stage between two choices.
   const values: (readonly unknown[])[] = [];
   for (const parameter of parameters) {
     values.push(valuesOf(stage, action, parameter, state, shown));

@@ -1,4 +1,4 @@
-/** Random walks, run after run, until a property is violated or the budget is spent: the work of one thread. */
+/** Runs the random walks of one thread, until a property is violated or the budget is spent. */
 
 import fc from "fast-check";
 import { withOutcomes } from "../explore/search/report.ts";
@@ -12,7 +12,7 @@ import { muted } from "../schema/drafts/alarm.ts";
 import { type MinimizeOptions, minimize } from "./minimize.ts";
 import { BATCH_RUNS, CountAt, type Shared, SharedAt } from "./shared.ts";
 import type { StrategyName } from "./strategy.ts";
-import { carryOut, type Finding, type Walk, Walks } from "./walk.ts";
+import { type Finding, runWalk, type Walk, Walks } from "./walk.ts";
 import { Walker } from "./walker.ts";
 
 /** Which random runs to do. */
@@ -30,7 +30,7 @@ export interface SimulationOptions {
   readonly isRaw?: boolean;
 }
 
-/** What one thread found. Everything in it can be sent between threads. */
+/** The findings of one thread, as data that can be sent between threads. */
 export interface SimulationReport {
   readonly fired: readonly number[];
   readonly events: { readonly [event: string]: number };
@@ -48,7 +48,7 @@ export interface FoundPath {
   readonly states: readonly object[];
   /** The names of the actions between the states. */
   readonly actions: readonly string[];
-  /** How long it was before it was shrunk. */
+  /** Its length before shrinking. */
   readonly stepsBefore: number;
 }
 
@@ -111,7 +111,7 @@ export class Simulation {
     }
     this.#activity.rest();
     const fired = [...this.#walker.fired];
-    const { events } = this.#walker.watch;
+    const { events } = this.#walker.monitor;
     return {
       fired,
       events: withOutcomes(this.#instance, this.#options.properties, { fired, events }).events,
@@ -133,7 +133,7 @@ export class Simulation {
       if (isStopped() || run > this.#leastRun) return true;
       this.#shared.counts[CountAt.run] = run;
       const isFine = this.#guard(run, () =>
-        carryOut(this.#walker, walk, (witness) => {
+        runWalk(this.#walker, walk, (witness) => {
           const { property: name } = witness;
           const isKnown = this.#witnesses.has(name) || fresh.has(name);
           if (!isKnown && this.#wanted.has(name)) fresh.set(name, { ...witness, run });
@@ -215,7 +215,7 @@ export class Simulation {
     } catch (error) {
       const { root, address } = this.#instance;
       const { message, step, state } = faultOf(error, this.#instance, {
-        question: this.#walker.watch.openQuestion,
+        question: this.#walker.monitor.openQuestion,
         state: this.#walker.state,
         depth: this.#walker.length,
         onPlain: () => [...steps(this.#instance, root.load(this.#walker.state, address))],

@@ -65,7 +65,7 @@ const FOLDERS: { readonly [room: string]: readonly string[] } = {
   history: ["operations", "formats", "objects", "linearizability", "isolation"],
   report: ["text", "traces", "runs", "exports", "histories", "pipeline"],
   explore: ["calls", "steps", "reduce", "kernel", "properties", "paths", "search", "threads", "checkpoints"],
-  language: ["syntax", "types", "compile", "theorem", "editor"],
+  language: ["syntax", "parser", "types", "compile", "steps", "theorem", "editor"],
   runner: [
     "process",
     "files",

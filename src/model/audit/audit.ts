@@ -9,14 +9,14 @@
 import { alarm } from "../../schema/drafts/alarm.ts";
 import { type Instance, pack, propertiesNamed } from "../instance.ts";
 import type { PlainStep } from "../plain.ts";
-import { watching } from "./guards.ts";
-import { now } from "./impure-calls.ts";
+import { watching } from "./built-ins/guards.ts";
+import { now } from "./built-ins/impure-calls.ts";
 import { comparedConstants, hasProbes, resetProbes, seen } from "./probes.ts";
 import { StateAudit } from "./state-audit.ts";
 
+export { guarded, prepareLibraries, watching } from "./built-ins/guards.ts";
+export { now } from "./built-ins/impure-calls.ts";
 export { findCachedAnswers } from "./cached-answers.ts";
-export { guarded, prepareLibraries, watching } from "./guards.ts";
-export { now } from "./impure-calls.ts";
 
 /** A packed state, and the length of a shortest path to it; −1 if that is unknown. */
 export interface Reached {
@@ -28,14 +28,14 @@ export interface Reached {
 export interface Wanted extends Reached {
   /** Whether the run has taken its steps. */
   readonly hasSteps: boolean;
-  /** How many it has taken by each transition, if a probe in a body has asked. */
+  /** The number of its steps by transition, if a probe in a body asked. */
   readonly fired?: Float64Array;
 }
 
 /** The states that a run has visited. */
 export interface Visited {
   readonly count: number;
-  /** Each state once, in an order whose every beginning is spread over the run. */
+  /** Yields each state once, in an order such that every prefix is spread over the whole run. */
   states(): Iterable<Reached>;
   /** All are audited if that takes at most this much {@link StateAudit.work}. */
   readonly mostWork: number;
@@ -45,8 +45,8 @@ export interface Visited {
 
 /** The work for auditing a whole run: enough for a few thousand states, and a few tenths of a second. */
 export const WHOLE_WORK = 200_000;
-/** Likewise for a model in hand, which has no probes: a few seconds. */
-export const WHOLE_WORK_IN_HAND = 3_000_000;
+/** The same for a model that is passed as an object, and so has no probes: a few seconds. */
+export const WHOLE_WORK_WITHOUT_PROBES = 3_000_000;
 
 /** A sample has at least this many states, unless they take this share of the work for a whole run. */
 const [LEAST_STATES, LEAST_SHARE] = [16, 0.01];
@@ -127,8 +127,8 @@ export class Audit {
   }
 
   /**
-   * Audits the states that were noted. This comes last where it can, since V8 slows down bodies that get a second kind of draft.
-   * @param also checks a state that a probe has asked for in a way of its own
+   * Audits the states that were noted. Call it last if possible: V8 slows down bodies that get a second kind of draft.
+   * @param also runs a further check on each state that a probe asked for
    * @throws ActionError or Misread for a mistake
    */
   auditNoted(also?: (wanted: Wanted) => void): void {
@@ -203,9 +203,7 @@ export function auditStates(
   properties: Instance["properties"],
   transitions = instance.transitions,
 ): void {
-  if (instance.isPure) return;
-  const audit = new StateAudit(instance);
-  watching(() => {
+  withAudit(instance, (audit) => {
     for (const state of states) audit.audit(state, properties, transitions);
   });
 }
@@ -222,11 +220,8 @@ export function auditPath(
   { first, steps }: { readonly first: object; readonly steps: readonly PlainStep[] },
   properties: Instance["properties"],
 ): void {
-  if (instance.isPure) return;
-  const { root, init } = instance;
-  const audit = new StateAudit(instance);
-  watching(() => {
-    audit.audit(root.initial, [], [init]);
+  withAudit(instance, (audit) => {
+    audit.audit(instance.root.initial, [], [instance.init]);
     for (let i = Math.max(0, steps.length - LAST_STEPS); i < steps.length; i++)
       audit.auditStep(
         steps[i - 1]?.after ?? first,
@@ -235,4 +230,11 @@ export function auditPath(
       );
     audit.audit(steps.at(-1)?.after ?? first, properties, []);
   });
+}
+
+/** Calls `use` with a new audit while the guards watch. A pure instance needs no audit. */
+function withAudit(instance: Instance, use: (audit: StateAudit) => void): void {
+  if (instance.isPure) return;
+  const audit = new StateAudit(instance);
+  watching(() => use(audit));
 }

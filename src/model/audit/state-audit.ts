@@ -1,13 +1,15 @@
-/** Audits single states: runs their steps and properties on strict drafts, and looks for what a search would let pass. */
+/**
+ * Audits single states: runs their steps and properties on strict drafts, and looks for mistakes that a search would not
+ * notice.
+ */
 
 import { alarm, muted, takeError } from "../../schema/drafts/alarm.ts";
 import { Misread } from "../../schema/drafts/type.ts";
 import { oneObject } from "../../schema/plain/one-object.ts";
 import { isSame } from "../../schema/plain/same.ts";
-import { withPartsOf } from "../../schema/same-parts.ts";
 import { RowsPlace } from "../../schema/types/array.ts";
 import type { Instance, Transition } from "../instance.ts";
-import { ActionError, choices, labelOf, Stage, type StepLabel } from "../plain.ts";
+import { ActionError, choiceOn, choices, labelOf, Stage, type StepLabel } from "../plain.ts";
 import type { Property } from "../property.ts";
 import { thrownText } from "../thrown.ts";
 import { ArraySizes } from "./array-size.ts";
@@ -15,16 +17,16 @@ import { Constants } from "./constants.ts";
 import { contentOf } from "./content.ts";
 import { COMPARED, type Identities, overlap, Sharing } from "./identity.ts";
 import { StoredObjects } from "./lost-writes.ts";
-import type { Observer } from "./observer.ts";
 import { seen } from "./probes.ts";
 import { requireNoResult } from "./returned-state.ts";
 import { typesWithEquals } from "./sorts.ts";
-import { StrictValues } from "./strict-values.ts";
+import type { Observer } from "./strict/observer.ts";
+import { StrictValues } from "./strict/strict-values.ts";
 
-/** Model code that can be run several times. It returns what it came to, as data that can be compared. */
+/** Model code that can be run several times. It returns its result as comparable data. */
 type Code = () => unknown;
 
-/** What came of one run. */
+/** The result of one run, or its exception. */
 type Outcome = { readonly sharing: Sharing } & ({ readonly result: unknown } | { readonly thrown: unknown });
 
 /** The number of audited states in which to look for a valid use of `===`. */
@@ -39,7 +41,7 @@ const MOST_WORK_OF_RUN = 1_000_000;
 export class StateAudit {
   /** A measure of the time that audits have taken, which does not depend on the machine. A read of the state counts 1. */
   work = 0;
-  /** Whether code that stores objects runs again. Among many states, the next one shows its constants as well. */
+  /** Whether to rerun code that stores objects, to find constants. In a large run, the next state reveals them anyway. */
   repeatsStores = true;
   /** The work at which the current run is given up. */
   #mostWork = Infinity;
@@ -94,7 +96,7 @@ export class StateAudit {
     });
   }
 
-  /** Likewise for one step. */
+  /** Like {@link audit}, for one step. */
   auditStep(state: object, properties: Instance["properties"], { action, choice }: StepLabel): void {
     const transition = this.#instance.transitions.find(({ name }) => name === action);
     this.#audit(state, properties, (successors) => {
@@ -176,9 +178,6 @@ export class StateAudit {
   /** Code that takes a step, and returns the next state or `false`. */
   #step(state: object, transition: Transition, choice: StepLabel["choice"]): Code {
     const [stage] = this.#stages;
-    const mayHoldParts = transition.parameters.some(
-      ([, domain]) => domain.isComputed && domain.type === undefined,
-    );
     let values = choice;
     // The head of a channel is an ordinary object. As a value, it gets a strict view.
     for (const [name, { within }] of transition.parameters)
@@ -186,8 +185,7 @@ export class StateAudit {
         values = { ...values, [name]: oneObject(Object.freeze({ ...(choice[name] as object) }), false) };
     return () => {
       const draft = stage.show(state);
-      const own = mayHoldParts ? withPartsOf(draft, values) : values;
-      const answer: unknown = transition.body(draft, transition.makeChoice(own, this.#shown));
+      const answer: unknown = transition.body(draft, choiceOn(draft, transition, values, this.#shown));
       requireNoResult(answer, this.#instance.root, this.#stored);
       this.#stored.check();
       return answer !== false && stage.state;
@@ -231,7 +229,7 @@ export class StateAudit {
       if (cause instanceof Misread) throw own.thrown;
       return own;
     }
-    // A second run shows which of the stored objects are constants, and a third one whether they meet their equals.
+    // A second run shows which stored objects are constants, and a third whether the code sees objects equal to them.
     let again: Outcome = own;
     for (let runs = 1; runs < 3 && this.#noteStored(runs === 1); runs++) again = this.#run(code, "own");
     if (!again.sharing.hasEquals || !this.#differs(code, own, "shared")) return own;
@@ -242,7 +240,7 @@ export class StateAudit {
     throw this.#compared(code);
   }
 
-  /** Notes the objects that the last run has stored.  @returns whether another run would tell more */
+  /** Notes the objects that the last run has stored.  @returns whether another run could reveal more */
   #noteStored(isFirstRun: boolean): boolean {
     if (this.#stored.isEmpty) return false;
     const known = this.constants.size;
@@ -271,7 +269,7 @@ export class StateAudit {
     }
   }
 
-  /** Whether code does something else than in its `own` run when it gets other objects. */
+  /** Whether code behaves differently from its `own` run when it gets other objects. */
   #differs(code: Code, own: Outcome, identities: Identities): boolean {
     const other = this.#run(code, identities, own.sharing);
     const { written } = own.sharing;

@@ -1,11 +1,11 @@
-/** Several histories judged in one run. */
+/** Combines the results of `muchado linearize` for several histories, as text and as JSON. */
 
 import type { HistoryJudgement } from "../../verdict/judge-history.ts";
 import type { IsolationJudgement } from "../../verdict/judge-isolation.ts";
 import { count } from "../text/figures.ts";
 
-/** What came of one of them. */
-export type AnswerAmongOthers = { readonly file: string } & (
+/** The result for one of several histories. */
+export type BatchAnswer = { readonly file: string } & (
   | { readonly kind: (HistoryJudgement | IsolationJudgement)["verdict"]; readonly printed: string }
   | {
       readonly kind: "unreadable" | "not looked at";
@@ -14,7 +14,7 @@ export type AnswerAmongOthers = { readonly file: string } & (
     }
 );
 
-const KINDS: readonly AnswerAmongOthers["kind"][] = [
+const KINDS: readonly BatchAnswer["kind"][] = [
   "linearizable",
   "not-linearizable",
   "satisfied",
@@ -24,8 +24,8 @@ const KINDS: readonly AnswerAmongOthers["kind"][] = [
   "not looked at",
 ];
 
-/** How many came to what, in a line below their texts. */
-export function historiesText(answers: readonly AnswerAmongOthers[]): string {
+/** A summary line that counts the histories by result. */
+export function historiesText(answers: readonly BatchAnswer[]): string {
   const parts = KINDS.flatMap((kind) => {
     const number = answers.filter((answer) => answer.kind === kind).length;
     return number === 0 ? [] : [`${count(number)} ${kind.replace("-", " ")}`];
@@ -36,10 +36,10 @@ export function historiesText(answers: readonly AnswerAmongOthers[]): string {
 interface HistoriesAnswer {
   readonly tool: { readonly name: string; readonly version: string };
   readonly exitCode: number;
-  readonly answers: readonly AnswerAmongOthers[];
+  readonly answers: readonly BatchAnswer[];
 }
 
-/** One document with those of all histories, each as it would be by itself. */
+/** One JSON document that contains the document of each history unchanged. */
 export function historiesDocument({ tool, exitCode, answers }: HistoriesAnswer): string {
   const documents = answers.map((answer) => {
     if ("printed" in answer) return answer.printed.trimEnd();

@@ -1,6 +1,6 @@
-/** What is to be said of a recorded history, as a person reads it: the verdict first, then why. */
+/** Formats the result of `muchado linearize` for a terminal: the verdict first, then the explanation. */
 
-import { canonicalText, type Value } from "../../history/operations/value.ts";
+import { canonicalText } from "../../history/operations/value.ts";
 import type {
   HistoryAttempt,
   HistoryExplanation,
@@ -11,22 +11,23 @@ import { count, duration, plural } from "../text/figures.ts";
 import type { Painter } from "../text/paint.ts";
 import { printable } from "../text/printable.ts";
 import { shellWord } from "../text/shell-word.ts";
+import { callText, shortened, valueText } from "./call-text.ts";
 import { diagramLines } from "./history-diagram.ts";
 import type { HistoryAnswer } from "./history-document.ts";
 
 export interface HistoryTextOptions {
-  /** Columns of the terminal; none where lines may be of any length. */
+  /** The terminal width; `undefined` if it is unknown. */
   readonly width: number | undefined;
   readonly paint: Painter;
 }
 
 const DEFAULT_WIDTH = 80;
 const LEAST_WIDTH = 40;
-/** How many of the last steps of an order are told. */
-const TOLD_STEPS = 8;
+/** How many of the last steps of an order are printed. */
+const SHOWN_STEPS = 8;
 const LONGEST_STATE = 160;
 
-const STANDINGS = {
+const STATUS_COLOURS = {
   linearizable: "good",
   "not-linearizable": "bad",
   unknown: "doubtful",
@@ -36,9 +37,9 @@ const STANDINGS = {
 export function historyText(answer: HistoryAnswer, { width, paint }: HistoryTextOptions): string {
   const room = roomIn(width);
   const { judgement, file, specification, repeat } = answer;
-  const standing = judgement.verdict.replace("-", " ");
+  const status = judgement.verdict.replace("-", " ");
   const lines = [
-    `${paint[STANDINGS[judgement.verdict]](standing)} ${paint.strong(printable(file))} (${printable(specification)}): ${figures(answer)}`,
+    `${paint[STATUS_COLOURS[judgement.verdict]](status)} ${paint.strong(printable(file))} (${printable(specification)}): ${figures(answer)}`,
     ...(judgement.operations.length === 0
       ? ["  there was nothing to decide: no call can have taken effect"]
       : []),
@@ -52,7 +53,7 @@ export function historyText(answer: HistoryAnswer, { width, paint }: HistoryText
   return `${lines.join("\n")}\n`;
 }
 
-/** How many columns lines take. */
+/** The width to which lines are wrapped. */
 export function roomIn(width: number | undefined): number {
   return Math.max(LEAST_WIDTH, width ?? DEFAULT_WIDTH);
 }
@@ -73,7 +74,7 @@ function figures({
   ].join(", ");
 }
 
-/** What ended a search. */
+/** Says which limit ended a search. */
 export function stopped(limit: HistoryAnswer["limit"]): string {
   switch (limit) {
     case "interrupted":
@@ -121,7 +122,7 @@ function explanationLines(
   ];
 }
 
-/** What the log or the command may have got wrong. */
+/** Hints at likely mistakes in the log or the command line. */
 function hintsOf({ failed, initial }: HistoryExplanation): string[] {
   const hints: string[] = [];
   if (failed !== null) {
@@ -148,7 +149,7 @@ function attemptLines(
   operations: readonly JudgedOperation[],
   room: number,
 ): string[] {
-  const before = Math.max(0, steps.length - TOLD_STEPS);
+  const before = Math.max(0, steps.length - SHOWN_STEPS);
   const told = steps.slice(before).map(({ operation }) => {
     const step = operations[operation]!;
     return step.isPending ? `${stepText(step)} (pending)` : stepText(step);
@@ -166,23 +167,7 @@ function attemptLines(
 const stepText = (operation: JudgedOperation): string =>
   `${callText(operation)} by ${printable(operation.client)}`;
 
-/** `write(1)` */
-export function callText({ method, args }: Pick<JudgedOperation, "method" | "args">): string {
-  return `${printable(method)}(${args.map(valueText).join(", ")})`;
-}
-
-const LONGEST_VALUE = 60;
-
-/** A value as JSON has it, cut if it is long. */
-export function valueText(value: Value): string {
-  return shortened(printable(canonicalText(value)), LONGEST_VALUE);
-}
-
-export function shortened(text: string, length: number): string {
-  return text.length <= length ? text : `${text.slice(0, Math.max(0, length - 1))}…`;
-}
-
-/** Lines of at most `width` columns, each behind `indent`; a word that is longer stands alone. */
+/** Wraps text into indented lines of at most `width` columns. A longer word gets a line of its own. */
 export function wrapped(text: string, width: number, indent: string): string[] {
   const lines: string[] = [];
   let line = indent;

@@ -1,11 +1,12 @@
-/** What is to be said of how transactions were kept apart, as a person reads it: the verdict first, then why. */
+/** Formats the result of an isolation check for a terminal: the verdict first, then the anomalies. */
 
 import { canonicalText } from "../../history/operations/value.ts";
 import type { IsolationJudgement } from "../../verdict/judge-isolation.ts";
 import { count, duration, plural } from "../text/figures.ts";
 import { printable } from "../text/printable.ts";
 import { shellWord } from "../text/shell-word.ts";
-import { type HistoryTextOptions, roomIn, stopped, valueText, wrapped } from "./history-text.ts";
+import { valueText } from "./call-text.ts";
+import { type HistoryTextOptions, roomIn, stopped, wrapped } from "./history-text.ts";
 import type { IsolationAnswer } from "./isolation-document.ts";
 import {
   doubtText,
@@ -16,32 +17,34 @@ import {
   stepsText,
 } from "./isolation-reasons.ts";
 
-/** How many anomalies and doubts are told. */
-const TOLD_PROBLEMS = 3;
-/** How deep reasons of reasons are told. */
-const TOLD_DEPTH = 4;
+/** How many anomalies and doubts are printed. */
+const SHOWN_PROBLEMS = 3;
+/** The maximum depth of nested reasons. */
+const SHOWN_DEPTH = 4;
 
-const STANDINGS = { satisfied: "good", violated: "bad", unknown: "doubtful" } as const;
+const STATUS_COLOURS = { satisfied: "good", violated: "bad", unknown: "doubtful" } as const;
 
 /** A line with the verdict and the figures, then indented lines. */
 export function isolationText(answer: IsolationAnswer, { width, paint }: HistoryTextOptions): string {
   const room = roomIn(width);
   const { judgement, file, limit, repeat } = answer;
   const { level, verdict, transactions, anomalies, conflicts, doubts } = judgement;
-  const standing = { satisfied: level, violated: `not ${level}`, unknown: "unknown" }[verdict];
+  const status = { satisfied: level, violated: `not ${level}`, unknown: "unknown" }[verdict];
   const about = verdict === "unknown" ? ` (${level})` : "";
   const told = [
-    ...anomalies.slice(0, TOLD_PROBLEMS).map(problemOfAnomaly),
-    ...conflicts.slice(0, TOLD_PROBLEMS).map((conflict) => problemOfConflict(conflict, transactions)),
+    ...anomalies.slice(0, SHOWN_PROBLEMS).map(problemOfAnomaly),
+    ...conflicts.slice(0, SHOWN_PROBLEMS).map((conflict) => problemOfConflict(conflict, transactions)),
   ];
   const untold = anomalies.length + conflicts.length - told.length;
   const lines = [
-    `${paint[STANDINGS[verdict]](standing)} ${paint.strong(printable(file))}${about}: ${figures(answer)}`,
+    `${paint[STATUS_COLOURS[verdict]](status)} ${paint.strong(printable(file))}${about}: ${figures(answer)}`,
     ...(transactions.some(({ outcome }) => outcome !== "failed")
       ? []
       : ["  there was nothing to decide: no transaction can have committed"]),
     ...(limit === null ? [] : [`  ${stopped(limit)}: it may be ${level} or not`]),
-    ...doubts.slice(0, TOLD_PROBLEMS).flatMap((doubt) => wrapped(doubtText(doubt, transactions), room, "  ")),
+    ...doubts
+      .slice(0, SHOWN_PROBLEMS)
+      .flatMap((doubt) => wrapped(doubtText(doubt, transactions), room, "  ")),
     ...(doubts.length > 0 ? ["  Nothing else is wrong."] : []),
     ...told.flatMap((problem) => problemLines(problem, answer, room)),
     ...(untold > 0 ? [`  (${plural(untold, "anomaly").replace(/ys$/, "ies")} more; --json has them)`] : []),
@@ -62,14 +65,14 @@ function figures({ judgement: { transactions }, seconds }: IsolationAnswer): str
   ].join(", ");
 }
 
-/** What the log or the command may have got wrong. */
+/** Hints at likely mistakes in the log or the command line. */
 function hintsOf({ anomalies }: IsolationJudgement): string[] {
   const hints: string[] = [];
   if (anomalies.some(({ kind }) => kind === "aborted-read"))
     hints.push(
       "What may have committed all the same, such as a request that timed out, has to end in info, not in fail.",
     );
-  // A value that was read from a register is the one that nobody wrote; of a list, an element is.
+  // Only for a register is the unwritten value the whole value that was read. For a list, it is one element.
   const unwritten = anomalies.filter(({ kind, value, other }) => kind === "garbage-read" && value === other);
   const first = unwritten[0]?.value;
   if (first !== undefined && unwritten.every(({ value }) => value === first)) {
@@ -80,7 +83,7 @@ function hintsOf({ anomalies }: IsolationJudgement): string[] {
 }
 
 /** How many transactions of an anomaly are shown. */
-const TOLD_TRANSACTIONS = 12;
+const SHOWN_TRANSACTIONS = 12;
 
 function problemLines(
   { name, transactions, reasons }: Problem,
@@ -91,8 +94,8 @@ function problemLines(
     transactions.length === 1
       ? `No order explains this transaction (${name}):`
       : `No order explains these ${count(transactions.length)} transactions (${name}):`;
-  const untold = transactions.length - TOLD_TRANSACTIONS;
-  const rows = transactions.slice(0, TOLD_TRANSACTIONS).flatMap((index, at) => {
+  const untold = transactions.length - SHOWN_TRANSACTIONS;
+  const rows = transactions.slice(0, SHOWN_TRANSACTIONS).flatMap((index, at) => {
     const transaction = judgement.transactions[index]!;
     const { client, line, outcome } = transaction;
     const state = outcome === "committed" ? "" : ` (${outcome})`;
@@ -104,14 +107,14 @@ function problemLines(
 }
 
 function reasonLines({ text, because }: Reason, room: number, depth: number): string[] {
-  if (depth > TOLD_DEPTH) return [];
+  if (depth > SHOWN_DEPTH) return [];
   return [
     ...hanging(text, room, "  ".repeat(depth)),
     ...because.flatMap((reason) => reasonLines(reason, room, depth + 1)),
   ];
 }
 
-/** Lines of which all but the first stand two columns further in. */
+/** Wraps text with a hanging indent of two columns. */
 function hanging(text: string, room: number, indent: string): string[] {
   const [first, ...more] = wrapped(text, room, indent);
   return more.length === 0

@@ -1,4 +1,4 @@
-/** What a check is expected to cost, as a person reads it and as a document. */
+/** Formats the result of `muchado estimate` as text and as JSON. */
 
 import type { CostEstimate } from "../../estimate/estimate.ts";
 import { assignmentsText } from "../../model/assignments.ts";
@@ -14,7 +14,7 @@ export interface EstimatedCheck extends CostEstimate {
   readonly repeat: string;
 }
 
-/** How many of the runs it rests on are shown: the largest. */
+/** How many of the measured runs are shown, largest first. */
 const SHOWN = 5;
 
 export function estimateText(check: EstimatedCheck): string {
@@ -34,11 +34,11 @@ export function estimateText(check: EstimatedCheck): string {
 }
 
 function costLines({ isExact, atLeast, hasSizes, states, seconds, bytes: memory }: EstimatedCheck): string[] {
-  const seen = `states   at least ${count(atLeast)}: the check was not done after so many`;
+  const seen = `states   at least ${count(atLeast)}: the check had not finished by then`;
   if (states === undefined || seconds === undefined || memory === undefined) {
     const why = hasSizes
       ? "the smaller runs are too few or too far from it; --max-seconds gives them more time"
-      : "nothing of it can be made smaller";
+      : "no bound can be made smaller";
     return [seen, `cannot tell: there is no guess, because ${why}`];
   }
   const cost = [`time     ${roughly(seconds.value)}, with one worker`, `memory   ${bytes(memory.value)}`];

@@ -1,27 +1,27 @@
-/** What a log is to a model as the run of a pipeline, beside searches. */
+/** Converts the validation of a log to a `Run`, so that `muchado ci` reports it like a search. */
 
 import type { Validation } from "../../validate/validate.ts";
 import type { Run } from "../../verdict/run.ts";
 import { refusalText } from "./validation.ts";
 
-/** What is known of a log besides the answer. */
-export interface LogRunCircumstances {
+/** What a report needs besides the validation itself. */
+export interface LogRunContext {
   readonly log: string;
   readonly target: string;
   readonly seconds: number;
   readonly repeat: string;
 }
 
-/** The property of a log that it is a run of its model. */
+/** The name of the property that the log is a run of its model. */
 const EXPLAINED = "explained";
 
-/** The run that a validation is: each step is an event or was filled in. */
-export function runOfLog(validation: Validation, circumstances: LogRunCircumstances): Run {
+/** The validation as a run. Each step is an event of the log, or was filled in. */
+export function runOfLog(validation: Validation, context: LogRunContext): Run {
   const { verdict, limit, events, others, explained, filled, violations, instance } = validation;
   const isViolated = verdict === "not explained" || violations.length > 0;
   const isKnown = { explained: "holds", "not explained": "violated", inconclusive: "inconclusive" } as const;
   return {
-    ...unreadLog(circumstances),
+    ...unreadLog(context),
     bounds: instance.bounds,
     verdict: isViolated ? "violated" : isKnown[verdict],
     limit: limit === "places" ? "states" : limit,
@@ -43,8 +43,8 @@ export function runOfLog(validation: Validation, circumstances: LogRunCircumstan
   };
 }
 
-/** The run of a log of which nothing is known. */
-export function unreadLog({ log, target, seconds, repeat }: LogRunCircumstances): Run {
+/** An inconclusive run, for a log that has not been validated. */
+export function unreadLog({ log, target, seconds, repeat }: LogRunContext): Run {
   return {
     ...{ target: `${log} by ${target}`, theorem: `the log is a run of ${target}`, seconds, repeat },
     ...{ bounds: {}, faults: {}, workers: 1, reductions: [], interchangeable: [] },

@@ -1,11 +1,11 @@
-/** How fast a search goes and whether its end is in sight, from its progress reports. */
+/** Estimates the rate and the remaining time of a search from its progress reports. */
 
 import type { Progress } from "../../explore/explore.ts";
 
 /** Rates are those of the last few seconds. */
 const WINDOW_SECONDS = 3;
-/** The part of a level to be done before its successors are taken for typical. */
-const TELLING_PART = 0.1;
+/** The share of a level that must be expanded before its growth is extrapolated. */
+const LEAST_SHARE_OF_LEVEL = 0.1;
 
 interface Sample {
   readonly seconds: number;
@@ -17,7 +17,7 @@ interface Sample {
 export class Pace {
   #samples: Sample[] = [];
   #depth = 0;
-  /** States known when each of the last levels began: all of its own are among them. */
+  /** The number of known states at the start of each of the last levels. It includes all states of that level. */
   #known: number[] = [];
   #latest: Progress | undefined;
 
@@ -35,14 +35,14 @@ export class Pace {
     }
   }
 
-  /** New states a second. */
+  /** New states per second. */
   get rate(): number {
     return this.#perSecond("states");
   }
 
   /**
-   * Seconds left, once levels get smaller and if they go on to: each as much smaller than the last as this one is.
-   * `undefined` while they grow, or where that cannot be told.
+   * The seconds left, assuming that levels keep shrinking by the current ratio. `undefined` while they grow, or without
+   * enough samples.
    */
   get secondsLeft(): number | undefined {
     const [first, second, third] = this.#known;
@@ -50,7 +50,7 @@ export class Pace {
     const [previous, current] = [second - first, third - second];
     const { states, frontier } = this.#latest;
     const done = 1 - Math.min(frontier, current) / current;
-    if (done < TELLING_PART) return undefined;
+    if (done < LEAST_SHARE_OF_LEVEL) return undefined;
     const next = (states - third) / done;
     const ratio = next / current;
     if (current >= previous || ratio >= 1) return undefined;

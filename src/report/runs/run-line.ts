@@ -1,18 +1,18 @@
-/** A run that came out as it should, in one line: what several of them have in a suite. */
+/** Formats a run with the expected verdict as one line, for a suite of several runs. */
 
 import type { Run } from "../../verdict/run.ts";
 import { duration, plural } from "../text/figures.ts";
 import { printable } from "../text/printable.ts";
-import { configuration, STANDINGS, standingOf, type TextOptions } from "./run-text.ts";
+import { configuration, STATUS_COLOURS, statusOf, type TextOptions } from "./run-text.ts";
 
 /**
- * The verdict, what it is of, and what it rests on: everything that makes it say less than it seems to stands there too.
- * `undefined` where there is more to tell.
+ * The verdict, the target, the figures, and every caveat that weakens the verdict. `undefined` if the run needs a full
+ * report.
  */
 export function runLine(run: Run, { paint }: Pick<TextOptions, "paint">): string | undefined {
-  const standing = standingOf(run);
+  const status = statusOf(run);
   const { target, states, seconds, reductions, properties, usedUp = [], unchanged = [] } = run;
-  if ((standing !== "holds" && standing !== "refuted") || run.warnings !== undefined) return undefined;
+  if ((status !== "holds" && status !== "refuted") || run.warnings !== undefined) return undefined;
   const remarks = properties.flatMap(({ name, remark }) =>
     remark === undefined ? [] : [`${name}: ${remark}`],
   );
@@ -25,5 +25,5 @@ export function runLine(run: Run, { paint }: Pick<TextOptions, "paint">): string
     ...unchanged.map((name) => `${printable(name)} never changes`),
     ...usedUp.map((bound) => `${printable(bound)} ran out`),
   ];
-  return `${paint[STANDINGS[standing]](standing)} ${paint.strong(printable(target))}${configuration(run)}: ${parts.join(", ")}\n`;
+  return `${paint[STATUS_COLOURS[status]](status)} ${paint.strong(printable(target))}${configuration(run)}: ${parts.join(", ")}\n`;
 }

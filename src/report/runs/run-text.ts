@@ -1,4 +1,4 @@
-/** Runs as a person reads them: the verdict first, then why, then how to see it again. */
+/** Formats runs for a terminal: the verdict first, then its reasons, then the command that repeats the run. */
 
 import type { Growing } from "../../explore/search/growing.ts";
 import { assignmentsText } from "../../model/assignments.ts";
@@ -21,7 +21,7 @@ import { wrap } from "../text/wrap.ts";
 import { traceLines } from "../traces/trace-text.ts";
 
 export interface TextOptions {
-  /** Columns of the terminal; none where lines may be of any length. */
+  /** The terminal width; `undefined` disables wrapping. */
   readonly width: number | undefined;
   readonly paint: Painter;
   /** Whether to tell how often each action, fault and event happened. */
@@ -31,13 +31,13 @@ export interface TextOptions {
 }
 
 /**
- * A verdict, or what is to be said in its place: a run that failed has none, a vacuous one should not look as if it held,
- * a counterexample that was asked for is no bad news, and where all that is claimed is that something can happen, it is false
- * if nothing did.
+ * The word that heads a run's report. It refines the verdict: `failed` if an error left no verdict, `vacuous` if the run
+ * holds only vacuously, `refuted` if a counterexample was expected, and `false` if all its properties are `sometimes` and
+ * none has a witness.
  */
-type Standing = "holds" | "refuted" | "vacuous" | "false" | "violated" | "inconclusive" | "failed";
+type RunStatus = "holds" | "refuted" | "vacuous" | "false" | "violated" | "inconclusive" | "failed";
 
-export const STANDINGS: { readonly [S in Standing]: "good" | "bad" | "doubtful" } = {
+export const STATUS_COLOURS: { readonly [S in RunStatus]: "good" | "bad" | "doubtful" } = {
   holds: "good",
   refuted: "good",
   vacuous: "doubtful",
@@ -50,19 +50,19 @@ export const STANDINGS: { readonly [S in Standing]: "good" | "bad" | "doubtful" 
 /** One run: a line with the verdict and the figures, then indented lines. */
 export function runText(run: Run, options: TextOptions): string {
   const { paint } = options;
-  const standing = standingOf(run);
+  const status = statusOf(run);
   const target = printable(run.target);
   const head = wrap(
-    `${standing} ${target}${configuration(run)}: ${figures(run)}`,
+    `${status} ${target}${configuration(run)}: ${figures(run)}`,
     options.width ?? Number.POSITIVE_INFINITY,
     4,
   ).join("\n");
   const lines = [
     head.replace(
-      `${standing} ${target}`,
-      () => `${paint[STANDINGS[standing]](standing)} ${paint.strong(target)}`,
+      `${status} ${target}`,
+      () => `${paint[STATUS_COLOURS[status]](status)} ${paint.strong(target)}`,
     ),
-    ...standingLines(run, standing, options).map((line) => `  ${line}`),
+    ...statusLines(run, status, options).map((line) => `  ${line}`),
     ...(run.warnings ?? []).map((warning) => `  warning: ${printable(warning)}`),
     ...(run.isRecalled
       ? [
@@ -84,8 +84,8 @@ export function runText(run: Run, options: TextOptions): string {
 }
 
 /**
- * What several runs come to in some `seconds`, and what is not among them, then what follows from them: in a few lines, unless
- * all is to be told. Nothing for a single run that was finished.
+ * The summary of several runs: how many had each status, how many never began, and the theorems that follow from them, in
+ * full only if `isVerbose` or if there are few. Empty if only one run was planned.
  */
 export function summaryText(
   { runs, exitCode, composed = [] }: Document,
@@ -95,22 +95,22 @@ export function summaryText(
 ): string {
   const missing = planned - runs.length;
   if (planned === 1) return "";
-  const standings = runs.map(standingOf);
-  const parts = (Object.keys(STANDINGS) as Standing[]).flatMap((standing) => {
-    const number = standings.filter((other) => other === standing).length;
+  const statuses = runs.map(statusOf);
+  const parts = (Object.keys(STATUS_COLOURS) as RunStatus[]).flatMap((status) => {
+    const number = statuses.filter((other) => other === status).length;
     if (number === 0) return [];
-    return [`${count(number)} ${standing === "holds" && number > 1 ? "hold" : standing}`];
+    return [`${count(number)} ${status === "holds" && number > 1 ? "hold" : status}`];
   });
   const notRun = missing > 0 ? `; interrupted, ${plural(missing, "run")} not begun` : "";
   const total = `${plural(runs.length, "run")} in ${duration(seconds)}: ${parts.join(", ")}${notRun} (exit code ${exitCode})`;
-  const follows = isVerbose || composed.length <= MOST_SPELT_OUT ? composedLines : composedBriefly;
+  const follows = isVerbose || composed.length <= MOST_IN_FULL ? composedLines : composedBriefly;
   return ["", total, ...follows(composed), ""].join("\n");
 }
 
-/** The most theorems that follow from runs and are told whole where little is to be told. */
-const MOST_SPELT_OUT = 2;
+/** Without `--verbose`, at most this many composed theorems are printed in full. */
+const MOST_IN_FULL = 2;
 
-/** How many theorems follow, of what. */
+/** Summarizes the composed theorems in one line. */
 function composedBriefly(composed: readonly Composed[]): string[] {
   const named = (names: readonly string[]): string => [...new Set(names)].map(printable).join(", ");
   const programs = plural(new Set(composed.map(({ program }) => program)).size, "program");
@@ -120,7 +120,7 @@ function composedBriefly(composed: readonly Composed[]): string[] {
   ];
 }
 
-/** What follows from pairs of runs. */
+/** Lists the theorems that follow from a run of a program and a run of a protocol. */
 function composedLines(composed: readonly Composed[]): string[] {
   if (composed.length === 0) return [];
   return [
@@ -132,19 +132,19 @@ function composedLines(composed: readonly Composed[]): string[] {
   ];
 }
 
-export function standingOf({ verdict, expected, vacuous, failure, properties }: Run): Standing {
+export function statusOf({ verdict, expected, vacuous, failure, properties }: Run): RunStatus {
   if (failure !== null) return "failed";
   if (verdict === "violated" && expected === "violated") return "refuted";
   if (verdict !== "holds" || vacuous.length === 0) return verdict;
-  // Nothing else is amiss, such as an action that never happened.
+  // The missing witnesses must be the only vacuity: no action may be missing, for instance.
   const isFalse =
     vacuous.length === properties.length &&
     properties.every((one) => one.verdict === "vacuous" && one.kind === "sometimes");
   return isFalse ? "false" : "vacuous";
 }
 
-/** A run of fewer states is mostly the start of its workers: a rate would say nothing. */
-const TELLING_STATES = 10_000;
+/** A smaller run is dominated by the start of its workers, so no rate is printed. */
+const LEAST_STATES_FOR_RATE = 10_000;
 
 /** ` (nodes=3, ballots=2; faults: crash=1)` */
 export function configuration({ bounds, faults }: Pick<Run, "bounds" | "faults">): string {
@@ -178,14 +178,14 @@ function figures(run: Run): string {
     plural(transitions, "step"),
     `depth ${depth}`,
     `${duration(seconds)} with ${plural(workers, "worker")}`,
-    ...(states < TELLING_STATES ? [] : [`${rounded(states / seconds)} states/s`]),
+    ...(states < LEAST_STATES_FOR_RATE ? [] : [`${rounded(states / seconds)} states/s`]),
     bytes(used),
   ].join(", ");
 }
 
-function standingLines(run: Run, standing: Standing, { traceFiles }: TextOptions): string[] {
+function statusLines(run: Run, status: RunStatus, { traceFiles }: TextOptions): string[] {
   const { failure, theorem, limit, growing = [], vacuous, properties, remarks = [] } = run;
-  switch (standing) {
+  switch (status) {
     case "failed":
       return failureLines(failure!);
     case "holds":
@@ -221,7 +221,7 @@ function standingLines(run: Run, standing: Standing, { traceFiles }: TextOptions
   }
 }
 
-/** What is not known of a run that is violated, and how to know it. */
+/** Lists the properties that a violated run left undecided, and how to decide them. */
 export function undecidedLines(run: Run): string[] {
   const unsettled = unsettledLines(run.properties);
   const names = undecided(run).filter((name) => !run.properties.some((one) => one.name === name && one.why));
@@ -269,13 +269,13 @@ function growingText({ field, unit, least, most, levels }: Growing): string {
   return `${printable(field)} (${sizes.join(", ")}${most === null ? "" : declared})`;
 }
 
-/** How a run was cut short, with the option that has a say in it. */
+/** Says which limit ended a run, and names its option. */
 function cutBy(limit: Limit | null): string {
   if (limit === null || limit === "interrupted") return endAt(limit);
   return `${endAt(limit)} (--${limit === "runs" ? limit : `max-${limit === "time" ? "seconds" : limit}`})`;
 }
 
-/** What random runs showed besides violations. */
+/** The findings of a simulation other than violations. */
 function simulationLines(
   { failingRun, stepsBeforeShrinking, unseen }: NonNullable<Run["simulation"]>,
   { properties }: Run,
@@ -320,7 +320,9 @@ function violations(
       ...(trace === null ? [] : traceLines(trace, { paint, width }, broken).map((line) => `  ${line}`)),
       ...(missingSteps === undefined
         ? []
-        : [`  ${cutBy(limit)}: the way there, ${plural(missingSteps, "step")} long, is not known`]),
+        : [
+            `  ${cutBy(limit)}: the counterexample has ${plural(missingSteps, "step")}, but was not reconstructed`,
+          ]),
       ...(file === undefined
         ? []
         : [

@@ -29,7 +29,7 @@ export function select({ property, trace }: TraceDocument, { isFull, only, from,
     const changes = (step?.changes ?? first.chosen ?? []).filter(isIn);
     return {
       number,
-      label: step === undefined ? "first state" : deed(step),
+      label: step === undefined ? "first state" : stepHeading(step),
       fields: [
         ...(isFull ? wholeState(fields, step === undefined ? [] : changes, isIn) : changes.map(withCallOnce)),
         ...returnTo(trace, number),
@@ -67,13 +67,13 @@ export function isPartOf(text: string, whole: string): boolean {
   return text.startsWith(whole) && /^($|[.[:])/.test(text.slice(whole.length));
 }
 
-/** A client that stays in its call: `clients.c1: in set(k = 1) before lk.pull() → lk.acquire()`. */
+/** Shortens the change of a client that stays in its call: `clients.c1: in set(k = 1) before lk.pull() → lk.acquire()`. */
 function withCallOnce(change: string): string {
   return change.replace(/^(clients\.c\d+: (in .*?\) before ).* → )\2/, "$1");
 }
 
-/** `n1: promise(at: n1)`, or of a program `c1: lk.pull() = OK`. */
-function deed({ label, nodes, isFault }: DocumentedStep): string {
+/** A step with its node: `n1: promise(at: n1)`, or in a program `c1: lk.pull() = OK`. */
+function stepHeading({ label, nodes, isFault }: DocumentedStep): string {
   const [node] = nodes;
   const who = [...(isFault ? ["fault"] : []), ...(node === undefined ? [] : [node])].join(" at ");
   const [, client, move] = /^\w+\(move: (c\d+): (.*)\)$/.exec(label) ?? [];

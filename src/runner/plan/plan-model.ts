@@ -1,6 +1,6 @@
 /** Plans the run of one model: builds it at its bounds, chooses its properties, and prepares the reductions that were asked for. */
 
-import { chosenProperties, strayProperty } from "../../model/chosen-properties.ts";
+import { chosenProperties, unknownPropertyError } from "../../model/chosen-properties.ts";
 import type { Instance } from "../../model/instance.ts";
 import { instantiate } from "../../model/instance.ts";
 import type { ModelReference } from "../../model/load.ts";
@@ -56,7 +56,7 @@ export class ReductionRefused extends UsageError {
 /** @throws UsageError, whose `cause` is the error that a caller of the library expects */
 export function planModel(subject: Subject, options: ModelOptions, guard: Guard): Omit<Plan, "repeat"> {
   const instance = buildInstance(subject, options, guard);
-  const stray = strayProperty(instance, options.properties);
+  const stray = unknownPropertyError(instance, options.properties);
   if (stray !== undefined) {
     const message = `${subject.name} ${stray}`;
     throw new UsageError(message, { cause: new RangeError(message) });

@@ -1,7 +1,7 @@
 /** Stops the code of a model in hand that runs far beyond the time limit. No other thread watches such a model. */
 
 import { runInNewContext } from "node:vm";
-import { guarded } from "../../model/audit/guards.ts";
+import { guarded } from "../../model/audit/built-ins/guards.ts";
 import type { CheckLimits } from "../plan/settings.ts";
 
 /** How long a check may go on after `maxSeconds`, to end its step and to rebuild traces. */

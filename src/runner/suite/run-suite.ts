@@ -4,9 +4,9 @@ import { unlessBrokenOff } from "../../explore/paths/breakable.ts";
 import type { Certificate } from "../../gate/certificate.ts";
 import { certify } from "../../gate/certificate.ts";
 import type { GateFailure } from "../../gate/gates.ts";
-import { pass } from "../../gate/gates.ts";
+import { applyGates } from "../../gate/gates.ts";
 import type { TriedMutant } from "../../gate/mutants.ts";
-import { surprises } from "../../gate/mutants.ts";
+import { unexpectedResults } from "../../gate/mutants.ts";
 import type { Outcome } from "../../gate/outcome.ts";
 import { outcomeCode, outcomeVerdict, runsOf } from "../../gate/outcome.ts";
 import type { RunSource } from "../../report/pipeline/pipeline-report.ts";
@@ -70,7 +70,7 @@ export async function runSuite(
   }
   for (const log of suite.logs) {
     const { run, place } = await runLog(log, { signal: ending, display });
-    add(pass(run, {}), { ...place, file: fromRoot(place.file), actions: {}, traces: [] });
+    add(applyGates(run, {}), { ...place, file: fromRoot(place.file), actions: {}, traces: [] });
   }
   const mutants: TriedMutant[] = [];
   for (const { mutant, plans } of suite.mutants) {
@@ -79,7 +79,7 @@ export async function runSuite(
     const tried: TriedMutant = { mutant, runs };
     mutants.push(tried);
     failures.push(
-      ...surprises(tried).map((message): GateFailure => ({ gate: "mutants", run: null, message })),
+      ...unexpectedResults(tried).map((message): GateFailure => ({ gate: "mutants", run: null, message })),
     );
     observer.onMutant(tried);
   }
@@ -116,7 +116,7 @@ async function gateSearch(
   const standing = isCertifying ? undefined : certificates?.of(certifiedRunOf(plan, certifiedAs));
   const digest = searched.digest ?? (await digestOf(plan, observer.signal, standing));
   const gate = (result: Run): Gated => {
-    const { run, failures } = pass(result, demands);
+    const { run, failures } = applyGates(result, demands);
     const bare =
       digest === undefined ? undefined : certify(run, { target: certifiedAs, digest, tool: readTool() });
     const certificate = bare && canBeSealed(demands) ? sealed(bare) : bare;

@@ -1,7 +1,7 @@
 /** Searches a model in hand on the calling thread, since no other thread can load it. */
 
 import { explore } from "../../../explore/explore.ts";
-import { WHOLE_WORK_IN_HAND } from "../../../model/audit/audit.ts";
+import { WHOLE_WORK_WITHOUT_PROBES } from "../../../model/audit/audit.ts";
 import { unlessOverdue } from "../overdue.ts";
 import type { Engine } from "./engine.ts";
 
@@ -11,7 +11,7 @@ export const searchInHand: Engine = ({ plan, settings, seconds, deadline }, opti
   const exploration = unlessOverdue(settings.limits, seconds, () =>
     explore(instance, {
       ...options,
-      auditWork: WHOLE_WORK_IN_HAND,
+      auditWork: WHOLE_WORK_WITHOUT_PROBES,
       ...(deadline < Infinity && { until: deadline }),
     }),
   );
