@@ -1,13 +1,16 @@
-/** Leads the partitions of a search from level to level, and unites what they find. `messages.ts` describes the protocol. */
+/**
+ * Leads the partitions of a distributed search from level to level, and merges their results. `messages.ts` has the
+ * protocol.
+ */
 
 import type { Ending, Exploration, ExploreOptions } from "../explore/explore.ts";
 import { leastFindings } from "../explore/properties/finding.ts";
-import { addCounts, addEvents, uniteHabits } from "../explore/search/report.ts";
+import { addCounts, addEvents, uniteAccessPatterns } from "../explore/search/report.ts";
 import { type Instance, internedTypes, propertiesNamed } from "../model/instance.ts";
 import { isOfRuns } from "../model/property.ts";
 import { gatherPaths } from "./gather-paths.ts";
 import type { CoordinatorLink, Order, Outcome, Report, Settled } from "./messages.ts";
-import { type Observers, RollCall, sumOf } from "./roll-call.ts";
+import { type Observers, PartitionReports, sumOf } from "./partition-reports.ts";
 
 export interface CoordinatorOptions
   extends Observers,
@@ -16,25 +19,26 @@ export interface CoordinatorOptions
   readonly partitions: number;
   /** Its abort ends the search; a reason of `"time"` is the time limit, anything else an interrupt. */
   readonly signal: AbortSignal;
-  /** Its abort gives up the paths to what was found. */
+  /** Its abort gives up fetching the paths to violations and witnesses. */
   readonly patience: AbortSignal;
   /** `onSaved` is called when all partitions have written a checkpoint at the end of a level. */
   readonly checkpoints?: { readonly everySeconds: number; onSaved(depth: number): void } | undefined;
 }
 
-/** Why a search cannot be split; `undefined` if it can. */
+/** Why a search cannot be distributed; `undefined` if it can. */
 export function obstacleTo(instance: Instance, properties: readonly string[]): string | undefined {
   const ofRuns = propertiesNamed(instance, properties).find(([, property]) => isOfRuns(property));
   if (ofRuns !== undefined)
-    return `${ofRuns[0]} is a property of whole runs, which needs all states on one machine; choose other properties with --property`;
+    return `${ofRuns[0]} is a liveness property, which needs all states on one machine; choose other properties with --property`;
   if (internedTypes(instance).length > 0)
     return "its states have interned values, as those of all programs do, and each machine would number them differently";
   return undefined;
 }
 
 /**
- * The result of the whole search, as one machine would have it, but its memory holds only the paths to what was found.
- * @returns `undefined` if the search has to begin again; `instance.habits` then knows more
+ * Coordinates a search. The result is that of one machine, but its memory holds only the paths to violations and
+ * witnesses.
+ * @returns `undefined` if the search must restart; `instance.accessPatterns` has then been updated
  * @throws Error if a partition fails or a piece is lost, and what the link throws
  */
 export async function coordinate(
@@ -42,28 +46,28 @@ export async function coordinate(
   options: CoordinatorOptions,
 ): Promise<Exploration | undefined> {
   const { link, partitions, patience, groups = [] } = options;
-  const rollCall = new RollCall(link, partitions, options);
-  const ordered = await leadLevels(rollCall, options);
-  const ends = await rollCall.stop({ kind: "stop", ending: ordered });
-  Object.assign(instance.habits, uniteHabits([instance, ...ends]));
+  const reports = new PartitionReports(link, partitions, options);
+  const ordered = await leadLevels(reports, options);
+  const ends = await reports.stop({ kind: "stop", ending: ordered });
+  Object.assign(instance.accessPatterns, uniteAccessPatterns([instance, ...ends]));
   const outcomes = ends.flatMap(({ outcome }) => outcome ?? []);
   if (outcomes.length < ends.length) return undefined;
   const outcome = uniteOutcomes(instance, outcomes, ordered);
   const memory = await gatherPaths(instance, outcome, async (depth, targets) => {
-    // First states have no paths, so no missing worker is waited for.
+    // Initial states need no paths, so there is no reason to wait for a missing machine.
     if (ends.length < partitions && outcome.depth <= 0) return undefined;
-    const answers = await rollCall.ask({ kind: "retrace", depth, targets }, "retraced", patience);
+    const answers = await reports.ask({ kind: "retrace", depth, targets }, "retraced", patience);
     return answers?.flatMap(({ predecessors }) => predecessors);
   });
   return { ...outcome, memory, groups, order: undefined, snapshot: undefined };
 }
 
-/** @returns why the search is to stop */
-async function leadLevels(rollCall: RollCall, options: CoordinatorOptions): Promise<Ending> {
+/** Runs the protocol level by level.  @returns why the search should stop */
+async function leadLevels(reports: PartitionReports, options: CoordinatorOptions): Promise<Ending> {
   const { signal, checkpoints, maxStates = Infinity } = options;
-  const hasTooMany = (): boolean => rollCall.progress.states > maxStates;
+  const hasTooMany = (): boolean => reports.progress.states > maxStates;
   const ask = <Kind extends Report["kind"]>(order: Order | undefined, kind: Kind) =>
-    rollCall.ask(order, kind, signal, () => rollCall.hasEnded || (kind !== "saved" && hasTooMany()));
+    reports.ask(order, kind, signal, () => reports.hasEnded || (kind !== "saved" && hasTooMany()));
   let advance: Order | undefined;
   let savedAt = performance.now();
   while (await ask(advance, "expanded")) {
@@ -97,12 +101,12 @@ function endingAfter(
   return level[0]!.depth + 1 >= maxDepth ? "depth" : undefined;
 }
 
-/** What a partition can end with on its own, the gravest first. */
+/** The endings that a partition can reach without an order, the most serious first. */
 const UNORDERED: readonly Ending[] = ["fault", "memory", "depth"];
 
 function uniteOutcomes(instance: Instance, all: readonly Outcome[], ordered: Ending): Outcome {
   const [fault] = all.flatMap(({ fault }) => fault ?? []).sort((a, b) => a.depth - b.depth);
-  // Code that does not end has no depth, and paths would run it again.
+  // Endless code has no depth, and rebuilding paths would run it again.
   const least = (kind: "violations" | "witnesses") =>
     fault !== undefined && fault.depth < 0
       ? []

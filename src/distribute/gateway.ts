@@ -1,7 +1,15 @@
-/** The main thread's side of a partition's border (`explore/kernel/border.ts`): it moves pieces between the workers and the network. */
+/**
+ * Moves pieces between a partition's workers (`explore/kernel/partition-router.ts`) and the network, on the main
+ * thread.
+ */
 
 import { MessageChannel } from "node:worker_threads";
-import { type BorderTask, type Outgoing, type Seat, Traffic } from "../explore/kernel/border.ts";
+import {
+  type Outgoing,
+  type PartitionId,
+  type RouterTask,
+  Traffic,
+} from "../explore/kernel/partition-router.ts";
 import { shared } from "../explore/steps/words.ts";
 
 /** Pieces that may wait for each worker; the rest stays in the inbox, which slows the senders down. */
@@ -9,7 +17,7 @@ const MOST_WAITING = 8;
 
 export class Gateway {
   /** One for each worker. */
-  readonly borders: readonly BorderTask[];
+  readonly routers: readonly RouterTask[];
   readonly #channels: readonly MessageChannel[];
   readonly #traffic = shared(Traffic.length);
   #sent = 0;
@@ -17,9 +25,9 @@ export class Gateway {
   #sleepers: (() => void)[] = [];
 
   /** @param send never rejects */
-  constructor(seat: Seat, workers: number, send: (outgoing: Outgoing) => Promise<void>) {
+  constructor(partitionId: PartitionId, workers: number, send: (outgoing: Outgoing) => Promise<void>) {
     this.#channels = Array.from({ length: workers }, () => new MessageChannel());
-    this.borders = this.#channels.map(({ port2 }) => ({ seat, traffic: this.#traffic, port: port2 }));
+    this.routers = this.#channels.map(({ port2 }) => ({ partitionId, traffic: this.#traffic, port: port2 }));
     for (const { port1 } of this.#channels) {
       port1.on("message", async (outgoing: Outgoing | null) => {
         if (outgoing !== null) {
@@ -65,8 +73,8 @@ export class Gateway {
   }
 
   wakeWorkers(): void {
-    Atomics.add(this.#traffic, Traffic.bell, 1);
-    Atomics.notify(this.#traffic, Traffic.bell);
+    Atomics.add(this.#traffic, Traffic.wakeUps, 1);
+    Atomics.notify(this.#traffic, Traffic.wakeUps);
   }
 
   /** Called when the search has ended. */

@@ -1,6 +1,6 @@
 /**
- * Fetches the paths to what a search has found from all its partitions. At each level it takes the least predecessor, as one machine
- * does. It puts these few states into a memory, where the usual code finds the same paths again.
+ * Fetches the paths to violations and witnesses from all partitions. At each level it takes the least predecessor, as
+ * one machine does. It puts these few states into a memory, where the usual code finds the same paths again.
  */
 
 import { BLOCK, type Memory, reserve } from "../explore/kernel/memory.ts";

@@ -1,15 +1,16 @@
 /**
- * What the machines of one search tell each other. A coordinator leads all partitions through each level:
+ * The protocol between the machines of a distributed search. A coordinator leads all partitions through each level:
  *
  *     advance   →  each partition expands its states, and sends successors to their owners  →  expanded
  *     settle    →  this order arrives after all of those; each partition looks them up      →  settled
  *     save      →  now and then, each partition writes a checkpoint                         →  saved
  *
- * The first states take the place of the first `advance`. After `stop`, the partitions keep their states and answer `retrace`.
+ * The initial states take the place of the first `advance`. After `stop`, the partitions keep their states and answer
+ * `retrace`.
  */
 
 import type { Ending, Exploration, Progress } from "../explore/explore.ts";
-import type { Habits } from "../schema/drafts/replaced.ts";
+import type { AccessPatterns } from "../schema/drafts/replaced.ts";
 
 export type Order =
   | { readonly kind: "advance"; readonly stateMask: Int32Array }
@@ -41,9 +42,9 @@ export type Outcome = Omit<Exploration, "memory" | "snapshot" | "groups" | "orde
 
 export interface Ended {
   readonly kind: "ended";
-  /** Missing if the search has to begin again, with these `habits`. */
+  /** Missing if the search must restart with these `accessPatterns`. */
   readonly outcome: Outcome | undefined;
-  readonly habits: Habits;
+  readonly accessPatterns: AccessPatterns;
 }
 
 export type Report =

@@ -1,9 +1,12 @@
-/** One machine's part of a search: an ordinary search on its own threads, which follows the coordinator's orders. */
+/**
+ * Runs one machine's partition of a search: an ordinary search on its own threads, which follows the coordinator's
+ * orders.
+ */
 
 import type { Snapshot } from "../explore/checkpoints/snapshot.ts";
 import { exploreOnce, type ParallelOptions, type RunningSearch } from "../explore/explore.ts";
-import type { Seat } from "../explore/kernel/border.ts";
 import { Control, countStates, hasNextLevel, Stop, stop } from "../explore/kernel/memory.ts";
+import type { PartitionId } from "../explore/kernel/partition-router.ts";
 import { aborted, finishUnless } from "../explore/paths/breakable.ts";
 import { PathsBack } from "../explore/paths/paths-back.ts";
 import type { Instance } from "../model/instance.ts";
@@ -13,11 +16,11 @@ import type { Order, PartitionLink, Piece, Settled } from "./messages.ts";
 type SearchOption = "workers" | "reference" | "properties" | "groups" | "maxBytes" | "stepSeconds" | "resume";
 
 export interface PartitionOptions extends Pick<ParallelOptions, SearchOption> {
-  readonly seat: Seat;
+  readonly partitionId: PartitionId;
   readonly link: PartitionLink;
   /** Writes a checkpoint, if the search has any. */
   readonly keep?: (snapshot: Snapshot) => Promise<unknown>;
-  /** Its abort makes this machine leave, without a word to the coordinator. */
+  /** Its abort makes this machine leave without telling the coordinator. */
   readonly signal: AbortSignal;
 }
 
@@ -35,10 +38,10 @@ class Partition {
   #pathsBack: PathsBack | undefined;
 
   constructor(instance: Instance, options: PartitionOptions) {
-    const { seat, workers, link } = options;
+    const { partitionId, workers, link } = options;
     this.#instance = instance;
     this.#options = options;
-    this.#gateway = new Gateway(seat, workers, ({ to, piece }) =>
+    this.#gateway = new Gateway(partitionId, workers, ({ to, piece }) =>
       this.#guard(link.send(to, { kind: "piece", piece })),
     );
   }
@@ -51,23 +54,23 @@ class Partition {
   }
 
   async #search(): Promise<void> {
-    const { seat: _, link, keep, signal, ...options } = this.#options;
+    const { partitionId: _, link, keep, signal, ...options } = this.#options;
     const explored = await exploreOnce(this.#instance, {
       ...options,
       signal: AbortSignal.any([signal, this.#cut.signal]),
       onProgress: (progress) => void this.#guard(link.report({ kind: "progress", progress })),
       partition: {
-        borders: this.#gateway.borders,
-        canRest: keep !== undefined,
+        routers: this.#gateway.routers,
+        canPause: keep !== undefined,
         onStart: (search) => void this.#guard(this.#followOrders(search)),
       },
     }).finally(() => this.#gateway.close());
     if (signal.aborted) return;
     if (!("ending" in explored))
-      return link.report({ kind: "ended", outcome: undefined, habits: explored.habits });
+      return link.report({ kind: "ended", outcome: undefined, accessPatterns: explored.accessPatterns });
     const { memory, snapshot, groups, order, ...outcome } = explored;
     this.#pathsBack = new PathsBack(this.#instance, { memory, groups }, []);
-    await link.report({ kind: "ended", outcome, habits: this.#instance.habits });
+    await link.report({ kind: "ended", outcome, accessPatterns: this.#instance.accessPatterns });
   }
 
   async #followOrders(search: RunningSearch): Promise<void> {

@@ -1,10 +1,12 @@
-/** One run: the search from the first states until all is seen, a property is violated, or a limit is met. */
+/**
+ * Runs one search, on this thread or on workers, until all states are seen, a property is violated, or a limit is
+ * reached.
+ */
 
 import { type Instance, internedTypes } from "../model/instance.ts";
 import type { ModelReference } from "../model/load.ts";
 import { type Snapshot, type SnapshotOptions, takeSnapshot } from "./checkpoints/snapshot.ts";
 import { SnapshotSchedule } from "./checkpoints/snapshot-schedule.ts";
-import type { BorderTask } from "./kernel/border.ts";
 import type { DiskOptions } from "./kernel/disk.ts";
 import {
   BLOCK,
@@ -12,20 +14,22 @@ import {
   Control,
   countOf,
   countStates,
+  currentLevel,
   hasNextLevel,
-  levelInHand,
   type Memory,
   reserve,
   Stop,
   stop,
 } from "./kernel/memory.ts";
+import type { RouterTask } from "./kernel/partition-router.ts";
 import { readState } from "./kernel/read-state.ts";
 import type { Finding } from "./properties/finding.ts";
 import type { Independence } from "./reduce/stubborn.ts";
 import type { IdGroup } from "./reduce/symmetry.ts";
 import { GrowthWatch } from "./search/growing.ts";
+import type { Limits } from "./search/limits.ts";
 import { type SearchReport, unite, withOutcomes } from "./search/report.ts";
-import { type Limits, Search, type SearchOptions } from "./search/search.ts";
+import { Search, type SearchOptions } from "./search/search.ts";
 import { Activity } from "./steps/activity.ts";
 import type { Fault } from "./steps/fault.ts";
 import { EndlessWatch } from "./threads/endless.ts";
@@ -36,17 +40,17 @@ import { WorkerGroup } from "./threads/worker-group.ts";
 
 /** What to search, and how. */
 export interface ExploreOptions extends Partial<Limits> {
-  /** Names of the properties to check; those that the model has by default. */
+  /** Names of the properties to check; the model's default properties unless given. */
   readonly properties?: readonly string[];
-  /** Ids to take for interchangeable, as `findSymmetry` finds them; none unless given. */
+  /** Interchangeable ids for symmetry reduction, as `findSymmetry` returns them; none unless given. */
   readonly groups?: readonly IdGroup[];
-  /** How steps depend on each other, as `findIndependence` observes it: then only some orders of those that do not are searched. */
+  /** The dependence between steps for partial-order reduction, as `findIndependence` returns it. */
   readonly order?: Independence | undefined;
   /** A file for the states; memory then holds only the latest of them. */
   readonly disk?: DiskOptions | undefined;
 }
 
-/** Of a search on the thread that asks for it. */
+/** Options of a search on the calling thread. */
 export interface ExploreHereOptions extends ExploreOptions {
   /** When to stop, on the clock of `performance.now()`. */
   readonly until?: number;
@@ -54,31 +58,31 @@ export interface ExploreHereOptions extends ExploreOptions {
   readonly auditWork?: number;
 }
 
-/** Of a search on worker threads. */
+/** Options of a search on worker threads. */
 export interface ParallelOptions extends ExploreOptions {
   /** How many threads, from 1. */
   readonly workers: number;
-  /** When those after the first are to be started; all at once without it. */
+  /** The threads after the first start when this resolves; without it, all start at once. */
   readonly others?: Promise<unknown> | undefined;
   /** @internal Threads that earlier searches have left; new ones without it. */
   readonly spare?: SpareThreads | undefined;
-  /** Where each of them finds the model. */
+  /** Where each thread loads the model from. */
   readonly reference: ModelReference;
   /** Called now and then while the search runs. */
   readonly onProgress?: (progress: Progress) => void;
   /** Its abort ends the search; a reason of `"time"` is the time limit, anything else an interrupt. */
   readonly signal?: AbortSignal;
-  /** How long a step or a question may take; a model of which one takes longer is at fault. */
+  /** How long a step or a property may take. A model that takes longer is at fault. */
   readonly stepSeconds?: number;
-  /** Makes the run one that can be gone on with: if it is cut, it has a snapshot. */
+  /** Makes the search resumable: it takes periodic snapshots, and one more if a limit or an interrupt stops it. */
   readonly snapshots?: SnapshotOptions;
   /** Fills the memory from a snapshot of an earlier run of the same model, and returns what was found until then. */
   readonly resume?: (instance: Instance, memory: Memory, maxBytes: number) => SearchReport;
   /** @internal Makes the search one partition of a search on several machines. */
   readonly partition?: {
-    readonly borders: readonly BorderTask[];
+    readonly routers: readonly RouterTask[];
     /** Whether snapshots will be asked for. */
-    readonly canRest: boolean;
+    readonly canPause: boolean;
     onStart(search: RunningSearch): void;
   };
 }
@@ -86,7 +90,7 @@ export interface ParallelOptions extends ExploreOptions {
 /** @internal A search that is under way. */
 export interface RunningSearch {
   readonly memory: Memory;
-  /** Brings the workers to rest for a moment. It never resolves if the search ends instead. */
+  /** Pauses the workers for a snapshot. It never resolves if the search ends instead. */
   snapshot(): Promise<Snapshot>;
 }
 
@@ -95,10 +99,10 @@ export interface Progress {
   readonly states: number;
   readonly transitions: number;
   readonly depth: number;
-  /** States of the level in hand that are still to be taken. */
+  /** States of the current level that are not expanded yet. */
   readonly frontier: number;
   readonly bytes: number;
-  /** The field that makes the states more and more, if there seems to be one. */
+  /** The field that seems to make the state space grow without end, if there is one. */
   readonly growing?: string;
 }
 
@@ -113,10 +117,10 @@ export type Ending =
   | "interrupted"
   | "fault";
 
-/** Endings that leave nothing to go on with. */
+/** Endings that leave nothing to resume. */
 const FINISHED: readonly Ending[] = ["complete", "violation", "fault"];
 
-/** What a search came to, before its traces are rebuilt. */
+/** The result of a search, before its traces are rebuilt. */
 export interface Exploration {
   readonly ending: Ending;
   /** Threads that took part. */
@@ -132,24 +136,24 @@ export interface Exploration {
   readonly witnesses: readonly Finding[];
   /** How many steps showed each event, as `property/event`. */
   readonly events: { readonly [event: string]: number };
-  /** How many states without a way on there were to ask each `atEnd` property about. */
+  /** For each `atEnd` property, the number of terminal states on which it was evaluated. */
   readonly ends: { readonly [property: string]: number };
-  /** How many steps told what; nothing at all is what steps told that nobody listened to. */
+  /** How many steps reported each detail. The empty detail marks steps that were not counted. */
   readonly told: { readonly [what: string]: number };
   readonly fault: Fault | undefined;
   /** The states seen, for rebuilding traces. */
   readonly memory: Memory;
-  /** What it takes to go on, if the run was cut and is one that can be gone on with. */
+  /** Set if the search is resumable and a limit or an interrupt stopped it. */
   readonly snapshot: Snapshot | undefined;
-  /** Ids that were taken for interchangeable. */
+  /** The ids that were treated as interchangeable. */
   readonly groups: readonly IdGroup[];
-  /** How steps were taken to depend on each other, if not all orders of them were searched. */
+  /** The dependence between steps that partial-order reduction used, if it was on. */
   readonly order: Independence | undefined;
 }
 
 const GIBIBYTE = 2 ** 30;
 const PROGRESS_MILLISECONDS = 100;
-/** What a worker needs for itself, and what it may take. */
+/** The bounds for a worker's heap limit. */
 const LEAST_HEAP_BYTES = GIBIBYTE / 2;
 const MOST_HEAP_BYTES = 4 * GIBIBYTE;
 const LOOKS_PER_SECOND = 1000 / PROGRESS_MILLISECONDS;
@@ -158,8 +162,8 @@ const SECONDS_BETWEEN_GROWTH = 10;
 const MOST_LOADING_SECONDS = 120;
 
 /**
- * Explores on this thread, without a pause: for small models and for tests.
- * @throws RangeError where there is no memory, or `order` was observed for other groups
+ * Explores synchronously on this thread: for small models and for tests.
+ * @throws RangeError if there is no memory, or `order` was observed for other groups
  */
 export function explore(instance: Instance, options: ExploreHereOptions = {}): Exploration {
   let { order } = options;
@@ -168,27 +172,27 @@ export function explore(instance: Instance, options: ExploreHereOptions = {}): E
     const setting = prepare(instance, { ...options, order }, 1);
     const search = new Search(instance, { ...setting, worker: 0, until, auditWork });
     const found = unite(instance, [search.run()]);
-    if (!isSurprised(setting)) return summarize(instance, setting, found);
+    if (!mustRestart(setting)) return summarize(instance, setting, found);
     order = found.order;
   }
 }
 
 /**
  * Explores on a pool of worker threads that each build the model again; this thread only watches.
- * @throws RangeError likewise, and where a search that `order` reduces is to have snapshots; Error where a thread dies
+ * @throws RangeError like {@link explore}, and if `order` is combined with snapshots; Error if a thread dies
  */
 export async function exploreParallel(instance: Instance, options: ParallelOptions): Promise<Exploration> {
   for (let attempt = options; ; ) {
     const explored = await exploreOnce(instance, attempt);
     if ("ending" in explored) return explored;
-    Object.assign(instance.habits, explored.habits);
-    // The states of a snapshot rest on what has turned out wrong, and the search may have overwritten it since.
+    Object.assign(instance.accessPatterns, explored.accessPatterns);
+    // The states of a snapshot rest on a false assumption, and the search may have overwritten the snapshot since.
     const { resume: _, ...anew } = options;
     attempt = { ...anew, order: explored.order };
   }
 }
 
-/** What was explored, or what has to be known for exploring again. */
+/** Makes one attempt at a search. If it must restart, the result is a report with what the next attempt needs to know. */
 export async function exploreOnce(
   instance: Instance,
   options: ParallelOptions,
@@ -196,7 +200,7 @@ export async function exploreOnce(
   const { workers, others, signal, onProgress, snapshots, partition, stepSeconds = STEP_SECONDS } = options;
   if (options.order !== undefined && (snapshots ?? options.resume) !== undefined)
     throw new RangeError(
-      "a search that is reduced by the order of steps may begin again: it has no snapshots",
+      "partial-order reduction may restart the search, so it cannot be combined with snapshots",
     );
   const setting = prepare(instance, options, workers);
   const { limits, memory } = setting;
@@ -214,8 +218,8 @@ export async function exploreOnce(
     unsettled,
     others,
     lease: (wanted) => options.spare?.lease(wanted, instance) ?? newThreads(wanted),
-    canRest: partition?.canRest ?? snapshots !== undefined,
-    borders: partition?.borders,
+    canPause: partition?.canPause ?? snapshots !== undefined,
+    routers: partition?.routers,
   });
   const onAbort = (): void => stop(memory, signal?.reason === "time" ? Stop.time : Stop.interrupted);
   signal?.addEventListener("abort", onAbort);
@@ -224,13 +228,13 @@ export async function exploreOnce(
   const schedule =
     snapshots &&
     new SnapshotSchedule(snapshots, workerGroup, LOOKS_PER_SECOND, (found) =>
-      isSurprised(setting) ? undefined : takeSnapshot(instance, memory, all(found)),
+      mustRestart(setting) ? undefined : takeSnapshot(instance, memory, all(found)),
     );
   partition?.onStart({
     memory,
     snapshot: () =>
       new Promise((resolve) =>
-        workerGroup.rest((found) => {
+        workerGroup.pause((found) => {
           if (control[Control.stop] === Stop.none) resolve(takeSnapshot(instance, memory, all(found)));
         }),
       ),
@@ -267,7 +271,7 @@ export async function exploreOnce(
       return summarize(instance, setting, { ...all([]), fault: ended.fault });
     }
     const found = all(ended);
-    if (isSurprised(setting)) return found;
+    if (mustRestart(setting)) return found;
     const isCut = !FINISHED.includes(endingOf(control));
     return summarize(
       instance,
@@ -284,7 +288,7 @@ export async function exploreOnce(
   }
 }
 
-/** How far the search over `memory` has come, what was found `earlier` included. */
+/** The progress of the search in `memory`, including what was found `earlier`. */
 function progressOf(
   instance: Instance,
   memory: Memory,
@@ -292,7 +296,7 @@ function progressOf(
   growing: string | undefined,
 ): Progress {
   const { control, transitions } = memory;
-  const [start, end] = levelInHand(memory);
+  const [start, end] = currentLevel(memory);
   return {
     states: control[Control.states]!,
     transitions: [...transitions, ...(earlier?.fired ?? [])].reduce((sum, count) => sum + count, 0),
@@ -306,9 +310,9 @@ function progressOf(
 /** What all workers of a run have in common. */
 type Setting = Pick<SearchOptions, "limits" | "properties" | "memory" | "groups" | "order">;
 
-/** Whether a search has to begin again, knowing more. */
-function isSurprised({ memory }: Setting): boolean {
-  return memory.control[Control.stop] === Stop.surprise;
+/** Whether the search must start again with what it has learnt. */
+function mustRestart({ memory }: Setting): boolean {
+  return memory.control[Control.stop] === Stop.restart;
 }
 
 function prepare(instance: Instance, options: ExploreOptions, workers: number): Setting {
@@ -322,9 +326,7 @@ function prepare(instance: Instance, options: ExploreOptions, workers: number): 
   const { groups = [], order, disk } = options;
   const onDisk = disk && { ...disk, hasInterned: internedTypes(instance).length > 0 };
   if (order !== undefined && JSON.stringify(order.groups) !== JSON.stringify(groups))
-    throw new RangeError(
-      "the order of steps was not observed for the ids that are taken for interchangeable",
-    );
+    throw new RangeError("`order` was observed for other interchangeable ids than those of `groups`");
   return {
     limits: { maxStates, maxDepth, maxBytes, pastViolations },
     properties,

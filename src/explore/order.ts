@@ -1,6 +1,7 @@
 /**
- * What partial-order reduction has to know of a model before a search: how its steps depend on each other, as far as that
- * shows on random walks (the search looks on, and begins again when it sees more), and that stable properties are so.
+ * Prepares partial-order reduction before a search. It observes on random walks how the model's steps depend on each
+ * other, and tests that invariants declared stable really are. The search keeps observing, and restarts if it learns
+ * more.
  */
 
 import { type Instance, internedTypes, pack, propertiesNamed } from "../model/instance.ts";
@@ -13,34 +14,33 @@ import { EnabledSteps } from "./steps/enabled-steps.ts";
 import { sample, stepsOf } from "./steps/sample.ts";
 import { View } from "./steps/view.ts";
 
-/** States that are looked at. */
+/** How many states are sampled. */
 const SAMPLES = 1000;
-/** How far the search goes that observes before the search proper, and what it may take. */
+/** The limits of a trial search, which adds observations before the real one. */
 const STATES_TRIED = 20_000;
 const BYTES_TRIED = 2 ** 28;
-/** On a slow machine, or for a slow model, fewer of them. */
+/** On a slow machine, or for a slow model, the trial ends earlier. */
 const MOST_MILLISECONDS = 3000;
-/** States that violate a stable property, as far as there are any, whose steps are looked at. */
+/** The most violations of a stable invariant whose steps are tested for a repair. */
 const VIOLATIONS = 200;
 
-/** Properties by kind for which no step can be left out, in words. */
+/** The kinds of properties that rule out the reduction, with the words for them in the message. */
 const NEED_ALL_STEPS = new Map<Property<unknown>["kind"], string>([
-  ["step", "steps"],
-  ["atEnd", "last states"],
+  ["step", "a property of steps"],
+  ["atEnd", "a property of terminal states"],
   ...(["eventually", "leadsTo", "infinitelyOften", "stable"] as const).map(
-    (kind) => [kind, "whole runs"] as const,
+    (kind) => [kind, "a liveness property"] as const,
   ),
 ]);
 
-/** The order of steps cannot be left open: the message says why. */
+/** Partial-order reduction is not possible: the message says why. */
 export class NoOrder extends Error {
   override readonly name = "NoOrder";
 }
 
 /**
- * How the steps of a model depend on each other, for a search that checks some properties and takes some ids for
- * interchangeable.
- * @throws NoOrder if a property looks at every step, or at where there is none, or is not as stable as it is said to be.
+ * Observes how the steps of a model depend on each other, for a search with these properties and interchangeable ids.
+ * @throws NoOrder if a property is about steps, terminal states or liveness, or is wrongly declared stable.
  */
 export function findIndependence(
   instance: Instance,
@@ -52,9 +52,7 @@ export function findIndependence(
   for (const [name, { kind }] of checked) {
     const sort = NEED_ALL_STEPS.get(kind);
     if (sort !== undefined)
-      throw new NoOrder(
-        `${refusal} with ${name}, a property of ${sort}; choose other properties with --property`,
-      );
+      throw new NoOrder(`${refusal} with ${name}, ${sort}; choose other properties with --property`);
   }
   const steps = new EnabledSteps(instance);
   const first = firstStates(instance);
@@ -75,8 +73,8 @@ export function findIndependence(
     if (isStable(property)) requireStable(instance, name, property, { states, steps, order: stubborn.order });
     else for (const state of states) look(property, view, state);
   }
-  stubborn.show(view.touched);
-  // Whatever shows in the first levels need not make a long search begin again.
+  stubborn.addVisible(view.touched);
+  // What the first levels reveal should not restart a long search.
   const { order } = explore(instance, {
     ...{ properties, groups, order: stubborn.order, auditWork: 0 },
     ...{ maxStates: STATES_TRIED, maxBytes: BYTES_TRIED, until: performance.now() + MOST_MILLISECONDS },
@@ -84,7 +82,7 @@ export function findIndependence(
   return order!;
 }
 
-/** The first states; none where making them throws, which is for the search to report. */
+/** The initial states; none if generating them throws, which the search will report. */
 function firstStates(instance: Instance): Int32Array[] {
   try {
     return initialStates(instance).map((state) => pack(instance, state));
@@ -101,7 +99,7 @@ function isStable(property: Property<unknown>): property is Always<unknown> {
   return property.kind === "always" && property.isStable;
 }
 
-/** Has a property read what it reads of a state. What it throws is for the search to report. */
+/** Evaluates a property on a state, so that the view records its reads. The search will report any exception. */
 function look(property: Property<unknown>, view: View, state: Int32Array): void {
   view.words.set(state);
   try {
@@ -113,8 +111,9 @@ function look(property: Property<unknown>, view: View, state: Int32Array): void 
 }
 
 /**
- * Tries to find a step that repairs a violation. States that violate the property are made of two that were seen, with the
- * sets that only grow of both.
+ * Looks for a step that repairs a violation of a stable invariant. To get violating states, it also merges pairs of
+ * sampled states by uniting their sets that only grow.
+ * @throws NoOrder if it finds one
  */
 function requireStable(
   instance: Instance,
@@ -124,7 +123,7 @@ function requireStable(
 ): void {
   const view = new View(instance);
   const { growing } = new StubbornSteps(instance, order);
-  /** In states that are made up, anything can be wrong; in others what throws is to be reported. */
+  /** An exception counts as a violation only in a reachable state, since anything can be wrong in a merged one. */
   const isViolated = (state: Int32Array, part: number, isReal: boolean): boolean => {
     view.words.set(state);
     try {
@@ -141,10 +140,10 @@ function requireStable(
     if (repair === undefined) return;
     const { name: action } = instance.transitions[repair.action]!;
     throw new NoOrder(
-      `${instance.model.name}: --reduce order is not possible with ${name}, which is said to be stable, but a step by ${action} can repair a violation; declare it without isStable, or choose other properties with --property`,
+      `${instance.model.name}: --reduce order is not possible with ${name}, which is declared stable, but a step by ${action} can repair a violation; declare it without isStable, or choose other properties with --property`,
     );
   };
-  // A made-up state might use up the room for values that are numbered as they appear.
+  // A merged state might use up the room for interned values.
   const isInterned = internedTypes(instance).length > 0;
   for (const [i, state] of states.entries()) {
     const other = states[(i * 7919 + 1) % states.length]!;

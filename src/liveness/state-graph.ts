@@ -111,7 +111,7 @@ function compile(
 ): StateGraph["expand"] {
   const { words, transitions } = instance;
   const { workers, kept, slotWords } = memory;
-  const unit = new Unit(offHeap(words), undefined, instance.habits, true);
+  const unit = new Unit(offHeap(words), undefined, instance.accessPatterns, true);
   const found = unit.bind(graph, "graph");
   const numbers = unit.bind(constraints, "constraints");
   const source = new KernelSource(unit, instance, {

@@ -2,7 +2,7 @@
 
 import { shareOrders } from "../schema/common-order.ts";
 import { boundlessly } from "../schema/drafts/boundless.ts";
-import { type Habits, noHabits } from "../schema/drafts/replaced.ts";
+import { type AccessPatterns, noAccessPatterns } from "../schema/drafts/replaced.ts";
 import { type Address, Allocator, type AnyType } from "../schema/drafts/type.ts";
 import { internedIn } from "../schema/parts.ts";
 import { asDomain, type Domain } from "../schema/received.ts";
@@ -57,7 +57,9 @@ export interface Instance {
   /** The abstract objects in a state, for drawings; empty if the model declares none. */
   drawObjects(state: unknown): readonly DrawnObject[];
   /** The observed access patterns of bodies, which drafts must support. */
-  readonly habits: Habits;
+  readonly accessPatterns: AccessPatterns;
+  /** @deprecated The same object as {@link accessPatterns}. */
+  readonly habits: AccessPatterns;
   readonly isPure: boolean;
   readonly warnings: readonly string[];
   readonly account: System<unknown>["account"];
@@ -162,6 +164,7 @@ function build(
   const init = transition("init", system.init ?? { parameters: {}, body: () => {} }, all);
   const domains = [init, ...transitions].flatMap(({ parameters }) => parameters.map(([, domain]) => domain));
   shareOrders([root, ...domains.flatMap(({ type, within }) => (within === undefined && type) || [])]);
+  const accessPatterns = noAccessPatterns();
   const instance: Instance = {
     model,
     bounds: chosen,
@@ -173,7 +176,8 @@ function build(
     properties: Object.entries({ ...system.properties, ...system.extraProperties }),
     defaultProperties: Object.keys(system.properties ?? {}),
     drawObjects: (state) => system.objects?.(state) ?? [],
-    habits: noHabits(),
+    accessPatterns,
+    habits: accessPatterns,
     account: system.account,
     cost: system.cost,
     isPure: system.isPure === true,

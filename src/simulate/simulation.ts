@@ -109,7 +109,7 @@ export class Simulation {
         return true;
       });
     }
-    this.#activity.rest();
+    this.#activity.idle();
     const fired = [...this.#walker.fired];
     const { events } = this.#walker.watch;
     return {
@@ -215,7 +215,7 @@ export class Simulation {
     } catch (error) {
       const { root, address } = this.#instance;
       const { message, step, state } = faultOf(error, this.#instance, {
-        question: this.#walker.watch.openQuestion,
+        call: this.#walker.watch.openCall,
         state: this.#walker.state,
         depth: this.#walker.length,
         onPlain: () => [...steps(this.#instance, root.load(this.#walker.state, address))],

@@ -2,7 +2,7 @@
 
 import { Checks } from "../explore/properties/checks.ts";
 import type { Activity } from "../explore/steps/activity.ts";
-import type { Question } from "../explore/steps/questions.ts";
+import type { PropertyCall } from "../explore/steps/property-calls.ts";
 import { type Instance, propertiesNamed } from "../model/instance.ts";
 
 /** The cache is cleared after this many states and steps, because it would otherwise grow without bound. */
@@ -33,8 +33,8 @@ export class Watch {
   }
 
   /** The property evaluation that was in progress when an exception was thrown. */
-  get openQuestion(): Question | undefined {
-    return this.#checks.openQuestion;
+  get openCall(): PropertyCall | undefined {
+    return this.#checks.openCall;
   }
 
   /** How many steps showed each event. */
@@ -71,7 +71,7 @@ export class Watch {
 
   /** Call this after checking the steps of a state. */
   left(state: Int32Array): Found | undefined {
-    this.#checks.left(state, 0);
+    this.#checks.afterSteps(state, 0);
     return this.#take();
   }
 

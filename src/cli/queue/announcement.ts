@@ -12,7 +12,7 @@ import { foreignCodeIn } from "../../model/foreign-code.ts";
 import type { Instance } from "../../model/instance.ts";
 import { nearest } from "../../model/stack.ts";
 import { printable } from "../../report/text/printable.ts";
-import type { Habits } from "../../schema/drafts/replaced.ts";
+import type { AccessPatterns } from "../../schema/drafts/replaced.ts";
 import type { SimulationOptions } from "../../simulate/simulation.ts";
 import { STRATEGIES } from "../../simulate/strategy.ts";
 import { MOST_MACHINES } from "../options/defaults.ts";
@@ -51,7 +51,7 @@ export interface SearchAnnouncement extends NamedRun {
   readonly partitions: number;
   readonly shape: string;
   readonly groups: readonly IdGroup[];
-  readonly habits: Habits;
+  readonly habits: AccessPatterns;
   /** What the paths of its checkpoints begin with, and of those that it goes on from (`partition-files.ts`). */
   readonly saveTo?: string | undefined;
   readonly resumeFrom?: string | undefined;

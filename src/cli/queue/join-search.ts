@@ -1,7 +1,7 @@
 /** One process among those that share a search: it takes a free partition and keeps it until the search is over. */
 
 import { keepPartition, type PartitionOptions } from "../../distribute/partition.ts";
-import type { Seat } from "../../explore/kernel/border.ts";
+import type { PartitionId } from "../../explore/kernel/partition-router.ts";
 import type { Identity } from "../files/checkpoint-format.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import { identityOf, openCheckpoint, resuming, tryToWrite } from "../run/checkpoints.ts";
@@ -17,7 +17,7 @@ export interface Joining {
   /** Its abort makes this process leave. */
   readonly signal: AbortSignal;
   /** Called with the partition that it got, if one was free. */
-  readonly onSeat: (seat: Seat | undefined) => void;
+  readonly onSeat: (seat: PartitionId | undefined) => void;
 }
 
 /** Resolves when this process has no part in the search any more.  @throws Error if the server does not let it join */
@@ -38,9 +38,9 @@ export async function joinSearch(
     const over = new AbortController();
     const end = (): void => over.abort();
     exchange.coordinatorGone().then(end, end);
-    Object.assign(instance.habits, habits);
+    Object.assign(instance.accessPatterns, habits);
     await keepPartition(instance, {
-      ...{ seat, reference, properties, groups, workers, maxBytes, stepSeconds },
+      ...{ partitionId: seat, reference, properties, groups, workers, maxBytes, stepSeconds },
       ...checkpointsOf(announcement, await identityOf({ ...plan, groups }, seat), seat),
       link: taken.link,
       signal: AbortSignal.any([signal, over.signal]),
@@ -54,7 +54,7 @@ export async function joinSearch(
 function checkpointsOf(
   { saveTo, resumeFrom }: SearchAnnouncement,
   identity: Identity,
-  seat: Seat,
+  seat: PartitionId,
 ): Pick<PartitionOptions, "keep" | "resume"> {
   const from = resumeFrom && fileOf(resumeFrom, seat);
   return {

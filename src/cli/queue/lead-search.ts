@@ -110,7 +110,7 @@ async function attempt(
     ...{ ...named, id, partitions },
     shape: shapeOf(plan.instance),
     groups: asked.groups,
-    habits: { ...plan.instance.habits },
+    habits: { ...plan.instance.accessPatterns },
     saveTo: saving?.to,
     resumeFrom: checkpoints.latest,
   };

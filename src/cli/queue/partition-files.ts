@@ -4,7 +4,7 @@
  */
 
 import { existsSync, readdirSync, rmSync } from "node:fs";
-import type { Seat } from "../../explore/kernel/border.ts";
+import type { PartitionId } from "../../explore/kernel/partition-router.ts";
 
 /** Where the files of a run are, by a path from the project's folder. */
 export interface Shelf {
@@ -21,7 +21,7 @@ export const attemptOn = ({ folder, run }: Shelf, id: string): string => `${fold
 /** What the paths of a set begin with. */
 export const setOf = (attempt: string, depth: number): string => `${attempt}.level-${depth}`;
 
-export const fileOf = (set: string, { index, count }: Seat): string =>
+export const fileOf = (set: string, { index, count }: PartitionId): string =>
   `${set}.${index + 1}-of-${count}.checkpoint`;
 
 /** The sets that have all their files, the deepest first. */

@@ -5,7 +5,7 @@ import { existsSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { NoRoom, partsToFill, restore, type Snapshot } from "../../explore/checkpoints/snapshot.ts";
 import type { Exploration, ParallelOptions } from "../../explore/explore.ts";
-import type { Seat } from "../../explore/kernel/border.ts";
+import type { PartitionId } from "../../explore/kernel/partition-router.ts";
 import { type IdGroup, namesOf } from "../../explore/reduce/symmetry.ts";
 import { type Assignments, assignmentsText } from "../../model/assignments.ts";
 import type { Instance } from "../../model/instance.ts";
@@ -143,7 +143,7 @@ function refuseOther(path: string, then: Identity, now: Identity): void {
 }
 
 /** What a run searches; with a `seat`, one partition of that. */
-export async function identityOf(plan: PlannedRun, seat?: Seat): Promise<Identity> {
+export async function identityOf(plan: PlannedRun, seat?: PartitionId): Promise<Identity> {
   const { instance, origin, properties, groups } = plan;
   const inputs = await inputsOf(plan);
   const { model, bounds, budgets: faults } = instance;

@@ -1,4 +1,4 @@
-/** What is said of a call of model code that does not return. */
+/** Formats the message for a call of model code that does not return. */
 
 import { findSourceMap, type SourceMapping } from "node:module";
 import { relative, sep } from "node:path";
@@ -12,7 +12,7 @@ export function callText(call: EndlessCall): string {
   return `${placeOfCall(call)}: ${name || "the model's code"} ${what}; does it loop for ever?`;
 }
 
-/** `file:line:column` as the author wrote it. This thread has the source map, because it loaded the model first. */
+/** The `file:line:column` in the author's source. This thread has the source map, because it loaded the model first. */
 export function placeOfCall({ url, line, column }: EndlessCall): string {
   if (!url.startsWith("file:")) return "compiled code";
   const entry: Partial<SourceMapping> = findSourceMap(url)?.findEntry(line, column) ?? {};

@@ -1,11 +1,12 @@
 /**
- * Tells endless model code from long work of the engine, with a debugger and without help from the thread in question.
+ * Uses a debugger to tell an endless call of model code from long work of the engine. The inspected thread need not
+ * cooperate.
  *
- * It pauses the thread, takes the outermost frame of model code, and sets a breakpoint where the engine made that call. While
- * the frames below stay the same and the breakpoint is not hit, the thread is still in the same call. Stepping out would tell the
- * same, but V8 would then interpret the model's code, and a slow step would look endless.
+ * It pauses the thread, takes the outermost frame of model code, and sets a breakpoint where the engine made that call.
+ * While the frames below stay the same and the breakpoint is not hit, the thread is still in the same call. Stepping
+ * out would tell the same, but V8 would then interpret the model's code, and a slow step would look endless.
  *
- * The thread that watches the main one loads this file by itself, so it imports nothing of the engine.
+ * The thread that watches the main thread loads this file alone, so the file imports nothing of the engine.
  */
 
 import type { Debugger, Runtime } from "node:inspector";
@@ -25,7 +26,7 @@ export interface Inspector {
 export interface EndlessCall {
   /** The function that the engine called; empty if it has no name. */
   readonly name: string;
-  /** The seconds that the call has exceeded, or that it fills the heap. */
+  /** The limit that the call has exceeded: a number of seconds, or memory. */
   readonly excess: number | "memory";
   /** A place in the innermost function of the model that never returned. Lines and columns count from 0. */
   readonly url: string;
@@ -45,7 +46,10 @@ const LOOKS_BETWEEN_PAUSES = 10;
 /** How much one call may add to the heap. V8 ends the whole process when an array takes about twice as much. */
 const MOST_GROWTH_BYTES = 2 ** 29;
 
-/** Follows the call of model code that a thread is in. Resolves to `undefined` if there is none, if it returns, or at the abort. */
+/**
+ * Follows the call of model code that a thread is in. Resolves to `undefined` if there is none, if it returns, or on
+ * abort.
+ */
 export async function followCall(
   inspector: Inspector,
   options: FollowOptions,
@@ -81,7 +85,7 @@ async function follow(
   let [looks, isGreedy] = [0, false];
   const isLate = (): boolean => looks * LOOK_MILLISECONDS >= 1000 * seconds();
   for (;;) {
-    // It counts looks, so that the time for which the thread is paused or the process suspended does not count.
+    // Time is counted in polls, so it stands still while the thread is paused or the process is suspended.
     const { frames, isOutOfMemory } = await thread.runUntil(async () => {
       isGreedy = (await thread.heapBytes()) - heapBytes > MOST_GROWTH_BYTES;
       return ++looks % LOOKS_BETWEEN_PAUSES === 0 || isGreedy || isLate();
@@ -154,7 +158,7 @@ class Thread {
     return this.#paused;
   }
 
-  /** Resumes the thread until it pauses by itself, or until `isDue` says so at one of the regular looks. */
+  /** Resumes the thread until it pauses by itself, or until `isDue` is true at one of the regular polls. */
   async runUntil(isDue: () => Promise<boolean>): Promise<Pause> {
     this.#paused = this.#nextPause();
     await this.post("Debugger.resume");
@@ -195,14 +199,14 @@ export async function postSafely(
   ]);
 }
 
-/** How long a thread may show no progress before a debugger looks at it, if a call may take `seconds`. */
+/** How long a thread may show no progress before a debugger inspects it, if a call may take `seconds`. */
 export function quietSeconds(seconds: number): number {
   return Math.min(seconds / 4, 3);
 }
 
 const SUSPICIOUS_BYTES = 2 ** 27;
 
-/** Returns a test for whether the process has since grown so much that a debugger has to look at once. */
+/** Returns a test for whether the process has grown so much since this call that a debugger must inspect it at once. */
 export function watchMemory(): () => boolean {
   const bytes = process.memoryUsage.rss();
   return () => process.memoryUsage.rss() - bytes > SUSPICIOUS_BYTES;

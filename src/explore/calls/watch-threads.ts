@@ -1,4 +1,4 @@
-/** Finds endless model code in worker threads, whatever the engine called it for. The main thread watches. */
+/** Lets the main thread find endless calls of model code in worker threads, whatever the engine called the code for. */
 
 import type { Runtime, Session } from "node:inspector";
 import { setTimeout as wait } from "node:timers/promises";
@@ -12,7 +12,7 @@ import {
   watchMemory,
 } from "./follow-call.ts";
 
-/** Other threads cannot inspect workers, and a person who uses a debugger takes their time. */
+/** Only the main thread can inspect workers. Under `--inspect`, a long pause may be the user's own breakpoint. */
 export const canInspect =
   isMainThread &&
   process.features.inspector &&
@@ -26,7 +26,7 @@ export function labelThread(label: string): void {
   Object.assign(globalThis, { [Symbol.for(LABEL)]: label });
 }
 
-/** Resolves to the first endless call in a thread that has `label`, or to `undefined` at the abort. */
+/** Resolves to the first endless call in a thread that has `label`, or to `undefined` on abort. */
 export async function watchThreads(label: string, options: FollowOptions): Promise<EndlessCall | undefined> {
   if (!canInspect) return undefined;
   const session = new (await import("node:inspector")).Session();
@@ -65,10 +65,10 @@ async function watchThread(
   }
 }
 
-/** Waits until the next look with a debugger is due.  @throws at the abort */
+/** Waits until the next inspection is due.  @throws on abort */
 export async function rest({ seconds, signal }: FollowOptions): Promise<void> {
-  const hasSwollen = watchMemory();
-  for (let waited = 0; waited < 1000 * quietSeconds(seconds()) && !hasSwollen(); waited += REST_MILLISECONDS)
+  const hasGrown = watchMemory();
+  for (let waited = 0; waited < 1000 * quietSeconds(seconds()) && !hasGrown(); waited += REST_MILLISECONDS)
     await wait(REST_MILLISECONDS, undefined, { signal });
 }
 
@@ -80,7 +80,10 @@ interface Message {
   readonly params?: unknown;
 }
 
-/** Calls `onWorker` for every worker thread, including those that start later.  @returns what lets go of them all */
+/**
+ * Calls `onWorker` for every worker thread, including those that start later.
+ * @returns a function that detaches from them all
+ */
 function attachToWorkers(session: Session, onWorker: (inspector: Inspector) => void): () => void {
   session.connect();
   const receivers = new Map<string, (message: Message) => void>();
@@ -105,7 +108,7 @@ function attachToWorkers(session: Session, onWorker: (inspector: Inspector) => v
           try {
             session.post("NodeWorker.sendMessageToWorker", { sessionId, message });
           } catch {
-            // The session has ended, and with it everything that was asked of the thread.
+            // The session has ended, so no request will be answered.
             resolve(undefined);
           }
         }),

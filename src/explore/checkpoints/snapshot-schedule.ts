@@ -1,4 +1,4 @@
-/** Takes snapshots of a search that goes on, one after another. */
+/** Takes periodic snapshots of a running search, one at a time. */
 
 import type { SearchReport } from "../search/report.ts";
 import type { WorkerGroup } from "../threads/worker-group.ts";
@@ -7,7 +7,7 @@ import type { Snapshot, SnapshotOptions } from "./snapshot.ts";
 export class SnapshotSchedule {
   readonly #keep: SnapshotOptions["keep"];
   readonly #workers: WorkerGroup;
-  /** Gives none where the search has to begin again. */
+  /** Returns `undefined` if the search must restart. */
   readonly #take: (reports: readonly SearchReport[]) => Snapshot | undefined;
   readonly #looksBetween: number;
   #looks = 0;
@@ -26,12 +26,12 @@ export class SnapshotSchedule {
     this.#looksBetween = everySeconds * looksPerSecond;
   }
 
-  /** To be called as often as the constructor was told; asks for a snapshot when it is time. */
+  /** Call this `looksPerSecond` times a second. It requests a snapshot when one is due. */
   look(): void {
     if (this.#keeping !== undefined || this.#isAsked || ++this.#looks < this.#looksBetween) return;
     this.#looks = 0;
     this.#isAsked = true;
-    this.#workers.rest((reports) => {
+    this.#workers.pause((reports) => {
       this.#isAsked = false;
       const snapshot = this.#take(reports);
       if (snapshot === undefined) return;
@@ -41,7 +41,7 @@ export class SnapshotSchedule {
     });
   }
 
-  /** Resolves when no snapshot is being kept any longer. */
+  /** Resolves when no snapshot is being written. */
   async done(): Promise<void> {
     await this.#keeping;
   }

@@ -1,14 +1,14 @@
 /**
- * All that a search knows at a moment when no worker is in the middle of a block: what it takes to go on from there. The
- * visited table is not part of it, since the states tell all that is in it.
+ * Takes and restores snapshots. A snapshot is all that a search needs to resume, taken while no worker is in the middle
+ * of a block. It omits the visited table, which is rebuilt from the states.
  */
 
 import { type Instance, internedTypes } from "../../model/instance.ts";
-import { type Habits, noHabits } from "../../schema/drafts/replaced.ts";
+import { type AccessPatterns, noAccessPatterns } from "../../schema/drafts/replaced.ts";
 import type { Dictionary } from "../../schema/types/interned.ts";
 import { DiskControl } from "../kernel/disk.ts";
 import { indexStates } from "../kernel/index-states.ts";
-import { BLOCK, bytesUsed, Control, levelInHand, type Memory } from "../kernel/memory.ts";
+import { BLOCK, bytesUsed, Control, currentLevel, type Memory } from "../kernel/memory.ts";
 import { Representatives } from "../kernel/representatives.ts";
 import { WordsInFile } from "../kernel/state-file.ts";
 import { countTuples, growPlaces, refillTuples, wordsOfTuples } from "../kernel/tuples.ts";
@@ -17,25 +17,28 @@ import type { IdGroup } from "../reduce/symmetry.ts";
 import type { SearchReport } from "../search/report.ts";
 import { UnfoldedStates } from "./unfolded-states.ts";
 
-/** The figures of a snapshot. Only numbers and strings, so that it can be written as JSON. */
+/** The small data of a snapshot. It is plain enough to be written as JSON. */
 export interface SnapshotHeader {
   /** Words of a state. */
   readonly words: number;
   readonly blocks: number;
   readonly states: number;
   readonly depth: number;
-  /** The block that the level in hand ends before. */
+  /** The first block after the current level. */
   readonly levelEnd: number;
-  /** Blocks that were taken, and whose steps are to be taken again. */
+  /** Blocks that were claimed, but must be expanded again. */
   readonly unsettled: readonly number[];
   readonly fired: readonly number[];
   readonly events: { readonly [event: string]: number };
   readonly violations: readonly SavedFinding[];
   readonly witnesses: readonly SavedFinding[];
-  /** How many tuples each dictionary has that states are folded with; without it, they have all their words, as in the first release. */
+  /**
+   * The number of tuples in each dictionary of folding. Missing in the first release, whose states have all their
+   * words.
+   */
   readonly tuples?: readonly number[];
-  /** What the search provided for; the first release does not say. */
-  readonly habits?: Habits;
+  /** The access patterns that the search was compiled for, under their stored key. Missing in the first release. */
+  readonly habits?: AccessPatterns;
   /** Texts and their characters, for each dictionary of interned values. */
   readonly dictionaries: readonly (readonly [texts: number, characters: number])[];
 }
@@ -51,19 +54,19 @@ type Part = Int32Array | Uint16Array | WordsInFile;
 
 export interface Snapshot {
   readonly header: SnapshotHeader;
-  /** The rest, in a fixed order; the lengths follow from the header. The search may go on: what is here stays as it is. */
+  /** The arrays, in a fixed order; their lengths follow from the header. They stay valid while the search continues. */
   readonly parts: readonly Part[];
 }
 
 export interface SnapshotOptions {
   readonly everySeconds: number;
-  /** Keeps a snapshot while the search goes on; the next one is not taken before it is done. Never rejects. */
+  /** Stores a snapshot while the search continues. The next one is not taken before it is done. Never rejects. */
   keep(snapshot: Snapshot): Promise<void>;
 }
 
 /** A snapshot that does not fit into the memory or the file that a search may use. */
 export class NoRoom extends Error {
-  /** What it takes. */
+  /** The size of the snapshot's states. */
   readonly bytes: number;
   readonly place: "memory" | "disk";
   constructor(bytes: number, place: NoRoom["place"] = "memory") {
@@ -73,7 +76,10 @@ export class NoRoom extends Error {
   }
 }
 
-/** Takes a snapshot while all workers rest, or after the search. `report` is all that was found since the first state. */
+/**
+ * Takes a snapshot while all workers are paused, or after the search. `report` covers everything since the initial
+ * states.
+ */
 export function takeSnapshot(instance: Instance, memory: Memory, report: SearchReport): Snapshot {
   const { control, fill, words } = memory;
   const { findings, settled } = report;
@@ -91,7 +97,7 @@ export function takeSnapshot(instance: Instance, memory: Memory, report: SearchR
     violations: findings.violations.map(saved),
     witnesses: findings.witnesses.map(saved),
     tuples: memory.tuples.map(countTuples),
-    habits: { ...instance.habits },
+    habits: { ...instance.accessPatterns },
     dictionaries: dictionaries.map(({ size, length }) => [size, length]),
   };
   const [small, large] = partsOf(header, memory, dictionaries);
@@ -99,7 +105,7 @@ export function takeSnapshot(instance: Instance, memory: Memory, report: SearchR
 }
 
 /**
- * Where the parts of a snapshot belong in a memory that nothing was found in yet: fill them, then call {@link restore}.
+ * The arrays of an empty memory that receive the parts of a snapshot. Fill them, then call {@link restore}.
  * @throws NoRoom
  */
 export function partsToFill(
@@ -127,7 +133,7 @@ export function partsToFill(
   ];
 }
 
-/** What has the dictionaries of folded states take more, or throws NoRoom. */
+/** Returns a function that grows the dictionaries of folding, or throws NoRoom. */
 function roomMaker(memory: Memory, maxBytes: number): () => boolean {
   return () => {
     for (const store of memory.tuples)
@@ -137,9 +143,10 @@ function roomMaker(memory: Memory, maxBytes: number): () => boolean {
 }
 
 /**
- * Makes a memory whose parts are filled what it was when the snapshot was taken.
+ * Restores the search in a memory whose parts have been filled from a snapshot.
  * @param groups the interchangeable ids, if another version may have chosen the representatives.
- * @returns what was found until then.  @throws NoRoom
+ * @returns what was found before the snapshot.
+ * @throws NoRoom
  */
 export function restore(
   header: SnapshotHeader,
@@ -150,12 +157,12 @@ export function restore(
 ): SearchReport {
   const { control, disk } = memory;
   for (const [i, type] of internedTypes(instance).entries()) type.refill(...header.dictionaries[i]!);
-  // Finding a habit again would make the search begin anew. In the first release, bodies could replace records.
-  Object.assign(instance.habits, header.habits ?? { replacesRecords: true });
+  // Discovering an access pattern again would restart the search. In the first release, bodies could replace records.
+  Object.assign(instance.accessPatterns, header.habits ?? { replacesRecords: true });
   control[Control.states] = header.states;
   control[Control.depth] = header.depth;
   control[Control.levelEnd] = header.levelEnd;
-  const level = memory.origin.subarray(...levelInHand(memory));
+  const level = memory.origin.subarray(...currentLevel(memory));
   control[Control.taken] = level.filter((origin) => origin === 0).length;
   control[Control.violated] = header.violations.length > 0 ? 1 : 0;
   const hasTuples = memory.tuples.every((store, i) =>
@@ -172,7 +179,7 @@ export function restore(
   representatives?.replaceStates(memory, statesOf(memory, header.blocks), roomMaker(memory, maxBytes));
   if (!(disk || indexStates(memory, maxBytes))) throw new NoRoom(bytesUsed(memory));
   const { fired, unsettled } = header;
-  // Older snapshots do not tell of ends, nor of what steps told: there may have been some.
+  // Older snapshots count neither terminal states nor what steps told, so assume that there were some.
   const ends = instance.properties.flatMap(([name, { kind }]) =>
     kind === "atEnd" ? [[endsOf(name), 1]] : [],
   );
@@ -192,7 +199,7 @@ export function restore(
     findings,
     fault: undefined,
     order: undefined,
-    habits: noHabits(),
+    accessPatterns: noAccessPatterns(),
     settled: { fired, events, unsettled },
   };
 }

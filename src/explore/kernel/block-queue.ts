@@ -1,16 +1,18 @@
 /**
- * How the workers share out the blocks of a level. Each takes those first that its own states led to: the steps of states
- * that were come to together meet again soon, and only who sent a state lately knows that it need not be sent again. Then
- * it takes those of others, from the end, since they take theirs from the beginning.
+ * Distributes the blocks of a level among the workers, with work stealing.
+ *
+ * A worker first takes the blocks whose states it discovered. States that were discovered together have many successors
+ * in common, and only the worker that recently sent a state knows that it need not be sent again. Then it steals the
+ * blocks of others from the end of the level, since they work from the beginning.
  */
 
-import { Control, levelInHand, type Memory } from "./memory.ts";
+import { Control, currentLevel, type Memory } from "./memory.ts";
 
 export class BlockQueue {
   readonly #memory: Memory;
   readonly #worker: number;
   #depth = -1;
-  /** The next block that may be this worker's own, and the next of any other, going down. */
+  /** The next candidate for a block of its own, going up, and for a block to steal, going down. */
   #own = 0;
   #other = -1;
 
@@ -19,11 +21,11 @@ export class BlockQueue {
     this.#worker = worker;
   }
 
-  /** A block of the level in hand that is this worker's to expand from now on; −1 if none is left. */
+  /** Claims a block of the current level for this worker; −1 if none is left. */
   take(): number {
     const { control, origin } = this.#memory;
     const depth = control[Control.depth]!;
-    const [start, end] = levelInHand(this.#memory);
+    const [start, end] = currentLevel(this.#memory);
     if (depth !== this.#depth) {
       this.#depth = depth;
       this.#own = start;

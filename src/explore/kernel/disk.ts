@@ -1,9 +1,9 @@
 /**
- * What a search shares besides, if it keeps its states in a file.
+ * The additional shared memory of a search that keeps its states in a file.
  *
- * The file has the blocks that the arena has in other searches, and a state's index is its place there. The arena and the table
- * only *hold* the latest states, in one list for each owner. A held state is *pending* until a spill has either written it to
- * the file or found it there: see `spill.ts`.
+ * The file has the blocks that the arena has in other searches, and a state's index is its position there. The arena
+ * and the table only *hold* the latest states, in one list for each owner. A held state is *pending* until a spill has
+ * either written it to the file or found it there: see `spill.ts`.
  */
 
 import { getSystemErrorMap } from "node:util";
@@ -19,7 +19,7 @@ export interface DiskOptions {
 }
 
 export interface Disk extends Pick<DiskOptions, "file" | "maxBytes"> {
-  /** States that fill an owner's list, and states that it has room for: a batch may come on top. */
+  /** The length at which an owner's list counts as full, and its capacity, which is one batch more. */
   readonly listLimit: number;
   readonly listRoom: number;
   /** For each owner, {@link LINE} words apart: see {@link List}. */
@@ -45,7 +45,7 @@ export const DiskControl = {
   spilling: 2,
   /** Why the file takes no more states: the system's `errno`, which is negative, or {@link AT_LIMIT}. */
   failure: 3,
-  /** The most states that memory has held before it was emptied: their pages stay. */
+  /** The most states that memory has held before it was emptied. Their pages stay resident. */
   mostHeld: 4,
   length: 5,
 } as const;

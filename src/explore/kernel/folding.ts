@@ -1,29 +1,29 @@
 /**
- * How a state of any length becomes two numbers, and their words again.
+ * Tree compression: folds a state of any length into two numbers, and unfolds it again.
  *
- * Its words are cut into sheets of some words each. A sheet is replaced by its number, and so are two neighbouring numbers by
- * that of their pair, until two are left. So equal states have equal numbers, and others have others. A step changes few
- * words: the parts that it left alone keep the numbers that they have in the state before.
+ * The words are cut into chunks called sheets. Each sheet is replaced by its number in a dictionary. Then each pair of
+ * neighbouring numbers is replaced by the number of that pair, until two numbers are left. Two states are equal exactly
+ * if their numbers are. A step changes few words, and the unchanged parts keep their numbers without a look-up.
  */
 
 import type { Unit } from "../../schema/drafts/unit.ts";
 import { hashSource, maskSource, numberTuple, placeSource, reserveTuples, type Tuples } from "./tuples.ts";
 
-/** Words of a sheet at the most, and of a state that has no more than two sheets. */
+/** The most words of a sheet, and of a state that has only two sheets. */
 const MOST_WORDS = 8;
 
-/** A part of a state: one of its words, nothing (which counts as a word 0), or a tuple of parts. */
+/** A node of the tree: a word of the state, padding (which counts as the word 0), or a tuple of parts. */
 type Part = Folded | { readonly word: number } | "nothing";
 
 interface Folded {
   readonly parts: readonly Part[];
   /** Its dictionary: 0 for sheets, 1 for pairs. */
   readonly kind: 0 | 1;
-  /** Those of a state are counted, the parts of each before it. */
+  /** Its index in {@link Plan.all}, where children precede their parent. */
   readonly at: number;
 }
 
-/** How states of some length are folded: their two halves, and all that these are made of. */
+/** The tree for states of one length: the two children of the root, and all tuples. */
 interface Plan {
   readonly halves: readonly Folded[];
   readonly all: readonly Folded[];
@@ -60,13 +60,13 @@ function planOf(words: number): Plan {
 
 const plans = new Map<number, Plan>();
 
-/** The tuples for states of `words` words, of sheets and of pairs, each in `bytes` at the most. */
+/** Reserves the dictionaries of sheets and of pairs for states of `words` words, each in at most `bytes`. */
 export function reserveFolding(words: number, bytes: number): readonly Tuples[] {
   const hasPairs = sheetsOf(words) > 2;
   return [reserveTuples(Math.ceil(words / sheetsOf(words)), bytes), reserveTuples(2, hasPairs ? bytes : 0)];
 }
 
-/** The numbers of a state; `undefined` where `makeRoom` says that there is no room for it. */
+/** The two numbers of a state; `undefined` if a dictionary is full and `makeRoom` fails. */
 export function fold(
   tuples: readonly Tuples[],
   state: Int32Array,
@@ -84,7 +84,7 @@ export function fold(
   return [worth(halves[0]!), worth(halves[1]!)];
 }
 
-/** Puts the state that has two numbers into `state`. */
+/** Writes the state with these two numbers into `state`. */
 export function unfold(
   tuples: readonly Tuples[],
   numbers: readonly [number, number],
@@ -105,22 +105,24 @@ export function unfold(
   open(halves[1]!, numbers[1]);
 }
 
-/** What generated code folds with. */
+/** The input of {@link foldingSource}. */
 export interface FoldingOptions {
   readonly tuples: readonly Tuples[];
   readonly words: number;
   /** The name of the state that steps are taken from. */
   readonly before: string;
-  /** Has a dictionary take more; see {@link numberTuple}. */
+  /** Grows a full dictionary; see {@link numberTuple}. */
   readonly makeRoom: () => boolean;
-  /** How many states are remembered to have been folded, as a power of 2; those are not folded again. */
+  /** The size of the cache of recently folded states, which are skipped: a power of 2, or 0 for no cache. */
   readonly recent: number;
 }
 
 /**
- * Source of what does the same in the hot loop. `fold()` returns the first number of the state in `w` and leaves the other in
- * `second`; it returns 0 without room for the state, or if this is one of those folded lately; `open(x, y)` puts the state of two numbers into `before` and `w`, and from then on states are
- * folded by what differs from it; `unfold(x, y)` puts it into `w` alone.
+ * Generates the functions that fold and unfold in the hot loop.
+ *
+ * `fold()` returns the first number of the state in `w` and leaves the other in `second`. It returns 0 if there is no
+ * room for the state, or if it was folded recently. `open(x, y)` unfolds a state into `before` and `w`; later calls of
+ * `fold` look up only the parts that differ from it. `unfold(x, y)` unfolds a state into `w` alone.
  */
 export function foldingSource(
   unit: Unit,

@@ -1,20 +1,23 @@
 /**
- * Has the visited table grow in place. A state's home slot is the top bits of its tag, so the slots are in the order of the tags
- * (but for the short displacements of probing) and growing is one pass from the end to the beginning.
+ * Grows the visited table in place. A state's home slot is given by the top bits of its tag, so the slots are in tag
+ * order, apart from the short displacements of probing. Growing is therefore one pass from the end to the beginning.
  */
 
 import { type Memory, nextSize, SLACK, type SlotLayout, shareWords, sizeOf, slotsOf } from "./memory.ts";
 import { homeOf, SIZE, tagAt } from "./visited-table-source.ts";
 
-/** Words of the smallest page that operating systems deal in. */
+/** Words in the smallest page of common operating systems. */
 const PAGE = 1024;
-/** Slots at the start of a share whose entries' new homes can lie before entries that are still to be moved: a third more are few. */
+/**
+ * In this many slots at the start of a share, an entry's new home can lie before entries that have not moved yet:
+ * growth by a third shifts them too little.
+ */
 const NEAR = 4 * SLACK;
 
 type Grow = (memory: Memory, start: number, end: number, bits: number, half: number) => void;
 
 /**
- * Has a worker's share grow to the next size; once all workers have, that is the table's.
+ * Grows a worker's share of the table to the next size. The table has that size once all shares have grown.
  * @throws Error if tags cluster so much that this would lose states.
  */
 export function growShare(memory: Memory, worker: number): void {
@@ -27,8 +30,8 @@ export function growShare(memory: Memory, worker: number): void {
 }
 
 /**
- * Has the operating system give the pages of an empty part. One that is read before it is written is the page of zeros that
- * all share, and when that is exchanged, all processors have to be told.
+ * Writes to each page of an empty range, so that the operating system allocates it. A page that is read first maps to
+ * the shared zero page, and replacing that mapping later interrupts all processors.
  */
 function touch(table: Int32Array, start: number, end: number): void {
   for (let at = start; at < end; at += PAGE) table[at] = 0;
@@ -62,7 +65,7 @@ function growing({ slotWords, kept, indexBits }: SlotLayout): Grow {
       ${hasRest ? "table[at + 1] = 0;" : ""}
       insert(tag, entry, rest);
     }
-    // The entries near the start are put aside.
+    // The entries near the start are copied out first.
     const aside = table.slice(start, near);
     table.fill(0, start, near);
     for (let at = 0; at < aside.length; at += ${slotWords}) {

@@ -1,4 +1,4 @@
-/** Builds the visited table of states that are stored already. */
+/** Rebuilds the visited table from stored states: after a checkpoint is loaded, and for liveness checking. */
 
 import { each } from "../steps/word-source.ts";
 import {
@@ -31,7 +31,7 @@ import {
 
 type Index = (memory: Memory, blocks: number, stored: StoredStates) => void;
 
-/** Enters all states of a memory whose table is empty; they must be different.  @returns whether there was room. */
+/** Inserts all stored states, which must be distinct, into an empty table.  @returns whether there was room. */
 export function indexStates(memory: Memory, maxBytes: number): boolean {
   while (isTableCrowded(memory, countStates(memory))) {
     if (!tableFits(memory, nextSize(memory))) return false;
@@ -43,9 +43,10 @@ export function indexStates(memory: Memory, maxBytes: number): boolean {
 }
 
 /**
- * Has the table of a search that is over tell the index of every state, also of tiny ones and of those on disk. The search cannot
- * go on afterwards.
- * @returns the memory to ask  @throws RangeError if no table is that large
+ * Rebuilds the table of a finished search so that it maps every state to its index, including tiny states and those on
+ * disk. The search cannot continue afterwards.
+ * @returns the memory in which to look states up
+ * @throws RangeError if no table is that large
  */
 export function locateStates(memory: Memory): Memory {
   if (isTiny(memory)) {
@@ -58,7 +59,7 @@ export function locateStates(memory: Memory): Memory {
   storedStates(located, memory.arena);
   emptyTable(located);
   if (indexStates(located, Infinity)) return located;
-  throw new RangeError(`${countStates(memory)} states are too many for properties of whole runs`);
+  throw new RangeError(`${countStates(memory)} states are too many for liveness properties`);
 }
 
 export function emptyTable(memory: Memory): void {
@@ -69,7 +70,7 @@ export function emptyTable(memory: Memory): void {
   }
 }
 
-function enter(memory: Memory, standsItself: boolean): void {
+function enter(memory: Memory, isInSlot: boolean): void {
   const { control, kept, workers, slotWords } = memory;
   const text = `"use strict";
     const { fill, table, control } = memory, { words } = stored, w = new Int32Array(${kept});
@@ -82,7 +83,7 @@ function enter(memory: Memory, standsItself: boolean): void {
         let at = ${ownerOf("tag", workers)} * ${shareWords(memory)} + ${homeOf(memory, "tag")};
         while (table[at] !== 0) at += ${slotWords};
         const mark = ${markOf(memory, "tag")};
-        ${standsItself ? "table[at] = mark; table[at + 1] = rest;" : enterSource(memory)}
+        ${isInSlot ? "table[at] = mark; table[at + 1] = rest;" : enterSource(memory)}
       }
     }`;
   const index = new Function("memory", "blocks", "stored", text) as Index;

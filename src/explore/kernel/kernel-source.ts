@@ -1,4 +1,6 @@
-/** The sources of taking a state's steps: loops around the bodies of actions, and what follows from each answer. */
+/**
+ * Generates the model-specific parts of the kernel: the loops around action bodies, and the handling of each successor.
+ */
 
 import { BROKEN } from "../../model/audit/breach.ts";
 import { sourceOf } from "../../model/audit/probes.ts";
@@ -7,30 +9,30 @@ import { type PackedSteps, packedSteps } from "../../model/packed-steps.ts";
 import type { Unit } from "../../schema/drafts/unit.ts";
 import type { StubbornSteps } from "../reduce/stubborn.ts";
 import { Canonicalizer, type IdGroup } from "../reduce/symmetry.ts";
-import { bodyCall, SecondRuns } from "../steps/body-call.ts";
+import { bodyCall, PlainReruns } from "../steps/body-call.ts";
 import { choiceLoops } from "../steps/choice-loops.ts";
 import { answerSource } from "../steps/contract.ts";
 import { each, some } from "../steps/word-source.ts";
 import { LINE } from "../steps/words.ts";
-import type { Border } from "./border.ts";
 import { List } from "./disk.ts";
 import { foldingSource } from "./folding.ts";
 import { sendSource } from "./mail-source.ts";
 import { BLOCK, type Memory } from "./memory.ts";
+import type { PartitionRouter } from "./partition-router.ts";
 import { storedSource } from "./read-state.ts";
 import { recentTiny, recentWords } from "./recent-source.ts";
 import { entrySource, isTiny, mixExact, mixTiny } from "./visited-table-source.ts";
 
 /**
- * Characters of source, their bodies among them, that one function has for the steps of several actions. Small ones are
- * faster together; but what is large takes the engine long to compile, and is slow until then.
+ * Actions share one generated function up to this many characters of source, their bodies included. Small actions are
+ * faster together, but V8 takes long to compile a large function, which is slow until then.
  */
 const TOGETHER = 2500;
 
 /** Which steps to report: none, those that change a bit of `Kernel.edgeMask`, or all. */
 export type Edges = "none" | "changes" | "all";
 
-/** The names in the generated code of what it works on. */
+/** The names that the generated code uses for its data. */
 interface Names {
   readonly s: string;
   readonly fired: string;
@@ -38,19 +40,19 @@ interface Names {
   readonly stateMask: string;
   readonly listener: string;
   readonly edges: Edges;
-  /** Source of what puts the state that stands for the one in `w` in its place; empty if every state stands for itself. */
+  /** Code that replaces the state in `w` with its representative; empty without symmetry reduction. */
   readonly canonicalize: string;
-  /** Source that notes of a step that changes the state by which action and choice it is, before the state is sent on. */
+  /** Generates code that records the action and choice of a step that changes the state. It runs before `emit`. */
   readonly note?: (action: number, choice: string) => string;
 }
 
 /** The parts of the kernel's source that depend on the model. */
 export class KernelSource {
-  readonly #secondRuns: SecondRuns;
+  readonly #reruns: PlainReruns;
   readonly #unit: Unit;
   readonly #instance: Instance;
   readonly #names: Names;
-  /** Where an audited step led when it was taken first. */
+  /** The result of the first run of an audited step. */
   readonly #firstOutcome: Int32Array;
 
   constructor(unit: Unit, instance: Instance, names: Names) {
@@ -58,7 +60,7 @@ export class KernelSource {
     this.#instance = instance;
     this.#names = names;
     this.#firstOutcome = new Int32Array(instance.words);
-    this.#secondRuns = new SecondRuns(unit, instance, true);
+    this.#reruns = new PlainReruns(unit, instance, true);
   }
 
   get s(): string {
@@ -69,10 +71,13 @@ export class KernelSource {
     return this.#instance.words;
   }
 
-  /** Functions that take all steps of a state, and calls of them. Several actions share one: see {@link TOGETHER}. */
+  /**
+   * Generates functions that take all steps of a state, and their calls. Several actions share one: see
+   * {@link TOGETHER}.
+   */
   actions(isAudited: boolean): { functions: string; calls: string } {
     const packed = packedSteps.get(this.#instance.transitions);
-    // Packed steps do not say by which choice they are.
+    // Packed steps do not report their choice.
     if (packed !== undefined && this.#names.note === undefined) return this.#packed(packed(this.#instance));
     const groups: string[] = [];
     let size = Infinity;
@@ -102,7 +107,7 @@ export class KernelSource {
     };
   }
 
-  /** Functions that take the steps of a stubborn set, and calls of them. */
+  /** Generates a function that takes the steps of a stubborn set, and its call. */
   chosen(stubborn: StubbornSteps): { functions: string; calls: string } {
     const words = this.#words;
     const [steps, moves] = [this.#unit.bind(stubborn, "stubborn"), this.#unit.bind(stubborn.moves, "moves")];
@@ -120,7 +125,7 @@ export class KernelSource {
     return { functions, calls: "takeChosen();" };
   }
 
-  /** Nested loops over a transition's parameters around a call of its body; index −1 is the choice of first states. */
+  /** Generates nested loops over a transition's parameters around a call of its body; index −1 is `init`. */
   loops(transition: Instance["init"], index: number, isAudited: boolean): string {
     const { listener, note } = this.#names;
     return choiceLoops(this.#unit, this.#instance, transition, this.s, (choice) => {
@@ -128,12 +133,15 @@ export class KernelSource {
         transition.tells && listener !== ""
           ? `${listener}.told(${this.#unit.bind(transition, "transition")}.tells(${choice}));`
           : "";
-      const call = bodyCall(this.#secondRuns, transition, choice, this.s);
+      const call = bodyCall(this.#reruns, transition, choice, this.s);
       return this.#step(index, call, isAudited, { tell, note: note?.(index, choice) });
     });
   }
 
-  /** One call of a body and what follows from its answer: `tell` at every step, `note` at those that change the state. */
+  /**
+   * Generates one call of a body and handles the result. `tell` runs for every step, `note` for those that change the
+   * state.
+   */
   #step(
     index: number | "action",
     call: string,
@@ -160,7 +168,7 @@ export class KernelSource {
     } ${listener === "" ? "" : `else if (${changed}) ${wrote}`}`;
   }
 
-  /** A second run of a body that was enabled: it must do the same. */
+  /** Generates a second run of an enabled body, which must give the same result. */
   #again(index: number | "action", call: string): string {
     const first = this.#unit.bind(this.#firstOutcome, "first");
     const differs = this.#expression(some(this.#words, (i) => `w[${i}] !== ${first}[${i}]`));
@@ -174,18 +182,18 @@ export class KernelSource {
       }`;
   }
 
-  /** Source that copies a state. All steps share one function for a wide one, which leaves V8 less to compile. */
+  /** Generates a copy of a state. For a wide state, all steps share one function, which leaves V8 less to compile. */
   #copy(from: string, to: string): string {
     const copy = each(this.#words, (i) => `${to}[${i}] = ${from}[${i}];`);
     return this.#unit.marksWrites ? `${this.#unit.shared("copy", copy)};` : copy;
   }
 
-  /** An expression over all words of a state, shared likewise. */
+  /** Wraps an expression over all words of a state in a shared function, for the same reason. */
   #expression(source: string): string {
     return this.#unit.marksWrites ? this.#unit.shared("test", `return ${source};`) : source;
   }
 
-  /** Source of whether the state in `w` differs from the one that the step is taken from in a bit of `mask`. */
+  /** Generates a test whether `w` differs from the source state in a bit of `mask`. */
   #differsUnder(mask: string): string {
     const bits = Array.from(
       { length: this.#words },
@@ -194,31 +202,35 @@ export class KernelSource {
     return this.#expression(`(${bits.join(" | ")}) !== 0`);
   }
 
-  /** Functions that send a state to be looked up: a successor in `w`, a first state, and one that has crossed the `border`. */
-  emit(memory: Memory, border?: Border): string {
+  /**
+   * Generates the functions that send a state to be looked up: `emit` for a successor in `w`, `emitFirst` for an
+   * initial state, and `enter` for a state from another machine.
+   */
+  emit(memory: Memory, router?: PartitionRouter): string {
     const { stateMask, canonicalize } = this.#names;
     const words = this.#words;
-    const standsItself = isTiny(memory);
+    const isInSlot = isTiny(memory);
     const identify = this.identify(memory);
-    const sent = standsItself ? ["rest"] : this.kept(memory);
-    const recent = standsItself ? recentTiny(words) : recentWords(this.#all);
-    // Folding itself passes over what was folded lately, and `recentWords` computes the tag.
-    const first = memory.tuples.length > 0 ? identify : `${recent.pass} ${standsItself ? identify : ""}`;
+    const sent = isInSlot ? ["rest"] : this.kept(memory);
+    const recent = isInSlot ? recentTiny(words) : recentWords(this.#all);
+    // Folding has its own cache of recent states, and `recentWords` computes the tag.
+    const first = memory.tuples.length > 0 ? identify : `${recent.pass} ${isInSlot ? identify : ""}`;
     const isRelevant = this.#differsUnder(stateMask);
-    const exit = (isRelevant: string): string => border?.exitSource(this.#unit, isRelevant) ?? "";
+    const exit = (isRelevant: string): string => router?.exitSource(this.#unit, isRelevant) ?? "";
     const between = canonicalize + exit(isRelevant);
     const enter = `function enter(piece, at) {
       ${each(words, (i) => `w[${i}] = piece[at + ${i}];`)}
       ${identify}
       ${sendSource(memory, sent, "piece[0] === 1")}
     }`;
-    // What is kept is compared with what was kept, since both may be asked about ids that were exchanged.
+    // With symmetry or partitions, the cache of recent states is consulted first, so it holds states before their ids
+    // are exchanged.
     return `${recent.declare}
     function emit() {
       ${between === "" ? first : `{ ${recent.pass} } ${between} ${identify}`}
       ${sendSource(memory, sent, isRelevant)}
     }
-    ${border ? enter : ""}
+    ${router ? enter : ""}
     function emitFirst() {
       ${canonicalize} ${exit("true")}
       ${identify}
@@ -226,19 +238,22 @@ export class KernelSource {
     }`;
   }
 
-  /** Functions that fold and unfold states, if they are; `makeRoom` is called where there is none for new parts. */
+  /** Generates `fold`, `open` and `unfold`, if states are folded. `makeRoom` is called when a dictionary is full. */
   folding({ tuples }: Memory, makeRoom: () => boolean = () => false, recent = 0): string {
     const [words, before] = [this.#words, this.s];
     return tuples.length === 0 ? "" : foldingSource(this.#unit, { tuples, words, before, makeRoom, recent });
   }
 
-  /** Source of the tag of the state in `w`, and the rest of a tiny one; returns where folding passes over the state. */
+  /**
+   * Generates code that declares the `tag` of the state in `w`, and the `rest` of a tiny one. It returns if folding
+   * skips the state.
+   */
   identify(memory: Memory): string {
     const folds = memory.tuples.length > 0 ? "const first = fold(); if (first === 0) return;" : "";
     return isTiny(memory) ? mixTiny(this.#words) : `${folds} ${mixExact(this.kept(memory))}`;
   }
 
-  /** Sources of what is kept of the state in `w`, after {@link identify}. */
+  /** Expressions for the stored words of the state in `w`; valid after {@link identify}. */
   kept(memory: Memory): readonly string[] {
     return memory.tuples.length > 0 ? ["first", "second"] : this.#all;
   }
@@ -248,8 +263,9 @@ export class KernelSource {
   }
 
   /**
-   * Appends the state of an entry of the mail to the arena and returns its place there, or −1 without room. It goes to a block of
-   * the `worker` that came to it; in a search on disk, to the list of the `worker` that owns it.
+   * Generates `append`, which adds the state of a mail entry to the arena and returns its index, or −1 without room.
+   * The state goes to a block of the `worker` that discovered it; in a search on disk, to the list of the `worker` that
+   * owns it.
    */
   append(worker: number, memory: Memory): string {
     const { listener } = this.#names;
@@ -274,16 +290,16 @@ export class KernelSource {
       ${kept.map((word, i) => `arena[to + ${i}] = ${word};`).join(" ")}
       return index;
     }
-    // Not with every state: the words of the workers' blocks stand side by side, and so would be fought over.
+    // Not done for every state: the counts of different workers' blocks share cache lines.
     function seal() { for (let by = 0; by < blocks.length; by++) if (blocks[by] >= 0) fill[blocks[by]] = used[by]; }
-    function inform(e) {
+    function reportState(e) {
       ${prepare}
       ${memory.tuples.length > 0 ? `unfold(${kept.join()});` : kept.map((word, i) => `w[${i}] = ${word};`).join(" ")}
       ${listener}.state();
     }`;
   }
 
-  /** Takes state `index` into `before` and `w`. */
+  /** Generates code that loads the state at `index` into `before` and `w`. */
   load(memory: Memory, index: string): string {
     const leave = this.#unit.opensArrays ? "opened.leave();" : "";
     const { words, at } = storedSource(this.#unit, memory, `${index} * ${memory.kept}`);
@@ -295,7 +311,7 @@ export class KernelSource {
   }
 }
 
-/** Source that puts the state that stands for the one in `words` in its place; empty without ids to exchange. */
+/** Generates a call that replaces the state in `words` with its representative; empty without interchangeable ids. */
 export function canonicalizeSource(
   unit: Unit,
   instance: Instance,

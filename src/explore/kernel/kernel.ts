@@ -23,33 +23,33 @@ import type { StubbornSteps } from "../reduce/stubborn.ts";
 import type { IdGroup } from "../reduce/symmetry.ts";
 import { each } from "../steps/word-source.ts";
 import { offHeap } from "../steps/words.ts";
-import type { Border } from "./border.ts";
 import { fold } from "./folding.ts";
 import { canonicalizeSource, type Edges, KernelSource } from "./kernel-source.ts";
 import { mailSource } from "./mail-source.ts";
 import { BATCH, BLOCK, type Memory } from "./memory.ts";
+import type { PartitionRouter } from "./partition-router.ts";
 import { RECENT } from "./recent-source.ts";
 import { lookUpSource } from "./visited-table-source.ts";
 
-/** What a kernel calls back, all of it off the hot path. The words of the states meant are in `before` and `after`. */
+/** The kernel's callbacks, all off the hot path. The states concerned are in `before` and `after`. */
 export interface Listener {
   /** A step by transition `index` changed bits that some property of steps reads. Runs before the state is looked up. */
   edge(index: number): void;
-  /** A step of a state that is audited, or a first state with −1 for the index; `after` is where it leads. */
+  /** A step from an audited state, or an initial state if the index is −1. Its result is in `after`. */
   taken(index: number): void;
-  /** A step tells more than the name of its transition. */
+  /** A step reports details beyond the name of its transition, to be counted. */
   told(told: readonly string[]): void;
-  /** A new state whose bits, as far as properties of states read them, differ from its parent's. It is in `after`. */
+  /** A new state, in `after`, differs from its parent in a bit that properties of states read. */
   state(): void;
-  /** Room for another {@link BLOCK} states: the number of a block, or −1 if memory is used up. */
+  /** Allocates room for {@link BLOCK} more states. Returns the number of the block, or −1 if memory is used up. */
   nextBlock(): number;
-  /** Has the dictionaries that states are folded with grow; `false` if the search has stopped instead. */
+  /** Grows the dictionaries of folding; `false` if the search has stopped instead. */
   makeRoom(): boolean;
   /** Called after each batch. */
   batchDone(): void;
-  /** Called while another worker has not taken in what was sent to it, again and again. */
+  /** Called repeatedly while another worker has not processed the parcels sent to it. */
   waitForRoom(): void;
-  /** A body broke its contract: `after` should be as `than` is, where that is known. */
+  /** A body broke its contract. If `than` is given, `after` should have been equal to it. */
   breach(index: number, what: string, than?: Int32Array): void;
 }
 
@@ -63,23 +63,26 @@ export interface Kernel {
   readonly stateMask: Int32Array;
   /** Steps found so far, by transition. */
   readonly fired: Float64Array;
-  /** Takes the state at `index` into {@link before}. */
+  /** Loads the state at `index` into {@link before}. */
   load(index: number): void;
-  /** Looks up all successors of the state that was loaded last, a few of them later. */
+  /** Generates all successors of the loaded state. Some wait in parcels and are looked up later. */
   expand(): void;
-  /** Like {@link expand}, and checks that bodies keep their contract, and name only fields that there are. */
+  /** Like {@link expand}, but also checks that bodies keep their contract and use only fields that exist. */
   expandAudited(): void;
-  /** Looks whether bodies did what the search did not provide for; when it has seen everything.  @throws Unforeseen */
+  /**
+   * Checks for access patterns that the kernel was not compiled for. Call it before trusting a result.
+   * @throws Unforeseen
+   */
   audit(): void;
-  /** Comes to the first states, each of which properties have to look at. */
+  /** Generates the initial states. Properties are evaluated on all of them. */
   start(): void;
-  /** Looks up the states that another machine has sent, a few of them later. */
+  /** Adds the states that another machine has sent. Some wait in parcels and are looked up later. */
   accept(piece: Int32Array): void;
-  /** Looks up what is still waiting, sends on what is for others, and looks up what came from them. */
+  /** Looks up this worker's waiting states, posts those of other workers, and looks up what they have sent. */
   clear(): void;
   /**
-   * Gives up the rest of the current blocks: new states go to fresh ones, and those that the workers came to are kept apart if
-   * the next level is so wide that this takes little room.
+   * Closes the current blocks, so that new states go to fresh ones. If the level `isWide`, the states that each worker
+   * discovers get blocks of their own, since that then wastes little room.
    */
   endLevel(isWide: boolean): void;
 }
@@ -90,17 +93,17 @@ export interface KernelOptions {
   readonly edges: Edges;
   /** Which of the memory's workers this is. */
   readonly worker: number;
-  /** The stops from which on nothing is looked up any more. */
+  /** Look-ups end once the reason to stop is at least this `Stop`. */
   readonly dropsFrom: number;
-  /** Ids that are taken for interchangeable. */
+  /** Interchangeable ids. */
   readonly groups: readonly IdGroup[];
-  /** Chooses the steps to take, where that is not all. */
+  /** Chooses the steps to take under partial-order reduction. */
   readonly stubborn: StubbornSteps | undefined;
-  /** Where the states of other machines go, if there are any. */
-  readonly border?: Border | undefined;
+  /** Sends away the states of other machines, in a distributed search. */
+  readonly router?: PartitionRouter | undefined;
 }
 
-/** Which steps some properties have to hear of. */
+/** Which steps must be reported for these properties. */
 export function edgesFor(properties: Instance["properties"]): Edges {
   const kinds = properties.map(([, { kind }]) => kind);
   if (kinds.includes("step")) return "all";
@@ -109,12 +112,12 @@ export function edgesFor(properties: Instance["properties"]): Edges {
 
 export function compileKernel(
   instance: Instance,
-  { memory, listener, edges, worker, dropsFrom, groups, stubborn, border }: KernelOptions,
+  { memory, listener, edges, worker, dropsFrom, groups, stubborn, router }: KernelOptions,
 ): Kernel {
   const { words, transitions } = instance;
   const makeRoom = (): boolean => listener.makeRoom();
   const after = offHeap(words);
-  const unit = new Unit(after, undefined, instance.habits, true);
+  const unit = new Unit(after, undefined, instance.accessPatterns, true);
   const draft = instance.root.accessor(unit);
   const address = unit.bind(instance.address as object, "address");
   const before = offHeap(words);
@@ -165,7 +168,7 @@ export function compileKernel(
     const blocks = offHeap(${memory.workers}).fill(-1), used = offHeap(${memory.workers}).fill(${BLOCK});
     let keepsApart = false, sink = 0;
     ${source.folding(memory, makeRoom, RECENT)}
-    ${source.emit(memory, border)}
+    ${source.emit(memory, router)}
     ${lookUpSource(lookUp)}
     ${mailSource({ ...lookUp, worker, listener: listening, batchDone })}
     ${source.append(worker, memory)}

@@ -1,9 +1,9 @@
 /**
- * The sources of how states get to the workers that they belong to.
+ * Generates the code that passes states to the workers that own them.
  *
- * A worker collects the states that it comes to in parcels, one for each worker. Its own it looks up when the parcel is
- * full. The others it posts: the count of states, written last, hands a parcel over, and a count of 0 hands it back. Each
- * worker has several parcels for each other one, used in turns, and takes in what came for it whenever it looks up its own.
+ * A worker collects successors in parcels, one for each owner. It looks up its own parcel when that is full, and posts
+ * the others. Writing the count of states last hands a parcel over, and a count of 0 hands it back. Each worker has a
+ * ring of parcels for each other worker, and processes its incoming parcels whenever it looks up its own.
  */
 
 import { LINE } from "../steps/words.ts";
@@ -12,14 +12,14 @@ import { entryWords, type LookUpOptions, ownerOf } from "./visited-table-source.
 
 interface MailOptions extends LookUpOptions {
   readonly worker: number;
-  /** Name of what is told of full parcels, and source that runs after each batch. */
+  /** The name of the `Listener`, and code that runs after each batch. */
   readonly listener: string;
   readonly batchDone: string;
 }
 
 /**
- * Source of putting a state into a parcel: `words` are what it has after the tag, and `isRelevant` tells whether properties have
- * to look at it.
+ * Generates code that puts a state into a parcel. `words` follow the tag. `isRelevant` is a test for whether properties
+ * must be evaluated on the state.
  */
 export function sendSource(memory: Memory, words: readonly string[], isRelevant: string): string {
   return `const to = ${ownerOf("tag", memory.workers)}, e = next[to];
@@ -30,8 +30,8 @@ export function sendSource(memory: Memory, words: readonly string[], isRelevant:
 }
 
 /**
- * Source of `deliver(to)`, which is called with a full parcel, and of `clear()`, after which this worker has nothing left
- * that is to be looked up, but for what is sent to it meanwhile.
+ * Generates `deliver(to)`, which is called with a full parcel, and `clear()`, which empties all of this worker's
+ * parcels. After `clear()` it has nothing left to look up, except what others send meanwhile.
  */
 export function mailSource(options: MailOptions): string {
   const { memory, worker, listener, batchDone, dropsFrom } = options;
@@ -40,7 +40,8 @@ export function mailSource(options: MailOptions): string {
   const size = parcelWords(kept);
   const parcel = (from: string | number, to: string | number, turn: string): string =>
     `(((${to}) * ${workers} + ${from}) * ${parcels} + ${turn})`;
-  // A worker posts nothing to itself: one of its parcels collects its own states, another those that are given up.
+  // A worker posts nothing to itself, so one of those parcels collects its own states, and another those that are
+  // dropped.
   const [own, lost] = [0, 1].map((turn) => ((worker * workers + worker) * parcels + turn) * size);
   return `
     const next = offHeap(${workers}), room = offHeap(${workers}).fill(${BATCH});

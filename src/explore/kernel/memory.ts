@@ -1,12 +1,12 @@
 /**
- * The memory that all workers of a run share: visited states in blocks, the visited table, states on their way from one
- * worker to another, and a few control words.
+ * Lays out the memory that all workers of a search share: the arena of visited states, the visited table, the parcels
+ * between workers, and a few control words.
  *
- * A state belongs to one worker, by its tag: that worker alone looks it up, in a share of the table that nobody else
- * touches. So the table needs no locks and no atomic operations, and all shares grow at the same time.
+ * A state's tag selects the worker that owns it. Only the owner looks it up, in a private share of the table. So the
+ * table needs no locks or atomic operations, and all shares grow at the same time.
  *
- * The buffers are reserved whole at the start; the operating system gives pages only as they are touched, so a small run
- * stays small and no buffer ever has to be handed from thread to thread while the search runs.
+ * The buffers are reserved whole at the start. The operating system allocates pages only as they are touched, so a
+ * small search stays small, and no buffer has to pass between threads while the search runs.
  */
 
 import type { Instance } from "../../model/instance.ts";
@@ -17,74 +17,83 @@ import { countHeld, type Disk, DiskControl, type DiskOptions, reserveDisk } from
 import { reserveFolding } from "./folding.ts";
 import { areCrowded, bytesOfTuples, type Tuples } from "./tuples.ts";
 
-/** States a block holds: the unit in which workers take work and find room for new states. */
+/** States in a block, the unit in which workers take work and allocate room for new states. */
 export const BLOCK = 64;
 /** States that are looked up together. */
 export const BATCH = 256;
-/** Parcels of {@link BATCH} states that can be on their way to one worker: enough for as long as a thread is kept waiting. */
+/**
+ * Parcels of {@link BATCH} states that can be in flight to one worker: enough for the time that a thread is kept
+ * waiting.
+ */
 const PARCELS = 64;
 /** Slots past the end of a share of the table, so that probing never wraps around; no cluster gets that long below the load limit. */
 export const SLACK = 4096;
-/** log2 of the slots that the table begins with, all shares together, and of the fewest that a share has. */
+/** log2 of the initial slots of the whole table, and of the fewest slots of a share. */
 const FIRST_TABLE_BITS = 16;
 const LEAST_SHARE_BITS = 12;
 const MAX_TABLE_BITS = 30;
-/** How full the table gets before it grows, by the words of a slot, and the slots that there must be room for: more than that takes. */
+/**
+ * The load factor at which the table grows, by the words of a slot; and the slots to reserve for each state, with a
+ * margin.
+ */
 const LOAD_LIMITS = [0, 0.8, 0.7];
 const SLOTS_PER_STATE = 1.5;
-/** Words of the longest states that are not folded: the others are found faster as they are. */
+/** States of up to this many words are not folded, since they are faster to look up whole. */
 const MOST_WHOLE = 8;
-/** So that an index + 1 leaves some bits of a word. */
+/** An index + 1 must leave some bits of a word for the tag. */
 const MOST_STATES = 2 ** 30 - BLOCK;
-/** The part of its memory in which a search on disk holds states: dictionaries need most of it, since they never go to the disk. */
+/**
+ * The fraction of memory in which a search on disk holds states. Dictionaries need most of it, since they never go to
+ * disk.
+ */
 const HELD_PART = { alone: 3 / 4, besideDictionaries: 1 / 8 };
 /** Bytes of the table for each held state, just after it has grown; and the most states that are held. */
 const HELD_TABLE_BYTES = 7.5;
 const MOST_HELD = 2 ** 28;
-/** Levels a run can have: more than there is time for. */
+/** The most levels of a search: more than there is time for. */
 export const MAX_DEPTH = 1 << 26;
 
-/** Indices of the control words: those that are written all the time have lines of their own. */
+/** Indices of the control words. Those that are written all the time have cache lines of their own. */
 export const Control = {
   /** Bumped when a barrier ends; workers wait on it. */
   generation: 0,
   arrived: 1,
   /** Why to stop, as a {@link Stop}; 0 to go on. */
   stop: 2,
-  /** Set while the workers double their shares of the table. */
+  /** Set while the workers grow their shares of the table. */
   growing: 3,
-  /** The block that the level in hand ends before. */
+  /** The first block after the current level. */
   levelEnd: 4,
   depth: 5,
-  /** log2 of the slots that a share of the table has, but for half as many more if {@link Control.tableHalf} is 1. */
+  /** log2 of the slots of a share of the table. A share has 1.5 times as many if {@link Control.tableHalf} is 1. */
   tableBits: 6,
   /** Set once a property is violated; the level is still finished, so that the least violation is found. */
   violated: 7,
-  /** Set when all workers met with a reason to stop: only then do they leave, together. */
+  /** Set when all workers have met at the barrier with a reason to stop. Only then do they leave, together. */
   finished: 8,
-  /** Set while a snapshot is asked for: workers come to rest between blocks. */
+  /** Set while a snapshot is requested: workers pause between blocks. */
   pause: 9,
-  /** Set when all of them have, and tell what they found. */
-  resting: 10,
+  /** Set when all workers have paused; they then report their results. */
+  paused: 10,
   /** Workers that are done with loading the model, or have failed to. */
   loaded: 11,
   /** Set by a worker that comes to a barrier in the middle of a block. */
   busy: 12,
-  /** Set when all workers met and nobody had anything left to look up. */
+  /** Set when all workers have met and none had anything left to look up. */
   settled: 13,
-  /** Workers that take part: the first alone, and does what is to be done with the others' shares, or all. */
+  /** How many workers take part: all, or only the first, which then also serves the shares of the others. */
   awake: 14,
   tableHalf: 15,
   /** States found; in a search on disk, with the pending ones. */
   states: LINE,
   /** Blocks handed out for new states. */
   blocks: 2 * LINE,
-  /** Blocks of the level in hand whose states are expanded or about to be. */
+  /** Blocks of the current level that workers have claimed. */
   taken: 3 * LINE,
   length: 4 * LINE,
 } as const;
 
-/** Why a search stopped. From `memory` on, it cannot go on even with what it has found already. */
+/** Why a search stopped. From `memory` on, even a resumable search drops the successors that are waiting. */
 export const Stop = {
   none: 0,
   complete: 1,
@@ -95,24 +104,24 @@ export const Stop = {
   interrupted: 6,
   memory: 7,
   fault: 8,
-  /** Something that the search relies on turned out otherwise: it is to begin again. */
-  surprise: 9,
+  /** The kernel or a reduction made an assumption that turned out false, so the search must start again. */
+  restart: 9,
 } as const;
 
-/** How long states are, and whether two words of 31 bits are enough. */
+/** The length of a state, and whether it is tiny, that is, fits into two words of 31 bits. */
 export type StateLayout = Pick<Instance, "words" | "isTiny">;
 
-/** How the visited table is made. */
+/** The layout of the visited table. */
 export interface SlotLayout {
   /**
-   * Words of a slot; the first is 0 where it is empty. Two are the tag of a state and its index + 1, or the rest of a tiny one
-   * while the search goes on. One is for folded states and for searches on disk:
-   * the index + 1, and above that as many bits of the tag as there is room for.
+   * Words of a slot; the first is 0 if it is empty. A slot of two words has a state's tag and its index + 1; during the
+   * search, a tiny state has the rest of its bits there instead of the index. Folded states and searches on disk use
+   * one word: the index + 1, and above it as many bits of the tag as fit.
    */
   readonly slotWords: number;
-  /** The bits of a single word that are the index + 1. */
+  /** How many bits of a one-word slot hold the index + 1. */
   readonly indexBits: number;
-  /** Words that are kept of a state: all, or the two numbers that it is folded to. */
+  /** Words that are stored for a state: all of them, or the two numbers that it is folded to. */
   readonly kept: number;
 }
 
@@ -123,33 +132,33 @@ export interface Memory extends SlotLayout {
   readonly control: Int32Array;
   /** States, `kept` words each, in blocks of {@link BLOCK}. */
   readonly arena: Int32Array;
-  /** Set if the blocks stand in a file instead; the arena then holds only the latest states. */
+  /** Set if the blocks are in a file instead; the arena then holds only the latest states. */
   readonly disk: Disk | undefined;
-  /** The dictionaries that states are folded with; if they are. */
+  /** The dictionaries of folding; empty if states are not folded. */
   readonly tuples: readonly Tuples[];
   /** States in each block. */
   readonly fill: Int32Array;
-  /** For each block, the worker that came to its states, from 1 on; 0 once it is taken to be expanded. */
+  /** For each block, 1 + the worker that discovered its states; 0 once a worker has claimed it for expansion. */
   readonly origin: Int32Array;
-  /** A share for each worker, of slots: see {@link SlotLayout}. */
+  /** The visited table: one share of slots for each worker. See {@link SlotLayout}. */
   readonly table: Int32Array;
-  /** For each worker, for each that it receives from, {@link parcelsEach} parcels of {@link BATCH} states. */
+  /** For each receiver and each sender, {@link parcelsEach} parcels of {@link BATCH} states. */
   readonly mail: Int32Array;
-  /** How many states of each parcel are to be looked up: 0 while its sender has it. One count in {@link LINE} words. */
+  /** How many states each parcel has to look up; 0 while its sender holds it. The counts are {@link LINE} words apart. */
   readonly posted: Int32Array;
   /** The first block of each level. */
   readonly levels: Int32Array;
-  /** Bits that properties of states have read so far, whichever worker asked; complete at the end of a level. */
+  /** Bits that properties of states have read so far on any worker; complete at the end of a level. */
   readonly stateMask: Int32Array;
-  /** Steps found so far, one count a worker, {@link LINE} words apart, for progress only. */
+  /** Steps found so far by each worker, {@link LINE} words apart; only for progress. */
   readonly transitions: Float64Array;
-  /** What each worker is at: see {@link Activity}. */
+  /** The model code that each worker is running: see {@link Activity}. */
   readonly activity: Int32Array;
 }
 
 /**
- * Reserves memory for the states of an instance, `bytes` at the most in the arena and the table together.
- * @throws RangeError if not even a small part of it is to be had.
+ * Reserves memory for the states of an instance, at most `bytes` for the arena and the table together.
+ * @throws RangeError if not even a small part of it is available.
  */
 export function reserve(
   { words, isTiny }: StateLayout,
@@ -198,7 +207,7 @@ export function reserve(
   };
   memory.control[Control.tableBits] = firstBits;
   memory.control[Control.awake] = workers;
-  // First states are the level that the one before it leads to.
+  // The initial states are the successors of an empty level −1.
   memory.control[Control.depth] = -1;
   return memory;
 }
@@ -207,7 +216,7 @@ export function indexBitsFor(states: number): number {
   return Math.ceil(Math.log2(states + 1));
 }
 
-/** A memory as it is sent to another thread: a view of more than 4 GiB would arrive cut short (Node 20). */
+/** A memory in the form that is sent to another thread. A view of more than 4 GiB would arrive truncated (Node 20). */
 export type MemoryBuffers = BuffersOf<Memory>;
 
 type Extent = Pick<ArrayBufferView, "buffer" | "byteLength">;
@@ -220,14 +229,14 @@ export function buffersOf(memory: Memory): MemoryBuffers {
   return mapParts(memory, ({ buffer, byteLength }: Extent) => ({ buffer, byteLength }));
 }
 
-/** The memory that another thread reserved. */
+/** Creates views of the memory that another thread reserved. */
 export function attach(buffers: MemoryBuffers): Memory {
   return mapParts(buffers, ({ buffer, byteLength }: Extent, part) =>
     part === "transitions" ? new Float64Array(buffer) : new Int32Array(buffer, 0, byteLength / 4),
   );
 }
 
-/** The same parts, with each view or extent in another form. */
+/** Copies a structure, and converts each view or extent in it. */
 function mapParts<From, To>(parts: object, convert: (part: From, name: string) => unknown): To {
   const converted = (part: unknown, name: string): unknown => {
     if (typeof part !== "object" || part === null) return part;
@@ -238,8 +247,8 @@ function mapParts<From, To>(parts: object, convert: (part: From, name: string) =
 }
 
 /**
- * Ends a search for a reason, unless there is one already; but that states are lost from now on, or that the model is at
- * fault, has to be known even of a search that was about to stop and to be gone on with.
+ * Stops a search, unless it has a reason to stop already. `memory` and `fault` override a milder reason: a search that
+ * was about to stop with a checkpoint must still learn that states are being lost, or that the model is at fault.
  */
 export function stop({ control }: Memory, reason: number): void {
   const earlier = Atomics.compareExchange(control, Control.stop, Stop.none, reason);
@@ -248,7 +257,7 @@ export function stop({ control }: Memory, reason: number): void {
     Atomics.compareExchange(control, Control.stop, earlier, reason);
 }
 
-/** A block for new states that is this worker's alone from now on; −1 without room for it. */
+/** Allocates a block for this worker's new states; −1 without room. */
 export function takeBlock(
   memory: Memory,
   maxBytes: number,
@@ -263,32 +272,32 @@ export function takeBlock(
   }
 }
 
-/** Its states, how many they are, and where they come from. */
+/** A block's states, plus its words in `fill` and `origin`. */
 function bytesOfBlock(kept: number): number {
   return BLOCK * kept * 4 + 8;
 }
 
-/** The blocks of the level in hand; none before there is one. */
-export function levelInHand({ control, levels }: Memory): readonly [start: number, end: number] {
+/** The blocks of the current level; empty before the first level. */
+export function currentLevel({ control, levels }: Memory): readonly [start: number, end: number] {
   return [levels[Math.max(0, control[Control.depth]!)]!, control[Control.levelEnd]!];
 }
 
-/** Whether the level in hand has led to new states so far. */
+/** Whether the current level has led to new states so far. */
 export function hasNextLevel({ control }: Memory): boolean {
   return control[Control.blocks]! > control[Control.levelEnd]!;
 }
 
-/** Parcels that can be on their way from one worker to another. */
+/** Parcels that can be in flight from one worker to another. */
 export function parcelsEach(workers: number): number {
   return Math.max(4, Math.floor(PARCELS / workers));
 }
 
-/** Where in {@link Memory.transitions} the count of a worker is. */
+/** The index of a worker's count in {@link Memory.transitions}. */
 export function countOf(worker: number): number {
   return (worker * LINE) / 2;
 }
 
-/** Words of a parcel: of each state its tag and what is kept. */
+/** Words of a parcel: the tag and the stored words of each state. */
 export function parcelWords(kept: number): number {
   return BATCH * (kept + 1);
 }
@@ -298,7 +307,7 @@ export function shareWords({ table, workers }: Memory): number {
   return table.length / workers;
 }
 
-/** States that are known to be different from each other. */
+/** The number of states that are known to be distinct. */
 export function countStates({ control, disk }: Memory): number {
   return disk ? disk.control[DiskControl.stored]! : control[Control.states]!;
 }
@@ -313,14 +322,17 @@ export function bytesUsed(memory: Memory, interned: readonly InternedType<unknow
   return interned.reduce((sum, { dictionary }) => sum + dictionary.bytes, states + tuples + table);
 }
 
-/** How many slots a share of the table has, as {@link Control.tableBits} and {@link Control.tableHalf} tell. */
+/** The size of a share of the table, as the values of {@link Control.tableBits} and {@link Control.tableHalf}. */
 export type TableSize = readonly [bits: number, half: number];
 
 export function sizeOf({ control }: Memory): TableSize {
   return [control[Control.tableBits]!, control[Control.tableHalf]!];
 }
 
-/** The size that the table grows to. Slots of one word are for what takes longer than growing, which is done in smaller steps. */
+/**
+ * The size that the table grows to. With one-word slots it grows in smaller steps, since such searches are slow next to
+ * growing.
+ */
 export function nextSize(memory: Memory): TableSize {
   const [bits, half] = sizeOf(memory);
   return memory.slotWords === 1 && half === 0 ? [bits, 1] : [bits + 1, 0];
@@ -341,7 +353,7 @@ function bytesOfTable(memory: Memory, size = sizeOf(memory)): number {
   return workers * slotsOf(size) * 4 * slotWords;
 }
 
-/** Whether there should be more room before more states are added, in the table or in a dictionary. */
+/** Whether the table or a dictionary should grow before more states are added. */
 export function isCrowded(memory: Memory): boolean {
   return isTableCrowded(memory) || memory.tuples.some(areCrowded);
 }
@@ -354,7 +366,7 @@ export function isTableCrowded(
   return states > workers * slotsOf(sizeOf(memory)) * LOAD_LIMITS[slotWords]!;
 }
 
-/** Whether there is room for shares of some size. */
+/** Whether shares of this size fit into the reserved table. */
 export function tableFits(memory: Memory, size: TableSize): boolean {
   return (slotsOf(size) + SLACK) * memory.slotWords <= shareWords(memory);
 }

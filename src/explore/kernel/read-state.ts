@@ -1,4 +1,4 @@
-/** Reads states that were found: from the arena, or from the file of a search on disk. */
+/** Reads visited states from the arena, or from the file of a search on disk. */
 
 import type { Unit } from "../../schema/drafts/unit.ts";
 import { offHeap } from "../steps/words.ts";
@@ -23,7 +23,7 @@ export function storedStates(memory: Memory, cache?: Int32Array): StoredStates {
   return states;
 }
 
-/** The same for generated code, which reads an arena without a call. */
+/** Generates the same access. An arena is read without a call. */
 export function storedSource(
   unit: Unit,
   memory: Memory,
@@ -36,7 +36,7 @@ export function storedSource(
   };
 }
 
-/** Puts the words of the state at `index` into `state`, which is a new one unless given. */
+/** Reads the state at `index` into `state`, which is a new array unless given. */
 export function readState(
   memory: Memory,
   index: number,

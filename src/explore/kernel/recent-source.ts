@@ -1,4 +1,7 @@
-/** The sources of a small cache of successors that were sent lately: steps of different nodes often meet again soon. */
+/**
+ * Generates a small cache of recently sent successors. Steps of different nodes often commute, so duplicates come close
+ * together.
+ */
 
 import { each, every } from "../steps/word-source.ts";
 import { mixExact } from "./visited-table-source.ts";
@@ -9,7 +12,7 @@ const RECENT_TINY = 4 * RECENT;
 
 interface RecentSource {
   readonly declare: string;
-  /** Returns if the state in `w` is in the cache, and puts it there if not. */
+  /** Code that returns if the state in `w` is in the cache, and otherwise adds it. */
   readonly pass: string;
 }
 

@@ -1,6 +1,7 @@
 /**
- * Under symmetry, the version that took a snapshot may have chosen another state of an orbit than this one does. The search would
- * not recognize that state, and would count the orbit twice.
+ * Recomputes the representatives in a snapshot of a search under symmetry. The version that took the snapshot may have
+ * chosen another state of an orbit than this one does. The search would not recognize that state, and would count the
+ * orbit twice.
  */
 
 import type { Instance } from "../../model/instance.ts";
@@ -25,10 +26,7 @@ export class Representatives {
     this.#canonicalizer = new Canonicalizer(instance, this.#words, groups);
   }
 
-  /**
-   * Rewrites the `states` of a memory whose table is still empty.
-   * @param makeRoom has the memory take more, or throws.
-   */
+  /** Rewrites the `states` of a memory whose table is still empty. @param makeRoom grows the dictionaries, or throws. */
   replaceStates(memory: Memory, states: Int32Array | WordsInFile, makeRoom: () => boolean): void {
     const { control, fill, kept, tuples, stateMask } = memory;
     const words = this.#words;

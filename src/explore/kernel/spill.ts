@@ -1,9 +1,11 @@
 /**
- * Moves the pending states of a search on disk to its file, at the end of each level and whenever memory is full.
+ * Moves the pending states of a search on disk to its file, with delayed duplicate detection. This happens at the end
+ * of each level and whenever memory is full.
  *
- * When memory is full, the table forgets all states. It then takes a state for new that the file may have already. So a spill
- * has two steps: all workers read the forgotten blocks in order and mark the held states that they meet there; then one worker
- * appends the other pending states. The search takes steps only from states in the file, so it visits each state once.
+ * When memory is full, the table forgets all states. It may then take a state for new that the file has already. So a
+ * spill has two steps: all workers read the forgotten blocks in order and mark the held states that they meet there;
+ * then one worker appends the other pending states. The search expands only states in the file, so it visits each state
+ * once.
  */
 
 import { every } from "../steps/word-source.ts";
@@ -20,7 +22,7 @@ const CHUNK = 256;
 /** Marks the held states that are in the blocks `from` to `to`, whose words are in `chunk`. */
 type Mark = (chunk: Int32Array, from: number, to: number) => void;
 
-/** One worker's side of it. */
+/** One worker's part in a spill. */
 export class Spill {
   readonly #memory: Memory;
   readonly #disk: Disk;
@@ -41,7 +43,8 @@ export class Spill {
   /** Whether a spill cannot wait for the end of the level: memory is full, or the search may have more than `maxStates`. */
   isDue(maxStates: number): boolean {
     if (hasFullList(this.#disk)) return true;
-    // Counting costs a pass over the forgotten blocks, so it waits for a pending state for each of them.
+    // Counting costs a pass over the forgotten blocks, so it waits until more states are pending than there are such
+    // blocks.
     const isWorthCounting = this.pending > this.#disk.control[DiskControl.forgotten]!;
     return isWorthCounting && this.#memory.control[Control.states]! > maxStates;
   }

@@ -24,7 +24,7 @@ export class BlockCache {
   readonly words: Int32Array;
   readonly #disk: Disk;
   readonly #kept: number;
-  /** Which block stands at each place. */
+  /** For each entry of the cache, the block that it holds. */
   readonly #blocks: Int32Array;
 
   /** @param words room for one block or more, of states that have `kept` words */
@@ -35,7 +35,10 @@ export class BlockCache {
     this.#blocks = new Int32Array(Math.floor(words.length / (BLOCK * kept))).fill(-1);
   }
 
-  /** Where the word at a position of the file stands in {@link words}, with the rest of its block, until the next call. */
+  /**
+   * Loads the block with this position of the file, and returns the word's index in {@link words}; valid until the next
+   * call.
+   */
   locate(position: number): number {
     const size = BLOCK * this.#kept;
     const block = Math.floor(position / size);
@@ -48,7 +51,7 @@ export class BlockCache {
   }
 }
 
-/** The first words of the file, which a checkpoint reads and writes piece by piece, as it does an array. */
+/** Presents the first words of the file like an array, so that a checkpoint can read and write them piece by piece. */
 export class WordsInFile {
   readonly BYTES_PER_ELEMENT = 4;
   readonly length: number;

@@ -1,7 +1,8 @@
 /**
- * A dictionary of tuples of words that all workers share. Tuples are numbered as they appear, from 1 on, and stay for the whole
- * search. Nearly all that are asked for are there already: those are found without synchronization, and who adds one claims
- * its slot, so that there is no lock that others wait for.
+ * A lock-free, append-only dictionary of tuples of words that all workers share; folding uses it.
+ *
+ * Tuples are numbered from 1 as they appear, and stay for the whole search. Nearly every look-up finds its tuple, and
+ * needs no synchronization. A worker that adds a tuple claims only its slot.
  */
 
 import { LINE, shared } from "../steps/words.ts";
@@ -11,7 +12,7 @@ export interface Tuples {
   readonly width: number;
   /** The words of each tuple, at its number times the width. */
   readonly entries: Int32Array;
-  /** Slots with the numbers of tuples, by their hashes: 0 where empty. */
+  /** The hash table: each slot has the number of a tuple, or 0 if it is empty. */
   readonly places: Int32Array;
   /** See {@link Count}. */
   readonly counts: Int32Array;
@@ -26,17 +27,17 @@ const Count = {
 } as const;
 
 const FIRST_BITS = 12;
-/** More slots have numbers that are slower to reckon with. */
+/** Larger slot numbers are slower to compute with. */
 const MOST_BITS = 30;
-/** In a slot while its tuple is being written. */
+/** Marks a slot while its tuple is being written. */
 const CLAIMED = -1;
-/** How full the slots get before they are doubled, and when nothing is added any more before they are. */
+/** The load factor at which the slots should double, and the one at which nothing is added until they have. */
 const CROWDED = 0.5;
 const FULL = 0.75;
 /** Threads that may each add a tuple at the same time. */
 const MOST_WORKERS = 1024;
 
-/** Room for as many tuples as `bytes` can hold. */
+/** Reserves room for as many tuples as `bytes` can hold. */
 export function reserveTuples(width: number, bytes: number): Tuples {
   const wanted = Math.ceil(Math.log2(bytes / (4 * width + 4 / CROWDED) / CROWDED));
   const slots = 2 ** Math.min(MOST_BITS, Math.max(FIRST_BITS, wanted));
@@ -50,13 +51,13 @@ export function reserveTuples(width: number, bytes: number): Tuples {
   };
 }
 
-/** Source of a hash of some words. It needs a variable `h`. */
+/** Generates a hash of some words. The code needs a variable `h`. */
 export function hashSource(words: readonly string[]): string {
   const rounds = words.map((word) => `h = Math.imul(h ^ ${word}, 0x9e3779b1), h ^= h >>> 15`);
   return `(h = 0x2545f491, ${rounds.join(", ")}, h = Math.imul(h, 0x85ebca6b), h ^ (h >>> 13))`;
 }
 
-/** Source of the slot of a tuple in a dictionary whose counts have that name. */
+/** Generates the home slot of a tuple. `counts` names the dictionary's {@link Tuples.counts}. */
 export function placeSource(words: readonly string[], counts: string): string {
   return `${hashSource(words)} & ${maskSource(counts)}`;
 }
@@ -67,7 +68,7 @@ export function maskSource(counts: string): string {
 
 type PlaceOf = (counts: Int32Array, words: Int32Array, at: number) => number;
 
-/** Finds the slots of tuples that stand in an array, by their width. */
+/** Compiled functions that compute the home slot of a tuple in an array, by the tuple's width. */
 const places = new Map<number, PlaceOf>();
 
 function placeOf({ width }: Tuples): PlaceOf {
@@ -81,8 +82,8 @@ function placeOf({ width }: Tuples): PlaceOf {
 }
 
 /**
- * The number of a tuple, a new one if it was not seen before. Where there is no room for more, `makeRoom` is called, which
- * tells whether it made some; if not, the answer is 0.
+ * The number of a tuple, which is added if it is new. If the dictionary is full, this calls `makeRoom`, and returns 0
+ * if that fails.
  */
 export function numberTuple(store: Tuples, tuple: Int32Array, makeRoom: () => boolean): number {
   const { width, entries, places, counts } = store;
@@ -121,7 +122,7 @@ export function wordsOfTuples({ entries, width }: Tuples, count: number): Int32A
   return entries.subarray(width, width * (count + 1));
 }
 
-/** Takes `count` tuples for its own, after they were written to {@link wordsOfTuples}.  @returns whether there was room */
+/** Indexes `count` tuples that the caller has written to {@link wordsOfTuples}.  @returns whether there was room */
 export function refillTuples(store: Tuples, count: number, bytes: number): boolean {
   store.counts[Count.tuples] = count;
   return growPlaces(store, bytes);
@@ -132,13 +133,13 @@ function isFull(store: Tuples): boolean {
   return count > FULL * slotsOf(store) || (count + MOST_WORKERS) * store.width > store.entries.length;
 }
 
-/** Whether there should be more slots before more tuples are added. */
+/** Whether the slots should grow before more tuples are added. */
 export function areCrowded(store: Tuples): boolean {
   return countTuples(store) > CROWDED * slotsOf(store) || isFull(store);
 }
 
 /**
- * Makes slots for more tuples, in `bytes` at the most, while nobody looks for one.
+ * Grows the hash table by at most `bytes`, and rehashes it. No worker may use the dictionary meanwhile.
  * @returns whether there was room.
  */
 export function growPlaces(store: Tuples, bytes: number): boolean {

@@ -1,12 +1,15 @@
-/** Work that can be broken off: what may take long without the engine's threads is done in steps, so that limits and signals are heard. */
+/**
+ * Interruptible work as generators. Long work outside the worker threads yields often, so that limits and signals take
+ * effect.
+ */
 
 import { once } from "node:events";
 import { setImmediate } from "node:timers/promises";
 
-/** Yields wherever it may be broken off; there, {@link BrokenOff} is thrown into it. */
+/** A generator that yields wherever it may be interrupted. To interrupt it, {@link BrokenOff} is thrown into it. */
 export type Breakable<T> = Generator<void, T, void>;
 
-/** Thrown into work that is to end: its time is up, or there was an interrupt. */
+/** Thrown into work that must end, because of the time limit or an interrupt. */
 export class BrokenOff extends Error {
   override readonly name = "BrokenOff";
   readonly limit: "time" | "interrupted";
@@ -18,10 +21,10 @@ export class BrokenOff extends Error {
   }
 }
 
-/** How long events wait. */
+/** How long the work may block the event loop. */
 const SLICE_MILLISECONDS = 30;
 
-/** Does all of the work at once. */
+/** Runs the work to its end without interruption. */
 export function finish<T>(work: Breakable<T>): T {
   for (;;) {
     const { done, value } = work.next();
@@ -30,8 +33,8 @@ export function finish<T>(work: Breakable<T>): T {
 }
 
 /**
- * Does the work while events are heard. From the abort of `signal` on, the work is broken off wherever it yields: it may
- * answer with what it has.
+ * Runs the work, and lets the event loop run in between. Once `signal` is aborted, {@link BrokenOff} is thrown into the
+ * work at each yield. The work may catch it and return a partial result.
  * @throws BrokenOff if it does not
  */
 export async function finishUnless<T>(work: Breakable<T>, signal: AbortSignal): Promise<T> {
@@ -47,7 +50,7 @@ export async function finishUnless<T>(work: Breakable<T>, signal: AbortSignal): 
   return next.value;
 }
 
-/** Likewise, for work that answers all or nothing: `undefined` where it was broken off. */
+/** Like {@link finishUnless}, for work without partial results: `undefined` if it was interrupted. */
 export async function unlessBrokenOff<T>(work: Breakable<T>, signal: AbortSignal): Promise<T | undefined> {
   try {
     return await finishUnless(work, signal);

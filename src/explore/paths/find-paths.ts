@@ -1,16 +1,19 @@
-/** From states that were found back to a first state, and forward again on the plain implementation. */
+/**
+ * Rebuilds the path to a violation or witness: walks back to an initial state, then replays it on the plain
+ * implementation.
+ */
 
 import { Breach } from "../../model/audit/breach.ts";
 import type { Instance } from "../../model/instance.ts";
 import { isSameState, type PlainStep, steps, stepsOf } from "../../model/plain.ts";
 import type { Memory } from "../kernel/memory.ts";
-import { shortened } from "../reduce/shortened.ts";
+import { shortestExchanges } from "../reduce/shortest-exchanges.ts";
 import { Canonicalizer, type IdGroup } from "../reduce/symmetry.ts";
 import { EnabledSteps } from "../steps/enabled-steps.ts";
 import { type Breakable, finish } from "./breakable.ts";
-import { PathsBack, type Place } from "./paths-back.ts";
+import { type PathNode, PathsBack } from "./paths-back.ts";
 
-/** A shortest way to a state, as plain data. */
+/** A shortest path to a state, as plain data. */
 export interface Path {
   readonly first: object;
   readonly steps: readonly PlainStep[];
@@ -21,21 +24,21 @@ export class Disagreement extends Error {
   override readonly name = "Disagreement";
 }
 
-/** The end of a path that is asked for: a state at a depth, and perhaps one more step by a given action. */
+/** The end of a requested path: a state at a depth, and perhaps one more step by a given action. */
 export interface Goal {
   readonly depth: number;
   readonly state: Int32Array;
   readonly step: { readonly action: number; readonly after: Int32Array } | undefined;
 }
 
-/** What a search leaves for finding ways. */
+/** What path reconstruction needs from a search. */
 interface Searched {
   readonly memory: Memory;
   readonly groups: readonly IdGroup[];
 }
 
 /**
- * The path to a goal; the same for any number of workers: of the states that lead on, the least is taken, then the first
+ * The path to a goal. It is the same for any number of workers, because it takes the least predecessor, then the first
  * step in the order of actions and choices. Costs about one more pass over the levels before the goal's.
  * @throws Disagreement if the plain implementation cannot follow.
  */
@@ -43,22 +46,22 @@ export function retrace(instance: Instance, searched: Searched, goal: Goal): Pat
   return finish(new Paths(instance, searched, [goal]).to(goal));
 }
 
-/** A place as a run comes there that begins in a first state: with symmetry, it may only stand for the states of that run. */
+/** The state that the replayed run has at a node. Under symmetry, the node's own state is only its representative. */
 interface Visit {
-  /** Exchanges of ids that make of the place's state that of the run. */
+  /** The exchanges of ids that turn the node's state into the run's. */
   readonly exchanges: readonly number[];
   readonly state: object;
-  /** The step that led here; missing in a first state. */
+  /** The step that led here; missing in an initial state. */
   readonly step: PlainStep | undefined;
 }
 
-/** The paths to a number of goals: each is found when it is asked for, with those that cost little more. */
+/** The paths to several goals. Each is rebuilt on demand, together with those that cost little more. */
 export class Paths {
   readonly #instance: Instance;
   readonly #groups: readonly IdGroup[];
-  readonly #places: ReadonlyMap<Goal, Place>;
+  readonly #nodes: ReadonlyMap<Goal, PathNode>;
   readonly #waysBack: PathsBack;
-  readonly #visits = new Map<Place, Visit>();
+  readonly #visits = new Map<PathNode, Visit>();
   readonly #words: Int32Array;
   #canonicalizer: Canonicalizer | undefined;
   #steps: EnabledSteps | undefined;
@@ -67,66 +70,66 @@ export class Paths {
     this.#instance = instance;
     this.#groups = searched.groups;
     this.#words = new Int32Array(instance.words);
-    this.#places = new Map(
+    this.#nodes = new Map(
       goals.map((goal) => [goal, { state: goal.state, depth: goal.depth, before: undefined }]),
     );
-    this.#waysBack = new PathsBack(instance, searched, [...this.#places.values()]);
+    this.#waysBack = new PathsBack(instance, searched, [...this.#nodes.values()]);
   }
 
   /** The path to one of the goals.  @throws Disagreement if the plain implementation cannot follow. */
   *to(goal: Goal): Breakable<Path> {
-    const end = this.#places.get(goal)!;
+    const end = this.#nodes.get(goal)!;
     yield* this.#waysBack.find(end);
-    const places: Place[] = [];
-    for (let place: Place | undefined = end; place !== undefined; place = place.before) places.push(place);
-    const [first] = places.reverse();
+    const nodes: PathNode[] = [];
+    for (let node: PathNode | undefined = end; node !== undefined; node = node.before) nodes.push(node);
+    const [first] = nodes.reverse();
     if (first!.depth > 0)
       throw new Disagreement(`no state at depth ${first!.depth - 1} leads to the next one of the trace`);
     const taken: PlainStep[] = [];
     let visit = yield* this.#begin(first!);
-    for (const place of places.slice(1)) {
+    for (const node of nodes.slice(1)) {
       yield;
-      visit = this.#follow(visit, place);
+      visit = this.#follow(visit, node);
       taken.push(visit.step!);
     }
     const { step } = goal;
     if (step !== undefined) {
-      // The state it leads to is as it was found beside the last one: the ids in it are exchanged likewise.
+      // The step was found from the representative, so its result needs the same exchanges.
       const after = this.#plain(this.#exchanged(step.after, visit.exchanges));
       taken.push(followStep(this.#instance, visit.state, after, step.action));
     }
     return { first: this.#visits.get(first!)!.state, steps: taken };
   }
 
-  *#begin(place: Place): Breakable<Visit> {
-    const known = this.#visits.get(place);
+  *#begin(node: PathNode): Breakable<Visit> {
+    const known = this.#visits.get(node);
     if (known !== undefined) return known;
-    const state = yield* firstState(this.#instance, this.#plain(place.state));
+    const state = yield* firstState(this.#instance, this.#plain(node.state));
     const visit = { exchanges: [], state, step: undefined };
-    this.#visits.set(place, visit);
+    this.#visits.set(node, visit);
     return visit;
   }
 
-  /** Goes on from where the run is to the place after that. */
-  #follow({ exchanges, state }: Visit, place: Place): Visit {
-    const known = this.#visits.get(place);
+  /** Extends the run by one step, to the next node. */
+  #follow({ exchanges, state }: Visit, node: PathNode): Visit {
+    const known = this.#visits.get(node);
     if (known !== undefined) return known;
-    const { action, after } = this.#stepTo(place);
+    const { action, after } = this.#stepTo(node);
     const next = this.#plain(this.#exchanged(after, exchanges));
-    this.#standsFor(after);
+    this.#representativeOf(after);
     const trail = this.#canonicalizer!.trail!.toReversed();
     const step = followStep(this.#instance, state, next, action);
     const visit = {
-      exchanges: shortened([...trail, ...exchanges], this.#groups),
+      exchanges: shortestExchanges([...trail, ...exchanges], this.#groups),
       state: step.after,
       step,
     };
-    this.#visits.set(place, visit);
+    this.#visits.set(node, visit);
     return visit;
   }
 
-  /** The first step from the place before to a state that `place` stands for. */
-  #stepTo({ state, depth, before }: Place): { readonly action: number; readonly after: Int32Array } {
+  /** The first step from the node's predecessor to a state that the node represents. */
+  #stepTo({ state, depth, before }: PathNode): { readonly action: number; readonly after: Int32Array } {
     this.#steps ??= new EnabledSteps(this.#instance);
     let thrown: unknown;
     try {
@@ -135,15 +138,17 @@ export class Paths {
       thrown = error;
     }
     const found = this.#steps.found.find(({ after }) =>
-      this.#standsFor(after).every((word, at) => word === state[at]),
+      this.#representativeOf(after).every((word, at) => word === state[at]),
     );
     if (found !== undefined) return found;
     throw new Disagreement(
-      thrown instanceof Breach ? thrown.message : `no step leads on at depth ${depth - 1}`,
+      thrown instanceof Breach
+        ? thrown.message
+        : `no step at depth ${depth - 1} leads to the next state of the trace`,
     );
   }
 
-  #standsFor(state: Int32Array): Int32Array {
+  #representativeOf(state: Int32Array): Int32Array {
     this.#canonicalizer ??= new Canonicalizer(this.#instance, this.#words, this.#groups);
     this.#words.set(state);
     this.#canonicalizer.trail = [];
@@ -163,8 +168,8 @@ export class Paths {
 }
 
 /**
- * The path through plain states, run again on the plain implementation; of several steps between two states the first,
- * by the action that `actions` names there if it names one.
+ * Replays a sequence of plain states on the plain implementation. Between two states it takes the first step, by the
+ * action that `actions` names at that position, if any.
  * @throws Disagreement if the plain implementation cannot follow.
  */
 export function followPath(
@@ -175,7 +180,7 @@ export function followPath(
   return finish(following(instance, states, actions));
 }
 
-/** Does what {@link followPath} does. */
+/** The interruptible form of {@link followPath}. */
 export function* following(
   instance: Instance,
   [first, ...rest]: readonly object[],
@@ -194,7 +199,7 @@ export function* following(
   return { first: start, steps: taken };
 }
 
-/** The first state of the plain implementation that is equal to `state`. */
+/** The initial state of the plain implementation that equals `state`. */
 function* firstState(instance: Instance, state: object): Breakable<object> {
   for (const { after } of stepsOf(instance, instance.init, instance.root.initial)) {
     if (isSameState(after, state)) return after;

@@ -1,18 +1,18 @@
-/** From states that were found back to first ones, level by level, for all that are asked for together. */
+/** Walks back from visited states to initial states, level by level, for several states at once. */
 
 import { compareStates, type Instance } from "../../model/instance.ts";
-import { Matcher } from "../kernel/matcher.ts";
 import { BLOCK, type Memory } from "../kernel/memory.ts";
+import { PredecessorFinder } from "../kernel/predecessor-finder.ts";
 import { readState } from "../kernel/read-state.ts";
 import type { IdGroup } from "../reduce/symmetry.ts";
 import type { Breakable } from "./breakable.ts";
 
-/** A state that was found, at its depth, with the one that it is come to from; ways to several states share what they can. */
-export interface Place {
+/** A visited state with its depth and its predecessor. Paths to several states share nodes. */
+export interface PathNode {
   readonly state: Int32Array;
   readonly depth: number;
-  /** Missing in first states, and where nothing leads here. */
-  before: Place | undefined;
+  /** Missing in an initial state, and if no predecessor was found. */
+  before: PathNode | undefined;
 }
 
 interface Stored {
@@ -20,61 +20,62 @@ interface Stored {
   readonly state: Int32Array;
 }
 
-/** Places that are walked back together with one that is asked for may cost as many times as much. */
+/** A requested node is walked back together with all nodes that cost at most this many times as much. */
 const AS_WELL = 2;
 
 /**
- * The ways to a number of places. The same for any number of workers: of the states that lead on, the least is taken. All ways
- * together cost about as much as two more passes over the levels before them, and cheap ones do not wait for the others.
+ * Finds the predecessors of several nodes. It takes the least predecessor, so the result is the same for any number of
+ * workers. All paths together cost about two more passes over the levels before them, and cheap ones do not wait for
+ * the others.
  */
 export class PathsBack {
   readonly #instance: Instance;
   readonly #memory: Memory;
   readonly #groups: readonly IdGroup[];
-  /** Places whose ways are not known yet. */
-  readonly #open: Set<Place>;
-  #matcher: Matcher | undefined;
+  /** Nodes whose paths are not known yet. */
+  readonly #open: Set<PathNode>;
+  #finder: PredecessorFinder | undefined;
 
   constructor(
     instance: Instance,
     { memory, groups }: { readonly memory: Memory; readonly groups: readonly IdGroup[] },
-    places: readonly Place[],
+    nodes: readonly PathNode[],
   ) {
     this.#instance = instance;
     this.#memory = memory;
     this.#groups = groups;
-    this.#open = new Set(places);
+    this.#open = new Set(nodes);
   }
 
-  /** Finds all that comes before a place. */
-  *find(place: Place): Breakable<void> {
-    if (!this.#open.has(place)) return;
-    const costOf = ({ depth }: Place): number => this.#memory.levels[depth]!;
-    const together = [...this.#open].filter((other) => costOf(other) <= AS_WELL * costOf(place));
+  /** Links a node to its predecessors, back to an initial state. */
+  *find(node: PathNode): Breakable<void> {
+    if (!this.#open.has(node)) return;
+    const costOf = ({ depth }: PathNode): number => this.#memory.levels[depth]!;
+    const together = [...this.#open].filter((other) => costOf(other) <= AS_WELL * costOf(node));
     yield* this.#walk(together);
     for (const found of together) this.#open.delete(found);
   }
 
-  *#walk(places: readonly Place[]): Breakable<void> {
-    const deepest = places.reduce((most, { depth }) => Math.max(most, depth), 0);
-    let ahead: readonly Place[] = [];
+  *#walk(nodes: readonly PathNode[]): Breakable<void> {
+    const deepest = nodes.reduce((most, { depth }) => Math.max(most, depth), 0);
+    let ahead: readonly PathNode[] = [];
     for (let depth = deepest; depth > 0; depth--) {
-      const starting = places.filter((place) => place.depth === depth);
+      const starting = nodes.filter((node) => node.depth === depth);
       ahead = yield* this.#level(depth - 1, [...ahead, ...starting]);
     }
   }
 
-  /** Gives places at the depth after `level` those that they are come to from.  @returns these */
-  *#level(level: number, places: readonly Place[]): Breakable<readonly Place[]> {
+  /** Links the nodes at depth `level + 1` to their predecessors.  @returns the predecessors */
+  *#level(level: number, nodes: readonly PathNode[]): Breakable<readonly PathNode[]> {
     const least = yield* this.predecessors(
       level,
-      places.map(({ state }) => state),
+      nodes.map(({ state }) => state),
     );
-    const found = new Map<number, Place>();
+    const found = new Map<number, PathNode>();
     for (const [i, { index, state }] of least) {
       const before = found.get(index) ?? { state, depth: level, before: undefined };
       found.set(index, before);
-      places[i]!.before = before;
+      nodes[i]!.before = before;
     }
     return [...found.values()];
   }
@@ -84,13 +85,13 @@ export class PathsBack {
     // The level is empty if time was up before it was fetched from other machines.
     yield;
     const { fill, levels } = this.#memory;
-    this.#matcher ??= new Matcher(this.#instance, this.#memory, this.#groups);
-    this.#matcher.aim(targets);
+    this.#finder ??= new PredecessorFinder(this.#instance, this.#memory, this.#groups);
+    this.#finder.aim(targets);
     const least = new Map<number, Stored>();
     for (let block = levels[level]!; block < levels[level + 1]!; block++) {
       yield;
       for (let index = block * BLOCK, end = index + fill[block]!; index < end; index++) {
-        const ahead = this.#matcher.from(index);
+        const ahead = this.#finder.from(index);
         if (ahead.length === 0) continue;
         const state = readState(this.#memory, index);
         for (const i of ahead) {

@@ -1,4 +1,7 @@
-/** Asks the properties of a run about the states and steps that the search comes across, and keeps what it finds. */
+/**
+ * Evaluates the properties of a run on the states and steps that the search meets, and collects violations and
+ * witnesses.
+ */
 
 import type { Instance } from "../../model/instance.ts";
 import {
@@ -14,38 +17,19 @@ import {
 } from "../../model/property.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import type { Activity } from "../steps/activity.ts";
-import { type Ask, type Question, Questions } from "../steps/questions.ts";
+import { type Ask, type PropertyCall, PropertyCalls } from "../steps/property-calls.ts";
 import { endsOf, type Finding, type Findings, type Found, keep, type Seen, toldAs } from "./finding.ts";
 import { PairMemo, StateMemo } from "./memo.ts";
+import type { EdgeCheck, StateCheck } from "./property-check.ts";
 import { Refinement } from "./refinement.ts";
 
 /** Bits that properties have read. */
 interface Masks {
-  /** What those of states read, and what those of steps do; the kernel's. */
+  /** The kernel's masks: the bits that properties of states read, and those that properties of steps read. */
   readonly stateMask: Int32Array;
   readonly edgeMask: Int32Array;
-  /** What all read whose answer at one state says nothing about later ones, where that is asked for. */
-  readonly passing?: Int32Array;
-}
-
-/** Keeps answers. */
-interface Keeping {
-  /** Gives up what was kept only so as not to ask again. */
-  forget(): void;
-}
-
-/** Asks about single states. */
-interface StateCheck extends Keeping {
-  state(state: Int32Array, depth: number): void;
-}
-
-/** Asks about steps. */
-export interface EdgeCheck extends Keeping {
-  /** Called before the steps of a state are reported. */
-  source(state: Int32Array): void;
-  edge(action: number, before: Int32Array, after: Int32Array, depth: number): void;
-  /** Called after the steps of a state that change what `edgeMask` has were reported. */
-  left?(state: Int32Array, depth: number): void;
+  /** For partial-order reduction: the bits that properties read, except for stable invariants. */
+  readonly visible?: Int32Array;
 }
 
 /** How often an event was seen. */
@@ -59,24 +43,24 @@ export class Checks {
   readonly #violations = new Map<string, Finding>();
   readonly #witnesses = new Map<string, Finding>();
   readonly #events = new Map<string, Tally>();
-  /** Those that steps tell, by what they tell: a text that is made anew takes long to look up. */
+  /** The tallies of what steps tell, by the told text itself, since a newly joined string is slow to look up. */
   readonly #told = new Map<string, Tally>();
   readonly #masks: Masks;
-  readonly #questions: Questions;
+  readonly #propertyCalls: PropertyCalls;
 
-  /** What the properties read is added to the masks as soon as they read it. */
+  /** Bits are added to the masks as soon as a property reads them. */
   constructor(instance: Instance, names: readonly string[], masks: Masks, activity: Activity) {
     this.#masks = masks;
-    this.#questions = new Questions(activity);
+    this.#propertyCalls = new PropertyCalls(activity);
     if (instance.account !== undefined) this.#tally(toldAs(""));
     for (const [index, [name, property]] of instance.properties.entries()) {
-      if (names.includes(name)) this.#add(instance, name, property, this.#questions.to(name, index));
+      if (names.includes(name)) this.#add(instance, name, property, this.#propertyCalls.to(name, index));
     }
   }
 
-  /** What a property was asked when it threw: what is to blame for an error. */
-  get openQuestion(): Question | undefined {
-    return this.#questions.open;
+  /** The call of a property that threw, which is then to blame for the error. */
+  get openCall(): PropertyCall | undefined {
+    return this.#propertyCalls.open;
   }
 
   /** How many steps showed each event. */
@@ -122,16 +106,16 @@ export class Checks {
     for (const check of this.#edges) check.edge(action, before, after, depth);
   }
 
-  left(state: Int32Array, depth: number): void {
-    for (const check of this.#edges) check.left?.(state, depth);
+  afterSteps(state: Int32Array, depth: number): void {
+    for (const check of this.#edges) check.afterSteps?.(state, depth);
   }
 
-  /** A step told something. */
+  /** Counts a detail that a step has reported. */
   told(what: string): void {
     entry(this.#told, what, () => this.#tally(toldAs(what))).times++;
   }
 
-  /** Gives up all answers that were kept only so as not to ask again. Not in the middle of the steps of a state. */
+  /** Drops all memoized results. Do not call it while a state is being expanded. */
   forget(): void {
     for (const check of [...this.#states, ...this.#edges]) check.forget();
   }
@@ -151,30 +135,30 @@ export class Checks {
     const witnessed = (key: string, finding: Omit<Finding, "property">): void =>
       keep(instance, this.#witnesses, { property: key, ...finding });
     const { stateMask, edgeMask } = this.#masks;
-    const passing = this.#masks.passing ? [this.#masks.passing] : [];
+    const visible = this.#masks.visible ? [this.#masks.visible] : [];
     switch (property.kind) {
       case "always": {
-        const masks = property.isStable ? [stateMask] : [stateMask, ...passing];
+        const masks = property.isStable ? [stateMask] : [stateMask, ...visible];
         for (let part = 0; part < property.parts; part++) {
           this.#states.push(always(instance, property, part, masks, ask, violated));
         }
         break;
       }
       case "atEnd":
-        // Every step that changes anything is to be reported.
+        // Every step that changes anything must be reported.
         edgeMask.fill(-1);
         this.#edges.push(atEnd(instance, property, ask, violated, this.#tally(endsOf(name))));
         break;
       case "sometimes":
         this.#states.push(
-          sometimes(instance, property, [stateMask, ...passing], ask, (finding) => witnessed(name, finding)),
+          sometimes(instance, property, [stateMask, ...visible], ask, (finding) => witnessed(name, finding)),
         );
         break;
       case "step":
         this.#edges.push(step(instance, property, ask, violated));
         break;
       case "refines": {
-        // Joining names takes long: each event's is made once.
+        // Joining names is slow, so each event's name is built once.
         const tallies = new Map<string, Tally>();
         const seen: Seen = (event, times, finding) => {
           let tally = tallies.get(event);
@@ -185,7 +169,7 @@ export class Checks {
           tally.times += times;
           if (finding !== undefined) witnessed(eventName(name, event), finding);
         };
-        const refinement = new Refinement(instance, property, [edgeMask, ...passing], {
+        const refinement = new Refinement(instance, property, [edgeMask, ...visible], {
           ask,
           violated,
           seen,
@@ -242,7 +226,7 @@ function atEnd(
       const isFault = instance.transitions[action]!.budget !== undefined;
       if (isEnd && !isFault && before.some((word, i) => word !== after[i])) isEnd = false;
     },
-    left(state, depth) {
+    afterSteps(state, depth) {
       if (!isEnd) return;
       asked.times++;
       if (!memo.answer(state)) violated({ depth, state: state.slice(), step: undefined });
@@ -271,7 +255,10 @@ function sometimes(
   };
 }
 
-/** Runs are judged when all states are known; what is asked of their states is asked here first, where it may throw or not end. */
+/**
+ * Liveness is checked after the search. Its predicates run here too, where an exception or an endless loop can be
+ * handled.
+ */
 function answered(
   instance: Instance,
   property: RunProperty<unknown>,

@@ -1,9 +1,9 @@
-/** What a search finds of properties, and which of several findings is told of. */
+/** Violations and witnesses as the search records them, and the order that chooses one of several. */
 
 import { compareStates, type Instance } from "../../model/instance.ts";
 import { eventName } from "../../model/property.ts";
 
-/** A state or step that a property speaks of, packed. A step also has the state it leads to and its action. */
+/** A packed state or step that violates or witnesses a property. A step adds its action and the state it leads to. */
 export interface Finding {
   readonly property: string;
   readonly depth: number;
@@ -17,19 +17,25 @@ export interface Findings {
   readonly violations: readonly Finding[];
   /** The least first witness of each `sometimes` property, and of each event as `property/event`. */
   readonly witnesses: readonly Finding[];
-  /** How many steps showed each event, as `property/event`; less the steps of an outcome's action that are none. */
+  /**
+   * How many steps showed each event, as `property/event`. For an outcome, the steps of its action that are not
+   * stutters count −1.
+   */
   readonly events: { readonly [event: string]: number };
 }
 
-/** The ends that an `atEnd` property is asked about are counted as an event that has no name. */
+/** The key that counts the terminal states on which an `atEnd` property was evaluated: an event with an empty name. */
 export const endsOf = (property: string): string => eventName(property, "");
 
-/** What steps tell is counted as an event of no property. Nothing at all is what steps told that nobody listened to. */
+/**
+ * The key that counts a detail reported by steps: an event of no property. The empty detail marks steps that were not
+ * counted.
+ */
 export const toldAs = (what: string): string => eventName("", what);
 
-/** Is told of a finding. */
+/** Receives a finding. */
 export type Found = (finding: Omit<Finding, "property">) => void;
-/** Told how often more an event was seen, with the step where it may be the first. */
+/** Adds `times` to the count of an event. `finding` is given if the step may be the event's first occurrence. */
 export type Seen = (event: string, times: number, finding?: Omit<Finding, "property">) => void;
 
 /** Keeps a finding if it is the least of its property. */
@@ -39,7 +45,7 @@ export function keep(instance: Instance, findings: Map<string, Finding>, finding
     findings.set(finding.property, finding);
 }
 
-/** The order in which one of several findings is chosen, whichever worker came upon it: depth, action, then states. */
+/** Orders findings by depth, action and states, so that the choice does not depend on which worker found them. */
 function compareFindings(instance: Instance, a: Finding, b: Finding): number {
   return (
     a.depth - b.depth ||

@@ -1,4 +1,4 @@
-/** Numbers short runs of words: equal runs get equal ids, in the order they first appear. */
+/** A hash table that numbers short arrays of words in the order they first appear. Equal arrays get equal ids. */
 export class Interner {
   readonly #width: number;
   #size = 0;
@@ -6,7 +6,7 @@ export class Interner {
   /** Open addressing: id + 1, or 0 where empty. At most half full. */
   #slots: Int32Array;
 
-  /** @param width the length of the runs, in words. */
+  /** @param width the length of the arrays, in words. */
   constructor(width: number) {
     this.#width = width;
     this.#entries = new Int32Array(width * 64);
@@ -17,12 +17,12 @@ export class Interner {
     return this.#size;
   }
 
-  /** What it takes, off the heap. */
+  /** Its size in bytes, which are off the heap. */
   get bytes(): number {
     return this.#entries.byteLength + this.#slots.byteLength;
   }
 
-  /** The id of `words[0 … width−1]`; a run not seen before gets the next one. */
+  /** The id of `words[0 … width−1]`; a new array gets the next id. */
   intern(words: Int32Array): number {
     const width = this.#width;
     const mask = this.#slots.length - 1;

@@ -1,10 +1,10 @@
 /**
- * Answers about states, kept by the bits the answer depends on.
+ * Memoizes the results of properties by the bits that they read.
  *
- * A deterministic question reads some bits of a state, and its answer can depend on nothing else. The mask is the union
- * of all bits read so far; each kept answer was computed by reading only bits within it. So a state that agrees with an
- * earlier one under the mask has the same answer. When a question reads a bit outside the mask, the mask grows and the
- * answers are forgotten: seldom, and never wrong.
+ * A deterministic property reads some bits of a state, and its result can depend on nothing else. The mask is the union
+ * of all bits read so far, so each cached result was computed from bits within it. A state that agrees with an earlier
+ * one under the mask therefore has the same result. When a property reads a bit outside the mask, the mask grows and
+ * the cache is cleared. That is rare, and never wrong.
  */
 
 import { Breach, KEEPS_ANSWERS } from "../../model/audit/breach.ts";
@@ -14,24 +14,25 @@ import { Interner } from "./interner.ts";
 
 const KEPT = `a property looked at other parts of the state when it was asked again: ${KEEPS_ANSWERS}`;
 
-/** Questions that are asked twice: the first ones, and then one of so many. */
+/** The first calls of a property are repeated, and then one call in so many. */
 const FIRST_ASKED_TWICE = 256;
 const ASKED_TWICE_IN = 1024;
 
 /**
- * Finds questions that keep answers. Whatever a function of the state does, it reads the same when it is asked the same at once
- * again; one that keeps its answers reads only what it keeps them by, and if that is not all that they depend on, they are wrong.
+ * Detects properties that cache their own results. A pure function reads the same bits when it is called again on the
+ * same state. A caching one reads only its cache key the second time, and its results are wrong if they depend on more
+ * than that key.
  */
-class Twice {
+class RepeatCheck {
   #asked = 0;
 
-  /** Whether this question is to be asked again, which it is in any case where it read what none had before. */
+  /** Whether to repeat this call. A call that read new bits is always repeated. */
   isDue(isNew: boolean): boolean {
     const asked = this.#asked++;
     return isNew || asked < FIRST_ASKED_TWICE || asked % ASKED_TWICE_IN === 0;
   }
 
-  /** Calls `ask`, and compares what is `touched` with what was.  @throws Breach */
+  /** Calls `ask` again, and compares the bits in `touched` with those of the first call.  @throws Breach */
   ask(ask: () => unknown, ...touched: readonly Int32Array[]): void {
     const before = touched.map((mask) => mask.slice());
     for (const mask of touched) mask.fill(0);
@@ -40,28 +41,28 @@ class Twice {
   }
 }
 
-/** What a memo may take for telling states apart. */
+/** The memory limit for the keys of one memo. */
 export const MOST_BYTES = 2 ** 26;
 
-/** Answers about single states. */
+/** Memoizes a function of a state. */
 export class StateMemo<R> {
   readonly #view: View;
   readonly #ask: (draft: unknown, words: Int32Array) => R;
   readonly #mask: Int32Array;
-  /** Words that the mask has bits of: the others need not be compared. */
+  /** The indices of the words in which the mask has bits. The others need not be compared. */
   #places: readonly number[] = [];
   #classes = new Interner(0);
   readonly #key: Int32Array;
   readonly #allRead: readonly Int32Array[];
   readonly #mostBytes: number;
-  readonly #twice = new Twice();
+  readonly #repeatCheck = new RepeatCheck();
   #answers: R[] = [];
   #growths = 0;
 
   /**
-   * @param ask also gets the state's words, to tell which one it is about.
-   * @param allRead get the bits that answers depend on, besides those they have.
-   * @param mostBytes what may be taken for telling states apart; when it is used up, the answers are forgotten.
+   * @param ask the function; it gets a draft of the state, and its words.
+   * @param allRead masks to which the bits that `ask` reads are added.
+   * @param mostBytes the memory limit for keys; at the limit, the cache is cleared.
    */
   constructor(
     instance: Instance,
@@ -77,12 +78,14 @@ export class StateMemo<R> {
     this.#mostBytes = mostBytes;
   }
 
-  /** How often all was forgotten, mostly since more bits turned out to matter: each time, classes are numbered anew. */
+  /** How often the cache was cleared, mostly because the mask grew. Each time, classes are numbered anew. */
   get growths(): number {
     return this.#growths;
   }
 
-  /** A number that states with the same answer for the same reasons share, until {@link growths} grows. */
+  /**
+   * The number of the state's class: the states that agree with it under the mask. Valid until {@link growths} changes.
+   */
   classOf(state: Int32Array): number {
     for (;;) {
       const places = this.#places;
@@ -97,7 +100,7 @@ export class StateMemo<R> {
       this.#view.show(state);
       this.#answers[id] = this.#askShown();
       const grew = growMask(this.#mask, this.#view.touched);
-      if (this.#twice.isDue(grew)) this.#askAgain();
+      if (this.#repeatCheck.isDue(grew)) this.#askAgain();
       if (!grew) return id;
       for (const mask of this.#allRead) growMask(mask, this.#mask);
       this.#places = placesOf(this.#mask);
@@ -111,12 +114,12 @@ export class StateMemo<R> {
     return answer;
   }
 
-  // By itself: a function with another one in it takes longer to call.
+  // A method of its own, because a function that contains a closure takes longer to call.
   #askAgain(): void {
-    this.#twice.ask(() => this.#askShown(), this.#view.touched);
+    this.#repeatCheck.ask(() => this.#askShown(), this.#view.touched);
   }
 
-  /** Forgets all answers, not what they depend on. */
+  /** Clears the cached results, but keeps the mask. */
   forget(): void {
     this.#growths++;
     this.#classes = new Interner(this.#places.length);
@@ -131,18 +134,18 @@ export class StateMemo<R> {
 
 type AskPair<R> = (before: unknown, after: unknown, beforeWords: Int32Array, afterWords: Int32Array) => R;
 
-/** Answers about pairs of states. */
+/** Memoizes a function of two states. */
 export class PairMemo<R> {
   readonly #before: View;
   readonly #after: View;
   readonly #ask: AskPair<R>;
   readonly #mostBytes: number;
-  /** Words that the mask has bits of, in either state. */
+  /** The indices of the words in which the mask has bits, over both states. */
   #places: readonly number[] = [];
   #pairs = new Interner(0);
   readonly #key: Int32Array;
   readonly #mask: Int32Array;
-  readonly #twice = new Twice();
+  readonly #repeatCheck = new RepeatCheck();
   #answers: R[] = [];
 
   constructor(instance: Instance, ask: AskPair<R>, mostBytes: number = MOST_BYTES) {
@@ -176,7 +179,7 @@ export class PairMemo<R> {
       const grewBefore = growMask(this.#mask.subarray(0, words), this.#before.touched);
       const grewAfter = growMask(this.#mask.subarray(words), this.#after.touched);
       const grew = grewBefore || grewAfter;
-      if (this.#twice.isDue(grew)) this.#askAgain();
+      if (this.#repeatCheck.isDue(grew)) this.#askAgain();
       if (!grew) return answer;
       this.#places = placesOf(this.#mask);
       this.forget();
@@ -192,10 +195,10 @@ export class PairMemo<R> {
   }
 
   #askAgain(): void {
-    this.#twice.ask(() => this.#askShown(), this.#before.touched, this.#after.touched);
+    this.#repeatCheck.ask(() => this.#askShown(), this.#before.touched, this.#after.touched);
   }
 
-  /** Forgets all answers, not what they depend on. */
+  /** Clears the cached results, but keeps the mask. */
   forget(): void {
     this.#pairs = new Interner(this.#places.length);
     this.#answers = [];

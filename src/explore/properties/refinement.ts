@@ -1,16 +1,19 @@
-/** Asks a specification about the steps of a search, once for all that look the same through the view. */
+/**
+ * Checks the steps of a search against a specification. It evaluates the specification once for each pair of abstract
+ * views.
+ */
 
 import type { Instance } from "../../model/instance.ts";
 import { type Refines, type Specification, STUTTER } from "../../model/property.ts";
 import { checkFirstView, checkViewStep } from "../../model/violation.ts";
 import { asJson } from "../../schema/plain/json.ts";
-import type { Ask } from "../steps/questions.ts";
-import type { EdgeCheck } from "./checks.ts";
+import type { Ask } from "../steps/property-calls.ts";
 import type { Finding, Found, Seen } from "./finding.ts";
 import { Interner } from "./interner.ts";
 import { MOST_BYTES, StateMemo } from "./memo.ts";
+import type { EdgeCheck } from "./property-check.ts";
 
-/** What a specification says of a pair of views: the events, `undefined` where it has no explanation. */
+/** The events with which the specification explains a pair of views; `undefined` if it cannot. */
 type Verdict = readonly string[] | undefined;
 
 export class Refinement implements EdgeCheck {
@@ -19,7 +22,7 @@ export class Refinement implements EdgeCheck {
   readonly #ask: Ask;
   readonly #violated: Found;
   readonly #seen: Seen;
-  /** The outcome that each action is, where it is one. */
+  /** For each action, the event that the specification declares as its outcome, if any. */
   readonly #outcomes: readonly (string | undefined)[];
   #pairs = new Interner(2);
   readonly #pair = new Int32Array(2);
@@ -70,7 +73,8 @@ export class Refinement implements EdgeCheck {
     const verdict = this.#judge(before, after, afterClass);
     if (verdict === STUTTER.events) return;
     const outcome = this.#outcomes[action];
-    // All steps of the action are counted for it in the end: this one is none.
+    // In the end, `withOutcomes` counts every step of the action as its outcome. This step is not one, so it is
+    // subtracted.
     if (outcome !== undefined) this.#seen(outcome, -1);
     if (verdict === undefined) {
       this.#violated(findingOf(action, before, after, depth));
@@ -101,7 +105,10 @@ export class Refinement implements EdgeCheck {
     return "events" in explanation ? explanation.events : undefined;
   }
 
-  /** Classes are numbered anew when the view reads more than before. */
+  /**
+   * Whether the classes were numbered anew, as happens when the view reads more bits. If so, it drops the cached
+   * verdicts.
+   */
   #noticeGrowth(): boolean {
     const grew = this.#growths !== this.#views.growths;
     if (grew) {

@@ -1,4 +1,4 @@
-/** How moves depend on each other, by what their footprints have in common. */
+/** Computes the dependence relation between moves from the overlap of their footprints. */
 
 import type { Position } from "../../schema/drafts/type.ts";
 import type { Moves } from "../steps/moves.ts";
@@ -14,11 +14,11 @@ export function add(set: MoveSet, move: number): void {
   set[move >> 5]! |= 1 << move;
 }
 
-/** For each move, the others whose steps can make a difference to it. */
+/** For each move, finds the other moves that can affect it. */
 export class Dependence {
   readonly #moves: Moves;
   readonly #words: number;
-  /** Moves by the bits that they read, have to have or draw from, write, and add. */
+  /** For each bit, the moves that need it or draw from it, read it, write it, and add it. */
   readonly #looking: readonly MoveSet[];
   readonly #reading: readonly MoveSet[];
   readonly #writing: readonly MoveSet[];
@@ -34,8 +34,10 @@ export class Dependence {
     this.#looking = this.#byBit((move) => this.#conditions(move));
   }
 
-  /** Moves whose order with a move can matter. Adding to a set commutes with adding, and with what needs an element. */
-  rivals(move: number): MoveSet {
+  /**
+   * Moves that may not commute with a move. Adding to a set commutes with adding, and with moves that need an element.
+   */
+  conflicts(move: number): MoveSet {
     const { wrote, added } = this.#moves.footprints;
     const others = this.#disturbing(move);
     for (const touching of [this.#reading, this.#writing, this.#adding, this.#looking])
@@ -44,21 +46,21 @@ export class Dependence {
     return without(others, move);
   }
 
-  /** Moves that can make a difference to a move that is not enabled, or changes nothing. */
-  wakers(move: number): MoveSet {
+  /** Moves that can enable a move that is disabled or changes nothing. */
+  enablers(move: number): MoveSet {
     const others = this.#disturbing(move);
     this.#unite(others, this.#adding, this.#moves.moves[move]!.draws);
     return without(others, move);
   }
 
   /** Moves that can set a bit. */
-  suppliers({ word, shift }: Position): MoveSet {
+  setters({ word, shift }: Position): MoveSet {
     const at = 32 * word + shift;
     return this.#writing[at]!.map((moves, i) => moves | this.#adding[at]![i]!);
   }
 
-  /** Whether no move writes these bits but by adding. */
-  takesNone(mask: Int32Array): boolean {
+  /** Whether moves change these bits only by adding to a set. */
+  areOnlyAdded(mask: Int32Array): boolean {
     return this.#moves.footprints.wrote.every((bits, i) => (bits & mask[i % this.#words]!) === 0);
   }
 
@@ -96,7 +98,7 @@ export class Dependence {
     return moves;
   }
 
-  /** Adds those of `moves` that are kept for one of `bits` to `set`. */
+  /** Adds `moves[bit]` to `set` for each bit of `bits`. */
   #unite(set: MoveSet, moves: readonly MoveSet[], bits: Int32Array): void {
     for (const bit of bitsIn(bits)) for (let i = 0; i < set.length; i++) set[i]! |= moves[bit]![i]!;
   }

@@ -1,10 +1,12 @@
 /**
- * Which ids of a model really are interchangeable. Nothing stops an action from treating node 1 in a way of its own (the
- * ballots of Paxos are often dealt that way), so what a schema says is put to the test: wherever two ids are exchanged,
- * the steps must be the same with those ids exchanged, and the properties must answer alike.
+ * Tests which ids of a model are really interchangeable, for symmetry reduction.
  *
- * A test on many states is no proof. The search goes on testing, wherever an action is still rare and now and then
- * elsewhere, and gives up if it finds a difference.
+ * Nothing stops an action from treating node 1 specially; the ballots of Paxos are often assigned that way. So the
+ * schema's claim is tested: when two ids are exchanged in a state, its steps must be the same up to that exchange, and
+ * the properties must give the same results.
+ *
+ * A test on many states is no proof. The search keeps testing (`symmetry-watch.ts`), and gives up if it finds a
+ * difference.
  */
 
 import { type Instance, pack, propertiesNamed } from "../../model/instance.ts";
@@ -19,12 +21,12 @@ import { sample, stepsOf } from "../steps/sample.ts";
 import { View } from "../steps/view.ts";
 import { affordable, allGroups, Canonicalizer, type IdGroup, namesOf, sortable } from "./symmetry.ts";
 
-/** States that the test before a search looks at, on random walks of some length. */
+/** How many states from random walks are tested before a search. */
 const SAMPLES = 400;
-/** How many of them properties are asked about, which takes longer. */
+/** On how many of them the properties are tested too, which takes longer. */
 const SAMPLES_FOR_PROPERTIES = 25;
 
-/** Ids that passed the test, and what was seen of those that did not. */
+/** The groups of ids that passed the test, and the reasons why others failed. */
 interface Interchangeable {
   readonly groups: readonly IdGroup[];
   readonly refused: readonly string[];
@@ -36,8 +38,8 @@ export class NoSymmetry extends Error {
 }
 
 /**
- * The ids that a search may take for interchangeable, seen by some properties: of those of each sort that pass the test, as
- * many as can be used together.
+ * The ids that a search for these properties may treat as interchangeable. Of the groups that pass the test, it returns
+ * as many as can be used together.
  * @throws NoSymmetry if there are none.
  */
 export function findSymmetry(
@@ -47,7 +49,7 @@ export function findSymmetry(
   const ofRuns = propertiesNamed(instance, properties).find(([, property]) => isOfRuns(property));
   if (ofRuns !== undefined)
     throw new NoSymmetry(
-      `${instance.model.name}: --reduce symmetry is not possible with ${ofRuns[0]}, a property of whole runs, which tell ids apart; ${OTHER_PROPERTIES}`,
+      `${instance.model.name}: --reduce symmetry is not possible with ${ofRuns[0]}, a liveness property, which tells ids apart; ${OTHER_PROPERTIES}`,
     );
   const { groups, refused } = unbroken(instance, () => findInterchangeable(instance, properties));
   const usable = affordable(groups.map((group) => sortable(instance, group)));
@@ -59,7 +61,7 @@ export function findSymmetry(
   throw new NoSymmetry(`${instance.model.name}: --reduce symmetry is not possible: ${reason}`);
 }
 
-/** @throws NoSymmetry where `find` comes to a value whose ids the model fails to rename */
+/** Runs `find`.  @throws NoSymmetry if it meets a value whose ids the model fails to rename */
 function unbroken<T>({ model }: Instance, find: () => T): T {
   try {
     return find();
@@ -69,10 +71,10 @@ function unbroken<T>({ model }: Instance, find: () => T): T {
   }
 }
 
-/** What to do about what speaks against an exchange. */
-const WITHOUT = "check it without";
+/** Advice that follows the reason for a refusal. */
+const WITHOUT = "check it without the reduction";
 const OTHER_PROPERTIES = "choose other properties with --property";
-const MORE_FIRST_STATES = "an `init` with a parameter gives one first state for each";
+const MORE_FIRST_STATES = "give `init` a parameter, so that each of them has an initial state";
 
 function advised(reason: string | undefined, advice: string): string | undefined {
   return reason && `${reason}; ${advice}`;
@@ -103,7 +105,7 @@ function findInterchangeable(instance: Instance, properties: readonly string[]):
   return split(instance, groups, reasons);
 }
 
-/** Groups without the exchanges that something speaks against. */
+/** Splits the groups at each exchange of neighbours that failed the test. */
 function split(
   instance: Instance,
   groups: readonly IdGroup[],
@@ -129,7 +131,9 @@ function split(
   return { groups: kept.filter(({ size }) => size > 1), refused };
 }
 
-/** Compares what a state and the same with ids exchanged lead to. */
+/**
+ * Compares a state with its image under an exchange of ids. Each test returns the reason for a failure, or `undefined`.
+ */
 export class SymmetryTest {
   readonly #instance: Instance;
   readonly #words: Int32Array;
@@ -155,7 +159,7 @@ export class SymmetryTest {
   }
 
   /**
-   * What speaks against the exchanges, one after the other, where `state` takes its steps.
+   * Tests the steps of `state` under a sequence of exchanges.
    * @throws what an action throws in `state` itself, or Breach
    */
   steps(exchanges: readonly number[], state: Int32Array): string | undefined {
@@ -172,10 +176,10 @@ export class SymmetryTest {
     }
     const different = difference(mirrored.sort(), found.sort());
     if (different === undefined) return undefined;
-    return `${this.#instance.transitions[Number.parseInt(different, 10)]!.name} does something else for them`;
+    return `${this.#instance.transitions[Number.parseInt(different, 10)]!.name} treats them differently`;
   }
 
-  /** What speaks against any of the exchanges by itself. */
+  /** Tests steps and properties under each single exchange. */
   all(state: Int32Array): string | undefined {
     for (let exchange = 0; exchange < this.count; exchange++) {
       const reason = this.steps([exchange], state) ?? this.answers(exchange, state);
@@ -184,23 +188,23 @@ export class SymmetryTest {
     return undefined;
   }
 
-  /** What speaks against some exchanges in a row, others for each `seed`. */
+  /** Tests the steps under a sequence of exchanges that `seed` selects. */
   some(seed: number, state: Int32Array): string | undefined {
     const exchanges = Array.from({ length: this.count }, (_, exchange) => exchange);
     const chosen = exchanges.filter((exchange) => Math.imul(seed * 31 + exchange + 1, 0x9e3779b1) < 0);
     return this.steps(chosen.length > 0 ? chosen : exchanges, state);
   }
 
-  /** What speaks against an exchange of the ids of first states. */
+  /** Tests that an exchange maps the set of initial states to itself. */
   firstStates(exchange: number, states: readonly Int32Array[]): string | undefined {
     const mirrored = states.map((state) => show(0, this.#exchanged([exchange], state)));
     const found = states.map((state) => show(0, state));
     return difference(mirrored.sort(), found.sort()) === undefined
       ? undefined
-      : "the first states tell them apart";
+      : "the initial states tell them apart";
   }
 
-  /** What speaks against any of the exchanges in the answers of properties at a state, its steps left aside. */
+  /** Tests the properties under each single exchange, in the state only and not on its steps. */
   answersAt(state: Int32Array): string | undefined {
     for (let exchange = 0; exchange < this.count; exchange++) {
       const reason = this.answers(exchange, state, []);
@@ -209,7 +213,7 @@ export class SymmetryTest {
     return undefined;
   }
 
-  /** What speaks against an exchange in the answers of properties, at a state and its steps. */
+  /** Tests the properties under one exchange, in a state and on its steps. */
   answers(
     exchange: number,
     state: Int32Array,
@@ -239,7 +243,10 @@ export class SymmetryTest {
   }
 }
 
-/** What a property says of a step and the state it leads to, as text; nothing of whole runs, which refuse the reduction. Reasons are not compared, they may name ids. */
+/**
+ * The result of a property for a step and the state it leads to, as text. It omits the reason for a violation, which
+ * may name ids. Liveness properties do not get here, since they rule out the reduction.
+ */
 function answer(property: Property<unknown>, before: unknown, after: unknown): string {
   switch (property.kind) {
     case "always":

@@ -1,12 +1,14 @@
 /**
- * Which steps of a state are enough: stubborn sets (Valmari, "Stubborn sets for reduced state space generation", 1989). A
- * set of moves is stubborn if nothing that moves outside of it do, however many, can disable one of its enabled moves,
- * change what that does, or enable one of the others. Then whatever moves outside lead to can still be reached once a step
+ * Partial-order reduction: chooses the steps of a state that a search must take, with stubborn sets (Valmari, "Stubborn
+ * sets for reduced state space generation", 1989).
+ *
+ * A set of moves is stubborn if no sequence of moves outside it can disable one of its enabled moves, change what such
+ * a move does, or enable one of its disabled moves. Whatever the outside moves lead to then stays reachable if a step
  * of the set is taken first.
  *
- * Besides, its steps must not show: they change no bit that a property looks at. And they must be on no cycle, so that no
- * step is put off for ever: each adds to a set from which nothing is taken, or raises a number that only rises. Otherwise
- * all steps are taken. `docs/reductions.md` has the argument.
+ * The steps of the set must also be invisible: they change no bit that a property reads. And they must lie on no cycle,
+ * so that no step is postponed for ever: each adds to a set that only grows, or raises a number that only rises.
+ * Otherwise all steps are taken. `docs/design.md` has the argument.
  */
 
 import type { Instance } from "../../model/instance.ts";
@@ -16,22 +18,22 @@ import { part, RecordPlace } from "../../schema/types/record.ts";
 import { SetPlace } from "../../schema/types/set.ts";
 import { NodeType, RangeType } from "../../schema/types/values.ts";
 import { type Footprints, Moves } from "../steps/moves.ts";
-import { type Bits, Peek } from "../steps/peek.ts";
+import { type Bits, PartialEvaluator } from "../steps/partial-evaluator.ts";
 import { add, Dependence, has, type MoveSet } from "./dependence.ts";
 import { Canonicalizer, type IdGroup } from "./symmetry.ts";
 
-/** What was observed of a model's moves, and what must be preserved: all that the sets are made of. */
+/** The input for computing stubborn sets: what was observed of a model's moves, and which bits must be preserved. */
 export interface Independence {
   readonly footprints: Footprints;
-  /** Ids that are taken for interchangeable: what was observed of one is observed of all. */
+  /** Interchangeable ids: an observation of one holds for all of its group. */
   readonly groups: readonly IdGroup[];
-  /** Of each field of integers, whether a step ever lowered it. */
+  /** For each integer field, whether a step ever lowered it. */
   readonly lowered: readonly boolean[];
-  /** Bits that properties look at whose violations may pass. */
+  /** Bits that properties read, except for stable invariants, whose violations are permanent. */
   readonly visible: Int32Array;
 }
 
-/** All that was observed, by whomever. */
+/** The union of the observations of several workers. */
 export function uniteIndependence([first, ...rest]: readonly Independence[]): Independence | undefined {
   return (
     first &&
@@ -55,18 +57,21 @@ function either(a: Int32Array, b: Int32Array): Int32Array {
   return a.map((bits, i) => bits | b[i]!);
 }
 
-/** A field of integers that a record has. */
+/** An integer field of a record. */
 interface Field extends Bits {
   readonly type: RangeType;
 }
 
-/** Fields of more values are not asked whether they block a move from some value on. */
+/** Fields with more values are not tested for a threshold from which they disable a move. */
 const MOST_VALUES = 64;
 
-/** The steps of a stubborn set, each with the state it leads to. */
+/** Chooses the steps of a stubborn set in a state. */
 export class StubbornSteps {
-  /** Whether a move or a field did what was never observed of it: what was searched so far may be too little. */
-  isSurprised = false;
+  /**
+   * Set when an observation contradicts what the sets were computed from. The search so far may then have missed
+   * states.
+   */
+  isOutdated = false;
   /** The steps to take, as indices into those of {@link moves}. */
   readonly chosen: number[] = [];
   readonly moves: Moves;
@@ -74,19 +79,22 @@ export class StubbornSteps {
   readonly #fields: readonly Field[];
   readonly #lowered: boolean[];
   readonly #visible: Int32Array;
-  /** The fields that only rise, each with the moves that are blocked for good once it has a value. */
+  /**
+   * The fields that only rise. For each value, `from` has the moves that are disabled for good once the field reaches
+   * it.
+   */
   readonly #blocks: readonly { readonly field: Field; readonly from: readonly MoveSet[] }[];
-  /** Bits of sets from which nothing is ever taken. */
+  /** Bits of sets that only grow. */
   readonly growing: Int32Array;
   /** Moves that do not commute with a move, or can disable it. */
-  readonly #rivals: readonly MoveSet[];
+  readonly #conflicts: readonly MoveSet[];
   /** Moves that can change whether a move is enabled. */
-  readonly #wakers: readonly MoveSet[];
-  /** Of each bit that a move needs, the moves that can set it. */
-  readonly #suppliers: readonly (readonly MoveSet[])[];
+  readonly #enablers: readonly MoveSet[];
+  /** For each bit that a move needs, the moves that can set it. */
+  readonly #setters: readonly (readonly MoveSet[])[];
   readonly #enabled: MoveSet;
-  /** Moves with a step that shows, or that may be on a cycle. */
-  readonly #unfit: MoveSet;
+  /** Moves with a step that is visible or may lie on a cycle. */
+  readonly #ineligible: MoveSet;
   readonly #blocked: MoveSet;
   readonly #groups: readonly IdGroup[];
   readonly #places: readonly PlaceAt[];
@@ -110,41 +118,41 @@ export class StubbornSteps {
     this.#lowered = this.#fields.map((_, i) => order.lowered?.[i] ?? false);
     this.#visible = Int32Array.from(order.visible ?? new Int32Array(words));
     const fresh = (): MoveSet => new Int32Array(Math.ceil(moves.length / 32));
-    const peek = new Peek(instance);
+    const evaluator = new PartialEvaluator(instance);
     this.#blocks = this.#rising.map((field) => {
       const from = Array.from({ length: field.type.size }, fresh);
       for (const move of moves.keys()) {
-        const least = this.#blockedFrom(peek, move, field);
+        const least = this.#blockedFrom(evaluator, move, field);
         for (let code = least; code < from.length; code++) add(from[code]!, move);
       }
       return { field, from };
     });
     const dependence = new Dependence(this.moves, words);
     this.growing = this.#growingSets(dependence);
-    this.#rivals = moves.map((_, move) => dependence.rivals(move));
-    this.#wakers = moves.map((_, move) => dependence.wakers(move));
-    this.#suppliers = moves.map(({ needs }) => needs.map((need) => dependence.suppliers(need)));
-    [this.#enabled, this.#unfit, this.#blocked] = [fresh(), fresh(), fresh()];
+    this.#conflicts = moves.map((_, move) => dependence.conflicts(move));
+    this.#enablers = moves.map((_, move) => dependence.enablers(move));
+    this.#setters = moves.map(({ needs }) => needs.map((need) => dependence.setters(need)));
+    [this.#enabled, this.#ineligible, this.#blocked] = [fresh(), fresh(), fresh()];
     [this.#set, this.#done] = [fresh(), fresh()];
-    this.isSurprised = false;
-    this.moves.isSurprised = false;
+    this.isOutdated = false;
+    this.moves.hasNewFootprint = false;
   }
 
-  /** What is known by now. */
+  /** The observations so far. */
   get order(): Independence {
     const { footprints } = this.moves;
     return { footprints, groups: this.#groups, lowered: this.#lowered, visible: this.#visible };
   }
 
-  /** Takes note of what properties have looked at. */
-  show(visible: Int32Array): void {
+  /** Adds bits that properties have read. */
+  addVisible(visible: Int32Array): void {
     for (const [i, bits] of visible.entries()) {
-      if ((bits & ~this.#visible[i]!) !== 0) this.isSurprised = true;
+      if ((bits & ~this.#visible[i]!) !== 0) this.isOutdated = true;
       this.#visible[i]! |= bits;
     }
-    // What is seen of one node is seen of all that are interchangeable: with states of which only some stand for the rest,
-    // the others might never show.
-    if (!this.isSurprised || this.#exchanges.length === 0) return;
+    // A field that is visible in one node is visible in all interchangeable nodes. The search sees only
+    // representatives, so it might never observe a read of the others.
+    if (!this.isOutdated || this.#exchanges.length === 0) return;
     const isSeen = (place: PlaceAt): boolean =>
       this.#bitsOf(place).some((bits, i) => (bits & visible[i]!) !== 0);
     const types = new Set(this.#places.filter(isSeen).map(({ type }) => type));
@@ -157,7 +165,7 @@ export class StubbornSteps {
     return bits;
   }
 
-  /** Tries the moves of all states that the one in hand stands for, as long as there is something new in them. */
+  /** Tries the moves in the symmetric images of the current state, for as long as footprints keep growing. */
   #learnImages(): void {
     const { moves } = this;
     const here = moves.before.slice();
@@ -167,36 +175,36 @@ export class StubbornSteps {
         this.#image.set(state);
         exchange();
         moves.before.set(this.#image);
-        moves.isSurprised = false;
+        moves.hasNewFootprint = false;
         moves.list();
-        if (moves.isSurprised) open.push(moves.before.slice());
+        if (moves.hasNewFootprint) open.push(moves.before.slice());
       }
     }
     moves.before.set(here);
     moves.list();
   }
 
-  /** Tries all moves in the state in `moves.before`, and chooses. */
+  /** Tries all moves in the state `moves.before`, and fills {@link chosen}. */
   list(): void {
     const { moves } = this;
     moves.list();
-    if (moves.isSurprised) {
-      this.isSurprised = true;
+    if (moves.hasNewFootprint) {
+      this.isOutdated = true;
       this.#learnImages();
-      moves.isSurprised = false;
+      moves.hasNewFootprint = false;
     }
     this.#enabled.fill(0);
-    this.#unfit.fill(0);
+    this.#ineligible.fill(0);
     for (let step = 0; step < moves.count; step++) {
       this.#watch(step);
       add(this.#enabled, moves.found[step]!);
-      if (this.#shows(step) || !this.#progresses(step)) add(this.#unfit, moves.found[step]!);
+      if (this.#isVisible(step) || !this.#progresses(step)) add(this.#ineligible, moves.found[step]!);
     }
     this.#findBlocked();
     this.#choose();
   }
 
-  /** Chooses the smallest set that can be had from one step, if its steps neither show nor come back; else all steps. */
+  /** Chooses the smallest eligible set that has a single move as its seed; without one, all steps. */
   #choose(): void {
     const { moves, chosen } = this;
     let fewest = moves.count;
@@ -214,20 +222,20 @@ export class StubbornSteps {
     this.#take();
   }
 
-  /** Takes the steps of the set in hand. */
+  /** Fills {@link chosen} with the steps of the current set. */
   #take(): void {
     const { moves, chosen } = this;
     chosen.length = 0;
     for (let step = 0; step < moves.count; step++) if (has(this.#set, moves.found[step]!)) chosen.push(step);
   }
 
-  /** Makes the set in hand the least stubborn one with a move; `false`, and no such set, if it has steps that it may not have. */
+  /** Makes the current set the stubborn closure of `seed`.  @returns `false` if it would contain an ineligible move */
   #close(seed: number): boolean {
     const { moves, before } = this.moves;
     const [set, done, enabled] = [this.#set, this.#done, this.#enabled];
     set.fill(0);
     done.fill(0);
-    if (has(this.#unfit, seed)) return false;
+    if (has(this.#ineligible, seed)) return false;
     add(set, seed);
     for (let isOpen = true; isOpen; ) {
       isOpen = false;
@@ -238,10 +246,10 @@ export class StubbornSteps {
           add(done, move);
           const isEnabled = has(enabled, move);
           const { needs, isSeveral } = moves[move]!;
-          if (isEnabled && !this.#include(this.#rivals[move]!)) return false;
+          if (isEnabled && !this.#include(this.#conflicts[move]!)) return false;
           if (isEnabled && !isSeveral) continue;
           const missing = needs.findIndex(({ word, shift }) => ((before[word]! >>> shift) & 1) === 0);
-          const enablers = missing < 0 ? this.#wakers[move]! : this.#suppliers[move]![missing]!;
+          const enablers = missing < 0 ? this.#enablers[move]! : this.#setters[move]![missing]!;
           if (!this.#include(enablers)) return false;
         }
       }
@@ -249,15 +257,15 @@ export class StubbornSteps {
     return true;
   }
 
-  /** Adds moves to the set in hand, but for those that are blocked.  @returns whether it may have them */
+  /** Adds the moves that are not blocked to the current set.  @returns whether all of them are eligible */
   #include(moves: MoveSet): boolean {
-    let unfit = 0;
+    let ineligible = 0;
     for (let i = 0; i < moves.length; i++) {
       const added = moves[i]! & ~this.#blocked[i]!;
       this.#set[i]! |= added;
-      unfit |= added & this.#unfit[i]!;
+      ineligible |= added & this.#ineligible[i]!;
     }
-    return unfit === 0;
+    return ineligible === 0;
   }
 
   #findBlocked(): void {
@@ -269,7 +277,7 @@ export class StubbornSteps {
     }
   }
 
-  /** Looks whether a step lowers a field that was only seen to rise. */
+  /** Notes if a step lowers a field that so far only rose. */
   #watch(step: number): void {
     const { before, after } = this.moves;
     for (let i = 0; i < this.#fields.length; i++) {
@@ -278,12 +286,12 @@ export class StubbornSteps {
       const is = after[step * this.#words + word]!;
       if (was === is || ((is >>> shift) & mask) >= ((was >>> shift) & mask) || this.#lowered[i]) continue;
       this.#lowered[i] = true;
-      this.isSurprised = true;
+      this.isOutdated = true;
     }
   }
 
-  /** Whether a step changes what properties look at. */
-  #shows(step: number): boolean {
+  /** Whether a step changes a bit that properties read. */
+  #isVisible(step: number): boolean {
     const { before, after } = this.moves;
     const at = step * this.#words;
     for (let i = 0; i < this.#words; i++) {
@@ -292,7 +300,7 @@ export class StubbornSteps {
     return false;
   }
 
-  /** Whether a step can be on no cycle: it adds to a set from which nothing is taken, or raises what only rises. */
+  /** Whether a step cannot lie on a cycle: it adds to a set that only grows, or raises a field that only rises. */
   #progresses(step: number): boolean {
     const { before, after } = this.moves;
     const at = step * this.#words;
@@ -306,19 +314,22 @@ export class StubbornSteps {
     return false;
   }
 
-  /** Fields that no step lowered, nor one of the same type: those of different nodes are alike. */
+  /** Fields of a type that no step has lowered. The fields of different nodes share a type, and are treated alike. */
   get #rising(): Field[] {
     const lowered = new Set(this.#fields.filter((_, i) => this.#lowered[i]).map(({ type }) => type));
     return this.#fields.filter(({ type }) => !lowered.has(type) && type.size > 1 && type.size <= MOST_VALUES);
   }
 
-  /** The least code of a field from which on a move is disabled whatever else is so; none if it is out of reach. */
-  #blockedFrom(peek: Peek, move: number, { word, shift, mask, type }: Field): number {
+  /**
+   * The least code of a field from which a move is disabled whatever the other bits are; the type's size if there is
+   * none.
+   */
+  #blockedFrom(evaluator: PartialEvaluator, move: number, { word, shift, mask, type }: Field): number {
     const { isSeveral, isEnabled } = this.moves.moves[move]!;
     const reads = (this.moves.footprints.read[move * this.#words + word]! >>> shift) & mask;
     let code = type.size;
     if (isSeveral || reads === 0) return code;
-    while (code > 0 && peek.isFalse(isEnabled, { word, shift, mask }, code - 1)) code--;
+    while (code > 0 && evaluator.isFalse(isEnabled, { word, shift, mask }, code - 1)) code--;
     return code;
   }
 
@@ -328,7 +339,7 @@ export class StubbornSteps {
     for (const type of new Set(places.map(({ type }) => type))) {
       const mask = new Int32Array(this.#words);
       for (const place of places) if (place.type === type) type.mark(mask, place.address);
-      if (dependence.takesNone(mask)) for (const i of mask.keys()) growing[i]! |= mask[i]!;
+      if (dependence.areOnlyAdded(mask)) for (const i of mask.keys()) growing[i]! |= mask[i]!;
     }
     return growing;
   }
@@ -339,7 +350,7 @@ interface PlaceAt {
   readonly address: Address;
 }
 
-/** The places of a type, itself or within records and arrays of places. */
+/** The leaf fields of a type, found by descending through records and arrays of places. */
 function placesIn(type: AnyType, address: Address): PlaceAt[] {
   if (type instanceof RecordPlace)
     return type.fields.flatMap(([name, field]) => placesIn(field as AnyType, part(address, name)));
@@ -348,7 +359,7 @@ function placesIn(type: AnyType, address: Address): PlaceAt[] {
   return [{ type, address }];
 }
 
-/** The field of integers that a place is, if it is one. */
+/** The place as an integer field, if it is one. */
 function fieldAt({ type, address }: PlaceAt): Field[] {
   return type instanceof RangeType && !(type instanceof NodeType)
     ? [{ ...(address as Position), type, mask: 2 ** type.bits - 1 }]

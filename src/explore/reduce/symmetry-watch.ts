@@ -1,4 +1,4 @@
-/** Puts it to the test while a search goes on, too, whether the ids that it takes for interchangeable are. */
+/** Keeps testing during a search that the ids which it treats as interchangeable really are. */
 
 import { Breach } from "../../model/audit/breach.ts";
 import type { Instance } from "../../model/instance.ts";
@@ -7,22 +7,22 @@ import { muted } from "../../schema/drafts/alarm.ts";
 import { SymmetryTest } from "./interchangeable.ts";
 import type { IdGroup } from "./symmetry.ts";
 
-/** As many states with a step by each action are tested for whether all ids are interchangeable there. */
+/** For each action, this many states in which it is enabled are tested under every exchange. */
 const STATES_TESTED = 100;
-/** Fewer for a program, whose type check has shown that they are. */
+/** Fewer for a program, whose type check has shown that its ids are interchangeable. */
 const STATES_OF_PROGRAM = 3;
-/** So is one state in as many, for some ids together. */
+/** Besides, one state in this many is tested under a sequence of exchanges. */
 const STATES_PER_TEST = 512;
 
 export class SymmetryWatch {
   readonly #test: SymmetryTest;
   readonly #isProgram: boolean;
-  /** Steps found so far, by transition: the kernel's. */
+  /** The kernel's counts of steps, by transition. */
   readonly #fired: Float64Array;
   readonly #firedBefore: Float64Array;
-  /** States tested, by transition that had steps there. */
+  /** For each transition, how many tested states had a step by it. */
   readonly #tested: Int32Array;
-  /** Transitions that few of the states tested had steps by. */
+  /** Transitions that still need more tested states. */
   #scarce: readonly number[];
 
   constructor(
@@ -40,18 +40,18 @@ export class SymmetryWatch {
   }
 
   /**
-   * Called when the steps of `state`, the one with that index, were counted.
-   * @param isEarly whether it is one of the first few thousand, all of which the properties are asked about
-   * @throws Breach if there are ids that are not interchangeable
+   * Called after the steps of `state`, which has this `index`, were counted.
+   * @param isEarly whether it is one of the first few thousand states, in all of which the properties are tested
+   * @throws Breach if some ids are not interchangeable
    */
-  left(index: number, isEarly: boolean, state: Int32Array): void {
+  afterSteps(index: number, isEarly: boolean, state: Int32Array): void {
     const isRare = this.#hasScarceStep();
     const isChosen = index % STATES_PER_TEST === 0;
     if (!isRare && !isChosen && (this.#isProgram || !isEarly)) return;
     this.#require(state, isRare, isChosen ? index / STATES_PER_TEST : undefined);
   }
 
-  /** @param seed chooses some exchanges to test together, unless `isRare` asks for all */
+  /** @param seed selects a sequence of exchanges to test, unless `isRare` asks for all tests */
   #require(state: Int32Array, isRare: boolean, seed: number | undefined): void {
     const test = this.#test;
     const reason = muted(() =>
@@ -63,7 +63,7 @@ export class SymmetryWatch {
       throw new Breach(`some ids are not interchangeable: ${reason}; check it without the reduction`);
   }
 
-  /** Whether the steps counted last are of an action that few of the states tested had. */
+  /** Whether the state just expanded had a step by a transition that needs more tested states. */
   #hasScarceStep(): boolean {
     let isRare = false;
     for (const transition of this.#scarce) {

@@ -1,9 +1,10 @@
 /**
- * Symmetry: of all states that differ only in which interchangeable id is which, one stands for all.
+ * Symmetry reduction: maps a state to the representative of its orbit, the states that differ from it only by a
+ * permutation of interchangeable ids.
  *
- * The ids of one group are sorted by their keys, and where that leaves a choice, or there are more groups, all that is
- * left is tried and the least state taken. Ids are exchanged with their neighbours only, so that the few exchanges that
- * a step makes necessary are all that is paid for.
+ * The ids of the largest group are sorted by their keys. If there are ties or more groups, all remaining permutations
+ * are tried and the least state is taken. Only neighbouring ids are exchanged, so a step pays only for the few
+ * exchanges that it makes necessary.
  */
 
 import type { Instance } from "../../model/instance.ts";
@@ -28,9 +29,9 @@ export interface IdGroup {
   readonly size: number;
 }
 
-/** Renamings of all groups but the largest are tried one by one, up to this many; groups beyond that are left alone. */
+/** The permutations of all groups but the largest are enumerated, up to this many. Further groups are not used. */
 const MOST_RENAMINGS = 720;
-/** Ids without keys that can be taken for interchangeable: they have as many orders. */
+/** The largest group of ids that have no keys to sort by, since all their permutations are tried. */
 const MOST_UNSORTED = 6;
 
 /** All ids of every sort that a model's states have. */
@@ -44,14 +45,14 @@ export function namesOf(instance: Instance, { sort, first, size }: IdGroup): str
   return Array.from({ length: size }, (_, i) => print(first + i));
 }
 
-/** Of ids that states say nothing about by themselves, all orders are tried: as many of them as that is possible for. */
+/** Truncates a group whose ids cannot be sorted, so that trying all its permutations stays affordable. */
 export function sortable(instance: Instance, group: IdGroup): IdGroup {
   const { root, address, words } = instance;
   const { areSigns } = keysOf(root, address, sortNamed(instance, group.sort), words);
   return !areSigns ? group : { ...group, size: Math.min(group.size, MOST_UNSORTED) };
 }
 
-/** The groups that are worth and possible to be used together, the largest first. */
+/** The groups that are cheap enough to use together, the largest first. */
 export function affordable(groups: readonly IdGroup[]): IdGroup[] {
   const [largest, ...others] = groups.filter(({ size }) => size > 1).toSorted((a, b) => b.size - a.size);
   if (largest === undefined) return [];
@@ -65,15 +66,15 @@ export function affordable(groups: readonly IdGroup[]): IdGroup[] {
   return [largest, ...tried];
 }
 
-/** Replaces states by those that stand for them. */
+/** Replaces a state with its representative. */
 export class Canonicalizer {
-  /** Exchanges of neighbours in all groups; each changes the words in hand. */
+  /** The exchanges of neighbours in all groups; each changes the words in place. */
   readonly exchanges: readonly (() => void)[];
-  /** The exchanges, by number, that led from the state given last to the one that stands for it, if they are wanted. */
+  /** If it is set, it receives the indices of the exchanges that led from the last state to its representative. */
   trail: number[] | undefined;
   readonly #words: Int32Array;
   readonly #sorted: Sorter | undefined;
-  /** Exchanges that bring about, one after the other, all renamings of the groups that are not sorted. */
+  /** A sequence of exchanges that passes through all permutations of the groups that are not sorted. */
   readonly #tour: readonly number[];
   readonly #interned: readonly Interned[];
   readonly #least: Int32Array;
@@ -89,7 +90,7 @@ export class Canonicalizer {
     for (const [i, group] of groups.entries()) {
       const sorter = new Sorter(instance, words, group, exchanges.length);
       if (i === 0) this.#sorted = sorter;
-      // After each change of this group, those before it take all their orders again.
+      // After each change of this group, the earlier groups run through all their permutations again.
       else tour = [...tour, ...plainChanges(group.size).flatMap((at) => [exchanges.length + at, ...tour])];
       exchanges.push(...sorter.exchanges);
     }
@@ -100,7 +101,7 @@ export class Canonicalizer {
     this.#kept = words.slice();
   }
 
-  /** Puts the state that stands for the one in the words in their place. */
+  /** Replaces the state in the words with its representative. */
   readonly canonicalize = (): void => {
     const sorted = this.#sorted;
     if (sorted === undefined) return;
@@ -124,7 +125,7 @@ export class Canonicalizer {
     else this.#considerTiesFrom(0);
   }
 
-  /** Tries all orders of ids, from the one at `start` on, that sorting leaves open. */
+  /** Tries all permutations of tied ids, from position `start` on. */
   #considerTiesFrom(start: number): void {
     const sorted = this.#sorted!;
     if (start === sorted.size) {
@@ -152,7 +153,10 @@ export class Canonicalizer {
     return true;
   }
 
-  /** Whether the state in hand is less than the least so far. How interned values are numbered does not matter. */
+  /**
+   * Whether the current state is less than the least so far. The order does not depend on how interned values are
+   * numbered.
+   */
   #isLess(): boolean {
     for (const { type, word, shift, mask } of this.#interned) {
       const order = type.compare(
@@ -164,7 +168,7 @@ export class Canonicalizer {
     return isLess(this.#words, this.#least);
   }
 
-  /** Keeps the state in hand if it is the least so far. */
+  /** Keeps the current state if it is the least so far. */
   #consider(): void {
     if (!this.#isFirst && !this.#isLess()) return;
     this.#isFirst = false;
@@ -175,12 +179,15 @@ export class Canonicalizer {
 
 const knownChanges: number[][] = [];
 
-/** Positions at which to exchange neighbours so that `n` things take all their orders (Steinhaus, Johnson, Trotter). */
+/**
+ * Positions at which to exchange neighbours so that `n` items run through all permutations (Steinhaus, Johnson,
+ * Trotter).
+ */
 function plainChanges(n: number): readonly number[] {
   if (n <= 1) return [];
   const known = knownChanges[n];
   if (known !== undefined) return known;
-  // The last thing sweeps through the others and back, and between two sweeps these change once.
+  // The last item sweeps through the others and back, and the others change once between two sweeps.
   const up = Array.from({ length: n - 1 }, (_, at) => at);
   const down = up.toReversed();
   const changes = [...down];
@@ -190,7 +197,7 @@ function plainChanges(n: number): readonly number[] {
   return changes;
 }
 
-/** The ids of a group in a state, and how they are sorted. */
+/** Sorts the ids of one group in a state by their keys. */
 class Sorter {
   readonly size: number;
   readonly isExact: boolean;
@@ -198,7 +205,7 @@ class Sorter {
   readonly #readKeys: () => void;
   readonly #keys: Int32Array;
   readonly #width: number;
-  /** The number of the first exchange. */
+  /** The index of its first exchange in the `Canonicalizer`. */
   readonly #number: number;
 
   constructor(instance: Instance, words: Int32Array, group: IdGroup, number: number) {
@@ -244,7 +251,7 @@ class Sorter {
     if (trail !== undefined) trail.push(this.#number + i);
   }
 
-  /** Where, after sorting, the ids end whose keys are equal to that at `start`. */
+  /** After sorting, the end of the run of ids whose keys equal the key at `start`. */
   endOfTie(start: number): number {
     let end = start + 1;
     while (end < this.size && this.#compare(start, end) === 0) end++;
@@ -270,13 +277,13 @@ class Sorter {
   }
 }
 
-/** An interned value in a state: where its number stands. */
+/** The position of an interned value's number in a state. */
 interface Interned extends Position {
   readonly type: InternedType<unknown>;
   readonly mask: number;
 }
 
-/** The interned values at fixed places that differ between states which stand for one another. */
+/** The interned values at fixed positions that can differ between the states of an orbit. */
 function renamedIn(type: AnyType, address: Address, isMoved = false): Interned[] {
   if (type instanceof InternedType)
     return isMoved || sortsOf(type).length > 0
@@ -311,7 +318,7 @@ function isLess(a: Int32Array, b: Int32Array): boolean {
   return false;
 }
 
-/** Where each piece of a key goes: words of 31 bits, so that keys compare as numbers. */
+/** Assigns each piece of a key a position in words of 31 bits, so that keys compare as numbers. */
 function layOut(pieces: readonly (Piece | Digest)[]): { word: number; shift: number }[] {
   let [word, shift] = [0, 0];
   return pieces.map(({ width }) => {

@@ -1,6 +1,5 @@
-/** Where the workers of a run meet, and decide together how to go on. */
+/** The barrier at which the workers of a search meet and decide how to continue. */
 
-import type { Border } from "../kernel/border.ts";
 import { growShare } from "../kernel/grow-table.ts";
 import {
   bytesUsed,
@@ -14,30 +13,31 @@ import {
   setNextSize,
   stop,
 } from "../kernel/memory.ts";
+import type { PartitionRouter } from "../kernel/partition-router.ts";
 import { Spill } from "../kernel/spill.ts";
 import { areCrowded, growPlaces } from "../kernel/tuples.ts";
 import type { Activity } from "../steps/activity.ts";
 import { LINE } from "../steps/words.ts";
-import type { Limits } from "./search.ts";
+import type { Limits } from "./limits.ts";
 
 export interface BarrierOptions {
   readonly memory: Memory;
-  /** Which of how many workers this is. */
+  /** The index of this worker. */
   readonly worker: number;
   readonly limits: Limits;
-  /** The stops from which on what was found and not looked up yet is dropped. */
+  /** Waiting successors are dropped once the reason to stop is at least this `Stop`. */
   readonly dropsFrom: number;
   readonly activity: Activity;
-  /** With other machines, their coordinator says when a level and the search are over. */
-  readonly border?: Border | undefined;
+  /** Set in a distributed search, where the coordinator says when a level and the search are over. */
+  readonly router?: PartitionRouter | undefined;
 }
 
-/** How long a worker sleeps for which another has no room. */
+/** How long a worker sleeps when all its parcels for another worker are in flight. */
 const ROOM_MILLISECONDS = 0.1;
-/** How long one waits before it looks again whether it was woken. */
+/** The timeout after which a waiting worker checks its condition again. */
 const PATIENCE_MILLISECONDS = 1000;
 
-/** One worker's side of it. */
+/** One worker's side of the barrier. */
 export class Barrier {
   readonly #options: BarrierOptions;
   readonly #spill: Spill | undefined;
@@ -55,10 +55,11 @@ export class Barrier {
   }
 
   /**
-   * Waits for all workers; the last to come decides how they go on: all spill, all grow their shares of the table, the next level
-   * begins, all rest, the search is over, or, if something is left to be done in this level, just as before.
-   * @param isBusy whether this worker comes in the middle of a block.
-   * @returns whether all that the blocks begun lead to has been looked up, but for blocks in hand when the search stopped.
+   * Waits for all workers. The last to arrive decides what they do next: spill, grow the table, begin the next level,
+   * pause, finish, or continue with what is left of this level.
+   * @param isBusy whether this worker arrives in the middle of a block.
+   * @returns whether all successors of the started blocks have been looked up, except for blocks that a stop
+   * interrupted.
    */
   wait(isBusy: boolean): boolean {
     const { memory } = this.#options;
@@ -71,7 +72,7 @@ export class Barrier {
       return false;
     }
     if (control[Control.growing] === 0) return control[Control.settled] === 1;
-    for (const share of this.#sharesInCare()) growShare(memory, share);
+    for (const share of this.#sharesServed()) growShare(memory, share);
     this.#meet(() => {
       setNextSize(memory);
       control[Control.growing] = 0;
@@ -83,9 +84,9 @@ export class Barrier {
     const { memory, worker, dropsFrom, activity } = this.#options;
     const isGivenUp = (): boolean => Atomics.load(memory.control, Control.stop) >= dropsFrom;
     // A long pass over the file must not look like a step that never ends.
-    activity.wait();
+    activity.suspend();
     spill.markDuplicates(worker, isGivenUp);
-    activity.goOn();
+    activity.resume();
     this.#meet(() => {
       if (!isGivenUp()) spill.store();
       spill.isUnderWay = false;
@@ -102,7 +103,7 @@ export class Barrier {
     return Atomics.load(memory.control, Control.stop) < dropsFrom;
   }
 
-  /** Waits until it is this worker's turn to take part. */
+  /** Waits until this worker is admitted to the search. */
   join(): void {
     const { memory, worker } = this.#options;
     const { control } = memory;
@@ -110,7 +111,7 @@ export class Barrier {
       Atomics.wait(control, Control.awake, 1, PATIENCE_MILLISECONDS);
   }
 
-  /** Has the others take part from now on, if they can and do not yet. */
+  /** Admits the other workers, once they have all loaded the model. */
   admitOthers(): void {
     const { control, workers } = this.#options.memory;
     if (control[Control.awake] === workers || control[Control.loaded]! < workers) return;
@@ -120,42 +121,42 @@ export class Barrier {
     Atomics.notify(control, Control.awake);
   }
 
-  /** The shares of the table that this worker looks after: its own, and those of workers that do not take part. */
-  #sharesInCare(): number[] {
+  /** The shares of the table that this worker serves: its own, and those of workers that are not admitted yet. */
+  #sharesServed(): number[] {
     const { memory, worker } = this.#options;
     const all = Array.from({ length: memory.workers }, (_, share) => share);
     return all.filter((share) => share === worker || share >= memory.control[Control.awake]!);
   }
 
-  /** Waits a little for another worker to take in what was sent to it. */
+  /** Waits briefly for another worker to process the parcels sent to it. */
   waitForRoom(): void {
     const { memory, activity } = this.#options;
-    // Who waits at a barrier takes nothing in before it is over.
+    // A worker at the barrier processes no parcels until all have arrived.
     if (Atomics.load(memory.control, Control.arrived) > 0) {
       this.wait(true);
       return;
     }
-    activity.wait();
+    activity.suspend();
     Atomics.wait(memory.control, Control.arrived, 0, ROOM_MILLISECONDS);
-    activity.goOn();
+    activity.resume();
   }
 
-  /** After a decision to rest: waits until whoever asked for it has seen what is in shared memory. */
-  rest(): void {
+  /** After a decision to pause, waits until the main thread has taken its snapshot. */
+  pause(): void {
     const { control } = this.#options.memory;
     this.#meet(() => {
       while (Atomics.load(control, Control.pause) === 1)
         Atomics.wait(control, Control.pause, 1, PATIENCE_MILLISECONDS);
-      control[Control.resting] = 0;
+      control[Control.paused] = 0;
     });
   }
 
-  /** Waits for all workers; the last to come runs `alone` before any goes on. */
+  /** Waits for all workers. The last to arrive runs `alone` before any continues. */
   #meet(alone: () => void): void {
     const { memory, activity } = this.#options;
     const { control } = memory;
     const generation = Atomics.load(control, Control.generation);
-    activity.wait();
+    activity.suspend();
     if (Atomics.add(control, Control.arrived, 1) + 1 < control[Control.awake]!) {
       while (Atomics.load(control, Control.generation) === generation) {
         Atomics.wait(control, Control.generation, generation, PATIENCE_MILLISECONDS);
@@ -166,12 +167,12 @@ export class Barrier {
       Atomics.add(control, Control.generation, 1);
       Atomics.notify(control, Control.generation);
     }
-    activity.goOn();
+    activity.resume();
   }
 
-  /** While all others wait. */
+  /** Decides what all workers do next. It runs while the others wait. */
   #decide(): void {
-    const { memory, dropsFrom, limits, border } = this.#options;
+    const { memory, dropsFrom, limits, router } = this.#options;
     const { control } = memory;
     const isBusy = Atomics.exchange(control, Control.busy, 0) === 1;
     control[Control.settled] = 0;
@@ -197,8 +198,8 @@ export class Barrier {
       if (!isQuiet) return;
       control[Control.settled] = 1;
       if (control[Control.stop] === Stop.none) {
-        if (control[Control.pause] === 1) control[Control.resting] = 1;
-        else if (border?.mayAdvance() ?? true) this.#nextLevel();
+        if (control[Control.pause] === 1) control[Control.paused] = 1;
+        else if (router?.mayAdvance() ?? true) this.#nextLevel();
       }
     }
     if (control[Control.stop] !== Stop.none) Atomics.store(control, Control.finished, 1);
@@ -211,13 +212,13 @@ export class Barrier {
   }
 
   #nextLevel(): void {
-    const { memory, limits, border } = this.#options;
+    const { memory, limits, router } = this.#options;
     const { control, levels } = memory;
     const start = control[Control.levelEnd]!;
     const end = control[Control.blocks]!;
     control[Control.taken] = 0;
     const isDecided = control[Control.violated] === 1 && !limits.pastViolations;
-    if (border === undefined && (isDecided || end === start)) {
+    if (router === undefined && (isDecided || end === start)) {
       stop(memory, isDecided ? Stop.violation : Stop.complete);
       return;
     }

@@ -1,6 +1,6 @@
 /**
- * Which fields keep growing from level to level: what to look at where a search does not end. That a field grew up to the
- * newest level is no more than an observation; further on it may stop.
+ * Finds the fields that keep growing from level to level, as a hint to why a search does not end. This is only an
+ * observation: a field that grew up to the newest level may still stop.
  */
 
 import type { Instance } from "../../model/instance.ts";
@@ -8,35 +8,35 @@ import { gaugeOf, type Measure } from "../../schema/sizes.ts";
 import { BLOCK, Control, type Memory } from "../kernel/memory.ts";
 import { readState } from "../kernel/read-state.ts";
 
-/** A part of the state whose sizes have come to more and more, or a number to less and less, up to the newest level. */
+/** A part of the state whose size kept rising, or a number that kept falling, up to the newest level. */
 export interface Growing extends Measure {
-  /** At some depths, in ascending order, the size that is farthest from those of the first states. */
+  /** For some depths, in ascending order, the size that is farthest from those of the initial states. */
   readonly levels: readonly { readonly depth: number; readonly size: number }[];
 }
 
-/** Levels that are compared with the first, at equal distances up to the newest that is complete. */
+/** How many levels are compared with the first. They are evenly spaced up to the newest complete one. */
 const LEVELS = 4;
-/** All models look as if they grew for ever if there are fewer; and for longer, where no end is declared. */
+/** In a shallower search, every model seems to grow for ever. A field without a declared bound needs a deeper one. */
 const LEAST_DEPTH = 6;
 const LEAST_DEPTH_WITHOUT_END = 20;
-/** Sizes with less room than this have an end in sight. */
+/** A field whose range is smaller than this is ignored, since its bound is near. */
 const LEAST_ROOM = 32;
-/** So do those that cannot go on for as many times as far as they have come. */
+/** So is a field that cannot grow this many times as much as it has grown so far. */
 const LEAST_PROSPECT = 4;
-/** What grew by less than this part of its early pace in later levels is coming to rest. */
+/** A field is levelling off if its late growth is less than this fraction of its early growth. */
 const STEADINESS = 0.6;
 const SAMPLES_A_LEVEL = 5000;
 const MOST_NAMED = 3;
 
-/** The sizes of a measure in one level. */
+/** The range of a measure in one level. */
 interface Extent {
   readonly least: number;
   readonly most: number;
 }
 
 /**
- * The fields that keep growing, those that could go on for the longest first; none while the levels get smaller. Looks at
- * some of the states only, which takes a few microseconds for each.
+ * The fields that keep growing, those with the most room first; none while the levels get smaller. It reads a sample of
+ * the states, which takes a few microseconds for each.
  */
 export function growingFields(instance: Instance, memory: Memory, samples = SAMPLES_A_LEVEL): Growing[] {
   const { control, levels, fill } = memory;
@@ -56,7 +56,7 @@ export function growingFields(instance: Instance, memory: Memory, samples = SAMP
     .slice(0, MOST_NAMED);
 }
 
-/** How sizes went on growing, or where `way` is −1 getting less; nothing if they did not. */
+/** Describes the growth of a measure, or its decline if `way` is −1. The result is empty unless the trend is steady. */
 function growthOf(
   measure: Measure,
   depths: readonly number[],
@@ -65,7 +65,7 @@ function growthOf(
 ): { growing: Growing; prospect: number }[] {
   const sizes = extents.map((extent) => extent && way * (way === 1 ? extent.most : extent.least));
   const end = way === 1 ? measure.most : -measure.least;
-  // What is in a collection that is empty at first has no size there.
+  // An element of a collection that is empty at first has no size in the first level.
   const start = sizes[0] === undefined ? 1 : 0;
   const origin = sizes[0] ?? (way === 1 ? measure.least : -(measure.most ?? 0));
   const known = sizes.slice(start).map((size) => size ?? -Infinity);
@@ -81,7 +81,7 @@ function growthOf(
   return [{ prospect, growing: { ...measure, levels } }];
 }
 
-/** By what is measured, the sizes in samples of each level. */
+/** The range of each measure in a sample of each level. */
 function extentsIn(
   { root, address }: Instance,
   memory: Memory,
@@ -110,12 +110,12 @@ function extentsIn(
   return extents;
 }
 
-/** Whether a field is in the elements of another: of the two, the other says more. */
+/** Whether a field lies in the elements of another. If so, only the outer one is reported. */
 function isWithin(field: string, other: string): boolean {
   return field.startsWith(`${other}[*]`);
 }
 
-/** Looks now and then for what keeps growing, while a search goes on. */
+/** Looks for growing fields now and then during a search. */
 export class GrowthWatch {
   readonly #instance: Instance;
   readonly #memory: Memory;
@@ -124,14 +124,14 @@ export class GrowthWatch {
   #depth = 0;
   #found: string | undefined;
 
-  /** Of calls to `look`, one in `looksBetween` looks. */
+  /** Only one in `looksBetween` calls of {@link look} reads states. */
   constructor(instance: Instance, memory: Memory, looksBetween: number) {
     this.#instance = instance;
     this.#memory = memory;
     this.#looksBetween = looksBetween;
   }
 
-  /** The field that could go on growing for the longest, as it was found last. */
+  /** The growing field with the most room, as of the latest sample. */
   look(): string | undefined {
     const depth = this.#memory.control[Control.depth]!;
     if (++this.#looks % this.#looksBetween === 0 && depth !== this.#depth) {
@@ -142,5 +142,5 @@ export class GrowthWatch {
   }
 }
 
-/** The thread that watches has other things to do, and shares its processor with one that searches. */
+/** A smaller sample, because the watching thread has other work and shares its processor with a worker. */
 const WATCHED_SAMPLES = 300;

@@ -1,35 +1,35 @@
-/** Keeps a thread from running out of heap: what is only kept to save time is given up first, then the search. */
+/** Keeps a worker from running out of JavaScript heap: it drops caches first, and then stops the search. */
 
 import { getHeapStatistics, setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 
-/** How full a heap may be before something is done about it. The rest is left to the step in hand and to the collector. */
+/** The fraction of the heap at which to act. The rest is left to the current step and to the garbage collector. */
 const FULL = 0.6;
-/** Calls, and questions that were answered, between two looks. */
+/** The most calls of `hasRoom`, and the most calls of properties, between two measurements. */
 const MOST_CALLS = 32;
-const MOST_QUESTIONS = 64;
+const MOST_PROPERTY_CALLS = 64;
 
 export class HeapWatch {
   readonly #forget: () => void;
   #collect: (() => void) | undefined;
   #calls = 0;
-  #questions = 0;
+  #propertyCalls = 0;
 
-  /** @param forget gives up what can be found out again. */
+  /** @param forget drops the caches. */
   constructor(forget: () => void) {
     this.#forget = forget;
   }
 
   /**
-   * To be called often; `questions` is how many were asked so far, since their answers are what is kept.
-   * @returns whether there is room, perhaps after some was made.
+   * Call this often. `propertyCalls` is the number of calls of properties so far, since their results fill the caches.
+   * @returns whether there is room, perhaps after the caches were dropped.
    */
-  hasRoom(questions: number): boolean {
-    if (++this.#calls < MOST_CALLS && questions - this.#questions < MOST_QUESTIONS) return true;
+  hasRoom(propertyCalls: number): boolean {
+    if (++this.#calls < MOST_CALLS && propertyCalls - this.#propertyCalls < MOST_PROPERTY_CALLS) return true;
     this.#calls = 0;
-    this.#questions = questions;
+    this.#propertyCalls = propertyCalls;
     if (!isFull()) return true;
-    // Most of what is there may be garbage.
+    // Most of the heap may be garbage.
     this.#garbage();
     if (!isFull()) return true;
     this.#forget();

@@ -1,8 +1,8 @@
-/** What workers of a run found, and what it comes to together. */
+/** The result of one worker, and the merging of several such results. */
 
 import { type Instance, propertiesNamed } from "../../model/instance.ts";
 import { eventName } from "../../model/property.ts";
-import type { Habits } from "../../schema/drafts/replaced.ts";
+import type { AccessPatterns } from "../../schema/drafts/replaced.ts";
 import { endsOf, type Findings, leastFindings, toldAs } from "../properties/finding.ts";
 import { type Independence, uniteIndependence } from "../reduce/stubborn.ts";
 import type { Fault } from "../steps/fault.ts";
@@ -15,20 +15,20 @@ export interface SearchReport {
   readonly fired: readonly number[];
   readonly findings: Findings;
   readonly fault: Fault | undefined;
-  /** What is known by now of how steps depend on each other, if the search was reduced by that. */
+  /** Under partial-order reduction, the dependence observed so far. */
   readonly order: Independence | undefined;
-  /** What bodies were seen to do. */
-  readonly habits: Habits;
-  /** What a search that goes on from here starts with. */
+  /** The access patterns that bodies and properties have shown. */
+  readonly accessPatterns: AccessPatterns;
+  /** The counts from which a resumed search starts. */
   readonly settled: {
     readonly fired: readonly number[];
     readonly events: Events;
-    /** Blocks of the level in hand that were begun and whose steps and events are not counted in `fired` and `events`. */
+    /** Blocks of the current level that were started, but whose steps and events are not in these counts. */
     readonly unsettled: readonly number[];
   };
 }
 
-/** All that the workers found together, each property's findings reduced to the least. */
+/** Merges the reports of the workers, and keeps the least finding of each property. */
 export function unite(instance: Instance, reports: readonly SearchReport[]): SearchReport {
   const faults = reports.flatMap(({ fault }) => fault ?? []);
   const all = (kind: "violations" | "witnesses") =>
@@ -48,7 +48,7 @@ export function unite(instance: Instance, reports: readonly SearchReport[]): Sea
     },
     fault: faults.sort((a, b) => a.depth - b.depth)[0],
     order: uniteIndependence(reports.flatMap(({ order }) => order ?? [])),
-    habits: uniteHabits(reports),
+    accessPatterns: uniteAccessPatterns(reports),
     settled: {
       fired: addCounts(
         instance,
@@ -60,14 +60,16 @@ export function unite(instance: Instance, reports: readonly SearchReport[]): Sea
   };
 }
 
-/** What bodies were seen to do anywhere. */
-export function uniteHabits(reports: readonly { readonly habits: Habits }[]): Habits {
+/** The union of the access patterns in some reports. */
+export function uniteAccessPatterns(
+  reports: readonly { readonly accessPatterns: AccessPatterns }[],
+): AccessPatterns {
   return {
-    assignsElements: reports.some(({ habits }) => habits.assignsElements),
-    replacesRecords: reports.some(({ habits }) => habits.replacesRecords),
-    keepsReplaced: reports.some(({ habits }) => habits.keepsReplaced),
-    indexesArrays: reports.some(({ habits }) => habits.indexesArrays),
-    readsElements: reports.some(({ habits }) => habits.readsElements),
+    assignsElements: reports.some(({ accessPatterns }) => accessPatterns.assignsElements),
+    replacesRecords: reports.some(({ accessPatterns }) => accessPatterns.replacesRecords),
+    keepsReplaced: reports.some(({ accessPatterns }) => accessPatterns.keepsReplaced),
+    indexesArrays: reports.some(({ accessPatterns }) => accessPatterns.indexesArrays),
+    readsElements: reports.some(({ accessPatterns }) => accessPatterns.readsElements),
   };
 }
 
@@ -76,8 +78,10 @@ export function addCounts({ transitions }: Instance, counts: readonly (readonly 
   return transitions.map((_, i) => counts.reduce((sum, each) => sum + each[i]!, 0));
 }
 
-/** How often events were seen, those included that are the outcomes of actions; how many ends there were to ask about; and
- *  how often steps told what. */
+/**
+ * Splits the raw counts into three: events, including the outcomes of actions; the terminal states of each `atEnd`
+ * property; and the details that steps have told.
+ */
 export function withOutcomes(
   instance: Instance,
   asked: readonly string[],
@@ -94,7 +98,7 @@ export function withOutcomes(
     kind === "atEnd" ? [[name, events[endsOf(name)] ?? 0] as const] : [],
   );
   const isTold = ([event]: readonly [string, number]): boolean => event.startsWith(toldAs(""));
-  // A snapshot has ends of properties that nobody asks about.
+  // A snapshot also has counts for `atEnd` properties that are not being checked.
   const allEnds = new Set(instance.properties.map(([name]) => endsOf(name)));
   const counted = Object.entries(events).filter((entry) => !isTold(entry) && !allEnds.has(entry[0]));
   const told = Object.entries(events).filter(isTold);

@@ -1,4 +1,4 @@
-/** The audit of one worker's part of a search: gives `Audit` its states, and compares packed steps with plain ones. */
+/** Audits one worker's part of a search: passes its states to `Audit`, and compares packed steps with plain ones. */
 
 import { Audit, type Reached, type Wanted, WHOLE_WORK } from "../../model/audit/audit.ts";
 import { BROKEN, Breach } from "../../model/audit/breach.ts";
@@ -10,7 +10,7 @@ import { EnabledSteps } from "../steps/enabled-steps.ts";
 import { stepsOf } from "../steps/sample.ts";
 import { visitedStates } from "./visited-states.ts";
 
-/** How long a sample of a large search is audited: as a share of the search, and at least. */
+/** The time for auditing a sample of a large search: a fraction of the search's time, and a minimum. */
 const SHARE = 0.01;
 const LEAST_MILLISECONDS = 5;
 
@@ -49,7 +49,7 @@ export class SearchAudit extends Audit {
     if (this.isWanted) this.auditNoted((wanted) => this.#requireSameAgain(wanted, false));
   }
 
-  /** To be called when the search has ended, after so many milliseconds.  @throws for a mistake */
+  /** Call this when the search has ended, with the time that it took.  @throws for a mistake */
   finish(milliseconds: number): void {
     const { memory, worker, auditWork = WHOLE_WORK } = this.#options;
     const isComplete = memory.control[Control.stop] === Stop.complete;
@@ -72,7 +72,7 @@ export class SearchAudit extends Audit {
   }
 
   /**
-   * Takes the steps of a state again, packed and plain, and asks the invariants again.
+   * Repeats the steps of a state, packed and plain, and evaluates the invariants again.
    * @param holds whether the state is known to violate no invariant
    * @throws Breach
    */
@@ -89,7 +89,7 @@ export class SearchAudit extends Audit {
     this.#steps ??= new EnabledSteps(this.#instance);
     const taken = stepsOf(this.#steps, state);
     if (taken === undefined) return undefined;
-    // A search that is reduced by order leaves steps out.
+    // Partial-order reduction leaves steps out, so its counts cannot be compared.
     const counts = this.determinism && fired ? [...fired] : [];
     const other = counts.findIndex((count, i) => count !== taken.filter(({ action }) => action === i).length);
     if (other >= 0) return `action ${this.#instance.transitions[other]!.name} ${BROKEN.differs}`;

@@ -1,13 +1,12 @@
-/** Breadth-first search, level by level, by one worker of several that share a {@link Memory}. */
+/** One worker's loop of the breadth-first search, level by level. All workers share a {@link Memory}. */
 
 import { guarded, now, watching } from "../../model/audit/audit.ts";
 import { type Instance, internedTypes, propertiesNamed } from "../../model/instance.ts";
 import { initialStates, steps } from "../../model/plain.ts";
-import { areProvidedFor, type Habits, Unforeseen } from "../../schema/drafts/replaced.ts";
+import { type AccessPatterns, areProvidedFor, Unforeseen } from "../../schema/drafts/replaced.ts";
 import { forgetMany } from "../../schema/plain/one-object.ts";
 import { DictionaryFull, type InternedType } from "../../schema/types/interned.ts";
 import { BlockQueue } from "../kernel/block-queue.ts";
-import type { Border } from "../kernel/border.ts";
 import { compileKernel, edgesFor, type Kernel, type Listener } from "../kernel/kernel.ts";
 import {
   BLOCK,
@@ -15,12 +14,13 @@ import {
   Control,
   countOf,
   countStates,
-  levelInHand,
+  currentLevel,
   type Memory,
   Stop,
   stop,
   takeBlock,
 } from "../kernel/memory.ts";
+import type { PartitionRouter } from "../kernel/partition-router.ts";
 import { Checks } from "../properties/checks.ts";
 import { type Independence, StubbornSteps } from "../reduce/stubborn.ts";
 import type { IdGroup } from "../reduce/symmetry.ts";
@@ -30,49 +30,42 @@ import { breach } from "../steps/contract.ts";
 import { type Fault, faultOf } from "../steps/fault.ts";
 import { Barrier } from "./barrier.ts";
 import { HeapWatch } from "./heap.ts";
+import type { Limits } from "./limits.ts";
 import type { SearchReport } from "./report.ts";
+import { ResumePoint } from "./resume-point.ts";
 import { SearchAudit } from "./search-audit.ts";
-import { Settling } from "./settling.ts";
-
-export interface Limits {
-  /** Stop soon after more states than these are known: those of a batch or two come on top. */
-  readonly maxStates: number;
-  /** Stop before steps from states this deep are taken. */
-  readonly maxDepth: number;
-  /** Of states and table; the heaps of the engine come on top. */
-  readonly maxBytes: number;
-  /** Whether to go on after a violation, until all is seen; without it, the search ends with the level of the first one. */
-  readonly pastViolations: boolean;
-}
 
 export interface SearchOptions {
   readonly memory: Memory;
   readonly limits: Limits;
   /** Names of the properties to check. */
   readonly properties: readonly string[];
-  /** Which of how many workers this is. */
+  /** The index of this worker. */
   readonly worker: number;
   /** When to stop, on the clock of this thread. */
   readonly until?: number;
-  /** Blocks whose steps are to be taken before all else, where a search goes on that was stopped in the middle of them. */
+  /** In a resumed search, the blocks that the stop interrupted. They are expanded first. */
   readonly unsettled?: readonly number[];
-  /** Called when the search comes to rest for a snapshot; without it, it cannot. */
-  readonly onRest?: (report: SearchReport) => void;
-  /** Ids that are taken for interchangeable. */
+  /** Called when the search pauses for a snapshot. Without it, the search cannot pause. */
+  readonly onPause?: (report: SearchReport) => void;
+  /** Interchangeable ids, for symmetry reduction. */
   readonly groups: readonly IdGroup[];
-  /** What is known of how steps depend on each other, if not all orders of them are to be searched. */
+  /** The observed dependence between steps, for partial-order reduction. */
   readonly order: Independence | undefined;
   /** All states are audited if that takes at most this much work; see `model/audit/audit.ts`. */
   readonly auditWork?: number | undefined;
   /** Set if this machine keeps only a partition of the states. */
-  readonly border?: Border | undefined;
+  readonly router?: PartitionRouter | undefined;
 }
 
-/** States whose steps are taken twice at first, shared out among the workers, to see whether bodies are functions of the state. */
+/** The first states, shared among the workers, have their steps run twice to check that bodies are deterministic. */
 const AUDITED_STATES = 4096;
-/** A search of so many states may be over before the kernel is compiled anew; one of so many is too large to begin again. */
+/**
+ * A restart for speed pays only in between: a smaller search may end before the kernel is recompiled, a larger one
+ * loses too much.
+ */
 const [FEW_STATES, MANY_STATES] = [4096, 65_536];
-/** Blocks of a level for each that it may leave unfilled, for that to be little. */
+/** A level is wide if it has this many blocks for each block that it may leave partly empty. */
 const WIDTH = 8;
 
 export class Search implements Listener {
@@ -83,48 +76,48 @@ export class Search implements Listener {
   readonly #worker: number;
   readonly #queue: BlockQueue;
   readonly #barrier: Barrier;
-  readonly #border: Border | undefined;
+  readonly #router: PartitionRouter | undefined;
   readonly #kernel: Kernel;
   readonly #checks: Checks;
   readonly #audit: SearchAudit;
   readonly #activity: Activity;
   readonly #interned: readonly InternedType<unknown>[];
   readonly #heap: HeapWatch;
-  readonly #onRest: SearchOptions["onRest"];
-  readonly #settling: Settling;
+  readonly #onPause: SearchOptions["onPause"];
+  readonly #resumePoint: ResumePoint;
   readonly #symmetry: SymmetryWatch | undefined;
   readonly #stubborn: StubbornSteps | undefined;
-  /** Bits that properties looked at whose violations may pass. */
-  readonly #passing: Int32Array;
-  /** What is provided for. */
-  readonly #habits: Habits;
+  /** Bits that properties have read, except for stable invariants. */
+  readonly #visible: Int32Array;
+  /** The access patterns that the kernel was compiled for. */
+  readonly #accessPatterns: AccessPatterns;
   #fault: Fault | undefined;
-  /** States whose steps were taken. */
+  /** How many states this worker has expanded. */
   #expanded = 0;
   /** Depth of the states that `state` reports. */
   #newDepth = 0;
 
   constructor(instance: Instance, options: SearchOptions) {
     const { memory, limits, until = Infinity, properties, worker, groups, order } = options;
-    const { unsettled = [], onRest, border } = options;
+    const { unsettled = [], onPause, router } = options;
     this.#instance = instance;
-    // Where arrays are opened, all of their elements count as read: fewer steps could be left out.
-    if (order !== undefined) instance.habits.readsElements = false;
-    this.#habits = { ...instance.habits };
+    // All elements of an open array count as read, which would weaken partial-order reduction.
+    if (order !== undefined) instance.accessPatterns.readsElements = false;
+    this.#accessPatterns = { ...instance.accessPatterns };
     this.#memory = memory;
     this.#limits = limits;
     this.#until = until;
     this.#worker = worker;
-    this.#border = border;
+    this.#router = router;
     this.#stubborn = order && new StubbornSteps(instance, order);
-    this.#passing = new Int32Array(instance.words);
-    // What was found is worth looking up only where a search can go on from there.
-    const dropsFrom = onRest === undefined ? Stop.complete : Stop.memory;
+    this.#visible = new Int32Array(instance.words);
+    // After a stop, waiting successors are worth looking up only if the search can be resumed.
+    const dropsFrom = onPause === undefined ? Stop.complete : Stop.memory;
     this.#kernel = compileKernel(instance, {
       memory,
       listener: this,
       edges: edgesFor(propertiesNamed(instance, properties)),
-      border,
+      router,
       worker,
       dropsFrom,
       groups,
@@ -139,11 +132,11 @@ export class Search implements Listener {
       this.#activity.takeStepsOf(state);
     });
     this.#queue = new BlockQueue(memory, worker);
-    this.#barrier = new Barrier({ memory, worker, limits, dropsFrom, activity: this.#activity, border });
+    this.#barrier = new Barrier({ memory, worker, limits, dropsFrom, activity: this.#activity, router });
     this.#checks = new Checks(
       instance,
       properties,
-      { ...this.#kernel, passing: this.#passing },
+      { ...this.#kernel, visible: this.#visible },
       this.#activity,
     );
     this.#interned = internedTypes(instance);
@@ -151,14 +144,17 @@ export class Search implements Listener {
       this.#checks.forget();
       for (const type of this.#interned) type.forget();
     });
-    this.#onRest = onRest;
-    this.#settling = new Settling(unsettled, onRest !== undefined, () => ({
+    this.#onPause = onPause;
+    this.#resumePoint = new ResumePoint(unsettled, onPause !== undefined, () => ({
       fired: [...this.#kernel.fired],
       events: this.#checks.events,
     }));
   }
 
-  /** What any worker's properties read decides for all which new states are looked at; levels are the time to tell. */
+  /**
+   * Merges the workers' masks between levels. The bits that any worker's properties read decide for all which states
+   * are checked.
+   */
   #shareStateMask(): void {
     const { stateMask } = this.#kernel;
     for (const i of stateMask.keys()) stateMask[i]! |= Atomics.or(this.#memory.stateMask, i, stateMask[i]!);
@@ -186,23 +182,23 @@ export class Search implements Listener {
     do {
       this.#guard(() => this.#level(), onPlain);
       this.#shareStateMask();
-      if (this.#barrier.wait(false)) this.#settling.settle();
-      if (control[Control.resting] === 1) {
+      if (this.#barrier.wait(false)) this.#resumePoint.settle();
+      if (control[Control.paused] === 1) {
         this.#guard(() => this.#kernel.audit(), onPlain);
-        // A search that goes on from the snapshot does not come to these states again.
+        // A search that resumes from the snapshot does not visit these states again.
         const depth = this.#newDepth;
         this.#guard(() => this.#audit.beforeSnapshot(), onPlain);
         this.#newDepth = depth;
-        this.#onRest!(this.#report());
-        this.#barrier.rest();
+        this.#onPause!(this.#report());
+        this.#barrier.pause();
       }
     } while (Atomics.load(control, Control.finished) === 0);
     this.#guard(() => this.#kernel.audit(), onPlain);
-    if (!areProvidedFor(this.#instance.habits, this.#habits)) {
-      Atomics.store(control, Control.stop, Stop.surprise);
-    } else if (control[Control.stop] !== Stop.fault && control[Control.stop] !== Stop.surprise) {
+    if (!areProvidedFor(this.#instance.accessPatterns, this.#accessPatterns)) {
+      Atomics.store(control, Control.stop, Stop.restart);
+    } else if (control[Control.stop] !== Stop.fault && control[Control.stop] !== Stop.restart) {
       this.#guard(() => this.#audit.finish(now() - begun), onPlain);
-      // Nobody looks any more whether to stop.
+      // The workers have left the loop, so the reason can be overwritten.
       if (this.#fault !== undefined) Atomics.store(control, Control.stop, Stop.fault);
     }
     return this.#report();
@@ -212,27 +208,27 @@ export class Search implements Listener {
     const { findings } = this.#checks;
     const order = this.#stubborn?.order;
     return {
-      habits: { ...this.#instance.habits },
+      accessPatterns: { ...this.#instance.accessPatterns },
       fired: [...this.#kernel.fired],
       findings,
       fault: this.#fault,
       order,
-      settled: this.#settling.report,
+      settled: this.#resumePoint.report,
     };
   }
 
   edge(action: number): void {
     const { before, after } = this.#kernel;
     this.#checks.edge(action, before, after, this.#newDepth - 1);
-    this.#heedViolation();
+    this.#noteViolation();
   }
 
   state(): void {
     this.#checks.state(this.#kernel.after, this.#newDepth);
-    this.#heedViolation();
+    this.#noteViolation();
   }
 
-  #heedViolation(): void {
+  #noteViolation(): void {
     if (this.#checks.hasViolation) this.#memory.control[Control.violated] = 1;
   }
 
@@ -248,22 +244,24 @@ export class Search implements Listener {
     for (const count of this.#kernel.fired) steps += count;
     transitions[countOf(this.#worker)] = steps;
     if (countStates(this.#memory) > this.#limits.maxStates) this.#stop(Stop.states);
-    else if (this.#isWorthBeginningAgain()) this.#stop(Stop.surprise);
+    else if (this.#shouldRecompile()) this.#stop(Stop.restart);
     if (now() > this.#until) this.#stop(Stop.time);
-    // Other searches look at this limit when they take a block.
+    // A search in memory checks this limit when it allocates a block.
     if (disk && bytesUsed(this.#memory, this.#interned) > this.#limits.maxBytes) this.#stop(Stop.memory);
     if (this.#barrier.isDue) this.#barrier.wait(true);
     this.#barrier.admitOthers();
   }
 
-  /** Whether bodies replace records, for which nobody looked; or index arrays, bodies or properties, which is fast where it is
-   *  provided for, while little would be done twice. */
-  #isWorthBeginningAgain(): boolean {
-    const { indexesArrays, readsElements, replacesRecords } = this.#instance.habits;
-    if (replacesRecords && !this.#habits.replacesRecords) return true;
+  /**
+   * Whether the kernel should be recompiled for a new access pattern. That is necessary if bodies replace records. If
+   * bodies or properties index arrays, it is only faster, and is done while little work would be repeated.
+   */
+  #shouldRecompile(): boolean {
+    const { indexesArrays, readsElements, replacesRecords } = this.#instance.accessPatterns;
+    if (replacesRecords && !this.#accessPatterns.replacesRecords) return true;
     const isFaster =
-      (indexesArrays && !this.#habits.indexesArrays) ||
-      (readsElements && !this.#habits.readsElements && this.#stubborn === undefined);
+      (indexesArrays && !this.#accessPatterns.indexesArrays) ||
+      (readsElements && !this.#accessPatterns.readsElements && this.#stubborn === undefined);
     if (!isFaster) return false;
     const states = this.#memory.control[Control.states]!;
     return states > FEW_STATES && states < MANY_STATES;
@@ -289,7 +287,7 @@ export class Search implements Listener {
     breach(this.#instance, action, what, than, this.#kernel.after);
   }
 
-  /** Takes part in a level until there is nothing left for this worker to do, for now. */
+  /** Works on the current level until this worker has nothing left to do for now. */
   #level(): void {
     const depth = this.#memory.control[Control.depth]! + 1;
     if (depth > this.#newDepth) this.#kernel.endLevel(this.#isWide());
@@ -298,13 +296,15 @@ export class Search implements Listener {
     this.#takeBlocks();
     this.#kernel.clear();
     this.#audit.afterQuestions(depth - 1);
-    this.#border?.flush();
-    this.#heedSurprise();
+    this.#router?.flush();
+    this.#restartIfOutdated();
   }
 
-  /** Whether the blocks that a level can leave unfilled, one for each pair of workers, are few beside all of its blocks. */
+  /**
+   * Whether the blocks that a level can leave partly empty, one for each pair of workers, are few among all its blocks.
+   */
   #isWide(): boolean {
-    const [start, end] = levelInHand(this.#memory);
+    const [start, end] = currentLevel(this.#memory);
     return end - start > WIDTH * this.#memory.workers ** 2;
   }
 
@@ -312,19 +312,19 @@ export class Search implements Listener {
     const { control, fill } = this.#memory;
     const asks = this.#checks.asksAboutSteps;
     while (control[Control.stop] === Stop.none && control[Control.pause] === 0) {
-      if (this.#border?.takeIn(this.#kernel.accept) === false) {
+      if (this.#router?.takeIn(this.#kernel.accept) === false) {
         // The network is behind, and other workers may need this one meanwhile.
-        this.#activity.rest();
+        this.#activity.idle();
         this.#kernel.clear();
         this.waitForRoom();
         continue;
       }
-      const block = this.#settling.next() ?? this.#queue.take();
+      const block = this.#resumePoint.next() ?? this.#queue.take();
       if (block < 0) return;
-      this.#settling.begin(block);
-      // Between blocks nobody holds a value of a state.
+      this.#resumePoint.begin(block);
+      // Between blocks, no code holds a value of a state.
       forgetMany();
-      if (!this.#heap.hasRoom(this.#activity.questions)) this.#stop(Stop.memory);
+      if (!this.#heap.hasRoom(this.#activity.propertyCalls)) this.#stop(Stop.memory);
       for (let index = block * BLOCK, end = index + fill[block]!; index < end; index++) {
         if (control[Control.stop] !== Stop.none) return;
         this.#activity.takeSteps(index);
@@ -333,12 +333,12 @@ export class Search implements Listener {
         const isEarly = this.#expanded++ < AUDITED_STATES / this.#memory.workers;
         if (isEarly && !this.#instance.isPure) this.#expandTwice();
         else this.#kernel.expand();
-        if (asks) this.#left();
+        if (asks) this.#afterSteps();
         this.#audit.afterSteps(this.#kernel.before, this.#newDepth - 1);
-        this.#symmetry?.left(index, isEarly, this.#kernel.before);
+        this.#symmetry?.afterSteps(index, isEarly, this.#kernel.before);
       }
-      this.#heedSurprise();
-      this.#settling.end();
+      this.#restartIfOutdated();
+      this.#resumePoint.end();
     }
   }
 
@@ -347,43 +347,46 @@ export class Search implements Listener {
     this.#kernel.expandAudited();
   }
 
-  /** All steps of the state in `before` are known. */
-  #left(): void {
-    this.#checks.left(this.#kernel.before, this.#newDepth - 1);
-    this.#heedViolation();
+  /** Called when all steps of the state in `before` have been reported. */
+  #afterSteps(): void {
+    this.#checks.afterSteps(this.#kernel.before, this.#newDepth - 1);
+    this.#noteViolation();
   }
 
-  /** A reduction that relied on what is not so must not go on. */
-  #heedSurprise(): void {
-    this.#stubborn?.show(this.#passing);
-    if (this.#stubborn?.isSurprised) this.#stop(Stop.surprise);
+  /** Restarts the search if partial-order reduction has relied on observations that are now outdated. */
+  #restartIfOutdated(): void {
+    this.#stubborn?.addVisible(this.#visible);
+    if (this.#stubborn?.isOutdated) this.#stop(Stop.restart);
   }
 
   #stop(reason: number): void {
     stop(this.#memory, reason);
   }
 
-  /** Runs model code; what it throws ends the run for everyone, as the model's fault. `onPlain` runs it again. */
+  /**
+   * Runs model code. An exception stops all workers, as the model's fault; `onPlain` repeats the work on plain data to
+   * name it.
+   */
   #guard(code: () => void, onPlain: () => unknown, isFirst = false): void {
     try {
       watching(code);
     } catch (error) {
       if (error instanceof Unforeseen) {
-        this.#instance.habits[error.habit] = true;
-        this.#stop(Stop.surprise);
+        this.#instance.accessPatterns[error.pattern] = true;
+        this.#stop(Stop.restart);
         return;
       }
       if (error instanceof DictionaryFull) {
         this.#stop(Stop.memory);
         return;
       }
-      const question = this.#checks.openQuestion;
+      const call = this.#checks.openCall;
       const state = this.#kernel.before;
       const depth = Math.max(0, this.#newDepth - 1);
-      this.#fault ??= faultOf(error, this.#instance, { question, state, depth, isFirst, onPlain });
+      this.#fault ??= faultOf(error, this.#instance, { call, state, depth, isFirst, onPlain });
       this.#stop(Stop.fault);
     } finally {
-      this.#activity.rest();
+      this.#activity.idle();
     }
   }
 }

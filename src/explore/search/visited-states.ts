@@ -4,11 +4,11 @@ import type { Reached } from "../../model/audit/audit.ts";
 import { BLOCK, Control, type Memory, Stop } from "../kernel/memory.ts";
 import { readState } from "../kernel/read-state.ts";
 
-/** The states whose steps were taken, each once: the first state of every block, then the second, and so on. */
+/** Each expanded state once: the first state of every block, then the second, and so on. */
 export function* visitedStates(memory: Memory): Generator<Reached> {
   const { control, levels, fill } = memory;
   const deepest = control[Control.depth]!;
-  // A search that has stopped is not done with the level in hand.
+  // A search that has stopped has not finished its current level.
   const blocks = control[Control.stop] === Stop.complete ? control[Control.blocks]! : (levels[deepest] ?? 0);
   for (let offset = 0; offset < BLOCK; offset++) {
     for (const block of spread(blocks)) {

@@ -1,31 +1,35 @@
 /**
- * What a worker is at, in memory that the main thread sees: a body or a property that never ends cannot tell by itself.
- * Written by one worker without synchronization; a reader may be late, and looks again.
+ * Records in shared memory which model code a worker is running, so that the main thread can name code that never
+ * returns.
+ *
+ * One worker writes the record without synchronization. A reader may see a stale value, and polls again.
  */
 
 import { LINE } from "./words.ts";
 
-/** Places in a worker's part: the state in hand, the property in question, how often one was asked, then two states. */
+/**
+ * Offsets in a worker's record: the current state, the current property, the number of property calls, then two states.
+ */
 const STATE = 0;
 const PROPERTY = 1;
-const QUESTIONS = 2;
+const PROPERTY_CALLS = 2;
 const HAS_AFTER = 3;
 const WORDS = 4;
 
-/** {@link STATE} where no model code runs, and where first states are made. */
+/** Values of {@link STATE} while no model code runs, and while the initial states are generated. */
 const IDLE = 0;
 const FIRST = -1;
-/** A mask for what is counted in {@link STATE}, from below {@link FIRST} downwards, where states have no index. */
+/** Masks the counter for states without an index. {@link STATE} holds it as a number below {@link FIRST}. */
 const MOST_INDEX = 0x3fffffff;
 
-/** What model code a worker runs. */
-export type Occupation =
+/** The model code that a worker is running. */
+export type RunningCode =
   | { readonly kind: "init" }
-  /** Takes the steps of a state. */
+  /** The actions, in a state. */
   | { readonly kind: "steps"; readonly state: Int32Array }
-  /** Asks a property, by its number in the instance, about a state or a step. */
+  /** A property, by its index in the instance, on a state or a step. */
   | {
-      readonly kind: "question";
+      readonly kind: "property";
       readonly property: number;
       readonly before: Int32Array;
       readonly after: Int32Array | undefined;
@@ -35,13 +39,14 @@ export class Activity {
   readonly #part: Int32Array;
   readonly #words: number;
   readonly #stateAt: ((index: number) => Int32Array) | undefined;
-  /** What was in hand when the worker began to wait. */
+  /** The value of {@link STATE} when the worker began to wait. */
   #held = IDLE;
   #unindexed = 0;
 
   /**
-   * @param words of a state
-   * @param stateAt reads the states that {@link takeSteps} names, for who looks at a search from outside
+   * @param words the length of a state
+   *
+   * @param stateAt reads a state by the index given to {@link takeSteps}; only a reader of the record needs it
    */
   constructor(shared: Int32Array, worker: number, words: number, stateAt?: (index: number) => Int32Array) {
     const length = activityWords(words);
@@ -50,17 +55,17 @@ export class Activity {
     this.#stateAt = stateAt;
   }
 
-  /** From here to {@link goOn}, the worker waits for others. */
-  wait(): void {
+  /** From here until {@link resume}, the worker waits for other workers. */
+  suspend(): void {
     this.#held = this.#part[STATE]!;
     this.#part[STATE] = IDLE;
   }
 
-  goOn(): void {
+  resume(): void {
     this.#part[STATE] = this.#held;
   }
 
-  rest(): void {
+  idle(): void {
     this.#part[STATE] = IDLE;
   }
 
@@ -68,12 +73,12 @@ export class Activity {
     this.#part[STATE] = FIRST;
   }
 
-  /** Of the state at `index` of the arena. */
+  /** The worker expands the state at `index` of the arena. */
   takeSteps(index: number): void {
     this.#part[STATE] = index + 1;
   }
 
-  /** Of a state that is given by its words. */
+  /** The worker expands a state that has no index. */
   takeStepsOf(state: Int32Array): void {
     this.#part.set(state, WORDS);
     this.#part[STATE] = FIRST - 1 - (this.#unindexed++ & MOST_INDEX);
@@ -83,7 +88,7 @@ export class Activity {
     this.#part.set(before, WORDS);
     if (after !== undefined) this.#part.set(after, WORDS + this.#words);
     this.#part[HAS_AFTER] = after === undefined ? 0 : 1;
-    this.#part[QUESTIONS]!++;
+    this.#part[PROPERTY_CALLS]!++;
     this.#part[PROPERTY] = property + 1;
   }
 
@@ -91,33 +96,33 @@ export class Activity {
     this.#part[PROPERTY] = 0;
   }
 
-  /** How many questions were asked. */
-  get questions(): number {
-    return this.#part[QUESTIONS]!;
+  /** How many times properties were called. */
+  get propertyCalls(): number {
+    return this.#part[PROPERTY_CALLS]!;
   }
 
-  /** What model code runs now; `undefined` if none does. */
-  get occupation(): Occupation | undefined {
+  /** The model code that is running now; `undefined` if none is. */
+  get running(): RunningCode | undefined {
     const [state, property, , hasAfter] = this.#part;
     if (property !== 0) {
       const before = this.#part.slice(WORDS, WORDS + this.#words);
       const after = hasAfter === 1 ? this.#part.slice(WORDS + this.#words) : undefined;
-      return { kind: "question", property: property! - 1, before, after };
+      return { kind: "property", property: property! - 1, before, after };
     }
     if (state === IDLE) return undefined;
     if (state === FIRST) return { kind: "init" };
-    const inHand =
+    const current =
       (state! > 0 && this.#stateAt?.(state! - 1)) || this.#part.slice(WORDS, WORDS + this.#words);
-    return { kind: "steps", state: inHand };
+    return { kind: "steps", state: current };
   }
 
-  /** Changes whenever the worker gets on. */
+  /** Changes whenever the worker makes progress. */
   get mark(): string {
     return this.#part.subarray(0, HAS_AFTER).join();
   }
 }
 
-/** The length of a worker's part, in whole lines: it is written with every state. */
+/** The length of a worker's record. It fills whole cache lines, because it is written for every state. */
 export function activityWords(words: number): number {
   return Math.ceil((WORDS + 2 * words) / LINE) * LINE;
 }

@@ -1,4 +1,4 @@
-/** Calls of the bodies of actions on packed states. */
+/** Generates the code that calls the body of an action on a packed state. */
 
 import type { Instance, Transition } from "../../model/instance.ts";
 import { computedParameters, Stage, type StepLabel } from "../../model/plain.ts";
@@ -7,11 +7,11 @@ import { withPartsOf } from "../../schema/same-parts.ts";
 import { each } from "./word-source.ts";
 
 /**
- * Source of a call of a transition's body on `draft` with a choice; `before` names the words of the state that `w` was copied
- * from. A body that packed drafts interrupt (see `replaced.ts`) runs again on plain data. The source around it declares `given`:
- * a variable of the function is faster than one that all functions share.
+ * Generates a call of a transition's body on `draft` with a choice. `before` names the words of the state that `w` was
+ * copied from. If a packed draft interrupts the body (see `replaced.ts`), the body runs again on plain data. The
+ * surrounding code must declare `given`, because a local variable is faster than one that all functions share.
  */
-export function bodyCall(runs: SecondRuns, transition: Transition, choice: string, before: string): string {
+export function bodyCall(runs: PlainReruns, transition: Transition, choice: string, before: string): string {
   const { unit, instance } = runs;
   const call = `${unit.bind(transition.body, "body")}(draft, ${choiceSource(unit, transition, choice)})`;
   const close = unit.afterBody;
@@ -27,14 +27,17 @@ export function bodyCall(runs: SecondRuns, transition: Transition, choice: strin
       return given;`;
     return `${unit.define(statements, "call", (name) => `function ${name}(draft) { ${statements} }`)}(draft)`;
   }
-  // Asked in place: a call for each step would count against what the engine inlines.
+  // The test is inline, because a call for each step would count against V8's inlining budget.
   if (unit.replaced.isForeseen)
     return `(given = ${call}, ${close} replaced.isPending === true && replaced.settle(), given)`;
   const closed = close === "" ? call : `(given = ${call}, ${close} given)`;
   return transition === instance.init ? `replaced.foresee(() => ${closed})` : closed;
 }
 
-/** Source of what a body gets as its choice. An open array that was chosen is closed by now, and has to be given again. */
+/**
+ * Generates the choice that a body receives. If the choice holds an open array, that is closed by now and must be
+ * fetched again.
+ */
 function choiceSource(unit: Unit, transition: Transition, choice: string): string {
   const computed = unit.opensArrays ? computedParameters(transition) : [];
   if (computed.length === 0) return choice;
@@ -44,29 +47,32 @@ function choiceSource(unit: Unit, transition: Transition, choice: string): strin
   return `${holdsArray.join(" || ")} ? ${unit.bind(choiceOn, "choiceOn")}(draft, ${unit.bind(transition, "transition")}, ${choice}) : ${choice}`;
 }
 
-/** A choice whose parts of the state are those of `draft`. */
+/** Rebuilds a choice so that the parts of the state in it belong to `draft`. */
 function choiceOn(draft: unknown, { makeChoice }: Transition, choice: StepLabel["choice"]): unknown {
   return makeChoice(withPartsOf(draft, { ...choice }));
 }
 
 /** Runs interrupted bodies again on plain data. */
-export class SecondRuns {
+export class PlainReruns {
   readonly unit: Unit;
   readonly instance: Instance;
-  /** Whether bodies are known to need them. If they are not, the first interruption is thrown to the caller. */
+  /** Whether bodies are known to need reruns. If not, the first interruption is thrown to the caller. */
   readonly areExpected: boolean;
   #stage: Stage | undefined;
 
-  /** @param canRestart whether the caller begins again when a body first replaces a part; other models then pay nothing for that */
+  /**
+   * @param canRestart whether the caller restarts when a body first replaces a part; other models then pay nothing for
+   * that case
+   */
   constructor(unit: Unit, instance: Instance, canRestart = false) {
-    const { assignsElements, keepsReplaced, replacesRecords } = instance.habits;
+    const { assignsElements, keepsReplaced, replacesRecords } = instance.accessPatterns;
     this.unit = unit;
     this.instance = instance;
     this.areExpected = assignsElements || keepsReplaced;
     unit.replaced.isForeseen = this.areExpected || replacesRecords || !canRestart;
   }
 
-  /** Has `words` be what comes of a body on plain data.  @returns its answer */
+  /** Runs a body on plain data and packs the resulting state into `words`.  @returns what the body returned */
   run(words: Int32Array, transition: Transition, choice: StepLabel["choice"], before: Int32Array): unknown {
     const { root, address } = this.instance;
     this.unit.opened.abandon();

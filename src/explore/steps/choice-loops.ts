@@ -1,12 +1,13 @@
-/** How generated code goes through the choices of an action's parameters. */
+/** Generates the loops over the choices of an action's parameters. */
 
 import { type Instance, locate, type Transition } from "../../model/instance.ts";
 import type { Address } from "../../schema/drafts/type.ts";
 import type { Unit } from "../../schema/drafts/unit.ts";
 
 /**
- * Source of nested loops over a transition's parameters, in the order of its choices, around what `body` makes of the
- * name of the choice. `words` names the state that parameters are drawn from; a `draft` of the same state is in scope.
+ * Generates nested loops over a transition's parameters, in the order of its choices. `body` gets the name of the
+ * choice and returns the innermost code. `words` names the state that parameters are drawn from; a `draft` of that
+ * state must be in scope.
  */
 export function choiceLoops(
   unit: Unit,

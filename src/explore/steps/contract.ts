@@ -1,4 +1,4 @@
-/** What the body of an action promises, and what is said of one that does not keep it. */
+/** Reports action bodies that break their contract, for instance by writing to the state and then returning `false`. */
 
 import { BROKEN, Breach } from "../../model/audit/breach.ts";
 import type { Instance } from "../../model/instance.ts";
@@ -6,8 +6,8 @@ import { diff } from "../../schema/diff.ts";
 import type { Unit } from "../../schema/drafts/unit.ts";
 
 /**
- * Says what a transition, of which −1 is the choice of first states, does that it must not do, and to which fields, if `than`
- * and `words` are states that should be equal.
+ * Throws an error that says `what` a transition did wrong; −1 stands for `init`. If `than` and `words` are given, they
+ * are states that should be equal, and the message names the fields that differ.
  * @throws Breach
  */
 export function breach(
@@ -23,7 +23,7 @@ export function breach(
   throw new Breach(`action ${(transitions[transition] ?? init).name} ${what}${where}`);
 }
 
-/** What gives the source of calling {@link breach}; `than` names the words that `w` should be equal to. */
+/** Returns a generator of calls of {@link breach}. `than` names the words that `w` should equal. */
 export function breachSource(
   unit: Unit,
   instance: Instance,
@@ -33,7 +33,7 @@ export function breachSource(
     `${name}(${of}, ${transition}, ${JSON.stringify(what)}, ${than}, w);`;
 }
 
-/** Source that looks at the `answer` of a body that ran; `complain` gives the source of saying what is wrong. */
+/** Generates a check that a body's `answer` is no promise or generator. `complain` generates the code that reports it. */
 export function answerSource(answer: string, complain: (what: string) => string): string {
   return `if (${answer} instanceof Promise) ${complain(BROKEN.promise)}
     if (typeof ${answer} === "object" && ${answer}?.[Symbol.toStringTag] === "Generator") ${complain(BROKEN.generator)}`;

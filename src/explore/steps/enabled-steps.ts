@@ -1,24 +1,27 @@
-/** All steps that are enabled in a packed state, each with the state it leads to: for all but the search itself. */
+/**
+ * Lists the enabled steps of a packed state with their successor states. The search uses the kernel instead; all else
+ * uses this.
+ */
 
 import { BROKEN } from "../../model/audit/breach.ts";
 import type { Instance } from "../../model/instance.ts";
 import { unswallowed } from "../../schema/drafts/alarm.ts";
 import { Unforeseen } from "../../schema/drafts/replaced.ts";
 import { Unit } from "../../schema/drafts/unit.ts";
-import { bodyCall, SecondRuns } from "./body-call.ts";
+import { bodyCall, PlainReruns } from "./body-call.ts";
 import { choiceLoops } from "./choice-loops.ts";
 import { answerSource, breach, breachSource } from "./contract.ts";
 import { each } from "./word-source.ts";
 import { offHeap } from "./words.ts";
 
-/** An action with the values of its parameters: what a step is called, whatever state it is taken in. */
+/** An action with the values of its parameters. It identifies a step independently of the state. */
 export interface NamedStep {
   /** Index of the instance's transition. */
   readonly action: number;
   readonly choice: Choice;
 }
 
-/** A step out of a state: the index of its transition, and where it leads. */
+/** A step from a state: the index of its transition, and the state it leads to. */
 export interface Successor {
   readonly action: number;
   readonly after: Int32Array;
@@ -29,7 +32,7 @@ type Choice = { readonly [parameter: string]: unknown };
 const FIRST_CAPACITY = 64;
 
 export class EnabledSteps {
-  /** The state in hand. Write it, then call {@link list}. */
+  /** The current state. Write it, then call {@link list}. */
   readonly before: Int32Array;
   /** How many steps there are. */
   count = 0;
@@ -43,7 +46,7 @@ export class EnabledSteps {
   #list: () => void;
   /** Calls back for each enabled step of one action; the state it leads to is in `#draft`. */
   #eachOf: readonly ((visit: (choice: Choice) => void) => void)[];
-  /** Looks whether bodies left the arrays of the draft alone.  @throws Unforeseen */
+  /** Checks that no body has changed the guarded arrays of the draft.  @throws Unforeseen */
   #audit: () => void;
   readonly #draft: Int32Array;
 
@@ -60,13 +63,13 @@ export class EnabledSteps {
   #compile(): [list: () => void, eachOf: ((visit: (choice: Choice) => void) => void)[], audit: () => void] {
     const instance = this.#instance;
     const { words, transitions } = instance;
-    const unit = new Unit(this.#draft, undefined, instance.habits);
+    const unit = new Unit(this.#draft, undefined, instance.accessPatterns);
     const draft = instance.root.accessor(unit);
     const address = unit.bind(instance.address as object, "address");
     const before = unit.bind(this.before, "before");
     const steps = unit.bind(this, "steps");
     const complain = breachSource(unit, instance);
-    const runs = new SecondRuns(unit, instance);
+    const runs = new PlainReruns(unit, instance);
     const restore = each(words, (i) => `w[${i}] = ${before}[${i}];`);
     const changed = unit.differsFrom(before);
     const loops = (action: number, visit: (choice: string) => string): string =>
@@ -106,9 +109,9 @@ export class EnabledSteps {
   }
 
   /**
-   * Finds the steps of the state in {@link before}, those that change nothing included. Where an action throws, those before
-   * it are found, which are what a search sees too.
-   * @throws what an action throws, and Breach if one does not keep its contract
+   * Lists the steps of the state in {@link before}, including those that change nothing. If an action throws, the steps
+   * before it stay listed; a search sees the same ones.
+   * @throws what an action throws, and Breach if one breaks its contract
    */
   list(): void {
     this.count = 0;
@@ -117,13 +120,13 @@ export class EnabledSteps {
       this.#audit();
     } catch (error) {
       if (!(error instanceof Unforeseen)) throw error;
-      this.#instance.habits[error.habit] = true;
+      this.#instance.accessPatterns[error.pattern] = true;
       [this.#list, this.#eachOf, this.#audit] = this.#compile();
       this.list();
     }
   }
 
-  /** Finds the same steps once more, if bodies are functions of the state.  @throws Breach if they are not */
+  /** Lists the steps again, to check that bodies are deterministic.  @throws Breach if the steps differ */
   listAgain(): void {
     const [words, count] = [this.#words, this.count];
     const [actions, after] = [this.actions.slice(0, count), this.after.slice(0, count * words)];
@@ -138,7 +141,7 @@ export class EnabledSteps {
     }
   }
 
-  /** The steps found, each by itself. */
+  /** A copy of the listed steps. */
   get found(): Successor[] {
     const words = this.#words;
     return Array.from({ length: this.count }, (_, step) => ({
@@ -171,12 +174,15 @@ export class EnabledSteps {
     return false;
   }
 
-  /** The listed step that is called so; −1 where it is not enabled. */
+  /** The index of the listed step with this action and choice; −1 if it is not enabled. */
   find({ action, choice }: NamedStep): number {
     return this.#search(action, (other) => (this.#likeness(action, choice, other) === 1 ? 1 : 0));
   }
 
-  /** The listed step by the same action that changes the state and has most of its choices; −1 where there is none. */
+  /**
+   * Of the listed steps by this action that change the state, the one with the most similar choice; −1 if there is
+   * none.
+   */
   findLike({ action, choice }: NamedStep): number {
     return this.#search(action, (other, step) =>
       this.changes(step) ? 1 + this.#likeness(action, choice, other) : 0,
@@ -208,7 +214,7 @@ export class EnabledSteps {
     return name;
   }
 
-  /** Which part of an action's parameters are the same in two choices. */
+  /** The fraction of an action's parameters that are equal in two choices. */
   #likeness(action: number, a: Choice, b: Choice): number {
     const { parameters } = this.#instance.transitions[action]!;
     const same = parameters.filter(([name, domain]) => {

@@ -1,51 +1,49 @@
-/** A model that is at fault: what it did, in which state. */
+/** Turns an error thrown by model code into a `Fault`, which names the step or property and the state. */
 
 import { auditStates, watching } from "../../model/audit/audit.ts";
-import { Breach } from "../../model/audit/breach.ts";
+import { Breach, PropertyMisread } from "../../model/audit/breach.ts";
 import type { Instance } from "../../model/instance.ts";
 import { ActionError, steps } from "../../model/plain.ts";
 import { thrownText } from "../../model/thrown.ts";
-import { Misread } from "../../schema/drafts/type.ts";
-import type { Question } from "./questions.ts";
+import type { PropertyCall } from "./property-calls.ts";
 
 /** A body or property that threw, or a body that broke its contract. */
 export interface Fault {
   readonly message: string;
-  /** The step as a person names it, where it is known. */
+  /** The label of the step, if it is known. */
   readonly step: string | null;
-  /** The packed state whose step it was, or that a property was asked about. */
+  /** The packed state in which the step was taken or the property was evaluated. */
   readonly state: Int32Array;
-  /** Of the state, or of that before it if a property was asked; −1 where no way to it is to be looked for. */
+  /** The depth of the state, or of its predecessor if a property threw; −1 if no path to it should be rebuilt. */
   readonly depth: number;
 }
 
 interface Circumstances {
-  /** What a property was asked, if that threw. */
-  readonly question: Question | undefined;
-  /** The state in hand. */
+  /** The call of a property that threw, if one did. */
+  readonly call: PropertyCall | undefined;
+  /** The state that was being expanded. */
   readonly state: Int32Array;
   readonly depth: number;
-  /** Whether the first states were being made. */
+  /** Whether the initial states were being generated. */
   readonly isFirst?: boolean;
-  /** Does the same on plain data, which tells the name and choice of an action that throws. */
+  /** Repeats the work on plain data, which reveals the name and choice of an action that throws. */
   readonly onPlain: () => unknown;
 }
 
-/** What `error`, thrown by model code, says about the model. */
+/** Describes an `error` that model code has thrown. */
 export function faultOf(
   error: unknown,
   instance: Instance,
-  { question, state, depth, isFirst = false, onPlain }: Circumstances,
+  { call, state, depth, isFirst = false, onPlain }: Circumstances,
 ): Fault {
   const thrown = thrownText(error);
-  if (question !== undefined) {
-    const { property, before, after } = question;
+  if (call !== undefined) {
+    const { property, before, after } = call;
     const step = after === undefined ? null : stepBetween(instance, before, after);
     return { message: `property ${property} threw ${thrown}`, step, state: before.slice(), depth };
   }
   const common = { state: state.slice(), depth };
-  if (error instanceof Breach) return { message: error.message, step: null, ...common };
-  if (error instanceof Misread && error.message.startsWith("property "))
+  if (error instanceof Breach || error instanceof PropertyMisread)
     return { message: error.message, step: null, ...common };
   // Some mistakes show on packed drafts and on strict ones, but not on plain ones.
   const onStrict = (): void => {
@@ -56,7 +54,7 @@ export function faultOf(
   return { message: failed?.message ?? thrown, step: failed?.label.text ?? null, ...common };
 }
 
-/** The name of a step that leads from one packed state to another; `null` if plain data know none. */
+/** The label of a step from one packed state to another; `null` if the plain implementation has no such step. */
 export function stepBetween(instance: Instance, before: Int32Array, after: Int32Array): string | null {
   const [from, to] = [before, after].map((words) => instance.root.load(words, instance.address));
   try {

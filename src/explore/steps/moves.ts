@@ -1,7 +1,9 @@
 /**
- * The steps of a state, and what each reads and writes. Dependence is told of *moves*: an action with values for those of
- * its parameters whose values have numbers. Which bits a move can touch is not declared; it is observed, wherever it is
- * tried, and whoever relies on what was observed is told when a move does something new.
+ * Lists the steps of a state and records which bits each one reads and writes, for partial-order reduction.
+ *
+ * Dependence is defined between *moves*. A move is an action with values for those of its parameters whose values can
+ * be numbered. The model does not declare a move's footprint. It is observed whenever the move is tried, and a flag
+ * tells the caller when a footprint has grown.
  */
 
 import { BROKEN } from "../../model/audit/breach.ts";
@@ -9,35 +11,35 @@ import { type Instance, locate, type Transition } from "../../model/instance.ts"
 import type { Address, Position } from "../../schema/drafts/type.ts";
 import { Unit } from "../../schema/drafts/unit.ts";
 import type { Domain, Numbering } from "../../schema/received.ts";
-import { bodyCall, SecondRuns } from "./body-call.ts";
+import { bodyCall, PlainReruns } from "./body-call.ts";
 import { answerSource, breachSource } from "./contract.ts";
 import { each, some } from "./word-source.ts";
 import { offHeap } from "./words.ts";
 
-/** Bits of the state, `words` words for each move. */
+/** Masks over the state, `words` words for each move. */
 export interface Footprints {
   readonly read: Int32Array;
   /** Bits written, whether or not that changed them. */
   readonly wrote: Int32Array;
-  /** Bits set by adding to a set of which nothing was read. */
+  /** Bits that were set by adding to a set without reading it. */
   readonly added: Int32Array;
 }
 
-/** A move as it is before it was ever tried. */
+/** What is known of a move before it is tried. */
 export interface Move {
   /** Index of the instance's transition. */
   readonly action: number;
-  /** Bits that must be set, one for each parameter drawn from a set; without all of them nothing else is looked at. */
+  /** Bits that must be set, one for each parameter drawn from a set. If one is missing, the move reads nothing else. */
   readonly needs: readonly Position[];
-  /** Whether it stands for several steps that cannot be told apart beforehand. */
+  /** Whether it stands for several steps, because some of its parameters are not numbered. */
   readonly isSeveral: boolean;
   /** Bits of sets and channels that its other parameters are drawn from. */
   readonly draws: Int32Array;
-  /** Whether it is enabled, but for what it needs, if it is one step: runs the action's body, which writes to `draft`. */
+  /** Whether a move of one step is enabled, ignoring {@link needs}. Runs the action's body, which writes to `draft`. */
   isEnabled(draft: unknown): boolean;
 }
 
-/** Choices of one action that are told apart; an action that has more is one move. */
+/** The most moves of one action. A parameter that would exceed this is not numbered. */
 const MOST_CHOICES = 1024;
 const FIRST_CAPACITY = 64;
 
@@ -45,13 +47,13 @@ type Numbered = { readonly name: string; readonly numbering: Numbering<unknown>;
 
 export class Moves {
   readonly moves: readonly Move[];
-  /** What the moves were seen to touch, ever. */
+  /** All bits that each move has touched so far. */
   readonly footprints: Footprints;
-  /** Whether some move touched a bit that it had never touched before; cleared by whoever asks. */
-  isSurprised = false;
-  /** The state in hand. Write it, then call {@link list}. */
+  /** Set when a move touches a bit for the first time. The caller clears it. */
+  hasNewFootprint = false;
+  /** The current state. Write it, then call {@link list}. */
   readonly before: Int32Array;
-  /** How many steps were found that change the state; of each its move, and the state it leads to. */
+  /** How many of the listed steps change the state. `found` has the move of each, and `after` the state it leads to. */
   count = 0;
   readonly found: number[] = [];
   after: Int32Array;
@@ -59,7 +61,7 @@ export class Moves {
   idle: Float64Array;
   /** Tries every move. */
   readonly list: () => void;
-  /** Looks whether bodies left the arrays of the draft alone.  @throws TypeError */
+  /** Checks that no body has changed the guarded arrays of the draft.  @throws TypeError */
   readonly audit: () => void;
   readonly #words: number;
 
@@ -78,7 +80,7 @@ export class Moves {
       added: Int32Array.from(known?.added ?? new Int32Array(size)),
     };
     const [read, wrote, added] = [offHeap(words), offHeap(words), offHeap(words)];
-    const unit = new Unit(offHeap(words), { read, written: { wrote, added } }, instance.habits);
+    const unit = new Unit(offHeap(words), { read, written: { wrote, added } }, instance.accessPatterns);
     this.audit = unit.checkGuarded;
     const draft = instance.root.accessor(unit);
     const address = unit.bind(instance.address as object, "address");
@@ -92,7 +94,7 @@ export class Moves {
     const isNew = ["read", "wrote", "added"]
       .map((notes) => some(words, (i) => `(${notes}[${i}] & ~known_${notes}[at + ${i}]) !== 0`))
       .join(" || ");
-    const runs = new SecondRuns(unit, instance);
+    const runs = new PlainReruns(unit, instance);
     let first = 0;
     const actions = transitions.map((transition, action) => {
       const source = actionSource(
@@ -145,9 +147,9 @@ export class Moves {
     this.after.set(after);
   }
 
-  /** Notes what a move touched; called by generated code. */
+  /** Adds bits to the footprint of a move; called by generated code. */
   learn(move: number, read: Int32Array, wrote: Int32Array, added: Int32Array): void {
-    this.isSurprised = true;
+    this.hasNewFootprint = true;
     for (let i = 0; i < this.#words; i++) {
       const at = move * this.#words + i;
       this.footprints.read[at]! |= read[i]!;
@@ -218,11 +220,12 @@ function movesOf({ words, transitions }: Instance, action: number, { numbered, d
 }
 
 /**
- * Functions that try all moves of an action, numbered from `first` on; `settle(move)` is called after each. `visit` makes
- * of the source of the body's answer, `false` if a parameter's values do not pass, what is to be done with it.
+ * Generates functions that try all moves of an action, numbered from `first`, and call `settle(move)` after each.
+ * `visit` gets an expression for the body's result and returns the code that handles it. The result is `false` if a
+ * parameter's filter rejects its value.
  */
 function actionSource(
-  runs: SecondRuns,
+  runs: PlainReruns,
   words: string,
   transition: Transition,
   { numbered, drawn }: Shape,
@@ -265,7 +268,7 @@ function actionSource(
   return { functions, list, end: first + weight };
 }
 
-/** Source that goes on to the next value where the one with `number` is not there. */
+/** Generates a `continue` for the case that the value with this `number` is not in its set. */
 function needSource(
   unit: Unit,
   words: string,

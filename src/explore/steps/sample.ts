@@ -1,15 +1,15 @@
-/** Some states of a model, for looking at before a search. */
+/** Samples the states of a model by random walks, for the tests that precede a reduced search. */
 
 import type { EnabledSteps, Successor } from "./enabled-steps.ts";
 
 /** Steps of a random walk. */
 const WALK = 40;
-/** Walks through a small model meet the same states all the time, so they keep the steps that they find, up to this many. */
+/** Walks through a small model meet the same states all the time, so they cache up to this many steps. */
 const MOST_KEPT_STEPS = 20_000;
 
 /**
- * Up to `count` different states on random walks from `first` states, the same ones each time; none whose steps throw,
- * which is for the search to report.
+ * About `count` distinct states on random walks from the `first` states; the sample is the same each time. It omits
+ * states in which an action throws, since the search reports those.
  */
 export function sample(steps: EnabledSteps, first: readonly Int32Array[], count: number): Int32Array[] {
   const seen = new Map<string, { readonly state: Int32Array; readonly next: readonly Int32Array[] }>();

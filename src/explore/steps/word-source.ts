@@ -1,4 +1,4 @@
-/** Sources that do the same with each word of a state. */
+/** Generates unrolled loops over the words of a state. */
 
 export function each(words: number, source: (i: number) => string): string {
   return Array.from({ length: words }, (_, i) => source(i)).join(" ");

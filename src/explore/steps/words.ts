@@ -1,4 +1,9 @@
-/** Words at a fixed place: compiled code has their address, which it cannot have for short arrays made without a buffer. */
+/** Allocates the arrays of words that generated code and worker threads use. */
+
+/**
+ * Allocates words at a fixed address, which V8 can embed in optimized code. A short array made without a buffer has
+ * none.
+ */
 export function offHeap(words: number): Int32Array {
   return new Int32Array(new ArrayBuffer(4 * words));
 }
@@ -9,7 +14,7 @@ export function offHeap(words: number): Int32Array {
  */
 const [MOST_SMALL_BYTES, LEAST_MAPPED_BYTES] = [2 ** 17, 2 ** 25];
 
-/** Words that all threads see. Their buffer may be longer than they are. */
+/** Allocates words that all threads share. Their buffer may be longer than they are. */
 export function shared(words: number): Int32Array {
   const bytes = 4 * words;
   const reserved = bytes > MOST_SMALL_BYTES ? Math.max(bytes, LEAST_MAPPED_BYTES) : bytes;
@@ -17,7 +22,7 @@ export function shared(words: number): Int32Array {
 }
 
 /**
- * Words from one thing to the next that several threads write: on one line of their caches, each would wait for the others.
- * Lines have 64 bytes, and some processors fetch two at once.
+ * The distance in words between values that different threads write, which avoids false sharing. Cache lines have 64
+ * bytes, and some processors fetch two at once.
  */
 export const LINE = 32;

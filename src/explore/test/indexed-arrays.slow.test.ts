@@ -70,7 +70,7 @@ test("A search finds the same states whether arrays are read by index or by meth
   const found = [byMethods, byIndex].map((style) => {
     const instance = instantiate(gossip(style));
     const { ending, states, transitions, depth } = explore(instance, { maxStates: 300_000 });
-    return { indexes: instance.habits.indexesArrays, found: { ending, states, transitions, depth } };
+    return { indexes: instance.accessPatterns.indexesArrays, found: { ending, states, transitions, depth } };
   });
   expect(found.map(({ indexes }) => indexes)).toEqual([false, true]);
   expect(found[0]!.found.states).toBeGreaterThan(10_000);
@@ -146,7 +146,7 @@ test("A property is shown the same elements whether it reads them by index or by
       x < 9000 || get(last, 0) !== 7 || get(last, 1) !== 8;
     const instance = instantiate(noting(isFine));
     const { violations } = explore(instance);
-    return { reads: instance.habits.readsElements, violations };
+    return { reads: instance.accessPatterns.readsElements, violations };
   });
   expect(found.map(({ reads }) => reads)).toEqual([false, true]);
   expect(found[0]!.violations).toMatchObject([{ property: "fine", depth: 9028 }]);

@@ -184,7 +184,7 @@ describe("a search reduced by partial order", () => {
 
   test("is refused where a property looks at last states", () => {
     const instance = instantiate(grabbing((words) => ({ ends: words.atEnd(() => true) })));
-    expect(() => findIndependence(instance)).toThrow(/with ends, a property of last states;/);
+    expect(() => findIndependence(instance)).toThrow(/with ends, a property of terminal states;/);
   });
 
   test("is refused where a property is not as stable as it is said to be", () => {
@@ -192,7 +192,7 @@ describe("a search reduced by partial order", () => {
       grabbing((words) => ({ free: words.always((s) => s.taken.size === 0, { isStable: true }) })),
     );
     expect(() => findIndependence(instance)).toThrow(
-      /--reduce order is not possible with free, which is said to be stable, but a step by drop can repair a violation; declare it/,
+      /--reduce order is not possible with free, which is declared stable, but a step by drop can repair a violation; declare it/,
     );
   });
 });

@@ -1,4 +1,4 @@
-/** Model code that does not end: which action or property it is, and in which state. */
+/** Detects model code that never returns, and names the action or property and the state. */
 
 import { setTimeout as wait } from "node:timers/promises";
 import { type Instance, pack } from "../../model/instance.ts";
@@ -8,21 +8,21 @@ import { watchThreads } from "../calls/watch-threads.ts";
 import type { Activity } from "../steps/activity.ts";
 import { type Fault, stepBetween } from "../steps/fault.ts";
 import type { ModelTask } from "./model-task.ts";
-import { type Standing, Watchdog } from "./watchdog.ts";
-import { WORKER } from "./worker-group.ts";
+import { Watchdog, type WorkerStatus } from "./watchdog.ts";
+import { MOST_LOADING_MILLISECONDS, WORKER } from "./worker-group.ts";
 import { workerPool } from "./worker-pool.ts";
 
-/** What a thread is sent that tries the steps of one state. */
+/** The task of a thread that tries the steps of one state, one by one. */
 export interface TrialTask extends ModelTask {
-  /** A packed state; without one, the first states are made. */
+  /** A packed state; without one, the thread generates the initial states. */
   readonly state: Int32Array | undefined;
-  /** Of a {@link Board}. */
-  readonly board: SharedArrayBuffer;
+  /** The buffer of a {@link CurrentAttempt}. */
+  readonly attempt: SharedArrayBuffer;
 }
 
 /** Something that a thread is about to try. */
 interface Attempt {
-  /** A step as a person names it, or the action whose parameters are chosen. */
+  /** The label of a step, or the name of the action whose parameters are being chosen. */
   readonly name: string;
   readonly isStep: boolean;
 }
@@ -34,8 +34,8 @@ const HEAD = 3;
 /** Characters of a name; what is longer is cut. */
 const LONGEST = 4096;
 
-/** What a thread is trying, where another one can read it: who is caught in an attempt sends no messages. */
-export class Board {
+/** Publishes a thread's current attempt in shared memory, since a thread that is stuck sends no messages. */
+export class CurrentAttempt {
   readonly buffer: SharedArrayBuffer;
   readonly #head: Int32Array;
   readonly #name: Uint16Array;
@@ -46,7 +46,7 @@ export class Board {
     this.#name = new Uint16Array(buffer, 4 * HEAD);
   }
 
-  /** To be called before each attempt. */
+  /** Call this before each attempt. */
   note({ name, isStep }: Attempt): void {
     const length = Math.min(name.length, LONGEST);
     for (let i = 0; i < length; i++) this.#name[i] = name.charCodeAt(i);
@@ -66,26 +66,25 @@ export class Board {
   }
 }
 
-/** A worker, and what in the model keeps it. */
+/** A worker, and the model code in which it is stuck. */
 export interface EndlessCode {
   readonly worker: number;
   readonly fault: Fault;
 }
 
 export interface EndlessOptions {
-  /** How long a step or a question may take, and how often {@link EndlessWatch.look} is called in that time. */
+  /** How long a step or a property may take, and how often {@link EndlessWatch.look} is called in that time. */
   readonly seconds: number;
   readonly looks: number;
   readonly activities: readonly Activity[];
-  /** What else changes as a worker gets on. */
+  /** Another counter that changes when a worker makes progress. */
   readonly countOf?: (worker: number) => number;
-  /** Its abort stops the workers, as soon as none of them is at model code. */
+  /** Its abort stops the workers, as soon as none of them is in model code. */
   readonly signal: AbortSignal | undefined;
 }
 
-/** How often it is looked how far a trial is, and how long a thread is waited for that loads the model. */
+/** How often a trial is polled. */
 const LOOK_MILLISECONDS = 50;
-const MOST_LOADING_MILLISECONDS = 10_000;
 
 /** The label of the threads that work on a task. */
 export function labelOf({ reference, bounds, budgets }: ModelTask): string {
@@ -93,12 +92,16 @@ export function labelOf({ reference, bounds, budgets }: ModelTask): string {
 }
 
 /**
- * Watches workers for model code that does not end within some seconds. A worker that stays at a state may have very many
- * choices there, so another thread tries them one by one and names the endless step. A debugger meanwhile follows the workers
- * themselves, and finds what such a trial does not repeat. Workers that are to stop are given up if they stay too long.
+ * Watches workers for model code that does not end within some seconds. A worker that stays in one state may just have
+ * very many choices there, so another thread tries them one by one and names the endless step. Meanwhile a debugger
+ * follows the workers themselves, and finds what such a trial does not reproduce. Workers that should stop but take too
+ * long are abandoned.
  */
 export class EndlessWatch {
-  /** Settles when something is found, or the workers are given up. Rejects with the place of endless code whose state is unknown. */
+  /**
+   * Resolves when endless code is found or the workers are abandoned. Rejects with the code's location if its state is
+   * unknown.
+   */
   readonly outcome: Promise<EndlessCode | "given up">;
   readonly #instance: Instance;
   readonly #task: ModelTask;
@@ -114,8 +117,8 @@ export class EndlessWatch {
   /** Ends the debugger's watch, while there is one. */
   #following: AbortController | undefined;
   #hasFoundCall = false;
-  /** Watches the memory while some worker stays at one thing. */
-  #hasSwollen: (() => boolean) | undefined;
+  /** Watches the memory while some worker stays in one call. */
+  #hasGrown: (() => boolean) | undefined;
 
   constructor(instance: Instance, task: ModelTask, options: EndlessOptions) {
     this.#instance = instance;
@@ -128,17 +131,17 @@ export class EndlessWatch {
     });
   }
 
-  /** To be called at regular times. */
+  /** Call this at regular intervals. */
   look(): void {
     const { signal, seconds } = this.#options;
     const workers = this.#watchdog.look();
     const quiet = workers.filter(({ looks }) => looks >= this.#looksIn(quietSeconds(seconds)));
-    const stuck = quiet.filter(({ occupation }) => occupation !== undefined);
+    const stuck = quiet.filter(({ running }) => running !== undefined);
     for (const worker of stuck) this.#examine(worker);
-    // A debugger slows a thread down, so it leaves workers alone that get on.
-    const isAtOneThing = workers.some(({ occupation, looks }) => occupation !== undefined && looks > 0);
-    this.#hasSwollen = isAtOneThing ? (this.#hasSwollen ?? watchMemory()) : undefined;
-    if (stuck.length > 0 || quiet.length === workers.length || this.#hasSwollen?.())
+    // A debugger slows a thread down, so it is not attached while the workers make progress.
+    const isAtOneThing = workers.some(({ running, looks }) => running !== undefined && looks > 0);
+    this.#hasGrown = isAtOneThing ? (this.#hasGrown ?? watchMemory()) : undefined;
+    if (stuck.length > 0 || quiet.length === workers.length || this.#hasGrown?.())
       this.#following ??= this.#follow();
     else {
       this.#following?.abort();
@@ -151,7 +154,7 @@ export class EndlessWatch {
     if (++this.#looksSinceAbort > this.#looksIn(patience) && !isNaming) this.#tell("given up");
   }
 
-  /** Nothing is looked for any more. */
+  /** Stops watching. */
   async end(): Promise<void> {
     this.#ended.abort();
     this.#following?.abort();
@@ -171,16 +174,16 @@ export class EndlessWatch {
     return (seconds * this.#options.looks) / this.#options.seconds;
   }
 
-  #examine({ worker, occupation, mark, looks }: Standing): void {
-    if (occupation?.kind === "question") {
+  #examine({ worker, running, mark, looks }: WorkerStatus): void {
+    if (running?.kind === "property") {
       if (looks < this.#options.looks) return;
-      const { property, before, after } = occupation;
+      const { property, before, after } = running;
       const step = after === undefined ? null : stepBetween(this.#instance, before, after);
       const [name] = this.#instance.properties[property]!;
       this.#tell({ worker, fault: this.#fault(`property ${name}`, step, before) });
     } else if (this.#trial === undefined && this.#tried[worker] !== mark && !this.#hasFoundCall) {
       this.#tried[worker] = mark;
-      this.#trial = this.#try(worker, occupation?.kind === "steps" ? occupation.state : undefined);
+      this.#trial = this.#try(worker, running?.kind === "steps" ? running.state : undefined);
     }
   }
 
@@ -201,7 +204,7 @@ export class EndlessWatch {
     return following;
   }
 
-  /** Tries the steps of a state, or else makes the first states. */
+  /** Tries the steps of a state; without one, the generation of the initial states. */
   async #try(worker: number, state: Int32Array | undefined): Promise<void> {
     const attempt = await this.#findEndless(state);
     this.#trial = undefined;
@@ -218,8 +221,8 @@ export class EndlessWatch {
 
   /** The attempt that does not end; `undefined` if each one does. */
   async #findEndless(state: Int32Array | undefined): Promise<Attempt | undefined> {
-    const board = new Board();
-    const task: TrialTask = { ...this.#task, state, board: board.buffer };
+    const current = new CurrentAttempt();
+    const task: TrialTask = { ...this.#task, state, attempt: current.buffer };
     const pool = await workerPool({ module: WORKER, threads: 1 });
     let isOver = false;
     const over = (): void => {
@@ -231,9 +234,9 @@ export class EndlessWatch {
     try {
       for (;;) {
         const now = performance.now();
-        if (board.count !== count) [count, since] = [board.count, now];
+        if (current.count !== count) [count, since] = [current.count, now];
         if (isOver) return undefined;
-        if (count > 0 && now - since > this.#options.seconds * 1000) return board.last;
+        if (count > 0 && now - since > this.#options.seconds * 1000) return current.last;
         // Node 20 cannot end a thread that loads modules without ending the process.
         const hasLoaded = count > 0 || now - begun > MOST_LOADING_MILLISECONDS;
         if (this.#ended.signal.aborted && hasLoaded) return undefined;

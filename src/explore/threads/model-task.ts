@@ -1,4 +1,4 @@
-/** A model on its way to another thread, which builds it again. */
+/** Describes a model instance so that another thread can build it again. */
 
 import { prepareLibraries } from "../../model/audit/audit.ts";
 import { type Instance, instantiate, internedTypes } from "../../model/instance.ts";
@@ -9,24 +9,24 @@ export interface ModelTask {
   readonly reference: ModelReference;
   readonly bounds: Instance["bounds"];
   readonly budgets: Instance["budgets"];
-  /** Dictionaries of the types whose values are numbered as they appear. */
+  /** The shared dictionaries of the interned types. */
   readonly dictionaries: readonly SharedArrayBuffer[];
-  readonly habits: Instance["habits"];
+  readonly accessPatterns: Instance["accessPatterns"];
 }
 
 /** What a thread needs to build `instance` again. */
 export function modelTask(instance: Instance, reference: ModelReference): ModelTask {
-  const { bounds, budgets, habits } = instance;
+  const { bounds, budgets, accessPatterns } = instance;
   const dictionaries = internedTypes(instance).map(({ dictionary }) => dictionary.buffer);
-  return { reference, bounds, budgets, dictionaries, habits };
+  return { reference, bounds, budgets, dictionaries, accessPatterns };
 }
 
-/** Builds the model of a task, with the dictionaries of those who sent it. */
+/** Builds the instance of a task. It shares the sender's dictionaries. */
 export async function buildModel(task: ModelTask): Promise<Instance> {
-  const { reference, bounds, budgets, dictionaries, habits } = task;
+  const { reference, bounds, budgets, dictionaries, accessPatterns } = task;
   prepareLibraries();
   const instance = instantiate(await loadModel(reference), bounds, budgets);
-  Object.assign(instance.habits, habits);
+  Object.assign(instance.accessPatterns, accessPatterns);
   for (const [i, type] of internedTypes(instance).entries()) type.adopt(dictionaries[i]!);
   return instance;
 }

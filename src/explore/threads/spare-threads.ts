@@ -12,7 +12,7 @@ const MOST_IDLE = 2;
 /** Threads for one search. */
 export interface Lease {
   readonly pool: Piscina;
-  /** Gives them back when all their tasks are done; the search took `bytes`. */
+  /** Returns the threads when all their tasks are done. `bytes` is the memory that the search took. */
   release(bytes: number): Promise<void>;
 }
 
@@ -30,12 +30,17 @@ export async function newThreads(options: PoolOptions): Promise<Lease> {
   return { pool, release: () => pool.destroy() };
 }
 
-/** A kept thread also keeps the variables of its modules, so this is only for models that are known to keep nothing there. */
+/**
+ * A reused thread keeps the variables of its modules, so this is only for models that are known to store nothing there.
+ */
 export class SpareThreads {
   readonly #idle: Spare[] = [];
   #room = MOST_IDLE;
 
-  /** Threads that have not run the model's bodies yet: with a second layout of states, V8 makes them half as fast. */
+  /**
+   * Leases threads that have not run the model's bodies yet: with a second layout of states, V8 makes them half as
+   * fast.
+   */
   async lease(wanted: PoolOptions, instance: Instance): Promise<Lease> {
     const [options, own] = [JSON.stringify(wanted), bodiesOf(instance)];
     const at = this.#idle.findLastIndex(

@@ -1,40 +1,40 @@
-/** Notices a worker that does not get on: the model's code does not end, so nobody else will tell. */
+/** Notices workers that make no progress. A worker that is stuck in model code cannot report that itself. */
 
-import type { Activity, Occupation } from "../steps/activity.ts";
+import type { Activity, RunningCode } from "../steps/activity.ts";
 
-/** What a worker is at, and for how long. */
-export interface Standing {
+/** What a worker is running, and for how long. */
+export interface WorkerStatus {
   readonly worker: number;
-  /** `undefined` where the worker has not said that it runs model code. */
-  readonly occupation: Occupation | undefined;
-  /** Changes as soon as the worker gets on. */
+  /** `undefined` unless the worker has recorded that it runs model code. */
+  readonly running: RunningCode | undefined;
+  /** Changes whenever the worker makes progress. */
   readonly mark: string;
-  /** For how many looks the mark has stayed the same. */
+  /** For how many polls the mark has stayed the same. */
   readonly looks: number;
 }
 
 export class Watchdog {
   readonly #activities: readonly Activity[];
   readonly #countOf: (worker: number) => number;
-  #last: readonly Standing[] = [];
+  #last: readonly WorkerStatus[] = [];
 
-  /** @param countOf what else changes as a worker gets on */
+  /** @param countOf another counter that changes when a worker makes progress */
   constructor(activities: readonly Activity[], countOf: (worker: number) => number = () => 0) {
     this.#activities = activities;
     this.#countOf = countOf;
   }
 
-  /** Looks at all workers. */
-  look(): readonly Standing[] {
+  /** Polls all workers. */
+  look(): readonly WorkerStatus[] {
     this.#last = this.#activities.map((activity, worker) => {
-      const { occupation } = activity;
+      const { running } = activity;
       const mark = `${activity.mark},${this.#countOf(worker)}`;
       const last = this.#last[worker];
-      return { worker, occupation, mark, looks: last?.mark === mark ? last.looks + 1 : 0 };
+      return { worker, running, mark, looks: last?.mark === mark ? last.looks + 1 : 0 };
     });
     return this.#last;
   }
 }
 
-/** How long a step or an answer may take where nothing is said. */
+/** How long a step or a property may take by default. */
 export const STEP_SECONDS = 30;

@@ -1,13 +1,13 @@
-/** The worker threads of one run. */
+/** Starts, pauses and ends the worker threads of one search. */
 
 import { setTimeout as wait } from "node:timers/promises";
 import { MessageChannel, type MessagePort } from "node:worker_threads";
-import type { BorderTask } from "../kernel/border.ts";
 import { buffersOf, Control, type Memory, type MemoryBuffers } from "../kernel/memory.ts";
+import type { RouterTask } from "../kernel/partition-router.ts";
 import type { Independence } from "../reduce/stubborn.ts";
 import type { IdGroup } from "../reduce/symmetry.ts";
+import type { Limits } from "../search/limits.ts";
 import type { SearchReport } from "../search/report.ts";
-import type { Limits } from "../search/search.ts";
 import type { ModelTask } from "./model-task.ts";
 import type { Lease } from "./spare-threads.ts";
 import type { PoolOptions } from "./worker-pool.ts";
@@ -18,14 +18,14 @@ export interface WorkerTask extends ModelTask {
   readonly limits: Limits;
   readonly properties: readonly string[];
   readonly worker: number;
-  /** Blocks to be taken before all else. */
+  /** Blocks to expand first. */
   readonly unsettled: readonly number[];
-  /** Ids that are taken for interchangeable. */
+  /** Interchangeable ids. */
   readonly groups: readonly IdGroup[];
   readonly order: Independence | undefined;
-  /** Where the worker reports when it rests; without it, it never does. */
+  /** Where the worker reports when it pauses. Without a port, it never pauses. */
   readonly port: MessagePort | undefined;
-  readonly border: BorderTask | undefined;
+  readonly router: RouterTask | undefined;
 }
 
 export interface WorkerGroupOptions {
@@ -35,23 +35,23 @@ export interface WorkerGroupOptions {
   readonly unsettled: readonly number[];
   readonly groups: readonly IdGroup[];
   readonly order: Independence | undefined;
-  /** What each worker may take for itself, besides the memory they share. */
+  /** The heap limit of each worker, besides the shared memory. */
   readonly heapBytes: number;
-  /** Whether the workers can be made to rest. */
-  readonly canRest: boolean;
-  /** When the workers after the first are to be started; all at once without it. */
+  /** Whether the workers can be paused for a snapshot. */
+  readonly canPause: boolean;
+  /** The workers after the first start when this resolves; without it, all start at once. */
   readonly others: Promise<unknown> | undefined;
   /** One for each worker, if the search is a partition of a larger one. */
-  readonly borders: readonly BorderTask[] | undefined;
-  /** Gives the threads. */
+  readonly routers: readonly RouterTask[] | undefined;
+  /** Provides the threads. */
   readonly lease: (options: PoolOptions) => Promise<Lease>;
 }
 
-/** Carries out the tasks of a search. */
+/** The module that worker threads run. */
 export const WORKER = new URL("./worker.js", import.meta.url);
 
-/** How long to wait for threads that load, and how often to look. */
-const MOST_LOADING_MILLISECONDS = 10_000;
+/** How long to wait for threads that are loading the model, and how often to poll them. */
+export const MOST_LOADING_MILLISECONDS = 10_000;
 const LOADING_MILLISECONDS = 20;
 
 export class WorkerGroup {
@@ -64,9 +64,9 @@ export class WorkerGroup {
   #finished = 0;
   #hasEnded = false;
   #told: SearchReport[] = [];
-  #onRest: ((reports: readonly SearchReport[]) => void) | undefined;
+  #onPause: ((reports: readonly SearchReport[]) => void) | undefined;
 
-  /** As many workers as share the memory. */
+  /** Creates as many workers as the memory was reserved for. */
   static async start(model: ModelTask, options: WorkerGroupOptions): Promise<WorkerGroup> {
     const { heapBytes, memory, lease } = options;
     const threads = await lease({ module: WORKER, threads: memory.workers, heapBytes });
@@ -76,14 +76,14 @@ export class WorkerGroup {
   private constructor(
     threads: Lease,
     model: ModelTask,
-    { others, canRest, unsettled, memory, groups, order, limits, properties, borders }: WorkerGroupOptions,
+    { others, canPause, unsettled, memory, groups, order, limits, properties, routers }: WorkerGroupOptions,
   ) {
     const { workers } = memory;
     this.#memory = memory;
     this.#threads = threads;
     this.#others = others;
     if (others !== undefined) memory.control[Control.awake] = 1;
-    this.#channels = canRest ? Array.from({ length: workers }, () => new MessageChannel()) : [];
+    this.#channels = canPause ? Array.from({ length: workers }, () => new MessageChannel()) : [];
     for (const { port1 } of this.#channels) {
       port1.on("message", (report: SearchReport) => this.#tell(report));
       // The port must not keep a process alive whose workers are gone.
@@ -99,7 +99,7 @@ export class WorkerGroup {
       worker,
       unsettled: worker === 0 ? unsettled : [],
       port: this.#channels[worker]?.port2,
-      border: borders?.[worker],
+      router: routers?.[worker],
     }));
   }
 
@@ -128,25 +128,25 @@ export class WorkerGroup {
   async #startOne(task: WorkerTask): Promise<SearchReport> {
     this.#started++;
     const report: SearchReport = await this.#threads.pool.run(task, {
-      transferList: [task.port, task.border?.port].filter((port) => port !== undefined),
+      transferList: [task.port, task.router?.port].filter((port) => port !== undefined),
     });
     this.#finished++;
     return report;
   }
 
   /**
-   * Brings all workers that take part to rest between two blocks, calls `meanwhile` with what they found so far, and lets
-   * them go on. If the search ends before, it is not called.
+   * Pauses all active workers between two blocks, calls `meanwhile` with their reports, and resumes them. If the search
+   * ends first, `meanwhile` is not called.
    */
-  rest(meanwhile: (reports: readonly SearchReport[]) => void): void {
-    this.#onRest = meanwhile;
+  pause(meanwhile: (reports: readonly SearchReport[]) => void): void {
+    this.#onPause = meanwhile;
     Atomics.store(this.#memory.control, Control.pause, 1);
   }
 
   /**
-   * Ends the threads, whatever they are at. Node 20 cannot end one that is loading modules without ending the process, so
-   * those that still do are waited for.
-   * @param bytes what the search took
+   * Ends the threads, whatever they are doing. It first waits for those that are loading modules, because Node 20
+   * cannot end such a thread without ending the process.
+   * @param bytes the memory that the search took
    */
   async end(bytes: number): Promise<void> {
     this.#hasEnded = true;
@@ -162,7 +162,7 @@ export class WorkerGroup {
   #tell(report: SearchReport): void {
     this.#told.push(report);
     if (this.#told.length < this.#memory.control[Control.awake]!) return;
-    this.#onRest!(this.#told);
+    this.#onPause!(this.#told);
     this.#told = [];
     Atomics.store(this.#memory.control, Control.pause, 0);
     Atomics.notify(this.#memory.control, Control.pause);

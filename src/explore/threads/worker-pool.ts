@@ -1,17 +1,17 @@
-/** Threads for the long tasks of one run. */
+/** Creates a pool of worker threads for the long tasks of one run. */
 
 import type { Piscina } from "piscina";
 
 export interface PoolOptions {
-  /** The module whose default export, or a named one, carries a task out. */
+  /** The module whose default export, or a named one, runs a task. */
   readonly module: URL;
-  /** How many at the most: one is started at once, the others when there are tasks for them. */
+  /** The most threads. One starts at once, the others when there are tasks for them. */
   readonly threads: number;
-  /** What each may take for itself; without it, what the engine gives. */
+  /** The heap limit of each thread; V8's default without it. */
   readonly heapBytes?: number;
 }
 
-/** The library is loaded here, so that models, which import the whole engine, do without it. */
+/** Imports the library on demand, so that models, which import the whole engine, do not load it. */
 export async function workerPool({ module, threads, heapBytes }: PoolOptions): Promise<Piscina> {
   const { Piscina } = await import("piscina");
   return new Piscina({
@@ -22,7 +22,7 @@ export async function workerPool({ module, threads, heapBytes }: PoolOptions): P
     ...(heapBytes !== undefined && {
       resourceLimits: {
         maxOldGenerationSizeMb: Math.floor(heapBytes / 2 ** 20),
-        // Programs leave much behind, of which little lasts.
+        // Programs allocate many short-lived objects.
         maxYoungGenerationSizeMb: 192,
       },
     }),

@@ -1,7 +1,12 @@
 /** The promises of a model's code, and the words for breaking them. */
 
+import { Misread } from "../../schema/drafts/type.ts";
+
 /** A body that is not deterministic, or not done with its guards when it writes. */
 export class Breach extends Error {}
+
+/** A mistake that the audit found in a property. The message names the property. */
+export class PropertyMisread extends Misread {}
 
 export const BROKEN = {
   wrote: "wrote to the state and then returned false",

@@ -3,7 +3,7 @@
  * when it runs again at once, whereas one with a cache reads more on a miss. So this check must come before the search.
  */
 
-import { noHabits } from "../../schema/drafts/replaced.ts";
+import { noAccessPatterns } from "../../schema/drafts/replaced.ts";
 import { Unit } from "../../schema/drafts/unit.ts";
 import type { Instance } from "../instance.ts";
 import { choices } from "../plain.ts";
@@ -35,8 +35,8 @@ function findIn(instance: Instance): Caching | undefined {
     Int32Array,
   ];
   // An element that a body assigns must not stand in the draft from then on.
-  const habits = { ...noHabits(), assignsElements: true };
-  const unit = new Unit(state, { read, written: { wrote, added } }, habits);
+  const accessPatterns = { ...noAccessPatterns(), assignsElements: true };
+  const unit = new Unit(state, { read, written: { wrote, added } }, accessPatterns);
   const draft: unknown = unit.evaluate(
     `${root.accessor(unit)}("", ${unit.bind(address as object, "address")})`,
   );

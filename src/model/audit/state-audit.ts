@@ -11,6 +11,7 @@ import { ActionError, choices, labelOf, Stage, type StepLabel } from "../plain.t
 import type { Property } from "../property.ts";
 import { thrownText } from "../thrown.ts";
 import { ArraySizes } from "./array-size.ts";
+import { PropertyMisread } from "./breach.ts";
 import { Constants } from "./constants.ts";
 import { contentOf } from "./content.ts";
 import { COMPARED, type Identities, overlap, Sharing } from "./identity.ts";
@@ -124,7 +125,7 @@ export class StateAudit {
         for (const code of this.#questions(property, state, successors))
           this.#auditCode(code, property, (other) => this.#questions(property, other, []));
       } catch (error) {
-        throw new Misread(`property ${name} threw ${thrownText(error)}`, { cause: error });
+        throw new PropertyMisread(`property ${name} threw ${thrownText(error)}`, { cause: error });
       }
     }
   }

@@ -1,7 +1,7 @@
 import type { Address } from "./type.ts";
 
 /** What bodies do that costs time to provide for: it is done for models that do it. */
-export interface Habits {
+export interface AccessPatterns {
   /** They assign elements of arrays of records. */
   assignsElements: boolean;
   /** They replace records or other parts whole, so that the end of each call has to be noted. */
@@ -15,7 +15,7 @@ export interface Habits {
 }
 
 /** What is known of bodies that nobody has looked at. */
-export const noHabits = (): Habits => ({
+export const noAccessPatterns = (): AccessPatterns => ({
   assignsElements: false,
   replacesRecords: false,
   keepsReplaced: false,
@@ -24,18 +24,20 @@ export const noHabits = (): Habits => ({
 });
 
 /** Whether what bodies did is right where `provided` was provided for. */
-export function areProvidedFor(seen: Habits, provided: Habits): boolean {
+export function areProvidedFor(seen: AccessPatterns, provided: AccessPatterns): boolean {
   // What provides for one of these provides for those before it.
   const vital = ["replacesRecords", "keepsReplaced", "assignsElements"] as const;
-  return vital.findLastIndex((habit) => seen[habit]) <= vital.findLastIndex((habit) => provided[habit]);
+  return (
+    vital.findLastIndex((pattern) => seen[pattern]) <= vital.findLastIndex((pattern) => provided[pattern])
+  );
 }
 
-/** A body has a habit that was not provided for: what it did may be wrong, and so may steps that were taken before. */
+/** A body has an access pattern that was not provided for: what it did may be wrong, and so may steps that were taken before. */
 export class Unforeseen extends TypeError {
-  readonly habit: keyof Habits;
-  constructor(habit: keyof Habits, message: string) {
+  readonly pattern: keyof AccessPatterns;
+  constructor(pattern: keyof AccessPatterns, message: string) {
     super(message);
-    this.habit = habit;
+    this.pattern = pattern;
   }
 }
 
@@ -55,25 +57,25 @@ export class Replaced {
   call = 0;
   /** Interrupts whoever uses it. */
   readonly gone: object = new Proxy({}, { get: () => this.interrupt("keepsReplaced") });
-  readonly #habits: Habits;
+  readonly #accessPatterns: AccessPatterns;
   /** Made once, because a stack trace takes long. */
-  readonly #errors: { [habit in keyof Habits]?: Unforeseen } = {};
+  readonly #errors: { [pattern in keyof AccessPatterns]?: Unforeseen } = {};
 
-  constructor(habits: Habits) {
-    this.#habits = habits;
+  constructor(accessPatterns: AccessPatterns) {
+    this.#accessPatterns = accessPatterns;
   }
 
   /** @throws Unforeseen always */
-  interrupt(habit: keyof Habits): never {
-    this.#habits[habit] = this.#habits.replacesRecords = true;
+  interrupt(pattern: keyof AccessPatterns): never {
+    this.#accessPatterns[pattern] = this.#accessPatterns.replacesRecords = true;
     this.isInterrupted = this.isPending = true;
-    this.#errors[habit] ??= new Unforeseen(habit, "a part of the state was replaced");
-    throw this.#errors[habit];
+    this.#errors[pattern] ??= new Unforeseen(pattern, "a part of the state was replaced");
+    throw this.#errors[pattern];
   }
 
   /** Ends a call: nobody holds the drafts that it retired. */
   settle(): void {
-    this.#habits.replacesRecords = true;
+    this.#accessPatterns.replacesRecords = true;
     this.#endCall();
   }
 
@@ -82,7 +84,7 @@ export class Replaced {
     this.call++;
   }
 
-  /** Runs `init`, which may replace parts without making that a habit of the model. */
+  /** Runs `init`, which may replace parts without making that an access pattern of the model. */
   foresee(call: () => unknown): unknown {
     this.isForeseen = true;
     const answer = call();

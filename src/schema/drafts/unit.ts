@@ -12,7 +12,7 @@ import { noted } from "./alarm.ts";
 import { hide, seal } from "./collection.ts";
 import { GuardedArrays } from "./guarded-arrays.ts";
 import { OpenArrays } from "./open-arrays.ts";
-import { type Habits, noHabits, Replaced } from "./replaced.ts";
+import { type AccessPatterns, noAccessPatterns, Replaced } from "./replaced.ts";
 import { bitCount, join, OutOfRange, type Scalar } from "./type.ts";
 
 /** Words of bits that accessors note. Whoever has them may clear them at any time. */
@@ -58,7 +58,7 @@ export class Unit {
   readonly opened = new OpenArrays();
   /** Whether every write sets `dirty.is`, so that a wide state which nobody wrote to need not be compared. */
   readonly marksWrites: boolean;
-  readonly #habits: Habits;
+  readonly #accessPatterns: AccessPatterns;
   readonly #constants = new Map<unknown, string>();
   readonly #definitions = new Map<object | string, string>();
   readonly #source: string[] = [];
@@ -66,16 +66,21 @@ export class Unit {
   #fresh = 0;
 
   /**
-   * @param habits what is known of bodies; whether they index arrays is noted there
+   * @param accessPatterns what is known of bodies; whether they index arrays is noted there
    * @param canOpen whether arrays are closed after each body or property, and left with each state; not where it is noted what is
    * written
    */
-  constructor(words: Int32Array, notes?: Notes, habits: Habits = noHabits(), canOpen = false) {
+  constructor(
+    words: Int32Array,
+    notes?: Notes,
+    accessPatterns: AccessPatterns = noAccessPatterns(),
+    canOpen = false,
+  ) {
     this.#length = words.length;
     this.#notes = notes;
-    this.#habits = habits;
-    this.replaced = new Replaced(habits);
-    this.opensArrays = canOpen && habits[notes === undefined ? "indexesArrays" : "readsElements"];
+    this.#accessPatterns = accessPatterns;
+    this.replaced = new Replaced(accessPatterns);
+    this.opensArrays = canOpen && accessPatterns[notes === undefined ? "indexesArrays" : "readsElements"];
     this.marksWrites = notes === undefined && words.length > MOST_NARROW_WORDS;
     this.#constants
       .set(words, "w")
@@ -165,8 +170,8 @@ export class Unit {
 
   /** Source that runs where an element of an array of values is read or written by its index. */
   get noteIndexing(): string {
-    const habit = this.#notes ? "readsElements" : "indexesArrays";
-    return `${this.bind(this.#habits, "habits")}.${habit} = true;`;
+    const pattern = this.#notes ? "readsElements" : "indexesArrays";
+    return `${this.bind(this.#accessPatterns, "accessPatterns")}.${pattern} = true;`;
   }
 
   /** Source that packs what a body changed in the arrays it was given. */
@@ -201,14 +206,14 @@ export class Unit {
   /** Source that follows each call of a body whose answer is in `given`. It guards the arrays of the accessors made so far. */
   get afterBody(): string {
     const close = this.opensArrays ? "opened.count === 0 || opened.close()," : "";
-    if (!this.#constants.has(this.guard) || this.#habits.assignsElements) return close;
+    if (!this.#constants.has(this.guard) || this.#accessPatterns.assignsElements) return close;
     return `${close} given === false || ${this.bind(this.#guarded, "guarded")}.afterStep(),`;
   }
 
   /** Makes sure that an assignment to an element of an array of drafts is noticed. */
   readonly guard = (path: string, array: unknown[]): readonly unknown[] => {
     if (this.onlyLooks) return Object.freeze(array);
-    if (this.#habits.assignsElements) return noticing(array, this.replaced);
+    if (this.#accessPatterns.assignsElements) return noticing(array, this.replaced);
     this.#guarded.add(path, array);
     return array;
   };

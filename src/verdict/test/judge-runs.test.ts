@@ -175,10 +175,10 @@ describe("a property of whole runs", () => {
     const instance = instantiate(proposer("weak"));
     const other = "choose other properties with --property";
     expect(() => findIndependence(instance)).toThrow(
-      `proposer: --reduce order is not possible with decides, a property of whole runs; ${other}`,
+      `proposer: --reduce order is not possible with decides, a liveness property; ${other}`,
     );
     expect(() => findSymmetry(instance)).toThrow(
-      `proposer: --reduce symmetry is not possible with decides, a property of whole runs, which tell ids apart; ${other}`,
+      `proposer: --reduce symmetry is not possible with decides, a liveness property, which tells ids apart; ${other}`,
     );
   });
 });

@@ -80,7 +80,7 @@ theorem t: always C n == 0 given clients = 1, each get(), times = 1;\n`;
     expect(runs.map(({ groups }) => groups.length)).toEqual([1, 0]);
     expect(runs.map(({ repeat }) => repeat.includes("--reduce"))).toEqual([true, false]);
     await expect(plan(`${file}:other`, "--reduce", "symmetry")).rejects.toThrow(
-      `${file}:other: --reduce symmetry is not possible: its clients make different calls; check it without`,
+      `${file}:other: --reduce symmetry is not possible: its clients make different calls; check it without the reduction`,
     );
     await expect(plan(file, "--bound", "clients=3")).rejects.toThrow(
       `${file}:same: clients can only be 2, not 3: change it in theorem \`same\`, ${file}:2:36`,

@@ -192,7 +192,7 @@ describe.concurrent("a search is not split", () => {
 
   test.each([
     ["mutex", /mutex cannot be split: its states have interned values/],
-    ["two-phase-commit --property settles", /settles is a property of whole runs/],
+    ["two-phase-commit --property settles", /settles is a liveness property/],
     ["paxos --reduce order", /^--reduce order needs all states on one machine/],
     ["paxos --disk states", /leave out --disk$/],
     ["paxos --checkpoint ..", /is outside of this folder/],

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { loadCatalog } from "../../../../models/catalog.ts";
-import { noHabits } from "../../../schema/drafts/replaced.ts";
+import { noAccessPatterns } from "../../../schema/drafts/replaced.ts";
 import { readTool } from "../../process/tool.ts";
 import { type Announcement, planAnnounced, readAnnouncement } from "../../queue/announcement.ts";
 import { counting, expectRefused, folder } from "../fixtures/command.ts";
@@ -43,7 +43,7 @@ describe("a worker", () => {
     ["a file above its folder", { target: "../model.ts" }, /outside of the worker's folder/],
     [
       "checkpoints above its folder",
-      { partitions: 2, shape: "", groups: [], habits: noHabits(), saveTo: "../run" },
+      { partitions: 2, shape: "", groups: [], habits: noAccessPatterns(), saveTo: "../run" },
       /checkpoints are outside/,
     ],
     ["a file anywhere", { target: "/model.ts" }, /outside of the worker's folder/],

@@ -66,7 +66,7 @@ describe("a search reduced by symmetry", () => {
       });
     const refusal = (model: Model) => () => findSymmetry(instantiate(model));
     expect(refusal(owned(0, () => true))).toThrow(
-      "owned: --reduce symmetry is not possible: n1 and n2 are not interchangeable: the first states tell them apart; an `init` with a parameter gives one first state for each",
+      "owned: --reduce symmetry is not possible: n1 and n2 are not interchangeable: the initial states tell them apart; give `init` a parameter, so that each of them has an initial state",
     );
     expect(refusal(owned(null, (owner) => owner !== 0))).toThrow(
       /property fair tells them apart; choose other properties with --property$/,
@@ -93,7 +93,7 @@ describe("a search reduced by symmetry", () => {
         })),
     });
     expect(() => findSymmetry(instantiate(broken))).toThrow(
-      "broken: --reduce symmetry is not possible: `rename` of [] threw TypeError: no idea; check it without",
+      "broken: --reduce symmetry is not possible: `rename` of [] threw TypeError: no idea; check it without the reduction",
     );
   });
 

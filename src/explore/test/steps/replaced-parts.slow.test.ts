@@ -97,7 +97,7 @@ const maxBytes = 2 ** 22;
 describe.each([false, true])("Where arrays are open (%s), a body", (indexesArrays) => {
   const search = (body: Body) => {
     const instance = once(body);
-    instance.habits.indexesArrays = indexesArrays;
+    instance.accessPatterns.indexesArrays = indexesArrays;
     return { instance, ...explore(instance, { maxBytes }) };
   };
 
@@ -124,7 +124,7 @@ describe.each([false, true])("Where arrays are open (%s), a body", (indexesArray
       s.a = { ...s.a, point: { x: s.a.point.x + 1 } };
       s.a.cells[1] = s.a.point.x;
     });
-    expect([ending, instance.habits.keepsReplaced]).toEqual(["complete", false]);
+    expect([ending, instance.accessPatterns.keepsReplaced]).toEqual(["complete", false]);
   });
 });
 

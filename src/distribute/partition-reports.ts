@@ -1,4 +1,4 @@
-/** The coordinator's record of what the partitions have reported. */
+/** Sends the coordinator's orders, and collects the partitions' reports. */
 
 import type { Progress } from "../explore/explore.ts";
 import type { CoordinatorLink, Ended, Order, Report } from "./messages.ts";
@@ -11,10 +11,13 @@ export interface Observers {
   readonly onSilence?: (partition: number) => void;
 }
 
-/** Reports of progress from the coordinator's own partition, which sends ten a second. A clock would run on while this process is stopped. */
+/**
+ * The timeout for a silent partition, counted in progress reports of the coordinator's own partition, which sends ten a
+ * second. A clock would run on while this process is suspended.
+ */
 const LONGEST_SILENCE = 200;
 
-export class RollCall {
+export class PartitionReports {
   readonly #link: CoordinatorLink;
   readonly #count: number;
   readonly #observers: Observers;
@@ -22,7 +25,7 @@ export class RollCall {
   readonly #silences = new Map<number, number>();
   /** The latest report of each kind, by partition. A partition that nobody keeps yet has no entry. */
   readonly #latest = new Map<number, { [Kind in Report["kind"]]?: Answer<Kind> }>();
-  /** A wait that is given up leaves its message to the next one. */
+  /** The pending receive. If a wait is abandoned, the next wait gets its message. */
   #receiving: Promise<void> | undefined;
 
   constructor(link: CoordinatorLink, count: number, observers: Observers) {

@@ -1,26 +1,27 @@
-/** What a worker of a search counted that stays so when the search goes on later, from a snapshot. */
+/** Tracks the point from which a worker's search can be resumed: its final counts, and the blocks to expand again. */
 
 import type { SearchReport } from "./report.ts";
 
-/** Steps and events. What was found since is found again when a search goes on. */
+/** Counts of steps and events. A resumed search finds again whatever was found after them. */
 type Totals = Omit<SearchReport["settled"], "unsettled">;
 
-/** Nothing is kept where nobody can go on. */
-export class Settling {
+/** It tracks nothing unless the search can be resumed. */
+export class ResumePoint {
   readonly #isKept: boolean;
   readonly #count: () => Totals;
-  /** Blocks that are to be taken before all else. */
+  /** Blocks that must be expanded first. */
   readonly #first: number[];
-  /** Blocks begun whose states may be on their way still; the last of them may be in hand. */
+  /** Started blocks whose successors may still be in flight. The last may be the current block. */
   #begun: number[] = [];
   #isInBlock = false;
-  /** What was counted before the blocks begun, and before the one in hand. */
+  /** The counts before the started blocks, and before the current block. */
   #settled: Totals;
   #beforeBlock: Totals;
 
   /**
-   * @param unsettled blocks whose steps are to be taken before all else, where a search goes on that was stopped in the middle of them
-   * @param count what was counted so far
+   * @param unsettled in a resumed search, the blocks that the stop interrupted
+   * @param isKept whether the search can be resumed
+   * @param count returns the counts so far
    */
   constructor(unsettled: readonly number[], isKept: boolean, count: () => Totals) {
     this.#first = [...unsettled];
@@ -29,7 +30,7 @@ export class Settling {
     this.#settled = this.#beforeBlock = count();
   }
 
-  /** The next of the blocks to be taken before all else. */
+  /** The next block that must be expanded first. */
   next(): number | undefined {
     return this.#first.shift();
   }
@@ -41,12 +42,12 @@ export class Settling {
     this.#beforeBlock = this.#count();
   }
 
-  /** The steps of the block in hand were taken. */
+  /** The current block is fully expanded. */
   end(): void {
     this.#isInBlock = false;
   }
 
-  /** All that the blocks begun lead to is known now, but for the one in hand. */
+  /** All successors of the started blocks have been looked up, except for those of the current block. */
   settle(): void {
     if (!this.#isKept) return;
     this.#begun = this.#isInBlock ? this.#begun.slice(-1) : [];

@@ -1,4 +1,4 @@
-/** Asks what follows from a few bits of a state alone, whatever the others are. */
+/** Evaluates a guard on a state of which only a few bits are known, to see whether those bits alone make it false. */
 
 import type { Instance } from "../../model/instance.ts";
 import { muted } from "../../schema/drafts/alarm.ts";
@@ -11,13 +11,13 @@ export interface Bits extends Position {
   readonly mask: number;
 }
 
-/** Code that looks more often than this is taken for endless. */
+/** Code that reads more often than this is assumed to be endless. */
 const MOST_LOOKS = 1000;
 
-/** Thrown into code that looks at other bits: nobody is to see a state that is made up. */
+/** Thrown into code that reads an unknown bit, since model code must not see a made-up state. */
 class LooksElsewhere extends Error {}
 
-export class Peek {
+export class PartialEvaluator {
   readonly #words: Int32Array;
   readonly #draft: unknown;
   #word = 0;
@@ -37,7 +37,7 @@ export class Peek {
     this.#draft = unit.evaluate(`${instance.root.accessor(unit)}("", ${address})`);
   }
 
-  /** Whether `test` answers `false` where some bits have a code, without looking at any others, or writing. */
+  /** Whether `test` returns `false` when the given bits hold `code`, without reading other bits and without writing. */
   isFalse(test: (draft: unknown) => boolean, { word, shift, mask }: Bits, code: number): boolean {
     this.#words.fill(0);
     this.#words[word] = code << shift;

@@ -1,38 +1,38 @@
-/** Runs what a model says of its states, and knows what was being asked when that threw or does not end. */
+/** Calls the code of properties, and remembers the current call in case it throws or never returns. */
 
 import { seen } from "../../model/audit/probes.ts";
 import { alarm } from "../../schema/drafts/alarm.ts";
 import type { Activity } from "./activity.ts";
 
-/** What a property is asked about: a state, or a step. */
-export interface Question {
+/** A call of a property on a state or a step. */
+export interface PropertyCall {
   readonly property: string;
   readonly before: Int32Array;
   readonly after: Int32Array | undefined;
 }
 
-/** Asks one property a question: runs `answer`, the model's own code, about a state or a step. */
+/** Runs `answer`, which is the model's code for one property, on a state or a step. */
 export type Ask = <R>(answer: () => R, before: Int32Array, after?: Int32Array) => R;
 
-export class Questions {
+export class PropertyCalls {
   readonly #activity: Activity;
-  #open: Question | undefined;
+  #open: PropertyCall | undefined;
 
   constructor(activity: Activity) {
     this.#activity = activity;
   }
 
-  /** The question that was not answered: its property threw. */
-  get open(): Question | undefined {
+  /** The call that did not return, because its property threw. */
+  get open(): PropertyCall | undefined {
     return this.#open;
   }
 
-  /** @param index the property's number in the instance. */
+  /** Returns the function through which a property is called.  @param index the property's index in the instance */
   to(property: string, index: number): Ask {
     return (answer, before, after) => {
       this.#open = { property, before, after };
       this.#activity.ask(index, before, after);
-      // A property may be asked in the middle of the steps of another state, whose alarm has to wait.
+      // A property may run while another state is being expanded, so that state's alarm is saved and restored.
       const { error, wantsAudit } = alarm;
       alarm.error = undefined;
       alarm.wantsAudit = false;

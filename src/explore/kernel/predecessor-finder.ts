@@ -1,4 +1,4 @@
-/** Finds the states that given ones are a step away from. */
+/** Finds predecessors of given states among the stored ones. */
 
 import type { Instance } from "../../model/instance.ts";
 import { Unit } from "../../schema/drafts/unit.ts";
@@ -9,31 +9,31 @@ import { canonicalizeSource, KernelSource } from "./kernel-source.ts";
 import type { Memory } from "./memory.ts";
 
 /**
- * Tells which of some states are a step away from a stored one. This is how traces are walked backwards, level by level,
- * so that no state has to remember its parent, and the trace does not depend on which worker came first.
+ * Tells which target states are successors of a stored state. Paths are rebuilt backwards with it, level by level, so
+ * no state stores its parent, and a trace does not depend on which worker came first.
  */
-export class Matcher {
-  /** The states that are looked for, one after another. */
+export class PredecessorFinder {
+  /** The words of the targets, one state after another. */
   #targets = new Int32Array();
-  /** For each of them, whether the state in hand leads there. */
+  /** For each target, whether the current state leads to it. */
   #hits = new Uint8Array();
   readonly #words: number;
   readonly #look: (index: number, targets: Int32Array, hits: Uint8Array) => boolean;
 
-  /** Compiles the steps once, for all that is asked. */
+  /** Compiles the steps once for all queries. */
   constructor(instance: Instance, memory: Memory, groups: readonly IdGroup[]) {
     this.#words = instance.words;
     this.#look = compile(instance, memory, groups);
   }
 
-  /** States to look for from now on, packed. */
+  /** Sets the packed target states. */
   aim(targets: readonly Int32Array[]): void {
     this.#targets = new Int32Array(targets.length * this.#words);
     for (const [i, target] of targets.entries()) this.#targets.set(target, i * this.#words);
     this.#hits = new Uint8Array(targets.length);
   }
 
-  /** Those of the targets, by number, that some step leads to from the state of that index. */
+  /** The positions of the targets that are successors of the state at `index`. */
   from(index: number): readonly number[] {
     if (!this.#look(index, this.#targets, this.#hits)) return NONE;
     const found = [...this.#hits.keys()].filter((i) => this.#hits[i] === 1);
@@ -51,7 +51,7 @@ function compile(
 ): (index: number, targets: Int32Array, hits: Uint8Array) => boolean {
   const { words, transitions } = instance;
   const after = offHeap(words);
-  const unit = new Unit(after, undefined, instance.habits);
+  const unit = new Unit(after, undefined, instance.accessPatterns);
   const source = new KernelSource(unit, instance, {
     s: unit.bind(offHeap(words), "before"),
     fired: unit.bind(new Float64Array(transitions.length), "fired"),
@@ -84,7 +84,7 @@ function compile(
       hits = found;
       isHit = false;
       ${source.load(memory, "index")}
-      // A search that came to a state where an action throws saw the steps before that.
+      // If an action throws, the search also saw only the steps before it.
       try { ${actions.calls} } catch {}
       return isHit;
     };

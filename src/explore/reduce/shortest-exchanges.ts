@@ -1,9 +1,15 @@
-/** A long way exchanges the same few ids again and again: what all of it comes to is short. */
+/** Shortens a sequence of exchanges of ids. Along a long path, the same few ids are exchanged again and again. */
 
 import type { IdGroup } from "./symmetry.ts";
 
-/** As few exchanges as there need be that do the same as `exchanges`, both by their numbers in a `Canonicalizer`. */
-export function shortened(exchanges: readonly number[], groups: readonly IdGroup[]): readonly number[] {
+/**
+ * The shortest sequence with the same effect as `exchanges`. Both refer to exchanges by their index in a
+ * `Canonicalizer`.
+ */
+export function shortestExchanges(
+  exchanges: readonly number[],
+  groups: readonly IdGroup[],
+): readonly number[] {
   let offset = 0;
   return groups.flatMap(({ size }) => {
     const order = Array.from({ length: size }, (_, id) => id);
@@ -14,7 +20,7 @@ export function shortened(exchanges: readonly number[], groups: readonly IdGroup
       const at = exchange - offset;
       if (at >= 0 && at < size - 1) swap(at);
     }
-    // What puts the ids back in their order brings about the new one when it is undone.
+    // An insertion sort undoes the permutation, so its swaps in reverse order produce it.
     const back: number[] = [];
     for (let i = 1; i < size; i++) {
       for (let at = i - 1; at >= 0 && order[at]! > order[at + 1]!; at--) {

@@ -1,6 +1,6 @@
 import { fc, test } from "@fast-check/vitest";
 import { describe, expect } from "vitest";
-import { shortened } from "../../reduce/shortened.ts";
+import { shortestExchanges } from "../../reduce/shortest-exchanges.ts";
 
 const groups = [
   { sort: "a", first: 0, size: 4 },
@@ -21,7 +21,7 @@ function orderAfter(all: readonly number[]): string {
 
 describe("exchanges of neighbours", () => {
   test.prop([exchanges])("are shortened to a few that do the same", (all) => {
-    const few = shortened(all, groups);
+    const few = shortestExchanges(all, groups);
     expect(orderAfter(few)).toBe(orderAfter(all));
     expect(few.length).toBeLessThanOrEqual(Math.min(all.length, 6 + 3));
   });

@@ -1,6 +1,7 @@
 /**
- * A worker's side of a search on several machines. Each machine keeps one partition of the states. The worker collects the states of
- * other partitions in pieces and posts them to the main thread, which also hands it the pieces that arrive (`distribute/gateway.ts`).
+ * Routes states between one worker and the other machines of a distributed search. Each machine keeps one partition of
+ * the states. The worker collects the states of other partitions in pieces and posts them to the main thread, which
+ * also hands it the pieces that arrive (`distribute/gateway.ts`).
  */
 
 import { type MessagePort, receiveMessageOnPort } from "node:worker_threads";
@@ -10,7 +11,7 @@ import { offHeap } from "../steps/words.ts";
 
 /** Indices of the words that the workers of a partition share with its main thread. */
 export const Traffic = {
-  /** Pieces that were handed to workers, and how many of them they have taken in. */
+  /** Pieces that were handed to workers, and how many of them the workers have processed. */
   given: 0,
   taken: 1,
   /** Pieces that workers have posted and that have not left the machine. */
@@ -19,26 +20,28 @@ export const Traffic = {
   idleAt: 3,
   /** Set when all partitions have finished the level, until the workers begin the next one. */
   mayAdvance: 4,
-  /** The main thread counts it up to wake the workers. */
-  bell: 5,
+  /** The main thread increments it to wake the workers. */
+  wakeUps: 5,
   length: 6,
 } as const;
 
-/** Which of how many partitions a machine keeps. */
-export interface Seat {
+/** Identifies one of the `count` partitions of a distributed search. */
+export interface PartitionId {
   readonly index: number;
   readonly count: number;
 }
 
-/** What a worker is sent. On `port` it posts an {@link Outgoing}, or `null` when it has changed `traffic`. */
-export interface BorderTask {
-  readonly seat: Seat;
+/**
+ * What a worker needs for its router. On `port` it posts an {@link Outgoing}, or `null` when it has changed `traffic`.
+ */
+export interface RouterTask {
+  readonly partitionId: PartitionId;
   readonly traffic: Int32Array;
   /** @internal The declarations must compile without the types of Node. */
   readonly port: MessagePort;
 }
 
-/** The first word of a piece is 1 if properties have to look at its states; their words follow. */
+/** A piece for partition `to`. Its first word is 1 if properties must be evaluated on its states; their words follow. */
 export interface Outgoing {
   readonly to: number;
   readonly piece: Int32Array;
@@ -48,33 +51,36 @@ export interface Outgoing {
 const PIECE_WORDS = 2 ** 17;
 /** With more unsent pieces than this, the workers wait for the network. */
 const MOST_UNSENT = 32;
-/** Not everything that stops a search rings the bell. */
+/** A timeout is needed, because not everything that stops a search wakes the workers. */
 const IDLE_MILLISECONDS = 100;
 const CONGESTED_MILLISECONDS = 2;
 
-export class Border {
-  readonly #task: BorderTask;
+export class PartitionRouter {
+  readonly #task: RouterTask;
   readonly #words: number;
   /** Words of the states in a full piece. */
   readonly #size: number;
-  /** Two lanes for each partition, one for each first word of a piece, and how many of their words are in use. */
+  /**
+   * Two buffers for each partition, one for each value of a piece's first word, and how many of their words are in use.
+   */
   readonly #lanes: Int32Array;
   readonly #filled: Int32Array;
 
-  constructor(task: BorderTask, words: number) {
+  constructor(task: RouterTask, words: number) {
     this.#task = task;
     this.#words = words;
     this.#size = Math.ceil(PIECE_WORDS / words) * words;
-    this.#lanes = offHeap(2 * task.seat.count * this.#size);
-    this.#filled = offHeap(2 * task.seat.count);
+    this.#lanes = offHeap(2 * task.partitionId.count * this.#size);
+    this.#filled = offHeap(2 * task.partitionId.count);
   }
 
   /**
-   * Source that sends the state in `w` away and returns, if another partition owns it. The hash is of the unfolded words, since each
-   * machine has its own dictionaries. It differs from the tag, so that a partition's states fill its table evenly.
+   * Generates code that sends the state in `w` away and returns, if another partition owns it. The hash is of the
+   * unfolded words, since each machine has its own dictionaries. It differs from the tag, so that a partition's states
+   * fill its table evenly.
    */
   exitSource(unit: Unit, isRelevant: string): string {
-    const { index, count } = this.#task.seat;
+    const { index, count } = this.#task.partitionId;
     const words = this.#words;
     const [lanes, filled] = [unit.bind(this.#lanes, "lanes"), unit.bind(this.#filled, "filled")];
     return `{
@@ -119,14 +125,14 @@ export class Border {
       port.postMessage(null);
     }
     if (Atomics.load(traffic, Traffic.unsent) <= MOST_UNSENT) return true;
-    Atomics.wait(traffic, Traffic.bell, traffic[Traffic.bell]!, CONGESTED_MILLISECONDS);
+    Atomics.wait(traffic, Traffic.wakeUps, traffic[Traffic.wakeUps]!, CONGESTED_MILLISECONDS);
     return false;
   }
 
-  /** Called when no worker has anything to do. Says whether the next level may begin; if not, it first waits for news. */
+  /** Called when all workers are idle. Returns whether the next level may begin; if not, it first waits for a wake-up. */
   mayAdvance(): boolean {
     const { port, traffic } = this.#task;
-    const bell = Atomics.load(traffic, Traffic.bell);
+    const wakeUps = Atomics.load(traffic, Traffic.wakeUps);
     if (Atomics.load(traffic, Traffic.mayAdvance) === 1) {
       Atomics.store(traffic, Traffic.idleAt, 0);
       Atomics.store(traffic, Traffic.mayAdvance, 0);
@@ -136,7 +142,7 @@ export class Border {
     const taken = Atomics.load(traffic, Traffic.taken);
     if (Atomics.exchange(traffic, Traffic.idleAt, taken + 1) !== taken + 1) port.postMessage(null);
     if (Atomics.load(traffic, Traffic.given) === taken)
-      Atomics.wait(traffic, Traffic.bell, bell, IDLE_MILLISECONDS);
+      Atomics.wait(traffic, Traffic.wakeUps, wakeUps, IDLE_MILLISECONDS);
     return false;
   }
 }

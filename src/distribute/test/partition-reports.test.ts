@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Report } from "../messages.ts";
-import { RollCall } from "../roll-call.ts";
+import { PartitionReports } from "../partition-reports.ts";
 
 test("a roll call names a partition that falls silent, once", async () => {
   const progress: Report = {
@@ -14,7 +14,10 @@ test("a roll call names a partition that falls silent, once", async () => {
   ];
   const link = { async order() {}, receive: async () => messages.shift()! };
   const silent: number[] = [];
-  const rollCall = new RollCall(link, 3, { onProgress() {}, onSilence: (index) => silent.push(index) });
-  await rollCall.ask(undefined, "expanded", new AbortController().signal);
+  const reports = new PartitionReports(link, 3, {
+    onProgress() {},
+    onSilence: (index) => silent.push(index),
+  });
+  await reports.ask(undefined, "expanded", new AbortController().signal);
   expect(silent).toEqual([2]);
 });
