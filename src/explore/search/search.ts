@@ -58,7 +58,7 @@ export interface SearchOptions {
   readonly router?: PartitionRouter | undefined;
 }
 
-/** The first states, shared among the workers, have their steps run twice to check that bodies are deterministic. */
+/** How many early states, over all workers, have their steps run twice to check that bodies are deterministic. */
 const AUDITED_STATES = 4096;
 /**
  * A restart for speed pays only in between: a smaller search may end before the kernel is recompiled, a larger one

@@ -88,7 +88,9 @@ describe("a search reduced by partial order", () => {
     const groups = findSymmetry(instance);
     const reductions = { order: findIndependence(instance, ["fixed"], groups), groups };
     expect(compare(instance, explore(instance), reductions).violations).toHaveLength(1);
-    expect(() => explore(instance, { ...reductions, groups: [] })).toThrow("not observed for the ids");
+    expect(() => explore(instance, { ...reductions, groups: [] })).toThrow(
+      "observed for other interchangeable ids",
+    );
   });
 
   test("does not run into a circle that only a made-up state has", () => {

@@ -116,7 +116,7 @@ describe("a search reduced by symmetry", () => {
     const instance = instantiate(late);
     const { ending, fault } = explore(instance, { groups: [{ sort: "n1..n2", first: 0, size: 2 }] });
     expect(ending).toBe("fault");
-    expect(fault!.message).toMatch(/not interchangeable: take does something else/);
+    expect(fault!.message).toMatch(/not interchangeable: take treats them differently/);
   });
 
   test("is given up where a property tells ids apart in a single state", () => {
