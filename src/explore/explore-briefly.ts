@@ -55,7 +55,7 @@ export function exploreBriefly(
       const maxStates = Math.min(states, options.maxStates ?? states);
       const until = performance.now() + milliseconds;
       const exploration = explore(own, { ...options, maxBytes, maxStates, until });
-      Object.assign(instance.habits, own.habits);
+      Object.assign(instance.accessPatterns, own.accessPatterns);
       const isDone = exploration.ending === "complete" || exploration.ending === "violation";
       return isDone ? { instance: own, exploration } : undefined;
     });

@@ -109,7 +109,7 @@ export class Simulation {
         return true;
       });
     }
-    this.#activity.rest();
+    this.#activity.idle();
     const fired = [...this.#walker.fired];
     const { events } = this.#walker.monitor;
     return {
@@ -215,7 +215,7 @@ export class Simulation {
     } catch (error) {
       const { root, address } = this.#instance;
       const { message, step, state } = faultOf(error, this.#instance, {
-        question: this.#walker.monitor.openQuestion,
+        call: this.#walker.monitor.openCall,
         state: this.#walker.state,
         depth: this.#walker.length,
         onPlain: () => [...steps(this.#instance, root.load(this.#walker.state, address))],

@@ -88,7 +88,9 @@ describe("a search reduced by partial order", () => {
     const groups = findSymmetry(instance);
     const reductions = { order: findIndependence(instance, ["fixed"], groups), groups };
     expect(compare(instance, explore(instance), reductions).violations).toHaveLength(1);
-    expect(() => explore(instance, { ...reductions, groups: [] })).toThrow("not observed for the ids");
+    expect(() => explore(instance, { ...reductions, groups: [] })).toThrow(
+      "observed for other interchangeable ids",
+    );
   });
 
   test("does not run into a circle that only a made-up state has", () => {
@@ -184,7 +186,7 @@ describe("a search reduced by partial order", () => {
 
   test("is refused where a property looks at last states", () => {
     const instance = instantiate(grabbing((words) => ({ ends: words.atEnd(() => true) })));
-    expect(() => findIndependence(instance)).toThrow(/with ends, a property of last states;/);
+    expect(() => findIndependence(instance)).toThrow(/with ends, a property of terminal states;/);
   });
 
   test("is refused where a property is not as stable as it is said to be", () => {
@@ -192,7 +194,7 @@ describe("a search reduced by partial order", () => {
       grabbing((words) => ({ free: words.always((s) => s.taken.size === 0, { isStable: true }) })),
     );
     expect(() => findIndependence(instance)).toThrow(
-      /--reduce order is not possible with free, which is said to be stable, but a step by drop can repair a violation; declare it/,
+      /--reduce order is not possible with free, which is declared stable, but a step by drop can repair a violation; declare it/,
     );
   });
 });

@@ -3,8 +3,13 @@
  * before they write.
  */
 
+import { Misread } from "../../schema/drafts/type.ts";
+
 /** The error for a body that is not deterministic, or that writes before its guards have passed. */
 export class Breach extends Error {}
+
+/** A mistake that the audit found in a property. The message names the property. */
+export class PropertyMisread extends Misread {}
 
 export const BROKEN = {
   wrote: "wrote to the state and then returned false",

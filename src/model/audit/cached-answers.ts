@@ -4,7 +4,7 @@
  * first.
  */
 
-import { noHabits } from "../../schema/drafts/replaced.ts";
+import { noAccessPatterns } from "../../schema/drafts/replaced.ts";
 import { Unit } from "../../schema/drafts/unit.ts";
 import type { Instance } from "../instance.ts";
 import { choices } from "../plain.ts";
@@ -36,8 +36,8 @@ function findIn(instance: Instance): Caching | undefined {
     Int32Array,
   ];
   // An element that a body assigns must not stay in the draft afterwards.
-  const habits = { ...noHabits(), assignsElements: true };
-  const unit = new Unit(state, { read, written: { wrote, added } }, habits);
+  const accessPatterns = { ...noAccessPatterns(), assignsElements: true };
+  const unit = new Unit(state, { read, written: { wrote, added } }, accessPatterns);
   const draft: unknown = unit.evaluate(
     `${root.accessor(unit)}("", ${unit.bind(address as object, "address")})`,
   );

@@ -13,6 +13,7 @@ import { ActionError, choiceOn, choices, labelOf, Stage, type StepLabel } from "
 import type { Property } from "../property.ts";
 import { thrownText } from "../thrown.ts";
 import { ArraySizes } from "./array-size.ts";
+import { PropertyMisread } from "./breach.ts";
 import { Constants } from "./constants.ts";
 import { contentOf } from "./content.ts";
 import { COMPARED, type Identities, overlap, Sharing } from "./identity.ts";
@@ -126,7 +127,7 @@ export class StateAudit {
         for (const code of this.#questions(property, state, successors))
           this.#auditCode(code, property, (other) => this.#questions(property, other, []));
       } catch (error) {
-        throw new Misread(`property ${name} threw ${thrownText(error)}`, { cause: error });
+        throw new PropertyMisread(`property ${name} threw ${thrownText(error)}`, { cause: error });
       }
     }
   }

@@ -1,7 +1,7 @@
 /** The identity of a search, which a checkpoint must share with the run that resumes it. */
 
 import { createHash } from "node:crypto";
-import type { Seat } from "../../explore/kernel/border.ts";
+import type { PartitionId } from "../../explore/kernel/partition-router.ts";
 import { namesOf } from "../../explore/reduce/symmetry.ts";
 import type { Assignments } from "../../model/assignments.ts";
 import { assignmentsText } from "../../model/assignments.ts";
@@ -21,8 +21,8 @@ export function refuseOther(path: string, then: Identity, now: Identity): void {
     throw new UsageError(`${path}: this run cannot go on from there: ${differences.join("; ")}`);
 }
 
-/** What a run searches; with a `seat`, one partition of that. */
-export async function identityOf(plan: PlannedRun, seat?: Seat): Promise<Identity> {
+/** What a run searches; with a `partition`, one partition of that. */
+export async function identityOf(plan: PlannedRun, partition?: PartitionId): Promise<Identity> {
   const { instance, origin, properties, groups } = plan;
   const inputs = await inputsOf(plan);
   const { model, bounds, budgets: faults } = instance;
@@ -35,7 +35,7 @@ export async function identityOf(plan: PlannedRun, seat?: Seat): Promise<Identit
     ...{ bounds, faults, properties },
     interchangeable: groups.map((group) => namesOf(instance, group)),
     ...(model.whole && { leavesOut: true }),
-    ...(seat && { partition: `${seat.index + 1} of ${seat.count}` }),
+    ...(partition && { partition: `${partition.index + 1} of ${partition.count}` }),
   };
 }
 

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { loadCatalog } from "../../../../models/catalog.ts";
 import { readTool } from "../../../runner/process/tool.ts";
 import { type Announcement, planAnnounced, readAnnouncement } from "../../../runner/queue/announcement.ts";
-import { noHabits } from "../../../schema/drafts/replaced.ts";
+import { noAccessPatterns } from "../../../schema/drafts/replaced.ts";
 import { counting, expectRefused, folder } from "../fixtures/command.ts";
 import { stranger } from "../fixtures/stranger.ts";
 
@@ -43,7 +43,7 @@ describe("a worker", () => {
     ["a file above its folder", { target: "../model.ts" }, /outside of the worker's folder/],
     [
       "checkpoints above its folder",
-      { partitions: 2, shape: "", groups: [], habits: noHabits(), saveTo: "../run" },
+      { partitions: 2, shape: "", groups: [], habits: noAccessPatterns(), saveTo: "../run" },
       /checkpoints are outside/,
     ],
     ["a file anywhere", { target: "/model.ts" }, /outside of the worker's folder/],
