@@ -1,4 +1,4 @@
-/** Whether a property of runs holds, decided when all states are known. `docs/liveness.md` says what a fair run is. */
+/** Checks a liveness property after the search has found all states. `docs/liveness.md` defines a fair run. */
 
 import type { Exploration } from "../explore/explore.ts";
 import type { Breakable } from "../explore/paths/breakable.ts";
@@ -14,21 +14,22 @@ import { graphOf } from "./state-graph.ts";
 import { UsedUpBounds } from "./used-up-bounds.ts";
 import { WayIn } from "./way-in.ts";
 
-/** That nothing can be said: all violating runs stop, or go round, only because a bound is used up. */
+/** An inconclusive result: every violating run stops or loops only because a bound is used up. */
 export interface CutOff {
-  /** Which one, and what could happen otherwise. */
+  /** Names the bound, and a step that a larger bound would allow. */
   readonly why: string;
 }
 
-/** States between two moments at which looking at all of them can be broken off. */
+/** How many states are scanned between two chances to interrupt the scan. */
 const STATES_AT_ONCE = 4096;
 
 type Searched = Pick<Exploration, "ending" | "memory" | "groups" | "order">;
 
 /**
- * A fair run that violates a property, run again on plain data; `undefined` if there is none. The same for any number of workers.
- * @param searched a search that is complete, and was not reduced
- * @throws RangeError for another; Disagreement if the plain implementation cannot follow
+ * Finds a fair run that violates a property, and replays it on plain data; `undefined` if there is none. The result
+ * does not depend on the number of workers.
+ * @param searched a complete search without reductions
+ * @throws RangeError for any other search; Disagreement if the plain implementation cannot replay the run
  */
 export function* findViolatingRun(
   instance: Instance,
@@ -47,7 +48,7 @@ export function* findViolatingRun(
   return other === undefined || bounds.on(other) !== undefined ? { why } : other;
 }
 
-/** Whether some state that a complete search found passes the first test of a `leadsTo`, so that something was asked. */
+/** Whether some reachable state passes the first test of a `leadsTo`. If none does, the property holds vacuously. */
 export function* everBegins(
   instance: Instance,
   { memory }: Pick<Searched, "memory">,
@@ -63,7 +64,10 @@ export function* everBegins(
   return false;
 }
 
-/** @param isCutOff tells states in which what is enabled is not to be relied on, so that no run can stay there. */
+/**
+ * Looks for a violating lasso: first the fair components, then the stem that leads to one, then a loop through it.
+ * @param isCutOff identifies states in which a bound disables actions; a violating run may not stay in those
+ */
 function* searchRuns(
   instance: Instance,
   searched: Searched,
@@ -77,7 +81,7 @@ function* searchRuns(
   yield* components.search();
   const { found, marks } = components;
   if (found.size === 0) return undefined;
-  // That nothing has to happen says little where something else is wrong.
+  // Prefer a loop or a deadlock: a run that merely stops taking unfair actions explains less.
   const telling = new Set([...found].filter((mark) => mark !== Mark.rest));
   const sought = telling.size > 0 ? telling : found;
   const way = yield* new WayIn(instance, graph, pursuit, { marks, sought }).find();

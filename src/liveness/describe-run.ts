@@ -1,12 +1,12 @@
-/** What a run that violates a property is told by: why, and where it goes round. */
+/** Describes a lasso for reports: where it loops, and why it violates the property. */
 
 import type { EndlessRun, MetConstraint } from "./endless-run.ts";
 
-/** Where a run goes on for ever. */
+/** The part of a run that repeats for ever. */
 export interface Loop {
-  /** The number of the state that its last step leads back to; that of the last state, where that lasts. */
+  /** The number of the state that the last step returns to; that of the last state if the run stutters there. */
   readonly from: number;
-  /** How it is fair to each action that runs owe something. */
+  /** How the loop satisfies each fairness constraint. */
   readonly fair: readonly MetConstraint[];
 }
 

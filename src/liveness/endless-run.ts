@@ -1,4 +1,7 @@
-/** A run that never ends, as a way and a loop on plain data, where it is made sure that it is fair and violates a property. */
+/**
+ * Lassos: infinite runs made of a stem and a loop. Replays them on plain data, and confirms that they are fair and
+ * violate a property.
+ */
 
 import type { Breakable } from "../explore/paths/breakable.ts";
 import { Disagreement, type Path } from "../explore/paths/find-paths.ts";
@@ -9,38 +12,38 @@ import { type Answer, isFine, type RunProperty } from "../model/property.ts";
 import type { Constraints } from "./fairness.ts";
 
 export interface EndlessRun {
-  /** The way to the loop, and once round it. */
+  /** The stem, followed by one round of the loop. */
   readonly path: Path;
-  /** Steps of the loop; none where the last state lasts. */
+  /** The length of the loop; 0 if the run stutters in its last state. */
   readonly loopSteps: number;
-  /** A step by which some action could change the last state. */
+  /** The label of a step, other than a fault, that could change the last state. */
   readonly undone: string | undefined;
-  /** What the property answers in the loop, where that is wrong. */
+  /** The property's failing answer in the loop. */
   readonly answer: Answer;
   readonly constraints: readonly MetConstraint[];
 }
 
-/** How the loop of a run is fair to an action. */
+/** How a loop satisfies one fairness constraint. */
 export interface MetConstraint {
   readonly name: string;
   readonly kind: Fairness;
-  /** Taken in the loop, or not enabled in some state of it, or in none. */
+  /** The action is taken in the loop, disabled in some of its states, or disabled in all of them. */
   readonly is: "taken" | "interrupted" | "never enabled";
 }
 
-/** A run by the states that follow the end of a path. */
+/** A lasso as the graph search finds it: a path on plain data, continued by packed states. */
 interface Packed {
   readonly path: Path;
   readonly steps: readonly {
     readonly state: Int32Array;
-    /** The constraint that the step meets; −1 for none, `undefined` where that does not matter. */
+    /** The constraint that the step must meet; −1 for none, `undefined` if any step to the state will do. */
     readonly constraint: number | undefined;
   }[];
-  /** The last ones of them. */
+  /** How many of the last steps form the loop. */
   readonly loopSteps: number;
 }
 
-/** Runs on plain data what was found on packed.  @throws Disagreement if it is no fair run that violates the property */
+/** Replays a packed lasso on plain data.  @throws Disagreement unless it is a fair run that violates the property */
 export function* follow(
   instance: Instance,
   constraints: Constraints,
@@ -67,7 +70,10 @@ export function* follow(
   return run;
 }
 
-/** A path whose last steps are a loop, as a fair run that violates the property; or why it is none. */
+/**
+ * Checks that the last `loopSteps` steps of a path form a fair loop that violates the property. Returns the lasso, or
+ * the reason why not.
+ */
 export function examine(
   instance: Instance,
   constraints: Constraints,
@@ -102,7 +108,7 @@ export function examine(
   };
 }
 
-/** What the property answers where the run violates it; `undefined` if it does not. */
+/** The property's failing answer if the run violates it, and otherwise `undefined`. */
 function failure(
   instance: Instance,
   property: RunProperty<unknown>,

@@ -1,10 +1,10 @@
 /**
- * Where a run can stay for ever: the strongly connected components of the violating part of the graph that are fair, and the
- * states in which it may come to rest.
+ * Finds where a violating run can stay for ever: in a fair strongly connected component of the violating part of the
+ * graph, or in a state where it may stutter.
  *
- * The components are found depth first, as Tarjan (1972) does, and what is known of their fairness grows with them, after
- * Couvreur (1999): one pass, in which each state is expanded once. Only where strong fairness is not met are the states without
- * which it would not be due left out, and the rest is searched again (Emerson and Lei, 1987).
+ * The search is Tarjan's (1972) depth-first search. Following Couvreur (1999), it tracks the fairness of components as
+ * they grow, so one pass expands each state once. If a component fails only strong fairness, the search removes the
+ * states that enable the unmet constraints and searches the rest again (Emerson and Lei, 1987).
  */
 
 import type { Breakable } from "../explore/paths/breakable.ts";
@@ -13,47 +13,50 @@ import type { Pursuit } from "./pursuit.ts";
 import { Stack } from "./stack.ts";
 import type { StateGraph } from "./state-graph.ts";
 
-/** What becomes of a state. While its component grows, it has its place among the states in hand, counted from 1. */
+/** The classification of a state. While its component is open, its mark is its position on the stack, from 1. */
 export const Mark = {
   unseen: 0,
-  /** No violating run stays here. */
+  /** A violating run can pass through this state, but cannot stay. */
   left: -1,
-  /** No violating run comes here. */
+  /** The state is outside the violating part of the graph. */
   outside: -2,
   /** A violating run ends here: no action changes the state. */
   end: -3,
-  /** A violating run may rest here: no fair action changes the state. */
+  /** A violating run may stutter here: no fair action changes the state. */
   rest: -4,
-  /** That of the first fair component; each further one has a lesser mark. */
+  /** The mark of the first fair component. Further components count down from it. */
   component: -5,
 } as const;
 
-/** Beside the index of a state in hand. */
+/** Flags that share a word with a state's index on the stack. */
 const IS_END = 1 << 30;
 const IS_REST = 1 << 31;
 const INDEX = IS_END - 1;
-/** A component of one state has no step in it: those that change nothing are no steps. */
+/** A component of one state has no loop, because the graph omits steps that change nothing. */
 const NO_LOOP = { weak: true, strong: undefined };
-/** States between two moments at which the search can be broken off. */
+/** How many states are expanded between two chances to interrupt the search. */
 const SLICE = 256;
 
 export class FairComponents {
-  /** What became of each state, by its index. */
+  /** The {@link Mark} of each state, by index. */
   readonly marks: Int32Array;
-  /** Marks that are there, of states where a violating run can stay. */
+  /** The marks given to states in which a violating run can stay. */
   readonly found = new Set<number>();
   readonly #graph: StateGraph;
   readonly #pursuit: Pursuit;
   readonly #rows: FairnessRows;
   readonly #enabled: Int32Array;
-  /** Whether what is enabled in a state is not to be relied on. */
+  /** Whether a bound disables actions in a state, so that its enabled set is unreliable. */
   readonly #isCutOff: ((state: Int32Array) => boolean) | undefined;
-  /** States whose components are not complete. */
+  /** Tarjan's stack: the states whose components are still open. */
   readonly #inHand = new Stack();
-  /** The place of the first state of each component that grows, and the constraint that the step to it met. */
+  /** For each open component, the position of its root, and the constraint that the step into the root met. */
   readonly #roots = new Stack();
   readonly #entries = new Stack();
-  /** Steps to states that were unseen: the constraint, then the index. Below those of a state, the complement of its place. */
+  /**
+   * The depth-first stack: steps to unseen states, each as a constraint and then an index. Below the steps of a state
+   * lies the complement of its position.
+   */
   readonly #ahead = new Stack();
   #nextComponent: number = Mark.component;
   #expanded = 0;
@@ -124,7 +127,10 @@ export class FairComponents {
     }
   }
 
-  /** Notes what is enabled in the state that was expanded, and tells whether a violating run can stay in it. */
+  /**
+   * Records the constraints enabled in the state just expanded. Returns a flag if a violating run can stutter there,
+   * else 0.
+   */
   #restIn(index: number): number {
     const { count, constraints, hasAction } = this.#graph;
     const enabled = this.#enabled.fill(0);
@@ -142,7 +148,7 @@ export class FairComponents {
     return hasAction ? IS_REST : IS_END;
   }
 
-  /** A step leads from the component on top back to a state in hand: all components from there on are one. */
+  /** Handles a step back to an open state: merges all components from that state's to the top one. */
   #join(place: number, met: number): void {
     while (this.#roots.top > place) {
       this.#roots.pop();
@@ -152,7 +158,7 @@ export class FairComponents {
     this.#rows.meet(met);
   }
 
-  /** The component on top, whose first state has that place, has all its states. */
+  /** Closes the top component, whose root is at `place`: marks it as fair, discards it, or searches a part of it again. */
   *#complete(place: number): Breakable<void> {
     const { marks } = this;
     const { items, length } = this.#inHand;
@@ -186,14 +192,14 @@ export class FairComponents {
       if (marks[member & INDEX] === Mark.unseen) yield* this.#from(member & INDEX);
   }
 
-  /** No run goes round through a state; but it may come to rest there. */
+  /** Marks a state that lies on no fair loop. A run may still stutter there. */
   #leave(member: number): void {
     const mark = member & IS_END ? Mark.end : member & IS_REST ? Mark.rest : Mark.left;
     this.marks[member & INDEX] = mark;
     if (mark !== Mark.left) this.found.add(mark);
   }
 
-  /** Whether one of some constraints is enabled in a state. */
+  /** Whether a state enables any constraint of the bit set `some`. */
   #enables(index: number, some: Int32Array): boolean {
     const { expand } = this.#graph;
     expand(index);

@@ -1,4 +1,4 @@
-/** A short loop through a fair component on which every constraint is met that is due. */
+/** Builds a short loop through a fair component that satisfies every fairness constraint. */
 
 import type { Breakable } from "../explore/paths/breakable.ts";
 import type { Pursuit } from "./pursuit.ts";
@@ -14,19 +14,19 @@ export interface GraphStep {
 const SLICE = 256;
 
 /**
- * Walks from a state to whatever is nearest that is still owed: a step that meets a constraint, or a state where a weak one is not
- * enabled; and when nothing is owed, back to where it began. It depends on no order but that of steps.
+ * Walks greedily to the nearest open obligation: a step that meets a constraint, a state that disables a weak one, or
+ * an accepting state. When none is left, it returns to its start. The result depends only on the order of steps.
  */
 export class FairLoop {
   readonly #graph: StateGraph;
   readonly #pursuit: Pursuit;
   readonly #marks: Int32Array;
-  /** Weak constraints that were enabled in all states so far, strong ones that were in one; less those that were met. */
+  /** Unmet constraints: weak ones that were enabled in every state so far, and strong ones that were enabled in some. */
   #weak = new Set<number>();
   readonly #strong = new Set<number>();
   readonly #met = new Set<number>();
   #lacksWanted: boolean;
-  /** Of each state that was come to, one more than the index of the one before, and the constraint that the step met. */
+  /** For each visited state, its predecessor's index plus one, and the constraint that the step from there met. */
   readonly #cameFrom: Int32Array;
   readonly #cameBy: Int32Array;
 
@@ -69,7 +69,7 @@ export class FairLoop {
     this.#strong.delete(constraint);
   }
 
-  /** Notes what a state of the loop is good for, and what it makes due. */
+  /** Updates the obligations for a state that the loop passes through. */
   #pass(index: number): void {
     const enabled = this.#enabledIn(index);
     for (const constraint of this.#weak) if (!enabled.includes(constraint)) this.#weak.delete(constraint);
@@ -84,7 +84,7 @@ export class FairLoop {
     return [...new Set(constraints.subarray(0, count))].filter((constraint) => constraint >= 0);
   }
 
-  /** The shortest way in the component to something that is owed, or else to `start`. */
+  /** The shortest path within the component that discharges an obligation, or to `start` if none is left. */
   *#nearest(from: number, start: number): Breakable<readonly GraphStep[]> {
     const component = this.#marks[from]!;
     const queue = new Stack();
@@ -119,7 +119,7 @@ export class FairLoop {
     return way.reverse();
   }
 
-  /** Whether a state, expanded just now, is one that is owed. */
+  /** Whether visiting the state just expanded discharges an obligation. */
   #pays(index: number): boolean {
     const { constraints, count } = this.#graph;
     const enabled = constraints.subarray(0, count);

@@ -1,17 +1,17 @@
-/** Which fairness constraints a set of states and steps meets: rows of bits, one for each constraint. */
+/** Tracks the fairness of components during the search, in rows of bits with one bit for each constraint. */
 
 import type { Constraints } from "./fairness.ts";
 import { Stack } from "./stack.ts";
 
 /**
- * What is known of components of a graph that are still growing, the latest on top. A constraint is *due* in a component if it
- * is weak and enabled in all of its states, or strong and enabled in one; the component is fair if each that is due is met
- * by a step within it.
+ * A stack with two rows for each open component: the constraints that are due, and those that are met. A constraint is
+ * *due* if it is weak and enabled in all states of the component, or strong and enabled in one. The component is fair
+ * if a step within it meets each due constraint.
  */
 export class FairnessRows {
-  /** Words of a row. */
+  /** The length of a row, in words. */
   readonly words: number;
-  /** The constraint that wanted states meet, as if by a step. */
+  /** An extra constraint that is met by visiting an accepting state. */
   readonly wanted: number;
   readonly #weak: Int32Array;
   readonly #due = new Stack();
@@ -25,7 +25,7 @@ export class FairnessRows {
       if (kind === "weak") this.#weak[i >>> 5]! |= 1 << i;
   }
 
-  /** A new component of one state, in which `enabled` are. */
+  /** Pushes a component of one state, which enables the constraints in `enabled`. */
   push(enabled: Int32Array): void {
     for (let i = 0; i < this.words; i++) {
       this.#due.push(enabled[i]!);
@@ -33,7 +33,7 @@ export class FairnessRows {
     }
   }
 
-  /** The component on top goes into the one below. */
+  /** Merges the top component into the one below it. */
   join(): void {
     const { words } = this;
     const [due, met] = [this.#due.items, this.#met.items];
@@ -46,13 +46,13 @@ export class FairnessRows {
     this.pop();
   }
 
-  /** A step within the component on top meets a constraint; −1 is none. */
+  /** Records that a step within the top component meets a constraint; −1 means none. */
   meet(constraint: number): void {
     if (constraint >= 0)
       this.#met.items[this.#met.length - this.words + (constraint >>> 5)]! |= 1 << constraint;
   }
 
-  /** The constraints that are due in the component on top and not met there: the weak ones, and the strong ones. */
+  /** The due constraints that the top component does not meet: whether any is weak, and which are strong. */
   get missing(): { readonly weak: boolean; readonly strong: Int32Array | undefined } {
     const top = this.#due.length - this.words;
     const missing = Int32Array.from(

@@ -1,4 +1,4 @@
-/** The fairness constraints of a model: what runs owe to an action, or to each choice of the parameters that it names. */
+/** Numbers the fairness constraints of a model: one for each fair action, or for each choice of its `per` parameters. */
 
 import type { Instance, Transition } from "../model/instance.ts";
 import type { Fairness } from "../model/model.ts";
@@ -7,7 +7,7 @@ export interface Constraint {
   /** Index of the instance's transition. */
   readonly action: number;
   readonly kind: Fairness;
-  /** `deliver(to: n2)`: the action, with the values that it is fair for. */
+  /** The action and the parameter values that the constraint covers: `deliver(to: n2)`. */
   readonly name: string;
 }
 
@@ -38,7 +38,7 @@ export class Constraints {
 type Choice = { readonly [parameter: string]: unknown };
 type NumberOf = (choice: Choice) => number;
 
-/** The choices that an action is fair for, numbered. */
+/** Names and numbers the combinations of values of an action's `per` parameters. */
 function valuesOf({ name, fairness, parameters }: Transition): {
   readonly names: readonly string[];
   readonly numberOf: NumberOf;
@@ -46,13 +46,13 @@ function valuesOf({ name, fairness, parameters }: Transition): {
   const named = parameters.filter(([parameter]) => fairness!.per.includes(parameter));
   let texts = [""];
   const indices = named.map(([parameter, domain]) => {
-    // Whoever built the instance made sure that they can be told apart, and are few.
+    // Instantiation has checked that these domains are numbered and small.
     const { count, value } = domain.numbering!;
     const values = Array.from({ length: count }, (_, i) => value(i));
     texts = texts.flatMap((text) =>
       values.map((value) => `${text}${text && ", "}${parameter}: ${domain.print(value)}`),
     );
-    // Codes tell values apart, as their texts do not: null and "none" print alike.
+    // Compare codes, not texts: null and "none" print alike.
     const codeOf = (value: unknown): number => domain.type!.encode(value, parameter);
     const numbers = new Map(values.map((value, i) => [codeOf(value), i]));
     return { parameter, codeOf, count, numbers };

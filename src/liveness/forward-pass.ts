@@ -1,16 +1,16 @@
 /**
- * A quick look whether a violating run can stay anywhere, before its loops are searched: where steps only lead from one depth to the
- * next, as in most models whose messages and ballots only grow, there are no loops, and one pass in the order of the search suffices.
+ * A quick test that often makes the search for components unnecessary. In most models messages and ballots only grow,
+ * so every step leads to the next depth. There are then no loops, and one pass in search order proves it.
  */
 
 import type { Breakable } from "../explore/paths/breakable.ts";
 import type { Pursuit } from "./pursuit.ts";
 import type { StateGraph } from "./state-graph.ts";
 
-/** States between two moments at which the pass can be broken off. */
+/** How many states are expanded between two chances to interrupt the pass. */
 const SLICE = 256;
 
-/** Whether it is certain that no violating run stays anywhere: no step of one leads back, and none can come to rest. */
+/** Whether the pass proves the property: no step of a violating run leads back, and no such run can stutter. */
 export function* nothingStays(graph: StateGraph, pursuit: Pursuit): Breakable<boolean> {
   const { starts, isStart, isInside, isWanted } = pursuit;
   const reached = new Uint8Array(graph.size);

@@ -1,19 +1,19 @@
-/** What a run does that violates a property of runs, told by its states. */
+/** Negates a liveness property: describes the runs that violate it by tests on single states. */
 
 import { StateMemo } from "../explore/properties/memo.ts";
 import type { Instance } from "../model/instance.ts";
 import { isFine, type RunProperty } from "../model/property.ts";
 
 /**
- * A violating run comes to a start, and from there on stays inside for ever; and if some states are wanted, it comes to one of
- * them again and again.
+ * A violating run reaches a *start* state, and from there on stays *inside* for ever. If there are *accepting* states,
+ * it also visits them infinitely often, as in a Büchi automaton.
  */
 export interface Pursuit {
   readonly starts: "first states" | "some" | "all";
-  /** Whether `some` state inside is a start. */
+  /** Whether a state that is inside is a start; always true unless `starts` is `"some"`. */
   isStart(state: Int32Array): boolean;
   isInside(state: Int32Array): boolean;
-  /** Missing where all are as good. */
+  /** Absent if every state is accepting. */
   readonly isWanted?: (state: Int32Array) => boolean;
 }
 

@@ -1,4 +1,4 @@
-/** Numbers on top of each other, as many as there is memory for. */
+/** A growable stack of 32-bit integers, limited only by memory. */
 
 const FIRST_CAPACITY = 1024;
 

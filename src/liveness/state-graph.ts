@@ -1,4 +1,4 @@
-/** The states that a search found as a graph: the steps of each are taken again when they are asked for, and none is stored. */
+/** Presents the states of a finished search as a graph. Edges are not stored: generated code recomputes them on demand. */
 
 import { locateStates } from "../explore/kernel/index-states.ts";
 import { KernelSource } from "../explore/kernel/kernel-source.ts";
@@ -13,13 +13,13 @@ import { Unit } from "../schema/drafts/unit.ts";
 import { Constraints } from "./fairness.ts";
 
 const FIRST_CAPACITY = 64;
-/** Successors whose indices are remembered: steps of different nodes often meet again soon. */
+/** The size of the cache of successor indices. Steps of different nodes often lead to the same state soon after. */
 const RECENT = 8192;
 
-/** One for each memory, since it takes a while to compile. */
+/** One graph for each memory, because compiling it takes time. */
 const graphs = new WeakMap<Memory, StateGraph>();
 
-/** @param memory of a search that saw everything, and is not to go on */
+/** The graph of a search.  @param memory of a complete search that will not be resumed */
 export function graphOf(instance: Instance, memory: Memory): StateGraph {
   const known = graphs.get(memory);
   if (known !== undefined) return known;
@@ -30,17 +30,17 @@ export function graphOf(instance: Instance, memory: Memory): StateGraph {
 
 export class StateGraph {
   readonly fairness: Constraints;
-  /** Steps of the state in hand that change it. */
+  /** The number of steps that change the state last expanded. */
   count = 0;
-  /** Of each, the index of the state it leads to, and the constraint it meets, or −1. */
+  /** For each of those steps, the index of its target, and the constraint that it meets or −1. */
   targets = new Int32Array(FIRST_CAPACITY);
   constraints = new Int32Array(FIRST_CAPACITY);
-  /** Of each, the tag and what is kept of the state it leads to, by which generated code finds its index. */
+  /** For each step, the tag and the stored words of its target. Generated code looks up the index by them. */
   tags = new Int32Array(FIRST_CAPACITY);
   parts: Int32Array;
-  /** Whether some of them is no fault. */
+  /** Whether any of those steps is an action rather than a fault. */
   hasAction = false;
-  /** Finds the steps of the state of that index, in the order of actions and choices. */
+  /** Computes the steps of the state at `index`, in the order of actions and choices. */
   readonly expand: (index: number) => void;
   /** One more than the greatest index. */
   readonly size: number;
@@ -65,22 +65,22 @@ export class StateGraph {
       for (let index = block * BLOCK, end = index + fill[block]!; index < end; index++) yield index;
   }
 
-  /** The words of a state, until the next one is looked at. */
+  /** The words of a state. The next call overwrites them. */
   look(index: number): Int32Array {
     return readState(this.#memory, index, this.#looked);
   }
 
-  /** Less than or equal to the indices of all states at a depth, and greater than those of states before. */
+  /** The index that separates the states at `depth` from those at smaller depths, which all lie below it. */
   firstOf(depth: number): number {
     return this.#memory.levels[depth]! * BLOCK;
   }
 
-  /** How far the farthest states are from the first ones. */
+  /** The depth of the deepest states. */
   get depth(): number {
     return this.#memory.control[Control.depth]!;
   }
 
-  /** How far a state is from the first ones. */
+  /** The distance of a state from the initial states. */
   depthOf(index: number): number {
     const { control, levels } = this.#memory;
     const block = Math.floor(index / BLOCK);

@@ -1,6 +1,7 @@
 /**
- * Runs that only stop because a bound is used up: there are no ballots left, or time is over. Such a run says nothing of the
- * system. It is found out by trying the next larger bound: what could happen there, and cannot here, was cut off.
+ * Detects runs that stop only because a bound is used up, for example when no ballots are left or time is over. Such a
+ * run says nothing about the system. The test raises each bound by one: a step that only the larger model can take was
+ * cut off by the bound.
  */
 
 import { type Instance, instantiate } from "../model/instance.ts";
@@ -8,10 +9,10 @@ import { initialStates, isSameState, type PlainStep, steps, stepsOf } from "../m
 import type { EndlessRun } from "./endless-run.ts";
 
 interface Larger {
-  /** `with ballots=3, prepare(by: n1) could happen`, but for the step. */
+  /** The start of the explanation: `ballots=2 is used up: with ballots=3`. */
   readonly text: string;
   readonly instance: Instance;
-  /** Whether its states are the same plain data. */
+  /** Whether both instances represent a state by the same plain data. */
   readonly hasSameStates: boolean;
 }
 
@@ -24,7 +25,7 @@ export class UsedUpBounds {
     this.#larger = Object.keys(instance.bounds).flatMap((name) => largerBy(instance, name) ?? []);
   }
 
-  /** Why the loop of a run cannot be relied on: which bound is used up in it, and what could happen if it were not. */
+  /** Names a bound that is used up in the lasso's loop, and a step that it prevents; `undefined` if there is none. */
   on({ path, loopSteps }: EndlessRun): string | undefined {
     const from = path.steps.length - loopSteps;
     for (const { text, instance } of this.#larger) {
@@ -41,7 +42,7 @@ export class UsedUpBounds {
     return undefined;
   }
 
-  /** Whether a bound is used up in a state, as far as that shows without a way there. */
+  /** Whether a bound is used up in a state. Without a path, this can only try instances that have the same states. */
   in(words: Int32Array): boolean {
     const { root, address } = this.#instance;
     const state = root.load(words, address);
@@ -50,7 +51,7 @@ export class UsedUpBounds {
     );
   }
 
-  /** A step that has to happen in the larger model, if it can, and cannot in this one; any step where this one is at its end. */
+  /** A fair step that only the larger instance can take; any action's step if the smaller instance is deadlocked. */
   #cutOff(own: object, larger: Instance, state: object): string | undefined {
     const known = changes(this.#instance, own);
     const isEnd = known.every(({ isFault }) => isFault);
@@ -62,8 +63,8 @@ export class UsedUpBounds {
 }
 
 /**
- * The model with a bound that is larger by one, if runs can use it up. One that gives it more nodes, or more of anything else that
- * is there from the start, is a size: larger models have other runs, which say nothing of those of smaller ones.
+ * The instance with one bound raised by one, if runs can use that bound up. A bound that adds nodes, or anything else
+ * that exists from the start, is a size instead: the runs of a larger system say nothing about a smaller one.
  */
 function largerBy(smaller: Instance, name: string): Larger | undefined {
   const { model, bounds, budgets, root } = smaller;
@@ -77,7 +78,7 @@ function largerBy(smaller: Instance, name: string): Larger | undefined {
     if (isSize && bound.runsOut !== true) return undefined;
     return { text: `${name}=${next - 1} is used up: with ${name}=${next}`, instance, hasSameStates };
   } catch {
-    // There is no such model.
+    // The model rejects the larger bound.
     return undefined;
   }
 }
@@ -93,7 +94,7 @@ function actorsOf({ transitions }: Instance): number {
   return new Set(names).size;
 }
 
-/** The first state that the same choice gives. */
+/** The initial state of `larger` that corresponds to `first`. */
 function sameStart(instance: Instance, larger: Instance, first: object): object | undefined {
   const number = initialStates(instance).findIndex((state) => isSameState(state, first));
   return initialStates(larger)[number];

@@ -1,4 +1,4 @@
-/** The shortest way on which a violating run comes to where it can stay. */
+/** Finds the stem of a lasso: the shortest path of a violating run to a state where it can stay. */
 
 import type { Breakable } from "../explore/paths/breakable.ts";
 import { compareStates, type Instance } from "../model/instance.ts";
@@ -7,18 +7,19 @@ import type { Pursuit } from "./pursuit.ts";
 import { Stack } from "./stack.ts";
 import type { StateGraph } from "./state-graph.ts";
 
-/** What became of all states, and the marks of those that are looked for. */
+/** The marks of all states, and the marks at which the stem may end. */
 export interface Marked {
   readonly marks: Int32Array;
   readonly sought: ReadonlySet<number>;
 }
 
-/** States between two moments at which the search can be broken off. */
+/** How many states are expanded between two chances to interrupt the search. */
 const SLICE = 256;
 
 /**
- * From a start on, in order: states inside up to one that is sought. Of all such ways, the shortest from a first state on, and of
- * those the one with the least states, counted from the end: the same for any number of workers.
+ * A breadth-first search from the start states, through states inside, to a state with a sought mark. It minimizes the
+ * distance from an initial state. Ties go to the least states, compared from the end, so the result does not depend on
+ * the number of workers.
  */
 export class WayIn {
   readonly #instance: Instance;
@@ -26,7 +27,7 @@ export class WayIn {
   readonly #pursuit: Pursuit;
   readonly #marked: Marked;
   readonly #arrived: Uint8Array;
-  /** States come to, by how many steps it takes from a first state. */
+  /** The visited states, by the length of their path from an initial state. */
   readonly #levels: Stack[] = [];
 
   constructor(instance: Instance, graph: StateGraph, pursuit: Pursuit, marked: Marked) {
@@ -76,7 +77,7 @@ export class WayIn {
     return isInside(state) && isStart(state);
   }
 
-  /** From the end of the way to its start, then turned round. */
+  /** Reconstructs the path backwards from `end`, and returns it in forward order. */
   *#back(end: number): Breakable<readonly number[]> {
     const way = [end];
     for (let depth = this.#levels.length - 1; ; depth--) {
@@ -92,7 +93,7 @@ export class WayIn {
     return this.#graph.targets.subarray(0, this.#graph.count).includes(next);
   }
 
-  /** The least of the states that pass. */
+  /** The least state that passes the test. */
   #among({ items, length }: Stack, passes: (index: number) => boolean): number | undefined {
     let least: number | undefined;
     let state: Int32Array | undefined;

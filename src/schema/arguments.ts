@@ -1,9 +1,9 @@
-/** Refuses arguments of declarations that would be ignored, because a model need not have been type-checked. */
+/** Rejects arguments of declarations that would otherwise be ignored. A model may not have been type-checked. */
 
 import { type AnyType, isCallback, show } from "./drafts/type.ts";
 import { equal } from "./equal.ts";
 
-/** Returns `type`.  @throws TypeError if `call` got a further argument, unless it is the initial value anyway */
+/** Returns `type`.  @throws TypeError if `call` got an extra argument that differs from the type's initial value */
 export function withoutInitial<T extends AnyType>(call: string, type: T, more: readonly unknown[]): T {
   // `map` adds an index and an array.
   if (more.length > 1 && isCallback([undefined, ...more.slice(-2)])) return type;
@@ -14,7 +14,7 @@ export function withoutInitial<T extends AnyType>(call: string, type: T, more: r
   );
 }
 
-/** Returns `options`.  @throws TypeError unless they are an object with nothing but `known` names */
+/** Returns `options`.  @throws TypeError unless it is an object with only `known` names */
 export function requireOptions<O extends object>(what: string, options: O, known: readonly string[]): O {
   if (typeof options !== "object" || options === null) {
     const given = typeof options === "function" ? "a function" : show(options);
@@ -25,7 +25,7 @@ export function requireOptions<O extends object>(what: string, options: O, known
   throw new TypeError(`${stray} is no option of ${what}, which has ${known.join(" and ")}`);
 }
 
-/** Returns `named`.  @throws TypeError if it keeps its entries elsewhere than in fields, as a `Map` does */
+/** Returns `named`.  @throws TypeError if its entries are not properties, as in a `Map` */
 export function requireNamed<T>(what: string, named: T): T {
   const kind = typeof named === "object" ? Object.prototype.toString.call(named).slice(8, -1) : typeof named;
   if (["Object", "Array", "Module"].includes(kind)) return named;

@@ -1,6 +1,6 @@
 /**
- * Makes equal values one object even if their types declare fields or names in different orders. An object has only one order,
- * so values take that of the first such type. Codes do not change.
+ * Lets equal values be the same object even if their types declare fields or names in different orders. An object has
+ * only one order, so all such values take that of the first type. Codes do not change.
  */
 
 import { type AnyType, Scalar } from "./drafts/type.ts";

@@ -1,4 +1,4 @@
-/** What changed between two values of a type, part by part, down to the parts of immutable values. */
+/** Lists the differences between two values of a type, as a trace shows them for each step. */
 
 import { type AnyType, join } from "./drafts/type.ts";
 import { isKept, unlike, without } from "./plain/without.ts";
@@ -13,11 +13,11 @@ import { OptionType, SequenceType } from "./types/values.ts";
 import { WideType } from "./types/wide.ts";
 
 /**
- * One line a changed part: `acceptors[n1].promised: 0 → 1`, `sent.promise: + promise{from: n1, ballot: 1}`,
- * `log[0].ballot: 1 → 2`. Each begins with the path of a field, goes on to a part of it perhaps, and ends in what changed.
+ * One line for each changed part, also inside immutable values: `acceptors[n1].promised: 0 → 1`, `sent.promise: +
+ * promise{from: n1, ballot: 1}`, `log[0].ballot: 1 → 2`. Each line gives the path and then the change.
  */
 export function diff(type: AnyType, before: unknown, after: unknown, path = ""): string[] {
-  // States of a trace share what did not change, so that a step costs no more than it does.
+  // The states of a trace share their unchanged parts, so the cost depends only on what a step changed.
   if (before === after) return [];
   if (type instanceof RecordPlace || type instanceof RecordValueType)
     return diffFields(type.fields, before, after, path);
@@ -42,7 +42,7 @@ export function diff(type: AnyType, before: unknown, after: unknown, path = ""):
   if (type instanceof WideType) return diff(type.of, before, after, path);
   if (type instanceof InternedType) {
     const [was, is] = [before, after].map((value) => type.print(value).split(PART));
-    // Of a value that is printed in short, what changed may not be there to be seen.
+    // A custom printer may omit the part that changed.
     if (was!.join(PART) === is!.join(PART)) return [];
     return diffTexts(was!, is!, path) ?? whole;
   }
@@ -65,7 +65,10 @@ function diffFields(
   });
 }
 
-/** Items that left at the front and came at the end, or that changed where they are; neither says it of other changes. */
+/**
+ * Describes a list's change as removals at the front and additions at the end, or as changes in place; else
+ * `undefined`.
+ */
 function diffItems(
   item: AnyType,
   was: readonly unknown[],
@@ -82,10 +85,10 @@ function diffItems(
   return was.flatMap((value, i) => diff(item, value, is[i], `${path}[${i}]`));
 }
 
-/** What divides the parts of a value whose type is not known, as printed. */
+/** The separator between the parts of a printed interned value. */
 const PART = "; ";
 
-/** The printed parts that are others; nothing where none is the same. */
+/** Describes which printed parts were removed and added; `undefined` if only their order differs. */
 function diffTexts(was: readonly string[], is: readonly string[], path: string): string[] | undefined {
   const [gone, come] = [without(was, is), without(is, was)].map((parts) => parts.join(PART));
   if (gone === "" && come === "") return undefined;

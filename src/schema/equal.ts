@@ -1,11 +1,13 @@
+/** Structural equality for drafts and plain data. */
+
 import { elementsOf, UNORDERED } from "./drafts/collection.ts";
 
 const isUnordered = (value: object): boolean =>
   UNORDERED in value || (Symbol.toStringTag in value && (value instanceof Set || value instanceof Map));
 
 /**
- * Whether two values are equal, part by part: parts of a state, plain data, or one of each. Records are equal where their fields
- * are; sets, lists and arrays where their elements are. Their order counts unless one of them is a set, a bag or a `Map`.
+ * Whether two values are deeply equal. Each may be a part of a state or plain data. Records are compared by their
+ * fields, and sets, lists and arrays by their elements. Order matters unless one side is a set, a bag or a `Map`.
  */
 export function equal(a: unknown, b: unknown): boolean {
   if (a === b || Object.is(a, b)) return true;

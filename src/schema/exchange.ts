@@ -1,9 +1,10 @@
 /**
- * What exchanging two interchangeable ids does to a packed state, and a key of each id by which ids can be sorted.
+ * The basis of symmetry reduction: computes how swapping two interchangeable ids changes a packed state, and a sort key
+ * for each id.
  *
- * The key of an id is made of the bits that are about it: its row of an array, whether it is in a set, where a field names
- * it. Keys follow the ids: once two ids are exchanged, so are their keys. Where the keys of two ids being equal means that
- * exchanging them changes nothing, sorting finds the one state that stands for all that differ in the ids only.
+ * The key of an id consists of the bits that concern it: its row of an array, its membership in a set, the fields that
+ * name it. Swapping two ids swaps their keys. If swapping ids with equal keys never changes the state, then sorting the
+ * ids by key yields the canonical representative of all symmetric states.
  */
 
 import { type Address, type AnyType, type Position, Scalar } from "./drafts/type.ts";
@@ -20,7 +21,7 @@ import { WideType } from "./types/wide.ts";
 /** Scalars with more values than this are rewritten by decoding them. */
 const LARGEST_TABLE = 2 ** 16;
 
-/** Bits that are copied from one place to another, or if there is a table, the code there and what becomes of it. */
+/** Copies bits from one position to another. With a table, it maps the code that they hold on the way. */
 export interface Move {
   readonly from: Position;
   readonly to: Position;
@@ -28,23 +29,23 @@ export interface Move {
   readonly table: Int32Array | undefined;
 }
 
-/** Exchanges two ids: what is not mentioned stays as it is. */
+/** The changes that swap two ids. All other bits stay as they are. */
 export interface Exchange {
   readonly moves: readonly Move[];
-  /** Sources of statements for what has no fixed place, such as the elements of a list: from `words` to `w`. */
+  /** Sources of statements that rewrite parts without fixed positions, such as list elements, from `words` to `w`. */
   readonly rewrites: readonly ((unit: Unit, words: string) => string)[];
 }
 
-/** A part of an id's key: bits of the state, or if there is a table, what it has for the code that they are. */
+/** A part of an id's key: some bits of the state, mapped through the table if there is one. */
 export interface Piece {
   readonly at: Position;
   readonly bits: number;
   readonly table: Int32Array | undefined;
-  /** Bits of the key that it takes. */
+  /** Its width in the key, in bits. */
   readonly width: number;
 }
 
-/** A part of an id's key that is made of more than a few bits of the state: 31 bits of the key. */
+/** A part of an id's key that hashes a larger part of the state into 31 bits. */
 export interface Digest {
   readonly width: 31;
   /** Source of statements that add it to `sum`. */
@@ -52,11 +53,11 @@ export interface Digest {
 }
 
 export interface Keys {
-  /** By id; as many pieces for each, of equal widths. */
+  /** The pieces of each id's key. All ids have the same number of pieces, with the same widths. */
   readonly pieces: readonly (readonly (Piece | Digest)[])[];
   /** Whether exchanging ids with equal keys changes nothing. */
   readonly areExact: boolean;
-  /** Whether keys are all made of what interned values say, which may leave many ids alike that are not. */
+  /** Whether the keys consist only of signs of interned values, which may fail to distinguish many ids. */
   readonly areSigns: boolean;
 }
 
@@ -135,7 +136,7 @@ export function exchangeOf(root: AnyType, address: Address, sort: Sort, a: numbe
   }
 }
 
-/** Whether what becomes of each code can be listed: there are not too many, and each is the code of a value. */
+/** Whether a table can map all codes: there are few enough, and each is the code of a value. */
 function isTabular(type: Scalar<unknown>, ids = 1): boolean {
   return type.size * ids <= LARGEST_TABLE && internedIn(type).length === 0;
 }
@@ -195,7 +196,7 @@ export function keysOf(root: AnyType, address: Address, sort: Sort, words: numbe
     }
   }
 
-  /** The hash of each id's own field, where that is an interned value without ids. */
+  /** Adds the hash of each id's own field, if that is an interned value without ids. */
   function ownValues({ fields }: RecordPlace<object, unknown>, at: Address): void {
     const type = fields[0]![1];
     if (!(type instanceof InternedType) || mentions(type, sort)) return;
@@ -207,7 +208,7 @@ export function keysOf(root: AnyType, address: Address, sort: Sort, words: numbe
     );
   }
 
-  /** What the elements of a list or set without bits of its own say of each id, in a number. */
+  /** Adds a hash of the role that each id plays in the elements of a list or a sparse set. */
   function digest(type: AnyType, at: Address): void {
     const codes = type instanceof SetPlace ? type.sparse : type instanceof ListPlace ? type : undefined;
     const item = (type as ListPlace<unknown, unknown>).item;
@@ -219,7 +220,7 @@ export function keysOf(root: AnyType, address: Address, sort: Sort, words: numbe
     }
   }
 
-  /** What an array indexed by the sort holds for each id. Elements that mention the sort say more than their own id's key. */
+  /** Adds each id's element of an array indexed by the sort. If elements mention the sort too, the keys are not exact. */
   function own(type: AnyType, element: (id: number) => Address): void {
     if (type instanceof Scalar) {
       if (!mentions(type, sort)) {
@@ -242,7 +243,7 @@ export function keysOf(root: AnyType, address: Address, sort: Sort, words: numbe
     }
   }
 
-  /** All bits of a place that does not mention the sort. */
+  /** Adds all bits of a place that does not mention the sort. */
   function bits(type: AnyType, element: (id: number) => Address): void {
     const occupied = pieces.map((_, id) => bitsOf(type, element(id), words));
     for (const i of occupied[0]!.keys()) add(1, (id) => occupied[id]![i]!);
@@ -265,7 +266,7 @@ export function keysOf(root: AnyType, address: Address, sort: Sort, words: numbe
     );
   }
 
-  /** The bits of the elements that are about one id: all others of their kind are about others. */
+  /** Adds the bits of the elements that belong to one id, in that no other element has the same role for that id. */
   function set(item: Scalar<unknown>, bitOf: (code: number) => Position): boolean {
     const orbits = orbitsOf(item, sort);
     const isOwn = orbits.map((orbitOf) =>
@@ -283,14 +284,14 @@ export function keysOf(root: AnyType, address: Address, sort: Sort, words: numbe
   }
 }
 
-/** The ids next to each other: all renamings are made of their exchanges. */
+/** The pairs of adjacent ids. Their swaps generate all permutations. */
 export function neighbours({ size }: { readonly size: number }): [number, number][] {
   return Array.from({ length: size - 1 }, (_, a) => [a, a + 1]);
 }
 
 /**
- * For each id and code a number that is equal for two pairs of them if some renaming makes one of the other: what a value
- * says of an id, with all other ids nameless.
+ * Numbers the orbits of (id, code) pairs: two pairs get the same number if a permutation maps one to the other. The
+ * number describes the role of an id in a value, regardless of which the other ids are.
  */
 function orbitsOf(type: Scalar<unknown>, sort: Sort): number[][] {
   const root = Array.from({ length: sort.size * type.size }, (_, pair) => pair);
@@ -326,7 +327,7 @@ function bitsOf(type: AnyType, address: Address, words: number): Position[] {
   );
 }
 
-/** The same keys in fewer pieces: those that stand side by side for all ids are one. */
+/** Merges consecutive pieces whose bits are adjacent in the state for every id. */
 function merge(pieces: Keys["pieces"]): Keys["pieces"] {
   const merged: (Piece | Digest)[][] = pieces.map(() => []);
   for (const i of pieces[0]!.keys()) {
@@ -352,7 +353,7 @@ function isPlain(piece: Piece | Digest): piece is Piece {
   return "at" in piece && piece.table === undefined;
 }
 
-/** Whether the bits of two pieces stand side by side and make one piece. */
+/** Whether two pieces are adjacent in one word, and small enough to merge. */
 function areAdjacent(a: Piece, b: Piece): boolean {
   return a.at.word === b.at.word && a.at.shift + a.bits === b.at.shift && a.bits + b.bits < 32;
 }

@@ -1,4 +1,4 @@
-/** A value as printed fields: what a table of a state shows. */
+/** Flattens a value into printed fields, for tables that show a state. */
 
 import { type AnyType, join } from "./drafts/type.ts";
 import { isSame } from "./plain/same.ts";
@@ -6,12 +6,12 @@ import { CellsPlace, elementPath, RowsPlace } from "./types/array.ts";
 import { RecordPlace } from "./types/record.ts";
 import { SetPlace } from "./types/set.ts";
 
-/** A part that is printed in one piece, or a set or network with each element by itself. */
+/** A part printed as one text, or a set or network with one text for each element. */
 export type PrintedField =
   | { readonly path: string; readonly text: string }
   | { readonly path: string; readonly elements: readonly string[] };
 
-/** The parts of a value in the order of its type, by the paths that {@link diff} names them by. */
+/** The parts of a value in declaration order, with the same paths as in {@link diff}. */
 export function printedFields(type: AnyType, value: unknown, path = ""): PrintedField[] {
   if (type instanceof RecordPlace) {
     return type.fields.flatMap(([name, field]) =>
@@ -30,10 +30,10 @@ export function printedFields(type: AnyType, value: unknown, path = ""): Printed
   return [{ path, text: type.print(value) }];
 }
 
-/** What was printed, by type: the states of a trace share the elements that stay in a set, and the sets that do not change. */
+/** Caches printed texts by type. The states of a trace share unchanged sets, and the elements that stay in a set. */
 const known = new WeakMap<AnyType, WeakMap<object, string | readonly string[]>>();
 
-/** The elements of a set as printed; the same list for the same elements. */
+/** Prints the elements of a set. The same array of elements yields the same array of texts. */
 export function printedElements(item: AnyType, elements: readonly unknown[]): readonly string[] {
   const texts = known.get(item) ?? new WeakMap<object, string | readonly string[]>();
   known.set(item, texts);
@@ -56,7 +56,7 @@ export function fieldLine(field: PrintedField): string {
   return `${field.path}: ${"text" in field ? field.text : `{${field.elements.join(", ")}}`}`;
 }
 
-/** Those of the fields of `after` that differ from those of `before`; both are of one type. */
+/** The fields of `after` that differ from those of `before`. Both values have the given type. */
 export function changedFields(type: AnyType, before: unknown, after: unknown, path = ""): PrintedField[] {
   if (before === after) return [];
   if (type instanceof RecordPlace) {

@@ -1,4 +1,4 @@
-/** What can be received from channels: the first message of each. */
+/** The parameter domain for receiving from FIFO channels: the first message of each channel. */
 
 import type { Address, Scalar } from "./drafts/type.ts";
 import type { Unit } from "./drafts/unit.ts";

@@ -1,4 +1,4 @@
-/** What a type is made of. */
+/** Walks the tree of a type. */
 
 import { type AnyType, Scalar } from "./drafts/type.ts";
 import { CellsPlace, RowsPlace } from "./types/array.ts";
@@ -20,11 +20,12 @@ export function typesIn(type: AnyType): AnyType[] {
   return [...found];
 }
 
-/** The types within whose values are numbered as they appear, each once. */
+/** The interned types within a type, each once. */
 export function internedIn(type: AnyType): InternedType<unknown>[] {
   return typesIn(type).filter((part) => part instanceof InternedType);
 }
 
+/** The direct children of a type. */
 export function partsOf(type: AnyType): readonly AnyType[] {
   if (type instanceof RecordPlace)
     return [...(type.nodes ? [type.nodes] : []), ...type.fields.map(([, field]) => field)];

@@ -1,4 +1,4 @@
-/** What an action's parameter can range over besides the values of a type: what is now in a network or a set. */
+/** The domains that action parameters range over: a type's values, the contents of a network or set, or computed values. */
 
 import { type Address, type AnyType, kindOf, MOST_CODES, type Position, type Scalar } from "./drafts/type.ts";
 import type { Unit } from "./drafts/unit.ts";
@@ -27,26 +27,26 @@ export interface Domain<V> {
     body: (code: string, value: string) => string,
   ): string;
   /**
-   * The same on plain data: `current` is the plain value of `within`, `draft` the whole state.
-   * @param shown makes of a value what the model's code gets for it
+   * The values in a plain state: `current` is the plain value of `within`, and `draft` is the whole state.
+   * @param shown converts a value to the form that model code receives
    */
   choices(current: unknown, draft: unknown, shown?: (value: V) => V): readonly V[];
-  /** Whether the model's code has a say in the values. */
+  /** Whether model code computes or filters the values. */
   readonly isComputed?: boolean | undefined;
   print(value: V): string;
-  /** The nodes that a value names as those that act, as printed. */
+  /** The printed names of the acting nodes that a value identifies. */
   nodesIn(value: V): readonly string[];
-  /** How the values are told apart in all states, if they can be. */
+  /** A numbering of the values that holds in all states, if there is one. */
   readonly numbering: Numbering<V> | undefined;
 }
 
-/** Values that have a number each, from 0 on, whatever the state is. */
+/** Numbers the values of a domain from 0, independently of the state. */
 export interface Numbering<V> {
   readonly count: number;
   value(number: number): V;
-  /** The bit that says whether a value is there, if it need not be; `address` is that of `within`. */
+  /** The bit that says whether a value is present, if it can be absent; `address` is that of `within`. */
   bit?(address: Address, number: number): Position;
-  /** Whether the state lets a value be taken; it always does without this. */
+  /** Whether the state allows a value to be chosen. If this is absent, it always does. */
   passes?(draft: unknown, value: V): boolean;
 }
 
@@ -198,7 +198,7 @@ export class Where<D, V> implements Domain<V> {
   }
 }
 
-/** What a function makes of the state. */
+/** The values that a function computes from the state. */
 export class Chosen<D, V> implements Domain<V> {
   readonly isComputed = true;
   readonly within = undefined;
@@ -224,7 +224,7 @@ export class Chosen<D, V> implements Domain<V> {
     body: (code: string, value: string) => string,
   ): string {
     const [values, i] = [unit.fresh("values"), unit.fresh("i")];
-    // What is open to one body may be changed by the next.
+    // Copy it: the result may be an open array, which a body can change.
     const copied = unit.opensArrays ? ".slice()" : "";
     return `const ${values} = ${unit.bind(this.#choose, "choose")}(draft)${copied};
       ${unit.unwritten(words)}
@@ -232,7 +232,7 @@ export class Chosen<D, V> implements Domain<V> {
   }
 
   choices(_current: unknown, draft: unknown): readonly V[] {
-    // It may be an array of the state, which bodies go on to change.
+    // Copy it: the result may be an array of the state, which a body can change.
     return this.#choose(draft as D).slice();
   }
 
@@ -241,7 +241,7 @@ export class Chosen<D, V> implements Domain<V> {
   }
 }
 
-/** The values of another domain, which looks at part of the state only: what stands at `path`. */
+/** Adapts a domain that sees only the part of the state at `path`. */
 export class Inside<V> implements Domain<V> {
   readonly #domain: Domain<V>;
   readonly #path: readonly string[];
@@ -332,8 +332,8 @@ export function elementOf<V, D extends Elements<V>>(set: SetPlace<V, D>): Domain
 }
 
 /**
- * A parameter's domain as it is written: a type stands for all its values.
- * @throws TypeError if it is neither a domain nor a type, naming `what` it is for
+ * Converts a parameter's declaration to a domain. A type stands for all its values.
+ * @throws TypeError naming `what`, if it is neither a domain nor a type
  */
 export function asDomain(domain: Domain<unknown> | AnyType, what = "a domain"): Domain<unknown> {
   if (typeof domain !== "object" || !("loopSource" in domain || "allocate" in domain))
@@ -341,7 +341,7 @@ export function asDomain(domain: Domain<unknown> | AnyType, what = "a domain"): 
   return "loopSource" in domain && "choices" in domain ? domain : new Values(few(asScalar(domain)));
 }
 
-/** A type whose values can all be tried.  @throws RangeError */
+/** Returns `type`.  @throws RangeError if it has too many values to enumerate */
 function few<V>(type: Scalar<V>): Scalar<V> {
   if (type.size <= MOST_CODES) return type;
   throw new RangeError(

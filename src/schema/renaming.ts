@@ -1,4 +1,4 @@
-/** Interchangeable ids: which sorts of them a state has, and what a value becomes when ids are exchanged. */
+/** Finds the sorts of interchangeable ids in a type, and applies permutations of those ids to values. */
 
 import type { AnyType, Scalar } from "./drafts/type.ts";
 import { partsOf } from "./parts.ts";
@@ -10,14 +10,14 @@ import { WideType } from "./types/wide.ts";
 
 /** Ids that a schema says are interchangeable (a *scalarset*; Ip & Dill, "Better verification through symmetry", 1996). */
 export interface Sort {
-  /** Types of one name are one sort, wherever in the state they stand. */
+  /** Types with the same name belong to one sort, wherever they occur in the state. */
   readonly name: string;
   readonly size: number;
   /** How the id with a code prints. */
   print(code: number): string;
 }
 
-/** The sort whose ids the values of a type are, if that is what they are. */
+/** The sort of a type whose values are interchangeable ids; `undefined` for other types. */
 export function sortOf(type: AnyType): Sort | undefined {
   if (type instanceof NodeType) {
     const { prefix, size } = type;
@@ -29,7 +29,7 @@ export function sortOf(type: AnyType): Sort | undefined {
   return undefined;
 }
 
-/** The sorts with two ids or more that a type is made of, each once, in the order of the state. */
+/** The sorts with at least two ids that occur in a type, each once, in declaration order. */
 export function sortsOf(type: AnyType): Sort[] {
   const sorts = [sortOf(type), ...partsOf(type).flatMap(sortsOf)].filter((sort) => sort !== undefined);
   return sorts.filter(
@@ -41,7 +41,7 @@ export function mentions(type: AnyType, sort: Sort): boolean {
   return sortOf(type)?.name === sort.name || partsOf(type).some((part) => mentions(part, sort));
 }
 
-/** `value` with the id of code c replaced by that of code `image[c]`, wherever it stands. */
+/** Replaces each id with code `c` in `value` by the id with code `image[c]`. */
 export function rename(type: Scalar<unknown>, value: unknown, sort: Sort, image: readonly number[]): unknown {
   const renamed = (part: Scalar<unknown>, of: unknown): unknown => rename(part, of, sort, image);
   if (sortOf(type)?.name === sort.name) return type.decode(image[type.encode(value, "")]!);
@@ -59,7 +59,7 @@ export function rename(type: Scalar<unknown>, value: unknown, sort: Sort, image:
   return value;
 }
 
-/** The codes of all values of a type after renaming, by their codes before. Made once: workers need the same again. */
+/** A table from each code of a type to its code after renaming. It is cached, because workers need it again. */
 export function imageOf(type: Scalar<unknown>, sort: Sort, image: readonly number[]): Int32Array {
   const key = `${sort.name}: ${image}`;
   const images = knownImages.get(type) ?? new Map<string, Int32Array>();

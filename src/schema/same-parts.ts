@@ -1,4 +1,4 @@
-/** `chosen` may offer parts of the state. A body must get them from the draft that it runs on. */
+/** Rebinds the parts of a state that `chosen` returns, because a body must get them from the draft that it runs on. */
 
 /** `value`, with each part of a state in it replaced by the part of `draft` that has the same path. */
 export function withPartsOf<V>(draft: unknown, value: V): V {

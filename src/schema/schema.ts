@@ -1,4 +1,4 @@
-/** The vocabulary of a state: how its types are written down. */
+/** The functions with which a model declares the types of its state: `range`, `record`, `set`, `messages` and others. */
 
 import { requireNamed, requireOptions, withoutInitial } from "./arguments.ts";
 import { type AnyType, type DraftOf, type Place, Scalar, show, type ValueOf } from "./drafts/type.ts";
@@ -50,8 +50,8 @@ export const oneOf = <const N extends string>(...names: N[]): EnumerationType<N>
   new EnumerationType(names);
 
 /**
- * One of some names that are interchangeable: a model may compare them with each other and nothing else, as with the
- * values that clients propose. `--reduce symmetry` then takes states that differ only in which is which for one.
+ * One of several interchangeable names, such as the values that clients propose. A model may only compare them with
+ * each other. `--reduce symmetry` then merges states that differ only by a permutation of the names.
  */
 export const interchangeable = <const N extends string>(...names: N[]): InterchangeableType<N> =>
   new InterchangeableType(names);
@@ -76,7 +76,7 @@ export const subset = <T extends AnyType>(
   return new SubsetType(asScalar(of), atLeast, atMost);
 };
 
-/** The majorities of some nodes with no node to spare: enough wherever more votes only add information. */
+/** The minimal majorities of some nodes. They suffice wherever more votes only add information. */
 export const majority = (nodes: NodeType): SubsetType<number> => {
   const quorum = Math.floor(nodes.size / 2) + 1;
   return new SubsetType(nodes, quorum, quorum);
@@ -90,15 +90,15 @@ export const record = <F extends Fields>(
   withoutInitial("record(fields)", new RecordPlace(requireNamed("the fields of a record", fields)), more);
 
 /**
- * The states of nodes that differ in type, each in a field of the node's name; where they are alike, take an array. If all are
- * of one type, the fields may belong to the ids of `nodes`, in their order.
+ * The states of nodes of different types, each in a field named after its node. For nodes of one type, prefer an array.
+ * If all fields have one type, `nodes` may assign them to its ids, in order.
  */
 export const byNode = <F extends Fields>(
   fields: F,
   nodes?: NodeType,
 ): RecordPlace<RecordValue<F>, RecordDraft<F>> => new RecordPlace(fields, { isByNode: true, nodes });
 
-/** The states of objects that nodes share, each in a field of the object's name: in traces, they stand beside the nodes. */
+/** The states of shared objects, each in a field named after its object. Traces show them beside the nodes. */
 export const byObject = <F extends Fields>(fields: F): RecordPlace<RecordValue<F>, RecordDraft<F>> =>
   new RecordPlace(fields, { isByNode: true, areObjects: true });
 
@@ -106,9 +106,9 @@ export const byObject = <F extends Fields>(fields: F): RecordPlace<RecordValue<F
 export const volatile = <T extends AnyType>(type: T): Volatile<T> => new Volatile(type);
 
 /**
- * Any plain value (as JSON has them), for parts of a state whose values are not known beforehand: a log of results, a tree.
- * Each different value is kept once and stored as a number; there can be at most `capacity` (2^20 unless given). Where `ids`
- * says how to rename ids in values, they can be interchangeable.
+ * Any JSON value, for parts of a state whose values are not known beforehand, such as a log of results or a tree. Each
+ * distinct value is kept once and stored as a number. There can be at most `capacity` of them (2^20 by default). If
+ * `ids` says how to rename the ids in a value, those ids can be interchangeable.
  */
 export const interned = <V>(
   first: V,
@@ -210,7 +210,7 @@ export function channels<const M extends MessageTypes>(
   return new RowsPlace(asIndex(from), new RowsPlace(asIndex(to), fifo)) as unknown as Channels<M>;
 }
 
-/** What elements are counted by; a number stands for 0 … n−1. */
+/** The index type of an array; a number n stands for 0 … n−1. */
 function asIndex(index: RangeType | number): RangeType {
   if (typeof index === "number") return new RangeType(0, index - 1);
   if (index instanceof RangeType) return index;

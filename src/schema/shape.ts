@@ -1,4 +1,4 @@
-/** What a type is made of, as plain data: enough to read its values without the model. */
+/** Describes a type as plain data, so that its values can be read without the model. */
 
 import type { AnyType } from "./drafts/type.ts";
 import { CellsPlace, RowsPlace } from "./types/array.ts";
@@ -9,15 +9,15 @@ import { SetPlace } from "./types/set.ts";
 import { SubsetType } from "./types/subset.ts";
 import { EnumerationType, FlagType, NodeType, OptionType, RangeType, SequenceType } from "./types/values.ts";
 
-/** How the plain data of a state are to be read, as JSON that a program without the model understands. */
+/** A JSON description of the structure of a state's plain data. */
 export type Shape =
   | { readonly kind: "integer" | "name" | "flag" | "any" }
-  /** A number from 0; the node prints as the prefix and the number after it. */
+  /** An id counted from 0. It prints as the prefix followed by the id plus one. */
   | { readonly kind: "node"; readonly prefix: string }
   /** `null` or a value. */
   | { readonly kind: "option"; readonly of: Shape }
   | { readonly kind: "sequence" | "set" | "bag"; readonly of: Shape }
-  /** An array with one element for each index, which are printed here. */
+  /** An array with one element for each index; `indices` has their printed names. */
   | { readonly kind: "array"; readonly indices: readonly string[]; readonly of: Shape }
   /** With a tag it is a message, and `type` is the tag. */
   | {

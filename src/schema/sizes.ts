@@ -1,4 +1,4 @@
-/** How large those parts of a state are that can become large: numbers, collections, and values of any size. */
+/** Measures the parts of a state that can grow large: numbers, collections and interned values. */
 
 import { type Address, type AnyType, join } from "./drafts/type.ts";
 import { CellsPlace, RowsPlace } from "./types/array.ts";
@@ -10,26 +10,26 @@ import { SetPlace } from "./types/set.ts";
 import { NodeType, OptionType, RangeType, SequenceType } from "./types/values.ts";
 import { WideType } from "./types/wide.ts";
 
-/** Something that every value of a type has a size of, or several if it stands in several places. */
+/** A measurable part of a type. A value has one size for each occurrence of that part. */
 export interface Measure {
   /** `nodes[*].log`, where `[*]` stands for all indices and elements. */
   readonly field: string;
-  /** What is counted: the number that the field is, the elements in it, or the characters of its value as text. */
+  /** What is measured: the field's numeric value, its number of elements, or the length of its text. */
   readonly unit: "number" | "elements" | "characters";
   readonly least: number;
-  /** `null` where nothing is declared. */
+  /** `null` if the type declares no maximum. */
   readonly most: number | null;
 }
 
-/** Is told sizes, each with what it is a size of: the same object each time. */
+/** Receives each size with its measure. A given measure is always the same object. */
 type Note = (measure: Measure, size: number) => void;
-/** Tells the sizes of what stands at an address. */
+/** Reports the sizes of the packed value at an address. */
 export type Gauge = (words: Int32Array, address: Address, note: Note) => void;
 type ValueGauge = (value: unknown, note: Note) => void;
 
 /**
- * Measures what is of a type, as far as a size can differ by `room` or more from the least; `undefined` if none can. Of sets,
- * only those whose elements can: others are full as soon as all of the few elements are in them.
+ * Creates a gauge for the parts of a type that can exceed their least size by `room` or more; `undefined` if none can.
+ * A set is measured only if its elements are, because other sets are full once they hold their few possible elements.
  */
 export function gaugeOf(type: AnyType, room: number, field = ""): Gauge | undefined {
   if (type instanceof RecordPlace) {

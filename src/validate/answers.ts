@@ -1,6 +1,6 @@
 /**
- * What a mapping answers, as far as it makes sense. The less is known of an event, the more easily it is explained: so nothing
- * that was meant to be known is passed over.
+ * Calls the functions of a user's mapping and checks their answers. The checks are strict: the less is known about an
+ * event, the easier it is to explain, so ignoring a malformed answer could accept a wrong log.
  */
 
 import { thrownText } from "../model/thrown.ts";
@@ -12,7 +12,7 @@ import { type Known, type Mapping, MappingError } from "./mapping.ts";
 const PARTS = ["event", "node", "time", "clock", "bounds", "logged"] satisfies (keyof Mapping)[];
 const KNOWN = ["action", "with", "after"] satisfies (keyof Known)[];
 
-/** @throws MappingError for a part that there is not, or that is no function */
+/** @throws MappingError for an unknown part, or a part of the wrong type */
 export function requireMapping(mapping: Mapping): void {
   for (const [name, part] of Object.entries(mapping)) {
     if (!PARTS.includes(name as keyof Mapping))
@@ -26,7 +26,7 @@ export function requireMapping(mapping: Mapping): void {
   }
 }
 
-/** What a function of the mapping returns.  @throws MappingError naming the event that it throws at, or has a promise for */
+/** Calls a function of the mapping.  @throws MappingError naming the event, if the function throws or returns a promise */
 export function asked<T>(event: LoggedEvent, name: string, ask: () => T): T {
   let answer: T;
   try {
@@ -39,12 +39,15 @@ export function asked<T>(event: LoggedEvent, name: string, ask: () => T): T {
     throw wrong(event, `${name} threw ${thrownText(error)}${why}`);
   }
   if (!(answer instanceof Promise)) return answer;
-  // It may fail later, when nobody waits for it.
+  // Avoid an unhandled rejection if the promise fails later.
   answer.catch(() => undefined);
   throw wrong(event, `${name} returned a promise: it cannot be async`);
 }
 
-/** What the mapping says that an event can be; its functions are asked with the same care.  @throws MappingError */
+/**
+ * The steps that the mapping says an event can be, with their callbacks wrapped in the same checks.  @throws
+ * MappingError
+ */
 export function knownOf(mapping: Mapping, event: LoggedEvent): readonly Known[] | null {
   const answer: unknown = asked(event, "event", () => mapping.event(event.value));
   if (answer === null) return null;
@@ -88,7 +91,7 @@ function answerAfter(event: LoggedEvent, ask: () => unknown): boolean | string {
   throw wrong(event, `after returned ${kindOf(answer)}: return true, false, or what is wrong`);
 }
 
-/** What is known of a value, whose functions answer `true` or `false`. */
+/** Checks a pattern, and wraps its predicates so that they must return a boolean. */
 function patternIn(pattern: unknown, path: string, event: LoggedEvent): unknown {
   if (pattern === undefined) throw unknown(event, path);
   if (typeof pattern === "function")
@@ -109,7 +112,7 @@ function patternIn(pattern: unknown, path: string, event: LoggedEvent): unknown 
   );
 }
 
-/** Whether a value is an object with nothing but fields: no list, set, date or promise. */
+/** Whether a value is a plain object, and not a list, set, date or promise. */
 function isPlain(value: unknown): value is object {
   if (typeof value !== "object" || value === null || Array.isArray(value)) return false;
   const prototype: unknown = Object.getPrototypeOf(value);
@@ -119,7 +122,7 @@ function isPlain(value: unknown): value is object {
 const noPart = (name: string, names: readonly string[]): string =>
   `no part \`${name}\`: ${didYouMean(name, names) ?? `there are ${names.join(", ")}`}`;
 
-/** A value that makes no sense, in words. */
+/** Describes an invalid value for an error message. */
 export function told(value: unknown): string {
   if (value === undefined || Number.isNaN(value)) return String(value);
   if (Array.isArray(value)) return "a list";

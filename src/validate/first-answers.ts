@@ -1,4 +1,4 @@
-/** What a mapping answered when a log was read first, as a number for each event: enough to notice that it answers differently. */
+/** Keeps a hash of the mapping's answer for each event, to detect a different answer when the log is read again. */
 
 import { hashText } from "../schema/plain/hash-text.ts";
 
@@ -15,7 +15,7 @@ export class FirstAnswers {
     this.#numbers[this.#length++] = numberOf(answer);
   }
 
-  /** Whether the event with `i` others before it had this answer. What functions in it do is not compared. */
+  /** Whether event `i` had this answer in the first reading. Functions are compared by their source only. */
   isSame(i: number, answer: unknown): boolean {
     return i >= this.#length || this.#numbers[i] === numberOf(answer);
   }

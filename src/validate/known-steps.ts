@@ -1,4 +1,4 @@
-/** The steps of a model that an event can be. */
+/** Enumerates the steps of a model that match an event, and the steps that may be filled in between events. */
 
 import type { Instance, Transition } from "../model/instance.ts";
 import { attempts, type PlainStep, Stage, type StepLabel, stepsOf } from "../model/plain.ts";
@@ -8,27 +8,27 @@ import { type Known, MappingError } from "./mapping.ts";
 import { withRecent } from "./old-messages.ts";
 import { narrow, typed } from "./patterns.ts";
 
-/** An action that something known can be. */
+/** An action that an event may stand for. */
 export interface Candidate {
   readonly transition: Transition;
-  /** The same with the known values alone. */
+  /** The same transition, with its parameters restricted to the known values. */
   readonly only: Transition;
 }
 
 /** Stands for the step of an event that changed nothing. */
 export const NO_STEP: StepLabel = { action: "", choice: {}, text: "" };
 
-/** What an instance can do that is known in part. */
+/** Matches partly known steps against the transitions of an instance. */
 export class KnownSteps {
   readonly instance: Instance;
   readonly #stage: Stage;
   readonly #candidates = new WeakMap<Known, readonly Candidate[]>();
   #older: object | undefined;
-  /** What can be filled in. */
+  /** The transitions that may be filled in. */
   readonly #unlogged: readonly Transition[];
   #hidden: readonly Transition[];
 
-  /** @throws MappingError for a name in `logged` that no action has */
+  /** @throws MappingError if `logged` names an unknown action */
   constructor(instance: Instance, logged: readonly string[] = []) {
     this.instance = instance;
     for (const name of logged) this.#named(name, "the mapping's logged");
@@ -36,7 +36,7 @@ export class KnownSteps {
     this.#stage = new Stage(instance, {});
   }
 
-  /** The steps that an event can be in a state. */
+  /** The steps from a state that match an event. */
   *of({ known, place }: ModelEvent, state: object): Generator<PlainStep> {
     for (const one of known) {
       if (one.action === null) {
@@ -51,7 +51,7 @@ export class KnownSteps {
     }
   }
 
-  /** The state after a step that was taken elsewhere, if it can be taken here too. */
+  /** Repeats a step in another state. Returns the successor, or `undefined` if the step is not enabled there. */
   again(label: StepLabel, state: object): object | undefined {
     if (label === NO_STEP) return state;
     const { action, choice } = label;
@@ -61,7 +61,7 @@ export class KnownSteps {
     return undefined;
   }
 
-  /** The actions and faults that something known can be.  @throws MappingError if there is none of the name, or with such parameters */
+  /** The actions and faults that match `known`.  @throws MappingError if none has that name or those parameters */
   candidatesOf(known: Known, place: string): readonly Candidate[] {
     const candidates = this.#candidates.get(known) ?? this.#find(known, place);
     this.#candidates.set(known, candidates);
@@ -88,7 +88,7 @@ export class KnownSteps {
       const hint = didYouMean(stray ?? "", names) ?? `they have ${[...new Set(names)].join(", ") || "none"}`;
       throw new MappingError(`${place}: no action of ${model.name} has ${what}; ${hint}`);
     }
-    // In some of them, a parameter of the name can be something else.
+    // The parameter may have another type in some of these actions; skip those.
     const candidates: Candidate[] = [];
     let wrong: unknown;
     for (const transition of having) {
@@ -111,7 +111,7 @@ export class KnownSteps {
     throw new MappingError(`${place}: ${model.name} has no action ${JSON.stringify(name)}; ${hint}`);
   }
 
-  /** The steps of a state that receive no message that an older state had; all steps without one. */
+  /** The steps that may be filled in at `state`. With `older`, omits those that receive a message which `older` had. */
   *hidden(state: object, older: object | undefined): Generator<PlainStep> {
     if (this.#older !== older) {
       this.#older = older;
@@ -121,13 +121,13 @@ export class KnownSteps {
     for (const transition of this.#hidden) yield* stepsOf(this.instance, transition, state);
   }
 
-  /** Whether the state after a step is as the event says: `true`, `false`, or what is wrong. */
+  /** Whether the state after a step agrees with the event: `true`, `false`, or a description of the difference. */
   answerAfter({ after }: Known, state: object): boolean | string {
     return after === undefined || after(this.#stage.show(state));
   }
 }
 
-/** A transition whose parameters have only the values that are given. */
+/** Restricts the parameters of a transition to the given values. */
 function narrowed(transition: Transition, given: NonNullable<Known["with"]>): Transition {
   const parameters = transition.parameters.map(
     ([name, domain]) => [name, name in given ? narrow(domain, given[name]) : domain] as const,
@@ -135,7 +135,7 @@ function narrowed(transition: Transition, given: NonNullable<Known["with"]>): Tr
   return { ...transition, parameters };
 }
 
-/** What is known of the parameters of an action, as their types have it.  @throws MappingError for one that it does not have */
+/** Converts the given parameter values to the action's types.  @throws MappingError for an unknown parameter */
 function valuesOf(
   { name: action, parameters }: Transition,
   given: NonNullable<Known["with"]>,

@@ -1,11 +1,11 @@
-/** How far the search for a run goes. */
+/** The limits of the search for a run that explains a log. */
 
 export interface SearchLimits {
-  /** Steps that can be filled in for one event, beside those that were before. */
+  /** The most steps that may be filled in for one event, in addition to those filled in earlier. */
   readonly fill: number;
-  /** How many events back other ways are looked for. */
+  /** How many events the search may backtrack. */
   readonly back: number;
-  /** Places that are looked at for one event. */
+  /** The most places (a state and a position in the log) that the search visits for one event. */
   readonly places: number;
   /** By how many milliseconds the clocks of two nodes can disagree. */
   readonly skew: number;

@@ -1,4 +1,4 @@
-/** Logs as events of a model: what there is in one, and the events of each node in their order. */
+/** Reads a log twice: first to count its events and find the bounds, then as one ordered stream of events per node. */
 
 import type { Breakable } from "../explore/paths/breakable.ts";
 import { kindOf } from "../schema/drafts/type.ts";
@@ -6,41 +6,41 @@ import { asked, knownOf, told, wrong } from "./answers.ts";
 import { FirstAnswers } from "./first-answers.ts";
 import { type Known, type Logged, type Mapping, MappingError } from "./mapping.ts";
 
-/** An event with where it stands: `server.log:17`. */
+/** An event and its location: `server.log:17`. */
 export interface LoggedEvent {
   readonly value: Logged;
   readonly place: string;
-  /** The file it is in, where there are several. */
+  /** Its file, if the log has several. */
   readonly file?: string;
 }
 
 /** An event that has to be explained. */
 export interface ModelEvent extends LoggedEvent {
-  /** What it can be. */
+  /** The steps that it may stand for. */
   readonly known: readonly Known[];
   /** Index of its node. */
   readonly node: number;
-  /** Its place in the log, among those that have to be explained. */
+  /** Its position among the events that have to be explained. */
   readonly number: number;
   readonly time: number | undefined;
   readonly clock: { readonly [node: string]: number } | undefined;
 }
 
-/** What a first reading of a log tells. */
+/** The result of the first reading of a log. */
 export interface Survey {
   /** Events that have to be explained. */
   readonly events: number;
-  /** Events that are none of the model's. */
+  /** Events that the mapping ignores. */
   readonly others: number;
   /** How many events each node has. */
   readonly nodes: ReadonlyMap<string, number>;
-  /** The largest of the bounds that events need. */
+  /** For each bound, the largest value that an event needs. */
   readonly bounds: { readonly [bound: string]: number };
-  /** What each event was, and whose. */
+  /** Hashes of the mapping's answers: the steps and the node of each event. */
   readonly answers: FirstAnswers;
 }
 
-/** Events that are read at once. */
+/** How many events are read between two progress reports. */
 const MANY = 1000;
 
 /** Reads a log for the first time.  @throws MappingError */
@@ -79,7 +79,7 @@ export function* survey(
   return { events, others, nodes, bounds, answers };
 }
 
-/** The events of a log by node. They are read as they are asked for, and forgotten when they are told to be. */
+/** The events of a log, by node. They are read on demand, and kept until {@link forget} drops them. */
 export class Streams {
   readonly names: readonly string[];
   readonly #counts: readonly number[];
@@ -90,7 +90,7 @@ export class Streams {
   readonly #gone: number[];
   readonly #latest: number[];
   readonly #answers: FirstAnswers;
-  /** How many events were read, those that are none of the model's included. */
+  /** How many events were read, including ignored ones. */
   #readEvents = 0;
   #number = 0;
 
@@ -105,7 +105,7 @@ export class Streams {
     this.#latest = this.names.map(() => -Infinity);
   }
 
-  /** The event that comes after `i` others of a node; `undefined` at the end. */
+  /** Event `i` of a node, counted from 0; `undefined` past its last. */
   at(node: number, i: number): ModelEvent | undefined {
     if (i >= this.#counts[node]!) return undefined;
     const place = i - this.#gone[node]!;
@@ -153,7 +153,7 @@ export class Streams {
     });
   }
 
-  /** The time of an event; where a clock was set back, that of the event before it. */
+  /** The time of an event. If the node's clock went backwards, this is the time of its previous event. */
   #timeOf(event: LoggedEvent, node: number): number | undefined {
     if (this.#mapping.time === undefined) return undefined;
     const time = asked(event, "time", () => this.#mapping.time!(event.value));

@@ -1,4 +1,4 @@
-/** Messages that were sent long ago: a log that goes on for hours would fill the memory with them. */
+/** Drops messages that were sent long ago, which would fill the memory during a log of several hours. */
 
 import type { Instance, Transition } from "../model/instance.ts";
 import { partWithin } from "../model/plain.ts";
@@ -13,8 +13,9 @@ export interface Network {
 }
 
 /**
- * A state without the messages that an older one had, but for those in `needed`. Only those of networks are left out that nobody looks into: nothing can come
- * of such a message but its receipt. The networks that lose messages are added to `thinned`, for somebody may look into them later.
+ * Removes from `state` the messages that `older` already had, except those in `needed`. This applies only to networks
+ * that no model code has inspected, where receiving a message is its only effect. Networks that lose messages are added
+ * to `thinned`, because model code may still inspect them later.
  */
 export function withoutOld(
   { root, transitions }: Instance,
@@ -45,7 +46,7 @@ export function withoutOld(
   return thin(root, state, older) as object;
 }
 
-/** What can be done with messages that an older state did not have. */
+/** Restricts transitions to receiving messages that `older` did not have. */
 export function withRecent(
   root: Instance["root"],
   transitions: readonly Transition[],
@@ -68,7 +69,7 @@ export function withRecent(
   }));
 }
 
-/** A domain with other choices, for plain data alone. */
+/** A copy of a domain with other choices. It works only on plain data. */
 export function onPlainData(domain: Domain<unknown>, choices: Domain<unknown>["choices"]): Domain<unknown> {
   return {
     ...{ within: domain.within, type: domain.type, numbering: undefined, choices },

@@ -1,4 +1,4 @@
-/** What a mapping knows of values: a value, some fields of it, or a function that says whether it fits. */
+/** Matches parameter values against a mapping's patterns. A pattern is a value, some of its fields, or a predicate. */
 
 import { join, OutOfRange, type Scalar } from "../schema/drafts/type.ts";
 import { countFirst } from "../schema/plain/long-list.ts";
@@ -13,7 +13,7 @@ import { MappingError } from "./mapping.ts";
 import { onPlainData } from "./old-messages.ts";
 
 /**
- * What is known of a value, as the type of its domain has it.
+ * Checks a pattern against the type of a domain, and converts its values to that type's representation.
  * @throws MappingError that begins with `path` and names the part that no value of the domain can have
  */
 export function typed({ type, within }: Domain<unknown>, pattern: unknown, path: string): unknown {
@@ -26,7 +26,7 @@ export function typed({ type, within }: Domain<unknown>, pattern: unknown, path:
 }
 
 class Typing {
-  /** Whether numbers are in the ranges of their types: those in a state without limits need not be. */
+  /** Whether numbers must lie in the ranges of their types. Those drawn from a boundless state need not. */
   readonly #hasRanges: boolean;
 
   constructor(hasRanges: boolean) {
@@ -40,7 +40,7 @@ class Typing {
       const items = (item: Scalar<unknown>): unknown[] =>
         pattern.map((value, i) => this.part(item, value, `${path}[${i}]`));
       if (type instanceof SubsetType) return items(type.of).sort((a, b) => type.of.compareValues(a, b));
-      // A list without limits can have more names than its type.
+      // A boundless list may hold names that its type does not declare.
       if (type instanceof SequenceType)
         return type.item instanceof EnumerationType ? pattern : items(type.item);
     } else if (typeof pattern === "object" && pattern !== null) {
@@ -65,7 +65,7 @@ class Typing {
     return Object.fromEntries(fields);
   }
 
-  /** The message may be of any type that has such fields. */
+  /** Accepts the pattern if any message type has its fields. */
   #variant({ variants }: VariantType<{ readonly type: string }>, pattern: object, path: string): object {
     const given = "type" in pattern && typeof pattern.type !== "function" ? pattern.type : undefined;
     const possible = [...variants].filter(([type]) => given === undefined || type === given);
@@ -83,18 +83,18 @@ class Typing {
   }
 }
 
-/** A domain without the values that are not as they are known to be. */
+/** Restricts a domain to the values that match a pattern. */
 export function narrow(domain: Domain<unknown>, pattern: unknown): Domain<unknown> {
   const { within } = domain;
   return onPlainData(domain, (current, draft) => {
-    // Of a long list of messages, few are looked at.
+    // A binary search avoids testing every message of a long list.
     const few =
       within instanceof SetPlace ? range(within.item, current as readonly unknown[], pattern) : current;
     return domain.choices(few, draft).filter((value) => fits(pattern, value));
   });
 }
 
-/** Whether a value is as much as is known of it. */
+/** Whether a value matches a pattern. */
 function fits(pattern: unknown, value: unknown): boolean {
   if (typeof pattern === "function") return pattern(value) !== false;
   if (typeof pattern !== "object" || pattern === null) return isSame(pattern, value);
@@ -106,7 +106,7 @@ function fits(pattern: unknown, value: unknown): boolean {
   );
 }
 
-/** The elements of a sorted list whose first fields are as they are known to be, as far as these are plain values. */
+/** The slice of a sorted list that agrees with the pattern's leading primitive fields, found by binary search. */
 function range(type: Scalar<unknown>, elements: readonly unknown[], pattern: unknown): readonly unknown[] {
   if (!(type instanceof RecordValueType) || typeof pattern !== "object" || pattern === null) return elements;
   let [from, to] = [0, elements.length];

@@ -1,4 +1,4 @@
-/** Why an event cannot come next: for each action that it could be, what refused. */
+/** Explains why an event cannot come next: for each action that it could be, what prevents the step. */
 
 import type { Instance } from "../model/instance.ts";
 import { attempts, openChoices, type PlainStep } from "../model/plain.ts";
@@ -12,16 +12,19 @@ export interface EventRefusal {
   readonly refusals: readonly (Refusal | OtherState)[];
 }
 
-/** The step can be taken, and leads to another state than the event says; without a step, the state is another already. */
+/**
+ * The step is enabled, but its result disagrees with the event. For an event without a step, the current state
+ * disagrees.
+ */
 export interface OtherState {
   readonly kind: "other state";
-  /** Empty without a step. */
+  /** Empty for an event without a step. */
   readonly label: string;
   /** What the mapping says is wrong with that state. */
   readonly why?: string;
 }
 
-/** Why none of some events can come next in a state. */
+/** Explains for each of the events why it cannot happen in `state`. */
 export function refusalsOf(
   instance: Instance,
   state: object,
@@ -55,7 +58,7 @@ function refusalOf(
       label: refused.label.text,
       read: readBy(instance, state, transition, refused),
     };
-  // The first parameter that cannot have a value that is known of it.
+  // Blame the first parameter that has no matching value.
   const open = openChoices(instance, state, only);
   const [parameter] = open.find(([, values]) => values.length === 0) ?? open[0]!;
   const choices = new Map(openChoices(instance, state, transition)).get(parameter)!;
@@ -68,7 +71,7 @@ function otherState(steps: KnownSteps, { label, after }: PlainStep, known: Known
   return { kind: "other state", label: label.text, ...(why !== undefined && { why }) };
 }
 
-/** `(to: 2)`: what is known of the parameters of a step. */
+/** Prints the known parameters of a step: `(to: 2)`. */
 function knownText({ with: given = {} }: Known): string {
   const shown = Object.entries(given).flatMap(([name, value]) => {
     const text = typeof value === "function" ? undefined : JSON.stringify(value);

@@ -1,6 +1,7 @@
 /**
- * The search for a run of a model that has the events of a log. It follows one order of the events, and where the next ones are all
- * refused, it goes back: to other orders, other steps that an event can have been, and steps that the log does not show.
+ * Searches for a run of a model that has the events of a log. The search follows one order of the events. When no next
+ * event is possible, it backtracks to try other orders, other matching steps, and steps that the log does not show
+ * (*filled-in* steps).
  */
 
 import type { Breakable } from "../explore/paths/breakable.ts";
@@ -12,27 +13,27 @@ import type { SearchLimits } from "./limits.ts";
 import type { ModelEvent, Streams } from "./log.ts";
 import { type CutState, SeenPlaces } from "./seen-places.ts";
 
-/** A state on the way, with how much of the log is explained there. */
+/** A node of the search: a state, the part of the log that is explained there, and the path that led to it. */
 export interface Place extends CutState {
-  /** Events that are explained. */
+  /** How many events are explained. */
   readonly count: number;
-  /** Steps that the log does not show, on the whole way. */
+  /** How many steps were filled in on the whole path. */
   readonly filled: number;
-  /** The step that led here, and the event that it is; none for one that was filled in. */
+  /** The step that led here, and the event that it explains. A filled-in step has no event. */
   readonly step: PlainStep | undefined;
   readonly event: ModelEvent | undefined;
   readonly before: Place | undefined;
 }
 
-/** The way back from a place, the place first. */
+/** Yields a place and then its predecessors. */
 export function* wayBack(place: Place): Generator<Place> {
   for (let at: Place | undefined = place; at !== undefined; at = at.before) yield at;
 }
 
-/** Of so many events, one at least changes something: else the others are counted too. */
+/** Limits backtracking over events that change nothing: this many events count as at least one change. */
 const IDLE = 20;
 
-/** The places from one back to where other ways begin: so many events that changed something. */
+/** The path back from a place, over `events` events that changed the state. */
 export function changesBack(place: Place, events: number): Place[] {
   const way: Place[] = [];
   let changes = 0;
@@ -44,25 +45,28 @@ export function changesBack(place: Place, events: number): Place[] {
   return way;
 }
 
-/** Steps that are filled in at a place before anything else is tried. */
+/** How many steps are filled in at a dead end before the wider searches begin. */
 const FEW = 2;
 
-/** Ways through up to this many events are all looked at, or there is no answer. */
+/** Backtracking over at most this many events must be exhaustive, or the verdict is inconclusive. */
 const SHORT = 20;
 
-/** Why there is no way on: none within the limits; none from the place itself, and too many others to try all; or too many to tell even that. */
+/**
+ * Why the search cannot go on. `none`: no run exists within the limits. `none here`: this run cannot be extended, and
+ * there were too many others to try. `limit`: there were too many places to tell even that.
+ */
 type DeadEnd = "none" | "none here" | "limit";
 
-/** Where a way is looked for. */
+/** The goal and the limits of one local search. */
 interface Region {
-  /** Events that are to be surpassed. */
+  /** The search succeeds when it explains more events than this. */
   readonly goal: number;
-  /** The most steps that are filled in, besides the usual ones. */
+  /** The most steps to fill in, not counting those of `usual`. */
   readonly most: number;
   readonly places: number;
-  /** Places that steps led to that were filled in before: they are taken again where as many events are explained. */
+  /** Places reached by steps that were filled in earlier. The search repeats each such step at the same cut. */
   readonly usual: readonly Place[];
-  /** Whether it is also tried to leave these out: that can take long where they are many. */
+  /** Whether to try omitting those steps too, which can be slow if there are many. */
   readonly isWithout?: boolean;
 }
 
@@ -70,9 +74,9 @@ export class Search {
   readonly #known: KnownSteps;
   readonly #streams: Streams;
   readonly #limits: SearchLimits;
-  /** Messages that this state has are old: steps that receive them are filled in only when nothing else helps. */
+  /** The messages of this state count as old: steps that receive them are filled in only as a last resort. */
   #older: object | undefined;
-  /** What was filled in lately, the last one first. */
+  /** The kinds of the steps that were filled in recently, latest first. */
   #usual: readonly string[] = [];
 
   constructor(known: KnownSteps, streams: Streams, limits: SearchLimits) {
@@ -81,13 +85,13 @@ export class Search {
     this.#limits = limits;
   }
 
-  /** The events that can come next, the one that stands first in the log first. */
+  /** The events that can come next, ordered by time and then by their position in the log. */
   next({ cut }: CutState): ModelEvent[] {
     const heads = cut.flatMap((count, node) => this.#streams.at(node, count) ?? []);
     if (heads.length < 2) return heads;
     const { skew } = this.#limits;
     const first = earliest(heads, (a, b) => this.#streams.isBefore(a, b, skew));
-    // Where times contradict vector clocks, it is the times that are wrong.
+    // If timestamps contradict vector clocks, trust the vector clocks.
     const ready = earliest(first, (a, b) => this.#streams.isCause(a, b));
     const timeOf = ({ time = 0 }: ModelEvent): number => time;
     return ready.sort((a, b) => timeOf(a) - timeOf(b) || a.number - b.number);
@@ -101,8 +105,8 @@ export class Search {
   }
 
   /**
-   * A way on from where all next events are refused: a place at which more events are explained than at any before. Looked for are
-   * up to `fill` steps that the log does not show just there, and one further back, or other orders and choices of the events there.
+   * Gets past a dead end: finds a place that explains more events than `stuck`. Cheap attempts come first. They fill in
+   * up to `fill` steps at the dead end or one further back, or try other orders and choices of the recent events.
    */
   *beyond(stuck: Place, starts: readonly Place[]): Breakable<Place | DeadEnd> {
     const { fill, back, places } = this.#limits;
@@ -112,7 +116,7 @@ export class Search {
     const isWhole = base.before === undefined && base.count === 0 && base.filled === 0;
     const usual = way.filter(({ event, step }) => event === undefined && step !== undefined);
     this.#usual = usual.map(({ step }) => kindOf(step!.label));
-    // Most of what a log does not show is one step that is missing just here.
+    // Most often, a single step is missing right here.
     this.#older = undefined;
     const near = yield* this.#from([stuck], { goal, most: Math.min(fill, 1), places, usual: [] });
     if (typeof near === "object") return near;
@@ -124,7 +128,7 @@ export class Search {
     const longer = fill < FEW ? undefined : yield* this.#detour(way, FEW);
     if (longer !== undefined) return longer;
     const from = isWhole ? starts : [base];
-    // Where old messages are few, a search without them saves nothing.
+    // Leaving out old messages saves nothing while there are few.
     if (base.count > SHORT && fill > 0) {
       const recent = yield* this.#widely(stuck, { from, usual, isShort: false });
       if (typeof recent === "object") return recent;
@@ -133,7 +137,10 @@ export class Search {
     return yield* this.#widely(stuck, { from, usual, isShort: Math.min(back, goal) <= SHORT });
   }
 
-  /** The searches that an answer rests on: one step filled in anywhere, all of them just here, and all of them anywhere. */
+  /**
+   * The searches that a negative verdict rests on: one step filled in anywhere, `fill` steps here, and `fill` steps
+   * anywhere.
+   */
   *#widely(
     stuck: Place,
     { from, usual, isShort }: { from: readonly Place[]; usual: readonly Place[]; isShort: boolean },
@@ -144,7 +151,7 @@ export class Search {
     if (typeof far === "object") return far;
     const more = yield* this.#from([stuck], { goal, most: fill, places, usual: [] });
     if (typeof more === "object") return more;
-    // In a short log or a small model, all of it can be tried everywhere.
+    // In a short log or a small model, every combination can be tried.
     const all = yield* this.#from(from, {
       goal,
       most: fill,
@@ -159,8 +166,8 @@ export class Search {
   }
 
   /**
-   * The way again with one difference: another choice, another event first, or up to `most` steps that are filled in, each of which
-   * makes the next one possible. The nearest differences are tried first, and only where they could not as well come later.
+   * Replays the path with one change: another choice, another event first, or up to `most` filled-in steps, each of
+   * which enables the next. It tries the latest changes first, and skips those that could equally be made later.
    */
   *#detour(way: readonly Place[], most: number): Breakable<Place | undefined> {
     const goal = way[0]!.count;
@@ -177,18 +184,18 @@ export class Search {
     return undefined;
   }
 
-  /** Where the rest of a way leads from a place after another beginning. */
+  /** For each alternative first step from `place`, yields where the rest of the path then ends. */
   *#detoursFrom(place: Place, rest: readonly Place[], most: number): Generator<Place | undefined> {
     const [taken, ...later] = rest as [Place, ...Place[]];
     if (taken.event === undefined) {
-      // What was filled in may have been another step, or none.
+      // A filled-in step may have been another step, or none.
       yield this.#follow(place, later);
       for (const other of this.#hidden(place)) yield this.#follow(other, later);
     }
     for (const other of this.#others(place, taken, most)) yield this.#follow(other, rest);
   }
 
-  /** Where steps lead that the log does not show: first those that were filled in lately, then all others. */
+  /** The successors by steps that the log does not show, with recently used kinds of step first. */
   #hidden(place: Place): Place[] {
     const rank = ({ step }: Place): number => {
       const at = this.#usual.indexOf(kindOf(step!.label));
@@ -203,7 +210,7 @@ export class Search {
       .map(([, reached]) => reached);
   }
 
-  /** Where else a place leads than to the one that was `taken`, and to what does not come of both. */
+  /** The successors of `place` other than `taken`, except those whose steps commute with the step to `taken`. */
   *#others(place: Place, taken: Place, most: number): Generator<Place> {
     const isOther = (other: Place, ...labels: readonly StepLabel[]): boolean => {
       if (isSameState(other.state, taken.state)) return false;
@@ -226,7 +233,7 @@ export class Search {
         if (!isPossible(second) && isOther(second, first.step!.label, second.step!.label)) yield second;
   }
 
-  /** Goes from a place the way that others went: the same events, and the steps that were filled in where they can be. */
+  /** Replays a path from another place: all its events, and those of its filled-in steps that are still enabled. */
   #follow(from: Place, rest: readonly Place[]): Place | undefined {
     let place = from;
     for (const { event, step, before } of rest) {
@@ -245,7 +252,7 @@ export class Search {
     return place;
   }
 
-  /** Looks at all places that can be come to from some, until one has more than `goal` events. */
+  /** Visits the places reachable from `from`, fewest filled-in steps first, until one explains more than `goal` events. */
   *#from(
     from: readonly Place[],
     { goal, most, places, usual, isWithout = false }: Region,
@@ -253,7 +260,7 @@ export class Search {
     const seen = new SeenPlaces();
     let level: Place[] = from.filter((place) => seen.add(place));
     for (let filled = 0; ; filled++) {
-      // All that events lead to, without another step filled in.
+      // Follow events as far as they lead without filling in another step.
       const open = [...level].sort((a, b) => a.count - b.count);
       while (open.length > 0) {
         const place = open.pop()!;
@@ -283,7 +290,7 @@ export class Search {
     }
   }
 
-  /** Where the step leads that was filled in before between the same events, if it still changes anything. */
+  /** Repeats a step that was filled in earlier at the same cut, if it still changes the state. */
   #again(usual: readonly Place[], place: Place): Place | undefined {
     for (const { cut, step } of usual) {
       if (!isSame(cut, place.cut)) continue;
@@ -296,8 +303,8 @@ export class Search {
   }
 
   /**
-   * Whether a step that was filled in stands as late as it can: not before an event that could as well have come first, for that
-   * way is looked at too.
+   * Whether a filled-in step comes as late as it can. If it commutes with the event after it, the search skips this
+   * order, because it also visits the other one.
    */
   #isLate({ event, before, state }: Place): boolean {
     if (event === undefined || before?.event !== undefined || before?.before === undefined) return true;
@@ -322,7 +329,7 @@ export class Search {
 const isSameStep = (a: StepLabel, b: StepLabel): boolean =>
   a.action === b.action && isSame(a.choice, b.choice);
 
-/** What a step has in common with others like it: its action, and what it does not take from a network. */
+/** A key for similar steps: the action and its primitive parameters, without the messages that it receives. */
 function kindOf({ action, choice }: StepLabel): string {
   return JSON.stringify([action, ...Object.values(choice).filter((value) => typeof value !== "object")]);
 }

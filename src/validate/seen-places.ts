@@ -1,10 +1,10 @@
-/** Which places of a search were come to: a cut of the log, and a state there. */
+/** The visited set of the search for a run. Each entry is a cut of the log and a state. */
 
 import { hashText } from "../schema/plain/hash-text.ts";
 import { isSame } from "../schema/plain/same.ts";
 import { sharedPart, type Trunk } from "../schema/plain/shared-list.ts";
 
-/** How much of each node's events is explained, and the state that leads to. */
+/** A state, and a cut: how many events of each node were explained to reach it. */
 export interface CutState {
   readonly cut: readonly number[];
   readonly state: object;
@@ -12,13 +12,13 @@ export interface CutState {
 
 export class SeenPlaces {
   readonly #places = new Map<number, CutState[]>();
-  /** Of the parts of states, which share most of them. */
+  /** Cached hashes of the parts of states, since states share most of their parts. */
   readonly #hashes = new WeakMap<object, number>();
-  /** Of the lists with the first items of a trunk. */
+  /** Cached hashes of each prefix of a trunk. */
   readonly #trunks = new WeakMap<Trunk, number[]>();
   size = 0;
 
-  /** Adds a place; returns whether it was not there. */
+  /** Adds a place, and returns whether it is new. */
   add(place: CutState): boolean {
     const hash = place.cut.reduce(mix, this.#hash(place.state));
     const others = this.#places.get(hash);
@@ -44,7 +44,7 @@ export class SeenPlaces {
     return hash;
   }
 
-  /** What an ordinary array with the same items would have. */
+  /** The hash of a shared list. It equals that of an ordinary array with the same items. */
   #hashOfPart(trunk: Trunk, length: number): number {
     const hashes = this.#trunks.get(trunk) ?? [EMPTY];
     this.#trunks.set(trunk, hashes);

@@ -1,4 +1,4 @@
-/** Whether what a real system did is allowed by a model: its log as a run of the model. */
+/** Trace validation: decides whether the log of a real system is a run of a model. */
 
 import { type Breakable, BrokenOff, finish } from "../explore/paths/breakable.ts";
 import { auditPath } from "../model/audit/audit.ts";
@@ -17,39 +17,39 @@ import { changesBack, type Place, Search, wayBack } from "./search.ts";
 import { type LoggedViolation, Watch } from "./watch.ts";
 
 export interface ValidateOptions extends Partial<SearchLimits> {
-  /** Bounds of the model; without them, those that the mapping takes from the log, and else the model's defaults. */
+  /** Bounds of the model. They default to those that the mapping derives from the log, and then to the model's own. */
   readonly bounds?: { readonly [name: string]: number };
-  /** How often each fault may occur: any number of times where it is not said. */
+  /** How often each fault may occur; unlimited by default. */
   readonly faults?: { readonly [name: string]: number };
-  /** The properties that are looked at: those that a check has unless others are named. */
+  /** The properties to evaluate; by default, the same as in a check. */
   readonly properties?: readonly string[];
-  /** Told now and then how many events are explained. */
+  /** Called periodically with the number of explained events. */
   readonly onProgress?: (explained: number, events: number) => void;
-  /** Told now and then how many were read, before any is explained. */
+  /** Called periodically during the first reading, with the number of events read. */
   readonly onRead?: (events: number) => void;
 }
 
-/** What a log is to a model. */
+/** The result of validating a log against a model. */
 export interface Validation {
-  /** There is a run of the model with all events; there is none, within the limits; or it took too long to tell. */
+  /** A run of the model has all events; no run within the limits has; or the search stopped before it could tell. */
   readonly verdict: "explained" | "not explained" | "inconclusive";
-  /** What ended the search before it was known. */
+  /** The limit that made the verdict inconclusive. */
   readonly limit: "places" | "time" | "interrupted" | null;
-  /** Whether it is not explained, and all other ways through the last events were looked at, not only some. */
+  /** For `not explained`: whether the search tried every alternative for the last events. */
   readonly isExhaustive: boolean;
   /** Events that had to be explained. */
   readonly events: number;
-  /** Events that are none of the model's. */
+  /** Events that the mapping ignores. */
   readonly others: number;
-  /** Events that are explained, the longest beginning that was found. */
+  /** The length of the longest prefix of the log that was explained. */
   readonly explained: number;
   /** Steps of the run that the log does not show. */
   readonly filled: number;
-  /** Where it ends: the events that could come next, and why none of them can. Empty where none was refused. */
+  /** The events that could come next at the end of the run, and why each is impossible. Empty if none was refused. */
   readonly refusals: readonly EventRefusal[];
   /** Properties of the model that the run violates, each with the first event after which it does. */
   readonly violations: readonly LoggedViolation[];
-  /** How many of the run's steps the properties were asked about. */
+  /** At how many of the run's steps the properties were evaluated. */
   readonly asked: number;
   /** The run, or the end of it where it is long. */
   readonly run: LoggedRun;
@@ -58,7 +58,7 @@ export interface Validation {
 }
 
 export interface LoggedRun {
-  /** Steps before `first`, which are forgotten. */
+  /** How many steps before `first` were dropped. */
   readonly forgotten: number;
   readonly first: object;
   readonly steps: readonly (PlainStep & { readonly event: ModelEvent | undefined })[];
@@ -66,12 +66,12 @@ export interface LoggedRun {
 
 /** Runs of logs with up to this many events are kept whole. */
 const MOST_STEPS = 2000;
-/** How many steps are kept of others: each has states as large as the log. */
+/** How many steps are kept of a longer run, whose states can each be as large as the log. */
 const LAST_STEPS = 30;
 
 /**
  * Looks for a run of `model` that has the events of `log`, which is read twice.
- * @throws MappingError where the mapping or the name of a property makes no sense; BoundsError; ActionError where the model throws
+ * @throws MappingError for an invalid mapping or property name; BoundsError; ActionError if the model throws
  */
 export function validate(
   model: Model,
@@ -82,7 +82,10 @@ export function validate(
   return finish(validating(model, log, mapping, options));
 }
 
-/** Does what {@link validate} does. */
+/**
+ * The interruptible form of {@link validate}. It first drops old messages, and starts over with all if that may have
+ * mattered.
+ */
 export function* validating(
   model: Model,
   log: Iterable<LoggedEvent>,
@@ -96,20 +99,20 @@ export function* validating(
     const isSound = !isAnyLookedInto(thinned);
     if (limit === "time" || limit === "interrupted")
       return isSound ? validation : { ...validation, violations: [] };
-    // Whatever refused an event, a forgotten message may have opened a way to it.
+    // A dropped message might have enabled the refused event, so only a success is final.
     if (thinned.size === 0 || (isSound && verdict === "explained")) return validation;
   } catch (error) {
-    // A model can rely on a message that it has sent.
+    // The model may have thrown because a message that it sent was dropped.
     if (thinned.size === 0) throw error;
   }
   return yield* following(model, log, mapping, options);
 }
 
-/** Whether something may have been concluded from the absence of a message that was only forgotten. */
+/** Whether model code inspected a network from which messages were dropped, and so may have been misled. */
 const isAnyLookedInto = (thinned: Iterable<Network> = []): boolean =>
   [...thinned].some(({ isLookedInto }) => isLookedInto);
 
-/** Follows a log once. With `thinned`, old messages are forgotten, and their networks noted there. */
+/** Follows a log once. With `thinned`, drops old messages and records their networks there. */
 function* following(
   model: Model,
   log: Iterable<LoggedEvent>,
@@ -168,14 +171,14 @@ function* following(
         if (found.events > MOST_STEPS) forget(place, streams, limits.back);
       }
       if (found.events > MOST_STEPS && thinned !== undefined && place.count - marked.count >= OLD_EVENTS) {
-        // It stays the same place, by which the watch knows what it has found.
+        // Change the place itself: the monitor keys its findings by identity.
         (place as { state: object }).state = withoutOld(instance, place.state, marked.state, { thinned });
         marked = { ...place, before: undefined };
       }
     }
   } catch (error) {
     if (error instanceof BrokenOff) return end("inconclusive", error.limit);
-    // Functions of the mapping are asked for values of parameters, as the model is.
+    // The mapping's predicates run while parameters are chosen, so their errors arrive wrapped as the model's.
     if (error instanceof ActionError && error.cause instanceof MappingError) throw error.cause;
     throw error;
   }
@@ -184,7 +187,7 @@ function* following(
   return explained;
 }
 
-/** @throws ActionError for a mistake in the code of the last steps to a place */
+/** @throws ActionError if the audit finds a mistake in the model's code on the last steps to `place` */
 function auditLastSteps(instance: Instance, place: Place): void {
   const places: Place[] = [];
   for (const at of wayBack(place)) if (places.push(at) > LAST_STEPS) break;
@@ -196,13 +199,13 @@ function auditLastSteps(instance: Instance, place: Place): void {
   );
 }
 
-/** Messages older than this can be forgotten, unless it turns out that one of them may be needed. */
+/** Messages may be dropped after this many events. */
 const OLD_EVENTS = 2000;
 
-/** How often progress is told, and what is long ago forgotten. */
+/** How many events pass between progress reports, and between calls of {@link forget}. */
 const PAUSE_EVENTS = 256;
 
-/** Forgets what lies further back than other ways are looked for. */
+/** Drops the places and events that backtracking can no longer reach. */
 function forget(place: Place, streams: Streams, back: number): void {
   const last = changesBack(place, 2 * back).at(-1)!;
   if (last.before === undefined) return;
@@ -210,7 +213,10 @@ function forget(place: Place, streams: Streams, back: number): void {
   streams.forget(last.cut);
 }
 
-/** The run to a place. What is told of its end only has the messages that are received there. */
+/**
+ * The run to a place, at most `most` steps of it. A shortened run keeps only those older messages that its steps
+ * receive.
+ */
 function runTo(instance: Instance, place: Place, most: number): LoggedRun {
   const places: Place[] = [];
   for (const at of wayBack(place)) if (places.push(at) > most) break;
@@ -230,7 +236,7 @@ function runTo(instance: Instance, place: Place, most: number): LoggedRun {
       .filter(({ step }) => step!.label !== NO_STEP)
       .map(({ step, state, event }) => ({
         ...{ label: step!.label, event },
-        // Most runs are not looked at, and states can be large.
+        // Computed on demand: most runs are never read, and states can be large.
         get after() {
           return told(state);
         },

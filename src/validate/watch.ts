@@ -1,4 +1,4 @@
-/** Looks at the properties of a model along a run. */
+/** Evaluates the safety properties of a model along the run that explains a log. */
 
 import type { Instance } from "../model/instance.ts";
 import { propertiesNamed } from "../model/instance.ts";
@@ -12,19 +12,19 @@ import { type Place, wayBack } from "./search.ts";
 export interface LoggedViolation {
   readonly property: string;
   readonly why: string;
-  /** The last event that was explained by then; none for a first state. */
+  /** The last event explained before the violation; `undefined` in an initial state. */
   readonly event: ModelEvent | undefined;
 }
 
-/** Every state is looked at up to this many events; then fewer and fewer, since there is more and more to look at in each. */
+/** Every state is checked up to this many events. Later checks become rarer, because the states keep growing. */
 const ALL_UP_TO = 1000;
 
-/** What was found on the way to a place. */
+/** The results of the checks on the path to a place. */
 interface Findings {
   readonly violations: readonly LoggedViolation[];
-  /** How many places were looked at. */
+  /** How many places were checked. */
   readonly asked: number;
-  /** The events and filled-in steps up to the last of them. */
+  /** The numbers of events and of filled-in steps at the last check. */
   readonly count: number;
   readonly filled: number;
 }
@@ -34,17 +34,17 @@ const NOTHING: Findings = { violations: [], asked: 0, count: -Infinity, filled: 
 export class Watch {
   readonly #instance: Instance;
   readonly #properties: Instance["properties"];
-  /** By place, so that what was found on a way is given up with it. */
+  /** Keyed by place, so that backtracking discards the findings of an abandoned path. */
   readonly #findings = new WeakMap<Place, Findings>();
 
-  /** @throws MappingError for a name that is not of a property that a log can violate */
+  /** @throws MappingError if a name is not that of a property which a log can violate */
   constructor(instance: Instance, named: readonly string[] | undefined) {
     for (const name of named ?? []) requireWatched(instance, name);
     this.#instance = instance;
     this.#properties = propertiesNamed(instance, named ?? instance.defaultProperties);
   }
 
-  /** Looks at the steps that led to a place, from where its way leaves those that are known. */
+  /** Checks the steps on the path to `place` that earlier calls have not covered. */
   look(place: Place): Findings {
     const gap = place.count <= ALL_UP_TO ? 0 : 10 * (place.count / ALL_UP_TO) ** 2;
     const since: Place[] = [];
@@ -61,7 +61,7 @@ export class Watch {
     return findings;
   }
 
-  /** What was found on the way to a place, once that was looked at too. */
+  /** The findings of the whole run. The last place is always checked. */
   end(place: Place): Pick<Findings, "violations" | "asked"> {
     const findings = this.look(place);
     const isAsked = findings.count === place.count && findings.filled === place.filled;

@@ -1,6 +1,7 @@
 /**
- * What model code leaves behind for its caller. A `catch` in the model would swallow the error for a full list or a misspelt
- * field, and the step would count. So such an error is also noted here, and the caller throws it again.
+ * Passes errors and audit requests from model code to the engine. A `catch` in the model could swallow the error for a
+ * full list or a misspelt field, and the step would count. Such an error is therefore also noted here, and the engine
+ * throws it again.
  */
 
 export const alarm: {
@@ -25,7 +26,7 @@ export function takeError(): Error | undefined {
   return error;
 }
 
-/** Calls model code.  @throws the error that it threw, or else the one that it swallowed */
+/** Calls model code.  @throws the error that it threw, or else a noted error that it swallowed */
 export function unswallowed<T>(code: () => T): T {
   const earlier = takeError();
   try {
@@ -37,7 +38,7 @@ export function unswallowed<T>(code: () => T): T {
   }
 }
 
-/** Calls model code on a made-up state, so that nothing is noted. */
+/** Calls model code on a state that may be unreachable, and discards whatever it notes. */
 export function muted<T>(code: () => T): T {
   const { error, wantsAudit, isMuted } = alarm;
   alarm.isMuted = true;

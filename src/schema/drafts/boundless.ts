@@ -1,14 +1,15 @@
 /**
- * Types without limits, for states that are never packed: those that explain the log of a real system, whose numbers and lengths
- * are what they are. Values are checked for what they are made of, and not for their range; sets and lists have no capacity.
+ * Switches on types without limits, for states that are never packed. Trace validation uses them, because the numbers
+ * and lengths in a real log have no bounds. Such types check the kind of a value but not its range, and sets and lists
+ * have no capacity.
  */
 
 let isOn = false;
 
-/** Whether types are made without limits now. A model asks this where its own limits are those of a packed state. */
+/** Whether types are now created without limits. A model asks this to drop limits that exist only for packing. */
 export const isBoundless = (): boolean => isOn;
 
-/** What `make` returns; the types that it makes have no limits. */
+/** Calls `make`; the types that it creates have no limits. */
 export function boundlessly<T>(make: () => T): T {
   const before = isOn;
   isOn = true;

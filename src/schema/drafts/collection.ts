@@ -1,33 +1,38 @@
 /**
- * What the drafts of sets, lists and networks have in common. They are changed and read by methods; where a whole one is turned
- * into text or JSON, or gone through, it is its elements in order. It has no fields: what copies or compares those is refused.
+ * The prototypes shared by the drafts of sets, lists and networks. Model code reads and changes these drafts through
+ * methods. Printing, serializing or iterating one yields its elements in order. It has no fields, so copying or
+ * comparing it field by field throws.
  */
 
 import { noted } from "./alarm.ts";
 import { Misread, noField, requireAtMost, show } from "./type.ts";
 
 /**
- * The answer of `push`, `add` and `delete`, which is that of an array or a `Set`. Earlier versions declared `void`, and only
- * `any` also fits where their users wrote `(s): void => s.log.push(1)`.
+ * The return type of `push`, `add` and `delete`, which return what those of an array or a `Set` do. It is `any` so that
+ * `(s): void => s.log.push(1)` compiles too.
  */
 // biome-ignore lint/suspicious/noExplicitAny: see above
 export type Answered<_T> = any;
 
-/** The draft of something with elements. */
+/** The draft of a set, list or network. */
 export interface Collection {
   readonly $path: string;
   values(): unknown[];
 }
 
-/** Names that more than models ask for. A debugger reads `splice` at each pause, to see whether `this` is like an array. */
+/**
+ * Names that JavaScript and its tools read from any object, so reading them is no mistake of the model.
+ * `JSON.stringify` reads `toJSON`. `await` and promises read `then`, to recognize a thenable. A debugger reads `splice`
+ * at each pause, to see whether `this` is like an array.
+ */
 const ASKED_BY_ALL = ["toJSON", "then", "splice"];
 
-/** Where names end up that a draft does not have. It costs nothing: only what is found nowhere else is looked for here. */
+/** The end of the prototype chain, which throws for unknown names. Names that exist never reach it, so it costs nothing. */
 const nowhere: object = new Proxy(
   {},
   {
     get(target, name, draft) {
-      // A field with this name anywhere would slow down every `concat` of the thread.
+      // Trapped here, because a real property of this name would slow down every `concat` in the thread.
       if (name === Symbol.isConcatSpreadable) throw unopened(draft.$path);
       if (typeof name === "symbol" || name in target || ASKED_BY_ALL.includes(name))
         return Reflect.get(target, name, draft);
@@ -44,7 +49,7 @@ const nowhere: object = new Proxy(
   },
 );
 
-/** The prototype of the prototypes of collections. */
+/** The base prototype of all collections. */
 export const collection: object = Object.setPrototypeOf(
   {
     toJSON(this: Collection) {
@@ -63,7 +68,7 @@ export const collection: object = Object.setPrototypeOf(
   nowhere,
 );
 
-/** A field for all that copies, clones or compares fields. */
+/** The only enumerable field of a collection. It throws when code copies, clones or compares the fields. */
 const UNREADABLE = "values()";
 const unreadable: PropertyDescriptor = {
   get(this: Collection) {
@@ -72,14 +77,14 @@ const unreadable: PropertyDescriptor = {
   enumerable: true,
 };
 
-/** The error of taking a collection for an object with fields. */
+/** The error for copying or comparing a collection field by field. */
 export function refusal(path: string): Misread {
   return new Misread(
     `${path} cannot be copied or compared field by field: write ${path}.values(), or equal(a, b) to compare`,
   );
 }
 
-/** The error of flattening a collection. */
+/** The error for flattening a collection. */
 export const unopened = (path: string): Misread =>
   new Misread(
     `${path} is no array, so flat, flatMap and concat do not open it: write flatMap((part) => part.values())`,
@@ -90,7 +95,7 @@ export function requireOneElement(path: string, method: string, given: ArrayLike
   requireAtMost(1, given, `${path}.${method}`, "call it once for each element");
 }
 
-/** The prototype of lists. Like an array, a list shows a loop the elements that it has by then. */
+/** The prototype of lists. As with an array, a loop sees the changes made while it runs. */
 export const listPrototype: object = Object.create(collection, {
   splice: {
     value(this: Collection): never {
@@ -110,7 +115,7 @@ export const UNORDERED = Symbol("unordered");
 /** The prototype of bags. */
 export const bagPrototype: object = Object.create(collection, { [UNORDERED]: { value: true } });
 
-/** The prototype of sets. Like a `Set`, a set shows a loop the elements added meanwhile, and not those deleted. */
+/** The prototype of sets. As with a `Set`, a loop sees elements added while it runs, and skips deleted ones. */
 export const setPrototype: object = Object.create(bagPrototype, {
   [Symbol.iterator]: {
     *value(this: Collection & { readonly size: number; has(element: unknown): boolean }) {
@@ -127,18 +132,18 @@ export const setPrototype: object = Object.create(bagPrototype, {
   },
 });
 
-/** Gives a draft something that only its own accessors look at. */
+/** Adds a non-enumerable property to a draft, for use by its accessors. */
 export function hide(draft: object, name: string | symbol, value: unknown): void {
   Object.defineProperty(draft, name, { value, writable: true });
 }
 
-/** Completes the draft of a collection. */
+/** Finishes the draft of a collection: it can no longer be extended, or copied field by field. */
 export function seal(draft: object): void {
   Object.defineProperty(draft, UNREADABLE, unreadable);
   Object.preventExtensions(draft);
 }
 
-/** Makes a draft of the methods of a collection of plain data; `kind` is their prototype. */
+/** Creates the draft of a plain collection from its methods; `kind` becomes their prototype. */
 export function asCollection<D extends object>(methods: D, path: string, kind: object): D {
   const prototype = Object.setPrototypeOf(methods, kind);
   const draft = Object.create(prototype, { $path: { value: path } }) as D;
@@ -146,12 +151,12 @@ export function asCollection<D extends object>(methods: D, path: string, kind: o
   return draft;
 }
 
-/** The elements of a list or collection, in their order; an array has them at its indices. */
+/** The elements of an iterable, in order. An array is read by index. */
 export function elementsOf(list: Iterable<unknown>): unknown[] {
   return Array.isArray(list) ? Array.from({ length: list.length }, (_, i) => list[i]) : [...list];
 }
 
-/** The elements of what a body puts in the place of a whole collection.  @throws TypeError where it has none */
+/** The elements of a value that a body assigns to a whole collection.  @throws TypeError if it is not iterable */
 export function elementsFrom(given: unknown, path: string): unknown[] {
   if (typeof given === "object" && given !== null && Symbol.iterator in given)
     return elementsOf(given as Iterable<unknown>);

@@ -1,6 +1,7 @@
 /**
- * Notices bodies that assign to an array of drafts, as in `s.servers[0] = s.servers[1]`. Reading a frozen array is slow, and one
- * with setters more so. So these arrays are ordinary ones, and after every step they must hold what they held.
+ * Detects bodies that assign to an array of drafts, as in `s.servers[0] = s.servers[1]`. Reading a frozen array is
+ * slow, and reading one with setters is slower. These arrays are therefore ordinary, and are checked for changes after
+ * every step.
  */
 
 import { Unforeseen } from "./replaced.ts";
@@ -8,7 +9,7 @@ import { Unforeseen } from "./replaced.ts";
 export class GuardedArrays {
   readonly #all: { readonly path: string; readonly array: unknown[]; readonly parts: unknown[] }[] = [];
 
-  /** Does what {@link check} does, in straight code for the hot loop: a second swap would undo the first unnoticed. */
+  /** An unrolled {@link check} for the hot loop. It must follow every step, because a second swap would undo the first. */
   afterStep: () => void = () => {};
 
   add(path: string, array: unknown[]): void {
@@ -19,7 +20,7 @@ export class GuardedArrays {
     };
   }
 
-  /** @throws Unforeseen if an array does not hold what it held, which it then holds again */
+  /** @throws Unforeseen if an array has changed, after restoring it */
   check(): void {
     for (const { path, array, parts } of this.#all) {
       if (array.length === parts.length && parts.every((part, i) => part === array[i])) continue;

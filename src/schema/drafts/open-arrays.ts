@@ -1,34 +1,35 @@
 /**
- * Arrays of values as bodies that index them want them: `s.votes[n]` of a packed state has to call an accessor, which V8 does
- * slowly for names that are numbers. So what such a body is given is an ordinary array of the decoded values, and what it
- * changed there is packed when it is done. Then values that do not fit are refused, too; one that was replaced in time is not seen.
+ * Speeds up bodies that index arrays of values. On a packed state, `s.votes[n]` calls an accessor, and V8 is slow at
+ * accessors with numeric names. Such a body therefore gets an *open* array: an ordinary array of the decoded values.
+ * Its changes are packed when the body returns. Ranges are checked only then, so a bad value that the body overwrites
+ * goes unnoticed.
  */
 
 import { OutOfRange } from "./type.ts";
 
-/** An array of the state that can be given to bodies, or several; generated for each type. */
+/** Manages an open array, or an array of them. Its class is generated for each type. */
 export interface OpenArray {
-  /** Has the values be those of the state in hand. */
+  /** Decodes the values from the current state. */
   fill(): void;
-  /** Packs what was changed since, and has the values be what they were. */
+  /** Packs the changed values into the state, and restores the array's previous values. */
   pack(): void;
-  /** Notes that it is read, where that is noted. */
+  /** Records a read of the whole array, if reads are tracked. */
   note(): void;
-  /** Whether it was given to the body that runs. */
+  /** Whether the running body has received it. */
   isGiven: boolean;
-  /** Whether its values are those of the state that steps are taken from. */
+  /** Whether its values are those of the state being expanded. */
   isFresh: boolean;
-  /** Whether another array has taken its place. */
+  /** Whether another array has replaced it. */
   isRetired: boolean;
 }
 
-/** The part of `Place.aimSource` that all open arrays share. */
+/** The part of `Place.retargetSource` that all open arrays share. */
 export const aimOpen = (array: string, address: string | undefined): string =>
   `${array}.isFresh = false; ${array}.isRetired = ${address === undefined};`;
 
-/** What was done with the arrays of a draft. */
+/** Tracks the open arrays of one draft. */
 export class OpenArrays {
-  /** How many the body that runs was given. */
+  /** How many arrays the running body has received. */
   count = 0;
   readonly #given: OpenArray[] = [];
   #filled = 0;
@@ -36,12 +37,12 @@ export class OpenArrays {
   readonly #all: { readonly path: string; readonly cells: readonly unknown[] }[] = [];
   #wroteBeside = false;
 
-  /** Called by generated code with each array that bodies can get. */
+  /** Registers an array that bodies may receive; called by generated code. */
   watch(path: string, cells: readonly unknown[]): void {
     this.#all.push({ path, cells });
   }
 
-  /** Looks whether bodies gave arrays anything that is no element, which would outlast the state.  @throws TypeError */
+  /** @throws TypeError if a body added a property that is not an element, which would leak into other states */
   check(): void {
     for (const { path, cells } of this.#all) {
       const stray = Object.keys(cells)[cells.length];
@@ -63,7 +64,7 @@ export class OpenArrays {
     this.#fresh[this.#filled++] = array;
   }
 
-  /** Packs what the body changed. The next one begins from the same state, or from one that is loaded.  @throws OutOfRange */
+  /** Packs the body's changes. The next body starts from the same state, or from a newly loaded one.  @throws OutOfRange */
   close(): void {
     for (let i = 0; i < this.count; i++) {
       const array = this.#given[i]!;
@@ -80,14 +81,14 @@ export class OpenArrays {
     this.leave();
   }
 
-  /** Another state is in hand. */
+  /** Invalidates the decoded values, because the current state has changed. */
   leave(): void {
     for (let i = 0; i < this.#filled; i++) this.#fresh[i]!.isFresh = false;
     this.#filled = 0;
     this.#wroteBeside = false;
   }
 
-  /** Has `write` change words of the state in which there may be arrays that the body has. */
+  /** Runs a direct write to the state's words, and keeps the arrays that the body holds consistent with it. */
   beside(write: () => void): void {
     for (let i = 0; i < this.count; i++) this.#given[i]!.pack();
     write();
@@ -97,7 +98,7 @@ export class OpenArrays {
   }
 }
 
-/** Refuses what a body did to an array besides changing its elements: `length` is how many there should be. */
+/** Throws because a body changed the length of an array, which must be `length`. */
 export function misshapen(path: string, cells: readonly unknown[], length: number): never {
   throw new OutOfRange(`${path}.length`, cells.length, String(length));
 }

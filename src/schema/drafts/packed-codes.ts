@@ -1,9 +1,9 @@
-/** A run of codes of equal width: how arrays, sequences of items and sparse sets are laid out in a state's words. */
+/** Packs a run of codes of equal width into a state's words. Arrays, lists and sparse sets use this layout. */
 
 import { type Address, type Allocator, bitsFor, type Position } from "./type.ts";
 import type { Note } from "./unit.ts";
 
-/** `count` codes of `size` cases each. A run that fits in one word is shifted there; a longer one begins a word. */
+/** `count` codes with `size` possible values each. A short run lies within one word; a longer one starts a new word. */
 export class PackedCodes {
   readonly count: number;
   readonly #bits: number;
@@ -59,13 +59,13 @@ export class PackedCodes {
     return `{ const at = ${word}, shift = ${shift}; w[at] = (w[at] & ~(${this.#mask} << shift)) | (${code} << shift); }`;
   }
 
-  /** Source of a note about the code at `index`. */
+  /** Source that records an access to the code at `index`. */
   noteSource(note: Note, o: string, b: string, index: string): string {
     const { word, shift } = this.#addressSource(o, b, index);
     return note(word, `${this.#mask} << ${shift}`);
   }
 
-  /** Source of a note about the whole run. */
+  /** Source that records an access to the whole run. */
   noteAllSource(note: Note, o: string, b: string): string {
     if (this.#isShort) return note(o, `${2 ** this.bits - 1} << ${b}`);
     return `for (let k = 0; k < ${this.bits / 32}; k++) { ${note(`${o} + k`, "-1")} }`;
@@ -75,7 +75,7 @@ export class PackedCodes {
     return 2 ** this.#bits - 1;
   }
 
-  /** Where the code at `index` stands, of a run at `position`. */
+  /** The position of the code at `index`, in a run that starts at `position`. */
   at(position: Position, index: number): Position {
     if (this.#isShort) return { word: position.word, shift: position.shift + index * this.#bits };
     const word = position.word + Math.floor(index / this.#perWord);

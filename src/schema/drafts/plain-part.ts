@@ -1,14 +1,16 @@
+/** Manages the draft of one mutable part of a plain state. */
+
 import { Misread, type Place, type Slot } from "./type.ts";
 
 /**
- * A part of plain data that is changed where it stands, and can be replaced whole. Whoever holds the draft from before that
- * can still read what it was, so that two parts can be exchanged. A draft is made when it is first asked for: most never are.
+ * A part that a body can change in place or replace whole. After a replacement, the old draft still reads the old
+ * value, so a body can swap two parts. Drafts are created on first use, because most are never needed.
  */
 export class PlainPart<V, D> {
   readonly #type: Place<V, D>;
   readonly #slot: Slot<V>;
   readonly #path: string;
-  /** The present draft, with what it reads and writes. */
+  /** The current draft, and the slot that it reads and writes. */
   #shown: { readonly draft: D; readonly place: { slot: Slot<V> } } | undefined;
 
   constructor(type: Place<V, D>, slot: Slot<V>, path: string) {
@@ -26,7 +28,7 @@ export class PlainPart<V, D> {
     return this.#shown.draft;
   }
 
-  /** @throws TypeError or OutOfRange where `given` is no value of the type */
+  /** @throws TypeError or OutOfRange if `given` is not a value of the type */
   replace(given: unknown): void {
     const next = this.#type.from(given, this.#path);
     if (this.#shown !== undefined) {

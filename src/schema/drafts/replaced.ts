@@ -1,3 +1,5 @@
+/** Lets bodies replace whole parts of a packed state, as in `s.leader = { … }`. */
+
 import type { Address } from "./type.ts";
 
 /** What bodies do that costs time to provide for: it is done for models that do it. */
@@ -40,9 +42,10 @@ export class Unforeseen extends TypeError {
 }
 
 /**
- * The parts that bodies replace whole. A packed state has no room for what a part was, yet a body may still hold its draft, as
- * in a swap. So the field gets another draft, and the old one is *retired*: {@link gone} takes the place of its word indices.
- * Accessors need no test for that. A body that uses a retired draft is interrupted, and runs again on plain data.
+ * Tracks the parts that bodies replace whole. A packed state has no room for the old value, yet a body may still hold
+ * its draft, as in a swap. So the field gets a new draft, and the old one is *retired*: {@link gone} replaces its word
+ * indices, which spares accessors a test. A body that uses a retired draft is interrupted, and runs again on plain
+ * data.
  */
 export class Replaced {
   /** Whether {@link settle} follows each call of a body that replaces something. */
@@ -92,7 +95,7 @@ export class Replaced {
   }
 }
 
-/** The retired drafts of one field. */
+/** A pool of the retired drafts of one field, which later calls reuse. */
 export class Spares {
   readonly #replaced: Replaced;
   readonly #make: () => object;
@@ -111,7 +114,7 @@ export class Spares {
     this.#make = () => make(path, address);
   }
 
-  /** Takes the field's draft, and returns one that the running body cannot hold. */
+  /** Retires the field's draft, and returns one that the running body cannot be holding. */
   exchange(old: object): object {
     const replaced = this.#replaced;
     if (!replaced.isForeseen) replaced.interrupt("replacesRecords");

@@ -1,9 +1,10 @@
 /**
- * What every type of the schema can be asked. A state is described once, by a tree of types; the packed layout, the
- * accessors that action bodies use, the plain reference implementation and the printer are all answers of that tree.
+ * The interface of all state types. A tree of types describes a state once. The packed layout, the accessors that
+ * action bodies use, the plain reference implementation and the printer are all derived from that tree.
  *
- * There are two sorts. A {@link Scalar} is an immutable value of a finite domain: it is read and replaced whole, and
- * stored as one small integer, its *code*. A {@link Place} is a part of the state that is changed where it stands.
+ * There are two kinds of type. A {@link Scalar} is an immutable value of a finite domain: it is read and replaced
+ * whole, and stored as one small integer, its *code*. A {@link Place} is a part of the state that is changed in place,
+ * through a mutable view called its *draft*.
  */
 
 import { enrol, oneObject } from "../plain/one-object.ts";
@@ -35,13 +36,13 @@ export class Misread extends TypeError {
   }
 }
 
-/** A value as it appears in messages, however odd it is. */
+/** Prints any value for an error message. */
 export function show(value: unknown): string {
   if (typeof value === "number") return String(value);
   return typeof value === "string" ? JSON.stringify(value) : (JSON.stringify(value) ?? String(value));
 }
 
-/** A value that is no answer, in words. */
+/** Names the kind of a value for an error message: `a promise`, `nothing`. */
 export function kindOf(value: unknown): string {
   if (value === undefined) return "nothing";
   if (value === null) return "null";
@@ -50,14 +51,14 @@ export function kindOf(value: unknown): string {
 }
 
 /**
- * The first field of `value` that is none of `names`. A message can be given whole where a record is asked for, so its type
- * is none.
+ * The first field of `value` that is not in `names`. It ignores `type`, so that a whole message can be passed where a
+ * record is expected.
  */
 export function strayField(value: object, names: readonly string[]): string | undefined {
   return Object.keys(value).find((name) => name !== "type" && !names.includes(name));
 }
 
-/** A field that is none: of `what`, with the fields that it has. */
+/** The error for an unknown field of `what`. It lists the fields that exist. */
 export function noField(path: string, name: string, what: string, names: readonly string[]): Misread {
   const where = path === "" ? "" : `${path}: `;
   return new Misread(`${where}${name} is not a field of ${what}; it has ${names.join(", ") || "none"}`);
@@ -87,7 +88,7 @@ export interface Position {
   readonly shift: number;
 }
 
-/** Hands out bit positions, in the order of the asking. No run of bits crosses a word unless it begins one. */
+/** Allocates bit positions in order. A run of bits crosses a word boundary only if it starts at one. */
 export class Allocator {
   /** Whether some run was too long for one word. */
   wide = false;
@@ -100,12 +101,12 @@ export class Allocator {
     this.#wordBits = wordBits;
   }
 
-  /** Words handed out so far, the last one perhaps in part. */
+  /** The number of words in use, including a partly filled last one. */
   get words(): number {
     return Math.max(1, this.#word + (this.#bit > 0 ? 1 : 0));
   }
 
-  /** A run of `bits` within one word if it fits there, else whole words from a fresh one on. */
+  /** Allocates `bits` within one word if they fit in one, and otherwise as whole words. */
   take(bits: number): Position {
     if (this.#bit > 0 && this.#bit + bits > this.#wordBits) {
       this.#word++;
@@ -134,7 +135,7 @@ export function bitCount(mask: number): number {
   return count;
 }
 
-/** The questions that hold for both sorts. `V` is the value as plain data, `D` what an action body holds. */
+/** What scalars and places have in common. `V` is the value as plain data, and `D` is what an action body holds. */
 export interface Type<V, D = V> {
   /** The value of a fresh state. */
   readonly initial: V;
@@ -151,7 +152,7 @@ export interface Type<V, D = V> {
   forgotten(value: V): V;
   /** How the value reads in a trace. */
   print(value: V): string;
-  /** Never set, like `draft`: they carry the two types for inference. */
+  /** `value` and `draft` are never set. They only carry the two types for inference. */
   readonly value?: V;
   readonly draft?: D;
 }
@@ -163,7 +164,7 @@ export type Address = Position | readonly Address[] | { readonly [part: string]:
 export const MOST_CODES = 2 ** 31;
 /** Domains up to this size keep their decoded values in an array. */
 const SMALL = 2 ** 20;
-/** Places that such an array begins with: most large domains have few values in use. */
+/** The initial length of that array. Most large domains have few values in use. */
 const FIRST_KEPT = 2 ** 12;
 
 /** An immutable value of a finite domain. */
@@ -174,7 +175,7 @@ export abstract class Scalar<V> implements Type<V> {
   readonly size: number;
   /** The domain in words, for messages: `1..3`. */
   readonly domain: string;
-  /** Whether values may lie outside of the domain: they have no codes then. */
+  /** Whether values may lie outside the domain, in which case they have no codes. */
   readonly isBoundless = isBoundless();
   /** Decoded values by their codes. */
   readonly #kept: (V | undefined)[] | Map<number, V>;
@@ -186,7 +187,7 @@ export abstract class Scalar<V> implements Type<V> {
     if (!this.isLasting) enrol(this);
   }
 
-  /** Whether there are so few values that they need never be given up. */
+  /** Whether the domain is so small that its cached values are never evicted. */
   protected get isLasting(): boolean {
     return this.size < SMALL;
   }
@@ -201,11 +202,11 @@ export abstract class Scalar<V> implements Type<V> {
 
   /** The code of a value, 0 … size−1.  @throws OutOfRange naming `path`. */
   abstract encode(value: V, path: string): number;
-  /** Makes the value of a code; {@link decode} keeps it. Compound values are frozen. */
+  /** Creates the value of a code, which {@link decode} caches. Compound values are frozen. */
   protected abstract make(code: number): V;
   abstract print(value: V): string;
 
-  /** The types of the values inside the values. */
+  /** The types of the value's components. */
   get inner(): readonly Scalar<unknown>[] {
     return [];
   }
@@ -218,12 +219,15 @@ export abstract class Scalar<V> implements Type<V> {
     return value;
   }
 
-  /** A value as plain states have it: what is not part of the type is left out or refused.  @throws OutOfRange naming `path` */
+  /**
+   * Checks a value and normalizes it for a plain state. Anything beyond the type is dropped or refused.
+   * @throws OutOfRange naming `path`
+   */
   taken(value: V, path: string): V {
     return this.isBoundless ? this.copied(value, path) : this.decode(this.encode(value, path));
   }
 
-  /** Whether a value without a code is surely as {@link taken} would have it. */
+  /** Whether a boundless value is certainly normalized already, so that {@link taken} can be skipped. */
   isTaken(_value: V): boolean {
     return false;
   }
@@ -233,17 +237,17 @@ export abstract class Scalar<V> implements Type<V> {
     return this.isBoundless ? this.order(a, b) : this.encode(a, "") - this.encode(b, "");
   }
 
-  /** What {@link taken} does without codes. */
+  /** {@link taken} for boundless types. */
   protected copied(value: V, path: string): V {
     return this.decode(this.encode(value, path));
   }
 
-  /** What {@link compareValues} does without codes. */
+  /** {@link compareValues} for boundless types. */
   protected order(a: V, b: V): number {
     return this.encode(a, "") - this.encode(b, "");
   }
 
-  /** The value of a code. Equal compound values are {@link oneObject}. */
+  /** The value of a code. Equal compound values are the same object; see {@link hashCons}. */
   decode(code: number): V {
     const kept = this.#kept;
     const known = kept instanceof Map ? kept.get(code) : kept[code];
@@ -253,7 +257,7 @@ export abstract class Scalar<V> implements Type<V> {
     return value;
   }
 
-  /** Has {@link decode} answer with a value that is there already. */
+  /** Caches an existing value for {@link decode}. */
   protected keep(code: number, value: V): void {
     const kept = this.#kept;
     if (kept instanceof Map) kept.set(code, value);
@@ -264,12 +268,12 @@ export abstract class Scalar<V> implements Type<V> {
     }
   }
 
-  /** The object that stands for all values equal to one that was made. */
+  /** The canonical object for a newly created value. */
   protected only(value: V): V {
     return oneObject(value, this.isLasting);
   }
 
-  /** Gives up the values that were kept. */
+  /** Clears the cache of decoded values. */
   forget(): void {
     if (this.#kept instanceof Map) this.#kept.clear();
     else this.#kept.fill(undefined);
@@ -320,7 +324,7 @@ export abstract class Scalar<V> implements Type<V> {
   }
 }
 
-/** A part of the state that is changed where it stands; `D` is its mutable view. */
+/** A part of the state that is changed in place; `D` is its draft. */
 export abstract class Place<V, D> implements Type<V, D> {
   declare readonly value?: V;
   declare readonly draft?: D;
@@ -336,33 +340,33 @@ export abstract class Place<V, D> implements Type<V, D> {
   markVolatile(_mask: Int32Array, _address: Address): boolean {
     return !this.isVolatile;
   }
-  /** The name of a generated function `(path, address)` that makes a view of the unit's words. */
+  /** Generates a function `(path, address)` that creates a draft over the unit's words, and returns its name. */
   abstract accessor(unit: Unit): string;
   /** Source that points `draft` at `address`, or retires it if there is none; see `replaced.ts`. `gone` is in scope. */
   abstract aimSource(unit: Unit, draft: string, address?: string): string;
-  /** Whether the accessor makes an `OpenArray` instead of the view, which it gives to bodies when they ask for it. */
+  /** Whether the accessor creates an `OpenArray`, which hands out the draft when a body asks for it. */
   opensIn(_unit: Unit): boolean {
     return false;
   }
-  /** The same view over plain data: slow and obvious, the reference that the generated one is compared with. */
+  /** Creates the same draft over plain data. It is slow and simple: the reference for the generated draft. */
   abstract plain(slot: Slot<V>, path: string): D;
   /**
-   * The plain value that is meant by what a body puts in this place: plain data, or the draft of another place.
-   * @throws TypeError or OutOfRange, naming `path`, where it is none
+   * Converts what a body assigns to this place, either plain data or another draft, to a plain value.
+   * @throws TypeError or OutOfRange naming `path`, if it is not a value of the type
    */
   abstract from(given: unknown, path: string): V;
 }
 
-/** For {@link Place.aimSource}: the source of what stands at `path` in an address. */
+/** For {@link Place.retargetSource}: the source of the part of `address` at `path`, or `gone` without an address. */
 export const aimAt = (address: string | undefined, path: string): string =>
   address === undefined ? "gone" : `${address}.${path}`;
 
-/** The plain value that is meant by what a body puts into a part of the state.  @throws as {@link Place.from} does */
+/** Converts what a body assigns to any part of the state to a plain value.  @throws as {@link Place.from} does */
 export function valueFrom(type: AnyType, given: unknown, path: string): unknown {
   return type instanceof Scalar ? type.taken(given, path) : type.from(given, path);
 }
 
-/** A variable that holds plain data: how a plain view reaches its part of the state. */
+/** A variable that holds plain data. A plain draft reads and writes its part of the state through one. */
 export interface Slot<V> {
   get(): V;
   set(value: V): void;

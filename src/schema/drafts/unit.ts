@@ -1,11 +1,15 @@
 /**
- * A unit of generated code: constants bound by name and definitions made once. The accessors of a state's types are
- * generated because constants in the source (word indices, masks, ranges) are what makes them as fast as hand-written
- * bit twiddling; everything that is not hot stays ordinary code.
+ * A compilation unit for generated code: it binds constants by name and emits each definition once. Accessors are
+ * generated because constants in the source (word indices, masks, ranges) make them as fast as hand-written bit
+ * twiddling. Everything that is not hot stays ordinary code.
  *
- * Names that every unit may use: `w` the words of the state in hand, `bitCount(mask)`, and some that throw:
- * `refuse(type, value, path)`, `overflow(path, capacity)`, `missing(path, type, value)`, `unmatched(path)`, `readonly()` and `choosing()`. `join(path, field)` names a
- * field; `checks` is what is looked at, `replaced` which parts were assigned whole; `hide` and `seal` complete drafts. Where bits are noted, `read`, `wrote` and `added` are the words of those read and written so far.
+ * Generated code may use these names:
+ * - `w`: the words of the current state
+ * - `read`, `wrote`, `added`: the bits accessed so far, if the unit tracks accesses
+ * - `checks`: the checks that are switched on; `replaced`: the parts that were assigned whole
+ * - `bitCount(mask)`; `join(path, field)`, which names a field; `hide` and `seal`, which complete drafts
+ * - functions that throw: `refuse(type, value, path)`, `overflow(path, capacity)`, `missing(path, type, value)`,
+ * `unmatched(path)`, `readonly()` and `choosing()`
  */
 
 import { noted } from "./alarm.ts";
@@ -15,27 +19,27 @@ import { OpenArrays } from "./open-arrays.ts";
 import { type Habits, noHabits, Replaced } from "./replaced.ts";
 import { bitCount, join, OutOfRange, type Scalar } from "./type.ts";
 
-/** Words of bits that accessors note. Whoever has them may clear them at any time. */
+/** Bit masks in which accessors record their accesses. The owner may clear them at any time. */
 export interface Notes {
   /** Bits read. */
   readonly read: Int32Array;
-  /** Called instead with the word and the bits of it that are about to be read; it may throw. */
+  /** If present, it is called before each read with the word and its bits, and `read` is not updated. It may throw. */
   readonly look?: (word: number, mask: number) => void;
-  /** Bits written, whether or not that changed them; without these, accessors refuse writes. */
+  /** Bits written, even if unchanged. If this is absent, accessors refuse writes. */
   readonly written?: {
     readonly wrote: Int32Array;
-    /** Bits set by adding to a set, which commutes with other adding. */
+    /** Bits set by adding to a set. Such additions commute with each other. */
     readonly added: Int32Array;
   };
 }
 
-/** Source of a note about the bits `mask` of word `word`. */
+/** Returns source that records an access to the bits `mask` of word `word`. */
 export type Note = (word: string, mask: string) => string;
 
 /** The sources of a method that writes. */
 interface Write {
   readonly prepare?: string;
-  /** What is written. */
+  /** Records the bits that are written. */
   readonly note: (note: Note) => string;
   readonly write: string;
   /** `added` if it only puts something into a set. */
@@ -46,7 +50,7 @@ interface Write {
 const MOST_NARROW_WORDS = 5;
 
 export class Unit {
-  /** What accessors look at that takes time, until it is switched off: whether messages have names that are no fields. */
+  /** Costly checks that can be switched off. `names` checks that messages have no unknown fields. */
   readonly checks = { names: true };
   /** What bodies replaced whole. */
   readonly replaced: Replaced;
@@ -54,7 +58,7 @@ export class Unit {
   readonly #notes: Notes | undefined;
   /** Whether bodies get arrays of values as ordinary arrays, so that they can be indexed fast. */
   readonly opensArrays: boolean;
-  /** Those that they were given; whoever takes steps closes them after each body. */
+  /** The open arrays. The code that takes steps must close them after each body. */
   readonly opened = new OpenArrays();
   /** Whether every write sets `dirty.is`, so that a wide state which nobody wrote to need not be compared. */
   readonly marksWrites: boolean;
@@ -137,15 +141,15 @@ export class Unit {
     return `const ${code} = ${this.encoder(type)}(${value}); ${outside}`;
   }
 
-  /** Notes that the bits `mask` of word `word` are read, where that is noted. */
+  /** Source that records a read of the bits `mask` of word `word`, if reads are tracked. */
   readonly touch: Note = (word, mask) => {
     if (this.#notes?.look) return `look(${word}, ${mask});`;
     return this.#notes ? `read[${word}] |= ${mask};` : "";
   };
 
   /**
-   * The statements of a method that writes, refused to those that only look: `prepare` makes what `note` (where that is
-   * asked for) and `write` need.
+   * The statements of a method that writes; in a read-only unit, they throw. `prepare` declares what `note` and `write`
+   * need, and `note` is emitted only if writes are tracked.
    */
   writes({ prepare = "", note, write, kind = "wrote" }: Write): string {
     if (this.#notes === undefined) return `${prepare} ${this.markWrite} ${write}`;
@@ -158,7 +162,7 @@ export class Unit {
     return this.#notes !== undefined && this.#notes.written === undefined;
   }
 
-  /** Source that marks the state in hand as written to. */
+  /** Source that marks the current state as written to. */
   get markWrite(): string {
     return this.marksWrites ? "dirty.is = 1;" : "";
   }
@@ -174,17 +178,17 @@ export class Unit {
     return this.opensArrays ? "if (opened.count > 0) opened.close();" : "";
   }
 
-  /** Source of a write to words of the state that may be those of arrays which a body was given. */
+  /** Wraps the source of a direct write to the state's words, which may overlap arrays that a body has open. */
   beside(write: string): string {
     return this.opensArrays ? `opened.beside(() => { ${write} });` : write;
   }
 
-  /** Source that refuses what a function which only chooses wrote: `w` is to be as the words called `before` are. */
+  /** Source that throws if a `where` or `chosen` function wrote: `w` must still equal the words named `before`. */
   unwritten(before: string): string {
     return `${this.closing} if (${this.differsFrom(before)}) choosing();`;
   }
 
-  /** Source of whether `w` differs from the words called `before`, which it was copied from. */
+  /** Source of a test whether `w` differs from the words named `before`, from which it was copied. */
   differsFrom(before: string): string {
     const differs = Array.from({ length: this.#length }, (_, i) => `w[${i}] !== ${before}[${i}]`).join(
       " || ",
@@ -193,7 +197,7 @@ export class Unit {
     return `dirty.is === 1 && ${this.shared("differs", `if (${differs}) return true; dirty.is = 0; return false;`)}`;
   }
 
-  /** Source of a call of a function with these statements, which the unit has once however often it is asked for. */
+  /** Source of a call to a function with these statements. The unit defines that function only once. */
   shared(hint: string, statements: string): string {
     return `${this.define(statements, hint, (name) => `function ${name}() { ${statements} }`)}()`;
   }
@@ -213,7 +217,7 @@ export class Unit {
     return array;
   };
 
-  /** @throws Unforeseen if a guarded array does not hold what it held; TypeError if something was added to an open one */
+  /** @throws Unforeseen if a guarded array has changed; TypeError if a property was added to an open array */
   readonly checkGuarded = (): void => {
     this.opened.check();
     this.#guarded.check();
@@ -226,7 +230,7 @@ export class Unit {
   }
 }
 
-/** `array` with elements that interrupt a body which assigns them. */
+/** Gives the elements of `array` setters that interrupt the body. */
 function noticing(array: unknown[], replaced: Replaced): readonly unknown[] {
   for (const [i, part] of array.entries()) {
     Object.defineProperty(array, i, {

@@ -1,23 +1,24 @@
 /**
- * Refuses names that a record does not have. In JavaScript they read as `undefined`, and a guard goes on comparing with that.
- * The trap is at the end of the prototype chain, so it costs nothing until a name is found nowhere else.
+ * Throws when model code uses a name that a record does not have. JavaScript would read it as `undefined`, and a guard
+ * would silently compare with that. The trap is at the end of the prototype chain, so names that exist never reach it.
  */
 
 import { type Misread, noField } from "./type.ts";
 
+/** Test libraries also read these names when they compare or print an object. */
 const ASKED_BY_LIBRARIES = ["toJSON", "then", "splice", "nodeType", "asymmetricMatch", "length", "size"];
 
-/** Whether libraries ask any object for this name, to find out what it is. No field is named like `$$typeof`. */
+/** Whether libraries read this name from any object, to find out what it is. No field has a name like `$$typeof`. */
 export const isAskedByLibraries = (name: string): boolean =>
   ASKED_BY_LIBRARIES.includes(name) || /[^\w]/.test(name);
 
-/** A prototype that throws the error of `refusal` for unknown names, if there is one. */
+/** Creates a prototype that calls `refusal` for each unknown name, and throws the error that it returns, if any. */
 export function refusingNames(refusal: (owner: object, name: string) => Error | undefined): object {
   const refuse = (owner: object, name: string | symbol): void => {
     const error = typeof name === "symbol" ? undefined : refusal(owner, name);
     if (error !== undefined) throw error;
   };
-  // By its own `constructor`, libraries recognize the prototype of a plain object.
+  // Libraries recognize the prototype of a plain object by its own `constructor`.
   const plain = Object.defineProperty({}, "constructor", { value: Object, writable: true });
   return new Proxy(plain, {
     get(target, name, owner) {
@@ -35,7 +36,7 @@ export function refusingNames(refusal: (owner: object, name: string) => Error | 
 export const unknownField = (path: string, name: string, names: readonly string[]): Misread =>
   noField("", name, path || "the state", names);
 
-/** The prototype of the packed drafts of records. An object that can be extended is a copy that a library has made. */
+/** The prototype of packed record drafts. Drafts are not extensible, so an extensible object is a library's copy. */
 export const recordPrototype: object = refusingNames((draft, name) =>
   Object.isExtensible(draft)
     ? undefined

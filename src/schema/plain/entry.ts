@@ -1,4 +1,4 @@
-/** The value of `key`, made and kept where there is none yet. */
+/** Gets the value of `key` in a map, creating and storing it if it is absent. */
 export function entry<K, V>(
   map: { get(key: K): V | undefined; set(key: K, value: V): unknown },
   key: K,

@@ -1,4 +1,4 @@
-/** 32 bits of a text: the same in every run. */
+/** Hashes a text to 32 bits. The result is the same in every run. */
 export function hashText(text: string): number {
   let h = 0;
   for (let i = 0; i < text.length; i++) h = Math.imul(h ^ text.charCodeAt(i), 0x01000193);

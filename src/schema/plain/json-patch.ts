@@ -1,4 +1,4 @@
-/** Differences of plain data as JSON Patches (RFC 6902): `replace`, `add` and `remove`. Pages have it too. */
+/** Computes and applies JSON Patches (RFC 6902) with `replace`, `add` and `remove`. It also runs in the browser. */
 
 import { isSame } from "./same.ts";
 
@@ -9,7 +9,7 @@ export type Operation =
 
 type Fields = { readonly [name: string]: unknown };
 
-/** What makes `after` of `before`. Parts that both share cost nothing. */
+/** The patch that turns `before` into `after`. Parts that both share cost nothing. */
 export function patchOf(before: unknown, after: unknown, path = ""): Operation[] {
   if (before === after) return [];
   if (Array.isArray(before) && Array.isArray(after)) return patchOfLists(before, after, path);
@@ -23,7 +23,7 @@ export function patchOf(before: unknown, after: unknown, path = ""): Operation[]
 const isObject = (value: unknown): value is Fields =>
   typeof value === "object" && value !== null && !Array.isArray(value);
 
-/** Of lists only what is between the elements that both begin and end with. */
+/** Patches only the part between the common prefix and the common suffix. */
 function patchOfLists(before: readonly unknown[], after: readonly unknown[], path: string): Operation[] {
   const least = Math.min(before.length, after.length);
   let start = 0;
@@ -41,7 +41,7 @@ function patchOfLists(before: readonly unknown[], after: readonly unknown[], pat
   return operations;
 }
 
-/** `value` after the changes; it stays as it was, and shares with the new one what is the same.  @throws RangeError for a path that it has not */
+/** Applies a patch to a copy of `value` that shares the unchanged parts.  @throws RangeError for a missing path */
 export function patched(value: unknown, operations: readonly Operation[]): unknown {
   return operations.reduce((whole, operation) => {
     const names = operation.path.split("/").slice(1);

@@ -1,12 +1,12 @@
-/** A document as JSON for people and programs: indented, with a newline at its end. */
+/** Serializes a document as indented JSON, with a final newline. */
 export function jsonText(document: object): string {
   return [...jsonPieces(document)].join("");
 }
 
-/** How deep a document is written part by part: to the steps of a trace. */
+/** How many levels are serialized piece by piece: enough to reach the steps of a trace. */
 const PARTED_LEVELS = 7;
 
-/** The same in pieces, since there is a limit to how long a text can be. */
+/** The same text in pieces, because the length of a string is limited. */
 export function* jsonPieces(document: object): Generator<string, void, undefined> {
   yield* parts(document, "", PARTED_LEVELS);
   yield "\n";
@@ -16,7 +16,7 @@ function* parts(value: unknown, margin: string, levels: number): Generator<strin
   const isParted = typeof value === "object" && value !== null && !("toJSON" in value);
   const entries = isParted ? Object.entries(value).filter(([, part]) => isWritten(value, part)) : [];
   if (levels === 0 || entries.length === 0) {
-    // No text in JSON has line ends of its own.
+    // JSON escapes newlines in strings, so every newline here is layout.
     yield inert(JSON.stringify(value, null, 2) ?? "null").replaceAll("\n", `\n${margin}`);
     return;
   }
@@ -31,12 +31,12 @@ function* parts(value: unknown, margin: string, levels: number): Generator<strin
   yield `\n${margin}${end}`;
 }
 
-/** The same JSON, of which nothing in the log of a pipeline is taken for a command, such as `##[group]` and `##vso[…]`. */
+/** Escapes `##`, so that a CI log cannot mistake the JSON for a command such as `##[group]` or `##vso[…]`. */
 function inert(json: string): string {
   return json.includes("##") ? json.replaceAll("##", "#\\u0023") : json;
 }
 
-/** JSON has no fields of some values; in lists, they are null. */
+/** JSON omits fields that hold `undefined`, a function or a symbol. In arrays, it writes `null` for them. */
 function isWritten(whole: object, part: unknown): boolean {
   return Array.isArray(whole) || !["undefined", "function", "symbol"].includes(typeof part);
 }

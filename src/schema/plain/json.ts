@@ -1,10 +1,14 @@
-/** What JSON has, and nothing else: values that are compared by their JSON text, in which others look alike. */
+/**
+ * Checks that a value is pure JSON. Interned values are compared by their JSON text, in which other values would look
+ * alike.
+ */
 
 import { isOneObject } from "./one-object.ts";
 
 /**
- * The value itself, or a copy in which parts of the state are what they are now.
- * @throws TypeError that names what in `value` JSON does not have; a field that is `undefined` is one that is not there
+ * Returns the value itself, or a copy in which drafts are replaced by their current contents. A field that is
+ * `undefined` counts as absent.
+ * @throws TypeError naming the part of `value` that JSON cannot represent
  */
 export function asJson<V>(value: V, path: string): V {
   return plain(value, path) as V;

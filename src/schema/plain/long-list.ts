@@ -1,10 +1,10 @@
-/** Long sorted lists of plain states: adding an element copies a piece of the list and not all of it. */
+/** Persistent sorted lists for large plain states. An insertion copies one piece of the list instead of all of it. */
 
 /** Arrays up to this length are copied whole. */
 const SHORT = 2048;
 const PIECE = 256;
 
-/** A list that is never changed, with the methods of arrays that sets are read by. */
+/** An immutable list stored in pieces, with the array methods that sets need. */
 export class LongList<V> {
   readonly pieces: readonly (readonly V[])[];
   readonly length: number;
@@ -27,7 +27,7 @@ export class LongList<V> {
     return this.pieces[number]?.[i - this.#starts[number]!];
   }
 
-  /** The number of the elements that come before others, if those do that `isBefore` says it of. */
+  /** The number of leading elements that satisfy `isBefore`, found by binary search. */
   count(isBefore: (value: V) => boolean): number {
     const number = Math.max(0, countFirst(this.pieces.length, (i) => isBefore(this.pieces[i]![0]!)) - 1);
     const piece = this.pieces[number]!;
@@ -66,18 +66,18 @@ export class LongList<V> {
     return this.pieces.flat()[Symbol.iterator]();
   }
 
-  /** Elsewhere it is an array like any other. */
+  /** Serializes as an ordinary array. */
   toJSON(): readonly V[] {
     return this.pieces.flat();
   }
 
-  /** The number of the piece with the i-th element; one that would come last belongs to the last piece. */
+  /** The number of the piece that holds element `i`. The position past the end belongs to the last piece. */
   #find(i: number): number {
     return Math.max(0, countFirst(this.pieces.length, (number) => this.#starts[number]! <= i) - 1);
   }
 }
 
-/** For how many of the first numbers from 0 on a test holds, which holds for none after one for which it does not. */
+/** Binary search: how many of 0 … `numbers` − 1 pass `test`. All that pass must precede all that fail. */
 export function countFirst(numbers: number, test: (i: number) => boolean): number {
   let [low, high] = [0, numbers];
   while (low < high) {
@@ -88,7 +88,7 @@ export function countFirst(numbers: number, test: (i: number) => boolean): numbe
   return low;
 }
 
-/** `elements` with changes, as an array while it is short. */
+/** Like `toSpliced`, but turns a long array into a {@link LongList}. */
 export function spliced<V>(
   elements: readonly V[],
   at: number,
@@ -102,7 +102,7 @@ export function spliced<V>(
   return new LongList(pieces).toSpliced(at, gone, ...come) as unknown as readonly V[];
 }
 
-/** A plain value in which all lists are arrays; what has no other kind stays as it is. */
+/** Replaces each {@link LongList} in a value by an array. Parts that contain none are not copied. */
 export function withArrays<V>(value: V, known: WeakMap<object, unknown>): V {
   if (typeof value !== "object" || value === null) return value;
   if (Array.isArray(value) && typeof value[0] !== "object") return value;

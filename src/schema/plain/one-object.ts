@@ -1,42 +1,43 @@
 /**
- * Equal values are one object on a thread, whichever types they are of, so that `===` gives the same answer whatever the bounds
- * are. Values of small domains stay; those of large ones are given up now and then, when nobody holds one.
+ * Hash-consing: on each thread, equal values are the same object whatever their types, so the result of `===` does not
+ * depend on the bounds. Values of small domains are kept for good. Those of large domains are evicted now and then, at
+ * times when no code holds one.
  */
 
-/** Something that keeps values of a large domain by their codes. */
+/** A cache of the values of a large domain, by code. */
 export interface Keeper {
-  /** Gives up the values that were kept. */
+  /** Clears the cache. */
   forget(): void;
 }
 
-/** Values of large domains that are kept before they are given up. */
+/** How many values of large domains are kept before they are evicted. */
 const MOST_PASSING = 2 ** 18;
-/** Likewise the characters of their keys, since values can be long. */
+/** The same limit for the total length of their keys, since values can be long. */
 const MOST_CHARACTERS = 2 ** 24;
 
 const lasting = new Map<string, object>();
 const passing = new Map<string, object>();
-/** A number for each such object, and one below 0 for others that stand in them. */
+/** A positive id for each canonical object, and a negative one for other objects nested in them. */
 const numbers = new WeakMap<object, number>();
 const keepers = new Set<WeakRef<Keeper>>();
-/** The records that were met in JSON values, and when last. */
+/** The records that occurred in JSON values, with the era in which each was last seen. */
 const untyped = new WeakMap<object, number>();
-/** How often values were given up. */
+/** How many evictions there have been. */
 let era = 0;
 let count = 0;
 let characters = 0;
 
-/** Whether a value is such an object: of the elements and fields that types have, not of what models make themselves. */
+/** Whether an object is canonical. The values that types produce are; objects that a model builds itself are not. */
 export const isOneObject = (value: object): boolean => (numbers.get(value) ?? 0) > 0;
 
-/** Has `keeper` forget along with all others. */
+/** Registers a cache to be cleared at each eviction. */
 export function enrol(keeper: Keeper): void {
   keepers.add(new WeakRef(keeper));
 }
 
 /**
- * The object that all values equal to `value` are, which is frozen, and whose parts are such objects themselves. Fields in
- * another order make another value.
+ * The canonical object for all values equal to `value`, which must be frozen and have canonical parts. Objects whose
+ * fields are in different orders count as different.
  */
 export function oneObject<V>(value: V, isLasting: boolean): V {
   if (typeof value !== "object" || value === null) return value;
@@ -53,7 +54,7 @@ export function oneObject<V>(value: V, isLasting: boolean): V {
   return one as V;
 }
 
-/** The same for a JSON value that is frozen to its leaves, and for all that is in it. */
+/** Hash-conses a deeply frozen JSON value and all its parts. */
 export function oneJsonValue(value: unknown, isLasting: boolean): unknown {
   if (typeof value !== "object" || value === null) return value === 0 ? 0 : value;
   if (!isLasting && untyped.get(value) === era) return value;
@@ -80,7 +81,7 @@ function part(value: unknown): string {
   return `#${numbers.get(value)}`;
 }
 
-/** Gives up values of large domains if there are many. To be called only when nobody holds a value of a state. */
+/** Evicts the values of large domains if there are too many. Call it only when no code holds a value of a state. */
 export function forgetMany(): void {
   if (passing.size <= MOST_PASSING && characters <= MOST_CHARACTERS) return;
   era++;

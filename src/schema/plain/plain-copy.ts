@@ -1,8 +1,8 @@
-/** Copies values as JSON would have them; what several values share, their copies share too. */
+/** Copies values as a JSON round trip would, but preserves sharing: a part of several values is copied once. */
 export class PlainCopies {
   readonly #known = new WeakMap<object, unknown>();
 
-  /** What JSON makes of a value; `undefined` where it has nothing for it. */
+  /** The copy of a value; `undefined` if JSON cannot represent it. */
   of(value: unknown): unknown {
     if (typeof value !== "object" || value === null) return roundTrip(value);
     if (this.#known.has(value)) return this.#known.get(value);

@@ -1,4 +1,4 @@
-/** Whether two plain values have the same JSON, without writing it. */
+/** Tests whether two plain values have the same JSON text, mostly without serializing them. */
 
 import { sharedStart } from "./shared-list.ts";
 

@@ -1,15 +1,15 @@
 /**
- * Lists of which many versions live, as those of a replicated log do: in each server, and in each message that has it. Lists that
- * begin alike share their items, so that a version costs no more than what it adds. Each is an array to whoever has it, and never
- * changes.
+ * Immutable lists that share common prefixes. A replicated log exists in many versions: in each server, and in each
+ * message that carries it. With sharing, a version costs only what it appends. A proxy makes each list look like an
+ * ordinary array.
  */
 
-/** Items that several lists begin with. They only become more, so no list changes. */
+/** The append-only storage of several lists, each of which is a prefix of it. */
 export class Trunk {
-  /** All but the last piece are full, and can be those of other trunks too. */
+  /** All pieces but the last are full, and other trunks may share them. */
   readonly #pieces: unknown[][];
   length = 0;
-  /** How many items were taken for items of a type, and who takes them. */
+  /** How many items have been checked and normalized, and the factory that does so. */
   taken = 0;
   readonly taker: object;
 
@@ -31,7 +31,7 @@ export class Trunk {
     if ((++this.length & LAST_IN_PIECE) === 0) this.#pieces.push([]);
   }
 
-  /** Another trunk with the first items of this one. */
+  /** A new trunk that starts with the first `length` items of this one. */
   branch(length: number): Trunk {
     const full = length >> PIECE_BITS;
     const last = this.#pieces[full]!.slice(0, length & LAST_IN_PIECE);
@@ -45,7 +45,7 @@ export class Trunk {
     return this.#pieces.flat().slice(0, length);
   }
 
-  /** How many items two trunks surely begin with together. */
+  /** A lower bound on the length of the common prefix of two trunks. */
   common(other: Trunk): number {
     if (this === other) return this.length;
     let full = 0;
@@ -57,7 +57,7 @@ export class Trunk {
 const PIECE_BITS = 8;
 const LAST_IN_PIECE = 2 ** PIECE_BITS - 1;
 
-/** Where an array tells which part of a trunk it is. */
+/** The key under which a shared list reveals its trunk and length. */
 const SHARED = Symbol("shared list");
 
 /** The first `length` items of a trunk, as an array. */
@@ -125,7 +125,7 @@ class SharedList implements ProxyHandler<unknown[]> {
     return Object.freeze(this.trunk.first(this.length));
   }
 
-  /** The list with more items: on this trunk, unless that went on with others. */
+  /** Appends items. The result stays on this trunk unless the trunk already continues differently. */
   #with(more: readonly unknown[]): readonly unknown[] {
     const length = this.length + more.length;
     let { trunk } = this;
@@ -138,38 +138,38 @@ class SharedList implements ProxyHandler<unknown[]> {
   }
 }
 
-/** The last character that an index can begin with: names of methods come after it. */
+/** Indices sort before this character, and method names after it. */
 const LAST_INDEX = ":";
 
 const arrayOf = (trunk: Trunk, length: number): readonly unknown[] =>
   new Proxy([], new SharedList(trunk, length));
 
-/** Which part of a trunk an array is; `undefined` if it is an ordinary one. */
+/** The trunk and length of a shared list; `undefined` for an ordinary array. */
 export const sharedPart = (array: object): { readonly trunk: Trunk; readonly length: number } | undefined =>
   (array as { readonly [SHARED]?: SharedList })[SHARED];
 
-/** How many items two arrays surely have in common at their beginning, without looking at them. */
+/** A lower bound on the length of the common prefix of two arrays, found without reading their items. */
 export function sharedStart(a: readonly unknown[], b: readonly unknown[]): number {
   const [one, other] = [sharedPart(a), sharedPart(b)];
   if (one === undefined || other === undefined) return 0;
   return Math.min(one.length, other.length, one.trunk.common(other.trunk));
 }
 
-/** Trunks of one type that are looked through for the items of an ordinary array. */
+/** How many recent trunks are searched for a match with an ordinary array. */
 const FEW = 4;
 
-/** Makes the lists of a type. */
+/** Creates the shared lists of one item type. */
 export class SharedLists<V> {
-  /** The latest trunks, the last one used first. */
+  /** The recent trunks, most recently used first. */
   #trunks: Trunk[] = [];
   readonly #take: (item: V, i: number) => V;
 
-  /** @param take an item as the type has it; throws where it is none */
+  /** @param take normalizes an item, and throws if it is not of the type */
   constructor(take: (item: V, i: number) => V) {
     this.#take = take;
   }
 
-  /** The list that has the items of an array. */
+  /** The shared list with the items of an array. */
   of(array: readonly V[]): readonly V[] {
     const part = sharedPart(array);
     if (part !== undefined && part.trunk.taker === this) {
@@ -183,14 +183,14 @@ export class SharedLists<V> {
     return arrayOf(trunk, array.length) as readonly V[];
   }
 
-  /** Items are taken once. */
+  /** Normalizes each item only once. */
   #takeUpTo(trunk: Trunk, length: number): void {
     for (; trunk.taken < length; trunk.taken++)
       trunk.replace(trunk.taken, this.#take(trunk.at(trunk.taken) as V, trunk.taken));
   }
 }
 
-/** Whether a trunk begins with an array, or that with it. What differs is most often at the end. */
+/** Whether one of the two is a prefix of the other. It compares from the end, where they most often differ. */
 function startsAlike(trunk: Trunk, array: readonly unknown[]): boolean {
   for (let i = Math.min(trunk.length, array.length) - 1; i >= 0; i--)
     if (!isEqual(trunk.at(i), array[i])) return false;

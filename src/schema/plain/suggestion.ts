@@ -1,10 +1,10 @@
-/** "did you mean …?" for the candidate nearest to `word`; `undefined` if none is near enough to be meant. */
+/** Suggests a correction for a misspelt word: "did you mean …?"; `undefined` if no candidate is near enough. */
 export function didYouMean(word: string, candidates: Iterable<string>): string | undefined {
   const nearest = nearestTo(word, candidates);
   return nearest === undefined ? undefined : `did you mean \`${nearest}\`?`;
 }
 
-/** The candidate that is meant by `word`, if one is near enough. */
+/** The candidate nearest to `word`, if one is near enough. */
 export function nearestTo(word: string, candidates: Iterable<string>): string | undefined {
   let nearest: string | undefined;
   let least = word.length < 2 ? 1 : Math.max(1, Math.floor(word.length / 3)) + 1;

@@ -1,6 +1,6 @@
-/** What is in one list of texts and not in another. Imports nothing: pages have it too. */
+/** Computes differences between lists. It imports nothing, because it also runs in the browser. */
 
-/** `elements` less one copy for each of `others`. */
+/** Multiset difference: removes from `elements` one copy of each of `others`. */
 export function without(elements: readonly string[], others: readonly string[]): string[] {
   const left = new Map<string, number>();
   for (const other of others) left.set(other, (left.get(other) ?? 0) + 1);
@@ -11,7 +11,7 @@ export function without(elements: readonly string[], others: readonly string[]):
   });
 }
 
-/** Two lists less what both begin and end with. */
+/** Strips the common prefix and the common suffix from two lists. */
 export function unlike<T>(was: readonly T[], is: readonly T[]): readonly [readonly T[], readonly T[]] {
   const least = Math.min(was.length, is.length);
   let start = 0;
@@ -21,7 +21,7 @@ export function unlike<T>(was: readonly T[], is: readonly T[]): readonly [readon
   return [was.slice(start, was.length - end), is.slice(start, is.length - end)];
 }
 
-/** Whether `after` begins with what is left of `before` without its first `gone` items. */
+/** Whether `after` starts with the items of `before` that follow its first `gone`. */
 export function isKept(before: readonly string[], after: readonly string[], gone: number): boolean {
   for (let i = gone; i < before.length; i++) if (before[i] !== after[i - gone]) return false;
   return true;

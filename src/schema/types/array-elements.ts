@@ -1,15 +1,18 @@
-/** Where the elements stand in the draft of an array, whose indices need not begin at 0. */
+/** Defines the indexed properties of an array's draft, whose indices need not start at 0. */
 
 import { collection, hide, seal } from "../drafts/collection.ts";
 import { Misread } from "../drafts/type.ts";
 import type { RangeType } from "./values.ts";
 
-/** Begins the draft of an array of values. No JavaScript array begins below 0, so such a one is a collection with indices. */
+/**
+ * Creates an empty draft for an array of values. JavaScript arrays have no negative indices, so those need a
+ * collection.
+ */
 export function newCells({ low }: RangeType): unknown[] {
   return low < 0 ? Object.create(collection) : [];
 }
 
-/** Completes it: the values stand at their indices. */
+/** Completes the draft by defining each element at its index. */
 export function showElements(
   cells: unknown[],
   index: RangeType,
@@ -27,7 +30,7 @@ export function showElements(
   Object.preventExtensions(cells);
 }
 
-/** One that begins above 0 cannot be gone through from 0 on: what came of calculating with `undefined` would pass unnoticed. */
+/** Forbids iterating over an array that starts above 0. The leading `undefined`s would silently corrupt calculations. */
 export function hideIteration(cells: unknown[], { low }: RangeType): void {
   if (low > 0) hide(cells, Symbol.iterator, refuseToIterate);
 }
@@ -36,11 +39,11 @@ function refuseToIterate(this: { readonly $path: string }): never {
   throw new Misread(beginsLate(this.$path));
 }
 
-/** What is said to who goes through an array from 0 on that begins above it. */
+/** The message for iterating over an array that starts above 0. */
 export const beginsLate = (path: string): string =>
   `${path} has no element 0, with which its iteration would begin: write ${path}.values()`;
 
-/** What stands before the first element of a draft: nothing, where nothing can be put. */
+/** The properties for the indices below the first: they read as `undefined`, and throw on assignment. */
 export function placesBefore(draft: unknown[], index: RangeType): readonly PropertyDescriptor[] {
   const { $path: path } = draft as unknown as { readonly $path: string };
   return Array.from({ length: index.low }, (_, i) => ({

@@ -19,7 +19,7 @@ import { hideIteration, newCells, placesBefore, showElements } from "./array-ele
 import { EnumerationType, FlagType, OptionType, RangeType } from "./values.ts";
 import { stored } from "./wide.ts";
 
-/** Elements of an array that is compared with what it was after each body. */
+/** The most elements of an open array, since each is compared with its old value after every body. */
 const MOST_OPEN = 64;
 
 /** The draft of an array of values: `s.votes.get(n)`, `s.votes.set(n, "yes")`. */
@@ -60,7 +60,7 @@ export class CellsPlace<V> extends Place<readonly V[], Cells<V>> {
     return this.#run.allocate(space);
   }
 
-  /** Where the i-th element stands. */
+  /** The position of the i-th element. */
   positionOf(address: Address, i: number): Position {
     return this.#run.at(address as Position, i);
   }
@@ -106,7 +106,7 @@ export class CellsPlace<V> extends Place<readonly V[], Cells<V>> {
       : aim;
   }
 
-  /** An array of the values themselves; see `open-arrays.ts`. */
+  /** The accessor that gives bodies an ordinary array of decoded values; see `open-arrays.ts`. */
   #openAccessor(unit: Unit): string {
     const run = this.#run;
     const first = this.index.low;
@@ -365,7 +365,7 @@ export class RowsPlace<V, D> extends Place<readonly V[], Rows<D>> {
   }
 }
 
-/** Whether values are no objects, which a body could change after it has put them into the state. */
+/** Whether the values are primitives. A body could change an object after putting it into the state. */
 function isSimple(type: Scalar<unknown>): boolean {
   return (
     type instanceof RangeType ||
@@ -375,7 +375,7 @@ function isSimple(type: Scalar<unknown>): boolean {
   );
 }
 
-/** The elements of what a body puts in the place of a whole array: of another array's draft, or of plain data. */
+/** The elements of a value that a body assigns to a whole array: another array's draft, or plain data. */
 function rowsFrom(index: RangeType, given: unknown, path: string): unknown[] {
   const all = elementsFrom(given, path);
   const elements = all.length === index.size ? all : all.slice(Math.max(0, index.low));

@@ -1,6 +1,6 @@
 /**
- * Values that are not known beforehand: whole logs, trees, the local variables of a program. Each is stored as a number
- * handed out when it first appears, so a large part of a state takes a few bits and equal parts are stored once.
+ * Types for values that are not known beforehand: whole logs, trees, the local variables of a program. Each value gets
+ * a number when it first appears, so a large part of a state takes a few bits and equal parts are stored once.
  */
 
 import { noted } from "../drafts/alarm.ts";
@@ -12,7 +12,7 @@ import { asJson } from "../plain/json.ts";
 import { isOneObject, oneJsonValue } from "../plain/one-object.ts";
 import type { NodeType } from "./values.ts";
 
-/** Characters of JSON text that all values of one dictionary can take. */
+/** The total length of JSON text that one dictionary can hold, in characters. */
 const TEXT = 2 ** 28;
 const LOCKED = 0;
 const COUNT = 1;
@@ -29,7 +29,7 @@ export class DictionaryFull extends Error {
   }
 }
 
-/** A model's function that renames ids in a value threw. */
+/** Wraps an error thrown by a model's `rename` function. */
 export class BrokenRename extends Error {
   override readonly name = "BrokenRename";
 
@@ -38,7 +38,7 @@ export class BrokenRename extends Error {
   }
 }
 
-/** Texts by number, shared by all workers of a run. */
+/** Numbers texts, in memory that all workers of a run share. */
 export class Dictionary {
   readonly buffer: SharedArrayBuffer;
   readonly #capacity: number;
@@ -53,7 +53,7 @@ export class Dictionary {
   /** The same memory, which Node copies faster than a loop. */
   readonly #bytes: Buffer;
 
-  /** @param characters of all texts together, at the most. */
+  /** @param characters the maximum total length of the texts */
   constructor(capacity: number, buffer?: SharedArrayBuffer, characters: number = TEXT) {
     const slots = 2 ** Math.ceil(Math.log2(capacity * 2));
     const textStart = (HEADER + 2 * capacity + slots) * 4;
@@ -71,17 +71,20 @@ export class Dictionary {
     return Atomics.load(this.#control, COUNT);
   }
 
-  /** Characters of all texts. */
+  /** The total length of all texts, in characters. */
   get length(): number {
     return Atomics.load(this.#control, LENGTH);
   }
 
-  /** Where the first `count` texts end, and their `length` characters; these never change once they are written. */
+  /**
+   * Views of the end offsets of the first `count` texts, and of their `length` characters. Once written, these never
+   * change.
+   */
   written(count: number, length: number): [ends: Int32Array, text: Uint16Array] {
     return [this.#ends.subarray(0, count), this.#text.subarray(0, length)];
   }
 
-  /** Takes `count` texts of `length` characters for its own, after they were written to {@link written}. */
+  /** Rebuilds the index after `count` texts of `length` characters were copied into the views of {@link written}. */
   refill(count: number, length: number): void {
     this.#control[COUNT] = count;
     this.#control[LENGTH] = length;
@@ -94,14 +97,14 @@ export class Dictionary {
     }
   }
 
-  /** What its texts take. */
+  /** The memory that its texts use. */
   get bytes(): number {
     return this.length * 2 + this.size * 12;
   }
 
   /**
-   * The number of a text, a new one if it was not seen before; `undefined` when there are as many as there can be.
-   * @throws DictionaryFull
+   * The number of a text, which is added if it is new; `undefined` if the capacity is exhausted.
+   * @throws DictionaryFull if there is no room for its characters
    */
   numberOf(text: string): number | undefined {
     const code = hashText(text);
@@ -121,12 +124,12 @@ export class Dictionary {
     }
   }
 
-  /** What decides on the order of texts; the same in every run. */
+  /** The hash of a text. It is the same in every run, so texts are ordered by it. */
   hashOf(number: number): number {
     return this.#hashes[number]!;
   }
 
-  /** Characters of a text. */
+  /** The length of a text, in characters. */
   lengthOf(number: number): number {
     return this.#ends[number]! - this.#startOf(number);
   }
@@ -156,26 +159,32 @@ export class Dictionary {
 /** Interchangeable ids in the values of an interned type. */
 export interface IdsWithin<V> {
   readonly of: NodeType;
-  /** The value with id i replaced by `image[i]` wherever it stands; as the model itself would write it. */
+  /** Replaces each id `i` in the value by `image[i]`. The result must have the form that the model itself would write. */
   rename(value: V, image: readonly number[]): V;
-  /** What the value says of one id, in a number that renaming does not change: ids are told apart by it, and fewer renamings tried. */
+  /**
+   * Summarizes the role of one id in the value, as a number that renaming preserves. It distinguishes ids, so that
+   * fewer permutations are tried.
+   */
   signOf?(value: V, id: number): number;
 }
 
 /** Any plain value; at most `capacity` different ones in a run. A value that was stored is frozen. */
 export class InternedType<V> extends Scalar<V> {
   readonly #first: V;
-  /** Made when it is needed, for it reserves much: a process that has too much reserved cannot start another one. */
+  /**
+   * Created on first use, because it reserves much memory, and a process that has reserved too much cannot spawn
+   * another.
+   */
   #dictionary: Dictionary | undefined;
   readonly #numbers = new Map<string, number>();
-  /** Numbers of values that were met before as the same object. */
+  /** Caches the numbers of values by object identity. */
   #known = new WeakMap<object, number>();
   readonly #show: (value: V) => string;
-  /** The ids within, if they can be renamed: without it they are not seen. */
+  /** How to rename the ids in a value. Without it, symmetry reduction does not see them. */
   readonly ids: IdsWithin<V> | undefined;
-  /** By renaming and number: the number of the value renamed. */
+  /** For each permutation, maps a value's number to that of the renamed value. */
   readonly #images = new Map<string, (number | undefined)[]>();
-  /** By id and number. */
+  /** Caches signs by id and by the value's number. */
   readonly #signs = new Map<number, (number | undefined)[]>();
 
   constructor(
@@ -194,7 +203,7 @@ export class InternedType<V> extends Scalar<V> {
     this.keep(0, this.#shared(plain, 0));
   }
 
-  /** The shared part; a worker adopts the buffer of that of the run it takes part in. */
+  /** The shared dictionary. A worker adopts the buffer of its run's dictionary. */
   get dictionary(): Dictionary {
     if (this.#dictionary === undefined) {
       this.#dictionary = new Dictionary(this.size);
@@ -207,7 +216,7 @@ export class InternedType<V> extends Scalar<V> {
     this.#dictionary = new Dictionary(this.size, buffer);
   }
 
-  /** Takes values for its own that were written to its dictionary; all numbers are others from now on. */
+  /** Adopts the values that were copied into the dictionary. This invalidates all earlier numbers. */
   refill(count: number, length: number): void {
     this.dictionary.refill(count, length);
     this.forget();
@@ -247,7 +256,7 @@ export class InternedType<V> extends Scalar<V> {
     return number;
   }
 
-  /** A value as it is kept, which nobody can change. */
+  /** Converts a value to the immutable form in which it is stored. */
   protected plain(value: V): V {
     try {
       return frozen(asJson(value, "the value") as V);
@@ -256,12 +265,12 @@ export class InternedType<V> extends Scalar<V> {
     }
   }
 
-  /** Characters of the text of a value that was stored. */
+  /** The length of a stored value's text, in characters. */
   lengthOf(value: V): number {
     return this.dictionary.lengthOf(this.numberOf(value));
   }
 
-  /** Equal values have one number, and so are one object as it is. */
+  /** Equal values have one number, so they are the same object already. */
   protected override only(value: V): V {
     return value;
   }
@@ -281,7 +290,7 @@ export class InternedType<V> extends Scalar<V> {
     return one;
   }
 
-  /** What becomes of numbers where ids are renamed; only for a type with {@link ids}. Made once for each renaming. */
+  /** A memoized map from a value's number to its number after renaming; only for a type with {@link ids}. */
   renaming(image: readonly number[]): (number: number) => number {
     const known = this.#images.get(image.join()) ?? [];
     this.#images.set(image.join(), known);
@@ -291,7 +300,7 @@ export class InternedType<V> extends Scalar<V> {
     };
   }
 
-  /** What values say of an id, by their numbers; only for a type with {@link IdsWithin.signOf}. Found once. */
+  /** A memoized map from a value's number to its sign for `id`; only for a type with {@link IdsWithin.signOf}. */
   signsOf(id: number): (number: number) => number {
     const known = entry(this.#signs, id, () => []);
     return (number) => {
@@ -325,7 +334,7 @@ export class InternedType<V> extends Scalar<V> {
   }
 }
 
-/** The interned values of a model. They and their parts are one object with equal values of any other type. */
+/** The type behind `interned()`. Its values and their parts are the same objects as equal values of any other type. */
 export class JsonType<V> extends InternedType<V> {
   override get initial(): V {
     return this.shown(this.plain(super.initial));
@@ -336,7 +345,7 @@ export class JsonType<V> extends InternedType<V> {
   }
 }
 
-/** Freezes a plain value to its leaves. */
+/** Freezes a plain value deeply. */
 function frozen<V>(value: V): V {
   if (!isObject(value) || isOneObject(value)) return value;
   for (const part of Object.values(value)) frozen(part);

@@ -101,7 +101,7 @@ export class ListPlace<V, D> extends Place<readonly V[], D> {
     }`;
   }
 
-  /** Source of statements that add what a table has for each code to `sum`, in their order. */
+  /** Source that hashes the table's entry for each item into `sum`. The result depends on their order. */
   sumSource(words: string, { length, items }: { length: Position; items: Position }, table: string): string {
     const code = this.#items.readSource(words, String(items.word), String(items.shift), "i");
     return `for (let i = 0, n = ${this.#length.readSource(words, String(length.word), String(length.shift), "0")}; i < n; i++)
@@ -265,7 +265,7 @@ export class ListPlace<V, D> extends Place<readonly V[], D> {
     throw new OutOfRange(`${path} position`, position, length === 0 ? "an empty list" : `0..${length - 1}`);
   }
 
-  /** @throws OutOfRange if no list can have `length`; a longer one than the list has is fine. */
+  /** @throws OutOfRange if `length` is not a natural number. It may exceed the list's length. */
   checkLength(path: string, length: number): void {
     if (!Number.isInteger(length) || length < 0) throw this.#badLength(path, length);
   }

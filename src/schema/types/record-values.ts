@@ -18,9 +18,9 @@ export class RecordValueType<V extends object> extends Scalar<V> {
   readonly #volatile: ReadonlySet<string>;
   /** The indices of the fields, in the order in which values list them. */
   #order: readonly number[];
-  /** The codes of immutable values, which plain sets ask for at each comparison. */
+  /** Caches the codes of immutable values, because plain sets need them for every comparison. */
   readonly #codes = new WeakMap<V, number>();
-  /** Values without codes that were made here: they need no second copy. */
+  /** Boundless values that this type created, which need not be copied again. */
   readonly #copies = new WeakSet<V>();
 
   constructor(
@@ -38,7 +38,7 @@ export class RecordValueType<V extends object> extends Scalar<V> {
     this.#order = [...fields.keys()];
   }
 
-  /** Has values list their fields in the order of `names`. Returns whether that is a change. */
+  /** Makes values list their fields in the order of `names`. Returns whether the order changed. */
   listFieldsAs(names: readonly string[]): boolean {
     const before = this.#order.join();
     this.#order = names.map((name) => this.fields.findIndex(([other]) => other === name));
@@ -75,7 +75,7 @@ export class RecordValueType<V extends object> extends Scalar<V> {
 
   /**
    * The codes of the fields that `pattern` gives; `undefined` for the others.
-   * @throws what {@link encode} does, for a field that it has without a value too
+   * @throws as {@link encode} does, also for a field that is present but `undefined`
    */
   encodePattern(pattern: Partial<V>, path: string): (number | undefined)[] {
     const codes = this.fields.map(([name, type]) =>
@@ -100,7 +100,7 @@ export class RecordValueType<V extends object> extends Scalar<V> {
       given.every(([name, type, sought]) => type.compareValues(value[name], sought as never) === 0);
   }
 
-  /** What is wrong with the names in `value`: one that is no field, or the type of another message. */
+  /** The error for an unknown field in `value`, or for the tag of another message; `undefined` if its names are right. */
   misnamed(value: object, path: string): Error | undefined {
     const { tag } = this;
     const names = this.fields.map(([name]) => name);
@@ -123,7 +123,7 @@ export class RecordValueType<V extends object> extends Scalar<V> {
   }
 
   protected override order(a: V, b: V): number {
-    // Not `for … of`: messages are compared more often than anything else is done.
+    // An indexed loop, because comparing messages is the hottest operation.
     for (let i = 0; i < this.fields.length; i++) {
       const [name, type] = this.fields[i]!;
       const order = type.compareValues(a[name as keyof V], b[name as keyof V]);
@@ -182,7 +182,7 @@ export class RecordValueType<V extends object> extends Scalar<V> {
     );
     const ofType =
       this.tag === undefined ? "" : ` + ("type" in value && value.type === ${JSON.stringify(this.tag)})`;
-    // All fields are there: with as many names as fields there is no other.
+    // All fields are present at this point, so an equal count of names means that there are no others.
     const isMisnamed = unit.define(
       this.fields,
       "isMisnamed",

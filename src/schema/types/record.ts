@@ -31,9 +31,9 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
   readonly names: readonly string[];
   /** Whether each field is the state of one node, and has its name. */
   readonly isByNode: boolean;
-  /** Whether those nodes are objects, which take no steps and have them taken by others. */
+  /** Whether the fields are shared objects, which take no steps themselves. */
   readonly areObjects: boolean;
-  /** Whose the fields are, one by one, if these are ids. */
+  /** The ids that the fields belong to, in order, if there are any. */
   readonly nodes: NodeType | undefined;
   readonly #volatile: ReadonlySet<string>;
   #value: RecordValueType<V> | undefined;
@@ -185,7 +185,7 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
     return Object.fromEntries(values) as V;
   }
 
-  /** @throws TypeError naming what `value` has and the record does not. */
+  /** @throws TypeError if `value` is not an object, or has a field that the record lacks */
   checkNames(value: unknown, path: string): asserts value is object {
     if (typeof value !== "object" || value === null)
       throw noted(new TypeError(`${path}: ${show(value)} is not a record with ${this.names.join(", ")}`));
@@ -224,9 +224,9 @@ export function forget(...given: [object]): void {
 
 /** Writes the initial values of a record's volatile fields. */
 class Eraser {
-  /** Bits to be written, by what, in which words. */
+  /** For each word to write: the mask of the bits to keep, and the bits to set. */
   readonly writes: readonly { word: number; keep: number; bits: number }[];
-  /** The words that are read, since volatile fields stand inside values there. */
+  /** The words that must be read first, because volatile fields are nested in their values. */
   readonly reads: readonly number[];
   readonly #words: Int32Array;
   readonly #type: RecordPlace<object, unknown>;
@@ -259,7 +259,7 @@ class Eraser {
 const eraserNote = (note: Note): string =>
   `for (const { word, keep } of this.$eraser.writes) { ${note("word", "~keep")} }`;
 
-/** What a draft needs for a field, by names that nobody sees, with the sources of their values. */
+/** The hidden properties that a draft needs for a field, with the sources of their values. */
 function hiddenSource(unit: Unit, field: string, type: AnyType): [name: string, value: string][] {
   if (type instanceof Scalar)
     return [

@@ -1,8 +1,8 @@
-/** What bodies and properties can do with sets, networks and bags. */
+/** The interfaces through which bodies and properties use sets, networks and bags. */
 
 import type { Answered } from "../drafts/collection.ts";
 
-/** What can be asked of a set in the state. In a bag every copy is an element. */
+/** The queries on a set in the state. In a bag, every copy counts as an element. */
 export interface Elements<V> extends Iterable<V> {
   readonly size: number;
   has(value: V): boolean;
@@ -19,7 +19,7 @@ export interface Elements<V> extends Iterable<V> {
   values(): V[];
 }
 
-/** A set that a body may change; adding what is there and deleting what is not change nothing. */
+/** A set that a body may change. Adding a present element or deleting an absent one changes nothing. */
 export interface SetDraft<V> extends Elements<V> {
   add(value: V): Answered<SetDraft<V>>;
   /** Returns whether the value was there. */
@@ -41,5 +41,5 @@ export interface Bag<V> extends Elements<V> {
   take(message: V | Sendable<V>): void;
 }
 
-/** A message as it is named where its type is known. */
+/** A message without its `type`, for calls in which the type is already known. */
 export type Sendable<V> = Omit<V, "type">;

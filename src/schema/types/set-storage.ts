@@ -1,4 +1,4 @@
-/** Two ways to store a set of codes in a state's words, and the sources of what is done to them. */
+/** The two packed representations of a set, a bit set and a sorted list of codes, with the source of their operations. */
 
 import { PackedCodes } from "../drafts/packed-codes.ts";
 import type { Address, Allocator, Position } from "../drafts/type.ts";
@@ -14,9 +14,9 @@ export interface Storage {
   each(words: string, o: string, b: string, body: (code: string) => string): string;
   /** The same for the elements with `low` ≤ code < `high`, two variables in scope. */
   between(low: string, high: string, body: (code: string) => string): string;
-  /** Source of a note about the whole set. */
+  /** Source that records an access to the whole set. */
   noteAll(note: Note): string;
-  /** The same about the codes with `low` ≤ code < `high`, and about `code`, if they can be told from others. */
+  /** The same for the codes with `low` ≤ code < `high`, and for `code` alone, if they have bits of their own. */
   noteBetween(note: Note, low: string, high: string): string;
   noteCode(note: Note): string;
   /** Source of statements that return the number of elements. */
@@ -147,14 +147,14 @@ export class Bits implements Storage {
     return 2 ** this.#universe - 1;
   }
 
-  /** The bit of a code, of a set at `position`. */
+  /** The bit for `code` in a set that starts at `position`. */
   at(position: Position, code: number): Position {
     if (this.isShort) return { word: position.word, shift: position.shift + code };
     return { word: position.word + (code >>> 5), shift: code & 31 };
   }
 }
 
-/** At most `capacity` codes in ascending order after their count; with `multiple`, equal codes may stand side by side. */
+/** A count followed by at most `capacity` codes in ascending order. With `multiple`, codes may repeat. */
 export class SortedCodes implements Storage {
   readonly capacity: number;
   readonly #multiple: boolean;
@@ -216,7 +216,7 @@ export class SortedCodes implements Storage {
     }`;
   }
 
-  /** Source of statements that add what a table has for each code to `sum`, in whatever order they are. */
+  /** Source that adds the table's entry for each code to `sum`. The result does not depend on their order. */
   sumSource(words: string, { count, codes }: { count: Position; codes: Position }, table: string): string {
     const code = this.#codes.readSource(words, String(codes.word), String(codes.shift), "i");
     return `for (let i = 0, n = ${this.#count.readSource(words, String(count.word), String(count.shift), "0")}; i < n; i++)

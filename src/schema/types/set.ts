@@ -1,6 +1,7 @@
 /**
- * Sets of values, and bags (multisets). A small domain is stored as one bit an element; a large one, when the model
- * says how many elements there can be at most, as that many codes in ascending order, so that equal sets are equal bits.
+ * Sets and bags (multisets) of values. A set over a small domain takes one bit for each possible element. Over a large
+ * domain, the model declares a capacity, and the set stores up to that many codes. They are sorted, so that equal sets
+ * have equal bits.
  */
 
 import { noted } from "../drafts/alarm.ts";
@@ -35,11 +36,11 @@ export interface SetOptions {
 /** Domains beyond this many elements need a capacity. */
 const DENSE = 1024;
 
-/** A set, a set of messages, or a bag, by the methods that its draft `D` offers. */
+/** A set, a set of messages, or a bag. The draft type `D` determines which methods a model sees. */
 export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
   readonly item: Scalar<V>;
   readonly isBag: boolean;
-  /** Whether a body or a property has looked into plain data of the set, and not just been given an element. */
+  /** Whether a body or a property has queried the set's plain data, rather than just received an element. */
   isLookedInto = false;
   readonly #packed: Storage | undefined;
 
@@ -100,12 +101,12 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
     return this.#packed instanceof Bits ? this.#packed.at(address as Position, code) : undefined;
   }
 
-  /** The codes of the elements, where they have no bits of their own. */
+  /** The storage of the set if it is a sorted list of codes, and `undefined` otherwise. */
   get sparse(): SortedCodes | undefined {
     return this.#packed instanceof SortedCodes ? this.#packed : undefined;
   }
 
-  /** Whether `some` and its like read all elements before they call a test, which may therefore change the set. */
+  /** Whether `some`, `every` and the like read all elements before they call the test, which may then change the set. */
   get isReadAtOnce(): boolean {
     return this.#packed === undefined || (this.#packed instanceof Bits && this.#packed.isShort);
   }
@@ -117,7 +118,7 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
     const o = unit.bind({ count: at.count!.word, codes: at.codes!.word }, "words");
     const b = unit.bind({ count: at.count!.shift, codes: at.codes!.shift }, "shifts");
     if (!this.isBag) return this.#storage.each(words, o, b, body);
-    // Copies stand side by side.
+    // Copies are adjacent, because the codes are sorted.
     const previous = unit.fresh("previous");
     const unlessCopy = (code: string): string =>
       `if (${code} !== ${previous}) { ${previous} = ${code}; ${body(code)} }`;
@@ -189,7 +190,10 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
     return `${draft}.o = ${address ? `{ count: ${address}.count.word, codes: ${address}.codes.word }` : "gone"};`;
   }
 
-  /** The leading fields given make a range of codes; the others are compared as digits of each code in it. */
+  /**
+   * Source of `match`. The given leading fields select a range of codes; the others are compared as digits of each
+   * code.
+   */
   #matchSource(unit: Unit): string {
     const { item } = this;
     if (item instanceof WideType) {
@@ -230,7 +234,7 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
       return undefined;`;
   }
 
-  /** Where the names are not those of the fields given, something is wrong with them, or they are a draft's. */
+  /** Source that counts the names in a pattern. A mismatch means a wrong name or a draft, so the full check then runs. */
   #checkNamesSource(unit: Unit): string {
     const { item } = this;
     if (!(item instanceof RecordValueType)) return "";
@@ -251,7 +255,7 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
       this.isLookedInto = true;
       return slot.get();
     };
-    /** Where the first element stands that does not come before `sought`, and whether it is equal. */
+    /** The position of the first element that is not less than `sought`, and whether it equals `sought`. */
     const placeOf = (sought: V): { readonly at: number; readonly isThere: boolean } => {
       const elements = slot.get();
       const isBefore = (element: V): boolean => item.compareValues(element, sought) < 0;
@@ -336,7 +340,7 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
 const oneElementSource = (unit: Unit, method: string): string =>
   `if (arguments.length > 1) ${unit.bind(requireOneElement, "requireOne")}(this.$path, "${method}", arguments);`;
 
-/** @throws TypeError for fields to look for, which only `match` takes */
+/** Wraps a predicate.  @throws TypeError if `test` is not a function; only `match` takes fields */
 function asked<V>(test: (value: V) => unknown, path: string): (value: V) => unknown {
   if (typeof test === "function") return (value) => test(value);
   throw noted(

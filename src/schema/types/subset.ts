@@ -3,10 +3,10 @@
 import { bitCount, OutOfRange, Scalar } from "../drafts/type.ts";
 import type { Unit } from "../drafts/unit.ts";
 
-/** Domains up to this size have a list of their subsets, in the order of their bit masks. */
+/** For domains up to this size, all subsets are listed in the order of their bit masks. */
 const LISTED_ELEMENTS = 16;
 
-/** Subsets of a domain as frozen ascending arrays, those of at least `atLeast` elements. */
+/** Subsets of a domain with `atLeast` to `atMost` elements, as frozen ascending arrays. */
 export class SubsetType<V> extends Scalar<readonly V[]> {
   readonly of: Scalar<V>;
   /** The fewest and the most elements. */
@@ -30,14 +30,17 @@ export class SubsetType<V> extends Scalar<readonly V[]> {
     this.#order = of;
   }
 
-  /** Has values list their elements in the order of `type`, which has the same values. Returns whether that is a change. */
+  /**
+   * Makes values list their elements in the order of `type`, which has the same values. Returns whether that is a
+   * change.
+   */
   listElementsAs(type: Scalar<V>): boolean {
     const isChange = type !== this.#order;
     this.#order = type;
     return isChange;
   }
 
-  /** The different elements with these codes, as a value lists them. */
+  /** Decodes elements, without duplicates and in the order in which a value lists them. */
   elementsOf(codes: readonly number[]): V[] {
     const elements = [...new Set(codes)].sort((a, b) => a - b).map((code) => this.of.decode(code));
     return this.#order === this.of ? elements : elements.sort((a, b) => this.#order.compareValues(a, b));
@@ -92,12 +95,12 @@ export class SubsetType<V> extends Scalar<readonly V[]> {
   }
 }
 
-/** How subsets are numbered: each is the ascending codes of its elements. */
+/** Numbers subsets, each given as the ascending codes of its elements. */
 interface Coding {
   readonly size: number;
   codeOf(elements: readonly number[]): number;
   elementsOf(code: number): number[];
-  /** By bit mask, where subsets are listed. */
+  /** Maps bit masks to codes, if the subsets are listed. */
   readonly codes?: ReadonlyMap<number, number>;
 }
 
@@ -116,7 +119,7 @@ function listed(size: number, atLeast: number, atMost: number): Coding {
   };
 }
 
-/** Smaller subsets first, and those of one size by their greatest elements: the combinatorial number system. */
+/** Numbers subsets by size, and then by their greatest elements: the combinatorial number system. */
 function ranked(size: number, atLeast: number, atMost: number): Coding {
   const smaller = [0];
   for (let count = atLeast; count <= atMost; count++) smaller.push(smaller.at(-1)! + choose(size, count));
@@ -133,7 +136,7 @@ function ranked(size: number, atLeast: number, atMost: number): Coding {
       let rest = code - smaller[count - atLeast]!;
       const elements: number[] = [];
       for (let end = size; count > 0; count--) {
-        // The greatest element that has no more subsets before it than there are.
+        // Binary search for the greatest element with choose(element, count) ≤ rest.
         let element = count - 1;
         for (;;) {
           const middle = Math.floor((element + end) / 2);
@@ -150,7 +153,7 @@ function ranked(size: number, atLeast: number, atMost: number): Coding {
   };
 }
 
-/** How many subsets of `k` elements `n` elements have. */
+/** The binomial coefficient. */
 function choose(n: number, k: number): number {
   let count = 1;
   for (let i = 0; i < k; i++) count = (count * (n - i)) / (i + 1);

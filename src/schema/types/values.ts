@@ -1,4 +1,4 @@
-/** Immutable values of finite domains: integers, node ids, names, flags, options, sequences, subsets. */
+/** The basic immutable types: integers, node ids, names, flags, options and sequences. */
 
 import { type AnyType, OutOfRange, Place, Scalar, show, type ValueOf } from "../drafts/type.ts";
 import type { Unit } from "../drafts/unit.ts";
@@ -130,7 +130,7 @@ export class EnumerationType<N extends string> extends Scalar<N> {
   }
 }
 
-/** Names that mean nothing but being different, so that symmetry can permute them. */
+/** Names that are only compared for equality, so that symmetry reduction can permute them. */
 export class InterchangeableType<N extends string> extends EnumerationType<N> {}
 
 export class FlagType extends Scalar<boolean> {
@@ -251,7 +251,7 @@ export class SequenceType<V> extends Scalar<readonly V[]> {
     return 0;
   }
 
-  /** What makes lists of values without codes. Types with the same items share it, and so do their values. */
+  /** The factory of boundless lists. Types with the same item type share it, so their values share storage. */
   get #lists(): SharedLists<V> {
     const known = lists.get(this.item) ?? new SharedLists((item: V, i) => this.item.taken(item, `[${i}]`));
     lists.set(this.item, known as SharedLists<unknown>);
@@ -296,7 +296,10 @@ export class SequenceType<V> extends Scalar<readonly V[]> {
   }
 }
 
-/** The type as an immutable value, for message fields, options, sequences and sets.  @throws RangeError if it is none. */
+/**
+ * Converts a type to a scalar, for message fields, options, sequences and sets.  @throws RangeError if it has no such
+ * form
+ */
 export function asScalar<T extends AnyType>(type: T): Scalar<ValueOf<T>> {
   if (type instanceof Scalar) return type as Scalar<ValueOf<T>>;
   const value = (type as { asScalar?(): Scalar<ValueOf<T>> }).asScalar?.();
@@ -317,7 +320,7 @@ export class Volatile<T extends AnyType> {
   }
 }
 
-/** @throws TypeError if `type` is none, as a type marked `volatile` is anywhere but in a field of a record */
+/** @throws TypeError if `type` is not a type. A `volatile` marker is valid only on a field of a record. */
 export function requireType(type: unknown): void {
   if (type instanceof Scalar || type instanceof Place) return;
   throw new TypeError(

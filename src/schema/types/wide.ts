@@ -1,6 +1,6 @@
 /**
- * Values of domains that are too large for a code to be made of their parts: messages with whole logs in them, say. They are
- * numbered as they appear, as interned values are, and checked against their domain like all others.
+ * Stores values whose domain is too large for a computed code, such as messages that carry whole logs. They are
+ * numbered as they appear, like interned values, but are still checked against their domain.
  */
 
 import { type AnyType, MOST_CODES, OutOfRange, type Scalar } from "../drafts/type.ts";
@@ -10,10 +10,10 @@ import { RecordValueType, VariantType } from "./record-values.ts";
 import { SubsetType } from "./subset.ts";
 import { OptionType, SequenceType } from "./values.ts";
 
-/** Different values of one such type in a run, at the most. */
+/** The most distinct values of one such type in a run. */
 const MOST_VALUES = 2 ** 22;
 
-/** The numbers of those values of `domain` that appear in a run. */
+/** Numbers those values of a large type that appear in a run. */
 export class WideType<V> extends InternedType<V> {
   /** The type whose values these are. */
   readonly of: Scalar<V>;
@@ -42,7 +42,7 @@ export class WideType<V> extends InternedType<V> {
     return this.of.forgotten(value);
   }
 
-  /** The number of a value; −1 for what is none. */
+  /** The number of a value; −1 if it is outside the domain. */
   override numberOf(value: V): number {
     try {
       return super.numberOf(value);
@@ -60,7 +60,7 @@ export class WideType<V> extends InternedType<V> {
     return this.plain(super.make(number));
   }
 
-  /** What {@link fits} looks for: the fields that are given, as the values that they are.  @throws what `encode` does */
+  /** Normalizes the given fields into a pattern for {@link fits}.  @throws as `encode` does */
   pattern(fields: Partial<V>, path: string): readonly (readonly [string, unknown])[] {
     const record = this.of;
     if (!(record instanceof RecordValueType))
@@ -79,7 +79,7 @@ export class WideType<V> extends InternedType<V> {
 
 const wide = new WeakMap<Scalar<unknown>, WideType<unknown>>();
 
-/** The type as it is stored in a state: itself, or numbers for its values where there are too many. */
+/** The type that a state stores: `type` itself, or a {@link WideType} if it has too many values. */
 export function stored<V>(type: Scalar<V>): Scalar<V> {
   if (type.isBoundless || type.size <= MOST_CODES) return type;
   const known = wide.get(type) ?? new WideType<unknown>(type);
@@ -90,7 +90,7 @@ export function stored<V>(type: Scalar<V>): Scalar<V> {
 /** The type that {@link stored} was given. */
 export const unwrapped = (type: AnyType): AnyType => (type instanceof WideType ? type.of : type);
 
-/** The one object that a value of a type is.  @throws OutOfRange or TypeError if it is no value of it */
+/** The canonical object for a value of a type.  @throws OutOfRange or TypeError if it is outside the domain */
 export function plainIn<V>(type: Scalar<V>, value: V): V {
   return plain(type, value) as V;
 }
@@ -103,7 +103,7 @@ function plain(type: Scalar<unknown>, value: unknown): unknown {
     if (variant === undefined) type.encode(value as never, "");
     return plain(variant!.record as Scalar<unknown>, value);
   }
-  // For the error, if there is one.
+  // Called only to throw for an invalid value.
   type.encode(value, "");
   if (type instanceof SubsetType) {
     const elements = type.elementsOf((value as unknown[]).map((element) => type.of.encode(element, "")));
