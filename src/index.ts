@@ -86,11 +86,13 @@ export {
   matchesBranch,
   type RefinesAdoOptions,
 } from "./refine/refines-ado.ts";
+export type { Domain } from "./schema/domain.ts";
 export { isBoundless } from "./schema/drafts/boundless.ts";
-export { OutOfRange, type Scalar } from "./schema/drafts/type.ts";
+export { OutOfRange } from "./schema/drafts/errors.ts";
+export type { Scalar } from "./schema/drafts/type.ts";
 export { equal } from "./schema/equal.ts";
 export type { Head } from "./schema/heads.ts";
-export { type Domain, elementOf, received } from "./schema/received.ts";
+export { elementOf, received } from "./schema/received.ts";
 export {
   array,
   bags,
@@ -121,8 +123,7 @@ export { type Arrow, layOut, type SpaceTime } from "./trace/space-time.ts";
 export type { DocumentedStep, Trace, Transfer } from "./trace/trace.ts";
 export { decodeTrace, encodeTrace, type TraceEncoding, UnreadableTrace } from "./trace/trace-bytes.ts";
 export type { TraceDocument } from "./trace/trace-document.ts";
-export type { LoggedEvent } from "./validate/log.ts";
-export { type Known, type Mapping, MappingError } from "./validate/mapping.ts";
+export { type Known, type LoggedEvent, type Mapping, MappingError } from "./validate/mapping.ts";
 export { type ValidateOptions, type Validation, validate } from "./validate/validate.ts";
 export type { Circumstances } from "./verdict/blank-run.ts";
 export { judge } from "./verdict/judge.ts";

@@ -1,7 +1,8 @@
 /** The calls that the choices of an action's parameters stand for. */
 
 import type { Parameters } from "../model/model.ts";
-import { type AnyType, show } from "../schema/drafts/type.ts";
+import { show } from "../schema/drafts/errors.ts";
+import type { AnyType } from "../schema/drafts/type.ts";
 import { asDomain } from "../schema/received.ts";
 import type { CType } from "./debug/c-type.ts";
 import type { DebugInfo } from "./debug/debug-info.ts";

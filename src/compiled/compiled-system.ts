@@ -14,7 +14,8 @@ import {
   system,
   type Vocabulary,
 } from "../model/model.ts";
-import { type AnyType, handlesOutOfRange } from "../schema/drafts/type.ts";
+import { handlesOutOfRange } from "../schema/drafts/errors.ts";
+import type { AnyType } from "../schema/drafts/type.ts";
 import { asDomain, received } from "../schema/received.ts";
 import {
   array,

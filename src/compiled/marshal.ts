@@ -3,7 +3,8 @@
  * schema says and what the compiler made of the struct are compared once, and the error names the field.
  */
 
-import { type AnyType, OutOfRange, Scalar } from "../schema/drafts/type.ts";
+import { OutOfRange } from "../schema/drafts/errors.ts";
+import { type AnyType, Scalar } from "../schema/drafts/type.ts";
 import { CellsPlace, RowsPlace } from "../schema/types/array.ts";
 import { RecordPlace } from "../schema/types/record.ts";
 import { RecordValueType } from "../schema/types/record-values.ts";

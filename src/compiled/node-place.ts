@@ -1,6 +1,6 @@
 /** The state of a node as a record whose bits can be read and written all at once, as the key of what is known of it. */
 
-import type { Address } from "../schema/drafts/type.ts";
+import type { Address } from "../schema/drafts/layout.ts";
 import type { Unit } from "../schema/drafts/unit.ts";
 import { part, RecordPlace } from "../schema/types/record.ts";
 

@@ -1,7 +1,7 @@
 /** Nodes whose steps are calls of compiled code: takes a node's fields to its struct, calls, and takes them back. */
 
+import { handlesOutOfRange } from "../schema/drafts/errors.ts";
 import type { AnyType } from "../schema/drafts/type.ts";
-import { handlesOutOfRange } from "../schema/drafts/type.ts";
 import { RecordPlace } from "../schema/types/record.ts";
 import { markBits } from "./bit-fields.ts";
 import type { CStruct } from "./debug/c-type.ts";

@@ -3,7 +3,7 @@
  * begun, and each is charged to the budget.
  */
 
-import { handlesOutOfRange } from "../schema/drafts/type.ts";
+import { handlesOutOfRange } from "../schema/drafts/errors.ts";
 import type { RecordPlace } from "../schema/types/record.ts";
 import { CallMemo } from "./call-memo.ts";
 import { type CrashPoint, cutsOf, type Restarts } from "./crash-point.ts";

@@ -5,7 +5,7 @@
 
 import { type Ending, type ExploreOptions, explore } from "../explore/explore.ts";
 import { type Instance, instantiate } from "../model/instance.ts";
-import { bitCount } from "../schema/drafts/type.ts";
+import { bitCount } from "../schema/drafts/layout.ts";
 import { extrapolate, type Point } from "./growth.ts";
 import { diagonal, others, pointOf, type Size, sizesOf } from "./samples.ts";
 

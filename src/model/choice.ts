@@ -1,6 +1,6 @@
 /** The object in which a body gets its parameters. It refuses a misspelt name, which would read as `undefined`. */
 
-import { Misread } from "../schema/drafts/type.ts";
+import { Misread } from "../schema/drafts/errors.ts";
 import { refusingNames } from "../schema/drafts/unknown-names.ts";
 
 /** Makes such an object with what `shown` makes of the given values; the others are `undefined` until they are assigned. */

@@ -1,11 +1,13 @@
 /** A model at given bounds and fault budgets: what is explored. */
 
 import { shareOrders } from "../schema/common-order.ts";
+import type { Domain } from "../schema/domain.ts";
 import { boundlessly } from "../schema/drafts/boundless.ts";
+import { type Address, Allocator } from "../schema/drafts/layout.ts";
 import { type Habits, noHabits } from "../schema/drafts/replaced.ts";
-import { type Address, Allocator, type AnyType } from "../schema/drafts/type.ts";
+import type { AnyType } from "../schema/drafts/type.ts";
 import { internedIn } from "../schema/parts.ts";
-import { asDomain, type Domain } from "../schema/received.ts";
+import { asDomain } from "../schema/received.ts";
 import type { InternedType } from "../schema/types/interned.ts";
 import { part, RecordPlace } from "../schema/types/record.ts";
 import { RangeType } from "../schema/types/values.ts";

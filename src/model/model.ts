@@ -1,8 +1,10 @@
 /** Defines models. A model maps bounds to a system: a state schema, actions, faults with budgets, and properties. */
 
 import { requireNamed, requireOptions } from "../schema/arguments.ts";
-import { type AnyType, isCallback, show, type ValueOf } from "../schema/drafts/type.ts";
-import { asDomain, Chosen, type Domain, Where } from "../schema/received.ts";
+import type { Domain } from "../schema/domain.ts";
+import { isCallback, show } from "../schema/drafts/errors.ts";
+import type { AnyType, ValueOf } from "../schema/drafts/type.ts";
+import { asDomain, Chosen, Where } from "../schema/received.ts";
 import type { Fields, RecordDraft } from "../schema/schema.ts";
 import { RecordPlace } from "../schema/types/record.ts";
 import { declared } from "./declared.ts";

@@ -3,11 +3,12 @@
  * Counterexamples are replayed here before they are shown, and tests compare it with the packed implementation.
  */
 
+import type { Domain } from "../schema/domain.ts";
 import { muted, unswallowed } from "../schema/drafts/alarm.ts";
-import { type AnyType, Misread } from "../schema/drafts/type.ts";
+import { Misread } from "../schema/drafts/errors.ts";
+import type { AnyType } from "../schema/drafts/type.ts";
 import { choosing } from "../schema/drafts/unit.ts";
 import { isSame } from "../schema/plain/same.ts";
-import type { Domain } from "../schema/received.ts";
 import { withPartsOf } from "../schema/same-parts.ts";
 import { RecordPlace } from "../schema/types/record.ts";
 import type { Observer } from "./audit/observer.ts";

@@ -1,6 +1,6 @@
 /** The kinds of property: of states, terminal states, steps, abstractions and whole runs. */
 
-import { kindOf } from "../schema/drafts/type.ts";
+import { kindOf } from "../schema/drafts/errors.ts";
 
 /** `true` if the test passes; otherwise an error message, or just `false`. */
 export type Answer = boolean | string;

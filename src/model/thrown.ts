@@ -1,4 +1,4 @@
-import { show } from "../schema/drafts/type.ts";
+import { show } from "../schema/drafts/errors.ts";
 
 /** Converts any thrown value to text, including values that have no string conversion. */
 export function thrownText(thrown: unknown): string {

@@ -1,7 +1,7 @@
 /** The result of a protocol's refinement mapping: a concrete state viewed as an ADO. */
 
 import { type AdoR, type Method, type Position, type Round, showPosition } from "../ado/ado-r.ts";
-import { show } from "../schema/drafts/type.ts";
+import { show } from "../schema/drafts/errors.ts";
 
 /** The rounds of a cluster, and what its clients were told. */
 export interface AdoView {

@@ -1,6 +1,7 @@
 /** Rejects arguments of declarations that would otherwise be ignored. A model may not have been type-checked. */
 
-import { type AnyType, isCallback, show } from "./drafts/type.ts";
+import { isCallback, show } from "./drafts/errors.ts";
+import type { AnyType } from "./drafts/type.ts";
 import { equal } from "./equal.ts";
 
 /** Returns `type`.  @throws TypeError if `call` got an extra argument that differs from the type's initial value */

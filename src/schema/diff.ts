@@ -1,6 +1,7 @@
 /** Lists the differences between two values of a type, as a trace shows them for each step. */
 
-import { type AnyType, join } from "./drafts/type.ts";
+import { join } from "./drafts/errors.ts";
+import type { AnyType } from "./drafts/type.ts";
 import { isKept, unlike, without } from "./plain/without.ts";
 import { CellsPlace, elementPath, RowsPlace } from "./types/array.ts";
 import { InternedType } from "./types/interned.ts";

@@ -7,7 +7,8 @@
  * ids by key yields the canonical representative of all symmetric states.
  */
 
-import { type Address, type AnyType, type Position, Scalar } from "./drafts/type.ts";
+import type { Address, Position } from "./drafts/layout.ts";
+import { type AnyType, Scalar } from "./drafts/type.ts";
 import type { Unit } from "./drafts/unit.ts";
 import { internedIn } from "./parts.ts";
 import { exchanging, imageOf, mentions, rename, type Sort, sortOf } from "./renaming.ts";

@@ -1,6 +1,7 @@
 /** Flattens a value into printed fields, for tables that show a state. */
 
-import { type AnyType, join } from "./drafts/type.ts";
+import { join } from "./drafts/errors.ts";
+import type { AnyType } from "./drafts/type.ts";
 import { isSame } from "./plain/same.ts";
 import { CellsPlace, elementPath, RowsPlace } from "./types/array.ts";
 import { RecordPlace } from "./types/record.ts";

@@ -1,8 +1,9 @@
 /** The parameter domain for receiving from FIFO channels: the first message of each channel. */
 
-import type { Address, Scalar } from "./drafts/type.ts";
+import type { Domain } from "./domain.ts";
+import type { Address } from "./drafts/layout.ts";
+import type { Scalar } from "./drafts/type.ts";
 import type { Unit } from "./drafts/unit.ts";
-import type { Domain } from "./received.ts";
 import type { RowsPlace } from "./types/array.ts";
 import type { Fifo, ListPlace } from "./types/list.ts";
 import { RecordValueType } from "./types/record-values.ts";

@@ -1,7 +1,8 @@
 /** The functions with which a model declares the types of its state: `range`, `record`, `set`, `messages` and others. */
 
 import { requireNamed, requireOptions, withoutInitial } from "./arguments.ts";
-import { type AnyType, type DraftOf, type Place, Scalar, show, type ValueOf } from "./drafts/type.ts";
+import { show } from "./drafts/errors.ts";
+import { type AnyType, type DraftOf, type Place, Scalar, type ValueOf } from "./drafts/type.ts";
 import { CellsPlace, RowsPlace } from "./types/array.ts";
 import { type IdsWithin, type InternedType, JsonType } from "./types/interned.ts";
 import { type Fifo, type ListDraft, ListPlace } from "./types/list.ts";

@@ -1,6 +1,8 @@
 /** Measures the parts of a state that can grow large: numbers, collections and interned values. */
 
-import { type Address, type AnyType, join } from "./drafts/type.ts";
+import { join } from "./drafts/errors.ts";
+import type { Address } from "./drafts/layout.ts";
+import type { AnyType } from "./drafts/type.ts";
 import { CellsPlace, RowsPlace } from "./types/array.ts";
 import { InternedType } from "./types/interned.ts";
 import { ListPlace } from "./types/list.ts";

@@ -1,7 +1,8 @@
 /** Infers who takes a step from what it changes, because models do not declare this. */
 
 import type { Instance } from "../model/instance.ts";
-import type { Address, AnyType } from "../schema/drafts/type.ts";
+import type { Address } from "../schema/drafts/layout.ts";
+import type { AnyType } from "../schema/drafts/type.ts";
 import { CellsPlace, RowsPlace } from "../schema/types/array.ts";
 import { part, RecordPlace } from "../schema/types/record.ts";
 import { NodeType } from "../schema/types/values.ts";

@@ -1,7 +1,8 @@
 /** What is seen of a real system, beside the state of a model. */
 
 import { isDeepStrictEqual } from "node:util";
-import { type AnyType, join, kindOf, noField, show } from "../schema/drafts/type.ts";
+import { join, kindOf, noField, show } from "../schema/drafts/errors.ts";
+import type { AnyType } from "../schema/drafts/type.ts";
 import { without } from "../schema/plain/without.ts";
 import { CellsPlace, elementPath, RowsPlace } from "../schema/types/array.ts";
 import { RecordPlace } from "../schema/types/record.ts";

@@ -1,6 +1,7 @@
 /** Finds the parts of a state that hold messages in flight: sets, bags and channels. */
 
-import { type AnyType, join } from "../schema/drafts/type.ts";
+import { join } from "../schema/drafts/errors.ts";
+import type { AnyType } from "../schema/drafts/type.ts";
 import { printedElements } from "../schema/fields.ts";
 import { RowsPlace } from "../schema/types/array.ts";
 import { ListPlace } from "../schema/types/list.ts";

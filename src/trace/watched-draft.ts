@@ -2,7 +2,8 @@
 
 import type { Instance } from "../model/instance.ts";
 import { draftOf } from "../model/plain.ts";
-import { type AnyType, join, Scalar } from "../schema/drafts/type.ts";
+import { join } from "../schema/drafts/errors.ts";
+import { type AnyType, Scalar } from "../schema/drafts/type.ts";
 import { entry } from "../schema/plain/entry.ts";
 import { CellsPlace, elementPath, RowsPlace } from "../schema/types/array.ts";
 import { type ListDraft, ListPlace } from "../schema/types/list.ts";

@@ -4,9 +4,9 @@
  */
 
 import { thrownText } from "../model/thrown.ts";
-import { kindOf } from "../schema/drafts/type.ts";
+import { kindOf } from "../schema/drafts/errors.ts";
 import { didYouMean } from "../schema/plain/suggestion.ts";
-import type { LoggedEvent } from "./log.ts";
+import type { LoggedEvent } from "./mapping.ts";
 import { type Known, type Mapping, MappingError } from "./mapping.ts";
 
 const PARTS = ["event", "node", "time", "clock", "bounds", "logged"] satisfies (keyof Mapping)[];

@@ -1,18 +1,10 @@
 /** Reads a log twice: first to count its events and find the bounds, then as one ordered stream of events per node. */
 
 import type { Breakable } from "../explore/paths/breakable.ts";
-import { kindOf } from "../schema/drafts/type.ts";
+import { kindOf } from "../schema/drafts/errors.ts";
 import { asked, knownOf, told, wrong } from "./answers.ts";
 import { FirstAnswers } from "./first-answers.ts";
-import { type Known, type Logged, type Mapping, MappingError } from "./mapping.ts";
-
-/** An event and its location: `server.log:17`. */
-export interface LoggedEvent {
-  readonly value: Logged;
-  readonly place: string;
-  /** Its file, if the log has several. */
-  readonly file?: string;
-}
+import { type Known, type LoggedEvent, type Mapping, MappingError } from "./mapping.ts";
 
 /** An event that has to be explained. */
 export interface ModelEvent extends LoggedEvent {

@@ -58,6 +58,14 @@ type Together<U> = {
 // biome-ignore lint/suspicious/noExplicitAny: who writes a mapping knows what the log has
 export type Logged = any;
 
+/** An event and its location: `server.log:17`. */
+export interface LoggedEvent {
+  readonly value: Logged;
+  readonly place: string;
+  /** Its file, if the log has several. */
+  readonly file?: string;
+}
+
 /**
  * Translates the events of a log into steps of a model. Only `event` is required. With
  * `satisfies Mapping<typeof model>`, the compiler rejects unknown bounds, actions and parameters, and values of the

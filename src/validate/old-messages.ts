@@ -2,8 +2,8 @@
 
 import type { Instance, Transition } from "../model/instance.ts";
 import { partWithin } from "../model/plain.ts";
+import type { Domain } from "../schema/domain.ts";
 import type { AnyType } from "../schema/drafts/type.ts";
-import type { Domain } from "../schema/received.ts";
 import { RecordPlace } from "../schema/types/record.ts";
 import { SetPlace } from "../schema/types/set.ts";
 

@@ -1,9 +1,10 @@
 /** Matches parameter values against a mapping's patterns. A pattern is a value, some of its fields, or a predicate. */
 
-import { join, OutOfRange, type Scalar } from "../schema/drafts/type.ts";
+import type { Domain } from "../schema/domain.ts";
+import { join, OutOfRange } from "../schema/drafts/errors.ts";
+import type { Scalar } from "../schema/drafts/type.ts";
 import { countFirst } from "../schema/plain/long-list.ts";
 import { isSame } from "../schema/plain/same.ts";
-import type { Domain } from "../schema/received.ts";
 import { InternedType } from "../schema/types/interned.ts";
 import { RecordValueType, VariantType } from "../schema/types/record-values.ts";
 import { SetPlace } from "../schema/types/set.ts";

@@ -12,7 +12,7 @@ import { type Instance, propertiesNamed } from "../model/instance.ts";
 import { ActionError } from "../model/plain.ts";
 import { isOfRuns, type Property, type StepProperty, witnessesOf } from "../model/property.ts";
 import { violationAt } from "../model/violation.ts";
-import { Misread } from "../schema/drafts/type.ts";
+import { Misread } from "../schema/drafts/errors.ts";
 import { viewOf } from "../trace/abstraction.ts";
 import { describing } from "../trace/describe-path.ts";
 import { blankRun, type Circumstances } from "./blank-run.ts";

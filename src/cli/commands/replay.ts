@@ -7,7 +7,7 @@ import { ActionError } from "../../model/plain.ts";
 import { replayText } from "../../report/runs/replay-text.ts";
 import { painter } from "../../report/text/paint.ts";
 import { printableLines } from "../../report/text/printable.ts";
-import { Misread } from "../../schema/drafts/type.ts";
+import { Misread } from "../../schema/drafts/errors.ts";
 import { jsonText } from "../../schema/plain/json-text.ts";
 import { propertyNamed } from "../../trace/document-trace.ts";
 import { boundsOn, faultsOn, type Replay, replay as run } from "../../trace/replay.ts";

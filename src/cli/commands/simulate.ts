@@ -4,7 +4,7 @@ import { finishUnless } from "../../explore/paths/breakable.ts";
 import type { LoadCatalog } from "../../model/catalog.ts";
 import { ActionError } from "../../model/plain.ts";
 import { printableLines } from "../../report/text/printable.ts";
-import { Misread } from "../../schema/drafts/type.ts";
+import { Misread } from "../../schema/drafts/errors.ts";
 import { type SimulationResult, simulateParallel } from "../../simulate/simulate.ts";
 import { brokenRun } from "../../verdict/broken-run.ts";
 import { FAULT } from "../../verdict/exit-codes.ts";

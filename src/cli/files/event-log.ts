@@ -15,7 +15,7 @@ import { join } from "node:path";
 import { Transform, type TransformCallback } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { createGunzip } from "node:zlib";
-import type { LoggedEvent } from "../../validate/log.ts";
+import type { LoggedEvent } from "../../validate/mapping.ts";
 import { UsageError } from "../process/usage-error.ts";
 import { requireFile } from "./text-file.ts";
 

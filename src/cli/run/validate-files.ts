@@ -4,7 +4,7 @@ import { BrokenOff, finishUnless } from "../../explore/paths/breakable.ts";
 import { BoundsError } from "../../model/model.ts";
 import { ActionError } from "../../model/plain.ts";
 import { type LogRunCircumstances, runOfLog, unreadLog } from "../../report/runs/log-run.ts";
-import { Misread } from "../../schema/drafts/type.ts";
+import { Misread } from "../../schema/drafts/errors.ts";
 import { MappingError } from "../../validate/mapping.ts";
 import { type Validation, validating } from "../../validate/validate.ts";
 import { bareFailure, type Run } from "../../verdict/run.ts";

@@ -1,6 +1,6 @@
 /** How moves depend on each other, by what their footprints have in common. */
 
-import type { Position } from "../../schema/drafts/type.ts";
+import type { Position } from "../../schema/drafts/layout.ts";
 import type { Moves } from "../steps/moves.ts";
 
 /** A set of moves, one bit each. */

@@ -10,7 +10,8 @@
  */
 
 import type { Instance } from "../../model/instance.ts";
-import type { Address, AnyType, Position } from "../../schema/drafts/type.ts";
+import type { Address, Position } from "../../schema/drafts/layout.ts";
+import type { AnyType } from "../../schema/drafts/type.ts";
 import { RowsPlace } from "../../schema/types/array.ts";
 import { part, RecordPlace } from "../../schema/types/record.ts";
 import { SetPlace } from "../../schema/types/set.ts";

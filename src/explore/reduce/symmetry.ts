@@ -7,7 +7,8 @@
  */
 
 import type { Instance } from "../../model/instance.ts";
-import type { Address, AnyType, Position } from "../../schema/drafts/type.ts";
+import type { Address, Position } from "../../schema/drafts/layout.ts";
+import type { AnyType } from "../../schema/drafts/type.ts";
 import { Unit } from "../../schema/drafts/unit.ts";
 import {
   type Digest,

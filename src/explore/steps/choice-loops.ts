@@ -1,7 +1,7 @@
 /** How generated code goes through the choices of an action's parameters. */
 
 import { type Instance, locate, type Transition } from "../../model/instance.ts";
-import type { Address } from "../../schema/drafts/type.ts";
+import type { Address } from "../../schema/drafts/layout.ts";
 import type { Unit } from "../../schema/drafts/unit.ts";
 
 /**

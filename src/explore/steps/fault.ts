@@ -5,7 +5,7 @@ import { Breach } from "../../model/audit/breach.ts";
 import type { Instance } from "../../model/instance.ts";
 import { ActionError, steps } from "../../model/plain.ts";
 import { thrownText } from "../../model/thrown.ts";
-import { Misread } from "../../schema/drafts/type.ts";
+import { Misread } from "../../schema/drafts/errors.ts";
 import type { Question } from "./questions.ts";
 
 /** A body or property that threw, or a body that broke its contract. */

@@ -6,9 +6,9 @@
 
 import { BROKEN } from "../../model/audit/breach.ts";
 import { type Instance, locate, type Transition } from "../../model/instance.ts";
-import type { Address, Position } from "../../schema/drafts/type.ts";
+import type { Domain, Numbering } from "../../schema/domain.ts";
+import type { Address, Position } from "../../schema/drafts/layout.ts";
 import { Unit } from "../../schema/drafts/unit.ts";
-import type { Domain, Numbering } from "../../schema/received.ts";
 import { bodyCall, SecondRuns } from "./body-call.ts";
 import { answerSource, breachSource } from "./contract.ts";
 import { each, some } from "./word-source.ts";

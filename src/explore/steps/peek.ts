@@ -2,7 +2,7 @@
 
 import type { Instance } from "../../model/instance.ts";
 import { muted } from "../../schema/drafts/alarm.ts";
-import type { Position } from "../../schema/drafts/type.ts";
+import type { Position } from "../../schema/drafts/layout.ts";
 import { Unit } from "../../schema/drafts/unit.ts";
 
 /** A run of bits. */

@@ -6,7 +6,8 @@
 import type { Claim, Condensed } from "../../ado/condensed.ts";
 import type { Instance } from "../../model/instance.ts";
 import type { PackedSteps } from "../../model/packed-steps.ts";
-import type { Address, AnyType, Position, Scalar } from "../../schema/drafts/type.ts";
+import type { Address, Position } from "../../schema/drafts/layout.ts";
+import type { AnyType, Scalar } from "../../schema/drafts/type.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import type { RecordPlace } from "../../schema/types/record.ts";
 import { part } from "../../schema/types/record.ts";

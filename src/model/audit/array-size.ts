@@ -1,7 +1,7 @@
 /** Detects `quorum.size` on an array, where it is `undefined`. Code that goes on to `length` is meant for sets and arrays alike. */
 
 import { muted } from "../../schema/drafts/alarm.ts";
-import { Misread } from "../../schema/drafts/type.ts";
+import { Misread } from "../../schema/drafts/errors.ts";
 
 export class ArraySizes {
   #asked: { readonly array: object; readonly error: Misread } | undefined;

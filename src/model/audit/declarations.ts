@@ -1,7 +1,7 @@
 /** Validates the declarations of a model at run time, because it may not have been type-checked. */
 
 import { requireNamed } from "../../schema/arguments.ts";
-import { kindOf, noField } from "../../schema/drafts/type.ts";
+import { kindOf, noField } from "../../schema/drafts/errors.ts";
 import { nearestTo } from "../../schema/plain/suggestion.ts";
 import { declarationOf } from "../declared.ts";
 import type { Action, Bound, Fault, Model, System } from "../model.ts";

@@ -4,7 +4,7 @@
  * all of them, and must do the same. Records in arrays stay apart from each other, because `peer !== me` is a valid test.
  */
 
-import { Misread } from "../../schema/drafts/type.ts";
+import { Misread } from "../../schema/drafts/errors.ts";
 import { equal } from "../../schema/equal.ts";
 import { type Constants, ownObjectsIn } from "./constants.ts";
 import { contentOf, contentOfValue } from "./content.ts";

@@ -2,7 +2,7 @@
 
 import { promiseHooks } from "node:v8";
 import { alarm } from "../../schema/drafts/alarm.ts";
-import { Misread } from "../../schema/drafts/type.ts";
+import { Misread } from "../../schema/drafts/errors.ts";
 import { type AnyFunction, loadedModule, type Patch, watch } from "./patch.ts";
 
 const CLOCK = "reads a clock: keep the time in a field, and let an action advance it";

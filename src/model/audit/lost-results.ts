@@ -4,7 +4,7 @@
  */
 
 import { unopened } from "../../schema/drafts/collection.ts";
-import { Misread } from "../../schema/drafts/type.ts";
+import { Misread } from "../../schema/drafts/errors.ts";
 import { type AnyFunction, type Patch, watch } from "./patch.ts";
 
 const FOR_EACH =

@@ -1,6 +1,6 @@
 /** Detects a change to an object after the state has taken a copy of it, as in `(s.lease ??= { age: 0 }).age++`. */
 
-import { Misread } from "../../schema/drafts/type.ts";
+import { Misread } from "../../schema/drafts/errors.ts";
 
 /** The objects that one run of a body has put into the state. */
 export class StoredObjects {

@@ -1,6 +1,7 @@
 /** What a strict draft reports about the code that uses it. */
 
-import type { AnyType, OutOfRange } from "../../schema/drafts/type.ts";
+import type { OutOfRange } from "../../schema/drafts/errors.ts";
+import type { AnyType } from "../../schema/drafts/type.ts";
 
 /** A mutable part of the state, as a strict draft shows it. */
 export interface Part {

@@ -1,7 +1,8 @@
 /** Detects a body whose answer holds work that nobody carries out: a generator, or the next state or record, in the manner of a reducer. */
 
 import { types } from "node:util";
-import { type AnyType, Misread } from "../../schema/drafts/type.ts";
+import { Misread } from "../../schema/drafts/errors.ts";
+import type { AnyType } from "../../schema/drafts/type.ts";
 import { typesIn } from "../../schema/parts.ts";
 import { RecordPlace } from "../../schema/types/record.ts";
 import type { StoredObjects } from "./lost-writes.ts";

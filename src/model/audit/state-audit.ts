@@ -1,7 +1,7 @@
 /** Audits single states: runs their steps and properties on strict drafts, and looks for what a search would let pass. */
 
 import { alarm, muted, takeError } from "../../schema/drafts/alarm.ts";
-import { Misread } from "../../schema/drafts/type.ts";
+import { Misread } from "../../schema/drafts/errors.ts";
 import { oneObject } from "../../schema/plain/one-object.ts";
 import { isSame } from "../../schema/plain/same.ts";
 import { withPartsOf } from "../../schema/same-parts.ts";

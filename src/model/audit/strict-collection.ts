@@ -2,7 +2,8 @@
 
 import { inspect } from "node:util";
 import { type Collection, refusal } from "../../schema/drafts/collection.ts";
-import { type AnyType, Misread } from "../../schema/drafts/type.ts";
+import { Misread } from "../../schema/drafts/errors.ts";
+import type { AnyType } from "../../schema/drafts/type.ts";
 import { SetPlace } from "../../schema/types/set.ts";
 import type { Observer } from "./observer.ts";
 import type { Method, StrictValues } from "./strict-values.ts";

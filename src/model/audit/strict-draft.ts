@@ -5,7 +5,8 @@
 
 import { muted } from "../../schema/drafts/alarm.ts";
 import type { Collection } from "../../schema/drafts/collection.ts";
-import { type AnyType, join, Misread, OutOfRange, Scalar } from "../../schema/drafts/type.ts";
+import { join, Misread, OutOfRange } from "../../schema/drafts/errors.ts";
+import { type AnyType, Scalar } from "../../schema/drafts/type.ts";
 import { isAskedByLibraries, unknownField } from "../../schema/drafts/unknown-names.ts";
 import { CellsPlace, elementPath, RowsPlace } from "../../schema/types/array.ts";
 import { beginsLate } from "../../schema/types/array-elements.ts";

@@ -3,7 +3,8 @@
  * a write, which sloppy-mode code would lose without an error.
  */
 
-import { type AnyType, Misread, noField } from "../../schema/drafts/type.ts";
+import { Misread, noField } from "../../schema/drafts/errors.ts";
+import type { AnyType } from "../../schema/drafts/type.ts";
 import { isAskedByLibraries } from "../../schema/drafts/unknown-names.ts";
 import { typesIn } from "../../schema/parts.ts";
 import { hasOptionalFields, isOneObject } from "../../schema/plain/one-object.ts";

@@ -5,7 +5,7 @@
  */
 
 import { noted } from "./alarm.ts";
-import { Misread, noField, requireAtMost, show } from "./type.ts";
+import { Misread, noField, requireAtMost, show } from "./errors.ts";
 
 /**
  * The return type of `push`, `add` and `delete`, which return what those of an array or a `Set` do. It is `any` so that

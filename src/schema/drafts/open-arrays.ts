@@ -5,7 +5,7 @@
  * goes unnoticed.
  */
 
-import { OutOfRange } from "./type.ts";
+import { OutOfRange } from "./errors.ts";
 
 /** Manages an open array, or an array of them. Its class is generated for each type. */
 export interface OpenArray {

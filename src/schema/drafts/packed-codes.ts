@@ -1,6 +1,6 @@
 /** Packs a run of codes of equal width into a state's words. Arrays, lists and sparse sets use this layout. */
 
-import { type Address, type Allocator, bitsFor, type Position } from "./type.ts";
+import { type Address, type Allocator, bitsFor, type Position } from "./layout.ts";
 import type { Note } from "./unit.ts";
 
 /** `count` codes with `size` possible values each. A short run lies within one word; a longer one starts a new word. */

@@ -1,6 +1,7 @@
 /** Manages the draft of one mutable part of a plain state. */
 
-import { Misread, type Place, type Slot } from "./type.ts";
+import { Misread } from "./errors.ts";
+import type { Place, Slot } from "./type.ts";
 
 /**
  * A part that a body can change in place or replace whole. After a replacement, the old draft still reads the old

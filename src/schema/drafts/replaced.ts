@@ -1,6 +1,6 @@
 /** Lets bodies replace whole parts of a packed state, as in `s.leader = { … }`. */
 
-import type { Address } from "./type.ts";
+import type { Address } from "./layout.ts";
 
 /** What bodies do that costs time to provide for: it is done for models that do it. */
 export interface Habits {

@@ -8,132 +8,9 @@
  */
 
 import { enrol, oneObject } from "../plain/one-object.ts";
-import { alarm, noted } from "./alarm.ts";
 import { isBoundless } from "./boundless.ts";
-import type { Unit } from "./unit.ts";
-
-/** A write outside a type's domain. The message names the field, the value and the range. */
-export class OutOfRange extends RangeError {
-  override readonly name = "OutOfRange";
-  constructor(path: string, value: unknown, domain: string) {
-    super(`${path}: ${show(value)} is not in ${domain}`);
-    noted(this);
-  }
-}
-
-/** Whether a caught error is an {@link OutOfRange}. The caller deals with it, so it no longer counts as swallowed. */
-export function handlesOutOfRange(error: unknown): error is OutOfRange {
-  if (!(error instanceof OutOfRange)) return false;
-  if (alarm.error === error) alarm.error = undefined;
-  return true;
-}
-
-/** Model code used a state in a way that would go wrong silently. The model cannot swallow this error. */
-export class Misread extends TypeError {
-  constructor(message: string, options?: ErrorOptions) {
-    super(message, options);
-    noted(this);
-  }
-}
-
-/** Prints any value for an error message. */
-export function show(value: unknown): string {
-  if (typeof value === "number") return String(value);
-  return typeof value === "string" ? JSON.stringify(value) : (JSON.stringify(value) ?? String(value));
-}
-
-/** Names the kind of a value for an error message: `a promise`, `nothing`. */
-export function kindOf(value: unknown): string {
-  if (value === undefined) return "nothing";
-  if (value === null) return "null";
-  if (value instanceof Promise) return "a promise";
-  return typeof value === "object" ? "an object" : `a ${typeof value}`;
-}
-
-/**
- * The first field of `value` that is not in `names`. It ignores `type`, so that a whole message can be passed where a
- * record is expected.
- */
-export function strayField(value: object, names: readonly string[]): string | undefined {
-  return Object.keys(value).find((name) => name !== "type" && !names.includes(name));
-}
-
-/** The error for an unknown field of `what`. It lists the fields that exist. */
-export function noField(path: string, name: string, what: string, names: readonly string[]): Misread {
-  const where = path === "" ? "" : `${path}: `;
-  return new Misread(`${where}${name} is not a field of ${what}; it has ${names.join(", ") || "none"}`);
-}
-
-/** Whether `forEach` or `map` made these arguments: an element, its index, and the collection. */
-export const isCallback = (given: ArrayLike<unknown>): boolean =>
-  given.length === 3 && typeof given[2] === "object" && given[2] !== null && given[2] !== given[0]
-    ? Symbol.iterator in given[2] && (typeof given[1] === "number" || given[1] === given[0])
-    : false;
-
-/** @throws Misread if a call has more than the `most` arguments that it uses; `advice` says what to write instead */
-export function requireAtMost(most: number, given: ArrayLike<unknown>, what: string, advice: string): void {
-  if (given.length <= most || isCallback(given)) return;
-  const takes = ["no argument", "one argument", "two arguments"][most];
-  throw new Misread(`${what} takes ${takes} and got ${given.length}: ${advice}`);
-}
-
-/** The path of a field: `leader.ballot`. */
-export function join(path: string, field: string): string {
-  return path === "" ? field : `${path}.${field}`;
-}
-
-/** Where a run of bits begins: an index into the state's words, and a bit of that word. */
-export interface Position {
-  readonly word: number;
-  readonly shift: number;
-}
-
-/** Allocates bit positions in order. A run of bits crosses a word boundary only if it starts at one. */
-export class Allocator {
-  /** Whether some run was too long for one word. */
-  wide = false;
-  readonly #wordBits: number;
-  #word = 0;
-  #bit = 0;
-
-  /** @param wordBits how many bits of each 32-bit word may be used. */
-  constructor(wordBits = 32) {
-    this.#wordBits = wordBits;
-  }
-
-  /** The number of words in use, including a partly filled last one. */
-  get words(): number {
-    return Math.max(1, this.#word + (this.#bit > 0 ? 1 : 0));
-  }
-
-  /** Allocates `bits` within one word if they fit in one, and otherwise as whole words. */
-  take(bits: number): Position {
-    if (this.#bit > 0 && this.#bit + bits > this.#wordBits) {
-      this.#word++;
-      this.#bit = 0;
-    }
-    const position = { word: this.#word, shift: this.#bit };
-    this.#bit += bits;
-    if (this.#bit > this.#wordBits) {
-      this.wide = true;
-      this.#word += Math.ceil(this.#bit / 32);
-      this.#bit = 0;
-    }
-    return position;
-  }
-}
-
-/** Bits that distinguish `count` cases; none are needed for a single one. */
-export function bitsFor(count: number): number {
-  return count <= 1 ? 0 : 32 - Math.clz32(count - 1);
-}
-
-/** How many bits of `mask` are set. */
-export function bitCount(mask: number): number {
-  let count = 0;
-  for (let bits = mask; bits !== 0; bits &= bits - 1) count++;
-  return count;
-}
+import { type Address, type Allocator, bitsFor, type Position } from "./layout.ts";
+import type { Encodable, Unit } from "./unit.ts";
 
 /** What scalars and places have in common. `V` is the value as plain data, and `D` is what an action body holds. */
 export interface Type<V, D = V> {
@@ -157,9 +34,6 @@ export interface Type<V, D = V> {
   readonly draft?: D;
 }
 
-/** Positions of a type's parts, shaped like the type. */
-export type Address = Position | readonly Address[] | { readonly [part: string]: Address };
-
 /** The largest domain whose values are stored as one code; see `wide.ts` for larger ones. */
 export const MOST_CODES = 2 ** 31;
 /** Domains up to this size keep their decoded values in an array. */
@@ -168,7 +42,7 @@ const SMALL = 2 ** 20;
 const FIRST_KEPT = 2 ** 12;
 
 /** An immutable value of a finite domain. */
-export abstract class Scalar<V> implements Type<V> {
+export abstract class Scalar<V> implements Type<V>, Encodable<V> {
   declare readonly value?: V;
   declare readonly draft?: V;
   /** How many values there are. */

@@ -14,10 +14,11 @@
 
 import { noted } from "./alarm.ts";
 import { hide, seal } from "./collection.ts";
+import { join, OutOfRange } from "./errors.ts";
 import { GuardedArrays } from "./guarded-arrays.ts";
+import { bitCount } from "./layout.ts";
 import { OpenArrays } from "./open-arrays.ts";
 import { type Habits, noHabits, Replaced } from "./replaced.ts";
-import { bitCount, join, OutOfRange, type Scalar } from "./type.ts";
 
 /** Bit masks in which accessors record their accesses. The owner may clear them at any time. */
 export interface Notes {
@@ -35,6 +36,13 @@ export interface Notes {
 
 /** Returns source that records an access to the bits `mask` of word `word`. */
 export type Note = (word: string, mask: string) => string;
+
+/** What a unit needs of a scalar type to generate its encoder; `Scalar` documents the members. */
+export interface Encodable<V> {
+  readonly domain: string;
+  encode(value: V, path: string): number;
+  encoderSource(unit: Unit): string;
+}
 
 /** The sources of a method that writes. */
 interface Write {
@@ -131,12 +139,12 @@ export class Unit {
   }
 
   /** The name of a function `(value)` that gives a value's code, −1 outside the domain. */
-  encoder<V>(type: Scalar<V>): string {
+  encoder<V>(type: Encodable<V>): string {
     return this.define(type, "encode", (name) => `function ${name}(value) { ${type.encoderSource(this)} }`);
   }
 
   /** Statements that declare `code` as that of `value`, or refuse it at `path`; both are sources. */
-  encode<V>(type: Scalar<V>, code: string, value: string, path: string): string {
+  encode<V>(type: Encodable<V>, code: string, value: string, path: string): string {
     const outside = `if (${code} < 0) refuse(${this.bind(type, "type")}, ${value}, ${path});`;
     return `const ${code} = ${this.encoder(type)}(${value}); ${outside}`;
   }
@@ -242,7 +250,7 @@ function noticing(array: unknown[], replaced: Replaced): readonly unknown[] {
   return Object.preventExtensions(array);
 }
 
-function refuse(type: Scalar<unknown>, value: unknown, path: string): never {
+function refuse(type: Encodable<unknown>, value: unknown, path: string): never {
   type.encode(value, path);
   throw new OutOfRange(path, value, type.domain);
 }
@@ -251,7 +259,7 @@ export function overflow(path: string, capacity: number): never {
   throw new OutOfRange(path, "one more element", `its capacity of ${capacity}; give it a larger one`);
 }
 
-export function missing<V>(path: string, type: Scalar<V>, value: V): never {
+export function missing<V>(path: string, type: { print(value: V): string }, value: V): never {
   throw noted(new TypeError(`${path}: no copy of ${type.print(value)} is in flight`));
 }
 

@@ -3,7 +3,7 @@
  * would silently compare with that. The trap is at the end of the prototype chain, so names that exist never reach it.
  */
 
-import { type Misread, noField } from "./type.ts";
+import { type Misread, noField } from "./errors.ts";
 
 /** Test libraries also read these names when they compare or print an object. */
 const ASKED_BY_LIBRARIES = ["toJSON", "then", "splice", "nodeType", "asymmetricMatch", "length", "size"];

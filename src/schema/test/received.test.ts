@@ -1,9 +1,11 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import type { Address, AnyType } from "../drafts/type.ts";
+import type { Domain } from "../domain.ts";
+import type { Address } from "../drafts/layout.ts";
+import type { AnyType } from "../drafts/type.ts";
 import { Unit } from "../drafts/unit.ts";
 import type { Head } from "../heads.ts";
-import { asDomain, Chosen, type Domain, elementOf, received, Where } from "../received.ts";
+import { asDomain, Chosen, elementOf, received, Where } from "../received.ts";
 import { bags, channels, node, range, record, set } from "../schema.ts";
 import { RowsPlace } from "../types/array.ts";
 import { ListPlace } from "../types/list.ts";

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { Allocator } from "../drafts/type.ts";
+import { Allocator } from "../drafts/layout.ts";
 import { part } from "../types/record.ts";
 import { Packed } from "./fixtures/packed.ts";
 import { states } from "./fixtures/states.ts";

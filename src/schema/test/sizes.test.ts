@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { Allocator } from "../drafts/type.ts";
+import { Allocator } from "../drafts/layout.ts";
 import {
   array,
   channels,

@@ -1,7 +1,7 @@
 /** Defines the indexed properties of an array's draft, whose indices need not start at 0. */
 
 import { collection, hide, seal } from "../drafts/collection.ts";
-import { Misread } from "../drafts/type.ts";
+import { Misread } from "../drafts/errors.ts";
 import type { RangeType } from "./values.ts";
 
 /**

@@ -1,19 +1,12 @@
 /** Fixed arrays, indexed by nodes, a range, or 0 … n−1. */
 
 import { elementsFrom, hide } from "../drafts/collection.ts";
+import { OutOfRange } from "../drafts/errors.ts";
+import type { Address, Allocator, Position } from "../drafts/layout.ts";
 import { aimOpen, misshapen } from "../drafts/open-arrays.ts";
 import { PackedCodes } from "../drafts/packed-codes.ts";
 import { PlainPart } from "../drafts/plain-part.ts";
-import {
-  type Address,
-  type Allocator,
-  aimAt,
-  OutOfRange,
-  Place,
-  type Position,
-  type Scalar,
-  type Slot,
-} from "../drafts/type.ts";
+import { aimAt, Place, type Scalar, type Slot } from "../drafts/type.ts";
 import type { Unit } from "../drafts/unit.ts";
 import { hideIteration, newCells, placesBefore, showElements } from "./array-elements.ts";
 import { EnumerationType, FlagType, OptionType, RangeType } from "./values.ts";

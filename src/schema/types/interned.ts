@@ -4,7 +4,8 @@
  */
 
 import { noted } from "../drafts/alarm.ts";
-import { OutOfRange, Scalar } from "../drafts/type.ts";
+import { OutOfRange } from "../drafts/errors.ts";
+import { Scalar } from "../drafts/type.ts";
 import type { Unit } from "../drafts/unit.ts";
 import { entry } from "../plain/entry.ts";
 import { hashText } from "../plain/hash-text.ts";

@@ -7,18 +7,10 @@ import {
   listPrototype,
   requireOneElement,
 } from "../drafts/collection.ts";
+import { OutOfRange, requireAtMost } from "../drafts/errors.ts";
+import type { Address, Allocator, Position } from "../drafts/layout.ts";
 import { PackedCodes } from "../drafts/packed-codes.ts";
-import {
-  type Address,
-  type Allocator,
-  aimAt,
-  OutOfRange,
-  Place,
-  type Position,
-  requireAtMost,
-  type Scalar,
-  type Slot,
-} from "../drafts/type.ts";
+import { aimAt, Place, type Scalar, type Slot } from "../drafts/type.ts";
 import type { Unit } from "../drafts/unit.ts";
 import { stored } from "./wide.ts";
 

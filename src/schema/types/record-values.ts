@@ -1,6 +1,7 @@
 /** Records and messages as immutable values. */
 
-import { join, noField, OutOfRange, Scalar, strayField } from "../drafts/type.ts";
+import { join, noField, OutOfRange, strayField } from "../drafts/errors.ts";
+import { Scalar } from "../drafts/type.ts";
 import type { Unit } from "../drafts/unit.ts";
 import { isOneObject } from "../plain/one-object.ts";
 

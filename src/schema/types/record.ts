@@ -2,23 +2,11 @@
 
 import { noted } from "../drafts/alarm.ts";
 import { hide } from "../drafts/collection.ts";
+import { join, noField, requireAtMost, show, strayField } from "../drafts/errors.ts";
+import type { Address, Allocator } from "../drafts/layout.ts";
 import { PlainPart } from "../drafts/plain-part.ts";
 import { Spares } from "../drafts/replaced.ts";
-import {
-  type Address,
-  type Allocator,
-  type AnyType,
-  aimAt,
-  join,
-  noField,
-  Place,
-  requireAtMost,
-  Scalar,
-  type Slot,
-  show,
-  strayField,
-  valueFrom,
-} from "../drafts/type.ts";
+import { type AnyType, aimAt, Place, Scalar, type Slot, valueFrom } from "../drafts/type.ts";
 import type { Note, Unit } from "../drafts/unit.ts";
 import { recordPrototype } from "../drafts/unknown-names.ts";
 import { RecordValueType } from "./record-values.ts";

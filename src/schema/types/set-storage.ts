@@ -1,7 +1,7 @@
 /** The two packed representations of a set, a bit set and a sorted list of codes, with the source of their operations. */
 
+import type { Address, Allocator, Position } from "../drafts/layout.ts";
 import { PackedCodes } from "../drafts/packed-codes.ts";
-import type { Address, Allocator, Position } from "../drafts/type.ts";
 import { type Note, overflow, type Unit } from "../drafts/unit.ts";
 
 /** How a set's elements are stored. In sources, `code` is the element's code and `this.o`, `this.b` the word and shift. */

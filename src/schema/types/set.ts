@@ -12,15 +12,8 @@ import {
   requireOneElement,
   setPrototype,
 } from "../drafts/collection.ts";
-import {
-  type Address,
-  type Allocator,
-  aimAt,
-  Place,
-  type Position,
-  type Scalar,
-  type Slot,
-} from "../drafts/type.ts";
+import type { Address, Allocator, Position } from "../drafts/layout.ts";
+import { aimAt, Place, type Scalar, type Slot } from "../drafts/type.ts";
 import { missing, type Note, overflow, type Unit, unmatched } from "../drafts/unit.ts";
 import { countFirst, LongList, spliced } from "../plain/long-list.ts";
 import { RecordValueType } from "./record-values.ts";

@@ -1,6 +1,8 @@
 /** Subsets as immutable values. */
 
-import { bitCount, OutOfRange, Scalar } from "../drafts/type.ts";
+import { OutOfRange } from "../drafts/errors.ts";
+import { bitCount } from "../drafts/layout.ts";
+import { Scalar } from "../drafts/type.ts";
 import type { Unit } from "../drafts/unit.ts";
 
 /** For domains up to this size, all subsets are listed in the order of their bit masks. */

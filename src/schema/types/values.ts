@@ -1,6 +1,7 @@
 /** The basic immutable types: integers, node ids, names, flags, options and sequences. */
 
-import { type AnyType, OutOfRange, Place, Scalar, show, type ValueOf } from "../drafts/type.ts";
+import { OutOfRange, show } from "../drafts/errors.ts";
+import { type AnyType, Place, Scalar, type ValueOf } from "../drafts/type.ts";
 import type { Unit } from "../drafts/unit.ts";
 import { SharedLists, sharedStart } from "../plain/shared-list.ts";
 

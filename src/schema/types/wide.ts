@@ -3,7 +3,8 @@
  * numbered as they appear, like interned values, but are still checked against their domain.
  */
 
-import { type AnyType, MOST_CODES, OutOfRange, type Scalar } from "../drafts/type.ts";
+import { OutOfRange } from "../drafts/errors.ts";
+import { type AnyType, MOST_CODES, type Scalar } from "../drafts/type.ts";
 import { oneObject } from "../plain/one-object.ts";
 import { DictionaryFull, InternedType } from "./interned.ts";
 import { RecordValueType, VariantType } from "./record-values.ts";
