@@ -5,14 +5,14 @@ import type { Breakable } from "../explore/paths/breakable.ts";
 import { Paths } from "../explore/paths/find-paths.ts";
 import type { Instance } from "../model/instance.ts";
 import type { RunProperty } from "../model/property.ts";
-import { type EndlessRun, follow } from "./endless-run.ts";
 import { FairComponents, Mark } from "./fair-components.ts";
 import { FairLoop, type GraphStep } from "./fair-loop.ts";
-import { nothingStays } from "./forward-pass.ts";
-import { pursuitOf } from "./pursuit.ts";
+import { rulesOutViolation } from "./forward-pass.ts";
+import { type Lasso, replayLasso } from "./lasso.ts";
+import { ShortestStem } from "./shortest-stem.ts";
 import { graphOf } from "./state-graph.ts";
 import { UsedUpBounds } from "./used-up-bounds.ts";
-import { WayIn } from "./way-in.ts";
+import { violationPatternOf } from "./violation-pattern.ts";
 
 /** An inconclusive result: every violating run stops or loops only because a bound is used up. */
 export interface CutOff {
@@ -35,7 +35,7 @@ export function* findViolatingRun(
   instance: Instance,
   searched: Searched,
   property: RunProperty<unknown>,
-): Breakable<EndlessRun | CutOff | undefined> {
+): Breakable<Lasso | CutOff | undefined> {
   const { ending, groups, order } = searched;
   if (ending !== "complete" || groups.length > 0 || order !== undefined)
     throw new RangeError("runs are judged after a search that is complete and was not reduced");
@@ -49,13 +49,13 @@ export function* findViolatingRun(
 }
 
 /** Whether some reachable state passes the first test of a `leadsTo`. If none does, the property holds vacuously. */
-export function* everBegins(
+export function* isEverTriggered(
   instance: Instance,
   { memory }: Pick<Searched, "memory">,
   property: RunProperty<unknown>,
 ): Breakable<boolean> {
   const graph = graphOf(instance, memory);
-  const { isStart } = pursuitOf(instance, property);
+  const { isStart } = violationPatternOf(instance, property);
   let looked = 0;
   for (const index of graph.indices()) {
     if (isStart(graph.look(index))) return true;
@@ -73,27 +73,27 @@ function* searchRuns(
   searched: Searched,
   property: RunProperty<unknown>,
   isCutOff?: (state: Int32Array) => boolean,
-): Breakable<EndlessRun | undefined> {
+): Breakable<Lasso | undefined> {
   const graph = graphOf(instance, searched.memory);
-  const pursuit = pursuitOf(instance, property);
-  if (yield* nothingStays(graph, pursuit)) return undefined;
-  const components = new FairComponents(graph, pursuit, isCutOff);
+  const pattern = violationPatternOf(instance, property);
+  if (yield* rulesOutViolation(graph, pattern)) return undefined;
+  const components = new FairComponents(graph, pattern, isCutOff);
   yield* components.search();
   const { found, marks } = components;
   if (found.size === 0) return undefined;
   // Prefer a loop or a deadlock: a run that merely stops taking unfair actions explains less.
-  const telling = new Set([...found].filter((mark) => mark !== Mark.rest));
-  const sought = telling.size > 0 ? telling : found;
-  const way = yield* new WayIn(instance, graph, pursuit, { marks, sought }).find();
-  const last = way.at(-1)!;
+  const informative = new Set([...found].filter((mark) => mark !== Mark.rest));
+  const sought = informative.size > 0 ? informative : found;
+  const stem = yield* new ShortestStem(instance, graph, pattern, { marks, sought }).find();
+  const last = stem.at(-1)!;
   const loop: readonly GraphStep[] =
-    marks[last]! <= Mark.component ? yield* new FairLoop(graph, pursuit, marks).from(last) : [];
-  const [start, ...rest] = way.map((index) => graph.look(index).slice());
-  const goal = { depth: graph.depthOf(way[0]!), state: start!, step: undefined };
+    marks[last]! <= Mark.component ? yield* new FairLoop(graph, pattern, marks).from(last) : [];
+  const [start, ...rest] = stem.map((index) => graph.look(index).slice());
+  const goal = { depth: graph.depthOf(stem[0]!), state: start!, step: undefined };
   const steps = [
     ...rest.map((state) => ({ state, constraint: undefined })),
     ...loop.map(({ to, constraint }) => ({ state: graph.look(to).slice(), constraint })),
   ];
   const path = yield* new Paths(instance, searched, [goal]).to(goal);
-  return yield* follow(instance, graph.fairness, property, { path, steps, loopSteps: loop.length });
+  return yield* replayLasso(instance, graph.fairness, property, { path, steps, loopSteps: loop.length });
 }

@@ -1,6 +1,6 @@
 /** Describes a lasso for reports: where it loops, and why it violates the property. */
 
-import type { EndlessRun, MetConstraint } from "./endless-run.ts";
+import type { Lasso, MetConstraint } from "./lasso.ts";
 
 /** The part of a run that repeats for ever. */
 export interface Loop {
@@ -10,12 +10,12 @@ export interface Loop {
   readonly fair: readonly MetConstraint[];
 }
 
-export function loopOf({ path, loopSteps, constraints }: EndlessRun): Loop {
+export function loopOf({ path, loopSteps, constraints }: Lasso): Loop {
   return { from: path.steps.length - loopSteps, fair: constraints };
 }
 
 /** Why a run violates a property, in a sentence. */
-export function reasonOf({ path, loopSteps, undone, answer }: EndlessRun): string {
+export function reasonOf({ path, loopSteps, undone, answer }: Lasso): string {
   const told = typeof answer === "string" && answer !== "" ? `: ${answer}` : "";
   const last = path.steps.length;
   if (loopSteps > 0) return `steps ${last - loopSteps + 1} to ${last} repeat for ever${told}`;

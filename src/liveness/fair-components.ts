@@ -9,15 +9,15 @@
 
 import type { Breakable } from "../explore/paths/breakable.ts";
 import { FairnessRows } from "./fairness-rows.ts";
-import type { Pursuit } from "./pursuit.ts";
 import { Stack } from "./stack.ts";
 import type { StateGraph } from "./state-graph.ts";
+import type { ViolationPattern } from "./violation-pattern.ts";
 
 /** The classification of a state. While its component is open, its mark is its position on the stack, from 1. */
 export const Mark = {
   unseen: 0,
   /** A violating run can pass through this state, but cannot stay. */
-  left: -1,
+  transient: -1,
   /** The state is outside the violating part of the graph. */
   outside: -2,
   /** A violating run ends here: no action changes the state. */
@@ -43,13 +43,13 @@ export class FairComponents {
   /** The marks given to states in which a violating run can stay. */
   readonly found = new Set<number>();
   readonly #graph: StateGraph;
-  readonly #pursuit: Pursuit;
+  readonly #pattern: ViolationPattern;
   readonly #rows: FairnessRows;
   readonly #enabled: Int32Array;
   /** Whether a bound disables actions in a state, so that its enabled set is unreliable. */
   readonly #isCutOff: ((state: Int32Array) => boolean) | undefined;
   /** Tarjan's stack: the states whose components are still open. */
-  readonly #inHand = new Stack();
+  readonly #open = new Stack();
   /** For each open component, the position of its root, and the constraint that the step into the root met. */
   readonly #roots = new Stack();
   readonly #entries = new Stack();
@@ -61,9 +61,9 @@ export class FairComponents {
   #nextComponent: number = Mark.component;
   #expanded = 0;
 
-  constructor(graph: StateGraph, pursuit: Pursuit, isCutOff?: (state: Int32Array) => boolean) {
+  constructor(graph: StateGraph, pattern: ViolationPattern, isCutOff?: (state: Int32Array) => boolean) {
     this.#graph = graph;
-    this.#pursuit = pursuit;
+    this.#pattern = pattern;
     this.#isCutOff = isCutOff;
     this.#rows = new FairnessRows(graph.fairness);
     this.#enabled = new Int32Array(this.#rows.words);
@@ -72,7 +72,7 @@ export class FairComponents {
 
   /** Marks all states. */
   *search(): Breakable<void> {
-    const { starts, isStart, isInside } = this.#pursuit;
+    const { starts, isStart, isInside } = this.#pattern;
     for (const index of this.#graph.indices(starts === "first states" ? 0 : undefined)) {
       if (this.marks[index] !== Mark.unseen) continue;
       const state = this.#graph.look(index);
@@ -106,20 +106,20 @@ export class FairComponents {
     this.#expanded++;
     this.#graph.expand(index);
     const { count, targets, constraints } = this.#graph;
-    const place = this.#inHand.length + 1;
+    const place = this.#open.length + 1;
     marks[index] = place;
-    this.#inHand.push(index | this.#restIn(index));
+    this.#open.push(index | this.#restIn(index));
     this.#rows.push(this.#enabled);
     this.#roots.push(place);
     this.#entries.push(entry);
     this.#ahead.push(~place);
-    if (this.#pursuit.isWanted?.(this.#graph.look(index))) this.#rows.meet(this.#rows.wanted);
+    if (this.#pattern.isAccepting?.(this.#graph.look(index))) this.#rows.meet(this.#rows.accepting);
     for (let i = 0; i < count; i++) {
       const target = targets[i]!;
       const mark = marks[target]!;
       if (mark > 0) this.#join(mark, constraints[i]!);
       else if (mark === Mark.unseen) {
-        if (this.#pursuit.isInside(this.#graph.look(target))) {
+        if (this.#pattern.isInside(this.#graph.look(target))) {
           this.#ahead.push(constraints[i]!);
           this.#ahead.push(target);
         } else marks[target] = Mark.outside;
@@ -141,9 +141,9 @@ export class FairComponents {
       enabled[constraint >>> 5]! |= 1 << constraint;
       isRest = false;
     }
-    const { isWanted } = this.#pursuit;
-    if (isWanted) enabled[this.#rows.wanted >>> 5]! |= 1 << this.#rows.wanted;
-    if (!isRest || isWanted?.(this.#graph.look(index)) === false) return 0;
+    const { isAccepting } = this.#pattern;
+    if (isAccepting) enabled[this.#rows.accepting >>> 5]! |= 1 << this.#rows.accepting;
+    if (!isRest || isAccepting?.(this.#graph.look(index)) === false) return 0;
     if (this.#isCutOff?.(this.#graph.look(index))) return 0;
     return hasAction ? IS_REST : IS_END;
   }
@@ -161,10 +161,10 @@ export class FairComponents {
   /** Closes the top component, whose root is at `place`: marks it as fair, discards it, or searches a part of it again. */
   *#complete(place: number): Breakable<void> {
     const { marks } = this;
-    const { items, length } = this.#inHand;
+    const { items, length } = this.#open;
     const isLoop = length > place;
     const { weak, strong } = isLoop ? this.#rows.missing : NO_LOOP;
-    this.#inHand.length = place - 1;
+    this.#open.length = place - 1;
     this.#roots.pop();
     this.#entries.pop();
     this.#rows.pop();
@@ -194,9 +194,9 @@ export class FairComponents {
 
   /** Marks a state that lies on no fair loop. A run may still stutter there. */
   #leave(member: number): void {
-    const mark = member & IS_END ? Mark.end : member & IS_REST ? Mark.rest : Mark.left;
+    const mark = member & IS_END ? Mark.end : member & IS_REST ? Mark.rest : Mark.transient;
     this.marks[member & INDEX] = mark;
-    if (mark !== Mark.left) this.found.add(mark);
+    if (mark !== Mark.transient) this.found.add(mark);
   }
 
   /** Whether a state enables any constraint of the bit set `some`. */

@@ -1,9 +1,9 @@
 /** Builds a short loop through a fair component that satisfies every fairness constraint. */
 
 import type { Breakable } from "../explore/paths/breakable.ts";
-import type { Pursuit } from "./pursuit.ts";
 import { Stack } from "./stack.ts";
 import type { StateGraph } from "./state-graph.ts";
+import type { ViolationPattern } from "./violation-pattern.ts";
 
 /** A step to a state, with the constraint it meets. */
 export interface GraphStep {
@@ -19,22 +19,22 @@ const SLICE = 256;
  */
 export class FairLoop {
   readonly #graph: StateGraph;
-  readonly #pursuit: Pursuit;
+  readonly #pattern: ViolationPattern;
   readonly #marks: Int32Array;
   /** Unmet constraints: weak ones that were enabled in every state so far, and strong ones that were enabled in some. */
   #weak = new Set<number>();
   readonly #strong = new Set<number>();
   readonly #met = new Set<number>();
-  #lacksWanted: boolean;
+  #lacksAccepting: boolean;
   /** For each visited state, its predecessor's index plus one, and the constraint that the step from there met. */
   readonly #cameFrom: Int32Array;
   readonly #cameBy: Int32Array;
 
-  constructor(graph: StateGraph, pursuit: Pursuit, marks: Int32Array) {
+  constructor(graph: StateGraph, pattern: ViolationPattern, marks: Int32Array) {
     this.#graph = graph;
-    this.#pursuit = pursuit;
+    this.#pattern = pattern;
     this.#marks = marks;
-    this.#lacksWanted = pursuit.isWanted !== undefined;
+    this.#lacksAccepting = pattern.isAccepting !== undefined;
     this.#cameFrom = new Int32Array(graph.size);
     this.#cameBy = new Int32Array(graph.size);
   }
@@ -60,7 +60,7 @@ export class FairLoop {
   }
 
   #isOwed(): boolean {
-    return this.#weak.size + this.#strong.size > 0 || this.#lacksWanted;
+    return this.#weak.size + this.#strong.size > 0 || this.#lacksAccepting;
   }
 
   #meet(constraint: number): void {
@@ -75,7 +75,7 @@ export class FairLoop {
     for (const constraint of this.#weak) if (!enabled.includes(constraint)) this.#weak.delete(constraint);
     for (const constraint of enabled)
       if (this.#kindOf(constraint) === "strong" && !this.#met.has(constraint)) this.#strong.add(constraint);
-    if (this.#pursuit.isWanted?.(this.#graph.look(index))) this.#lacksWanted = false;
+    if (this.#pattern.isAccepting?.(this.#graph.look(index))) this.#lacksAccepting = false;
   }
 
   #enabledIn(index: number): readonly number[] {
@@ -107,7 +107,7 @@ export class FairLoop {
         this.#cameBy[to] = constraint;
         queue.push(to);
       }
-      if (i > 0 && this.#pays(index)) return this.#wayTo(index, from);
+      if (i > 0 && this.#discharges(index)) return this.#wayTo(index, from);
     }
     throw new RangeError("a fair component has no fair loop");
   }
@@ -120,10 +120,10 @@ export class FairLoop {
   }
 
   /** Whether visiting the state just expanded discharges an obligation. */
-  #pays(index: number): boolean {
+  #discharges(index: number): boolean {
     const { constraints, count } = this.#graph;
     const enabled = constraints.subarray(0, count);
     for (const constraint of this.#weak) if (!enabled.includes(constraint)) return true;
-    return this.#lacksWanted && this.#pursuit.isWanted!(this.#graph.look(index));
+    return this.#lacksAccepting && this.#pattern.isAccepting!(this.#graph.look(index));
   }
 }

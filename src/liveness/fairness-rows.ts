@@ -12,13 +12,13 @@ export class FairnessRows {
   /** The length of a row, in words. */
   readonly words: number;
   /** An extra constraint that is met by visiting an accepting state. */
-  readonly wanted: number;
+  readonly accepting: number;
   readonly #weak: Int32Array;
   readonly #due = new Stack();
   readonly #met = new Stack();
 
   constructor({ all }: Constraints) {
-    this.wanted = all.length;
+    this.accepting = all.length;
     this.words = (all.length >>> 5) + 1;
     this.#weak = new Int32Array(this.words);
     for (const [i, { kind }] of [...all, { kind: "weak" }].entries())

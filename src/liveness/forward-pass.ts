@@ -4,15 +4,15 @@
  */
 
 import type { Breakable } from "../explore/paths/breakable.ts";
-import type { Pursuit } from "./pursuit.ts";
 import type { StateGraph } from "./state-graph.ts";
+import type { ViolationPattern } from "./violation-pattern.ts";
 
 /** How many states are expanded between two chances to interrupt the pass. */
 const SLICE = 256;
 
 /** Whether the pass proves the property: no step of a violating run leads back, and no such run can stutter. */
-export function* nothingStays(graph: StateGraph, pursuit: Pursuit): Breakable<boolean> {
-  const { starts, isStart, isInside, isWanted } = pursuit;
+export function* rulesOutViolation(graph: StateGraph, pattern: ViolationPattern): Breakable<boolean> {
+  const { starts, isStart, isInside, isAccepting } = pattern;
   const reached = new Uint8Array(graph.size);
   let expanded = 0;
   for (let depth = 0; depth <= graph.depth; depth++) {
@@ -22,7 +22,7 @@ export function* nothingStays(graph: StateGraph, pursuit: Pursuit): Breakable<bo
       if (reached[index] === 0 && !mayStart) continue;
       const state = graph.look(index);
       if (!isInside(state) || (reached[index] === 0 && !isStart(state))) continue;
-      const rests = isWanted?.(state) !== false;
+      const rests = isAccepting?.(state) !== false;
       graph.expand(index);
       const { count, targets, constraints } = graph;
       let isMoved = false;

@@ -6,7 +6,7 @@
 
 import { type Instance, instantiate } from "../model/instance.ts";
 import { initialStates, isSameState, type PlainStep, steps, stepsOf } from "../model/plain.ts";
-import type { EndlessRun } from "./endless-run.ts";
+import type { Lasso } from "./lasso.ts";
 
 interface Larger {
   /** The start of the explanation: `ballots=2 is used up: with ballots=3`. */
@@ -26,7 +26,7 @@ export class UsedUpBounds {
   }
 
   /** Names a bound that is used up in the lasso's loop, and a step that it prevents; `undefined` if there is none. */
-  on({ path, loopSteps }: EndlessRun): string | undefined {
+  on({ path, loopSteps }: Lasso): string | undefined {
     const from = path.steps.length - loopSteps;
     for (const { text, instance } of this.#larger) {
       let [own, state] = [path.first, sameStart(this.#instance, instance, path.first)];

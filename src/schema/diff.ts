@@ -2,7 +2,7 @@
 
 import { join } from "./drafts/errors.ts";
 import type { AnyType } from "./drafts/type.ts";
-import { isKept, unlike, without } from "./plain/without.ts";
+import { startsWithRest, without, withoutCommonEnds } from "./plain/without.ts";
 import { CellsPlace, elementPath, RowsPlace } from "./types/array.ts";
 import { InternedType } from "./types/interned.ts";
 import { ListPlace } from "./types/list.ts";
@@ -29,7 +29,7 @@ export function diff(type: AnyType, before: unknown, after: unknown, path = ""):
   }
   if (type instanceof SetPlace || type instanceof SubsetType) {
     const item: AnyType = type instanceof SetPlace ? type.item : type.of;
-    const [was, is] = unlike(before as unknown[], after as unknown[]).map((elements) =>
+    const [was, is] = withoutCommonEnds(before as unknown[], after as unknown[]).map((elements) =>
       elements.map((element) => item.print(element)),
     );
     return moved(path, without(was!, is!), without(is!, was!));
@@ -80,7 +80,7 @@ function diffItems(
   for (let gone = 0; gone <= was.length; gone++) {
     const kept = was.length - gone;
     if (kept === 0 && gone > 0 && is.length > 0) break;
-    if (isKept(before!, after!, gone)) return moved(path, before!.slice(0, gone), after!.slice(kept));
+    if (startsWithRest(before!, after!, gone)) return moved(path, before!.slice(0, gone), after!.slice(kept));
   }
   if (was.length !== is.length) return undefined;
   return was.flatMap((value, i) => diff(item, value, is[i], `${path}[${i}]`));

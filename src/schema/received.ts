@@ -173,8 +173,7 @@ export class Chosen<D, V> implements Domain<V> {
   constructor(choose: (state: D) => readonly V[], print: (value: V) => string) {
     this.#choose = (state) => {
       const values: unknown = choose(state);
-      if (!Array.isArray(values))
-        throw new TypeError("what is chosen from is no array: does `chosen` return one?");
+      if (!Array.isArray(values)) throw new TypeError("the function given to `chosen` must return an array");
       return values as V[];
     };
     this.print = print;

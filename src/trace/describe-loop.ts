@@ -21,7 +21,7 @@ const STANDING = {
 export function fairnessOf({ loop }: Pick<Looped, "loop">): string[] {
   if (loop === undefined) return [];
   if (loop.fair.length === 0)
-    return ['no action is fair: say what is not put off for ever, with action(…, { fair: "weak" })'];
+    return ['no action is fair: mark those that must eventually run with action(…, { fair: "weak" })'];
   return (["taken", "interrupted", "never enabled"] as const).flatMap((is) => {
     const names = loop.fair.filter((constraint) => constraint.is === is).map(({ name }) => name);
     return names.length === 0 ? [] : [`fair, ${STANDING[is]}: ${names.join(", ")}`];

@@ -1,8 +1,8 @@
 /** Replays a trace by its step labels, on the plain implementation of the current model. */
 
 import { reasonOf } from "../liveness/describe-run.ts";
-import { examine } from "../liveness/endless-run.ts";
 import { Constraints } from "../liveness/fairness.ts";
+import { checkLasso } from "../liveness/lasso.ts";
 import { auditStates, guarded } from "../model/audit/audit.ts";
 import { type Instance, type Transition, wholeOf } from "../model/instance.ts";
 import type { Model } from "../model/model.ts";
@@ -140,7 +140,7 @@ function follow(instance: Instance, document: TraceDocument): Replay {
   if (isOfRuns(property)) {
     const loopSteps = steps.length - (document.trace.loop?.from ?? steps.length);
     const path = { first: start, steps: taken };
-    const run = examine(instance, new Constraints(instance), property, path, loopSteps);
+    const run = checkLasso(instance, new Constraints(instance), property, path, loopSteps);
     if (typeof run === "string") return { ...UNANSWERED, outcome: "holds", why: run, difference };
     const why = reasonOf(run);
     return { ...UNANSWERED, outcome: "fails", step: steps.length, why, difference };

@@ -1,6 +1,6 @@
 /** Numbers the messages of a trace, and tracks when each is sent, received, lost or duplicated. */
 
-import { isKept, unlike, without } from "../schema/plain/without.ts";
+import { startsWithRest, without, withoutCommonEnds } from "../schema/plain/without.ts";
 import type { Mailbox } from "./networks.ts";
 import type { Transfer } from "./trace.ts";
 
@@ -100,11 +100,11 @@ function changes(
   if (was === is) return { gone: [], come: [] };
   if (kind === "channel" && !isFault) {
     for (let received = 0; received < was.length; received++) {
-      if (isKept(was, is, received))
+      if (startsWithRest(was, is, received))
         return { gone: was.slice(0, received), come: is.slice(was.length - received) };
     }
   }
-  const [old, fresh] = unlike(was, is);
+  const [old, fresh] = withoutCommonEnds(was, is);
   return { gone: without(old, fresh), come: without(fresh, old) };
 }
 

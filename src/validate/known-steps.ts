@@ -6,7 +6,7 @@ import { didYouMean } from "../schema/plain/suggestion.ts";
 import type { ModelEvent } from "./log.ts";
 import { type Known, MappingError } from "./mapping.ts";
 import { withRecent } from "./old-messages.ts";
-import { narrow, typed } from "./patterns.ts";
+import { narrow, typedPattern } from "./patterns.ts";
 
 /** An action that an event may stand for. */
 export interface Candidate {
@@ -144,7 +144,8 @@ function valuesOf(
   const domains = new Map(parameters);
   const values = Object.entries(given).map(([name, pattern]) => {
     const domain = domains.get(name);
-    if (domain !== undefined) return [name, typed(domain, pattern, `${place}: the mapping's with.${name}`)];
+    if (domain !== undefined)
+      return [name, typedPattern(domain, pattern, `${place}: the mapping's with.${name}`)];
     const names = [...domains.keys()];
     const hint = didYouMean(name, names) ?? `it has ${names.join(", ") || "none"}`;
     throw new MappingError(`${place}: ${action} has no parameter ${JSON.stringify(name)}; ${hint}`);

@@ -2,8 +2,8 @@
 
 import type { Breakable } from "../explore/paths/breakable.ts";
 import { kindOf } from "../schema/drafts/errors.ts";
-import { asked, knownOf, told, wrong } from "./answers.ts";
-import { FirstAnswers } from "./first-answers.ts";
+import { AnswerHashes } from "./answer-hashes.ts";
+import { callMapping, describeValue, knownOf, mappingError } from "./call-mapping.ts";
 import { type Known, type LoggedEvent, type Mapping, MappingError } from "./mapping.ts";
 
 /** An event that has to be explained. */
@@ -29,7 +29,7 @@ export interface Survey {
   /** For each bound, the largest value that an event needs. */
   readonly bounds: { readonly [bound: string]: number };
   /** Hashes of the mapping's answers: the steps and the node of each event. */
-  readonly answers: FirstAnswers;
+  readonly answers: AnswerHashes;
 }
 
 /** How many events are read between two progress reports. */
@@ -43,7 +43,7 @@ export function* survey(
 ): Breakable<Survey> {
   const nodes = new Map<string, number>();
   const bounds: { [bound: string]: number } = {};
-  const answers = new FirstAnswers();
+  const answers = new AnswerHashes();
   let [events, others] = [0, 0];
   for (const event of log) {
     if ((events + others) % MANY === 0) {
@@ -60,11 +60,11 @@ export function* survey(
     const node = nodeOf(mapping, event);
     answers.add([known, node]);
     nodes.set(node, (nodes.get(node) ?? 0) + 1);
-    const needed = asked(event, "bounds", () => mapping.bounds?.(event.value)) ?? {};
+    const needed = callMapping(event, "bounds", () => mapping.bounds?.(event.value)) ?? {};
     for (const [name, value] of Object.entries(needed)) {
       if (value === undefined) continue;
       if (!Number.isSafeInteger(value))
-        throw wrong(event, `bounds has ${name}: ${kindOf(value)}, no whole number`);
+        throw mappingError(event, `bounds has ${name}: ${kindOf(value)}, which is not a whole number`);
       bounds[name] = Math.max(bounds[name] ?? value, value);
     }
   }
@@ -81,7 +81,7 @@ export class Streams {
   /** How many events of each queue were forgotten. */
   readonly #gone: number[];
   readonly #latest: number[];
-  readonly #answers: FirstAnswers;
+  readonly #answers: AnswerHashes;
   /** How many events were read, including ignored ones. */
   #readEvents = 0;
   #number = 0;
@@ -148,9 +148,12 @@ export class Streams {
   /** The time of an event. If the node's clock went backwards, this is the time of its previous event. */
   #timeOf(event: LoggedEvent, node: number): number | undefined {
     if (this.#mapping.time === undefined) return undefined;
-    const time = asked(event, "time", () => this.#mapping.time!(event.value));
+    const time = callMapping(event, "time", () => this.#mapping.time!(event.value));
     if (typeof time !== "number" || Number.isNaN(time))
-      throw wrong(event, `time is ${told(time)}: return milliseconds, such as Date.parse(event.time)`);
+      throw mappingError(
+        event,
+        `time is ${describeValue(time)}: return milliseconds, such as Date.parse(event.time)`,
+      );
     this.#latest[node] = Math.max(this.#latest[node]!, time);
     return this.#latest[node];
   }
@@ -158,17 +161,18 @@ export class Streams {
 
 function nodeOf(mapping: Mapping, event: LoggedEvent): string {
   if (mapping.node === undefined) return event.file ?? "";
-  const node: unknown = asked(event, "node", () => mapping.node!(event.value));
+  const node: unknown = callMapping(event, "node", () => mapping.node!(event.value));
   if (typeof node === "string" || typeof node === "number") return String(node);
-  throw wrong(event, `node is ${told(node)}: return a name or a number`);
+  throw mappingError(event, `node is ${describeValue(node)}: return a name or a number`);
 }
 
 function clockOf(mapping: Mapping, event: LoggedEvent): ModelEvent["clock"] {
   if (mapping.clock === undefined) return undefined;
-  const clock: unknown = asked(event, "clock", () => mapping.clock!(event.value));
+  const clock: unknown = callMapping(event, "clock", () => mapping.clock!(event.value));
   if (typeof clock !== "object" || clock === null)
-    throw wrong(event, `clock is ${told(clock)}: return numbers by the names of nodes`);
+    throw mappingError(event, `clock is ${describeValue(clock)}: return numbers by the names of nodes`);
   for (const [name, count] of Object.entries(clock))
-    if (typeof count !== "number") throw wrong(event, `clock has ${name}: ${told(count)}, no number`);
+    if (typeof count !== "number")
+      throw mappingError(event, `clock has ${name}: ${describeValue(count)}, which is not a number`);
   return clock as ModelEvent["clock"];
 }

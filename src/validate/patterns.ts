@@ -3,7 +3,7 @@
 import type { Domain } from "../schema/domain.ts";
 import { join, OutOfRange } from "../schema/drafts/errors.ts";
 import type { Scalar } from "../schema/drafts/type.ts";
-import { countFirst } from "../schema/plain/long-list.ts";
+import { partitionPoint } from "../schema/plain/long-list.ts";
 import { isSame } from "../schema/plain/same.ts";
 import { InternedType } from "../schema/types/interned.ts";
 import { RecordValueType, VariantType } from "../schema/types/record-values.ts";
@@ -17,7 +17,7 @@ import { onPlainData } from "./old-messages.ts";
  * Checks a pattern against the type of a domain, and converts its values to that type's representation.
  * @throws MappingError that begins with `path` and names the part that no value of the domain can have
  */
-export function typed({ type, within }: Domain<unknown>, pattern: unknown, path: string): unknown {
+export function typedPattern({ type, within }: Domain<unknown>, pattern: unknown, path: string): unknown {
   if (type === undefined) return pattern;
   try {
     return new Typing(within === undefined).part(type, pattern, path);
@@ -117,9 +117,9 @@ function range(type: Scalar<unknown>, elements: readonly unknown[], pattern: unk
     const order = (i: number): number =>
       field.compareValues((elements[i] as { readonly [name: string]: unknown })[name], sought);
     const start = from;
-    from += countFirst(to - start, (i) => order(start + i) < 0);
+    from += partitionPoint(to - start, (i) => order(start + i) < 0);
     const next = from;
-    to = next + countFirst(to - next, (i) => order(next + i) <= 0);
+    to = next + partitionPoint(to - next, (i) => order(next + i) <= 0);
   }
   return elements.slice(from, to);
 }

@@ -6,16 +6,16 @@ import { type Instance, instantiatePlainly } from "../model/instance.ts";
 import type { Model } from "../model/model.ts";
 import { ActionError, initialStates, type PlainStep } from "../model/plain.ts";
 import { withArrays } from "../schema/plain/long-list.ts";
-import { requireMapping } from "./answers.ts";
+import { requireMapping } from "./call-mapping.ts";
 import { KnownSteps, NO_STEP } from "./known-steps.ts";
 import { defaultLimits, type SearchLimits } from "./limits.ts";
 import { type ModelEvent, Streams, survey } from "./log.ts";
 import type { LoggedEvent } from "./mapping.ts";
 import { type Mapping, MappingError } from "./mapping.ts";
 import { type Network, withoutOld } from "./old-messages.ts";
+import { type LoggedViolation, PropertyMonitor } from "./property-monitor.ts";
 import { type EventRefusal, refusalsOf } from "./refusals.ts";
 import { changesBack, type Place, Search, wayBack } from "./search.ts";
-import { type LoggedViolation, Watch } from "./watch.ts";
 
 export interface ValidateOptions extends Partial<SearchLimits> {
   /** Bounds of the model. They default to those that the mapping derives from the log, and then to the model's own. */
@@ -127,7 +127,7 @@ function* following(
   const instance = instantiatePlainly(model, { ...found.bounds, ...bounds }, faults);
   const streams = new Streams(log, mapping, found);
   const search = new Search(new KnownSteps(instance, mapping.logged), streams, limits);
-  const watch = new Watch(instance, properties);
+  const monitor = new PropertyMonitor(instance, properties);
   const cut = streams.names.map(() => 0);
   const starts = initialStates(instance).map((state): Place => {
     return { cut, state, count: 0, filled: 0, step: undefined, event: undefined, before: undefined };
@@ -147,7 +147,7 @@ function* following(
     },
     refusals: isStuck ? refusalsOf(instance, place.state, search.next(place)) : [],
     ...{
-      ...watch.end(place),
+      ...monitor.end(place),
       run: runTo(instance, place, found.events > MOST_STEPS ? LAST_STEPS : Infinity),
       instance,
       limits,
@@ -166,7 +166,7 @@ function* following(
       if (beyond === "limit") return end("inconclusive", "places");
       place = beyond;
       isStuck = false;
-      watch.look(place);
+      monitor.look(place);
       if (place.count % PAUSE_EVENTS === 0) {
         onProgress?.(place.count, found.events);
         if (found.events > MOST_STEPS) forget(place, streams, limits.back);

@@ -2,7 +2,7 @@
 
 import type { Exploration } from "../explore/explore.ts";
 import { type Breakable, BrokenOff } from "../explore/paths/breakable.ts";
-import { everBegins, findViolatingRun } from "../liveness/check-runs.ts";
+import { findViolatingRun, isEverTriggered } from "../liveness/check-runs.ts";
 import { loopOf, reasonOf } from "../liveness/describe-run.ts";
 import type { Instance } from "../model/instance.ts";
 import type { RunProperty } from "../model/property.ts";
@@ -24,7 +24,7 @@ export function* judgeRuns(
     if (
       run === undefined &&
       property.kind === "leadsTo" &&
-      !(yield* everBegins(instance, exploration, property))
+      !(yield* isEverTriggered(instance, exploration, property))
     )
       return {
         result: { ...undecided, verdict: "vacuous", why: "no reachable state passes its first test" },

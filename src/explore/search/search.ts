@@ -4,7 +4,7 @@ import { guarded, now, watching } from "../../model/audit/audit.ts";
 import { type Instance, internedTypes, propertiesNamed } from "../../model/instance.ts";
 import { initialStates, steps } from "../../model/plain.ts";
 import { areProvidedFor, type Habits, Unforeseen } from "../../schema/drafts/replaced.ts";
-import { forgetMany } from "../../schema/plain/one-object.ts";
+import { evictIfFull } from "../../schema/plain/hash-consing.ts";
 import { DictionaryFull, type InternedType } from "../../schema/types/interned.ts";
 import { BlockQueue } from "../kernel/block-queue.ts";
 import type { Border } from "../kernel/border.ts";
@@ -323,7 +323,7 @@ export class Search implements Listener {
       if (block < 0) return;
       this.#settling.begin(block);
       // Between blocks nobody holds a value of a state.
-      forgetMany();
+      evictIfFull();
       if (!this.#heap.hasRoom(this.#activity.questions)) this.#stop(Stop.memory);
       for (let index = block * BLOCK, end = index + fill[block]!; index < end; index++) {
         if (control[Control.stop] !== Stop.none) return;

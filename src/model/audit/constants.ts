@@ -1,6 +1,6 @@
 /** The objects of a model's own that outlive a step, such as `const NOOP = { op: 0 }`. Code may compare a state with them. */
 
-import { isOneObject } from "../../schema/plain/one-object.ts";
+import { isHashConsed } from "../../schema/plain/hash-consing.ts";
 import { contentOf } from "./content.ts";
 
 /** A model with more distinct constants is probably making them as it goes. */
@@ -78,7 +78,7 @@ function hasFields(own: object, fields: object): boolean {
 export function ownObjectsIn(object: object): Set<object> {
   const found = new Set([object]);
   for (const own of found) {
-    if ("$path" in own || isOneObject(own)) found.delete(own);
+    if ("$path" in own || isHashConsed(own)) found.delete(own);
     else
       for (const inner of Object.values(own))
         if (typeof inner === "object" && inner !== null) found.add(inner);

@@ -1,7 +1,7 @@
 /** The content of a part, a value or plain data as a text. Equal things have the same, whatever order their fields have. */
 
 import { elementsOf, UNORDERED } from "../../schema/drafts/collection.ts";
-import { isOneObject } from "../../schema/plain/one-object.ts";
+import { isHashConsed } from "../../schema/plain/hash-consing.ts";
 
 /** Deeper data of a model's own is no value of a state, and may have cycles. */
 const MOST_DEPTH = 8;
@@ -9,7 +9,7 @@ const MOST_DEPTH = 8;
 export function contentOf(thing: unknown, depth = 0): string {
   if (typeof thing === "string") return JSON.stringify(thing);
   if (typeof thing !== "object" || thing === null) return String(thing);
-  if (isOneObject(thing)) return contentOfValue(thing);
+  if (isHashConsed(thing)) return contentOfValue(thing);
   return depth > MOST_DEPTH ? "…" : spell(thing, depth);
 }
 

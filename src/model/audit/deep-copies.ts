@@ -4,7 +4,7 @@
  */
 
 import { elementsOf } from "../../schema/drafts/collection.ts";
-import { isOneObject } from "../../schema/plain/one-object.ts";
+import { isHashConsed } from "../../schema/plain/hash-consing.ts";
 import { type AnyFunction, loadedModule, type Patch, watch } from "./patch.ts";
 
 /** `value`, with the parts of a state in it as plain objects and arrays. */
@@ -17,7 +17,7 @@ function plain(value: unknown, opensCollections: boolean, seen = new Map<object,
   if (!isPart && Object.getPrototypeOf(value) !== (isList ? Array : Object).prototype) return value;
   const copy = isList ? [] : {};
   // Equal values are one object, but code may change their copies one by one.
-  if (!isPart && !isOneObject(value)) seen.set(value, copy);
+  if (!isPart && !isHashConsed(value)) seen.set(value, copy);
   const entries = isList ? elementsOf(value as Iterable<unknown>).entries() : Object.entries(value);
   for (const [name, part] of entries) Object.assign(copy, { [name]: plain(part, opensCollections, seen) });
   return copy;

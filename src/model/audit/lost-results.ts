@@ -3,7 +3,7 @@
  * passes. `flat` and `flatMap` open only arrays, and keep a whole list or set as one element.
  */
 
-import { unopened } from "../../schema/drafts/collection.ts";
+import { flatteningError } from "../../schema/drafts/collection.ts";
 import { Misread } from "../../schema/drafts/errors.ts";
 import { type AnyFunction, type Patch, watch } from "./patch.ts";
 
@@ -68,5 +68,5 @@ function requireOpens(value: unknown, depth: number): void {
   if (depth < 1 || typeof value !== "object" || value === null) return;
   if (Array.isArray(value))
     for (let i = 0; depth > 1 && i < value.length; i++) requireOpens(value[i], depth - 1);
-  else if ("$path" in value && Symbol.iterator in value) throw unopened(value.$path as string);
+  else if ("$path" in value && Symbol.iterator in value) throw flatteningError(value.$path as string);
 }

@@ -5,7 +5,7 @@
 
 import { alarm } from "../../schema/drafts/alarm.ts";
 import { equal } from "../../schema/equal.ts";
-import { isOneObject } from "../../schema/plain/one-object.ts";
+import { isHashConsed } from "../../schema/plain/hash-consing.ts";
 import { contentOfValue, knownContent } from "./content.ts";
 import { valueBehind } from "./strict-values.ts";
 
@@ -100,13 +100,13 @@ export function probesOfFile(count: number) {
   };
 }
 
-const isOfState = (thing: object): boolean => "$path" in thing || isOneObject(thing);
+const isOfState = (thing: object): boolean => "$path" in thing || isHashConsed(thing);
 
 /** Whether two different objects are equal, and code would do well not to rely on their being different. */
 function areMistaken(a: object, b: object): boolean {
   const [one, other] = [knownContent(a), knownContent(b)];
   if (one !== undefined && other !== undefined) return a !== b && one === other;
-  if (isOneObject(a) && isOneObject(b)) return a !== b && contentOfValue(a) === contentOfValue(b);
+  if (isHashConsed(a) && isHashConsed(b)) return a !== b && contentOfValue(a) === contentOfValue(b);
   if (!isOfState(a) && !isOfState(b)) return false;
   if (isRow(a) && isRow(b) && a.$path !== b.$path) return false;
   const isData = (thing: object): boolean =>

@@ -2,7 +2,7 @@
 
 import { alarm, muted, takeError } from "../../schema/drafts/alarm.ts";
 import { Misread } from "../../schema/drafts/errors.ts";
-import { oneObject } from "../../schema/plain/one-object.ts";
+import { hashCons } from "../../schema/plain/hash-consing.ts";
 import { isSame } from "../../schema/plain/same.ts";
 import { withPartsOf } from "../../schema/same-parts.ts";
 import { RowsPlace } from "../../schema/types/array.ts";
@@ -183,7 +183,7 @@ export class StateAudit {
     // The head of a channel is an ordinary object. As a value, it gets a strict view.
     for (const [name, { within }] of transition.parameters)
       if (within instanceof RowsPlace)
-        values = { ...values, [name]: oneObject(Object.freeze({ ...(choice[name] as object) }), false) };
+        values = { ...values, [name]: hashCons(Object.freeze({ ...(choice[name] as object) }), false) };
     return () => {
       const draft = stage.show(state);
       const own = mayHoldParts ? withPartsOf(draft, values) : values;

@@ -9,7 +9,7 @@ import { join, Misread, OutOfRange } from "../../schema/drafts/errors.ts";
 import { type AnyType, Scalar } from "../../schema/drafts/type.ts";
 import { isAskedByLibraries, unknownField } from "../../schema/drafts/unknown-names.ts";
 import { CellsPlace, elementPath, RowsPlace } from "../../schema/types/array.ts";
-import { beginsLate } from "../../schema/types/array-elements.ts";
+import { noElementZeroMessage } from "../../schema/types/array-elements.ts";
 import { RecordPlace } from "../../schema/types/record.ts";
 import type { Observer, Part } from "./observer.ts";
 import { strictCollection } from "./strict-collection.ts";
@@ -102,7 +102,7 @@ class StrictViews {
     const { index } = type;
     const element = type instanceof RowsPlace ? type.row : type.item;
     const fromZero = (): void => {
-      if (type instanceof CellsPlace && index.low > 0) throw new Misread(beginsLate(path));
+      if (type instanceof CellsPlace && index.low > 0) throw new Misread(noElementZeroMessage(path));
     };
     const outside = (name: string): OutOfRange =>
       new OutOfRange(`${path}.index`, name === "null" ? null : Number(name), index.domain);

@@ -7,7 +7,7 @@ import { Misread, noField } from "../../schema/drafts/errors.ts";
 import type { AnyType } from "../../schema/drafts/type.ts";
 import { isAskedByLibraries } from "../../schema/drafts/unknown-names.ts";
 import { typesIn } from "../../schema/parts.ts";
-import { hasOptionalFields, isOneObject } from "../../schema/plain/one-object.ts";
+import { hasOptionalFields, isHashConsed } from "../../schema/plain/hash-consing.ts";
 import { RecordValueType } from "../../schema/types/record-values.ts";
 import type { Observer } from "./observer.ts";
 
@@ -51,7 +51,7 @@ export class StrictValues {
 
   /** A view of a value of the state; anything else as it is. */
   of<V>(value: V): V {
-    if (typeof value !== "object" || value === null || !isOneObject(value)) return value;
+    if (typeof value !== "object" || value === null || !isHashConsed(value)) return value;
     current = this;
     const view = this.#viewOf(value);
     return (this.#observer.value?.(view, value) ?? view) as V;
@@ -59,7 +59,7 @@ export class StrictValues {
 
   /** A list or an object, with views of all values in it. */
   within<V>(value: V): V {
-    if (typeof value !== "object" || value === null || isOneObject(value)) return this.of(value);
+    if (typeof value !== "object" || value === null || isHashConsed(value)) return this.of(value);
     if ("$path" in value) return this.of(valueBehind(value) as V);
     if (Array.isArray(value)) return value.map((part) => this.within(part)) as V;
     if (Object.getPrototypeOf(value) !== Object.prototype) return value;

@@ -25,7 +25,7 @@ export function runOfLog(validation: Validation, circumstances: LogRunCircumstan
     bounds: instance.bounds,
     verdict: isViolated ? "violated" : isKnown[verdict],
     limit: limit === "places" ? "states" : limit,
-    vacuous: events === 0 ? ["no event of the log is one of the model's"] : [],
+    vacuous: events === 0 ? ["the log has no event that maps to the model"] : [],
     properties: [
       {
         ...{ name: EXPLAINED, kind: "always", verdict: isKnown[verdict], trace: null },

@@ -39,7 +39,7 @@ export function validationText(
   const where = `${paint.strong(printable(target))}${configuration({ bounds: instance.bounds, faults: {} })}`;
   const lines = [
     `${head} ${printable(log)} by ${where}: ${logFigures(validation, seconds)}`,
-    ...(others > 0 ? [`  ${plural(others, "more event")} none of the model's, as the mapping says`] : []),
+    ...(others > 0 ? [`  ${plural(others, "more event")} ignored by the mapping`] : []),
     ...(events === 0 ? ["  there was nothing to explain: does the mapping know the events?"] : []),
     ...violations.flatMap(({ property, why, event }) => [
       `  ${paint.bad(printable(property))}: ${printable(why)}`,

@@ -25,7 +25,7 @@ export interface Collection {
  * `JSON.stringify` reads `toJSON`. `await` and promises read `then`, to recognize a thenable. A debugger reads `splice`
  * at each pause, to see whether `this` is like an array.
  */
-const ASKED_BY_ALL = ["toJSON", "then", "splice"];
+export const ASKED_BY_ALL = ["toJSON", "then", "splice"];
 
 /** The end of the prototype chain, which throws for unknown names. Names that exist never reach it, so it costs nothing. */
 const nowhere: object = new Proxy(
@@ -33,7 +33,7 @@ const nowhere: object = new Proxy(
   {
     get(target, name, draft) {
       // Trapped here, because a real property of this name would slow down every `concat` in the thread.
-      if (name === Symbol.isConcatSpreadable) throw unopened(draft.$path);
+      if (name === Symbol.isConcatSpreadable) throw flatteningError(draft.$path);
       if (typeof name === "symbol" || name in target || ASKED_BY_ALL.includes(name))
         return Reflect.get(target, name, draft);
       throw unknownTo(draft, name);
@@ -44,7 +44,7 @@ const nowhere: object = new Proxy(
       throw unknownTo(draft, name);
     },
     ownKeys() {
-      throw new Misread(`a set, list or network has no names to go through: write ".values()" after it`);
+      throw new Misread(`a set, list or network has no keys to enumerate: write ".values()" after it`);
     },
   },
 );
@@ -85,7 +85,7 @@ export function refusal(path: string): Misread {
 }
 
 /** The error for flattening a collection. */
-export const unopened = (path: string): Misread =>
+export const flatteningError = (path: string): Misread =>
   new Misread(
     `${path} is no array, so flat, flatMap and concat do not open it: write flatMap((part) => part.values())`,
   );

@@ -24,7 +24,7 @@ export interface OpenArray {
 }
 
 /** The part of `Place.retargetSource` that all open arrays share. */
-export const aimOpen = (array: string, address: string | undefined): string =>
+export const retargetOpenSource = (array: string, address: string | undefined): string =>
   `${array}.isFresh = false; ${array}.isRetired = ${address === undefined};`;
 
 /** Tracks the open arrays of one draft. */
@@ -99,6 +99,6 @@ export class OpenArrays {
 }
 
 /** Throws because a body changed the length of an array, which must be `length`. */
-export function misshapen(path: string, cells: readonly unknown[], length: number): never {
+export function refuseLength(path: string, cells: readonly unknown[], length: number): never {
   throw new OutOfRange(`${path}.length`, cells.length, String(length));
 }

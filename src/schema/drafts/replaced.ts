@@ -96,7 +96,7 @@ export class Replaced {
 }
 
 /** A pool of the retired drafts of one field, which later calls reuse. */
-export class Spares {
+export class SpareDrafts {
   readonly #replaced: Replaced;
   readonly #make: () => object;
   readonly #drafts: object[] = [];

@@ -7,7 +7,7 @@
  * through a mutable view called its *draft*.
  */
 
-import { enrol, oneObject } from "../plain/one-object.ts";
+import { hashCons, registerCache } from "../plain/hash-consing.ts";
 import { isBoundless } from "./boundless.ts";
 import { type Address, type Allocator, bitsFor, type Position } from "./layout.ts";
 import type { Encodable, Unit } from "./unit.ts";
@@ -58,7 +58,7 @@ export abstract class Scalar<V> implements Type<V>, Encodable<V> {
     this.size = size;
     this.domain = domain;
     this.#kept = size <= SMALL ? new Array(Math.min(size, FIRST_KEPT)) : new Map();
-    if (!this.isLasting) enrol(this);
+    if (!this.isLasting) registerCache(this);
   }
 
   /** Whether the domain is so small that its cached values are never evicted. */
@@ -144,7 +144,7 @@ export abstract class Scalar<V> implements Type<V>, Encodable<V> {
 
   /** The canonical object for a newly created value. */
   protected only(value: V): V {
-    return oneObject(value, this.isLasting);
+    return hashCons(value, this.isLasting);
   }
 
   /** Clears the cache of decoded values. */
@@ -217,7 +217,7 @@ export abstract class Place<V, D> implements Type<V, D> {
   /** Generates a function `(path, address)` that creates a draft over the unit's words, and returns its name. */
   abstract accessor(unit: Unit): string;
   /** Source that points `draft` at `address`, or retires it if there is none; see `replaced.ts`. `gone` is in scope. */
-  abstract aimSource(unit: Unit, draft: string, address?: string): string;
+  abstract retargetSource(unit: Unit, draft: string, address?: string): string;
   /** Whether the accessor creates an `OpenArray`, which hands out the draft when a body asks for it. */
   opensIn(_unit: Unit): boolean {
     return false;
@@ -232,7 +232,7 @@ export abstract class Place<V, D> implements Type<V, D> {
 }
 
 /** For {@link Place.retargetSource}: the source of the part of `address` at `path`, or `gone` without an address. */
-export const aimAt = (address: string | undefined, path: string): string =>
+export const targetSource = (address: string | undefined, path: string): string =>
   address === undefined ? "gone" : `${address}.${path}`;
 
 /** Converts what a body assigns to any part of the state to a plain value.  @throws as {@link Place.from} does */

@@ -9,7 +9,7 @@
  * - `checks`: the checks that are switched on; `replaced`: the parts that were assigned whole
  * - `bitCount(mask)`; `join(path, field)`, which names a field; `hide` and `seal`, which complete drafts
  * - functions that throw: `refuse(type, value, path)`, `overflow(path, capacity)`, `missing(path, type, value)`,
- * `unmatched(path)`, `readonly()` and `choosing()`
+ *   `unmatched(path)`, `readonly()` and `choosing()`
  */
 
 import { noted } from "./alarm.ts";

@@ -3,10 +3,11 @@
  * would silently compare with that. The trap is at the end of the prototype chain, so names that exist never reach it.
  */
 
+import { ASKED_BY_ALL } from "./collection.ts";
 import { type Misread, noField } from "./errors.ts";
 
-/** Test libraries also read these names when they compare or print an object. */
-const ASKED_BY_LIBRARIES = ["toJSON", "then", "splice", "nodeType", "asymmetricMatch", "length", "size"];
+/** {@link ASKED_BY_ALL}, and the names that test libraries read when they compare or print an object. */
+const ASKED_BY_LIBRARIES = [...ASKED_BY_ALL, "nodeType", "asymmetricMatch", "length", "size"];
 
 /** Whether libraries read this name from any object, to find out what it is. No field has a name like `$$typeof`. */
 export const isAskedByLibraries = (name: string): boolean =>

@@ -3,7 +3,7 @@
  * alike.
  */
 
-import { isOneObject } from "./one-object.ts";
+import { isHashConsed } from "./hash-consing.ts";
 
 /**
  * Returns the value itself, or a copy in which drafts are replaced by their current contents. A field that is
@@ -18,7 +18,7 @@ function plain(value: unknown, path: string): unknown {
   if (value === null || typeof value === "string" || typeof value === "boolean") return value;
   if (typeof value === "number" && Number.isFinite(value)) return value;
   if (typeof value !== "object") throw refusal(value, path);
-  if (isOneObject(value)) return value;
+  if (isHashConsed(value)) return value;
   if ("$path" in value) return JSON.parse(JSON.stringify(value));
   if (Array.isArray(value)) {
     const items = Array.from(value, (item, i) => plain(item, `${path}[${i}]`));

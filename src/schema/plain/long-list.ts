@@ -29,9 +29,9 @@ export class LongList<V> {
 
   /** The number of leading elements that satisfy `isBefore`, found by binary search. */
   count(isBefore: (value: V) => boolean): number {
-    const number = Math.max(0, countFirst(this.pieces.length, (i) => isBefore(this.pieces[i]![0]!)) - 1);
+    const number = Math.max(0, partitionPoint(this.pieces.length, (i) => isBefore(this.pieces[i]![0]!)) - 1);
     const piece = this.pieces[number]!;
-    return this.#starts[number]! + countFirst(piece.length, (i) => isBefore(piece[i]!));
+    return this.#starts[number]! + partitionPoint(piece.length, (i) => isBefore(piece[i]!));
   }
 
   toSpliced(at: number, gone: number, ...come: V[]): LongList<V> {
@@ -73,12 +73,12 @@ export class LongList<V> {
 
   /** The number of the piece that holds element `i`. The position past the end belongs to the last piece. */
   #find(i: number): number {
-    return Math.max(0, countFirst(this.pieces.length, (number) => this.#starts[number]! <= i) - 1);
+    return Math.max(0, partitionPoint(this.pieces.length, (number) => this.#starts[number]! <= i) - 1);
   }
 }
 
 /** Binary search: how many of 0 … `numbers` − 1 pass `test`. All that pass must precede all that fail. */
-export function countFirst(numbers: number, test: (i: number) => boolean): number {
+export function partitionPoint(numbers: number, test: (i: number) => boolean): number {
   let [low, high] = [0, numbers];
   while (low < high) {
     const middle = (low + high) >> 1;

@@ -12,7 +12,10 @@ export function without(elements: readonly string[], others: readonly string[]):
 }
 
 /** Strips the common prefix and the common suffix from two lists. */
-export function unlike<T>(was: readonly T[], is: readonly T[]): readonly [readonly T[], readonly T[]] {
+export function withoutCommonEnds<T>(
+  was: readonly T[],
+  is: readonly T[],
+): readonly [readonly T[], readonly T[]] {
   const least = Math.min(was.length, is.length);
   let start = 0;
   while (start < least && was[start] === is[start]) start++;
@@ -22,7 +25,7 @@ export function unlike<T>(was: readonly T[], is: readonly T[]): readonly [readon
 }
 
 /** Whether `after` starts with the items of `before` that follow its first `gone`. */
-export function isKept(before: readonly string[], after: readonly string[], gone: number): boolean {
+export function startsWithRest(before: readonly string[], after: readonly string[], gone: number): boolean {
   for (let i = gone; i < before.length; i++) if (before[i] !== after[i - gone]) return false;
   return true;
 }

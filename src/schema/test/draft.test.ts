@@ -42,7 +42,10 @@ describe("a value outside a field's range", () => {
     ["queue.length: 3 is not in 0..2", (s) => [1, 2, 3].map((item) => s.queue.push(item))],
     ["queue.length: 0.5 is not in 0..2", (s) => s.queue.truncate(0.5)],
     ["is not in its capacity of 1", (s) => [1, 2].map((element) => s.seen.add(element))],
-    ["seen is asked by functions, such as (one) => one.x === 1", (s) => s.seen.count({ from: 1 } as never)],
+    [
+      "seen must be queried with a function, such as (one) => one.x === 1",
+      (s) => s.seen.count({ from: 1 } as never),
+    ],
     ["sent.promise.ballot: 0 is not in 1..3", (s) => s.sent.promise.send({ ballot: 0 })],
   ];
   test.each(cases)("is refused: %s", (message, write) => {

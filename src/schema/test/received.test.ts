@@ -82,7 +82,7 @@ describe("the choices of a parameter", () => {
 
   test("are refused where they are no array", () => {
     const nothing = new Chosen<unknown, number>((() => undefined) as never, String);
-    expect(() => nothing.choices(undefined, undefined)).toThrow("what is chosen from is no array");
+    expect(() => nothing.choices(undefined, undefined)).toThrow("`chosen` must return an array");
   });
 
   test("in a bag are its different messages, also where there are more values than are kept in memory", () => {

@@ -36,11 +36,11 @@ export function hideIteration(cells: unknown[], { low }: RangeType): void {
 }
 
 function refuseToIterate(this: { readonly $path: string }): never {
-  throw new Misread(beginsLate(this.$path));
+  throw new Misread(noElementZeroMessage(this.$path));
 }
 
 /** The message for iterating over an array that starts above 0. */
-export const beginsLate = (path: string): string =>
+export const noElementZeroMessage = (path: string): string =>
   `${path} has no element 0, with which its iteration would begin: write ${path}.values()`;
 
 /** The properties for the indices below the first: they read as `undefined`, and throw on assignment. */

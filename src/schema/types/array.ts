@@ -3,10 +3,10 @@
 import { elementsFrom, hide } from "../drafts/collection.ts";
 import { OutOfRange } from "../drafts/errors.ts";
 import type { Address, Allocator, Position } from "../drafts/layout.ts";
-import { aimOpen, misshapen } from "../drafts/open-arrays.ts";
+import { refuseLength, retargetOpenSource } from "../drafts/open-arrays.ts";
 import { PackedCodes } from "../drafts/packed-codes.ts";
 import { PlainPart } from "../drafts/plain-part.ts";
-import { aimAt, Place, type Scalar, type Slot } from "../drafts/type.ts";
+import { Place, type Scalar, type Slot, targetSource } from "../drafts/type.ts";
 import type { Unit } from "../drafts/unit.ts";
 import { hideIteration, newCells, placesBefore, showElements } from "./array-elements.ts";
 import { EnumerationType, FlagType, OptionType, RangeType } from "./values.ts";
@@ -91,11 +91,11 @@ export class CellsPlace<V> extends Place<readonly V[], Cells<V>> {
     return this.opensIn(unit) ? this.#openAccessor(unit) : this.#methodsAccessor(unit);
   }
 
-  aimSource(unit: Unit, draft: string, address?: string): string {
-    const aim = `${draft}.o = ${aimAt(address, "word")};`;
+  retargetSource(unit: Unit, draft: string, address?: string): string {
+    const aim = `${draft}.o = ${targetSource(address, "word")};`;
     // A retired open array keeps its values, and only a later change has to be packed.
     return this.opensIn(unit)
-      ? `${aim} ${draft}.old = ${draft}.cells.slice(0, ${draft}.old.length); ${aimOpen(draft, address)}`
+      ? `${aim} ${draft}.old = ${draft}.cells.slice(0, ${draft}.old.length); ${retargetOpenSource(draft, address)}`
       : aim;
   }
 
@@ -138,7 +138,7 @@ export class CellsPlace<V> extends Place<readonly V[], Cells<V>> {
         }
         pack() {
           const { cells, old } = this;
-          if (cells.length !== ${length}) ${unit.bind(misshapen, "misshapen")}(this.path, cells, ${length});
+          if (cells.length !== ${length}) ${unit.bind(refuseLength, "refuseLength")}(this.path, cells, ${length});
           ${Array.from({ length: first }, (_, at) => `if (cells[${at}] !== undefined) refuse(${index}, ${at}, this.path + ".index");`).join("\n")}
           ${codes.map((i) => `if (cells[${first + i}] !== old[${first + i}]) { this.put(${i}, cells[${first + i}]); cells[${first + i}] = old[${first + i}]; }`).join("\n")}
         }
@@ -331,11 +331,11 @@ export class RowsPlace<V, D> extends Place<readonly V[], Rows<D>> {
     );
   }
 
-  aimSource(unit: Unit, draft: string, address?: string): string {
+  retargetSource(unit: Unit, draft: string, address?: string): string {
     const [i, isOpen] = [unit.fresh("i"), this.opensIn(unit)];
     const row = isOpen ? `${draft}.rows[${i}]` : `${draft}[${i} + ${this.index.low}]`;
-    return `for (let ${i} = 0; ${i} < ${this.index.size}; ${i}++) { ${this.row.aimSource(unit, row, address && `${address}[${i}]`)} }
-      ${isOpen ? aimOpen(draft, address) : ""}`;
+    return `for (let ${i} = 0; ${i} < ${this.index.size}; ${i}++) { ${this.row.retargetSource(unit, row, address && `${address}[${i}]`)} }
+      ${isOpen ? retargetOpenSource(draft, address) : ""}`;
   }
 
   plain(slot: Slot<readonly V[]>, path: string): Rows<D> {

@@ -8,9 +8,9 @@ import { OutOfRange } from "../drafts/errors.ts";
 import { Scalar } from "../drafts/type.ts";
 import type { Unit } from "../drafts/unit.ts";
 import { entry } from "../plain/entry.ts";
+import { hashConsJson, isHashConsed } from "../plain/hash-consing.ts";
 import { hashText } from "../plain/hash-text.ts";
 import { asJson } from "../plain/json.ts";
-import { isOneObject, oneJsonValue } from "../plain/one-object.ts";
 import type { NodeType } from "./values.ts";
 
 /** The total length of JSON text that one dictionary can hold, in characters. */
@@ -342,13 +342,13 @@ export class JsonType<V> extends InternedType<V> {
   }
 
   protected override shown(value: V): V {
-    return oneJsonValue(value, this.isLasting) as V;
+    return hashConsJson(value, this.isLasting) as V;
   }
 }
 
 /** Freezes a plain value deeply. */
 function frozen<V>(value: V): V {
-  if (!isObject(value) || isOneObject(value)) return value;
+  if (!isObject(value) || isHashConsed(value)) return value;
   for (const part of Object.values(value)) frozen(part);
   return Object.freeze(value);
 }

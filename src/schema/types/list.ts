@@ -10,7 +10,7 @@ import {
 import { OutOfRange, requireAtMost } from "../drafts/errors.ts";
 import type { Address, Allocator, Position } from "../drafts/layout.ts";
 import { PackedCodes } from "../drafts/packed-codes.ts";
-import { aimAt, Place, type Scalar, type Slot } from "../drafts/type.ts";
+import { Place, type Scalar, type Slot, targetSource } from "../drafts/type.ts";
 import type { Unit } from "../drafts/unit.ts";
 import { stored } from "./wide.ts";
 
@@ -194,8 +194,8 @@ export class ListPlace<V, D> extends Place<readonly V[], D> {
     );
   }
 
-  aimSource(_unit: Unit, draft: string, address?: string): string {
-    return `${draft}.lo = ${aimAt(address, "length.word")}; ${draft}.o = ${aimAt(address, "items.word")};`;
+  retargetSource(_unit: Unit, draft: string, address?: string): string {
+    return `${draft}.lo = ${targetSource(address, "length.word")}; ${draft}.o = ${targetSource(address, "items.word")};`;
   }
 
   plain(slot: Slot<readonly V[]>, path: string): D {

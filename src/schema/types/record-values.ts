@@ -3,7 +3,7 @@
 import { join, noField, OutOfRange, strayField } from "../drafts/errors.ts";
 import { Scalar } from "../drafts/type.ts";
 import type { Unit } from "../drafts/unit.ts";
-import { isOneObject } from "../plain/one-object.ts";
+import { isHashConsed } from "../plain/hash-consing.ts";
 
 interface Test<V> {
   passes(value: V): boolean;
@@ -70,7 +70,7 @@ export class RecordValueType<V extends object> extends Scalar<V> {
     }
     const wrong = this.misnamed(value, path);
     if (wrong !== undefined) throw wrong;
-    if (this.isLasting && isOneObject(value)) this.#codes.set(value, code);
+    if (this.isLasting && isHashConsed(value)) this.#codes.set(value, code);
     return code;
   }
 

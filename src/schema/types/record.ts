@@ -5,8 +5,8 @@ import { hide } from "../drafts/collection.ts";
 import { join, noField, requireAtMost, show, strayField } from "../drafts/errors.ts";
 import type { Address, Allocator } from "../drafts/layout.ts";
 import { PlainPart } from "../drafts/plain-part.ts";
-import { Spares } from "../drafts/replaced.ts";
-import { type AnyType, aimAt, Place, Scalar, type Slot, valueFrom } from "../drafts/type.ts";
+import { SpareDrafts } from "../drafts/replaced.ts";
+import { type AnyType, Place, Scalar, type Slot, targetSource, valueFrom } from "../drafts/type.ts";
 import type { Note, Unit } from "../drafts/unit.ts";
 import { recordPrototype } from "../drafts/unknown-names.ts";
 import { RecordValueType } from "./record-values.ts";
@@ -40,7 +40,7 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
     this.nodes = nodes;
     const entries = Object.entries(fields);
     if (nodes && (entries.length !== nodes.size || entries.some(([, type]) => type !== entries[0]![1])))
-      throw new RangeError(`the fields of ${nodes.domain} must be as many, and of one type`);
+      throw new RangeError(`there must be one field for each of ${nodes.domain}, all of the same type`);
     for (const [name] of entries) {
       if (!/^[a-z_]\w*$/i.test(name) || name in Object.prototype)
         throw new RangeError(`${JSON.stringify(name)} is not a name for a field`);
@@ -131,11 +131,11 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
     });
   }
 
-  aimSource(unit: Unit, draft: string, address?: string): string {
+  retargetSource(unit: Unit, draft: string, address?: string): string {
     const fields = this.fields.map(([name, type]) =>
       type instanceof Scalar
-        ? `${draft}.o$${name} = ${aimAt(address, `${name}.word`)};`
-        : `${draft}.a$${name} = ${aimAt(address, name)}; ${type.aimSource(unit, `${draft}.$${name}`, address && `${address}.${name}`)}`,
+        ? `${draft}.o$${name} = ${targetSource(address, `${name}.word`)};`
+        : `${draft}.a$${name} = ${targetSource(address, name)}; ${type.retargetSource(unit, `${draft}.$${name}`, address && `${address}.${name}`)}`,
     );
     if (this.isVolatile) fields.push(`${draft}.$eraser = ${address ? `${draft}.own$eraser` : "gone"};`);
     return fields.join(" ");
@@ -295,12 +295,12 @@ function copySource(
 function replaceSource(unit: Unit, field: string, type: Place<unknown, unknown>): string {
   if (unit.onlyLooks) return "readonly();";
   const { read, write } = copySource(unit, "this", [field, type], "value");
-  const spares = `new ${unit.bind(Spares, "Spares")}(replaced, ${type.accessor(unit)}, join(this.$path, "${field}"), address)`;
+  const spares = `new ${unit.bind(SpareDrafts, "SpareDrafts")}(replaced, ${type.accessor(unit)}, join(this.$path, "${field}"), address)`;
   return `${read}
     const { gone } = replaced, old = this.$${field}, address = this.a$${field};
     if (address === gone) replaced.interrupt("keepsReplaced");
     const next = this.$${field} = (this.s$${field} ??= ${spares}).exchange(old);
-    ${type.aimSource(unit, "old")} ${type.aimSource(unit, "next", "address")}
+    ${type.retargetSource(unit, "old")} ${type.retargetSource(unit, "next", "address")}
     ${write}`;
 }
 

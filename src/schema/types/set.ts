@@ -13,9 +13,9 @@ import {
   setPrototype,
 } from "../drafts/collection.ts";
 import type { Address, Allocator, Position } from "../drafts/layout.ts";
-import { aimAt, Place, type Scalar, type Slot } from "../drafts/type.ts";
+import { Place, type Scalar, type Slot, targetSource } from "../drafts/type.ts";
 import { missing, type Note, overflow, type Unit, unmatched } from "../drafts/unit.ts";
-import { countFirst, LongList, spliced } from "../plain/long-list.ts";
+import { LongList, partitionPoint, spliced } from "../plain/long-list.ts";
 import { RecordValueType } from "./record-values.ts";
 import type { Elements } from "./set-drafts.ts";
 import { Bits, SortedCodes, type Storage } from "./set-storage.ts";
@@ -178,8 +178,8 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
       clear() { ${unit.writes({ note: () => "", write: "for (const value of this.values()) this.$remove(value);" })} }`;
   }
 
-  aimSource(_unit: Unit, draft: string, address?: string): string {
-    if (this.sparse === undefined) return `${draft}.o = ${aimAt(address, "word")};`;
+  retargetSource(_unit: Unit, draft: string, address?: string): string {
+    if (this.sparse === undefined) return `${draft}.o = ${targetSource(address, "word")};`;
     return `${draft}.o = ${address ? `{ count: ${address}.count.word, codes: ${address}.codes.word }` : "gone"};`;
   }
 
@@ -255,7 +255,7 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
       const at =
         elements instanceof LongList
           ? elements.count(isBefore)
-          : countFirst(elements.length, (i) => isBefore(elements[i]!));
+          : partitionPoint(elements.length, (i) => isBefore(elements[i]!));
       return { at, isThere: at < elements.length && item.compareValues(elements.at(at)!, sought) === 0 };
     };
     const position = (value: V): number => {
@@ -337,7 +337,9 @@ const oneElementSource = (unit: Unit, method: string): string =>
 function asked<V>(test: (value: V) => unknown, path: string): (value: V) => unknown {
   if (typeof test === "function") return (value) => test(value);
   throw noted(
-    new TypeError(`${path} is asked by functions, such as (one) => one.x === 1; only match takes fields`),
+    new TypeError(
+      `${path} must be queried with a function, such as (one) => one.x === 1; only match takes fields`,
+    ),
   );
 }
 

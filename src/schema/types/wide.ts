@@ -5,7 +5,7 @@
 
 import { OutOfRange } from "../drafts/errors.ts";
 import { type AnyType, MOST_CODES, type Scalar } from "../drafts/type.ts";
-import { oneObject } from "../plain/one-object.ts";
+import { hashCons } from "../plain/hash-consing.ts";
 import { DictionaryFull, InternedType } from "./interned.ts";
 import { RecordValueType, VariantType } from "./record-values.ts";
 import { SubsetType } from "./subset.ts";
@@ -108,13 +108,13 @@ function plain(type: Scalar<unknown>, value: unknown): unknown {
   type.encode(value, "");
   if (type instanceof SubsetType) {
     const elements = type.elementsOf((value as unknown[]).map((element) => type.of.encode(element, "")));
-    return oneObject(Object.freeze(elements), false);
+    return hashCons(Object.freeze(elements), false);
   }
   if (type instanceof SequenceType)
-    return oneObject(Object.freeze((value as unknown[]).map((item) => plain(type.item, item))), false);
+    return hashCons(Object.freeze((value as unknown[]).map((item) => plain(type.item, item))), false);
   if (type instanceof RecordValueType) {
     const values = type.fields.map(([name, field]) => plain(field, (value as object)[name as never]));
-    return oneObject(type.withValues(values), false);
+    return hashCons(type.withValues(values), false);
   }
   return value;
 }

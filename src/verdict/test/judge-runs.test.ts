@@ -85,7 +85,7 @@ describe("a property of whole runs", () => {
       "nothing has to happen after step 0, though propose() could: no value is chosen",
     );
     expect(fairnessOf(decides!.trace!)).toEqual([
-      'no action is fair: say what is not put off for ever, with action(…, { fair: "weak" })',
+      'no action is fair: mark those that must eventually run with action(…, { fair: "weak" })',
     ]);
   });
 

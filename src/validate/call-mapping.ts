@@ -19,15 +19,17 @@ export function requireMapping(mapping: Mapping): void {
       throw new MappingError(`the mapping has ${noPart(name, PARTS)}`);
     if (name === "logged") {
       if (Array.isArray(part) && part.every((action) => typeof action === "string")) continue;
-      throw new MappingError(`the mapping's logged is ${told(part)}: write a list of actions`);
+      throw new MappingError(`the mapping's logged is ${describeValue(part)}: write a list of actions`);
     }
     if (typeof part !== "function")
-      throw new MappingError(`the mapping's ${name} is ${told(part)}: write a function, or leave it out`);
+      throw new MappingError(
+        `the mapping's ${name} is ${describeValue(part)}: write a function, or leave it out`,
+      );
   }
 }
 
 /** Calls a function of the mapping.  @throws MappingError naming the event, if the function throws or returns a promise */
-export function asked<T>(event: LoggedEvent, name: string, ask: () => T): T {
+export function callMapping<T>(event: LoggedEvent, name: string, ask: () => T): T {
   let answer: T;
   try {
     answer = ask();
@@ -36,12 +38,12 @@ export function asked<T>(event: LoggedEvent, name: string, ask: () => T): T {
     const isObject = typeof value === "object" && value !== null && !Array.isArray(value);
     const found = Array.isArray(value) ? "a list" : kindOf(value);
     const why = isObject ? "" : `; the event is ${found}, and no object`;
-    throw wrong(event, `${name} threw ${thrownText(error)}${why}`);
+    throw mappingError(event, `${name} threw ${thrownText(error)}${why}`);
   }
   if (!(answer instanceof Promise)) return answer;
   // Avoid an unhandled rejection if the promise fails later.
   answer.catch(() => undefined);
-  throw wrong(event, `${name} returned a promise: it cannot be async`);
+  throw mappingError(event, `${name} returned a promise: it cannot be async`);
 }
 
 /**
@@ -49,35 +51,42 @@ export function asked<T>(event: LoggedEvent, name: string, ask: () => T): T {
  * MappingError
  */
 export function knownOf(mapping: Mapping, event: LoggedEvent): readonly Known[] | null {
-  const answer: unknown = asked(event, "event", () => mapping.event(event.value));
+  const answer: unknown = callMapping(event, "event", () => mapping.event(event.value));
   if (answer === null) return null;
   if (!Array.isArray(answer)) return [knownIn(answer, event)];
   if (answer.length === 0)
-    throw wrong(event, "event returned an empty list: return null for an event that is none of the model's");
+    throw mappingError(event, "event returned an empty list: return null to ignore the event");
   return answer.map((one) => knownIn(one, event));
 }
 
 function knownIn(one: unknown, event: LoggedEvent): Known {
   if (typeof one !== "object" || one === null || Array.isArray(one))
-    throw wrong(
+    throw mappingError(
       event,
-      `event returned ${told(one)}: return null for an event that is none of the model's, and else such as { action: "…" }`,
+      `event returned ${describeValue(one)}: return null to ignore the event, or a step such as { action: "…" }`,
     );
   for (const [name, part] of Object.entries(one)) {
     if (!KNOWN.includes(name as keyof Known))
-      throw wrong(event, `event returned an object with ${noPart(name, KNOWN)}`);
+      throw mappingError(event, `event returned an object with ${noPart(name, KNOWN)}`);
     if (part === undefined) throw unknown(event, name);
   }
   const { action, with: given, after } = one as { readonly [K in keyof Known]: unknown };
   const names: readonly unknown[] = Array.isArray(action) ? action : [action];
   const stray = names.find((name) => typeof name !== "string");
-  if (action === null && given !== undefined) throw wrong(event, "with has values, but there is no action");
+  if (action === null && given !== undefined)
+    throw mappingError(event, "with has values, but there is no action");
   if (action !== undefined && action !== null && (stray !== undefined || names.includes(undefined)))
-    throw wrong(event, `action is ${told(stray)}: return the name of an action, or a list of names`);
+    throw mappingError(
+      event,
+      `action is ${describeValue(stray)}: return the name of an action, or a list of names`,
+    );
   if (given !== undefined && !isPlain(given))
-    throw wrong(event, `with is ${told(given)}: return values by the names of parameters`);
+    throw mappingError(event, `with is ${describeValue(given)}: return values by the names of parameters`);
   if (after !== undefined && typeof after !== "function")
-    throw wrong(event, `after is ${told(after)}: return a function of the state after the step`);
+    throw mappingError(
+      event,
+      `after is ${describeValue(after)}: return a function of the state after the step`,
+    );
   return {
     ...(action !== undefined && { action: action as NonNullable<Known["action"]> | null }),
     ...(given !== undefined && { with: patternIn(given, "with", event) as NonNullable<Known["with"]> }),
@@ -86,9 +95,9 @@ function knownIn(one: unknown, event: LoggedEvent): Known {
 }
 
 function answerAfter(event: LoggedEvent, ask: () => unknown): boolean | string {
-  const answer = asked(event, "after", ask);
+  const answer = callMapping(event, "after", ask);
   if (typeof answer === "boolean" || typeof answer === "string") return answer;
-  throw wrong(event, `after returned ${kindOf(answer)}: return true, false, or what is wrong`);
+  throw mappingError(event, `after returned ${kindOf(answer)}: return true, false, or what is wrong`);
 }
 
 /** Checks a pattern, and wraps its predicates so that they must return a boolean. */
@@ -96,16 +105,19 @@ function patternIn(pattern: unknown, path: string, event: LoggedEvent): unknown 
   if (pattern === undefined) throw unknown(event, path);
   if (typeof pattern === "function")
     return (value: unknown): boolean => {
-      const answer: unknown = asked(event, path, () => pattern(value));
+      const answer: unknown = callMapping(event, path, () => pattern(value));
       if (typeof answer === "boolean") return answer;
-      throw wrong(event, `${path} returned ${kindOf(answer)}: return whether the value fits, true or false`);
+      throw mappingError(
+        event,
+        `${path} returned ${kindOf(answer)}: return whether the value fits, true or false`,
+      );
     };
   if (typeof pattern !== "object" || pattern === null) return pattern;
   if (Array.isArray(pattern)) return pattern.map((part, i) => patternIn(part, `${path}[${i}]`, event));
   if (!isPlain(pattern))
-    throw wrong(
+    throw mappingError(
       event,
-      `${path} is ${told(pattern)}: return a plain value, or a function that says what fits`,
+      `${path} is ${describeValue(pattern)}: return a plain value, or a function that tests the value`,
     );
   return Object.fromEntries(
     Object.entries(pattern).map(([name, part]) => [name, patternIn(part, `${path}.${name}`, event)]),
@@ -123,7 +135,7 @@ const noPart = (name: string, names: readonly string[]): string =>
   `no part \`${name}\`: ${didYouMean(name, names) ?? `there are ${names.join(", ")}`}`;
 
 /** Describes an invalid value for an error message. */
-export function told(value: unknown): string {
+export function describeValue(value: unknown): string {
   if (value === undefined || Number.isNaN(value)) return String(value);
   if (Array.isArray(value)) return "a list";
   const name: unknown = typeof value === "object" && value !== null ? value.constructor?.name : undefined;
@@ -131,7 +143,7 @@ export function told(value: unknown): string {
 }
 
 const unknown = (event: LoggedEvent, name: string): MappingError =>
-  wrong(event, `${name} is undefined: does the event have what it is read from? Leave out what is not known`);
+  mappingError(event, `${name} is undefined: does the event lack that field? Leave out what is not known`);
 
-export const wrong = ({ place }: LoggedEvent, what: string): MappingError =>
+export const mappingError = ({ place }: LoggedEvent, what: string): MappingError =>
   new MappingError(`${place}: the mapping's ${what}`);

@@ -5,7 +5,7 @@
  */
 
 /** A cache of the values of a large domain, by code. */
-export interface Keeper {
+export interface ValueCache {
   /** Clears the cache. */
   forget(): void;
 }
@@ -19,7 +19,7 @@ const lasting = new Map<string, object>();
 const passing = new Map<string, object>();
 /** A positive id for each canonical object, and a negative one for other objects nested in them. */
 const numbers = new WeakMap<object, number>();
-const keepers = new Set<WeakRef<Keeper>>();
+const caches = new Set<WeakRef<ValueCache>>();
 /** The records that occurred in JSON values, with the era in which each was last seen. */
 const untyped = new WeakMap<object, number>();
 /** How many evictions there have been. */
@@ -28,18 +28,18 @@ let count = 0;
 let characters = 0;
 
 /** Whether an object is canonical. The values that types produce are; objects that a model builds itself are not. */
-export const isOneObject = (value: object): boolean => (numbers.get(value) ?? 0) > 0;
+export const isHashConsed = (value: object): boolean => (numbers.get(value) ?? 0) > 0;
 
 /** Registers a cache to be cleared at each eviction. */
-export function enrol(keeper: Keeper): void {
-  keepers.add(new WeakRef(keeper));
+export function registerCache(cache: ValueCache): void {
+  caches.add(new WeakRef(cache));
 }
 
 /**
  * The canonical object for all values equal to `value`, which must be frozen and have canonical parts. Objects whose
  * fields are in different orders count as different.
  */
-export function oneObject<V>(value: V, isLasting: boolean): V {
+export function hashCons<V>(value: V, isLasting: boolean): V {
   if (typeof value !== "object" || value === null) return value;
   const text = Array.isArray(value)
     ? `[${[...value].map(part).join()}]`
@@ -55,13 +55,13 @@ export function oneObject<V>(value: V, isLasting: boolean): V {
 }
 
 /** Hash-conses a deeply frozen JSON value and all its parts. */
-export function oneJsonValue(value: unknown, isLasting: boolean): unknown {
+export function hashConsJson(value: unknown, isLasting: boolean): unknown {
   if (typeof value !== "object" || value === null) return value === 0 ? 0 : value;
   if (!isLasting && untyped.get(value) === era) return value;
   const old = Array.isArray(value) ? [...value] : Object.values(value);
-  const parts = old.map((part) => oneJsonValue(part, isLasting));
+  const parts = old.map((part) => hashConsJson(part, isLasting));
   const isReady = parts.every((part, i) => part !== undefined && Object.is(part, old[i]));
-  const one = oneObject(isReady ? value : Object.freeze(withParts(value, parts)), isLasting);
+  const one = hashCons(isReady ? value : Object.freeze(withParts(value, parts)), isLasting);
   if (!Array.isArray(one)) untyped.set(one, era);
   return one;
 }
@@ -82,14 +82,14 @@ function part(value: unknown): string {
 }
 
 /** Evicts the values of large domains if there are too many. Call it only when no code holds a value of a state. */
-export function forgetMany(): void {
+export function evictIfFull(): void {
   if (passing.size <= MOST_PASSING && characters <= MOST_CHARACTERS) return;
   era++;
   characters = 0;
   passing.clear();
-  for (const keeper of keepers) {
-    const kept = keeper.deref();
-    if (kept === undefined) keepers.delete(keeper);
+  for (const cache of caches) {
+    const kept = cache.deref();
+    if (kept === undefined) caches.delete(cache);
     else kept.forget();
   }
 }

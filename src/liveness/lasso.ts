@@ -11,7 +11,7 @@ import { draftOf, isSameState, type PlainStep, steps as stepsIn } from "../model
 import { type Answer, isFine, type RunProperty } from "../model/property.ts";
 import type { Constraints } from "./fairness.ts";
 
-export interface EndlessRun {
+export interface Lasso {
   /** The stem, followed by one round of the loop. */
   readonly path: Path;
   /** The length of the loop; 0 if the run stutters in its last state. */
@@ -44,12 +44,12 @@ interface Packed {
 }
 
 /** Replays a packed lasso on plain data.  @throws Disagreement unless it is a fair run that violates the property */
-export function* follow(
+export function* replayLasso(
   instance: Instance,
   constraints: Constraints,
   property: RunProperty<unknown>,
   { path, steps, loopSteps }: Packed,
-): Breakable<EndlessRun> {
+): Breakable<Lasso> {
   const { root, address } = instance;
   const taken: PlainStep[] = [...path.steps];
   let state = taken.at(-1)?.after ?? path.first;
@@ -65,7 +65,7 @@ export function* follow(
     taken.push(next.step);
     state = next.step.after;
   }
-  const run = examine(instance, constraints, property, { first: path.first, steps: taken }, loopSteps);
+  const run = checkLasso(instance, constraints, property, { first: path.first, steps: taken }, loopSteps);
   if (typeof run === "string") throw new Disagreement(`on plain data, ${run}`);
   return run;
 }
@@ -74,13 +74,13 @@ export function* follow(
  * Checks that the last `loopSteps` steps of a path form a fair loop that violates the property. Returns the lasso, or
  * the reason why not.
  */
-export function examine(
+export function checkLasso(
   instance: Instance,
   constraints: Constraints,
   property: RunProperty<unknown>,
   path: Path,
   loopSteps: number,
-): EndlessRun | string {
+): Lasso | string {
   const states = [path.first, ...path.steps.map(({ after }) => after)];
   if (!isSameState(states[states.length - 1 - loopSteps]!, states.at(-1)!))
     return "it does not come back to where its loop began";

@@ -8,16 +8,16 @@ import { isFine, type RunProperty } from "../model/property.ts";
  * A violating run reaches a *start* state, and from there on stays *inside* for ever. If there are *accepting* states,
  * it also visits them infinitely often, as in a Büchi automaton.
  */
-export interface Pursuit {
+export interface ViolationPattern {
   readonly starts: "first states" | "some" | "all";
   /** Whether a state that is inside is a start; always true unless `starts` is `"some"`. */
   isStart(state: Int32Array): boolean;
   isInside(state: Int32Array): boolean;
   /** Absent if every state is accepting. */
-  readonly isWanted?: (state: Int32Array) => boolean;
+  readonly isAccepting?: (state: Int32Array) => boolean;
 }
 
-export function pursuitOf(instance: Instance, property: RunProperty<unknown>): Pursuit {
+export function violationPatternOf(instance: Instance, property: RunProperty<unknown>): ViolationPattern {
   const memo = (test: (draft: unknown) => boolean): ((state: Int32Array) => boolean) => {
     const answers = new StateMemo(instance, test);
     return (state) => answers.answer(state);
@@ -32,6 +32,6 @@ export function pursuitOf(instance: Instance, property: RunProperty<unknown>): P
     case "infinitelyOften":
       return { starts: "all", isStart: always, isInside: fails };
     case "stable":
-      return { starts: "all", isStart: always, isInside: always, isWanted: fails };
+      return { starts: "all", isStart: always, isInside: always, isAccepting: fails };
   }
 }

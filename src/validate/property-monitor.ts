@@ -31,7 +31,7 @@ interface Findings {
 
 const NOTHING: Findings = { violations: [], asked: 0, count: -Infinity, filled: 0 };
 
-export class Watch {
+export class PropertyMonitor {
   readonly #instance: Instance;
   readonly #properties: Instance["properties"];
   /** Keyed by place, so that backtracking discards the findings of an abandoned path. */
@@ -39,7 +39,7 @@ export class Watch {
 
   /** @throws MappingError if a name is not that of a property which a log can violate */
   constructor(instance: Instance, named: readonly string[] | undefined) {
-    for (const name of named ?? []) requireWatched(instance, name);
+    for (const name of named ?? []) requireMonitored(instance, name);
     this.#instance = instance;
     this.#properties = propertiesNamed(instance, named ?? instance.defaultProperties);
   }
@@ -73,7 +73,7 @@ export class Watch {
     const violations = [...before.violations];
     for (const [name, property] of this.#properties) {
       if (violations.some((violation) => violation.property === name)) continue;
-      if (!isWatched(property)) continue;
+      if (!isMonitored(property)) continue;
       if (property.kind === "step" && place.step?.label === NO_STEP) continue;
       const why = violationAt(this.#instance, property, { before: place.before?.state, after: place.state });
       if (why === undefined) continue;
@@ -87,14 +87,14 @@ export class Watch {
 
 type Property = Instance["properties"][number][1];
 
-const isWatched = (property: Property) =>
+const isMonitored = (property: Property) =>
   property.kind === "always" || property.kind === "step" || property.kind === "refines";
 
-function requireWatched({ model, properties }: Instance, name: string): void {
-  const watched = properties.filter(([, property]) => isWatched(property)).map(([other]) => other);
-  if (watched.includes(name)) return;
+function requireMonitored({ model, properties }: Instance, name: string): void {
+  const monitored = properties.filter(([, property]) => isMonitored(property)).map(([other]) => other);
+  if (monitored.includes(name)) return;
   const wrong = properties.some(([other]) => other === name)
     ? `a log cannot decide the property ${JSON.stringify(name)}: use muchado check`
     : `${model.name} has no property ${JSON.stringify(name)}`;
-  throw new MappingError(`${wrong}; for logs, the model has ${watched.join(", ") || "none"}`);
+  throw new MappingError(`${wrong}; for logs, the model has ${monitored.join(", ") || "none"}`);
 }

@@ -3,9 +3,9 @@
 import type { Breakable } from "../explore/paths/breakable.ts";
 import { compareStates, type Instance } from "../model/instance.ts";
 import { Mark } from "./fair-components.ts";
-import type { Pursuit } from "./pursuit.ts";
 import { Stack } from "./stack.ts";
 import type { StateGraph } from "./state-graph.ts";
+import type { ViolationPattern } from "./violation-pattern.ts";
 
 /** The marks of all states, and the marks at which the stem may end. */
 export interface Marked {
@@ -21,19 +21,19 @@ const SLICE = 256;
  * distance from an initial state. Ties go to the least states, compared from the end, so the result does not depend on
  * the number of workers.
  */
-export class WayIn {
+export class ShortestStem {
   readonly #instance: Instance;
   readonly #graph: StateGraph;
-  readonly #pursuit: Pursuit;
+  readonly #pattern: ViolationPattern;
   readonly #marked: Marked;
   readonly #arrived: Uint8Array;
   /** The visited states, by the length of their path from an initial state. */
   readonly #levels: Stack[] = [];
 
-  constructor(instance: Instance, graph: StateGraph, pursuit: Pursuit, marked: Marked) {
+  constructor(instance: Instance, graph: StateGraph, pattern: ViolationPattern, marked: Marked) {
     this.#instance = instance;
     this.#graph = graph;
-    this.#pursuit = pursuit;
+    this.#pattern = pattern;
     this.#marked = marked;
     this.#arrived = new Uint8Array(graph.size);
   }
@@ -42,14 +42,14 @@ export class WayIn {
     const { marks, sought } = this.#marked;
     for (;;) {
       const level = yield* this.#nextLevel();
-      const ends = this.#among(level, (index) => sought.has(marks[index]!));
+      const ends = this.#least(level, (index) => sought.has(marks[index]!));
       if (ends !== undefined) return yield* this.#back(ends);
     }
   }
 
   *#nextLevel(): Breakable<Stack> {
     const [level, depth] = [new Stack(), this.#levels.length];
-    const { starts } = this.#pursuit;
+    const { starts } = this.#pattern;
     const before = starts === "all" ? undefined : this.#levels.at(-1);
     for (let i = 0; i < (before?.length ?? 0); i++) {
       if (i % SLICE === 0) yield;
@@ -71,7 +71,7 @@ export class WayIn {
   }
 
   #isStart(index: number): boolean {
-    const { isInside, isStart, starts } = this.#pursuit;
+    const { isInside, isStart, starts } = this.#pattern;
     if (starts === "first states" && this.#graph.depthOf(index) > 0) return false;
     const state = this.#graph.look(index);
     return isInside(state) && isStart(state);
@@ -79,12 +79,12 @@ export class WayIn {
 
   /** Reconstructs the path backwards from `end`, and returns it in forward order. */
   *#back(end: number): Breakable<readonly number[]> {
-    const way = [end];
+    const stem = [end];
     for (let depth = this.#levels.length - 1; ; depth--) {
-      const [last] = way.slice(-1);
-      if (this.#graph.depthOf(last!) === depth && this.#isStart(last!)) return way.reverse();
+      const [last] = stem.slice(-1);
+      if (this.#graph.depthOf(last!) === depth && this.#isStart(last!)) return stem.reverse();
       yield;
-      way.push(this.#among(this.#levels[depth - 1]!, (index) => this.#leadsTo(index, last!))!);
+      stem.push(this.#least(this.#levels[depth - 1]!, (index) => this.#leadsTo(index, last!))!);
     }
   }
 
@@ -94,7 +94,7 @@ export class WayIn {
   }
 
   /** The least state that passes the test. */
-  #among({ items, length }: Stack, passes: (index: number) => boolean): number | undefined {
+  #least({ items, length }: Stack, passes: (index: number) => boolean): number | undefined {
     let least: number | undefined;
     let state: Int32Array | undefined;
     for (let i = 0; i < length; i++) {

@@ -2,7 +2,7 @@
 
 import { hashText } from "../schema/plain/hash-text.ts";
 
-export class FirstAnswers {
+export class AnswerHashes {
   #numbers = new Int32Array(1024);
   #length = 0;
 
