@@ -1,21 +1,21 @@
-/** What a run that violates a property is told by: why, and where it goes round. */
+/** Describes a lasso for reports: where it loops, and why it violates the property. */
 
-import type { EndlessRun, MetConstraint } from "./endless-run.ts";
+import type { Lasso, MetConstraint } from "./lasso.ts";
 
-/** Where a run goes on for ever. */
+/** The part of a run that repeats for ever. */
 export interface Loop {
-  /** The number of the state that its last step leads back to; that of the last state, where that lasts. */
+  /** The number of the state that the last step returns to; that of the last state if the run stutters there. */
   readonly from: number;
-  /** How it is fair to each action that runs owe something. */
+  /** How the loop satisfies each fairness constraint. */
   readonly fair: readonly MetConstraint[];
 }
 
-export function loopOf({ path, loopSteps, constraints }: EndlessRun): Loop {
+export function loopOf({ path, loopSteps, constraints }: Lasso): Loop {
   return { from: path.steps.length - loopSteps, fair: constraints };
 }
 
 /** Why a run violates a property, in a sentence. */
-export function reasonOf({ path, loopSteps, undone, answer }: EndlessRun): string {
+export function reasonOf({ path, loopSteps, undone, answer }: Lasso): string {
   const told = typeof answer === "string" && answer !== "" ? `: ${answer}` : "";
   const last = path.steps.length;
   if (loopSteps > 0) return `steps ${last - loopSteps + 1} to ${last} repeat for ever${told}`;

@@ -3,7 +3,7 @@
  * `undefined`.
  */
 
-import { Misread } from "../schema/drafts/type.ts";
+import { Misread } from "../schema/drafts/errors.ts";
 import { refusingNames } from "../schema/drafts/unknown-names.ts";
 
 /** Makes a choice from `values`, each mapped by `shown`. Missing parameters are `undefined` until they are assigned. */

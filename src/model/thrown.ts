@@ -1,6 +1,6 @@
 /** Formats thrown values for error messages. */
 
-import { show } from "../schema/drafts/type.ts";
+import { show } from "../schema/drafts/errors.ts";
 
 /** Converts any thrown value to text, including values that have no string conversion. */
 export function thrownText(thrown: unknown): string {

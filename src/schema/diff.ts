@@ -1,7 +1,8 @@
-/** What changed between two values of a type, part by part, down to the parts of immutable values. */
+/** Lists the differences between two values of a type, as a trace shows them for each step. */
 
-import { type AnyType, join } from "./drafts/type.ts";
-import { isKept, unlike, without } from "./plain/without.ts";
+import { join } from "./drafts/errors.ts";
+import type { AnyType } from "./drafts/type.ts";
+import { startsWithRest, without, withoutCommonEnds } from "./plain/without.ts";
 import { CellsPlace, elementPath, RowsPlace } from "./types/array.ts";
 import { InternedType } from "./types/interned.ts";
 import { ListPlace } from "./types/list.ts";
@@ -13,11 +14,11 @@ import { OptionType, SequenceType } from "./types/values.ts";
 import { WideType } from "./types/wide.ts";
 
 /**
- * One line a changed part: `acceptors[n1].promised: 0 → 1`, `sent.promise: + promise{from: n1, ballot: 1}`,
- * `log[0].ballot: 1 → 2`. Each begins with the path of a field, goes on to a part of it perhaps, and ends in what changed.
+ * One line for each changed part, also inside immutable values: `acceptors[n1].promised: 0 → 1`, `sent.promise: +
+ * promise{from: n1, ballot: 1}`, `log[0].ballot: 1 → 2`. Each line gives the path and then the change.
  */
 export function diff(type: AnyType, before: unknown, after: unknown, path = ""): string[] {
-  // States of a trace share what did not change, so that a step costs no more than it does.
+  // The states of a trace share their unchanged parts, so the cost depends only on what a step changed.
   if (before === after) return [];
   if (type instanceof RecordPlace || type instanceof RecordValueType)
     return diffFields(type.fields, before, after, path);
@@ -28,7 +29,7 @@ export function diff(type: AnyType, before: unknown, after: unknown, path = ""):
   }
   if (type instanceof SetPlace || type instanceof SubsetType) {
     const item: AnyType = type instanceof SetPlace ? type.item : type.of;
-    const [was, is] = unlike(before as unknown[], after as unknown[]).map((elements) =>
+    const [was, is] = withoutCommonEnds(before as unknown[], after as unknown[]).map((elements) =>
       elements.map((element) => item.print(element)),
     );
     return moved(path, without(was!, is!), without(is!, was!));
@@ -42,7 +43,7 @@ export function diff(type: AnyType, before: unknown, after: unknown, path = ""):
   if (type instanceof WideType) return diff(type.of, before, after, path);
   if (type instanceof InternedType) {
     const [was, is] = [before, after].map((value) => type.print(value).split(PART));
-    // Of a value that is printed in short, what changed may not be there to be seen.
+    // A custom printer may omit the part that changed.
     if (was!.join(PART) === is!.join(PART)) return [];
     return diffTexts(was!, is!, path) ?? whole;
   }
@@ -65,7 +66,10 @@ function diffFields(
   });
 }
 
-/** Items that left at the front and came at the end, or that changed where they are; neither says it of other changes. */
+/**
+ * Describes a list's change as removals at the front and additions at the end, or as changes in place; else
+ * `undefined`.
+ */
 function diffItems(
   item: AnyType,
   was: readonly unknown[],
@@ -76,16 +80,16 @@ function diffItems(
   for (let gone = 0; gone <= was.length; gone++) {
     const kept = was.length - gone;
     if (kept === 0 && gone > 0 && is.length > 0) break;
-    if (isKept(before!, after!, gone)) return moved(path, before!.slice(0, gone), after!.slice(kept));
+    if (startsWithRest(before!, after!, gone)) return moved(path, before!.slice(0, gone), after!.slice(kept));
   }
   if (was.length !== is.length) return undefined;
   return was.flatMap((value, i) => diff(item, value, is[i], `${path}[${i}]`));
 }
 
-/** What divides the parts of a value whose type is not known, as printed. */
+/** The separator between the parts of a printed interned value. */
 const PART = "; ";
 
-/** The printed parts that are others; nothing where none is the same. */
+/** Describes which printed parts were removed and added; `undefined` if only their order differs. */
 function diffTexts(was: readonly string[], is: readonly string[], path: string): string[] | undefined {
   const [gone, come] = [without(was, is), without(is, was)].map((parts) => parts.join(PART));
   if (gone === "" && come === "") return undefined;

@@ -1,46 +1,38 @@
-/** Logs as events of a model: what there is in one, and the events of each node in their order. */
+/** Reads a log twice: first to count its events and find the bounds, then as one ordered stream of events per node. */
 
 import type { Breakable } from "../explore/paths/breakable.ts";
-import { kindOf } from "../schema/drafts/type.ts";
-import { asked, knownOf, told, wrong } from "./answers.ts";
-import { FirstAnswers } from "./first-answers.ts";
-import { type Known, type Logged, type Mapping, MappingError } from "./mapping.ts";
-
-/** An event with where it stands: `server.log:17`. */
-export interface LoggedEvent {
-  readonly value: Logged;
-  readonly place: string;
-  /** The file it is in, where there are several. */
-  readonly file?: string;
-}
+import { kindOf } from "../schema/drafts/errors.ts";
+import { AnswerHashes } from "./answer-hashes.ts";
+import { callMapping, describeValue, knownOf, mappingError } from "./call-mapping.ts";
+import { type Known, type LoggedEvent, type Mapping, MappingError } from "./mapping.ts";
 
 /** An event that has to be explained. */
 export interface ModelEvent extends LoggedEvent {
-  /** What it can be. */
+  /** The steps that it may stand for. */
   readonly known: readonly Known[];
   /** Index of its node. */
   readonly node: number;
-  /** Its place in the log, among those that have to be explained. */
+  /** Its position among the events that have to be explained. */
   readonly number: number;
   readonly time: number | undefined;
   readonly clock: { readonly [node: string]: number } | undefined;
 }
 
-/** What a first reading of a log tells. */
+/** The result of the first reading of a log. */
 export interface Survey {
   /** Events that have to be explained. */
   readonly events: number;
-  /** Events that are none of the model's. */
+  /** Events that the mapping ignores. */
   readonly others: number;
   /** How many events each node has. */
   readonly nodes: ReadonlyMap<string, number>;
-  /** The largest of the bounds that events need. */
+  /** For each bound, the largest value that an event needs. */
   readonly bounds: { readonly [bound: string]: number };
-  /** What each event was, and whose. */
-  readonly answers: FirstAnswers;
+  /** Hashes of the mapping's answers: the steps and the node of each event. */
+  readonly answers: AnswerHashes;
 }
 
-/** Events that are read at once. */
+/** How many events are read between two progress reports. */
 const MANY = 1000;
 
 /** Reads a log for the first time.  @throws MappingError */
@@ -51,7 +43,7 @@ export function* survey(
 ): Breakable<Survey> {
   const nodes = new Map<string, number>();
   const bounds: { [bound: string]: number } = {};
-  const answers = new FirstAnswers();
+  const answers = new AnswerHashes();
   let [events, others] = [0, 0];
   for (const event of log) {
     if ((events + others) % MANY === 0) {
@@ -68,18 +60,18 @@ export function* survey(
     const node = nodeOf(mapping, event);
     answers.add([known, node]);
     nodes.set(node, (nodes.get(node) ?? 0) + 1);
-    const needed = asked(event, "bounds", () => mapping.bounds?.(event.value)) ?? {};
+    const needed = callMapping(event, "bounds", () => mapping.bounds?.(event.value)) ?? {};
     for (const [name, value] of Object.entries(needed)) {
       if (value === undefined) continue;
       if (!Number.isSafeInteger(value))
-        throw wrong(event, `bounds has ${name}: ${kindOf(value)}, no whole number`);
+        throw mappingError(event, `bounds has ${name}: ${kindOf(value)}, which is not a whole number`);
       bounds[name] = Math.max(bounds[name] ?? value, value);
     }
   }
   return { events, others, nodes, bounds, answers };
 }
 
-/** The events of a log by node. They are read as they are asked for, and forgotten when they are told to be. */
+/** The events of a log, by node. They are read on demand, and kept until {@link forget} drops them. */
 export class Streams {
   readonly names: readonly string[];
   readonly #counts: readonly number[];
@@ -89,8 +81,8 @@ export class Streams {
   /** How many events of each queue were forgotten. */
   readonly #gone: number[];
   readonly #latest: number[];
-  readonly #answers: FirstAnswers;
-  /** How many events were read, those that are none of the model's included. */
+  readonly #answers: AnswerHashes;
+  /** How many events were read, including ignored ones. */
   #readEvents = 0;
   #number = 0;
 
@@ -105,7 +97,7 @@ export class Streams {
     this.#latest = this.names.map(() => -Infinity);
   }
 
-  /** The event that comes after `i` others of a node; `undefined` at the end. */
+  /** Event `i` of a node, counted from 0; `undefined` past its last. */
   at(node: number, i: number): ModelEvent | undefined {
     if (i >= this.#counts[node]!) return undefined;
     const place = i - this.#gone[node]!;
@@ -153,12 +145,15 @@ export class Streams {
     });
   }
 
-  /** The time of an event; where a clock was set back, that of the event before it. */
+  /** The time of an event. If the node's clock went backwards, this is the time of its previous event. */
   #timeOf(event: LoggedEvent, node: number): number | undefined {
     if (this.#mapping.time === undefined) return undefined;
-    const time = asked(event, "time", () => this.#mapping.time!(event.value));
+    const time = callMapping(event, "time", () => this.#mapping.time!(event.value));
     if (typeof time !== "number" || Number.isNaN(time))
-      throw wrong(event, `time is ${told(time)}: return milliseconds, such as Date.parse(event.time)`);
+      throw mappingError(
+        event,
+        `time is ${describeValue(time)}: return milliseconds, such as Date.parse(event.time)`,
+      );
     this.#latest[node] = Math.max(this.#latest[node]!, time);
     return this.#latest[node];
   }
@@ -166,17 +161,18 @@ export class Streams {
 
 function nodeOf(mapping: Mapping, event: LoggedEvent): string {
   if (mapping.node === undefined) return event.file ?? "";
-  const node: unknown = asked(event, "node", () => mapping.node!(event.value));
+  const node: unknown = callMapping(event, "node", () => mapping.node!(event.value));
   if (typeof node === "string" || typeof node === "number") return String(node);
-  throw wrong(event, `node is ${told(node)}: return a name or a number`);
+  throw mappingError(event, `node is ${describeValue(node)}: return a name or a number`);
 }
 
 function clockOf(mapping: Mapping, event: LoggedEvent): ModelEvent["clock"] {
   if (mapping.clock === undefined) return undefined;
-  const clock: unknown = asked(event, "clock", () => mapping.clock!(event.value));
+  const clock: unknown = callMapping(event, "clock", () => mapping.clock!(event.value));
   if (typeof clock !== "object" || clock === null)
-    throw wrong(event, `clock is ${told(clock)}: return numbers by the names of nodes`);
+    throw mappingError(event, `clock is ${describeValue(clock)}: return numbers by the names of nodes`);
   for (const [name, count] of Object.entries(clock))
-    if (typeof count !== "number") throw wrong(event, `clock has ${name}: ${told(count)}, no number`);
+    if (typeof count !== "number")
+      throw mappingError(event, `clock has ${name}: ${describeValue(count)}, which is not a number`);
   return clock as ModelEvent["clock"];
 }

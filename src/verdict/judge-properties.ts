@@ -11,7 +11,7 @@ import { propertiesNamed } from "../model/instance.ts";
 import { ActionError } from "../model/plain.ts";
 import type { Property, StepProperty } from "../model/property.ts";
 import { violationAt } from "../model/violation.ts";
-import { Misread } from "../schema/drafts/type.ts";
+import { Misread } from "../schema/drafts/errors.ts";
 import { viewOf } from "../trace/abstraction.ts";
 import type { Circumstances } from "./blank-run.ts";
 import type { Failure, Limit, PropertyResult } from "./run.ts";

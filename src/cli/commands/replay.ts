@@ -12,7 +12,7 @@ import { noAnswer } from "../../runner/process/notices.ts";
 import { readTool } from "../../runner/process/tool.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
 import { findTargets, modelFileOf } from "../../runner/targets/targets.ts";
-import { Misread } from "../../schema/drafts/type.ts";
+import { Misread } from "../../schema/drafts/errors.ts";
 import { jsonText } from "../../schema/plain/json-text.ts";
 import { propertyNamed } from "../../trace/document-trace.ts";
 import { boundsOn, faultsOn, type Replay, replay as run } from "../../trace/replay.ts";

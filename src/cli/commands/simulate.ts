@@ -5,7 +5,7 @@ import { ActionError } from "../../model/plain.ts";
 import { printableLines } from "../../report/text/printable.ts";
 import { noAnswer } from "../../runner/process/notices.ts";
 import { simulateTargets } from "../../runner/simulate.ts";
-import { Misread } from "../../schema/drafts/type.ts";
+import { Misread } from "../../schema/drafts/errors.ts";
 import { FAULT } from "../../verdict/exit-codes.ts";
 import type { Typed } from "../options/command-line.ts";
 import { simulateOptions } from "../options/simulate-options.ts";

@@ -15,7 +15,7 @@ import { watchForInterrupts } from "../../runner/process/interrupts.ts";
 import { noAnswer } from "../../runner/process/notices.ts";
 import { readTool } from "../../runner/process/tool.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
-import { Misread } from "../../schema/drafts/type.ts";
+import { Misread } from "../../schema/drafts/errors.ts";
 import { jsonText } from "../../schema/plain/json-text.ts";
 import { documentRun } from "../../trace/run-document.ts";
 import { encodeTrace } from "../../trace/trace-bytes.ts";

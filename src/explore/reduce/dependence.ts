@@ -1,6 +1,6 @@
 /** Computes the dependence relation between moves from the overlap of their footprints. */
 
-import type { Position } from "../../schema/drafts/type.ts";
+import type { Position } from "../../schema/drafts/layout.ts";
 import type { Moves } from "../steps/moves.ts";
 
 /** A set of moves, one bit each. */

@@ -4,7 +4,7 @@ import { guarded, now, watching } from "../../model/audit/audit.ts";
 import { type Instance, internedTypes, propertiesNamed } from "../../model/instance.ts";
 import { initialStates, steps } from "../../model/plain.ts";
 import { type AccessPatterns, areProvidedFor, Unforeseen } from "../../schema/drafts/replaced.ts";
-import { forgetMany } from "../../schema/plain/one-object.ts";
+import { evictIfFull } from "../../schema/plain/hash-consing.ts";
 import { DictionaryFull, type InternedType } from "../../schema/types/interned.ts";
 import { BlockQueue } from "../kernel/block-queue.ts";
 import { compileKernel, edgesFor, type Kernel, type Listener } from "../kernel/kernel.ts";
@@ -323,7 +323,7 @@ export class Search implements Listener {
       if (block < 0) return;
       this.#resumePoint.begin(block);
       // Between blocks, no code holds a value of a state.
-      forgetMany();
+      evictIfFull();
       if (!this.#heap.hasRoom(this.#activity.propertyCalls)) this.#stop(Stop.memory);
       for (let index = block * BLOCK, end = index + fill[block]!; index < end; index++) {
         if (control[Control.stop] !== Stop.none) return;

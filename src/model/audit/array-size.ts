@@ -4,7 +4,7 @@
  */
 
 import { muted } from "../../schema/drafts/alarm.ts";
-import { Misread } from "../../schema/drafts/type.ts";
+import { Misread } from "../../schema/drafts/errors.ts";
 
 export class ArraySizes {
   #asked: { readonly array: object; readonly error: Misread } | undefined;

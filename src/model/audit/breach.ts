@@ -3,7 +3,7 @@
  * before they write.
  */
 
-import { Misread } from "../../schema/drafts/type.ts";
+import { Misread } from "../../schema/drafts/errors.ts";
 
 /** The error for a body that is not deterministic, or that writes before its guards have passed. */
 export class Breach extends Error {}

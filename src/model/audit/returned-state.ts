@@ -4,7 +4,8 @@
  */
 
 import { types } from "node:util";
-import { type AnyType, Misread } from "../../schema/drafts/type.ts";
+import { Misread } from "../../schema/drafts/errors.ts";
+import type { AnyType } from "../../schema/drafts/type.ts";
 import { typesIn } from "../../schema/parts.ts";
 import { RecordPlace } from "../../schema/types/record.ts";
 import type { StoredObjects } from "./lost-writes.ts";

@@ -1,4 +1,6 @@
-import type { Address } from "./type.ts";
+/** Lets bodies replace whole parts of a packed state, as in `s.leader = { … }`. */
+
+import type { Address } from "./layout.ts";
 
 /** What bodies do that costs time to provide for: it is done for models that do it. */
 export interface AccessPatterns {
@@ -42,9 +44,10 @@ export class Unforeseen extends TypeError {
 }
 
 /**
- * The parts that bodies replace whole. A packed state has no room for what a part was, yet a body may still hold its draft, as
- * in a swap. So the field gets another draft, and the old one is *retired*: {@link gone} takes the place of its word indices.
- * Accessors need no test for that. A body that uses a retired draft is interrupted, and runs again on plain data.
+ * Tracks the parts that bodies replace whole. A packed state has no room for the old value, yet a body may still hold
+ * its draft, as in a swap. So the field gets a new draft, and the old one is *retired*: {@link gone} replaces its word
+ * indices, which spares accessors a test. A body that uses a retired draft is interrupted, and runs again on plain
+ * data.
  */
 export class Replaced {
   /** Whether {@link settle} follows each call of a body that replaces something. */
@@ -94,8 +97,8 @@ export class Replaced {
   }
 }
 
-/** The retired drafts of one field. */
-export class Spares {
+/** A pool of the retired drafts of one field, which later calls reuse. */
+export class SpareDrafts {
   readonly #replaced: Replaced;
   readonly #make: () => object;
   readonly #drafts: object[] = [];
@@ -113,7 +116,7 @@ export class Spares {
     this.#make = () => make(path, address);
   }
 
-  /** Takes the field's draft, and returns one that the running body cannot hold. */
+  /** Retires the field's draft, and returns one that the running body cannot be holding. */
   exchange(old: object): object {
     const replaced = this.#replaced;
     if (!replaced.isForeseen) replaced.interrupt("replacesRecords");

@@ -1,10 +1,14 @@
-/** What JSON has, and nothing else: values that are compared by their JSON text, in which others look alike. */
+/**
+ * Checks that a value is pure JSON. Interned values are compared by their JSON text, in which other values would look
+ * alike.
+ */
 
-import { isOneObject } from "./one-object.ts";
+import { isHashConsed } from "./hash-consing.ts";
 
 /**
- * The value itself, or a copy in which parts of the state are what they are now.
- * @throws TypeError that names what in `value` JSON does not have; a field that is `undefined` is one that is not there
+ * Returns the value itself, or a copy in which drafts are replaced by their current contents. A field that is
+ * `undefined` counts as absent.
+ * @throws TypeError naming the part of `value` that JSON cannot represent
  */
 export function asJson<V>(value: V, path: string): V {
   return plain(value, path) as V;
@@ -14,7 +18,7 @@ function plain(value: unknown, path: string): unknown {
   if (value === null || typeof value === "string" || typeof value === "boolean") return value;
   if (typeof value === "number" && Number.isFinite(value)) return value;
   if (typeof value !== "object") throw refusal(value, path);
-  if (isOneObject(value)) return value;
+  if (isHashConsed(value)) return value;
   if ("$path" in value) return JSON.parse(JSON.stringify(value));
   if (Array.isArray(value)) {
     const items = Array.from(value, (item, i) => plain(item, `${path}[${i}]`));

@@ -1,9 +1,11 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import type { Address, AnyType } from "../drafts/type.ts";
+import type { Domain } from "../domain.ts";
+import type { Address } from "../drafts/layout.ts";
+import type { AnyType } from "../drafts/type.ts";
 import { Unit } from "../drafts/unit.ts";
 import type { Head } from "../heads.ts";
-import { asDomain, Chosen, type Domain, elementOf, received, Where } from "../received.ts";
+import { asDomain, Chosen, elementOf, received, Where } from "../received.ts";
 import { bags, channels, node, range, record, set } from "../schema.ts";
 import { RowsPlace } from "../types/array.ts";
 import { ListPlace } from "../types/list.ts";
@@ -80,7 +82,7 @@ describe("the choices of a parameter", () => {
 
   test("are refused where they are no array", () => {
     const nothing = new Chosen<unknown, number>((() => undefined) as never, String);
-    expect(() => nothing.choices(undefined, undefined)).toThrow("what is chosen from is no array");
+    expect(() => nothing.choices(undefined, undefined)).toThrow("`chosen` must return an array");
   });
 
   test("in a bag are its different messages, also where there are more values than are kept in memory", () => {

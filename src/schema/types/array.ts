@@ -1,25 +1,18 @@
 /** Fixed arrays, indexed by nodes, a range, or 0 … n−1. */
 
 import { elementsFrom, hide } from "../drafts/collection.ts";
-import { aimOpen, misshapen } from "../drafts/open-arrays.ts";
+import { OutOfRange } from "../drafts/errors.ts";
+import type { Address, Allocator, Position } from "../drafts/layout.ts";
+import { refuseLength, retargetOpenSource } from "../drafts/open-arrays.ts";
 import { PackedCodes } from "../drafts/packed-codes.ts";
 import { PlainPart } from "../drafts/plain-part.ts";
-import {
-  type Address,
-  type Allocator,
-  aimAt,
-  OutOfRange,
-  Place,
-  type Position,
-  type Scalar,
-  type Slot,
-} from "../drafts/type.ts";
+import { Place, type Scalar, type Slot, targetSource } from "../drafts/type.ts";
 import type { Unit } from "../drafts/unit.ts";
 import { hideIteration, newCells, placesBefore, showElements } from "./array-elements.ts";
 import { EnumerationType, FlagType, OptionType, RangeType } from "./values.ts";
 import { stored } from "./wide.ts";
 
-/** Elements of an array that is compared with what it was after each body. */
+/** The most elements of an open array, since each is compared with its old value after every body. */
 const MOST_OPEN = 64;
 
 /** The draft of an array of values: `s.votes.get(n)`, `s.votes.set(n, "yes")`. */
@@ -60,7 +53,7 @@ export class CellsPlace<V> extends Place<readonly V[], Cells<V>> {
     return this.#run.allocate(space);
   }
 
-  /** Where the i-th element stands. */
+  /** The position of the i-th element. */
   positionOf(address: Address, i: number): Position {
     return this.#run.at(address as Position, i);
   }
@@ -98,15 +91,15 @@ export class CellsPlace<V> extends Place<readonly V[], Cells<V>> {
     return this.opensIn(unit) ? this.#openAccessor(unit) : this.#methodsAccessor(unit);
   }
 
-  aimSource(unit: Unit, draft: string, address?: string): string {
-    const aim = `${draft}.o = ${aimAt(address, "word")};`;
+  retargetSource(unit: Unit, draft: string, address?: string): string {
+    const aim = `${draft}.o = ${targetSource(address, "word")};`;
     // A retired open array keeps its values, and only a later change has to be packed.
     return this.opensIn(unit)
-      ? `${aim} ${draft}.old = ${draft}.cells.slice(0, ${draft}.old.length); ${aimOpen(draft, address)}`
+      ? `${aim} ${draft}.old = ${draft}.cells.slice(0, ${draft}.old.length); ${retargetOpenSource(draft, address)}`
       : aim;
   }
 
-  /** An array of the values themselves; see `open-arrays.ts`. */
+  /** The accessor that gives bodies an ordinary array of decoded values; see `open-arrays.ts`. */
   #openAccessor(unit: Unit): string {
     const run = this.#run;
     const first = this.index.low;
@@ -145,7 +138,7 @@ export class CellsPlace<V> extends Place<readonly V[], Cells<V>> {
         }
         pack() {
           const { cells, old } = this;
-          if (cells.length !== ${length}) ${unit.bind(misshapen, "misshapen")}(this.path, cells, ${length});
+          if (cells.length !== ${length}) ${unit.bind(refuseLength, "refuseLength")}(this.path, cells, ${length});
           ${Array.from({ length: first }, (_, at) => `if (cells[${at}] !== undefined) refuse(${index}, ${at}, this.path + ".index");`).join("\n")}
           ${codes.map((i) => `if (cells[${first + i}] !== old[${first + i}]) { this.put(${i}, cells[${first + i}]); cells[${first + i}] = old[${first + i}]; }`).join("\n")}
         }
@@ -338,11 +331,11 @@ export class RowsPlace<V, D> extends Place<readonly V[], Rows<D>> {
     );
   }
 
-  aimSource(unit: Unit, draft: string, address?: string): string {
+  retargetSource(unit: Unit, draft: string, address?: string): string {
     const [i, isOpen] = [unit.fresh("i"), this.opensIn(unit)];
     const row = isOpen ? `${draft}.rows[${i}]` : `${draft}[${i} + ${this.index.low}]`;
-    return `for (let ${i} = 0; ${i} < ${this.index.size}; ${i}++) { ${this.row.aimSource(unit, row, address && `${address}[${i}]`)} }
-      ${isOpen ? aimOpen(draft, address) : ""}`;
+    return `for (let ${i} = 0; ${i} < ${this.index.size}; ${i}++) { ${this.row.retargetSource(unit, row, address && `${address}[${i}]`)} }
+      ${isOpen ? retargetOpenSource(draft, address) : ""}`;
   }
 
   plain(slot: Slot<readonly V[]>, path: string): Rows<D> {
@@ -365,7 +358,7 @@ export class RowsPlace<V, D> extends Place<readonly V[], Rows<D>> {
   }
 }
 
-/** Whether values are no objects, which a body could change after it has put them into the state. */
+/** Whether the values are primitives. A body could change an object after putting it into the state. */
 function isSimple(type: Scalar<unknown>): boolean {
   return (
     type instanceof RangeType ||
@@ -375,7 +368,7 @@ function isSimple(type: Scalar<unknown>): boolean {
   );
 }
 
-/** The elements of what a body puts in the place of a whole array: of another array's draft, or of plain data. */
+/** The elements of a value that a body assigns to a whole array: another array's draft, or plain data. */
 function rowsFrom(index: RangeType, given: unknown, path: string): unknown[] {
   const all = elementsFrom(given, path);
   const elements = all.length === index.size ? all : all.slice(Math.max(0, index.low));

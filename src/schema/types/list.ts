@@ -7,18 +7,10 @@ import {
   listPrototype,
   requireOneElement,
 } from "../drafts/collection.ts";
+import { OutOfRange, requireAtMost } from "../drafts/errors.ts";
+import type { Address, Allocator, Position } from "../drafts/layout.ts";
 import { PackedCodes } from "../drafts/packed-codes.ts";
-import {
-  type Address,
-  type Allocator,
-  aimAt,
-  OutOfRange,
-  Place,
-  type Position,
-  requireAtMost,
-  type Scalar,
-  type Slot,
-} from "../drafts/type.ts";
+import { Place, type Scalar, type Slot, targetSource } from "../drafts/type.ts";
 import type { Unit } from "../drafts/unit.ts";
 import { stored } from "./wide.ts";
 
@@ -101,7 +93,7 @@ export class ListPlace<V, D> extends Place<readonly V[], D> {
     }`;
   }
 
-  /** Source of statements that add what a table has for each code to `sum`, in their order. */
+  /** Source that hashes the table's entry for each item into `sum`. The result depends on their order. */
   sumSource(words: string, { length, items }: { length: Position; items: Position }, table: string): string {
     const code = this.#items.readSource(words, String(items.word), String(items.shift), "i");
     return `for (let i = 0, n = ${this.#length.readSource(words, String(length.word), String(length.shift), "0")}; i < n; i++)
@@ -202,8 +194,8 @@ export class ListPlace<V, D> extends Place<readonly V[], D> {
     );
   }
 
-  aimSource(_unit: Unit, draft: string, address?: string): string {
-    return `${draft}.lo = ${aimAt(address, "length.word")}; ${draft}.o = ${aimAt(address, "items.word")};`;
+  retargetSource(_unit: Unit, draft: string, address?: string): string {
+    return `${draft}.lo = ${targetSource(address, "length.word")}; ${draft}.o = ${targetSource(address, "items.word")};`;
   }
 
   plain(slot: Slot<readonly V[]>, path: string): D {
@@ -265,7 +257,7 @@ export class ListPlace<V, D> extends Place<readonly V[], D> {
     throw new OutOfRange(`${path} position`, position, length === 0 ? "an empty list" : `0..${length - 1}`);
   }
 
-  /** @throws OutOfRange if no list can have `length`; a longer one than the list has is fine. */
+  /** @throws OutOfRange if `length` is not a natural number. It may exceed the list's length. */
   checkLength(path: string, length: number): void {
     if (!Number.isInteger(length) || length < 0) throw this.#badLength(path, length);
   }

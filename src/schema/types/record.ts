@@ -2,23 +2,11 @@
 
 import { noted } from "../drafts/alarm.ts";
 import { hide } from "../drafts/collection.ts";
+import { join, noField, requireAtMost, show, strayField } from "../drafts/errors.ts";
+import type { Address, Allocator } from "../drafts/layout.ts";
 import { PlainPart } from "../drafts/plain-part.ts";
-import { Spares } from "../drafts/replaced.ts";
-import {
-  type Address,
-  type Allocator,
-  type AnyType,
-  aimAt,
-  join,
-  noField,
-  Place,
-  requireAtMost,
-  Scalar,
-  type Slot,
-  show,
-  strayField,
-  valueFrom,
-} from "../drafts/type.ts";
+import { SpareDrafts } from "../drafts/replaced.ts";
+import { type AnyType, Place, Scalar, type Slot, targetSource, valueFrom } from "../drafts/type.ts";
 import type { Note, Unit } from "../drafts/unit.ts";
 import { recordPrototype } from "../drafts/unknown-names.ts";
 import { RecordValueType } from "./record-values.ts";
@@ -31,9 +19,9 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
   readonly names: readonly string[];
   /** Whether each field is the state of one node, and has its name. */
   readonly isByNode: boolean;
-  /** Whether those nodes are objects, which take no steps and have them taken by others. */
+  /** Whether the fields are shared objects, which take no steps themselves. */
   readonly areObjects: boolean;
-  /** Whose the fields are, one by one, if these are ids. */
+  /** The ids that the fields belong to, in order, if there are any. */
   readonly nodes: NodeType | undefined;
   readonly #volatile: ReadonlySet<string>;
   #value: RecordValueType<V> | undefined;
@@ -52,7 +40,7 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
     this.nodes = nodes;
     const entries = Object.entries(fields);
     if (nodes && (entries.length !== nodes.size || entries.some(([, type]) => type !== entries[0]![1])))
-      throw new RangeError(`the fields of ${nodes.domain} must be as many, and of one type`);
+      throw new RangeError(`there must be one field for each of ${nodes.domain}, all of the same type`);
     for (const [name] of entries) {
       if (!/^[a-z_]\w*$/i.test(name) || name in Object.prototype)
         throw new RangeError(`${JSON.stringify(name)} is not a name for a field`);
@@ -143,11 +131,11 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
     });
   }
 
-  aimSource(unit: Unit, draft: string, address?: string): string {
+  retargetSource(unit: Unit, draft: string, address?: string): string {
     const fields = this.fields.map(([name, type]) =>
       type instanceof Scalar
-        ? `${draft}.o$${name} = ${aimAt(address, `${name}.word`)};`
-        : `${draft}.a$${name} = ${aimAt(address, name)}; ${type.aimSource(unit, `${draft}.$${name}`, address && `${address}.${name}`)}`,
+        ? `${draft}.o$${name} = ${targetSource(address, `${name}.word`)};`
+        : `${draft}.a$${name} = ${targetSource(address, name)}; ${type.retargetSource(unit, `${draft}.$${name}`, address && `${address}.${name}`)}`,
     );
     if (this.isVolatile) fields.push(`${draft}.$eraser = ${address ? `${draft}.own$eraser` : "gone"};`);
     return fields.join(" ");
@@ -185,7 +173,7 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
     return Object.fromEntries(values) as V;
   }
 
-  /** @throws TypeError naming what `value` has and the record does not. */
+  /** @throws TypeError if `value` is not an object, or has a field that the record lacks */
   checkNames(value: unknown, path: string): asserts value is object {
     if (typeof value !== "object" || value === null)
       throw noted(new TypeError(`${path}: ${show(value)} is not a record with ${this.names.join(", ")}`));
@@ -224,9 +212,9 @@ export function forget(...given: [object]): void {
 
 /** Writes the initial values of a record's volatile fields. */
 class Eraser {
-  /** Bits to be written, by what, in which words. */
+  /** For each word to write: the mask of the bits to keep, and the bits to set. */
   readonly writes: readonly { word: number; keep: number; bits: number }[];
-  /** The words that are read, since volatile fields stand inside values there. */
+  /** The words that must be read first, because volatile fields are nested in their values. */
   readonly reads: readonly number[];
   readonly #words: Int32Array;
   readonly #type: RecordPlace<object, unknown>;
@@ -259,7 +247,7 @@ class Eraser {
 const eraserNote = (note: Note): string =>
   `for (const { word, keep } of this.$eraser.writes) { ${note("word", "~keep")} }`;
 
-/** What a draft needs for a field, by names that nobody sees, with the sources of their values. */
+/** The hidden properties that a draft needs for a field, with the sources of their values. */
 function hiddenSource(unit: Unit, field: string, type: AnyType): [name: string, value: string][] {
   if (type instanceof Scalar)
     return [
@@ -307,12 +295,12 @@ function copySource(
 function replaceSource(unit: Unit, field: string, type: Place<unknown, unknown>): string {
   if (unit.onlyLooks) return "readonly();";
   const { read, write } = copySource(unit, "this", [field, type], "value");
-  const spares = `new ${unit.bind(Spares, "Spares")}(replaced, ${type.accessor(unit)}, join(this.$path, "${field}"), address)`;
+  const spares = `new ${unit.bind(SpareDrafts, "SpareDrafts")}(replaced, ${type.accessor(unit)}, join(this.$path, "${field}"), address)`;
   return `${read}
     const { gone } = replaced, old = this.$${field}, address = this.a$${field};
     if (address === gone) replaced.interrupt("keepsReplaced");
     const next = this.$${field} = (this.s$${field} ??= ${spares}).exchange(old);
-    ${type.aimSource(unit, "old")} ${type.aimSource(unit, "next", "address")}
+    ${type.retargetSource(unit, "old")} ${type.retargetSource(unit, "next", "address")}
     ${write}`;
 }
 

@@ -1,6 +1,7 @@
 /**
- * Sets of values, and bags (multisets). A small domain is stored as one bit an element; a large one, when the model
- * says how many elements there can be at most, as that many codes in ascending order, so that equal sets are equal bits.
+ * Sets and bags (multisets) of values. A set over a small domain takes one bit for each possible element. Over a large
+ * domain, the model declares a capacity, and the set stores up to that many codes. They are sorted, so that equal sets
+ * have equal bits.
  */
 
 import { noted } from "../drafts/alarm.ts";
@@ -11,17 +12,10 @@ import {
   requireOneElement,
   setPrototype,
 } from "../drafts/collection.ts";
-import {
-  type Address,
-  type Allocator,
-  aimAt,
-  Place,
-  type Position,
-  type Scalar,
-  type Slot,
-} from "../drafts/type.ts";
+import type { Address, Allocator, Position } from "../drafts/layout.ts";
+import { Place, type Scalar, type Slot, targetSource } from "../drafts/type.ts";
 import { missing, type Note, overflow, type Unit, unmatched } from "../drafts/unit.ts";
-import { countFirst, LongList, spliced } from "../plain/long-list.ts";
+import { LongList, partitionPoint, spliced } from "../plain/long-list.ts";
 import { RecordValueType } from "./record-values.ts";
 import type { Elements } from "./set-drafts.ts";
 import { Bits, SortedCodes, type Storage } from "./set-storage.ts";
@@ -35,11 +29,11 @@ export interface SetOptions {
 /** Domains beyond this many elements need a capacity. */
 const DENSE = 1024;
 
-/** A set, a set of messages, or a bag, by the methods that its draft `D` offers. */
+/** A set, a set of messages, or a bag. The draft type `D` determines which methods a model sees. */
 export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
   readonly item: Scalar<V>;
   readonly isBag: boolean;
-  /** Whether a body or a property has looked into plain data of the set, and not just been given an element. */
+  /** Whether a body or a property has queried the set's plain data, rather than just received an element. */
   isLookedInto = false;
   readonly #packed: Storage | undefined;
 
@@ -100,12 +94,12 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
     return this.#packed instanceof Bits ? this.#packed.at(address as Position, code) : undefined;
   }
 
-  /** The codes of the elements, where they have no bits of their own. */
+  /** The storage of the set if it is a sorted list of codes, and `undefined` otherwise. */
   get sparse(): SortedCodes | undefined {
     return this.#packed instanceof SortedCodes ? this.#packed : undefined;
   }
 
-  /** Whether `some` and its like read all elements before they call a test, which may therefore change the set. */
+  /** Whether `some`, `every` and the like read all elements before they call the test, which may then change the set. */
   get isReadAtOnce(): boolean {
     return this.#packed === undefined || (this.#packed instanceof Bits && this.#packed.isShort);
   }
@@ -117,7 +111,7 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
     const o = unit.bind({ count: at.count!.word, codes: at.codes!.word }, "words");
     const b = unit.bind({ count: at.count!.shift, codes: at.codes!.shift }, "shifts");
     if (!this.isBag) return this.#storage.each(words, o, b, body);
-    // Copies stand side by side.
+    // Copies are adjacent, because the codes are sorted.
     const previous = unit.fresh("previous");
     const unlessCopy = (code: string): string =>
       `if (${code} !== ${previous}) { ${previous} = ${code}; ${body(code)} }`;
@@ -184,12 +178,15 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
       clear() { ${unit.writes({ note: () => "", write: "for (const value of this.values()) this.$remove(value);" })} }`;
   }
 
-  aimSource(_unit: Unit, draft: string, address?: string): string {
-    if (this.sparse === undefined) return `${draft}.o = ${aimAt(address, "word")};`;
+  retargetSource(_unit: Unit, draft: string, address?: string): string {
+    if (this.sparse === undefined) return `${draft}.o = ${targetSource(address, "word")};`;
     return `${draft}.o = ${address ? `{ count: ${address}.count.word, codes: ${address}.codes.word }` : "gone"};`;
   }
 
-  /** The leading fields given make a range of codes; the others are compared as digits of each code in it. */
+  /**
+   * Source of `match`. The given leading fields select a range of codes; the others are compared as digits of each
+   * code.
+   */
   #matchSource(unit: Unit): string {
     const { item } = this;
     if (item instanceof WideType) {
@@ -230,7 +227,7 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
       return undefined;`;
   }
 
-  /** Where the names are not those of the fields given, something is wrong with them, or they are a draft's. */
+  /** Source that counts the names in a pattern. A mismatch means a wrong name or a draft, so the full check then runs. */
   #checkNamesSource(unit: Unit): string {
     const { item } = this;
     if (!(item instanceof RecordValueType)) return "";
@@ -251,14 +248,14 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
       this.isLookedInto = true;
       return slot.get();
     };
-    /** Where the first element stands that does not come before `sought`, and whether it is equal. */
+    /** The position of the first element that is not less than `sought`, and whether it equals `sought`. */
     const placeOf = (sought: V): { readonly at: number; readonly isThere: boolean } => {
       const elements = slot.get();
       const isBefore = (element: V): boolean => item.compareValues(element, sought) < 0;
       const at =
         elements instanceof LongList
           ? elements.count(isBefore)
-          : countFirst(elements.length, (i) => isBefore(elements[i]!));
+          : partitionPoint(elements.length, (i) => isBefore(elements[i]!));
       return { at, isThere: at < elements.length && item.compareValues(elements.at(at)!, sought) === 0 };
     };
     const position = (value: V): number => {
@@ -336,11 +333,13 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
 const oneElementSource = (unit: Unit, method: string): string =>
   `if (arguments.length > 1) ${unit.bind(requireOneElement, "requireOne")}(this.$path, "${method}", arguments);`;
 
-/** @throws TypeError for fields to look for, which only `match` takes */
+/** Wraps a predicate.  @throws TypeError if `test` is not a function; only `match` takes fields */
 function asked<V>(test: (value: V) => unknown, path: string): (value: V) => unknown {
   if (typeof test === "function") return (value) => test(value);
   throw noted(
-    new TypeError(`${path} is asked by functions, such as (one) => one.x === 1; only match takes fields`),
+    new TypeError(
+      `${path} must be queried with a function, such as (one) => one.x === 1; only match takes fields`,
+    ),
   );
 }
 

@@ -1,6 +1,7 @@
 /** The callbacks through which a strict draft reports what model code does with it. */
 
-import type { AnyType, OutOfRange } from "../../../schema/drafts/type.ts";
+import type { OutOfRange } from "../../../schema/drafts/errors.ts";
+import type { AnyType } from "../../../schema/drafts/type.ts";
 
 /** A mutable part of the state, as a strict draft shows it. */
 export interface Part {

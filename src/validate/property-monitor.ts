@@ -1,4 +1,4 @@
-/** Looks at the properties of a model along a run. */
+/** Evaluates the safety properties of a model along the run that explains a log. */
 
 import type { Instance } from "../model/instance.ts";
 import { propertiesNamed } from "../model/instance.ts";
@@ -12,39 +12,39 @@ import { type Place, wayBack } from "./search.ts";
 export interface LoggedViolation {
   readonly property: string;
   readonly why: string;
-  /** The last event that was explained by then; none for a first state. */
+  /** The last event explained before the violation; `undefined` in an initial state. */
   readonly event: ModelEvent | undefined;
 }
 
-/** Every state is looked at up to this many events; then fewer and fewer, since there is more and more to look at in each. */
+/** Every state is checked up to this many events. Later checks become rarer, because the states keep growing. */
 const ALL_UP_TO = 1000;
 
-/** What was found on the way to a place. */
+/** The results of the checks on the path to a place. */
 interface Findings {
   readonly violations: readonly LoggedViolation[];
-  /** How many places were looked at. */
+  /** How many places were checked. */
   readonly asked: number;
-  /** The events and filled-in steps up to the last of them. */
+  /** The numbers of events and of filled-in steps at the last check. */
   readonly count: number;
   readonly filled: number;
 }
 
 const NOTHING: Findings = { violations: [], asked: 0, count: -Infinity, filled: 0 };
 
-export class Watch {
+export class PropertyMonitor {
   readonly #instance: Instance;
   readonly #properties: Instance["properties"];
-  /** By place, so that what was found on a way is given up with it. */
+  /** Keyed by place, so that backtracking discards the findings of an abandoned path. */
   readonly #findings = new WeakMap<Place, Findings>();
 
-  /** @throws MappingError for a name that is not of a property that a log can violate */
+  /** @throws MappingError if a name is not that of a property which a log can violate */
   constructor(instance: Instance, named: readonly string[] | undefined) {
-    for (const name of named ?? []) requireWatched(instance, name);
+    for (const name of named ?? []) requireMonitored(instance, name);
     this.#instance = instance;
     this.#properties = propertiesNamed(instance, named ?? instance.defaultProperties);
   }
 
-  /** Looks at the steps that led to a place, from where its way leaves those that are known. */
+  /** Checks the steps on the path to `place` that earlier calls have not covered. */
   look(place: Place): Findings {
     const gap = place.count <= ALL_UP_TO ? 0 : 10 * (place.count / ALL_UP_TO) ** 2;
     const since: Place[] = [];
@@ -61,7 +61,7 @@ export class Watch {
     return findings;
   }
 
-  /** What was found on the way to a place, once that was looked at too. */
+  /** The findings of the whole run. The last place is always checked. */
   end(place: Place): Pick<Findings, "violations" | "asked"> {
     const findings = this.look(place);
     const isAsked = findings.count === place.count && findings.filled === place.filled;
@@ -73,7 +73,7 @@ export class Watch {
     const violations = [...before.violations];
     for (const [name, property] of this.#properties) {
       if (violations.some((violation) => violation.property === name)) continue;
-      if (!isWatched(property)) continue;
+      if (!isMonitored(property)) continue;
       if (property.kind === "step" && place.step?.label === NO_STEP) continue;
       const why = violationAt(this.#instance, property, { before: place.before?.state, after: place.state });
       if (why === undefined) continue;
@@ -87,14 +87,14 @@ export class Watch {
 
 type Property = Instance["properties"][number][1];
 
-const isWatched = (property: Property) =>
+const isMonitored = (property: Property) =>
   property.kind === "always" || property.kind === "step" || property.kind === "refines";
 
-function requireWatched({ model, properties }: Instance, name: string): void {
-  const watched = properties.filter(([, property]) => isWatched(property)).map(([other]) => other);
-  if (watched.includes(name)) return;
+function requireMonitored({ model, properties }: Instance, name: string): void {
+  const monitored = properties.filter(([, property]) => isMonitored(property)).map(([other]) => other);
+  if (monitored.includes(name)) return;
   const wrong = properties.some(([other]) => other === name)
     ? `a log cannot decide the property ${JSON.stringify(name)}: use muchado check`
     : `${model.name} has no property ${JSON.stringify(name)}`;
-  throw new MappingError(`${wrong}; for logs, the model has ${watched.join(", ") || "none"}`);
+  throw new MappingError(`${wrong}; for logs, the model has ${monitored.join(", ") || "none"}`);
 }

@@ -1,38 +1,39 @@
-/** The shortest way on which a violating run comes to where it can stay. */
+/** Finds the stem of a lasso: the shortest path of a violating run to a state where it can stay. */
 
 import type { Breakable } from "../explore/paths/breakable.ts";
 import { compareStates, type Instance } from "../model/instance.ts";
 import { Mark } from "./fair-components.ts";
-import type { Pursuit } from "./pursuit.ts";
 import { Stack } from "./stack.ts";
 import type { StateGraph } from "./state-graph.ts";
+import type { ViolationPattern } from "./violation-pattern.ts";
 
-/** What became of all states, and the marks of those that are looked for. */
+/** The marks of all states, and the marks at which the stem may end. */
 export interface Marked {
   readonly marks: Int32Array;
   readonly sought: ReadonlySet<number>;
 }
 
-/** States between two moments at which the search can be broken off. */
+/** How many states are expanded between two chances to interrupt the search. */
 const SLICE = 256;
 
 /**
- * From a start on, in order: states inside up to one that is sought. Of all such ways, the shortest from a first state on, and of
- * those the one with the least states, counted from the end: the same for any number of workers.
+ * A breadth-first search from the start states, through states inside, to a state with a sought mark. It minimizes the
+ * distance from an initial state. Ties go to the least states, compared from the end, so the result does not depend on
+ * the number of workers.
  */
-export class WayIn {
+export class ShortestStem {
   readonly #instance: Instance;
   readonly #graph: StateGraph;
-  readonly #pursuit: Pursuit;
+  readonly #pattern: ViolationPattern;
   readonly #marked: Marked;
   readonly #arrived: Uint8Array;
-  /** States come to, by how many steps it takes from a first state. */
+  /** The visited states, by the length of their path from an initial state. */
   readonly #levels: Stack[] = [];
 
-  constructor(instance: Instance, graph: StateGraph, pursuit: Pursuit, marked: Marked) {
+  constructor(instance: Instance, graph: StateGraph, pattern: ViolationPattern, marked: Marked) {
     this.#instance = instance;
     this.#graph = graph;
-    this.#pursuit = pursuit;
+    this.#pattern = pattern;
     this.#marked = marked;
     this.#arrived = new Uint8Array(graph.size);
   }
@@ -41,14 +42,14 @@ export class WayIn {
     const { marks, sought } = this.#marked;
     for (;;) {
       const level = yield* this.#nextLevel();
-      const ends = this.#among(level, (index) => sought.has(marks[index]!));
+      const ends = this.#least(level, (index) => sought.has(marks[index]!));
       if (ends !== undefined) return yield* this.#back(ends);
     }
   }
 
   *#nextLevel(): Breakable<Stack> {
     const [level, depth] = [new Stack(), this.#levels.length];
-    const { starts } = this.#pursuit;
+    const { starts } = this.#pattern;
     const before = starts === "all" ? undefined : this.#levels.at(-1);
     for (let i = 0; i < (before?.length ?? 0); i++) {
       if (i % SLICE === 0) yield;
@@ -70,20 +71,20 @@ export class WayIn {
   }
 
   #isStart(index: number): boolean {
-    const { isInside, isStart, starts } = this.#pursuit;
+    const { isInside, isStart, starts } = this.#pattern;
     if (starts === "first states" && this.#graph.depthOf(index) > 0) return false;
     const state = this.#graph.look(index);
     return isInside(state) && isStart(state);
   }
 
-  /** From the end of the way to its start, then turned round. */
+  /** Reconstructs the path backwards from `end`, and returns it in forward order. */
   *#back(end: number): Breakable<readonly number[]> {
-    const way = [end];
+    const stem = [end];
     for (let depth = this.#levels.length - 1; ; depth--) {
-      const [last] = way.slice(-1);
-      if (this.#graph.depthOf(last!) === depth && this.#isStart(last!)) return way.reverse();
+      const [last] = stem.slice(-1);
+      if (this.#graph.depthOf(last!) === depth && this.#isStart(last!)) return stem.reverse();
       yield;
-      way.push(this.#among(this.#levels[depth - 1]!, (index) => this.#leadsTo(index, last!))!);
+      stem.push(this.#least(this.#levels[depth - 1]!, (index) => this.#leadsTo(index, last!))!);
     }
   }
 
@@ -92,8 +93,8 @@ export class WayIn {
     return this.#graph.targets.subarray(0, this.#graph.count).includes(next);
   }
 
-  /** The least of the states that pass. */
-  #among({ items, length }: Stack, passes: (index: number) => boolean): number | undefined {
+  /** The least state that passes the test. */
+  #least({ items, length }: Stack, passes: (index: number) => boolean): number | undefined {
     let least: number | undefined;
     let state: Int32Array | undefined;
     for (let i = 0; i < length; i++) {
