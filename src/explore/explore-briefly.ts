@@ -66,7 +66,7 @@ export function exploreBriefly(
 }
 
 /** A search that ends before it begins, since a body keeps answers; `undefined` where none was found to. */
-export function exploreKeeping(instance: Instance): BriefExploration | undefined {
+export function auditBeforeSearch(instance: Instance): BriefExploration | undefined {
   // What gives an account of its steps was compiled from a program, which can keep nothing.
   if (instance.account !== undefined) return undefined;
   try {

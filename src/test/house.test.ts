@@ -92,7 +92,11 @@ const DOORS = [
 const MATCHERS = ["src/embed/vitest.ts", "src/embed/jest.ts"];
 const LONGEST_FILE_LINES = 400;
 /** Of a folder, without its tests. */
-const MOST_FILES = 25;
+const MOST_FILES = 20;
+/** The command line only reads options and shows results. */
+const MOST_CLI_LINES = 4000;
+/** Stored files name the built-in mutants by a digest of these two files' bundle, so their code cannot move. */
+const TOLERATED_CIRCLE = ["models/catalog.ts", "models/implementations.ts"];
 
 describe("the house", () => {
   test("has only the rooms of its plan", () => {
@@ -135,6 +139,37 @@ describe("the house", () => {
         );
     });
     expect(wrong).toEqual([]);
+  });
+
+  test("has no files that import each other in a circle", () => {
+    const files = ["src", "models", "properties", "bench", "build"].flatMap((folder) =>
+      filesIn(folder, ".ts"),
+    );
+    const imports = new Map(files.filter((file) => !isTest(file)).map((file) => [file, importsOf(file)]));
+    const circles: string[][] = [];
+    const done = new Set<string>();
+    const visit = (file: string, path: readonly string[]): void => {
+      if (path.includes(file)) circles.push(path.slice(path.indexOf(file)).sort());
+      else if (!done.has(file)) for (const next of new Set(imports.get(file))) visit(next, [...path, file]);
+      done.add(file);
+    };
+    for (const file of imports.keys()) visit(file, []);
+    expect(circles).toEqual([TOLERATED_CIRCLE]);
+  });
+
+  test("keeps its tests in test folders, which no source imports", () => {
+    expect(engine.filter((file) => file.endsWith(".test.ts") || importsOf(file).some(isTest))).toEqual([]);
+  });
+
+  test("has one door to the old formats", () => {
+    const isOld = (file: string): boolean => file.startsWith("src/runner/old-formats/");
+    const used = engine.flatMap((file) => (isOld(file) ? [] : importsOf(file).filter(isOld)));
+    expect([...new Set(used)]).toEqual(["src/runner/old-formats/old-formats.ts"]);
+  });
+
+  test("has a thin command line", () => {
+    const lines = engine.flatMap((file) => (file.startsWith("src/cli/") ? read(file).split("\n") : []));
+    expect(lines.length).toBeLessThan(MOST_CLI_LINES);
   });
 
   test("is entered by models and properties through its doors", () => {

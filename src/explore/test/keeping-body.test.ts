@@ -3,7 +3,7 @@ import { findCachedAnswers } from "../../model/audit/audit.ts";
 import { instantiate } from "../../model/instance.ts";
 import { model, system } from "../../model/model.ts";
 import { array, range, record } from "../../schema/schema.ts";
-import { exploreKeeping } from "../explore-briefly.ts";
+import { auditBeforeSearch } from "../explore-briefly.ts";
 import { counters, type Draft } from "./fixtures/counters.ts";
 
 type Guard = (s: Draft) => boolean;
@@ -31,7 +31,7 @@ function keeping(key: (s: Draft) => string): Guard {
 }
 
 test("A body that keeps answers by less than they depend on is found, before a search misses steps by it", () => {
-  const fault = exploreKeeping(returning(keeping(({ x }) => `${x}`)))?.exploration.fault;
+  const fault = auditBeforeSearch(returning(keeping(({ x }) => `${x}`)))?.exploration.fault;
   expect(fault?.message).toMatch(/^action back looked at other parts of the state when it was run again/);
 });
 

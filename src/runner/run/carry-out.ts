@@ -1,6 +1,6 @@
 /** Carries out one planned run, stage by stage. Every entry point reaches its verdicts through this file. */
 
-import { exploreKeeping } from "../../explore/explore-briefly.ts";
+import { auditBeforeSearch } from "../../explore/explore-briefly.ts";
 import { withTheorem } from "../../verdict/blank-run.ts";
 import { brokenRun, unbegunRun } from "../../verdict/broken-run.ts";
 import { buildTraces } from "../../verdict/build-traces.ts";
@@ -42,7 +42,7 @@ async function runStages(context: RunContext): Promise<Run> {
  * the search. The rest of the audit needs reachable states, so each engine makes it at the end of its search.
  */
 function audit({ plan, hasMoment }: RunContext): FinishedSearch | undefined {
-  return hasMoment ? exploreKeeping(plan.instance) : undefined;
+  return hasMoment ? auditBeforeSearch(plan.instance) : undefined;
 }
 
 /** The reductions to search with, best first: symmetry is added where it pays, unless checkpoints fix the states. */
