@@ -1,6 +1,6 @@
 /** The test of the house: what its plan promises and no compiler checks. */
 
-import { readdirSync, readFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { basename, dirname, join, normalize } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
@@ -224,6 +224,13 @@ describe("the house", () => {
       (folder) => folders.filter((other) => other === folder).length > MOST_FILES,
     );
     expect([...new Set(crowded)]).toEqual([]);
+  });
+
+  test("has every file and folder that its design names", () => {
+    const named = [...read("docs/design.md").matchAll(/`([a-z-]+\/[a-z0-9./-]+)`/g)].map(([, path]) => path!);
+    const isThere = (path: string): boolean =>
+      existsSync(join(root, "src", path)) || existsSync(join(root, path));
+    expect(named.filter((path) => !/^(muchado|test\/fixtures)/.test(path) && !isThere(path))).toEqual([]);
   });
 
   test("has no open ends", () => {
