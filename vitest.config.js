@@ -9,9 +9,15 @@ const tests = ["src", "models", "properties", "bench"].flatMap((folder) =>
     .map((file) => `dist/${folder}/${file.replaceAll("\\", "/").replace(/\.ts$/, ".js")}`),
 );
 const isSlow = (file) => file.endsWith(".slow.test.js");
-/** Folders whose tests start processes. One that has searched may have reserved too much memory for that. */
-const STARTING = ["bench", "models/test/implementations", "src/cli", "src/compiled", "src/embed"];
-const startsProcesses = (file) => STARTING.some((folder) => file.startsWith(`dist/${folder}/`));
+/**
+ * Folders whose tests start processes, by project. The command's modules start a thread that watches all later model code in
+ * their process, so their tests have processes of their own.
+ */
+const STARTING = {
+  "fast with commands": ["src/cli"],
+  "fast with processes": ["bench", "models/test/implementations", "src/compiled", "src/embed"],
+};
+const isBelow = (folders, file) => folders.some((folder) => file.startsWith(`dist/${folder}/`));
 
 // No test opens a TLS connection, and each of their many processes would parse these certificates first.
 delete process.env.NODE_EXTRA_CA_CERTS;
@@ -29,6 +35,9 @@ const shared = {
   hookTimeout: 300_000,
 };
 
+// The files of a project share their processes, which load and compile the engine once.
+const fast = { ...shared, testTimeout: 300_000, maxWorkers: 2, isolate: false };
+
 /** Files that take minutes. Without earlier timings, vitest takes short files for quick ones, and would end on one core. */
 const LONGEST =
   /(?:language\/test\/agreement|client-names|order|order-catalog|paxos-family|symmetry|simulation|soundness|traces)\.slow/;
@@ -45,24 +54,20 @@ export default defineConfig({
     projects: [
       {
         test: {
-          ...shared,
+          ...fast,
           name: "fast",
-          include: tests.filter((file) => !isSlow(file) && !startsProcesses(file)),
-          testTimeout: 300_000,
-          maxWorkers: 2,
-          // They load and compile the engine once.
-          isolate: false,
+          include: tests.filter((file) => !isSlow(file) && !isBelow(Object.values(STARTING).flat(), file)),
         },
       },
-      {
+      ...Object.entries(STARTING).map(([name, folders]) => ({
         test: {
-          ...shared,
-          name: "fast with processes",
-          include: tests.filter((file) => !isSlow(file) && startsProcesses(file)),
-          testTimeout: 300_000,
-          maxWorkers: 2,
+          ...fast,
+          name,
+          include: tests.filter((file) => !isSlow(file) && isBelow(folders, file)),
+          execArgv: [...shared.execArgv, "--expose-gc"],
+          setupFiles: [shared.setupFiles, "dist/src/cli/test/fixtures/free-memory.js"],
         },
-      },
+      })),
       {
         test: {
           ...shared,
