@@ -1,8 +1,10 @@
-import { describe, expect, test } from "vitest";
+import { describe, expect, test, vi } from "vitest";
+import { sliceOf } from "../../test/fixtures/length.ts";
 import { folder, interruptAt, knowingThreads, muchado, PATIENCE } from "./fixtures/command.ts";
 import { good, registerInTypeScript } from "./fixtures/histories.ts";
 
 const SPIN = "for (;;);";
+const NAP = "for (;;) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 20);";
 const SLEEP = "Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);";
 
 /** Every file has its loop in line 1. It says so first, also from a thread that never gets to flush its streams. */
@@ -56,10 +58,16 @@ const CASES: [string, Parameters<typeof counter>[0], string][] = [
   ["linearize good.jsonl --spec register.ts:register", {}, "register.ts"],
 ];
 
+/** The cases whose loop keeps a core busy. The loops of the others nap, so that more tests can wait at the same time. */
+const SPINNING = sliceOf(CASES.map(([command]) => command));
+if (SPINNING.length < CASES.length) vi.setConfig({ maxConcurrency: 10 });
+
 describe.concurrent("endless model code", () => {
   test.each(CASES)("is stopped and named by `%s`: %j", async (command, parts, file) => {
     const words = [...command.split(" "), "--step-seconds", PATIENCE];
-    const { exitCode, stdout, stderr } = await muchado(words, { cwd: folder(filesOf(counter(parts))) });
+    const loop = SPINNING.includes(command) ? SPIN : NAP;
+    const cwd = folder(filesOf(counter({ ...parts, loop }), loop));
+    const { exitCode, stdout, stderr } = await muchado(words, { cwd });
     expect(stdout + stderr).toMatch(new RegExp(`${file}:1:\\d+: .* did not end within ${PATIENCE} s`));
     expect(exitCode).toBe(70);
   });

@@ -10,6 +10,7 @@ import { check } from "../../embed/check.ts";
 import { explore } from "../../explore/explore.ts";
 import { instantiate } from "../../model/instance.ts";
 import type { Model } from "../../model/model.ts";
+import { sliceOf } from "../../test/fixtures/length.ts";
 import { openExports, openModule } from "../plan/model-file.ts";
 import { folder } from "./fixtures/command.ts";
 import { CHANGEABLE, CONSTANTS, FIELDS, FILLING, ORDINARY, READING, WRITING } from "./fixtures/idioms.ts";
@@ -82,26 +83,35 @@ test("There are at least 200 idioms for all three places", () => {
   expect(new Set(READING).size).toBeGreaterThanOrEqual(200);
 });
 
+/** Two searches of 60,000 states for each idiom take minutes, so only the long run makes them all. */
+const thinned = <T>(cases: readonly T[]): readonly T[] => sliceOf(sliceOf(cases));
+const SEARCHED_LATE = [READING, WRITING].flatMap(thinned);
+
 const refused: number[] = [];
 
 describe.each(IDIOMS.map((idiom, i) => [idiom, i] as const))("%s", (idiom, i) => {
-  test("does the same in a first step, in a late one and in a property", async () => {
-    const [first, late, property] = PLACES.map((place) => outcomeOf(place + i));
+  test("does the same in a first step, with probes and without", async () => {
+    const first = outcomeOf(`first${i}`);
     expect(first).not.toBe("something else");
-    expect(late).toBe(first);
-    // A write that changes nothing, such as `push()`, is no write.
-    expect([first, ...(WRITING.includes(idiom) ? ["refused"] : [])]).toContain(property);
     const { failure, verdict } = await check(inHand.get(`first${i}`)!, { maxBytes: 2 ** 24 });
     expect(failure === null ? verdict : "refused", failure?.message).toBe(
       first === "refused" ? first : "holds",
     );
     if (first === "refused") refused.push(i);
   });
+
+  if (!SEARCHED_LATE.includes(idiom)) return;
+  test("does the same in a first step, in a late one and in a property", () => {
+    const [first, late, property] = PLACES.map((place) => outcomeOf(place + i));
+    expect(late).toBe(first);
+    // A write that changes nothing, such as `push()`, is no write.
+    expect([first, ...(WRITING.includes(idiom) ? ["refused"] : [])]).toContain(property);
+  });
 });
 
 test("A model in hand, which has no probes, is refused in late states too", async () => {
   expect(refused.length).toBeGreaterThan(50);
-  for (const [k, i] of refused.filter((_, k) => k % 8 === 0).entries()) {
+  for (const [k, i] of sliceOf([...refused.filter((_, k) => k % 8 === 0).entries()])) {
     const { failure } = await check(inHand.get(`${k % 2 === 0 ? "late" : "property"}${i}`)!);
     expect([IDIOMS[i], failure !== null]).toEqual([IDIOMS[i], true]);
   }

@@ -4,13 +4,14 @@ import { execFileSync } from "node:child_process";
 import { mkdirSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { expect, test } from "vitest";
+import { beforeAll, describe, expect, test } from "vitest";
 import { check } from "../../embed/check.ts";
 import { exploreBriefly } from "../../explore/explore-briefly.ts";
 import { instantiate } from "../../model/instance.ts";
 import { type Model, system } from "../../model/model.ts";
 import { packageFolder } from "../../model/stack.ts";
 import { flag } from "../../schema/schema.ts";
+import type { Document } from "../../verdict/document.ts";
 import { openExports } from "../plan/model-file.ts";
 import { counting, folder, muchado } from "./fixtures/command.ts";
 import { WRONG_MODELS } from "./fixtures/wrong-models.ts";
@@ -37,15 +38,20 @@ async function inHand(target: string): Promise<Model> {
   return new Map((await openExports(join(cwd, file!))).exports).get(name) as Model;
 }
 
-/** What `check(model)` says in a process of its own, where stacks have the lines of the source. */
-function toldInHand(target: string): string {
-  const [file, name = "default"] = target.split(":");
+/** What `check(model)` says of each target in another process, where stacks have the lines of the source. */
+function tellInHand(targets: readonly string[]): ReadonlyMap<string, string> {
   const built = (module: string): string => JSON.stringify(new URL(module, import.meta.url).href);
   const script = `const { openExports } = await import(${built("../plan/model-file.js")});
     const { check } = await import(${built("../../embed/check.js")});
-    const model = new Map((await openExports("${file}")).exports).get("${name}");
-    console.log(await check(model).then(({ failure }) => failure?.message, ({ stack }) => stack));`;
-  return execFileSync(process.execPath, ["--input-type=module", "-e", script], { cwd, encoding: "utf8" });
+    const told = [];
+    for (const target of ${JSON.stringify(targets)}) {
+      const [file, name = "default"] = target.split(":");
+      const model = new Map((await openExports(file)).exports).get(name);
+      told.push([target, await check(model).then(({ failure }) => failure?.message, ({ stack }) => stack)]);
+    }
+    console.log(JSON.stringify(told));`;
+  const words = ["--input-type=module", "-e", script];
+  return new Map(JSON.parse(execFileSync(process.execPath, words, { cwd, encoding: "utf8" })));
 }
 
 test.each(["delete-answer.ts", "explain-why.ts", "field-order.ts", "forget-array.ts", "push-many.ts"])(
@@ -56,20 +62,13 @@ test.each(["delete-answer.ts", "explain-why.ts", "field-order.ts", "forget-array
   },
 );
 
-test.each([
+type Refusal = [target: string, line: number, advice: string];
+const REFUSED_AT_ONCE: Refusal[] = [
   ["always-each-type.ts", 8, "write alwaysEach(3, …)"],
   ["extra-shadows.ts", 8, "rename one of them"],
   ["volatile-cells.ts", 5, "write votes: volatile(array(…))"],
-])("%s is refused before it is searched", async (file, line, advice) => {
-  const { exitCode, stderr } = await muchado(["check", file], { cwd });
-  expect([exitCode, stderr]).toEqual([64, expect.stringContaining(`muchado: ${file}:${line}:`)]);
-  expect(stderr).toContain(advice);
-  const told = toldInHand(file);
-  expect(told).toContain(advice);
-  expect(told).toContain(`${file}:${line}:`);
-});
-
-test.each([
+];
+const REFUSED_IN_SEARCH: Refusal[] = [
   ["caught-overflow.ts", 7, "log.length: 3 is not in 0..2"],
   ["check-call-skips-cache-test.mjs", 10, "it must depend on the state alone"],
   ["deep-mistakes.ts:misspelt", 15, "nn is not a field of the state; it has n, m, done"],
@@ -81,13 +80,38 @@ test.each([
   ["returns-state.ts", 6, "change the state itself"],
   ["stored-constant.ts", 7, "compare them by equal(a, b)"],
   ["unsampled-state.ts", 12, "write every(…) or some(…)"],
-])("%s is refused with its line", async (target, line, advice) => {
-  const { exitCode, stdout } = await muchado(["check", target, "--json"], { cwd });
-  expect(exitCode).toBe(70);
-  for (const told of [JSON.parse(stdout).runs[0].failure.message, toldInHand(target)]) {
-    expect(told).toContain(advice);
-    expect(told).toContain(`${target.split(":")[0]}:${line}:`);
-  }
+];
+
+let toldInHand: ReadonlyMap<string, string>;
+beforeAll(() => {
+  toldInHand = tellInHand([...REFUSED_AT_ONCE, ...REFUSED_IN_SEARCH].map(([target]) => target));
+});
+
+test.each(REFUSED_AT_ONCE)("%s is refused before it is searched", async (file, line, advice) => {
+  const { exitCode, stderr } = await muchado(["check", file], { cwd });
+  expect([exitCode, stderr]).toEqual([64, expect.stringContaining(`muchado: ${file}:${line}:`)]);
+  expect(stderr).toContain(advice);
+  const told = toldInHand.get(file);
+  expect(told).toContain(advice);
+  expect(told).toContain(`${file}:${line}:`);
+});
+
+describe("in a search", () => {
+  let document: Document;
+  beforeAll(async () => {
+    const targets = REFUSED_IN_SEARCH.map(([target]) => target);
+    const { exitCode, stdout } = await muchado(["check", ...targets, "--json"], { cwd });
+    expect(exitCode).toBe(70);
+    document = JSON.parse(stdout);
+  });
+
+  test.each(REFUSED_IN_SEARCH)("%s is refused with its line", (target, line, advice) => {
+    const { failure } = document.runs.find((run) => run.target === target)!;
+    for (const told of [failure?.message, toldInHand.get(target)]) {
+      expect(told).toContain(advice);
+      expect(told).toContain(`${target.split(":")[0]}:${line}:`);
+    }
+  });
 });
 
 test("A write that CommonJS code would lose is refused with its line", () => {

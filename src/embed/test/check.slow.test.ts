@@ -1,9 +1,12 @@
+import { syncBuiltinESMExports } from "node:module";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { expect, test } from "vitest";
+import vm from "node:vm";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { folder } from "../../cli/test/fixtures/command.ts";
 import { model, system } from "../../model/model.ts";
 import { range } from "../../schema/schema.ts";
+import { isLong } from "../../test/fixtures/length.ts";
 import { check } from "../check.ts";
 
 test("a long counterexample of a model file keeps its loop", async () => {
@@ -21,6 +24,20 @@ test("a long counterexample of a model file keeps its loop", async () => {
   expect(trace!.loop).toBeDefined();
 });
 
+/** Until the test ends, scripts get a tenth of their time limit. */
+function shortenTimeouts(): void {
+  const { runInNewContext } = vm;
+  vm.runInNewContext = (code, context, options) => {
+    const { timeout } = options as vm.RunningScriptOptions;
+    return runInNewContext(code, context, timeout === undefined ? {} : { timeout: Math.ceil(timeout / 10) });
+  };
+  syncBuiltinESMExports();
+  onTestFinished(() => {
+    vm.runInNewContext = runInNewContext;
+    syncBuiltinESMExports();
+  });
+}
+
 test("maxSeconds ends an endless step of a model in hand", async () => {
   const endless = model({
     name: "endless",
@@ -34,6 +51,10 @@ test("maxSeconds ends an endless step of a model in hand", async () => {
         properties: {},
       })),
   });
+  // The clock stands still, so the search reaches its first step however slow the machine is.
+  const clock = vi.spyOn(performance, "now").mockReturnValue(0);
+  onTestFinished(() => clock.mockRestore());
+  if (!isLong) shortenTimeouts();
   const { verdict, failure } = await check(endless, { maxSeconds: 5 });
   expect([verdict, failure?.message]).toEqual(["inconclusive", expect.stringContaining("did not stop")]);
 });
