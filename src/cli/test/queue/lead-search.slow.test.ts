@@ -1,44 +1,57 @@
 import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { describe, expect, test } from "vitest";
+import { describe, expect, test, vi } from "vitest";
 import { counting, expectRefused, folder, muchado } from "../fixtures/command.ts";
 import { answerOf, start, startWorker } from "../fixtures/processes.ts";
 import { describeWithRedis, startRedis } from "../fixtures/redis.ts";
 import { stranger } from "../fixtures/stranger.ts";
 
-/** Violated at depth 30. While there is a file named `hold`, it keeps each thread in level 20, and says so. */
+/** Violated at depth 30. While there is a file named `hold-PID`, it keeps that process in level 20, and says so. */
 const model = counting({
   top: 25,
-  first: 'import { existsSync, writeSync } from "node:fs";',
+  first: 'import { existsSync, writeSync } from "node:fs"; const hold = "hold-" + process.pid;',
   properties: `low: always((s) => {
     const sum = s.hands.get(0) + s.hands.get(1);
-    if (sum === 20 && existsSync("hold")) writeSync(2, "held");
-    while (sum === 20 && existsSync("hold")) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 20);
+    if (sum === 20 && existsSync(hold)) writeSync(2, "held");
+    while (sum === 20 && existsSync(hold)) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 20);
     return sum < 30;
   })`,
 });
 const check = ["check", "model.ts", "--workers", "1", "--step-seconds", "600", "--json"];
 
+/** The same search on one machine, which all tests compare with. */
+let alone: ReturnType<typeof muchado> | undefined;
+
 async function setUp() {
   const redis = await startRedis();
   const cwd = folder({ "model.ts": model });
-  const expected = answerOf(await muchado(check, { cwd }));
+  alone ??= muchado(check, { cwd: folder({ "model.ts": model }) });
+  const expected = answerOf(await alone);
   expect(expected).toMatchObject({ verdict: "violated", depth: 30 });
-  return { redis, cwd, expected, shared: [...check, "--queue", redis.url], hold: join(cwd, "hold") };
+  return { redis, cwd, expected, shared: [...check, "--queue", redis.url] };
 }
+
+/** Holds a process in level 20.  @returns the file whose removal frees it */
+function hold(cwd: string, pid: number): string {
+  const file = join(cwd, `hold-${pid}`);
+  writeFileSync(file, "");
+  return file;
+}
+
+// Half of the time of these tests is waiting, and the other half keeps several processes busy.
+vi.setConfig({ maxConcurrency: 2 });
 
 describeWithRedis("a search on several machines", () => {
   test.each([
     ["its last checkpoint", ["--checkpoint", "saved", "--checkpoint-every", "0.001"]],
     ["the first states", []],
   ])("goes on from %s when a worker is killed and another comes late", async (from, words) => {
-    const { redis, cwd, expected, shared, hold } = await setUp();
+    const { redis, cwd, expected, shared } = await setUp();
     const [killed, other] = await Promise.all([startWorker(cwd, redis.url), startWorker(cwd, redis.url)]);
-    writeFileSync(hold, "");
+    hold(cwd, killed.pid());
     const search = start([...shared, "--machines", "3", ...words], cwd);
     await killed.says("held");
     killed.kill("SIGKILL");
-    rmSync(hold);
     await search.says(`a worker is gone: the search goes on from ${from}`);
     const late = await startWorker(cwd, redis.url);
     expect(answerOf(await search.outcome)).toEqual(expected);
@@ -137,11 +150,12 @@ describeWithRedis("a search on several machines", () => {
   });
 
   test("keeps its answer if the folder of its checkpoints vanishes", async () => {
-    const { redis, cwd, expected, shared, hold } = await setUp();
-    writeFileSync(hold, "");
+    const { redis, cwd, expected, shared } = await setUp();
+    const worker = await startWorker(cwd, redis.url);
+    const held = hold(cwd, worker.pid());
     const search = start([...shared, "--checkpoint", "saved"], cwd);
-    await (await startWorker(cwd, redis.url)).says("held");
-    for (const path of [join(cwd, "saved"), hold]) rmSync(path, { recursive: true });
+    await worker.says("held");
+    for (const path of [join(cwd, "saved"), held]) rmSync(path, { recursive: true });
     expect(answerOf(await search.outcome)).toEqual(expected);
     await redis.end();
   });
@@ -149,7 +163,7 @@ describeWithRedis("a search on several machines", () => {
   test("leaves nothing in a server that is full, and refuses one that evicts", async () => {
     const { redis, cwd, shared } = await setUp();
     const search = start(shared, cwd);
-    await expect.poll(() => redis.ask("dbsize"), { timeout: 300_000 }).not.toBe("0");
+    await vi.waitFor(() => expect(redis.ask("dbsize")).not.toBe("0"), { timeout: 300_000 });
     redis.ask("config set maxmemory 1");
     expect(answerOf(await search.outcome).failure?.message).toContain("raise its maxmemory");
     expect(redis.ask("dbsize")).toBe("0");
@@ -182,7 +196,8 @@ describeWithRedis("a search on several machines", () => {
     const before = reservedGiB();
     await muchado(shared, { cwd });
     await worker.says("has left the search");
-    expect(reservedGiB()).toBeLessThan(before + 3);
+    // The engine frees it in the background.
+    await vi.waitFor(() => expect(reservedGiB()).toBeLessThan(before + 3), { timeout: 300_000 });
     await redis.end();
   });
 });

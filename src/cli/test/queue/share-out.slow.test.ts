@@ -1,6 +1,7 @@
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { sliced } from "../../../test/fixtures/length.ts";
 import { counting, folder, muchado } from "../fixtures/command.ts";
 import { answerOf, start, startWorker } from "../fixtures/processes.ts";
 import { describeWithRedis, startRedis } from "../fixtures/redis.ts";
@@ -24,7 +25,8 @@ describeWithRedis("a simulation that is shared out", () => {
   test("counts every run once, though a worker is killed at one and another comes late", async () => {
     const redis = await startRedis();
     const cwd = folder({ "model.ts": holding });
-    const words = ["simulate", "model.ts", "--seed", "3", "--runs", "6000", "--workers", "1", "--json"];
+    const runs = sliced(6000);
+    const words = ["simulate", "model.ts", "--seed", "3", "--runs", `${runs}`, "--workers", "1", "--json"];
     words.push("--step-seconds", "600");
     const alone = await muchado(words, { cwd });
     const workers = await Promise.all([1, 2, 3].map(() => startWorker(cwd, redis.url)));
@@ -37,7 +39,7 @@ describeWithRedis("a simulation that is shared out", () => {
     rmSync(join(cwd, "hold"));
     const outcome = await shared.outcome;
     expect(answerOf(outcome)).toEqual(answerOf(alone));
-    expect(answerOf(outcome).simulation!.runs).toBe(6000);
+    expect(answerOf(outcome).simulation!.runs).toBe(runs);
     for (const worker of workers.slice(1)) worker.kill("SIGINT");
     const codes = (await Promise.all(workers.map((one) => one.outcome))).map(({ exitCode }) => exitCode);
     expect(codes).toEqual([null, 130, 130, 130]);
