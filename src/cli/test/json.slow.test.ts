@@ -4,7 +4,7 @@ import type { Document } from "../../verdict/document.ts";
 import { counting, folder, muchado, PATIENCE, telling } from "./fixtures/command.ts";
 import { expectNoAnswer } from "./fixtures/no-answer.ts";
 
-test("for the list of targets, and for what a mutant of it does", async () => {
+test.concurrent("for the list of targets, and for what a mutant of it does", async () => {
   const cwd = folder();
   const { stdout } = await muchado(["list", "--json"], { cwd });
   const listing = JSON.parse(stdout) as { targets: { name: string; of: string | null }[] };

@@ -2,6 +2,7 @@ import { type ChildProcess, execFileSync } from "node:child_process";
 import { existsSync, mkdirSync, readdirSync, rmSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
+import { isLong } from "../../test/fixtures/length.ts";
 import type { Document } from "../../verdict/document.ts";
 import type { Run } from "../../verdict/run.ts";
 import { counting, folder, muchado, type Outcome } from "./fixtures/command.ts";
@@ -37,9 +38,9 @@ function killAfterWriting(child: ChildProcess, path: string, milliseconds: numbe
 
 describe("a run that is killed again and again", () => {
   test.each([
-    ["multi-paxos --bound ballots=3", 20],
-    ["KV_correct", 6],
-    ["model.ts --bound top=700", 6],
+    isLong ? ["multi-paxos --bound ballots=3", 20] : ["multi-paxos --bound ballots=3 --faults crash=0", 3],
+    ["KV_correct", isLong ? 6 : 2],
+    ["model.ts --bound top=700", isLong ? 6 : 2],
   ])("answers as one that never was: %s", async (target, kills) => {
     const properties = "near: always((s) => s.hands.get(0) < 690 || s.hands.get(1) < 690)";
     const cwd = folder({ "model.ts": counting({ properties }) });
@@ -47,14 +48,15 @@ describe("a run that is killed again and again", () => {
     const whole = answerOf(await muchado(words, { cwd }));
     const here = join(cwd, "here");
     let killed = 0;
-    for (const delay of delays(7, 1000)) {
+    for (const delay of delays(7, isLong ? 1000 : 50)) {
       const hasSaved = existsSync(here);
       const isLast = killed === kills;
       const keep = [
         "--checkpoint",
         "here",
         "--checkpoint-every",
-        "0.1",
+        // So soon that no machine is done before the first kill.
+        isLong || isLast ? "0.1" : "0.001",
         ...(hasSaved ? ["--resume", "here"] : []),
       ];
       const outcome = await muchado([...words, ...keep, "--workers", String(1 + (killed % 2))], {

@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { isLong } from "../../../test/fixtures/length.ts";
 import { counting, folder, interruptAt, muchado, telling } from "../fixtures/command.ts";
 import { estimated } from "../fixtures/estimates.ts";
 
@@ -35,7 +36,7 @@ describe.concurrent("muchado estimate", () => {
     ["single-paxos --bound ballots=4", 23_040_225],
     ["multi-paxos --bound nodes=3 --bound ballots=3 --bound entries=2", 138_968_393],
   ] as const)("has the truth between its bounds, whatever time it gets: %s", async ([words, truth]) => {
-    for (const seconds of ["0.05", "3"]) {
+    for (const seconds of ["0.05", isLong ? "3" : "1"]) {
       const { atLeast, states } = await estimated([...words.split(" "), "--max-seconds", seconds], folder());
       expect(atLeast).toBeLessThanOrEqual(truth);
       expect(states?.low ?? atLeast).toBe(atLeast);

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { fc, test } from "@fast-check/vitest";
-import { describe, expect } from "vitest";
+import fc from "fast-check";
+import { describe, expect, test } from "vitest";
 import type { Snapshot } from "../../../explore/checkpoints/snapshot.ts";
 import { CheckpointReader, type Identity, writeCheckpoint } from "../../files/checkpoint-format.ts";
 import { UsageError } from "../../process/usage-error.ts";
@@ -76,22 +76,27 @@ describe("a checkpoint", () => {
     expect(existsSync(join(cwd, "no"))).toBe(false);
   });
 
-  const cwd = folder();
-  const small: Snapshot = { ...snapshot, parts: [Int32Array.of(64, 6)] };
-  test.prop([fc.nat(), fc.integer({ min: 0, max: 7 }), fc.constantFrom("cut", "flip", "add")], {
-    numRuns: 200,
-  })("that is cut short, damaged or too long is refused", async (place, bit, how) => {
-    const path = join(cwd, "here");
-    if (!existsSync(join(cwd, "whole"))) await writeCheckpoint(join(cwd, "whole"), identity, small);
-    const whole = readFileSync(join(cwd, "whole"));
-    const at = place % whole.length;
-    if (how === "flip") whole[at]! ^= 1 << bit;
-    const bytes = {
-      cut: whole.subarray(0, at),
-      flip: whole,
-      add: Buffer.concat([whole, Buffer.alloc(bit + 1)]),
-    };
-    writeFileSync(path, bytes[how]);
-    expect(() => new CheckpointReader(path).fill([new Int32Array(2)])).toThrow(UsageError);
+  test("that is cut short, damaged or too long is refused", async () => {
+    const path = join(folder(), "here");
+    await writeCheckpoint(path, identity, { ...snapshot, parts: [Int32Array.of(64, 6)] });
+    const written = readFileSync(path);
+    const isRefused = fc.property(
+      fc.nat(),
+      fc.integer({ min: 0, max: 7 }),
+      fc.constantFrom("cut", "flip", "add"),
+      (place, bit, how) => {
+        const whole = Buffer.from(written);
+        const at = place % whole.length;
+        if (how === "flip") whole[at]! ^= 1 << bit;
+        const bytes = {
+          cut: whole.subarray(0, at),
+          flip: whole,
+          add: Buffer.concat([whole, Buffer.alloc(bit + 1)]),
+        };
+        writeFileSync(path, bytes[how]);
+        expect(() => new CheckpointReader(path).fill([new Int32Array(2)])).toThrow(UsageError);
+      },
+    );
+    fc.assert(isRefused, { numRuns: 200 });
   });
 });

@@ -16,8 +16,8 @@ describe.concurrent("a queue", () => {
       `^--queue: no Redis server answers at redis://${placeOfStranger()} \\(.+\\); \`redis-server\` starts one$`,
     );
     const words = ["--queue", `redis://:sesame@${placeOfStranger()}`];
-    await expectRefused(["worker", ...words], message, { cwd });
-    await expectRefused(["simulate", "model.ts", ...words], message, { cwd });
+    const commands = [["worker"], ["simulate", "model.ts"]];
+    await Promise.all(commands.map((command) => expectRefused([...command, ...words], message, { cwd })));
   });
 
   test("has an address", async () => {

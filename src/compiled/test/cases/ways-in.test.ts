@@ -1,12 +1,23 @@
 import { execFile } from "node:child_process";
 import { fileURLToPath } from "node:url";
-import { describe, expect, test } from "vitest";
+import { beforeAll, describe, expect, test } from "vitest";
 import { check } from "../../../embed/check.ts";
 import { bitFields, long, rust, rustWithHeap, sameName } from "../fixtures/cases/cases.ts";
 
 const cases = { bitFields, long, rust, rustWithHeap, sameName };
 const file = new URL("../fixtures/cases/cases.js", import.meta.url);
 const command = fileURLToPath(new URL("../../../../../bin/muchado.js", import.meta.url));
+
+/** What one command prints for each case. */
+let printed: string[];
+beforeAll(async () => {
+  const targets = Object.keys(cases).map((name) => `${fileURLToPath(file)}:${name}`);
+  const words = [command, "check", ...targets, "--workers", "1"];
+  const all = await new Promise<string>((resolve) =>
+    execFile(process.execPath, words, (_, stdout, stderr) => resolve(stdout + stderr)),
+  );
+  printed = all.split(/^(?=\w)/m);
+});
 
 describe.each([
   {
@@ -31,11 +42,7 @@ describe.each([
     expect(await check(new URL(`#${name}`, file), { workers: 1 })).toMatchObject(result);
   });
 
-  test("by the command", async () => {
-    const words = [command, "check", `${fileURLToPath(file)}:${name}`, "--workers", "1"];
-    const printed = new Promise((resolve) =>
-      execFile(process.execPath, words, (_, stdout, stderr) => resolve(stdout + stderr)),
-    );
-    expect(await printed).toMatch(text);
+  test("by the command", () => {
+    expect(printed.find((run) => new RegExp(`cases\\.js:${name}\\b`).test(run))).toMatch(text);
   });
 });
