@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { exploreParallel, instantiate } from "../../src/index.ts";
+import { isLong, sliceOf, sliceOfEach } from "../../src/test/fixtures/length.ts";
 import {
   entries,
   entryOf,
@@ -80,7 +81,9 @@ describe("the counterexample or mutant", () => {
 });
 
 describe("the large theorem", () => {
-  it.each(Object.entries(large))("%s holds", async (name, figures) => {
+  const tried = Object.entries(large).filter(([, { states }]) => isLong || states < 100_000);
+
+  it.each(sliceOf(tried, 5))("%s holds", async (name, figures) => {
     for (const workers of [1, 2]) {
       const { ending, states, transitions, depth } = await search(name, workers);
       expect({ ending, states, steps: transitions, depth }).toEqual({ ending: "complete", ...figures });
@@ -89,9 +92,10 @@ describe("the large theorem", () => {
 });
 
 describe("every other theorem, and every mutant", () => {
-  const others = entries.map(({ model }) => model.name).filter((name) => !(name in large));
+  const others = entries.filter(({ model }) => !(model.name in large));
+  const tried = sliceOfEach(others, ({ kind }) => kind, 8).map(({ model }) => model.name);
 
-  it.each(others)("%s is the same to one worker and to two", async (name) => {
+  it.each(tried)("%s is the same to one worker and to two", async (name) => {
     const [alone, together] = [await search(name, 1), await search(name, 2)];
     const figures = ({ ending, states, transitions, depth }: typeof alone) => [
       ending,

@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { loadCatalog } from "../catalog.ts";
+import { isAffordable } from "./fixtures/costly.ts";
 import {
   divergence,
   killable,
@@ -17,7 +18,7 @@ const mutants = killable(all.flatMap(({ mutant }) => mutant ?? [])).filter(
 );
 
 describe("the trace of every mutant", () => {
-  test.each(mutants)(
+  test.each(mutants.filter(isAffordable))(
     "$model.name is shown, exported, run again, and parts from the repaired model",
     (mutant) => {
       const document = traceOf(mutant);

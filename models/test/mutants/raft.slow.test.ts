@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { sliceOf } from "../../../src/test/fixtures/length.ts";
 import { mutants } from "../../mutants/raft.ts";
 import raft from "../../protocols/raft.ts";
 import { check, outcome } from "../fixtures/check.ts";
@@ -19,12 +20,12 @@ describe("a defect in Raft", () => {
     expect(outcome(check(model, at))).toBe(catches[model.name.replace("raft/", "")]);
   });
 
-  test.each(mutants.flatMap(({ model, survivesAt = [] }) => survivesAt.map((at) => ({ model, at }))))(
-    "survives below its least bounds: $model.name at $at",
-    ({ model, at }) => {
-      expect(outcome(check(model, at))).toEqual(expect.any(Array));
-    },
-  );
+  // `muchado mutants` makes all of these searches.
+  test.each(
+    sliceOf(mutants.flatMap(({ model, survivesAt = [] }) => survivesAt.map((at) => ({ model, at })))),
+  )("survives below its least bounds: $model.name at $at", ({ model, at }) => {
+    expect(outcome(check(model, at))).toEqual(expect.any(Array));
+  });
 
   test.each(mutants)("is what is wrong where it is caught: $model.name", ({ at }) => {
     expect(check(raft, at).verdict).toBe("holds");

@@ -1,12 +1,19 @@
 import { describe, expect, test } from "vitest";
 import { explore, exploreParallel, instantiate } from "../../../src/index.ts";
+import { isLong, sliceOfEach } from "../../../src/test/fixtures/length.ts";
 import { mutants, theoremOf, theorems } from "../../over/compositions.ts";
 import { paxosRules } from "../../protocols/paxos-rules.ts";
 import { account, expectViolatedOver, find, run, small } from "../fixtures/compositions.ts";
 
 const all = [...theorems, ...mutants];
 
-test.each(all.flatMap((one) => one.over.map((over) => [one.name, over, one] as const)))(
+const runs = all.flatMap((one) => one.over.map((over) => [one.name, over, one] as const));
+/** It has many times the states of any other. */
+const LARGEST = "KV_correct";
+
+const affordable = runs.filter(([name]) => isLong || name !== LARGEST);
+
+test.each(sliceOfEach(affordable, ([, over]) => over.split("(")[0]))(
   "%s over %s comes to the same verdict as on the ADO",
   (_, over, one) => {
     for (const world of [undefined, over]) {

@@ -4,7 +4,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { explore, instantiate, type Model } from "../../../src/index.ts";
 import { theoremsOf } from "../../../src/language/load.ts";
-import { sliced } from "../../../src/test/fixtures/length.ts";
+import { isLong, sliced } from "../../../src/test/fixtures/length.ts";
 import { overOf } from "../../catalog.ts";
 
 const operation = fc.constantFrom(
@@ -80,7 +80,7 @@ theorem network: ${one.claim} over ${one.protocol}, ballots = ${one.ballots})
 `;
 
 /** What has more states than this is left out. */
-const MAX_STATES = 50_000;
+const MAX_STATES = isLong ? 50_000 : 2500;
 
 function outcome(model: Model): "holds" | "violated" | undefined {
   const { ending, fault, violations } = explore(instantiate(model), { maxStates: MAX_STATES });

@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import type { PinnedRun } from "../../../src/index.ts";
+import { isLong } from "../../../src/test/fixtures/length.ts";
 import chainReplication from "../../protocols/chain-replication.ts";
 import { check, outcome } from "../fixtures/check.ts";
 
@@ -13,13 +14,15 @@ const runs: readonly (readonly [PinnedRun, readonly number[]])[] = [
   [{ bounds: { epochs: 4 }, faults: { crash: 3, suspect: 3 } }, [470413, 2126278, 35]],
 ];
 
+const tried = runs.filter(([, [states]]) => isLong || states! < 100_000);
+
 describe("Chain Replication refines the ADO at many bounds, whatever the master drops", () => {
-  test.each(runs)("at %j", (run, counts) => {
+  test.each(tried)("at %j", (run, counts) => {
     expect(outcome(check(chainReplication, run))).toEqual(counts);
   });
 });
 
-test("what follows from refinement holds with two updates an epoch", () => {
+test.runIf(isLong)("what follows from refinement holds with two updates an epoch", () => {
   const properties = ["sorts-to-ado-21", "refines-smr"];
   const run = { bounds: { updates: 2 }, faults: { crash: 2, suspect: 2 }, properties };
   expect(outcome(check(chainReplication, run))).toEqual([261971, 1315376, 36]);

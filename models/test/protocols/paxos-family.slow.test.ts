@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { sliceOf } from "../../../src/test/fixtures/length.ts";
+import { isLong, sliceOf } from "../../../src/test/fixtures/length.ts";
 import casPaxos from "../../protocols/cas-paxos.ts";
 import multiPaxos from "../../protocols/multi-paxos.ts";
 import singlePaxos from "../../protocols/single-paxos.ts";
@@ -43,7 +43,10 @@ const runs: readonly Pinned[] = [
 ];
 
 const isHuge = ({ counts: [states] }: Pinned): boolean => states > 1_000_000;
-const tried = [...runs.filter((run) => !isHuge(run)), ...sliceOf(runs.filter(isHuge))];
+const tried = sliceOf(
+  runs.filter((run) => isLong || !isHuge(run)),
+  4,
+);
 
 describe("the Paxos family refines the ADO without being vacuous, in as many states as ever", () => {
   test.each(tried)("$model.name with $run", ({ model, run, counts }) => {

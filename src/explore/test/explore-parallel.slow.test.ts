@@ -2,9 +2,11 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { instantiate } from "../../model/instance.ts";
 import { loadModel } from "../../model/load.ts";
+import { isLong, sliceOf } from "../../test/fixtures/length.ts";
 import { exploreParallel } from "../explore.ts";
 import { planned } from "./fixtures/models.ts";
-import { agreedAnswer, commit, crowd, maxBytes, moduleOf, run } from "./fixtures/parallel.ts";
+import { gateFor } from "./fixtures/paced.ts";
+import { agreedAnswer, commit, crowd, maxBytes, moduleOf, paced, run } from "./fixtures/parallel.ts";
 import { searchPlainly } from "./fixtures/plain-search.ts";
 import { modelPlans } from "./fixtures/plans.ts";
 import { STATES } from "./fixtures/scatter.ts";
@@ -16,7 +18,7 @@ test("Any number of workers finds the same states, steps and witnesses", async (
 });
 
 test("Workers that come later end the run where they cannot load the model", async () => {
-  const forTwo = { ...crowd, export: "forTwo", argument: new Int32Array(new SharedArrayBuffer(4)) };
+  const forTwo = paced("slowCrowdForTwo", gateFor(0));
   const running = run(forTwo, { counters: 8 }, { others: Promise.resolve() });
   await expect(running).rejects.toThrow("there are two already");
 });
@@ -42,7 +44,7 @@ describe("two-phase commit has the counts that TLC gives for the specification T
     expect([plain.states.length, plain.edges.length, plain.depth]).toEqual([8832, 58_145, 16]);
   });
 
-  test.each([1, 2, 3])("with 7 participants and %i workers", async (workers) => {
+  test.each(sliceOf([1, 2, 3]))("with 7 participants and %i workers", async (workers) => {
     const { memory, ...found } = await run(commit, { participants: 7 }, { workers });
     const counts = { states: 296_448, transitions: 2_744_705, depth: 22 };
     expect(found).toMatchObject({ ending: "complete", ...counts, violations: [] });
@@ -87,17 +89,15 @@ describe("any number of workers", () => {
 });
 
 describe("workers that come later", () => {
-  const large = { participants: 8 };
-  const counts = { ending: "complete", states: 1_745_408, transitions: 18_507_777, depth: 25 };
+  const large = { participants: isLong ? 8 : 7 };
+  const counts = isLong
+    ? { ending: "complete", states: 1_745_408, transitions: 18_507_777, depth: 25 }
+    : { ending: "complete", states: 296_448, transitions: 2_744_705, depth: 22 };
 
   test.each([2, 3])("take part in what is left, so that there are %i in the end", async (workers) => {
-    let awake = 0;
-    for (let attempts = 0; awake < workers && attempts < 5; attempts++) {
-      const { memory, ...found } = await run(commit, large, { workers, others: Promise.resolve() });
-      expect(found).toMatchObject(counts);
-      awake = found.workers;
-    }
-    expect(awake).toBe(workers);
+    const slow = paced("slowCommit", gateFor(workers));
+    const { memory, ...found } = await run(slow, large, { workers, others: Promise.resolve() });
+    expect(found).toMatchObject({ ...counts, workers });
   });
 
   test("are not needed", async () => {
@@ -163,7 +163,7 @@ describe("several workers", () => {
     const abort = new AbortController();
     let seen = 0;
     const found = await run(
-      crowd,
+      paced("slowCrowd", gateFor(1)),
       { counters: 8 },
       {
         signal: abort.signal,

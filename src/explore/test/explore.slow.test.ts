@@ -1,3 +1,4 @@
+import { sliced } from "../../test/fixtures/length.ts";
 import { describePackedSearches } from "./fixtures/packed-search.ts";
 
-describePackedSearches(200);
+describePackedSearches(sliced(200, 2));

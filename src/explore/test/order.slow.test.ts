@@ -4,6 +4,6 @@ import { compareOnRandomModels } from "./fixtures/order.ts";
 
 describe("a search reduced by partial order", () => {
   test("decides many random models as the full one does, and most of those that can be smaller are", () => {
-    expect(compareOnRandomModels(sliced(400))).toBeGreaterThanOrEqual(sliced(20));
+    expect(compareOnRandomModels(sliced(400, 12))).toBeGreaterThanOrEqual(sliced(20, 12));
   });
 });

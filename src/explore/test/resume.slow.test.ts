@@ -1,9 +1,10 @@
 import fc from "fast-check";
 import { describe, expect, test, vi } from "vitest";
-import { sliced } from "../../test/fixtures/length.ts";
+import { isLong, sliced, sliceOf } from "../../test/fixtures/length.ts";
 import type { Snapshot } from "../checkpoints/snapshot.ts";
 import type { ParallelOptions } from "../explore.ts";
-import { crowd, moduleOf } from "./fixtures/parallel.ts";
+import { gateFor } from "./fixtures/paced.ts";
+import { crowd, moduleOf, paced } from "./fixtures/parallel.ts";
 import { modelPlans } from "./fixtures/plans.ts";
 import { copyOf, fan, ledger, resumeFrom, Subject, swapper, unfolded, words } from "./fixtures/resume.ts";
 
@@ -75,7 +76,7 @@ describe("a run that was cut and is gone on with", () => {
 
   test("comes to the same for made-up models", async () => {
     const plans = fc.sample(fc.tuple(modelPlans, fc.array(fc.nat(60), { minLength: 1, maxLength: 3 })), {
-      numRuns: sliced(40),
+      numRuns: sliced(40, 10),
       seed: 5,
     });
     for (const [argument, cuts] of plans) {
@@ -104,18 +105,20 @@ describe("a run that was cut and is gone on with", () => {
 
 describe("a snapshot of a search that goes on", () => {
   test("is one to go on from, however much was found since", async () => {
-    const subject = new Subject(crowd, { counters: 5 });
+    const gate = gateFor(2);
+    const subject = new Subject(paced("slowCrowd", gate), { counters: isLong ? 5 : 4 });
     const kept: Snapshot[] = [];
     const snapshots = {
       everySeconds: 0.1,
       async keep(snapshot: Snapshot) {
+        Atomics.sub(gate, 0, 1);
         // What is in it must not change while it is written.
         await new Promise((resolve) => setTimeout(resolve, 50));
         kept.push(copyOf(snapshot));
       },
     };
     const whole = await subject.answer({ snapshots });
-    expect(kept.length).toBeGreaterThan(0);
+    expect(kept.length).toBeGreaterThan(1);
     expect(await subject.answer()).toEqual(whole);
     for (const snapshot of [kept[0]!, kept.at(-1)!]) {
       expect(await subject.answer({ resume: resumeFrom(snapshot), workers: 3 })).toEqual(whole);
@@ -123,7 +126,7 @@ describe("a snapshot of a search that goes on", () => {
   });
 });
 
-test.each([1, 2])(
+test.each(sliceOf([1, 2]))(
   "loses nothing where memory runs out as it stops for another reason, with %i workers",
   async (workers) => {
     const subject = new Subject(fan);

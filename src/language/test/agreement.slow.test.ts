@@ -1,18 +1,20 @@
 import { expect, it } from "vitest";
-import { sliced } from "../../test/fixtures/length.ts";
+import { isLong, sliced } from "../../test/fixtures/length.ts";
 import { agreeOn } from "./fixtures/agreement.ts";
 import { checkedProgram, formedProgram, program } from "./fixtures/programs.ts";
 
 const SEED = 5;
+/** Programs with more states than this are left out. A slice has a lower limit, at which all outcomes still come. */
+const MAX_STATES = 6000;
 
 it.each([
-  ["with all operations", program, 1200],
-  ["with calling forms only", formedProgram, 400],
-  ["that look at each failure", checkedProgram, 400],
+  ["with all operations", program, 1200, 500],
+  ["with calling forms only", formedProgram, 400, 1000],
+  ["that look at each failure", checkedProgram, 400, 2500],
 ])(
   "the models of theorems decide many random programs %s as whole trees and whole histories do",
-  (_, kind, count) => {
-    const seen = agreeOn(sliced(count), 6000, kind, SEED);
+  (_, kind, count, statesInSlice) => {
+    const seen = agreeOn(sliced(count), isLong ? MAX_STATES : statesInSlice, kind, SEED);
     // In the long run, the rarest outcome comes about a dozen times.
     for (const kind of ["implements", "always", "never", "sometimes", "returns"]) {
       expect(seen[`${kind} holds`]).toBeGreaterThan(0);

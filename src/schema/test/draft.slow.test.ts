@@ -1,3 +1,4 @@
+import { sliced } from "../../test/fixtures/length.ts";
 import { describeRandomDrafts } from "./fixtures/random-drafts.ts";
 
-describeRandomDrafts(300);
+describeRandomDrafts(sliced(300));

@@ -1,3 +1,4 @@
+import { sliced } from "../../test/fixtures/length.ts";
 import { describeIdioms } from "./fixtures/idioms.ts";
 
-describeIdioms(60);
+describeIdioms(sliced(60));

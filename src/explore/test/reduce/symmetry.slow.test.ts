@@ -4,14 +4,17 @@ import paxos from "../../../../models/protocols/paxos.ts";
 import twoPhaseCommit from "../../../../models/protocols/two-phase-commit.ts";
 import { instantiate } from "../../../model/instance.ts";
 import type { Model } from "../../../model/model.ts";
-import { sliced, sliceOf } from "../../../test/fixtures/length.ts";
+import { isLong, sliced, sliceOfEach } from "../../../test/fixtures/length.ts";
 import { explore } from "../../explore.ts";
 import { findSymmetry, NoSymmetry } from "../../reduce/interchangeable.ts";
 import { compare, compareOnRandomModels } from "../fixtures/symmetry.ts";
 
+/** Models of the project with more states than this are left out. */
+const maxStates = isLong ? 200_000 : 20_000;
+
 describe("a search reduced by symmetry", () => {
-  test("decides 400 random models as the full one does", () => {
-    compareOnRandomModels(400);
+  test("decides many random models as the full one does", () => {
+    compareOnRandomModels(sliced(400, 8));
   });
 
   test.each([
@@ -34,18 +37,19 @@ describe("a search reduced by symmetry", () => {
 
   test("decides the models and mutants of the project as the full one does, or is refused", () => {
     const decided: string[] = [];
-    for (const { model } of sliceOf(catalog)) {
+    for (const { model } of sliceOfEach(catalog, ({ kind }) => kind, 4)) {
       const instance = instantiate(model, boundsWithSpareNodes(model));
-      const full = explore(instance, { maxStates: 200_000, maxBytes: 2 ** 30 });
-      if (full.ending === "states") continue;
       try {
-        compare(instance, full, findSymmetry(instance));
+        const groups = findSymmetry(instance);
+        const full = explore(instance, { maxStates, maxBytes: 2 ** 30 });
+        if (full.ending === "states") continue;
+        compare(instance, full, groups);
         decided.push(model.name);
       } catch (error) {
         if (!(error instanceof NoSymmetry)) throw error;
       }
     }
-    expect(decided.length).toBeGreaterThanOrEqual(sliced(20));
+    expect(decided.length).toBeGreaterThanOrEqual(sliced(20, 4));
   });
 });
 

@@ -1,6 +1,7 @@
 import { test } from "vitest";
+import { sliced } from "../../../test/fixtures/length.ts";
 import { compareWithForce, objects } from "../fixtures/agreement.ts";
 
 test.each(objects)("the checker agrees with brute force on many small histories of $name", (one) => {
-  compareWithForce(one, 5000);
+  compareWithForce(one, sliced(5000));
 });

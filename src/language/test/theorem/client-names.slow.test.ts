@@ -4,14 +4,15 @@ import { overOf } from "../../../../models/catalog.ts";
 import { explore } from "../../../explore/explore.ts";
 import { findSymmetry, NoSymmetry } from "../../../explore/reduce/interchangeable.ts";
 import { instantiate } from "../../../model/instance.ts";
+import { sliced } from "../../../test/fixtures/length.ts";
 import {
   compareClients,
   compareOnRandomPrograms,
   testAcceptedPrograms,
 } from "../fixtures/client-symmetry.ts";
 
-test("200 random programs are decided as in a full search, with one state for each orbit", () => {
-  compareOnRandomPrograms(200);
+test("many random programs are decided as in a full search, with one state for each orbit", () => {
+  compareOnRandomPrograms(sliced(200, 5));
 });
 
 test("so are the applications and their mutants, as far as their clients are interchangeable", () => {
@@ -40,6 +41,6 @@ test.each([
   expect(compareClients(instantiate(model))).toMatchObject({ ending: "complete", states });
 });
 
-test("60 random programs that pass the static check treat their clients alike in every state", () => {
-  testAcceptedPrograms(60);
+test("many random programs that pass the static check treat their clients alike in every state", () => {
+  testAcceptedPrograms(sliced(60));
 });

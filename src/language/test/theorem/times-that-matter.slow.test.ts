@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
+import { sliced } from "../../../test/fixtures/length.ts";
 import { compareAnswers } from "../fixtures/times-that-matter.ts";
 
-test("300 searches without what no client can tell answer as those of everything, after as many steps", () => {
-  expect(Math.min(...Object.values(compareAnswers(300)))).toBeGreaterThan(25);
+test("many searches without what no client can tell answer as those of everything, after as many steps", () => {
+  expect(Math.min(...Object.values(compareAnswers(sliced(300))))).toBeGreaterThan(sliced(25));
 });
