@@ -26,6 +26,7 @@ const holding = {
   Speculator_goes_back: { states: 9_447, steps: 24_574, depth: 17 },
   TAPIR_serializable: { states: 5_130, steps: 10_274, depth: 24 },
   TAPIR_decision_survives: { states: 5_157, steps: 10_326, depth: 26 },
+  TAPIR_atomic: { states: 5_157, steps: 10_326, depth: 26 },
   TAPIR_can_commit: { states: 5_157, steps: 10_326, depth: 26 },
   TM_commits_only_what_all_want: { states: 91, steps: 126, depth: 13 },
   TM_can_abort: { states: 91, steps: 126, depth: 13 },

@@ -9,7 +9,6 @@ const holding = {
   both_can_enter: { states: 560, steps: 1_584, depth: 14 },
   lock_can_be_taken: { states: 156, steps: 342, depth: 8 },
   Speculator_can_show: { states: 190, steps: 344, depth: 10 },
-  TAPIR_atomic: { states: 5_157, steps: 10_326, depth: 26 },
   TM_agrees: { states: 91, steps: 126, depth: 13 },
   TM_can_commit: { states: 91, steps: 126, depth: 13 },
   TM_repaired_settles: { states: 80, steps: 120, depth: 13 },

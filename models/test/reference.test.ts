@@ -3,7 +3,7 @@
 import { describe, expect, test } from "vitest";
 import * as tree from "../../src/ado/ado-21.ts";
 import { searchPlainly } from "../../src/explore/test/fixtures/plain-search.ts";
-import { explore, exploreParallel, instantiate } from "../../src/index.ts";
+import { explore, instantiate } from "../../src/index.ts";
 import { catalog } from "../catalog.ts";
 
 const maxBytes = 2 ** 28;
@@ -13,16 +13,13 @@ function entryOf(name: string): (typeof catalog)[number] {
 }
 
 describe("paxos has the states that TLC finds for the specification Paxos with 3 acceptors and 2 values", () => {
-  // github.com/tlaplus/Examples, MCPaxosTiny (2 ballots); the same with 3 ballots is among the slow tests. Steps are this project's own figures:
+  // github.com/tlaplus/Examples, MCPaxosTiny (2 ballots); the same with workers, and with 3 ballots, is among the slow tests. Steps are this project's own figures:
   // TLC counts one for each message that justifies a proposal too, Muchado one for each ballot, quorum and value.
-  const { model, reference } = entryOf("paxos");
+  const { model } = entryOf("paxos");
 
-  test("with 2 ballots, for one worker and for two", async () => {
-    const instance = instantiate(model, { ballots: 2 });
-    for (const workers of [1, 2]) {
-      const found = await exploreParallel(instance, { workers, reference, maxBytes });
-      expect(found).toMatchObject({ ending: "complete", states: 3921, transitions: 23_466, depth: 16 });
-    }
+  test("with 2 ballots", () => {
+    const found = explore(instantiate(model, { ballots: 2 }), { maxBytes });
+    expect(found).toMatchObject({ ending: "complete", states: 3921, transitions: 23_466, depth: 16 });
   });
 
   test("with 2 ballots on plain data", () => {

@@ -41,7 +41,7 @@ describe("a program over a protocol", () => {
     expect(found).toMatchObject({
       ending: "complete",
       fault: undefined,
-      states: run(find("mutex"), small).states,
+      states: explore(instantiate(model), { auditWork: 0 }).states,
     });
   });
 
@@ -50,7 +50,7 @@ describe("a program over a protocol", () => {
       const mutex = find("mutex");
       const { model } = theoremOf({ ...mutex, given: `${mutex.given}${more}` }, small);
       const instance = instantiate(model);
-      return { fails: instance.budgets.fails, states: explore(instance).states };
+      return { fails: instance.budgets.fails, states: explore(instance, { auditWork: 0 }).states };
     };
     const [never, once, twice, always] = [
       ", fails = 0",

@@ -4,6 +4,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { explore, instantiate, type Model } from "../../../src/index.ts";
 import { theoremsOf } from "../../../src/language/load.ts";
+import { WHOLE_WORK } from "../../../src/model/audit/audit.ts";
 import { isLong, sliced } from "../../../src/test/fixtures/length.ts";
 import { overOf } from "../../catalog.ts";
 
@@ -81,9 +82,11 @@ theorem network: ${one.claim} over ${one.protocol}, ballots = ${one.ballots})
 
 /** What has more states than this is left out. */
 const MAX_STATES = isLong ? 50_000 : 2500;
+/** The audit of a small search takes longer than the search. */
+const auditWork = sliced(WHOLE_WORK, 10);
 
 function outcome(model: Model): "holds" | "violated" | undefined {
-  const { ending, fault, violations } = explore(instantiate(model), { maxStates: MAX_STATES });
+  const { ending, fault, violations } = explore(instantiate(model), { maxStates: MAX_STATES, auditWork });
   expect(fault?.message).toBeUndefined();
   if (violations.length > 0) return "violated";
   return ending === "complete" ? "holds" : undefined;

@@ -27,3 +27,8 @@ test.runIf(isLong)("what follows from refinement holds with two updates an epoch
   const run = { bounds: { updates: 2 }, faults: { crash: 2, suspect: 2 }, properties };
   expect(outcome(check(chainReplication, run))).toEqual([261971, 1315376, 36]);
 });
+
+test("what follows from refinement is also checked by itself", () => {
+  const properties = ["sorts-to-ado-21", "refines-smr"];
+  expect(outcome(check(chainReplication, { properties }))).toEqual(expect.any(Array));
+});

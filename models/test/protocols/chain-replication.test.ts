@@ -22,11 +22,6 @@ test("At its default bounds it refines the ADO, and every kind of event occurs, 
   for (const event of events) expect(run.coverage.events[event], event).toBeGreaterThan(0);
 });
 
-test("what follows from refinement is also checked by itself", () => {
-  const properties = ["sorts-to-ado-21", "refines-smr"];
-  expect(outcome(check(chainReplication, { properties }))).toEqual(expect.any(Array));
-});
-
 describe("bounds that make no sense are refused in one line", () => {
   test.each([
     ["servers", 1, "2..5"],

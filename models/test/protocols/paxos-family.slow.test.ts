@@ -54,11 +54,11 @@ describe("the Paxos family refines the ADO without being vacuous, in as many sta
   });
 });
 
-test.each([casPaxos, verticalPaxos])("every kind of ADO event occurs in $name", (model) => {
-  expectEveryEvent(model);
+test("every kind of ADO event occurs in cas-paxos", () => {
+  expectEveryEvent(casPaxos);
 });
 
-test.each([singlePaxos, casPaxos, verticalPaxos])(
+test.each([singlePaxos, multiPaxos, casPaxos, verticalPaxos])(
   "what follows from refinement is also checked by itself for $name",
   (model) => {
     expectWhatFollows(model);
@@ -71,8 +71,8 @@ test("Every kind of ADO event occurs in Vertical Paxos II but for a late pull: i
   expect(coverage.events.LatePull ?? 0).toBe(0);
 });
 
-test("bounds of 4 nodes make sense too", () => {
-  expect(outcome(check(multiPaxos, { bounds: { nodes: 4, ballots: 2 }, faults: noCrash }))).toEqual(
+test.each([1, 2, 4])("bounds of %i nodes make sense too", (nodes) => {
+  expect(outcome(check(multiPaxos, { bounds: { nodes, ballots: 2 }, faults: noCrash }))).toEqual(
     expect.any(Array),
   );
 });

@@ -3,26 +3,23 @@ import { BoundsError, instantiate } from "../../../src/index.ts";
 import multiPaxos from "../../protocols/multi-paxos.ts";
 import singlePaxos from "../../protocols/single-paxos.ts";
 import verticalPaxos from "../../protocols/vertical-paxos.ts";
-import { check, expectEveryEvent, expectWhatFollows, outcome, type Pinned } from "../fixtures/check.ts";
+import { expectEveryEvent, outcome, withTwoBallots } from "../fixtures/check.ts";
 
-const runs: readonly Pinned[] = [
-  { model: singlePaxos, run: { bounds: { ballots: 2 } }, counts: [6545, 29798, 17] },
-  { model: multiPaxos, run: {}, counts: [7733, 34159, 19] },
-  { model: verticalPaxos, run: {}, counts: [12922, 58400, 19] },
+/** States, transitions and depth; our own counts. */
+const runs = [
+  { model: singlePaxos, counts: [6545, 29798, 17] },
+  { model: multiPaxos, counts: [7733, 34159, 19] },
+  { model: verticalPaxos, counts: [12922, 58400, 19] },
 ];
 
 describe("the Paxos family refines the ADO without being vacuous, in as many states as ever", () => {
-  test.each(runs)("$model.name with $run", ({ model, run, counts }) => {
-    expect(outcome(check(model, run))).toEqual(counts);
+  test.each(runs)("$model.name with two ballots", ({ model, counts }) => {
+    expect(outcome(withTwoBallots(model))).toEqual(counts);
   });
 });
 
-test.each([singlePaxos, multiPaxos])("every kind of ADO event occurs in $name", (model) => {
+test.each([singlePaxos, multiPaxos, verticalPaxos])("every kind of ADO event occurs in $name", (model) => {
   expectEveryEvent(model);
-});
-
-test("what follows from refinement is also checked by itself", () => {
-  expectWhatFollows(multiPaxos);
 });
 
 describe("bounds", () => {
@@ -38,11 +35,5 @@ describe("bounds", () => {
 
   test("of one ballot are too few for Vertical Paxos, which would have nothing to read", () => {
     expect(() => instantiate(verticalPaxos, { ballots: 1 })).toThrow("ballots=1 is not an integer in 2..4");
-  });
-
-  test.each([1, 2])("of %i nodes make sense too", (nodes) => {
-    expect(outcome(check(multiPaxos, { bounds: { nodes, ballots: 2 }, faults: { crash: 0 } }))).toEqual(
-      expect.any(Array),
-    );
   });
 });

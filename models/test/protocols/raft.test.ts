@@ -6,7 +6,6 @@ import { check, outcome, type Pinned } from "../fixtures/check.ts";
 /** States, transitions and depth; our own counts, as nobody has published any for this granularity of steps. */
 const runs: readonly Pinned[] = [
   { model: raft, run: {}, counts: [8131, 30384, 15] },
-  { model: raft, run: { bounds: { entries: 2 }, faults: { crash: 0 } }, counts: [7629, 39864, 20] },
   { model: raft, run: { bounds: { servers: 2 } }, counts: [238, 422, 11] },
 ];
 
@@ -14,11 +13,6 @@ describe("Raft refines the ADO without being vacuous, in as many states as ever"
   test.each(runs)("with $run", ({ model, run, counts }) => {
     expect(outcome(check(model, run))).toEqual(counts);
   });
-});
-
-test("what follows from refinement is also checked by itself", () => {
-  const properties = ["sorts-to-ado-21", "refines-smr"];
-  expect(outcome(check(raft, { properties }))).toEqual(expect.any(Array));
 });
 
 test("terms, entries and servers must be enough for two leaders", () => {

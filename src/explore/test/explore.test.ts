@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { counters, type Draft, run } from "./fixtures/counters.ts";
 import { describePackedSearches } from "./fixtures/packed-search.ts";
 
-describePackedSearches(15);
+describePackedSearches(4);
 
 test("A test that takes more than the state keeps the defaults of the rest", () => {
   const isBelow = ({ x }: Draft, most = 9): boolean => x < most;

@@ -8,13 +8,13 @@ const SEED = 5;
 const MAX_STATES = 6000;
 
 it.each([
-  ["with all operations", program, 1200, 500],
-  ["with calling forms only", formedProgram, 400, 1000],
-  ["that look at each failure", checkedProgram, 400, 2500],
+  ["with all operations", program, 1200, 6, 1000],
+  ["with calling forms only", formedProgram, 400, 4, 1000],
+  ["that look at each failure", checkedProgram, 400, 3, 2500],
 ])(
   "the models of theorems decide many random programs %s as whole trees and whole histories do",
-  (_, kind, count, statesInSlice) => {
-    const seen = agreeOn(sliced(count), isLong ? MAX_STATES : statesInSlice, kind, SEED);
+  (_, kind, count, slices, statesInSlice) => {
+    const seen = agreeOn(sliced(count, slices), isLong ? MAX_STATES : statesInSlice, kind, SEED);
     // In the long run, the rarest outcome comes about a dozen times.
     for (const kind of ["implements", "always", "never", "sometimes", "returns"]) {
       expect(seen[`${kind} holds`]).toBeGreaterThan(0);

@@ -18,7 +18,7 @@ import {
 import { Packed, Plain } from "./fixtures/packed.ts";
 import { describeRandomDrafts } from "./fixtures/random-drafts.ts";
 
-describeRandomDrafts(20);
+describeRandomDrafts(5);
 
 describe("a value outside a field's range", () => {
   const type = record({

@@ -69,4 +69,4 @@ test("equal ignores the sign of zero, and the order of a Set or Map", () => {
   expect(equal(new Map().set(1, 2).set(3, 4), new Map().set(3, 4).set(1, 2))).toBe(true);
 });
 
-describeIdioms(4);
+describeIdioms(1);

@@ -19,6 +19,7 @@ describe("a search reduced by symmetry", () => {
 
   test.each([
     [twoPhaseCommit, { participants: 9 }, 2_232, 28],
+    [paxos, { ballots: 2 }, 443, 16],
     [paxos, { ballots: 3 }, 17_153, 24],
   ])("has as many states as there are orbits: case %#", (model, bounds, states, depth) => {
     const instance = instantiate(model, bounds);

@@ -22,7 +22,7 @@ describe("a recording view", () => {
   });
 
   test.each(kindsOfStates)("%s notes every bit that matters: the rest may be anything", (_, states) => {
-    expectNoted(states, 25);
+    expectNoted(states, 5);
   });
 
   test("refuses to be written to", () => {

@@ -7,9 +7,14 @@ import { Packed, Plain } from "../fixtures/packed.ts";
 type Log = readonly (readonly [number, string])[];
 const logs = (capacity = 1000): InternedType<Log> => new InternedType<Log>([], capacity, JSON.stringify);
 
+/** Any code point but a surrogate. The unit "binary" of fast-check gives the same, and takes a second to set up. */
+const character = fc
+  .oneof(fc.nat(0xd7ff), fc.integer({ min: 0xe000, max: 0x10ffff }))
+  .map((code) => String.fromCodePoint(code));
+
 describe("a dictionary", () => {
   test("numbers texts as a map would, for all who share it", () => {
-    const property = fc.property(fc.array(fc.string({ unit: "binary" })), (texts) => {
+    const property = fc.property(fc.array(fc.string({ unit: character })), (texts) => {
       const here = new Dictionary(64);
       const there = new Dictionary(64, here.buffer);
       const numbers = new Map<string, number>();
