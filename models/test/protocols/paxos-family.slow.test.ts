@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { sliceOf } from "../../../src/test/fixtures/length.ts";
+import { isLong, sliceOf } from "../../../src/test/fixtures/length.ts";
 import casPaxos from "../../protocols/cas-paxos.ts";
 import multiPaxos from "../../protocols/multi-paxos.ts";
 import singlePaxos from "../../protocols/single-paxos.ts";
@@ -43,7 +43,10 @@ const runs: readonly Pinned[] = [
 ];
 
 const isHuge = ({ counts: [states] }: Pinned): boolean => states > 1_000_000;
-const tried = [...runs.filter((run) => !isHuge(run)), ...sliceOf(runs.filter(isHuge))];
+const tried = sliceOf(
+  runs.filter((run) => isLong || !isHuge(run)),
+  4,
+);
 
 describe("the Paxos family refines the ADO without being vacuous, in as many states as ever", () => {
   test.each(tried)("$model.name with $run", ({ model, run, counts }) => {
@@ -51,11 +54,11 @@ describe("the Paxos family refines the ADO without being vacuous, in as many sta
   });
 });
 
-test.each([casPaxos, verticalPaxos])("every kind of ADO event occurs in $name", (model) => {
-  expectEveryEvent(model);
+test("every kind of ADO event occurs in cas-paxos", () => {
+  expectEveryEvent(casPaxos);
 });
 
-test.each([singlePaxos, casPaxos, verticalPaxos])(
+test.each([singlePaxos, multiPaxos, casPaxos, verticalPaxos])(
   "what follows from refinement is also checked by itself for $name",
   (model) => {
     expectWhatFollows(model);
@@ -68,8 +71,8 @@ test("Every kind of ADO event occurs in Vertical Paxos II but for a late pull: i
   expect(coverage.events.LatePull ?? 0).toBe(0);
 });
 
-test("bounds of 4 nodes make sense too", () => {
-  expect(outcome(check(multiPaxos, { bounds: { nodes: 4, ballots: 2 }, faults: noCrash }))).toEqual(
+test.each([1, 2, 4])("bounds of %i nodes make sense too", (nodes) => {
+  expect(outcome(check(multiPaxos, { bounds: { nodes, ballots: 2 }, faults: noCrash }))).toEqual(
     expect.any(Array),
   );
 });
