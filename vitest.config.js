@@ -14,7 +14,7 @@ const isSlow = (file) => file.endsWith(".slow.test.js");
  * their process, so their tests have processes of their own.
  */
 const STARTING = {
-  "fast with commands": ["src/cli"],
+  "fast with commands": ["src/cli", "src/runner"],
   "fast with processes": ["bench", "models/test/implementations", "src/compiled", "src/embed"],
 };
 const isBelow = (folders, file) => folders.some((folder) => file.startsWith(`dist/${folder}/`));
@@ -38,9 +38,9 @@ const shared = {
 // The files of a project share their processes, which load and compile the engine once.
 const fast = { ...shared, testTimeout: 300_000, maxWorkers: 2, isolate: false };
 
-/** Files that take minutes. Without earlier timings, vitest takes short files for quick ones, and would end on one core. */
+/** The longest files. Without earlier timings, vitest takes short files for quick ones, and would end on one core. */
 const LONGEST =
-  /(?:language\/test\/agreement|client-names|order|order-catalog|paxos-family|symmetry|simulation|soundness|traces)\.slow/;
+  /\/(?:agreement|applications|compositions|coordinator|entry-points|explore-parallel|lead-search|resume|traces)\.slow/;
 
 class LongestFirst extends BaseSequencer {
   async sort(files) {

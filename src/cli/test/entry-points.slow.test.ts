@@ -134,7 +134,7 @@ function essence({ run, message }: Answer): object {
 const plain = (text: string): string =>
   text
     .replace(/, [\d.]+ s with .*/, "")
-    .replace(/^(failed .*): .*/, "$1")
+    .replace(/^(refused: failed .*): .*/, "$1")
     .replace(/ --max-seconds 60/, "")
     .replace(/ steps: .*\.trace\)/, " steps)")
     .replaceAll(/^ *(trace|show|replay): .*\n/gm, "");
@@ -152,5 +152,5 @@ test.each(Object.entries(CASES))("%s", async (name, { exitCode, options }) => {
   expect(essence(file)).toEqual(expected);
   expect(essence(model)).toEqual(expected);
   const text = file.text ?? `muchado: ${file.message}\n`;
-  expect(plain(reply)).toBe(`${exitCode >= 64 ? "refused" : "answered"}: ${plain(text)}`);
+  expect(plain(reply)).toBe(plain(`${exitCode >= 64 ? "refused" : "answered"}: ${text}`));
 });

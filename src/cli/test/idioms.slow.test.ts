@@ -84,7 +84,7 @@ test("There are at least 200 idioms for all three places", () => {
 });
 
 /** Two searches of 60,000 states for each idiom take minutes, so only the long run makes them all. */
-const thinned = <T>(cases: readonly T[]): readonly T[] => sliceOf(sliceOf(sliceOf(cases)));
+const thinned = <T>(cases: readonly T[]): readonly T[] => sliceOf(cases, 27);
 const SEARCHED_LATE = [READING, WRITING].flatMap(thinned);
 
 const refused: number[] = [];

@@ -1,5 +1,6 @@
-import { fc, test as property } from "@fast-check/vitest";
+import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { testForAll } from "../../test/fixtures/for-all.ts";
 import { gravest } from "../../verdict/exit-codes.ts";
 import { bareFailure, type Run } from "../../verdict/run.ts";
 import { bareRun } from "../../verdict/test/fixtures/run.ts";
@@ -70,7 +71,7 @@ describe("the exit code of an outcome", () => {
   });
 
   const runs = fc.array(fc.constantFrom(holding, refuted, violated, cut, vacuous, failed), { maxLength: 5 });
-  property.prop([runs, fc.array(fc.constant(gate), { maxLength: 1 }), runs])(
+  testForAll([runs, fc.array(fc.constant(gate), { maxLength: 1 }), runs])(
     "is 0 only where there is nothing to complain of",
     (some, failures, others) => {
       const parts = { runs: some, failures, mutants: others.map(mutant) };

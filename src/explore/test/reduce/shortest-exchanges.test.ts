@@ -1,5 +1,6 @@
-import { fc, test } from "@fast-check/vitest";
+import fc from "fast-check";
 import { describe, expect } from "vitest";
+import { testForAll } from "../../../test/fixtures/for-all.ts";
 import { shortestExchanges } from "../../reduce/shortest-exchanges.ts";
 
 const groups = [
@@ -20,7 +21,7 @@ function orderAfter(all: readonly number[]): string {
 }
 
 describe("exchanges of neighbours", () => {
-  test.prop([exchanges])("are shortened to a few that do the same", (all) => {
+  testForAll([exchanges])("are shortened to a few that do the same", (all) => {
     const few = shortestExchanges(all, groups);
     expect(orderAfter(few)).toBe(orderAfter(all));
     expect(few.length).toBeLessThanOrEqual(Math.min(all.length, 6 + 3));

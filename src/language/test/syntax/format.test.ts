@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
-import { fc, test as randomly } from "@fast-check/vitest";
+import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { testForAll } from "../../../test/fixtures/for-all.ts";
 import { formatProgram } from "../../syntax/format.ts";
 import { tokenize } from "../../syntax/lexer.ts";
 
@@ -74,7 +75,7 @@ theorem t: always C count<3
     " /* or */ ",
     "\n/* a\n b */\n",
   );
-  randomly.prop([fc.constantFrom(...programs), fc.array(gap, { minLength: 1, maxLength: 50 })], {
+  testForAll([fc.constantFrom(...programs), fc.array(gap, { minLength: 1, maxLength: 50 })], {
     numRuns: 60,
   })(
     "keeps all tokens and comments of a program, however it was laid out, and stays as it is",

@@ -1,5 +1,6 @@
-import { fc, test } from "@fast-check/vitest";
-import { describe, expect } from "vitest";
+import fc from "fast-check";
+import { describe, expect, test } from "vitest";
+import { testForAll } from "../../../test/fixtures/for-all.ts";
 import { patched, patchOf } from "../../plain/json-patch.ts";
 
 const name = fc.constantFrom("a", "b", "a/b", "~1", "__proto__", "0");
@@ -14,7 +15,7 @@ const { value } = fc.letrec((tie) => ({
 }));
 
 describe("a patch", () => {
-  test.prop([value, value])("makes one value of another, and leaves that as it was", (before, after) => {
+  testForAll([value, value])("makes one value of another, and leaves that as it was", (before, after) => {
     const text = JSON.stringify(before);
     expect(JSON.stringify(patched(before, patchOf(before, after)))).toBe(JSON.stringify(after));
     expect(JSON.stringify(before)).toBe(text);

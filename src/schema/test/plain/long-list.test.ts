@@ -1,10 +1,11 @@
-import { fc, test } from "@fast-check/vitest";
+import fc from "fast-check";
 import { expect } from "vitest";
+import { testForAll } from "../../../test/fixtures/for-all.ts";
 import { type LongList, spliced } from "../../plain/long-list.ts";
 
 const sorted = Array.from({ length: 2500 }, (_, i) => 2 * i);
 
-test.prop([fc.array(fc.tuple(fc.nat(4999), fc.boolean()), { maxLength: 40 })])(
+testForAll([fc.array(fc.tuple(fc.nat(4999), fc.boolean()), { maxLength: 40 })])(
   "a long sorted list has the elements that an array would, and finds where others belong",
   (changes) => {
     let long: readonly number[] = sorted;

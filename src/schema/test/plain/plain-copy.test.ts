@@ -1,14 +1,14 @@
-import { fc, test } from "@fast-check/vitest";
-import { describe, expect } from "vitest";
+import fc from "fast-check";
+import { describe, expect, test } from "vitest";
+import { testForAll } from "../../../test/fixtures/for-all.ts";
 import { PlainCopies } from "../../plain/plain-copy.ts";
 
 describe("a plain copy", () => {
-  test.prop([fc.anything({ maxDepth: 4, maxKeys: 3, withDate: true, withMap: true, withBoxedValues: true })])(
-    "is what JSON makes of a value",
-    (value) => {
-      expect(new PlainCopies().of([value])).toEqual(JSON.parse(JSON.stringify([value])));
-    },
-  );
+  testForAll([
+    fc.anything({ maxDepth: 4, maxKeys: 3, withDate: true, withMap: true, withBoxedValues: true }),
+  ])("is what JSON makes of a value", (value) => {
+    expect(new PlainCopies().of([value])).toEqual(JSON.parse(JSON.stringify([value])));
+  });
 
   test("shares what the value shares", () => {
     const part = { a: [1] };

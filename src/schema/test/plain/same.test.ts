@@ -1,5 +1,6 @@
-import { fc, test } from "@fast-check/vitest";
+import fc from "fast-check";
 import { describe, expect } from "vitest";
+import { testForAll } from "../../../test/fixtures/for-all.ts";
 import { isSame } from "../../plain/same.ts";
 
 const values = fc.oneof(
@@ -8,7 +9,7 @@ const values = fc.oneof(
 );
 
 describe("two values are the same", () => {
-  test.prop([values, values])("if their JSON is", (a, b) => {
+  testForAll([values, values])("if their JSON is", (a, b) => {
     expect(isSame(a, b)).toBe(JSON.stringify([a]) === JSON.stringify([b]));
     expect(isSame(a, structuredClone(a))).toBe(true);
   });

@@ -1,5 +1,6 @@
-import { fc, test } from "@fast-check/vitest";
-import { describe, expect } from "vitest";
+import fc from "fast-check";
+import { describe, expect, test } from "vitest";
+import { testForAll } from "../../../test/fixtures/for-all.ts";
 import { SharedLists, sharedPart, sharedStart } from "../../plain/shared-list.ts";
 
 /** Makes a list of one that was there before, in ways that models have. */
@@ -15,7 +16,7 @@ const changes: readonly ((list: readonly number[], item: number) => readonly num
 
 describe("a list that shares its items", () => {
   const steps = fc.array(fc.tuple(fc.nat(), fc.nat(changes.length - 1), fc.nat(3)), { maxLength: 30 });
-  test.prop([steps])("is to a model what an array would be, whatever becomes of the others", (steps) => {
+  testForAll([steps])("is to a model what an array would be, whatever becomes of the others", (steps) => {
     const lists = new SharedLists<number>((item) => item);
     const versions: [shared: readonly number[], plain: readonly number[]][] = [[lists.of([]), []]];
     for (const [which, change, item] of steps) {

@@ -1,0 +1,73 @@
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { expect, test } from "vitest";
+import { folder } from "../../../cli/test/fixtures/command.ts";
+import { theoremsOf } from "../../../language/load.ts";
+import { noteForeignCode } from "../../../model/foreign-code.ts";
+import { instantiate } from "../../../model/instance.ts";
+import { loadModel } from "../../../model/load.ts";
+import { modelDigest, moduleDigest } from "../../targets/model-digest.ts";
+
+const program = `
+ADO R { shared v : int := 0; method set(n) { this.v := n; } }
+theorem few: never R v == 2 given clients = 1, each set(1), times = 2;
+`;
+
+async function digestOf(text: string, imported = ""): Promise<string> {
+  const read = theoremsOf("a.ado", text, undefined, undefined, () => imported);
+  if ("errors" in read) throw new Error("the program has errors");
+  return moduleDigest(read.entries[0]!.origin);
+}
+
+test.each([
+  ["has a comment more", `// A remark.\n${program}`, true],
+  ["is laid out in another way", program.replace("{ this", "{\n\n  this"), true],
+  [
+    "has another theorem as well",
+    `${program}theorem more: never R v == 3 given clients = 1, each set(1), times = 2;`,
+    true,
+  ],
+  ["does something else", program.replace(":= n", ":= n + 1"), false],
+  ["promises something else", program.replace("v == 2", "v == 3"), false],
+])("a theorem is told by its digest from one whose program %s, if it is another", async (_, text, isSame) => {
+  expect((await digestOf(text)) === (await digestOf(program))).toBe(isSame);
+});
+
+test("what is imported counts as if it stood in the program, whatever file it is in", async () => {
+  const [, object, theorem] = program.split("\n");
+  const digests = [
+    digestOf(program),
+    digestOf(`import "r.ado"; ${theorem}`, object),
+    digestOf(`import "b/s.ado"; ${theorem}`, `// Moved.\n${object}`),
+    digestOf(`import "r.ado"; ${theorem}`, object!.replace(":= 0", ":= 1")),
+  ];
+  const [whole, ...others] = await Promise.all(digests);
+  expect(others.map((digest) => digest === whole)).toEqual([true, true, false]);
+});
+
+test("compiled code counts, and a model without any has the digest of its module", async () => {
+  const read = theoremsOf("a.ado", program);
+  if ("errors" in read) throw new Error("the program has errors");
+  const { origin } = read.entries[0]!;
+  const instance = instantiate(await loadModel(origin));
+  const digests = [await modelDigest(origin, instance)];
+  for (const code of ["one", "another"]) {
+    noteForeignCode(instance.root, code);
+    digests.push(await modelDigest(origin, instance));
+  }
+  expect(digests[0]).toBe(await moduleDigest(origin));
+  expect(new Set(digests).size).toBe(3);
+});
+
+test("code of one's own counts where it is imported by a name and not by a path", async () => {
+  const digests = [1, 1, 2].map((top) => {
+    const cwd = folder({
+      "package.json": JSON.stringify({ type: "module", imports: { "#limits": "./limits.js" } }),
+      "limits.js": `export const top = ${top};`,
+      "model.js": 'export { top } from "#limits";',
+    });
+    return moduleDigest({ module: pathToFileURL(join(cwd, "model.js")).href, export: "top" });
+  });
+  const [first, ...others] = await Promise.all(digests);
+  expect(others.map((digest) => digest === first)).toEqual([true, false]);
+});
