@@ -28,7 +28,7 @@ async function modulesBelow(folder: string): Promise<string[]> {
 
 /** Modules that need next to nothing of the engine: a thread that begins soon, and what waits for packages that can only be imported. */
 const ALONE = [
-  "runner/process/main-thread-watch-worker.js",
+  "runner/process/main-thread-watchdog-worker.js",
   "explore/calls/follow-call.js",
   "compiled/clang-package.js",
   "embed/vitest.js",

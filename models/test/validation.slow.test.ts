@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { BrokenOff } from "../../src/explore/paths/breakable.ts";
+import { Interrupted } from "../../src/explore/paths/interruptible.ts";
 import type { Known } from "../../src/validate/mapping.ts";
 import {
   logOf,
@@ -79,7 +79,7 @@ describe("the log of a cluster", () => {
     const at = nth("invoke", 3);
     const work = validating(multiPaxos, logOf(changed(at, { index: 77 })), serverMapping, { properties: [] });
     for (let turn = 0; turn < 3 * events.length; turn++) work.next();
-    expect(work.throw(new BrokenOff("time")).value).toMatchObject({
+    expect(work.throw(new Interrupted("time")).value).toMatchObject({
       verdict: "inconclusive",
       refusals: [{ event: { place: `log:${at + 1}` } }],
     });

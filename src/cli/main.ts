@@ -1,11 +1,11 @@
-/** The command line from end to end: what was typed, what is done about it, and the exit code. */
+/** The entry of the command line: parses the arguments, runs the command, and exits with its code. */
 
 import type { LoadCatalog } from "../model/catalog.ts";
 import { MOST_SECONDS } from "../runner/plan/defaults.ts";
 import { limitCalls } from "../runner/process/call-limit.ts";
-import { end, refuseOtherEnds } from "../runner/process/exit.ts";
+import { end, reportUnexpectedExit } from "../runner/process/exit.ts";
 import { preparing } from "../runner/process/interrupts.ts";
-import { expectTargets } from "../runner/process/main-thread-watch.ts";
+import { expectTargets } from "../runner/process/main-thread-watchdog.ts";
 import { explain, remark } from "../runner/process/notices.ts";
 import { readTool } from "../runner/process/tool.ts";
 import { FAULT } from "../verdict/exit-codes.ts";
@@ -17,9 +17,9 @@ import { optionWords } from "./options/option-words.ts";
 import { showNotices } from "./output/notices.ts";
 import { flush, guardStreams, print, terminalWidth } from "./output/streams.ts";
 
-/** Does what `words` say, and ends the process. */
+/** Runs the command in `words`, and ends the process. */
 export async function main(words: readonly string[], loadCatalog: LoadCatalog): Promise<never> {
-  refuseOtherEnds();
+  reportUnexpectedExit();
   guardStreams(({ code, message }) => {
     remark(`the output cannot be written (${code ?? message})`);
     end(FAULT);
@@ -29,16 +29,16 @@ export async function main(words: readonly string[], loadCatalog: LoadCatalog): 
   end(exitCode);
 }
 
-/** Does what `words` say, and says what is wrong with them.  @returns the exit code */
+/** Runs the command in `words`, and reports its errors.  @returns the exit code */
 export async function answer(words: readonly string[], loadCatalog: LoadCatalog): Promise<number> {
   showNotices(words);
-  return obey(words, loadCatalog).catch(explain);
+  return dispatch(words, loadCatalog).catch(explain);
 }
 
-/** A command takes its options, and gives the exit code. */
-type Obey = (typed: Typed, loadCatalog: LoadCatalog) => number | Promise<number>;
+/** Runs a command with its options, and returns the exit code. */
+type Handler = (typed: Typed, loadCatalog: LoadCatalog) => number | Promise<number>;
 
-const COMMANDS: { readonly [C in Command]: () => Promise<Obey> } = {
+const COMMANDS: { readonly [C in Command]: () => Promise<Handler> } = {
   check: async () => (await import("./commands/check.ts")).check,
   simulate: async () => (await import("./commands/simulate.ts")).simulate,
   worker: async () => (await import("./commands/worker.ts")).worker,
@@ -57,7 +57,7 @@ const COMMANDS: { readonly [C in Command]: () => Promise<Obey> } = {
   completion: async () => (await import("./commands/completion.ts")).completion,
 };
 
-async function obey(words: readonly string[], loadCatalog: LoadCatalog): Promise<number> {
+async function dispatch(words: readonly string[], loadCatalog: LoadCatalog): Promise<number> {
   if (words[0] === "--get-yargs-completions") {
     const { completions } = await import("./options/completions.ts");
     // The words after it begin with the program's own name.
@@ -73,14 +73,14 @@ async function obey(words: readonly string[], loadCatalog: LoadCatalog): Promise
     print(helpText(asked, Math.min(WIDEST_HELP, terminalWidth() ?? WIDEST_HELP)));
     return 0;
   }
-  const carryOut = await preparing(() => understand(words, loadCatalog));
+  const carryOut = await preparing(() => loadCommand(words, loadCatalog));
   return carryOut();
 }
 
 const WIDEST_HELP = 100;
 
-/** What `words` ask for, loaded and not begun.  @throws UsageError */
-async function understand(
+/** Parses `words` and loads their command.  @returns a function that runs it.  @throws UsageError */
+async function loadCommand(
   words: readonly string[],
   loadCatalog: LoadCatalog,
 ): Promise<() => number | Promise<number>> {

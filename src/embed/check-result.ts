@@ -1,4 +1,4 @@
-/** What a check came to, as a test or a program has it: data that prints itself as `muchado check` does. */
+/** The result of `check()`: plain data that prints itself as `muchado check` does. */
 
 import { inspect } from "node:util";
 import { runText } from "../report/runs/run-text.ts";
@@ -8,9 +8,9 @@ import type { PropertyResult, Run } from "../verdict/run.ts";
 import { holdsFully } from "../verdict/run.ts";
 
 export interface CheckResult extends Run {
-  /** Whether the search was complete, nothing is violated, and all happened that should. `verdict` does not say the last. */
+  /** Whether the search was complete, nothing is violated, and the run is not vacuous. `verdict` ignores vacuity. */
   readonly holds: boolean;
-  /** The first property that is violated, with the way there. */
+  /** The first violated property, with its trace. */
   readonly counterexample: Counterexample | undefined;
   /** The text that `muchado check` prints: the verdict, the figures, and each counterexample step by step. */
   toString(): string;
@@ -18,11 +18,11 @@ export interface CheckResult extends Run {
 
 export interface Counterexample extends PropertyResult {
   readonly verdict: "violated";
-  /** `null` only where a limit was met before the way was known. */
+  /** `null` only if a limit stopped the run before the trace was built. */
   readonly trace: Trace | null;
 }
 
-/** The text is beside the data, so that the result is compared, copied and written as JSON without it. */
+/** The added members are not enumerable, so comparisons, copies and JSON see only the data. */
 export function checkResult(run: Run): CheckResult {
   const text = (): string => runText(run, { width: undefined, paint: painter(false), hasCoverage: false });
   const hidden = (value: unknown): PropertyDescriptor => ({ value, enumerable: false });

@@ -1,4 +1,4 @@
-/** One call that checks a model, for a test or a program. */
+/** The `check()` function, which checks a model from a test or a program. */
 
 import { fileURLToPath } from "node:url";
 import type { Model } from "../model/model.ts";
@@ -11,10 +11,11 @@ import { requireOptions } from "./require-options.ts";
 export type { CheckFileOptions, CheckOptions };
 
 /**
- * Checks a model: every state that it can reach within its bounds. The thread that calls searches a model in hand, and does
- * nothing else until that is done. The URL of a model file, or what `muchado check` calls a model, is searched by all cores
- * meanwhile; where a file has several models, the URL says which as `#name`.
- * @throws BoundsError, RangeError or TypeError for options that the model cannot have; Error for a file that cannot be checked
+ * Checks every state that a model can reach within its bounds. A model object is searched on the calling thread, which
+ * blocks until the search ends. The URL of a model file, or a target of `muchado check`, is searched in the background
+ * on all cores. If the file has several models, the URL selects one with `#name`.
+ * @throws BoundsError, RangeError or TypeError for options that the model cannot have; Error for a file that cannot be
+ * checked
  */
 export async function check<const B extends string>(
   model: Model<B>,

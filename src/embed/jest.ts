@@ -1,4 +1,7 @@
-/** `import "muchado/jest"`, or that file in `setupFilesAfterEnv`, gives jest's `expect` the matchers for what `check` answers. */
+/**
+ * Adds the matchers for results of `check` to jest's `expect`. Import `muchado/jest`, or list it in
+ * `setupFilesAfterEnv`.
+ */
 
 import { toHold, toViolate } from "./matchers.ts";
 

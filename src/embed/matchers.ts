@@ -1,4 +1,4 @@
-/** What tests expect of a check, for `expect.extend` of vitest and jest. */
+/** The matchers `toHold` and `toViolate`, for `expect.extend` of vitest and jest. */
 
 import type { Run } from "../verdict/run.ts";
 import { holdsFully } from "../verdict/run.ts";
@@ -15,8 +15,8 @@ interface Situation {
 }
 
 /**
- * Passes if all that was checked holds, and what should happen did. With `.not` it passes only for a violation: a run that was
- * cut short, failed or came to nothing shows neither.
+ * Passes if every checked property holds and the run is not vacuous. With `.not` it passes only for a violation. A run
+ * that was stopped, failed or is vacuous passes neither form.
  */
 export function toHold(this: Situation, result: CheckResult): Outcome {
   requireResult("toHold", result);
@@ -38,7 +38,7 @@ export function toViolate(this: Situation, result: CheckResult, property?: strin
     );
   }
   const verdict = property === undefined ? result.verdict : found!.verdict;
-  // What was not decided is neither violated nor not, and what holds in a vacuous run says nothing.
+  // An undecided property passes neither form, and "holds" means nothing in a vacuous run.
   const pass =
     this.isNot === true
       ? result.failure !== null || result.vacuous.length > 0 || verdict !== "holds"
@@ -52,7 +52,7 @@ function isViolated({ verdict, failure }: Run): boolean {
   return verdict === "violated" && failure === null;
 }
 
-/** @throws TypeError for what is no result: mostly a promise */
+/** @throws TypeError unless `value` is a result; the usual mistake is a promise that was not awaited */
 function requireResult(matcher: string, value: unknown): void {
   if (value instanceof Promise) throw new TypeError(`${matcher}: write expect(await check(…)).${matcher}()`);
   if (!Array.isArray((value as Partial<Run> | null | undefined)?.properties))

@@ -1,4 +1,7 @@
-/** What the options of `check` can be: not every caller has types, and an option that is passed over changes the answer. */
+/**
+ * Validates the options of `check` at run time. Not every caller has types, and an ignored option would change the
+ * answer.
+ */
 
 import { inspect } from "node:util";
 import type { CheckFileOptions } from "../runner/plan/request.ts";

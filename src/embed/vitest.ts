@@ -1,4 +1,4 @@
-/** `import "muchado/vitest"` gives vitest's `expect` the matchers for what `check` answers. */
+/** Adds the matchers for results of `check` to vitest's `expect`. Import `muchado/vitest`. */
 
 import { expect } from "vitest";
 import { toHold, toViolate } from "./matchers.ts";
@@ -6,7 +6,7 @@ import { toHold, toViolate } from "./matchers.ts";
 expect.extend({ toHold, toViolate });
 
 declare global {
-  // The interface that vitest's own is made of, and the one that has no type parameters, which differ between versions.
+  // vitest's `Assertion` extends this one. Its own type parameters differ between versions, and this one has none.
   namespace Chai {
     interface Assertion {
       /** Everything that was checked holds, and what should happen did. With `.not`, something is violated. */

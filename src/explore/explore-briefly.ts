@@ -1,6 +1,6 @@
 /**
- * A search that may be over before other threads would have begun: each of them has the engine and the model to load. It has
- * the calling thread for a moment; if that is not enough, nothing is known, and threads search from the start.
+ * Tries a short search on the calling thread. A small model is done before worker threads would have loaded the engine
+ * and the model. If the time runs out, the work is discarded and the workers search from the start.
  */
 
 import { Script } from "node:vm";
@@ -9,32 +9,39 @@ import { type Instance, instantiate } from "../model/instance.ts";
 import { isProgram } from "../model/packed-steps.ts";
 import { type Exploration, type ExploreOptions, explore } from "./explore.ts";
 
-/** Few enough for a moment, of most models. */
+/** Most models reach this many states within the time limit. */
 const STATES = 2000;
-/** Less than a thread takes to begin: what is larger loses little by it. */
+/** Less than a thread needs to start, so a larger model loses little time. */
 const MILLISECONDS = 80;
-/** On a busy machine, threads are as slow as this one: the least share of a processor that is reckoned with. */
+/**
+ * On a busy machine, workers start slowly too, so the time limit grows. This is the smallest share of a core that it
+ * allows for.
+ */
 const LEAST_SHARE = 0.4;
-/** For the step in hand, and for the checks that follow a search. */
+/** Extra time for the current step, and for the checks that follow a search. */
 const ENDING_MILLISECONDS = 200;
-/** Likewise where no time limit presses: the audit of all states can take longer than their search. */
+/** The extra time if the run has no time limit: the audit of all states can take longer than their search. */
 const AUDITING_MILLISECONDS = 1500;
-/** What it takes at the most. */
+/** The longest that a brief search takes, unless it `canWait`. */
 export const BRIEF_SECONDS = (MILLISECONDS / LEAST_SHARE + ENDING_MILLISECONDS) / 1000;
-/** A thread takes longer to begin with a program, since it compiles that again; and most programs have few states. */
+/**
+ * The limits for programs. A worker starts later, since it compiles the program again, and most programs have few
+ * states.
+ */
 const OF_PROGRAM = { states: 10_000, milliseconds: 2000 };
 const BYTES = 2 ** 26;
-/** After so many milliseconds, a step that is tried beforehand is left to the search. */
+/** After this many milliseconds, the audit before the search gives up and leaves the step to the search. */
 const LONGEST_TRIAL = 500;
 
-/** The search, and the instance that it is of. */
+/** A finished search, and the instance that it searched. */
 export interface BriefExploration {
   readonly instance: Instance;
   readonly exploration: Exploration;
 }
 
 /**
- * Explores until all is seen or a property is violated; `undefined` if that takes too long, or whatever else comes between.
+ * Searches until all states are seen or a property is violated; `undefined` if that takes too long or ends in any other
+ * way.
  * @param canWait whether it may take longer than {@link BRIEF_SECONDS}
  */
 export function exploreBriefly(
@@ -47,9 +54,9 @@ export function exploreBriefly(
       ? OF_PROGRAM
       : { states: STATES, milliseconds: MILLISECONDS / Math.max(LEAST_SHARE, shareOfProcessor()) };
   try {
-    // A step may never end: then the engine breaks the search off.
+    // A step may loop for ever, so V8 must be able to stop the search.
     return withinTime(milliseconds + (canWait ? AUDITING_MILLISECONDS : ENDING_MILLISECONDS), () => {
-      // One of its own, since it may be left in the middle of a step.
+      // Use a fresh instance, since a timeout may leave it in the middle of a step.
       const own = instantiate(instance.model, instance.bounds, instance.budgets);
       const maxBytes = Math.min(BYTES, options.maxBytes ?? BYTES);
       const maxStates = Math.min(states, options.maxStates ?? states);
@@ -60,14 +67,14 @@ export function exploreBriefly(
       return isDone ? { instance: own, exploration } : undefined;
     });
   } catch {
-    // Threads come to the same, and tell of it.
+    // The workers will meet the same error and report it.
     return undefined;
   }
 }
 
-/** A search that ends before it begins, since a body keeps answers; `undefined` where none was found to. */
+/** Looks for a body that caches its answers.  @returns a search that has failed with that fault, or else `undefined` */
 export function auditBeforeSearch(instance: Instance): BriefExploration | undefined {
-  // What gives an account of its steps was compiled from a program, which can keep nothing.
+  // An instance with an `account` was compiled from a program, which cannot cache anything.
   if (instance.account !== undefined) return undefined;
   try {
     return withinTime(LONGEST_TRIAL, () => {
@@ -83,7 +90,7 @@ export function auditBeforeSearch(instance: Instance): BriefExploration | undefi
   }
 }
 
-/** How much of the time since it began this process has had. */
+/** The share of a core that this process has had since it started. */
 function shareOfProcessor(): number {
   const { user, system } = process.cpuUsage();
   return Math.min(1, (user + system) / 1000 / performance.now());
@@ -92,12 +99,12 @@ function shareOfProcessor(): number {
 const TASK = Symbol.for("muchado:brief");
 const call = new Script(`globalThis[Symbol.for("muchado:brief")]()`);
 
-/** Calls a function, and breaks it off after some time, wherever it is.  @throws Error if it is broken off */
+/** Calls `task`, and stops it after `timeout` milliseconds wherever it is.  @throws Error on a timeout */
 function withinTime<T>(timeout: number, task: () => T): T {
   const scope = globalThis as { [TASK]?: () => unknown };
   const { exit } = process;
   scope[TASK] = task;
-  // A step that ends its process must not end this one: a thread can die of it.
+  // A step that calls `process.exit` must not end this process. In a worker, it ends only the thread.
   process.exit = () => {
     throw new Error("a step ends the process");
   };

@@ -1,8 +1,8 @@
 /** Checks a liveness property after the search has found all states. `docs/liveness.md` defines a fair run. */
 
 import type { Exploration } from "../explore/explore.ts";
-import type { Breakable } from "../explore/paths/breakable.ts";
 import { Paths } from "../explore/paths/find-paths.ts";
+import type { Interruptible } from "../explore/paths/interruptible.ts";
 import type { Instance } from "../model/instance.ts";
 import type { RunProperty } from "../model/property.ts";
 import { FairComponents, Mark } from "./fair-components.ts";
@@ -35,7 +35,7 @@ export function* findViolatingRun(
   instance: Instance,
   searched: Searched,
   property: RunProperty<unknown>,
-): Breakable<Lasso | CutOff | undefined> {
+): Interruptible<Lasso | CutOff | undefined> {
   const { ending, groups, order } = searched;
   if (ending !== "complete" || groups.length > 0 || order !== undefined)
     throw new RangeError("runs are judged after a search that is complete and was not reduced");
@@ -53,7 +53,7 @@ export function* isEverTriggered(
   instance: Instance,
   { memory }: Pick<Searched, "memory">,
   property: RunProperty<unknown>,
-): Breakable<boolean> {
+): Interruptible<boolean> {
   const graph = graphOf(instance, memory);
   const { isStart } = violationPatternOf(instance, property);
   let looked = 0;
@@ -73,7 +73,7 @@ function* searchRuns(
   searched: Searched,
   property: RunProperty<unknown>,
   isCutOff?: (state: Int32Array) => boolean,
-): Breakable<Lasso | undefined> {
+): Interruptible<Lasso | undefined> {
   const graph = graphOf(instance, searched.memory);
   const pattern = violationPatternOf(instance, property);
   if (yield* rulesOutViolation(graph, pattern)) return undefined;

@@ -7,7 +7,7 @@
  * states that enable the unmet constraints and searches the rest again (Emerson and Lei, 1987).
  */
 
-import type { Breakable } from "../explore/paths/breakable.ts";
+import type { Interruptible } from "../explore/paths/interruptible.ts";
 import { FairnessRows } from "./fairness-rows.ts";
 import { Stack } from "./stack.ts";
 import type { StateGraph } from "./state-graph.ts";
@@ -71,7 +71,7 @@ export class FairComponents {
   }
 
   /** Marks all states. */
-  *search(): Breakable<void> {
+  *search(): Interruptible<void> {
     const { starts, isStart, isInside } = this.#pattern;
     for (const index of this.#graph.indices(starts === "first states" ? 0 : undefined)) {
       if (this.marks[index] !== Mark.unseen) continue;
@@ -81,7 +81,7 @@ export class FairComponents {
     }
   }
 
-  *#from(start: number): Breakable<void> {
+  *#from(start: number): Interruptible<void> {
     const bottom = this.#ahead.length;
     this.#visit(start, -1);
     while (this.#ahead.length > bottom) {
@@ -159,7 +159,7 @@ export class FairComponents {
   }
 
   /** Closes the top component, whose root is at `place`: marks it as fair, discards it, or searches a part of it again. */
-  *#complete(place: number): Breakable<void> {
+  *#complete(place: number): Interruptible<void> {
     const { marks } = this;
     const { items, length } = this.#open;
     const isLoop = length > place;

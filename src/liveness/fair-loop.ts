@@ -1,6 +1,6 @@
 /** Builds a short loop through a fair component that satisfies every fairness constraint. */
 
-import type { Breakable } from "../explore/paths/breakable.ts";
+import type { Interruptible } from "../explore/paths/interruptible.ts";
 import { Stack } from "./stack.ts";
 import type { StateGraph } from "./state-graph.ts";
 import type { ViolationPattern } from "./violation-pattern.ts";
@@ -39,7 +39,7 @@ export class FairLoop {
     this.#cameBy = new Int32Array(graph.size);
   }
 
-  *from(start: number): Breakable<readonly GraphStep[]> {
+  *from(start: number): Interruptible<readonly GraphStep[]> {
     const loop: GraphStep[] = [];
     const enabled = this.#enabledIn(start);
     this.#weak = new Set(enabled.filter((constraint) => this.#kindOf(constraint) === "weak"));
@@ -85,7 +85,7 @@ export class FairLoop {
   }
 
   /** The shortest path within the component that discharges an obligation, or to `start` if none is left. */
-  *#nearest(from: number, start: number): Breakable<readonly GraphStep[]> {
+  *#nearest(from: number, start: number): Interruptible<readonly GraphStep[]> {
     const component = this.#marks[from]!;
     const queue = new Stack();
     this.#cameFrom.fill(0);

@@ -3,7 +3,7 @@
  * so every step leads to the next depth. There are then no loops, and one pass in search order proves it.
  */
 
-import type { Breakable } from "../explore/paths/breakable.ts";
+import type { Interruptible } from "../explore/paths/interruptible.ts";
 import type { StateGraph } from "./state-graph.ts";
 import type { ViolationPattern } from "./violation-pattern.ts";
 
@@ -11,7 +11,7 @@ import type { ViolationPattern } from "./violation-pattern.ts";
 const SLICE = 256;
 
 /** Whether the pass proves the property: no step of a violating run leads back, and no such run can stutter. */
-export function* rulesOutViolation(graph: StateGraph, pattern: ViolationPattern): Breakable<boolean> {
+export function* rulesOutViolation(graph: StateGraph, pattern: ViolationPattern): Interruptible<boolean> {
   const { starts, isStart, isInside, isAccepting } = pattern;
   const reached = new Uint8Array(graph.size);
   let expanded = 0;

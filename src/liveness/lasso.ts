@@ -3,8 +3,8 @@
  * violate a property.
  */
 
-import type { Breakable } from "../explore/paths/breakable.ts";
 import { Disagreement, type Path } from "../explore/paths/find-paths.ts";
+import type { Interruptible } from "../explore/paths/interruptible.ts";
 import type { Instance, Transition } from "../model/instance.ts";
 import type { Fairness } from "../model/model.ts";
 import { draftOf, isSameState, type PlainStep, steps as stepsIn } from "../model/plain.ts";
@@ -49,7 +49,7 @@ export function* replayLasso(
   constraints: Constraints,
   property: RunProperty<unknown>,
   { path, steps, loopSteps }: Packed,
-): Breakable<Lasso> {
+): Interruptible<Lasso> {
   const { root, address } = instance;
   const taken: PlainStep[] = [...path.steps];
   let state = taken.at(-1)?.after ?? path.first;

@@ -1,6 +1,6 @@
 /** Finds the stem of a lasso: the shortest path of a violating run to a state where it can stay. */
 
-import type { Breakable } from "../explore/paths/breakable.ts";
+import type { Interruptible } from "../explore/paths/interruptible.ts";
 import { compareStates, type Instance } from "../model/instance.ts";
 import { Mark } from "./fair-components.ts";
 import { Stack } from "./stack.ts";
@@ -38,7 +38,7 @@ export class ShortestStem {
     this.#arrived = new Uint8Array(graph.size);
   }
 
-  *find(): Breakable<readonly number[]> {
+  *find(): Interruptible<readonly number[]> {
     const { marks, sought } = this.#marked;
     for (;;) {
       const level = yield* this.#nextLevel();
@@ -47,7 +47,7 @@ export class ShortestStem {
     }
   }
 
-  *#nextLevel(): Breakable<Stack> {
+  *#nextLevel(): Interruptible<Stack> {
     const [level, depth] = [new Stack(), this.#levels.length];
     const { starts } = this.#pattern;
     const before = starts === "all" ? undefined : this.#levels.at(-1);
@@ -78,7 +78,7 @@ export class ShortestStem {
   }
 
   /** Reconstructs the path backwards from `end`, and returns it in forward order. */
-  *#back(end: number): Breakable<readonly number[]> {
+  *#back(end: number): Interruptible<readonly number[]> {
     const stem = [end];
     for (let depth = this.#levels.length - 1; ; depth--) {
       const [last] = stem.slice(-1);

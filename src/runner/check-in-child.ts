@@ -4,7 +4,7 @@
  */
 
 import type { Document } from "../verdict/document.ts";
-import { readRun } from "../verdict/document.ts";
+import { runFromJson } from "../verdict/document.ts";
 import type { CheckRequest } from "./plan/request.ts";
 import { launch } from "./process/launch.ts";
 import type { Results } from "./run/run-jobs.ts";
@@ -31,6 +31,6 @@ function readReply(json: string, remarks: string): Reply {
     return { error: remarks.trim() || "the check ended without an answer" };
   }
   if ("error" in reply) return reply;
-  const document: Document = { ...reply.document, runs: reply.document.runs.map(readRun) };
+  const document: Document = { ...reply.document, runs: reply.document.runs.map(runFromJson) };
   return { ...reply, document };
 }

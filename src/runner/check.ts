@@ -6,7 +6,7 @@ import type { PlannedRun } from "./plan/plan.ts";
 import { planRuns } from "./plan/plan.ts";
 import type { CheckSettings } from "./plan/settings.ts";
 import { carryOut } from "./run/carry-out.ts";
-import type { Observer, Results } from "./run/run-jobs.ts";
+import type { Results, RunListener } from "./run/run-jobs.ts";
 import { runJobs } from "./run/run-jobs.ts";
 import type { Job } from "./run/scheduler.ts";
 
@@ -20,14 +20,14 @@ export interface Queue {
 export function checkTargets(
   settings: CheckSettings & { readonly queue?: Queue },
   loadCatalog: LoadCatalog,
-  observer: Observer,
+  listener: RunListener,
 ): Promise<Results> {
   const { queue } = settings;
   const planJobs = async (): Promise<Job[]> => {
     const plans = await planRuns(settings, loadCatalog);
     return queue === undefined ? localJobs(plans, settings) : queueJobs(plans, settings, queue);
   };
-  return runJobs(planJobs, settings, observer);
+  return runJobs(planJobs, settings, listener);
 }
 
 async function localJobs(plans: readonly PlannedRun[], settings: CheckSettings): Promise<Job[]> {

@@ -15,7 +15,7 @@ export interface EstimateTask extends ModelTask {
   readonly maxSeconds: number;
 }
 
-/** What comes of a task: an estimate, or what the model did that it must not do. */
+/** The result of a task: an estimate, or a fault of the model. */
 export type EstimateReply =
   | { readonly kind: "estimated"; readonly cost: CostEstimate }
   | { readonly kind: "faulty"; readonly message: string };

@@ -1,11 +1,11 @@
 /** Estimates the cost of a check in a thread, so that the main one can be interrupted. */
 
 import { Worker } from "node:worker_threads";
-import { aborted } from "../explore/paths/breakable.ts";
+import { aborted } from "../explore/paths/interruptible.ts";
 import type { EstimateReply, EstimateTask } from "./estimate-worker.ts";
 import { faultOfThread } from "./process/task-thread.ts";
 
-/** Runs the task in a thread of its own; nothing comes of it after an interrupt. */
+/** Runs the task in a worker thread; `undefined` after an interrupt. */
 export function estimateInThread(
   task: EstimateTask,
   signal: AbortSignal,

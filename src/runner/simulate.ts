@@ -1,6 +1,6 @@
 /** Simulates named targets: random runs on this machine's threads, or shared with the workers of a queue. */
 
-import { finishUnless } from "../explore/paths/breakable.ts";
+import { finishUnless } from "../explore/paths/interruptible.ts";
 import type { LoadCatalog } from "../model/catalog.ts";
 import type { SimulationResult } from "../simulate/simulate.ts";
 import { simulateParallel } from "../simulate/simulate.ts";
@@ -14,7 +14,7 @@ import type { SimulationSettings } from "./plan/settings.ts";
 import type { Share } from "./queue/lead-simulation.ts";
 import { startClock, withGrace } from "./run/clock.ts";
 import type { Resources } from "./run/run-context.ts";
-import type { Observer, Results } from "./run/run-jobs.ts";
+import type { Results, RunListener } from "./run/run-jobs.ts";
 import { runJobs } from "./run/run-jobs.ts";
 import type { Job } from "./run/scheduler.ts";
 
@@ -22,7 +22,7 @@ import type { Job } from "./run/scheduler.ts";
 export function simulateTargets(
   settings: SimulationSettings,
   loadCatalog: LoadCatalog,
-  observer: Observer,
+  listener: RunListener,
 ): Promise<Results> {
   const { queue } = settings;
   const planJobs = async (): Promise<Job[]> => {
@@ -33,7 +33,7 @@ export function simulateTargets(
       carryOut: async (resources) => withPlace(await simulateOne(plan, settings, resources, shares[i]), plan),
     }));
   };
-  return runJobs(planJobs, settings, observer);
+  return runJobs(planJobs, settings, listener);
 }
 
 /** Prepares each run for sharing with the workers of a queue.  @throws UsageError if there is no server */

@@ -242,7 +242,7 @@ describe("the house", () => {
       "src/compiled/clang-package.ts",
       "src/explore/threads/worker.ts",
       "src/runner/histories/history-worker.ts",
-      "src/runner/process/main-thread-watch-worker.ts",
+      "src/runner/process/main-thread-watchdog-worker.ts",
       "src/simulate/worker.ts",
       "src/page/client/trace-page.ts",
       "src/page/client/explorer-page.ts",

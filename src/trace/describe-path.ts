@@ -1,7 +1,7 @@
 /** Turns a path into a trace, with the changes, abstract view and events of each step. */
 
-import { type Breakable, finish } from "../explore/paths/breakable.ts";
 import type { Path } from "../explore/paths/find-paths.ts";
+import { finish, type Interruptible } from "../explore/paths/interruptible.ts";
 import type { Instance } from "../model/instance.ts";
 import { initialStates } from "../model/plain.ts";
 import type { Property } from "../model/property.ts";
@@ -16,7 +16,11 @@ export function describePath(instance: Instance, path: Path, property?: Property
 }
 
 /** The interruptible form of {@link describePath}. */
-export function* describing(instance: Instance, path: Path, property?: Property<unknown>): Breakable<Trace> {
+export function* describing(
+  instance: Instance,
+  path: Path,
+  property?: Property<unknown>,
+): Interruptible<Trace> {
   const refines = property?.kind === "refines" ? property : undefined;
   const print = (state: object): readonly string[] | null =>
     refines?.specification.print(viewOf(instance, refines, state)) ?? null;

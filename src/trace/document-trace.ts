@@ -1,6 +1,6 @@
 /** Builds the trace document of a finding, adding the nodes, messages and trees that diagrams need. */
 
-import { type Breakable, finish } from "../explore/paths/breakable.ts";
+import { finish, type Interruptible } from "../explore/paths/interruptible.ts";
 import { type Instance, internedTypes, type Transition } from "../model/instance.ts";
 import { draftOf } from "../model/plain.ts";
 import type { CacheTree, Property } from "../model/property.ts";
@@ -33,7 +33,11 @@ export function documentTrace(instance: Instance, finding: Finding, origin: Orig
 }
 
 /** The interruptible form of {@link documentTrace}. */
-export function* documenting(instance: Instance, finding: Finding, origin: Origin): Breakable<TraceDocument> {
+export function* documenting(
+  instance: Instance,
+  finding: Finding,
+  origin: Origin,
+): Interruptible<TraceDocument> {
   const { name, kind, verdict, why, trace } = finding;
   const { root, bounds, budgets } = instance;
   const property = propertyNamed(instance, name);

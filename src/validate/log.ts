@@ -1,6 +1,6 @@
 /** Reads a log twice: first to count its events and find the bounds, then as one ordered stream of events per node. */
 
-import type { Breakable } from "../explore/paths/breakable.ts";
+import type { Interruptible } from "../explore/paths/interruptible.ts";
 import { kindOf } from "../schema/drafts/errors.ts";
 import { AnswerHashes } from "./answer-hashes.ts";
 import { callMapping, describeValue, knownOf, mappingError } from "./call-mapping.ts";
@@ -40,7 +40,7 @@ export function* survey(
   log: Iterable<LoggedEvent>,
   mapping: Mapping,
   onRead?: (events: number) => void,
-): Breakable<Survey> {
+): Interruptible<Survey> {
   const nodes = new Map<string, number>();
   const bounds: { [bound: string]: number } = {};
   const answers = new AnswerHashes();

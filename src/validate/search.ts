@@ -4,7 +4,7 @@
  * (*filled-in* steps).
  */
 
-import type { Breakable } from "../explore/paths/breakable.ts";
+import type { Interruptible } from "../explore/paths/interruptible.ts";
 import { isSameState, type PlainStep, type StepLabel } from "../model/plain.ts";
 import { isSame } from "../schema/plain/same.ts";
 import { earliest } from "./earliest.ts";
@@ -108,7 +108,7 @@ export class Search {
    * Gets past a dead end: finds a place that explains more events than `stuck`. Cheap attempts come first. They fill in
    * up to `fill` steps at the dead end or one further back, or try other orders and choices of the recent events.
    */
-  *beyond(stuck: Place, starts: readonly Place[]): Breakable<Place | DeadEnd> {
+  *beyond(stuck: Place, starts: readonly Place[]): Interruptible<Place | DeadEnd> {
     const { fill, back, places } = this.#limits;
     const goal = stuck.count;
     const way = changesBack(stuck, back);
@@ -144,7 +144,7 @@ export class Search {
   *#widely(
     stuck: Place,
     { from, usual, isShort }: { from: readonly Place[]; usual: readonly Place[]; isShort: boolean },
-  ): Breakable<Place | DeadEnd> {
+  ): Interruptible<Place | DeadEnd> {
     const { fill, places } = this.#limits;
     const goal = stuck.count;
     const far = yield* this.#from(from, { goal, most: Math.min(fill, 1), places, usual });
@@ -169,7 +169,7 @@ export class Search {
    * Replays the path with one change: another choice, another event first, or up to `most` filled-in steps, each of
    * which enables the next. It tries the latest changes first, and skips those that could equally be made later.
    */
-  *#detour(way: readonly Place[], most: number): Breakable<Place | undefined> {
+  *#detour(way: readonly Place[], most: number): Interruptible<Place | undefined> {
     const goal = way[0]!.count;
     const seen = new SeenPlaces();
     for (const [i, place] of way.entries()) {
@@ -256,7 +256,7 @@ export class Search {
   *#from(
     from: readonly Place[],
     { goal, most, places, usual, isWithout = false }: Region,
-  ): Breakable<Place | "limit" | undefined> {
+  ): Interruptible<Place | "limit" | undefined> {
     const seen = new SeenPlaces();
     let level: Place[] = from.filter((place) => seen.add(place));
     for (let filled = 0; ; filled++) {

@@ -1,6 +1,6 @@
 /** Trace validation: decides whether the log of a real system is a run of a model. */
 
-import { type Breakable, BrokenOff, finish } from "../explore/paths/breakable.ts";
+import { finish, Interrupted, type Interruptible } from "../explore/paths/interruptible.ts";
 import { auditPath } from "../model/audit/audit.ts";
 import { type Instance, instantiatePlainly } from "../model/instance.ts";
 import type { Model } from "../model/model.ts";
@@ -92,7 +92,7 @@ export function* validating(
   log: Iterable<LoggedEvent>,
   mapping: Mapping,
   options: ValidateOptions = {},
-): Breakable<Validation> {
+): Interruptible<Validation> {
   const thinned = new Set<Network>();
   try {
     const validation = yield* following(model, log, mapping, { ...options, thinned });
@@ -119,7 +119,7 @@ function* following(
   log: Iterable<LoggedEvent>,
   mapping: Mapping,
   options: ValidateOptions & { readonly thinned?: Set<Network> },
-): Breakable<Validation> {
+): Interruptible<Validation> {
   const { bounds, faults, properties, onProgress, onRead, thinned, ...given } = options;
   const limits = { ...defaultLimits, ...given };
   requireMapping(mapping);
@@ -178,7 +178,7 @@ function* following(
       }
     }
   } catch (error) {
-    if (error instanceof BrokenOff) return end("inconclusive", error.limit);
+    if (error instanceof Interrupted) return end("inconclusive", error.limit);
     // The mapping's predicates run while parameters are chosen, so their errors arrive wrapped as the model's.
     if (error instanceof ActionError && error.cause instanceof MappingError) throw error.cause;
     throw error;

@@ -1,8 +1,8 @@
 /** Rebuilds and replays the traces of a search: to violations of safety properties, to witnesses, and to a fault of the model. */
 
 import type { Exploration } from "../explore/explore.ts";
-import type { Breakable } from "../explore/paths/breakable.ts";
 import { Paths } from "../explore/paths/find-paths.ts";
+import type { Interruptible } from "../explore/paths/interruptible.ts";
 import type { Finding } from "../explore/properties/finding.ts";
 import type { Fault } from "../explore/steps/fault.ts";
 import type { Instance } from "../model/instance.ts";
@@ -19,7 +19,7 @@ import type { Failure } from "./run.ts";
 export function* buildTraces(
   { instance, exploration }: FinishedSearch,
   circumstances: Pick<Circumstances, "properties">,
-): Breakable<Answers> {
+): Interruptible<Answers> {
   const paths = new Paths(instance, exploration, [...exploration.violations, ...exploration.witnesses]);
   const answers = yield* judgeAll(instance, circumstances, function* (name, property) {
     const results: Judged[] = [];
@@ -38,7 +38,7 @@ function* judgeProperty(
   paths: Paths,
   name: string,
   property: StepProperty<unknown>,
-): Breakable<Judged> {
+): Interruptible<Judged> {
   const common = { name, kind: property.kind };
   const violation = violations.find((finding) => finding.property === name);
   if (violation === undefined) {
@@ -70,7 +70,7 @@ function* judgeWitness(
   paths: Paths,
   name: string,
   property: Property<unknown>,
-): Breakable<Judged> {
+): Interruptible<Judged> {
   const common = { name, kind: "sometimes" as const };
   const witness = witnesses.find((finding) => finding.property === name);
   if (witness !== undefined) {
@@ -100,7 +100,7 @@ function reasonAt(
   return violationAt(instance, property, arrival) ?? null;
 }
 
-function* explainFault(instance: Instance, exploration: Exploration): Breakable<Failure | null> {
+function* explainFault(instance: Instance, exploration: Exploration): Interruptible<Failure | null> {
   const { fault } = exploration;
   if (fault === undefined) return null;
   const state = instance.root.load(fault.state, instance.address);
@@ -111,7 +111,7 @@ function* labelsTo(
   instance: Instance,
   exploration: Exploration,
   { state, depth }: Fault,
-): Breakable<Failure["way"]> {
+): Interruptible<Failure["way"]> {
   if (depth < 0) return null;
   for (const at of [depth, depth + 1]) {
     const goal = { depth: at, state, step: undefined };

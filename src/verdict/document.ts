@@ -15,7 +15,7 @@ export interface Document {
 }
 
 /** The JSON form of a run, in which long traces have patches instead of states. */
-export function toldRun(run: Run): object {
+export function runToJson(run: Run): object {
   const properties = run.properties.map((result) => {
     const { trace } = result;
     if (trace === null || !isLong(trace)) return result;
@@ -25,15 +25,15 @@ export function toldRun(run: Run): object {
 }
 
 /** The JSON form of a document with several runs. */
-export function toldDocument<D extends { readonly runs: readonly Run[] }>(document: D): object {
-  return { ...document, runs: document.runs.map(toldRun) };
+export function documentToJson<D extends { readonly runs: readonly Run[] }>(document: D): object {
+  return { ...document, runs: document.runs.map(runToJson) };
 }
 
 type Trace = NonNullable<Run["properties"][number]["trace"]>;
 type LongTrace = PatchedTrace<Trace["first"], Trace["steps"][number], "state" | "view">;
 
-/** The inverse of {@link toldRun}: restores the states of long traces. */
-export function readRun(run: Run): Run {
+/** The inverse of {@link runToJson}: restores the states of long traces. */
+export function runFromJson(run: Run): Run {
   const properties = run.properties.map((result) => {
     if (!result.trace?.steps.some((step) => "patch" in step)) return result;
     const { first, steps } = result.trace as unknown as LongTrace;

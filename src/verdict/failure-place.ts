@@ -1,4 +1,4 @@
-/** Finds the line of a model at which a run has failed, by repeating on plain data what threw. */
+/** Finds the line of a model at which a run failed, by repeating the failing call on plain data. */
 
 import { auditStates, watching } from "../model/audit/audit.ts";
 import { declarationOf } from "../model/declared.ts";
@@ -9,7 +9,7 @@ import { locate } from "../model/stack.ts";
 import { violationAt } from "../model/violation.ts";
 import type { Failure, Run } from "./run.ts";
 
-/** Proxies and libraries put many calls between a mistake and the model's own line. */
+/** The depth of stack traces: proxies and libraries put many frames between a mistake and the model's own line. */
 const STACK_CALLS = 50;
 
 /** The run with the place of its failure: the line that threw, or else the declaration of the action or property. */
@@ -26,13 +26,13 @@ export function withPlace(
   const transition = [instance.init, ...instance.transitions].find(
     ({ name }) => message.startsWith(`${name}(`) || message.startsWith(`action ${name} `),
   );
-  // What does not end is not to be begun again.
+  // Repeat only code that threw, since other failures may be endless loops.
   const thrown = message.includes(" threw ") ? thrownAgain(instance, failure, property) : undefined;
   const place = locate(thrown) ?? locate(property ? declarationOf(property[1]) : transition?.declaration);
   return place === undefined ? run : { ...run, failure: { ...failure, message: `${message} (${place})` } };
 }
 
-/** The innermost error of doing again what has failed. */
+/** Repeats the failing call, and returns the error that it throws, or that error's cause. */
 function thrownAgain(
   instance: Instance,
   { message, state, step }: Failure,
@@ -52,15 +52,17 @@ function thrownAgain(
     return undefined;
   } catch (error) {
     const inner = error instanceof Error && error.cause instanceof Error ? error.cause : error;
-    // The calls below this function are those of whoever asked for the check.
-    if (inner instanceof Error) inner.stack = inner.stack?.split(thrownAgain.name)[0] ?? "";
+    // The frames below this function belong to the caller of the check, not to the model.
+    const callers = { stack: "" };
+    Error.captureStackTrace(callers, thrownAgain);
+    if (inner instanceof Error) inner.stack = inner.stack?.split(callers.stack.split("\n")[1]!)[0] ?? "";
     return inner;
   } finally {
     Error.stackTraceLimit = stackTraceLimit;
   }
 }
 
-/** About the state and, where a step was asked about, about the steps of that name. */
+/** Evaluates a property on the state and, if `step` is given, on the steps with that label. */
 function askAgain(instance: Instance, property: Property<unknown>, state: object, step: string | null): void {
   if (property.kind === "sometimes" || isOfRuns(property)) {
     const draft = draftOf(instance, { state });

@@ -1,10 +1,10 @@
 /** The parts of a verdict that searches and simulations share: results of single properties, and their traces. */
 
 import type { Exploration } from "../explore/explore.ts";
-import type { Breakable } from "../explore/paths/breakable.ts";
-import { BrokenOff } from "../explore/paths/breakable.ts";
 import type { Path } from "../explore/paths/find-paths.ts";
 import { Disagreement } from "../explore/paths/find-paths.ts";
+import type { Interruptible } from "../explore/paths/interruptible.ts";
+import { Interrupted } from "../explore/paths/interruptible.ts";
 import { auditPath } from "../model/audit/audit.ts";
 import type { Instance } from "../model/instance.ts";
 import { propertiesNamed } from "../model/instance.ts";
@@ -43,8 +43,8 @@ export interface Answers {
 export function* judgeAll(
   instance: Instance,
   { properties }: Pick<Circumstances, "properties">,
-  judgeOne: (name: string, property: Property<unknown>) => Breakable<readonly Judged[]>,
-): Breakable<Answers> {
+  judgeOne: (name: string, property: Property<unknown>) => Interruptible<readonly Judged[]>,
+): Interruptible<Answers> {
   const judged: Judged[] = [];
   const failed = (failure: Failure): Answers => ({ results: [], failure, hasDisagreed: true, limit: null });
   for (const [name, property] of propertiesNamed(instance, properties)) {
@@ -69,12 +69,12 @@ export function* judgeAll(
 export function* withTrace(
   result: Omit<PropertyResult, "trace">,
   steps: number,
-  describe: () => Breakable<Pick<PropertyResult, "trace"> & Partial<PropertyResult>>,
-): Breakable<Judged> {
+  describe: () => Interruptible<Pick<PropertyResult, "trace"> & Partial<PropertyResult>>,
+): Interruptible<Judged> {
   try {
     return { result: { ...result, ...(yield* describe()) } };
   } catch (error) {
-    if (!(error instanceof BrokenOff)) throw error;
+    if (!(error instanceof Interrupted)) throw error;
     return { result: { ...result, trace: null, missingSteps: steps }, limit: error.limit };
   }
 }

@@ -1,7 +1,7 @@
 /** Turns the findings of a simulation into a verdict, which is never "holds". */
 
-import type { Breakable } from "../explore/paths/breakable.ts";
 import { following } from "../explore/paths/find-paths.ts";
+import type { Interruptible } from "../explore/paths/interruptible.ts";
 import type { Instance } from "../model/instance.ts";
 import { isOfRuns, type Property, witnessesOf } from "../model/property.ts";
 import type { SimulationResult } from "../simulate/simulate.ts";
@@ -23,7 +23,7 @@ export function* judgeSimulation(
   instance: Instance,
   result: SimulationResult,
   circumstances: SimulationCircumstances,
-): Breakable<Run> {
+): Interruptible<Run> {
   const { ending, fault, violation, fired, taken, runs, longest, events } = result;
   const {
     results,
@@ -69,7 +69,7 @@ function* resultsOf(
   { violation, witnesses }: SimulationResult,
   name: string,
   property: Property<unknown>,
-): Breakable<readonly Judged[]> {
+): Interruptible<readonly Judged[]> {
   const results: Judged[] = [];
   if (property.kind !== "sometimes") {
     const common = { name, kind: property.kind };

@@ -1,17 +1,17 @@
 /** Turns the findings of a search into its verdict, with coverage and vacuity. */
 
 import type { Exploration } from "../explore/explore.ts";
-import { type Breakable, finish } from "../explore/paths/breakable.ts";
+import { finish, type Interruptible } from "../explore/paths/interruptible.ts";
 import { namesOf } from "../explore/reduce/symmetry.ts";
 import { growingFields } from "../explore/search/growing.ts";
 import { type Instance, propertiesNamed } from "../model/instance.ts";
 import { witnessesOf } from "../model/property.ts";
 import { blankRun, type Circumstances } from "./blank-run.ts";
 import { buildTraces } from "./build-traces.ts";
+import { checkLiveness } from "./check-liveness.ts";
 import { cover } from "./coverage.ts";
 import { idsAskedAsTruth } from "./ids-as-truth.ts";
 import type { Answers, FinishedSearch } from "./judge-properties.ts";
-import { checkLiveness } from "./judge-runs.ts";
 import type { PropertyResult, Reduction, Run, Verdict } from "./run.ts";
 import { findVacuity } from "./vacuity.ts";
 
@@ -28,7 +28,7 @@ export function* judging(
   instance: Instance,
   exploration: Exploration,
   circumstances: Circumstances,
-): Breakable<Run> {
+): Interruptible<Run> {
   const found = { instance, exploration };
   const liveness = yield* checkLiveness(found, circumstances);
   const traces = yield* buildTraces(found, circumstances);

@@ -18,7 +18,7 @@ export async function check(typed: Typed, loadCatalog: LoadCatalog): Promise<num
   const seed = typed.value("seed");
   if (seed !== undefined) {
     wholeNumber("seed", seed, { min: 0, max: MOST_SEED });
-    remark("--seed changes nothing: a search that visits every state draws nothing at random");
+    remark("--seed changes nothing: an exhaustive search makes no random choices");
   }
   if (typed.has("watch")) {
     const other = ["json", "out", "html", "checkpoint", "resume", "queue"].find(
@@ -32,7 +32,7 @@ export async function check(typed: Typed, loadCatalog: LoadCatalog): Promise<num
   const url = typed.value("queue");
   const settings =
     url === undefined ? options : { ...options, isSequential: true, queue: queueOf(url, typed, options) };
-  return printRuns(options, (observer) => checkTargets(settings, loadCatalog, observer));
+  return printRuns(options, (listener) => checkTargets(settings, loadCatalog, listener));
 }
 
 /** @throws UsageError for options that do not go with `--queue` */

@@ -1,4 +1,4 @@
-/** What `muchado ci` was told, on its command line and by its configuration. */
+/** Reads the options of `muchado ci` from its command line and its configuration. */
 
 import { existsSync } from "node:fs";
 import { join } from "node:path";
@@ -15,13 +15,13 @@ import { type Asked, Reporters } from "../output/reporters.ts";
 
 export interface CiOptions extends SuiteSettings {
   readonly reporters: Reporters;
-  /** The part of the suite that is to be run, if not all of it. */
+  /** The shard to run; `undefined` for the whole suite. */
   readonly part: Part | undefined;
   readonly isQuiet: boolean;
   readonly isPlain: boolean;
 }
 
-/** Where certificates are kept if the configuration does not say. */
+/** The default folder for certificates. */
 const STANDARD_FOLDER = "results/certificates";
 
 /** @throws UsageError */
@@ -55,7 +55,7 @@ export async function ciOptions(typed: Typed): Promise<CiOptions> {
   };
 }
 
-/** Those of the command line, or else those of the configuration. */
+/** The reporters on the command line, or else those of the configuration. */
 function reportersAsked(typed: Typed, { config, folder, place }: ConfigFile): Asked[] {
   const words = [...typed.values("reporter"), ...(typed.has("json") ? ["json"] : [])];
   if (words.length > 0) return words.map((text) => ({ text, folder: ".", by: "--reporter" }));

@@ -11,7 +11,7 @@ import { planSuite } from "../../runner/suite/plan-suite.ts";
 import { runPart } from "../../runner/suite/run-part.ts";
 import { runSuite } from "../../runner/suite/run-suite.ts";
 import { fromRoot } from "../../runner/suite/source-places.ts";
-import type { SuiteObserver } from "../../runner/suite/suite-settings.ts";
+import type { SuiteListener } from "../../runner/suite/suite-settings.ts";
 import { prepareDigests } from "../../runner/targets/model-digest.ts";
 import { FAULT } from "../../verdict/exit-codes.ts";
 import type { Typed } from "../options/command-line.ts";
@@ -32,16 +32,16 @@ export async function ci(typed: Typed, loadCatalog: LoadCatalog): Promise<number
   const say = (text: string): void => {
     if (reporters.isText) print(text);
   };
-  const observer: SuiteObserver = {
+  const listener: SuiteListener = {
     display: new TerminalProgress(process.stderr, options.isQuiet),
     signal: watchForInterrupts().signal,
     onRun: (run, failures) =>
       say(runText(run, { width: terminalWidth(), paint, hasCoverage: false }) + gateText(failures, paint)),
     onMutant: (tried) => say(matrixText(tried, paint)),
   };
-  if (part !== undefined) return runPart(suite, part, options, observer);
+  if (part !== undefined) return runPart(suite, part, options, listener);
   const start = performance.now();
-  const { outcome, sources } = await runSuite(suite, options, observer);
+  const { outcome, sources } = await runSuite(suite, options, listener);
   say(outcomeText(outcome, (performance.now() - start) / 1000, paint));
   try {
     await reporters.write({ outcome, sources, startedAt, configuration: fromRoot(file.path) ?? file.path });

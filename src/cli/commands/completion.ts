@@ -1,4 +1,4 @@
-/** `muchado completion`: the script with which a shell asks this program, at each completion, what can stand there. */
+/** `muchado completion`: prints a shell script that asks this program for completions. */
 
 import { basename } from "node:path";
 import { print } from "../output/streams.ts";
@@ -24,7 +24,7 @@ compdef _muchado muchado
 const FISH = `complete -c muchado -a '(muchado --get-yargs-completions (commandline -opc) (commandline -ct) 2>/dev/null)'
 `;
 
-/** It goes by the shell that is in use.  @returns the exit code */
+/** Prints the script for the user's shell.  @returns the exit code */
 export function completion(): number {
   const shell = basename(process.env.SHELL ?? "");
   const script = shell === "zsh" ? ZSH : shell === "fish" ? FISH : BASH;

@@ -1,4 +1,4 @@
-/** `muchado estimate`: what a check will cost, before it is paid for. */
+/** `muchado estimate`: predicts the states, time and memory of a check without running it. */
 
 import { modelTask } from "../../explore/threads/model-task.ts";
 import type { LoadCatalog } from "../../model/catalog.ts";
@@ -18,7 +18,7 @@ import { print } from "../output/streams.ts";
 /** @returns the exit code.  @throws UsageError */
 export async function estimate(typed: Typed, loadCatalog: LoadCatalog): Promise<number> {
   const options = checkOptions(typed);
-  // Of the check, not of the estimate.
+  // The limits apply to the estimate, so the command that repeats the check omits them.
   const limits = { ...options.limits, typed: [] };
   if (options.targets.length === 0) throw new UsageError("estimate needs a target, as `check` takes them");
   const plans = await preparing(() => planRuns({ ...options, limits }, loadCatalog));

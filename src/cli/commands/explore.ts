@@ -1,7 +1,7 @@
-/** `muchado explore`: a local page on which one walks through a model, step by step. */
+/** `muchado explore`: serves a local page on which the user steps through a model. */
 
 import { spawn } from "node:child_process";
-import { aborted } from "../../explore/paths/breakable.ts";
+import { aborted } from "../../explore/paths/interruptible.ts";
 import type { LoadCatalog } from "../../model/catalog.ts";
 import { ActionError } from "../../model/plain.ts";
 import { Explorer } from "../../page/explorer.ts";
@@ -42,7 +42,7 @@ async function serve(typed: Typed, loadCatalog: LoadCatalog): Promise<number> {
   const interrupts = watchForInterrupts();
   const path = typed.value("trace");
   const trace = path === undefined ? undefined : readTrace(path);
-  const { instance: planned, target, repeat } = await theOne(typed, trace, loadCatalog);
+  const { instance: planned, target, repeat } = await planExplored(typed, trace, loadCatalog);
   const isOfModel = trace !== undefined && propertyNamed(planned, trace.property.name) !== undefined;
   const instance = isOfModel ? replayOnEither(planned, trace).instance : planned;
   const tool = readTool();
@@ -70,8 +70,8 @@ async function serve(typed: Typed, loadCatalog: LoadCatalog): Promise<number> {
   return INTERRUPTED;
 }
 
-/** The model that is named, or that a trace is of, at the bounds of the trace where none are given.  @throws UsageError */
-async function theOne(
+/** Plans the named model, or that of the trace. Bounds default to those of the trace.  @throws UsageError */
+async function planExplored(
   typed: Typed,
   trace: TraceDocument | undefined,
   loadCatalog: LoadCatalog,
@@ -99,7 +99,7 @@ function port(typed: string | undefined): number {
   return typed === undefined ? 0 : wholeNumber("port", typed, { min: 0, max: LAST_PORT });
 }
 
-/** @throws UsageError if the port is not to be had. */
+/** @throws UsageError if the port is not available. */
 async function listen(explorer: Explorer, page: string, port: number): Promise<ExplorerServer> {
   try {
     return await serveExplorer(explorer, page, port);
@@ -108,7 +108,7 @@ async function listen(explorer: Explorer, page: string, port: number): Promise<E
   }
 }
 
-/** Asks the system to show a page; where it cannot, the address was printed. */
+/** Opens the page in a browser. If that fails, the user still has the printed address. */
 function open(url: string): void {
   const openers: { readonly [platform: string]: readonly string[] } = {
     darwin: ["open"],

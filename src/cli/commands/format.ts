@@ -1,10 +1,10 @@
-/** `muchado format`: programs in the layout of the house, comments included. */
+/** `muchado format`: formats `.ado` programs in place, and keeps their comments. */
 
 import { readFileSync } from "node:fs";
 import { extname } from "node:path";
 import { formatProgram } from "../../language/syntax/format.ts";
+import { writeAtomically } from "../../runner/files/atomic-write.ts";
 import { readText } from "../../runner/files/text-file.ts";
-import { writeWhole } from "../../runner/files/whole-file.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
 import { VIOLATED } from "../../verdict/exit-codes.ts";
 import type { Typed } from "../options/command-line.ts";
@@ -18,13 +18,11 @@ export function format(typed: Typed): number {
     if (extname(file) !== ".ado") throw new UsageError(`${file}: only programs in .ado are formatted`);
     const formatted = formatProgram(readText(file));
     if (formatted === undefined)
-      throw new UsageError(
-        `${file}: it has characters that mean nothing; \`muchado check ${file}\` names them`,
-      );
+      throw new UsageError(`${file}: it has invalid characters; \`muchado check ${file}\` names them`);
     return formatted === readFileSync(file, "utf8") ? [] : [{ file, formatted }];
   });
   const isOnlyAsked = typed.has("check");
-  if (!isOnlyAsked) for (const { file, formatted } of changed) writeWhole(file, formatted);
+  if (!isOnlyAsked) for (const { file, formatted } of changed) writeAtomically(file, formatted);
   print(changed.map(({ file }) => `${file}\n`).join(""));
   return isOnlyAsked && changed.length > 0 ? VIOLATED : 0;
 }

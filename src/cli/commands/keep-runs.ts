@@ -1,4 +1,4 @@
-/** `muchado simulate --keep`: random runs as files, for test drivers in any language. */
+/** `muchado simulate --keep`: writes random runs to files, for test drivers in any language. */
 
 import { join } from "node:path";
 import { setImmediate } from "node:timers/promises";
@@ -6,9 +6,9 @@ import type { LoadCatalog } from "../../model/catalog.ts";
 import { itfText } from "../../report/exports/export-itf.ts";
 import { count, plural } from "../../report/text/figures.ts";
 import { printable } from "../../report/text/printable.ts";
+import { writeAtomically } from "../../runner/files/atomic-write.ts";
 import { makeFolder } from "../../runner/files/make-folder.ts";
 import { stemOf } from "../../runner/files/run-name.ts";
-import { writeWhole } from "../../runner/files/whole-file.ts";
 import { planRuns } from "../../runner/plan/plan.ts";
 import { watchForInterrupts } from "../../runner/process/interrupts.ts";
 import { readTool } from "../../runner/process/tool.ts";
@@ -20,10 +20,10 @@ import { INTERRUPTED } from "../../verdict/exit-codes.ts";
 import type { SimulateOptions } from "../options/simulate-options.ts";
 import { print } from "../output/streams.ts";
 
-/** Runs that are drawn unless it is said how many. */
+/** The default number of random runs. */
 const STANDARD_RUNS = 1000;
 
-/** Writes each run that is kept twice, as a trace in JSON and as ITF.  @returns the exit code.  @throws UsageError */
+/** Writes each kept run in two formats: as a JSON trace and as ITF.  @returns the exit code.  @throws UsageError */
 export async function keepRuns(
   options: SimulateOptions,
   { keep, hasRuns }: { readonly keep: string; readonly hasRuns: boolean },
@@ -48,8 +48,8 @@ export async function keepRuns(
       const document = run && documentRun(instance, run, origin);
       if (document === undefined) continue;
       const path = join(options.out, `${stemOf(document)}-run${++kept}`);
-      writeWhole(`${path}.trace.json`, encodeTrace(document, "json"));
-      writeWhole(`${path}.itf.json`, itfText(document));
+      writeAtomically(`${path}.trace.json`, encodeTrace(document, "json"));
+      writeAtomically(`${path}.itf.json`, itfText(document));
     }
     const what = `${count(kept)} of ${plural(drawn, "run")}`;
     print(`kept ${what} of ${printable(target)} in ${printable(options.out)}, with seed ${seed}\n`);

@@ -1,4 +1,4 @@
-/** `muchado language-server`: what editors ask about programs in `.ado`, on standard input and output. */
+/** `muchado language-server`: serves the Language Server Protocol for `.ado` on standard input and output. */
 
 import { once } from "node:events";
 import { fileURLToPath } from "node:url";
@@ -7,7 +7,7 @@ import { completionsAt } from "../../language/editor/completion.ts";
 import { hoverAt } from "../../language/editor/hover.ts";
 import type { Program } from "../../language/syntax/ast.ts";
 import { formatProgram } from "../../language/syntax/format.ts";
-import { allowOtherEnds } from "../../runner/process/exit.ts";
+import { allowAnyExit } from "../../runner/process/exit.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
 import { OpenPrograms } from "../servers/open-programs.ts";
 
@@ -60,7 +60,7 @@ interface Documents {
 export async function languageServer(): Promise<number> {
   const { createConnection, TextDocuments, TextDocument } = await loadPackages();
   const ended = once(process.stdin, "close");
-  allowOtherEnds();
+  allowAnyExit();
   const connection = createConnection(process.stdin, process.stdout);
   const documents = new TextDocuments(TextDocument);
   const programs = new OpenPrograms(documents);
@@ -86,7 +86,7 @@ export async function languageServer(): Promise<number> {
       connection.sendDiagnostics({ uri: one.uri, diagnostics: programs.diagnosticsOf(one) });
   };
   documents.onDidChangeContent(({ document }) => diagnose(programs.concernedBy(document)));
-  // What is imported and not open counts as it is on disk.
+  // An imported file that is not open is read from disk.
   connection.onDidChangeWatchedFiles(() => diagnose(documents.all()));
   documents.onDidClose(({ document }) => {
     connection.sendDiagnostics({ uri: document.uri, diagnostics: [] });
@@ -127,7 +127,7 @@ export async function languageServer(): Promise<number> {
   return 0;
 }
 
-/** "check" above each theorem: the editor runs it. */
+/** A "check" code lens above each theorem. The editor runs its command. */
 function lensesOf(document: Document, { declarations }: Program): object[] {
   if (!document.uri.startsWith("file:")) return [];
   return declarations.flatMap((one) => {
@@ -139,7 +139,7 @@ function lensesOf(document: Document, { declarations }: Program): object[] {
   });
 }
 
-/** Five numbers a token, as the protocol wants them: lines and columns from the one before, length, kind, nothing. */
+/** Encodes semantic tokens as the protocol requires: line delta, column delta, length, type, and no modifiers. */
 function tokensOf(document: Document, { source }: Program): number[] {
   let last: Position = { line: 0, character: 0 };
   return coloursOf(document.getText(), source).flatMap(({ start, length, colour }) => {

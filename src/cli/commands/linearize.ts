@@ -1,4 +1,4 @@
-/** `muchado linearize`: whether recorded histories are what a sequential object could have shown. */
+/** `muchado linearize`: checks recorded histories for linearizability or transaction isolation. */
 
 import { defaultLimits } from "../../history/linearizability/linearize.ts";
 import { type BatchAnswer, historiesDocument, historiesText } from "../../report/histories/histories.ts";
@@ -22,7 +22,7 @@ import { TerminalProgress } from "../output/terminal-progress.ts";
 
 const MEBIBYTE = 2 ** 20;
 const MOST_BYTES = 2 ** 40;
-/** What an index of configurations can count. */
+/** The capacity of an index of configurations. */
 const MOST_CONFIGURATIONS = 2 ** 30;
 
 /** @returns the exit code.  @throws UsageError */
@@ -56,7 +56,7 @@ export async function linearizeHistory(typed: Typed): Promise<number> {
   if (files.length === 1) {
     const [reply] = await judgeHistories(task, interrupts.signal, display, () => {});
     if (reply === undefined) return noAnswer(INTERRUPTED, "interrupted before there was an answer");
-    if (reply.kind !== "judged") return told(reply);
+    if (reply.kind !== "judged") return reportMistake(reply);
     print(reply.printed);
     return reply.exitCode;
   }
@@ -66,7 +66,7 @@ export async function linearizeHistory(typed: Typed): Promise<number> {
     } else if (reply.isAboutHistory) remark(messageOf(reply));
   });
   const failed = replies.find((reply) => reply.kind !== "judged" && !reply.isAboutHistory);
-  if (failed !== undefined && failed.kind !== "judged") return told(failed);
+  if (failed !== undefined && failed.kind !== "judged") return reportMistake(failed);
   const isInterrupted = interrupts.signal.aborted;
   const exitCode = isInterrupted ? INTERRUPTED : gravest(replies.map(exitCodeOf));
   const answers = files.map((file, i) => answerOf(file, replies[i]));
@@ -76,8 +76,8 @@ export async function linearizeHistory(typed: Typed): Promise<number> {
 
 type Mistake = Exclude<HistoryReply, { readonly kind: "judged" }>;
 
-/** Says why there is no answer.  @returns the exit code.  @throws UsageError for what the user can mend */
-function told(mistake: Mistake): number {
+/** Reports why there is no answer.  @returns the exit code.  @throws UsageError for a mistake of the user */
+function reportMistake(mistake: Mistake): number {
   switch (mistake.kind) {
     case "usage":
       throw new UsageError(mistake.message);
@@ -105,7 +105,7 @@ function answerOf(file: string, reply: HistoryReply | undefined): BatchAnswer {
   return { kind: "unreadable", file, exitCode: exitCodeOf(reply), message: messageOf(reply) };
 }
 
-/** With a limit of time, there is none of configurations unless it is given too. */
+/** A time limit lifts the default limit on configurations. */
 function limitsOf(typed: Typed): Pick<HistoryTask, "maxConfigurations" | "maxBytes" | "maxSeconds"> {
   const configurations = typed.value("max-configurations");
   const time = typed.value("max-seconds");

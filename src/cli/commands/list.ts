@@ -1,4 +1,4 @@
-/** `muchado list`: what can be checked by name. */
+/** `muchado list`: prints the models of the catalog. */
 
 import type { LoadCatalog } from "../../model/catalog.ts";
 import { listDocument, listText } from "../../report/runs/listing.ts";

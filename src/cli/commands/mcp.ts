@@ -1,4 +1,4 @@
-/** `muchado mcp`: a server of the Model Context Protocol, for assistants, on standard input and output. */
+/** `muchado mcp`: serves the Model Context Protocol to assistants, on standard input and output. */
 
 import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
@@ -8,7 +8,7 @@ import { readTool } from "../../runner/process/tool.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
 import { TOOLS, type Tool } from "../servers/mcp-tools.ts";
 
-/** What an assistant can take in at once. */
+/** Longer answers are shortened, so that an assistant can read them at once. */
 const MOST_CHARACTERS = 20_000;
 
 /** The part of the SDK that is used here: it is an optional dependency, and the project compiles without it. */
@@ -60,7 +60,7 @@ async function call(
 ): Promise<Answer> {
   const { text, isError } = await tool.call(fields, { folder, signal });
   const rest = text.length - MOST_CHARACTERS;
-  // The end has the file of a trace, and what several runs come to.
+  // Keep the end too: it has the path of the trace file and the summary of several runs.
   const told =
     rest <= 0
       ? text

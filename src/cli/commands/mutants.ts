@@ -1,4 +1,4 @@
-/** `muchado mutants`: whether the checker would notice, tried on models with one known defect each. */
+/** `muchado mutants`: tests the checker on models that have one known defect each. */
 
 import {
   type MutantResult,
@@ -11,7 +11,7 @@ import type { LoadCatalog } from "../../model/catalog.ts";
 import { matrixDocument, matrixText } from "../../report/runs/kill-matrix.ts";
 import { plural } from "../../report/text/figures.ts";
 import { painter } from "../../report/text/paint.ts";
-import { chosenMutants, planPlaces } from "../../runner/plan/planned-mutants.ts";
+import { chosenMutants, planMutantRuns } from "../../runner/plan/planned-mutants.ts";
 import { watchForInterrupts } from "../../runner/process/interrupts.ts";
 import { carryOut } from "../../runner/run/carry-out.ts";
 import { type Job, schedule } from "../../runner/run/scheduler.ts";
@@ -27,7 +27,7 @@ export async function mutants(typed: Typed, loadCatalog: LoadCatalog): Promise<n
   const interrupts = watchForInterrupts();
   const options = checkOptions(typed);
   const chosen = chosenMutants(await loadCatalog(), options.targets);
-  const planned = chosen.map((entry) => planPlaces(targetOf(entry), entry.mutant!, options));
+  const planned = chosen.map((entry) => planMutantRuns(targetOf(entry), entry.mutant!, options));
   const jobs = planned
     .flatMap(({ plans }) => plans)
     .map(({ plan }): Job => ({ plan, carryOut: (resources) => carryOut(plan, options, resources) }));

@@ -1,4 +1,4 @@
-/** `muchado replay`: a trace file against a model as it is now. */
+/** `muchado replay`: replays a trace file on the current version of a model. */
 
 import { existsSync } from "node:fs";
 import type { LoadCatalog } from "../../model/catalog.ts";
@@ -22,7 +22,7 @@ import type { Typed } from "../options/command-line.ts";
 import { readTraceFile } from "../options/trace-file.ts";
 import { hasColor, print } from "../output/streams.ts";
 
-/** The exit code of a trace that cannot be followed, or that no longer shows what it was to be a witness of. */
+/** The exit code of a trace that cannot be followed, or that is no longer a witness. */
 const DIVERGED = VACUOUS;
 
 /** @returns the exit code: 1 if the trace still fails, 0 if it no longer does.  @throws UsageError */
@@ -57,7 +57,7 @@ export async function replay(typed: Typed, loadCatalog: LoadCatalog): Promise<nu
   return exitCode;
 }
 
-/** What the trace is of, as it was named when it was found.  @throws UsageError for a file that is not there any more */
+/** The target that the trace file names.  @throws UsageError if its model file no longer exists */
 function targetOf({ target }: TraceDocument): string {
   const file = modelFileOf(target);
   if (file === undefined || existsSync(file)) return target;

@@ -1,10 +1,10 @@
-/** `muchado show`: a trace file, step by step. */
+/** `muchado show`: prints a trace file step by step, or exports it. */
 
 import { showText } from "../../report/runs/show-text.ts";
 import { painter } from "../../report/text/paint.ts";
 import { isPartOf, pathsOf, type Selection } from "../../report/traces/trace-selection.ts";
+import { writeAtomically } from "../../runner/files/atomic-write.ts";
 import { PageFile } from "../../runner/files/page-file.ts";
-import { writeWhole } from "../../runner/files/whole-file.ts";
 import { checkWritable } from "../../runner/files/writable.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
 import { jsonPieces } from "../../schema/plain/json-text.ts";
@@ -27,7 +27,7 @@ export async function show(typed: Typed): Promise<number> {
     const out = typed.value("out");
     if (out !== undefined) checkWritable(`--out ${out}`, out);
     if (out === undefined) print(text);
-    else await written(`--out ${out}`, () => writeWhole(out, text));
+    else await written(`--out ${out}`, () => writeAtomically(out, text));
     return 0;
   }
   const html = typed.value("html");
@@ -67,7 +67,7 @@ function exportFormat(typed: Typed): keyof typeof EXPORTS | undefined {
 const FORMS = ["json", "html", "export"];
 const CHOICES = ["full", "only", "from", "to"];
 
-/** There is one answer, in one form.  @throws UsageError */
+/** Refuses options that ask for more than one output format.  @throws UsageError */
 function refuseTogether(typed: Typed): void {
   const isTyped = (option: string): boolean => typed.has(option) || typed.values(option).length > 0;
   const [first, second] = FORMS.filter(isTyped);

@@ -1,4 +1,4 @@
-/** `muchado simulate`: random runs of the targets, beyond what can be searched whole. */
+/** `muchado simulate`: makes random runs of the targets, at bounds too large for an exhaustive search. */
 
 import type { LoadCatalog } from "../../model/catalog.ts";
 import { ActionError } from "../../model/plain.ts";
@@ -24,5 +24,5 @@ export async function simulate(typed: Typed, loadCatalog: LoadCatalog): Promise<
       return noAnswer(FAULT, `the model is at fault: ${printableLines(error.message).join("\n")}`);
     }
   }
-  return printRuns(options, (observer) => simulateTargets(options, loadCatalog, observer));
+  return printRuns(options, (listener) => simulateTargets(options, loadCatalog, listener));
 }

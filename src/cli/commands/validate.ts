@@ -1,12 +1,12 @@
-/** `muchado validate`: whether the log of a real system is a run of a model. */
+/** `muchado validate`: checks whether the log of a real system is a run of a model. */
 
-import { BrokenOff } from "../../explore/paths/breakable.ts";
+import { Interrupted } from "../../explore/paths/interruptible.ts";
 import type { LoadCatalog } from "../../model/catalog.ts";
 import { ActionError } from "../../model/plain.ts";
 import { type ValidationContext, validationDocument, validationText } from "../../report/runs/validation.ts";
 import { painter } from "../../report/text/paint.ts";
 import { printableLines } from "../../report/text/printable.ts";
-import { writeWhole } from "../../runner/files/whole-file.ts";
+import { writeAtomically } from "../../runner/files/atomic-write.ts";
 import { checkWritable } from "../../runner/files/writable.ts";
 import { type PlannedLog, planLog } from "../../runner/logs/planned-logs.ts";
 import { nameOfLog, validateFiles } from "../../runner/logs/validate-files.ts";
@@ -42,7 +42,7 @@ export async function validateLog(typed: Typed, loadCatalog: LoadCatalog): Promi
       display: new TerminalProgress(process.stderr, typed.has("quiet")),
     });
   } catch (error) {
-    if (error instanceof BrokenOff)
+    if (error instanceof Interrupted)
       return error.limit === "time"
         ? noAnswer(INCONCLUSIVE, "stopped at the limit of time while the log was read for the first time")
         : noAnswer(INTERRUPTED, "interrupted before there was an answer");
@@ -60,7 +60,7 @@ export async function validateLog(typed: Typed, loadCatalog: LoadCatalog): Promi
           validation.violations[0],
         );
   if (document !== undefined)
-    writeWhole(out!, encodeTrace(document, out!.endsWith(".json") ? "json" : "msgpack"));
+    writeAtomically(out!, encodeTrace(document, out!.endsWith(".json") ? "json" : "msgpack"));
   const circumstances: ValidationContext = {
     ...{ tool, repeat, log: nameOfLog(plan.files), target: target.name },
     seconds: (performance.now() - start) / 1000,
@@ -96,7 +96,7 @@ async function planTyped(typed: Typed, loadCatalog: LoadCatalog): Promise<Planne
   const mapping = typed.value("mapping");
   if (mapping === undefined)
     throw new UsageError(
-      "say what the events are to the model: --mapping FILE.ts, as docs/validation.md shows",
+      "say how events map to actions of the model: --mapping FILE.ts, as docs/validation.md shows",
     );
   const time = typed.value("max-seconds");
   return planLog(

@@ -1,15 +1,15 @@
-/** `muchado check FILE --watch`: the process stays, warm, and checks what is saved, the smallest bounds first. */
+/** `muchado check FILE --watch`: checks a model again whenever its files are saved, at the smallest bounds first. */
 
 import { resolve } from "node:path";
 import { setTimeout as wait } from "node:timers/promises";
-import { aborted } from "../../explore/paths/breakable.ts";
+import { aborted } from "../../explore/paths/interruptible.ts";
 import type { LoadCatalog } from "../../model/catalog.ts";
 import { foreignFiles } from "../../model/foreign-code.ts";
 import { BoundsError } from "../../model/model.ts";
 import { runText, statusOf } from "../../report/runs/run-text.ts";
 import { printableLines } from "../../report/text/printable.ts";
 import { type PlannedRun, planRun } from "../../runner/plan/plan.ts";
-import { hearSignals, watchForInterrupts } from "../../runner/process/interrupts.ts";
+import { deliverSignals, watchForInterrupts } from "../../runner/process/interrupts.ts";
 import { remark } from "../../runner/process/notices.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
 import { carryOut } from "../../runner/run/carry-out.ts";
@@ -24,7 +24,7 @@ import { terminalStyle, textOfRun } from "../output/print-runs.ts";
 import { print } from "../output/streams.ts";
 import { TerminalProgress } from "../output/terminal-progress.ts";
 
-/** Editors write a file in several goes. */
+/** Editors save a file in several writes. */
 const SAVING_MILLISECONDS = 5;
 const CLEAR = "\x1b[2J\x1b[3J\x1b[H";
 
@@ -40,7 +40,7 @@ export async function watch(options: CheckOptions, loadCatalog: LoadCatalog): Pr
     return [resolve(file), ...sourcesOf(file), ...foreignFiles];
   });
   const display = new TerminalProgress(process.stderr, options.isQuiet);
-  /** What was said of each target, to be said again on a cleared screen. */
+  /** The output of each target, to print again after the screen is cleared. */
   const said = new Map<string, (() => void)[]>();
   while (!signal.aborted) {
     const ending = AbortSignal.any([signal, sources.next()]);
@@ -61,7 +61,7 @@ export async function watch(options: CheckOptions, loadCatalog: LoadCatalog): Pr
         said.get(name)!.push(say);
         say();
       }
-      await hearSignals();
+      await deliverSignals();
       if (ending.aborted) break;
       sources.due.delete(name);
     }
@@ -74,7 +74,7 @@ export async function watch(options: CheckOptions, loadCatalog: LoadCatalog): Pr
 
 type Search = (plan: PlannedRun) => Promise<Run>;
 
-/** Checks all models of a target. Each answer prints a run, or what is wrong with the target. */
+/** Checks all models of a target. Yields functions that print a run or an error. */
 async function* answersTo(
   name: string,
   options: CheckOptions,
@@ -84,8 +84,8 @@ async function* answersTo(
   const style = terminalStyle(options);
   try {
     const targets = await findTargets(name, loadCatalog, options);
-    // Planning drops a signal that waits for its handler, so all of it comes before the searches.
-    await hearSignals();
+    // Planning discards pending signals, so deliver them first, and plan everything before the searches.
+    await deliverSignals();
     const plans = targets.map((target) => [leastPlan(target, options), planRun(target, options)] as const);
     for (const [small, asked] of plans) {
       const first = small && (await search(small));
@@ -105,7 +105,7 @@ async function* answersTo(
 const violatedIn = ({ properties }: Run): string =>
   properties.flatMap(({ name, verdict }) => (verdict === "violated" ? [name] : [])).join();
 
-/** The run within the smallest bounds, where a violation is found first and is the easiest to read. */
+/** Plans the run at the smallest bounds, where a violation is found soonest and is easiest to read. */
 function leastPlan(target: Target, options: CheckOptions): PlannedRun | undefined {
   const { bounds } = target.model;
   const least = Object.fromEntries(Object.entries(bounds).map(([name, { min }]) => [name, min]));

@@ -64,7 +64,8 @@ export function checkOptions(typed: Typed): CheckOptions {
     workers: workersOf(typed),
     canBeBrief: ["1", undefined].includes(typed.value("workers")),
     limits,
-    // Beside others, a run takes longer; and who wants checkpoints or a disk for one expects that it takes long.
+    // Parallel runs slow each other down. That matters with a time limit, and for the long runs that use a disk or
+    // checkpoints.
     isSequential: [limits.maxSeconds, limits.disk, checkpoint, resume].some((option) => option !== undefined),
     stepSeconds: time("step-seconds") ?? STEP_SECONDS,
     checkpoint,
@@ -83,7 +84,7 @@ export function checkOptions(typed: Typed): CheckOptions {
   };
 }
 
-/** Options that say nothing without another one. */
+/** Pairs of an option and the option that it requires. */
 const NEEDS = [
   ["trace-format", "out"],
   ["checkpoint-every", "checkpoint"],
@@ -99,7 +100,7 @@ function diskLimits(typed: Typed): DiskLimits | undefined {
   return { folder, maxBytes: size === undefined ? undefined : byteCount("--max-disk", size, range) };
 }
 
-/** What `--max-memory` allows. */
+/** The memory limit in bytes: `--max-memory`, or the default. */
 export function memoryOf(typed: Typed): number {
   const text = typed.value("max-memory");
   return text === undefined

@@ -1,4 +1,4 @@
-/** The command line as a person types it: a command with its options, or what is wrong with it in one line. */
+/** Parses the command line into a command and its options, or throws a one-line error. */
 
 import yargs, { type Options } from "yargs";
 import { UsageError } from "../../runner/process/usage-error.ts";
@@ -6,7 +6,7 @@ import { didYouMean } from "../../schema/plain/suggestion.ts";
 import { type Command, type CommandInfo, commandForm, commands, commandWord, isCommand } from "./commands.ts";
 import { optionWords } from "./option-words.ts";
 
-/** What was typed. */
+/** A parsed command line. */
 export interface Invocation {
   readonly kind: Command;
   readonly typed: Typed;
@@ -22,7 +22,7 @@ export interface Typed {
   has(option: string): boolean;
 }
 
-/** What yargs sees of a lone dash, of which it would leave nothing. */
+/** A placeholder for a lone dash, which yargs would drop. */
 const DASH = "\0-";
 
 /** A description that keeps yargs from making a help of its own after each command. */
@@ -72,7 +72,7 @@ export function readCommandLine(words: readonly string[]): Invocation {
   return invocation;
 }
 
-/** What yargs finds. Words after `--` are in `_`, behind the command. */
+/** The result of yargs. Words after `--` are in `_`, behind the command. */
 interface Found {
   readonly _: readonly (string | number)[];
   readonly [option: string]: unknown;
@@ -86,7 +86,7 @@ function forYargs(options: CommandInfo["options"]): { [option: string]: Options 
   return Object.fromEntries(entries);
 }
 
-/** @param positional what yargs calls the words that are no options. */
+/** @param positional the name under which yargs stores the positional arguments. */
 function typed(found: Found, positional: string): Typed {
   const values = (option: string): string[] => {
     const given = found[option];
@@ -116,20 +116,20 @@ function refuseValuesOfFlags(words: readonly string[]): void {
   }
 }
 
-/** A lone dash is standard input, which one command reads; others would not get to see it. */
+/** A lone dash means standard input. Commands that do not read it would silently ignore the dash. */
 function refuseDash(words: readonly string[]): void {
   if (!["linearize", "validate"].includes(commandWord(words) ?? "") && optionWords(words).includes("-"))
     throw new UsageError("- is standard input, which only `muchado linearize` and `muchado validate` read");
 }
 
-/** Puts a complaint of yargs in the house's words, with a suggestion. */
+/** Rewords an error of yargs, and adds a suggestion. */
 function explain(message: string, words: readonly string[]): string {
   const [, missing] = /^Not enough arguments following: (.+)$/.exec(message) ?? [];
   if (missing !== undefined) return `--${missing} needs a value`;
   const [, unknown] = /^Unknown arguments?: ([^,]+)/.exec(message) ?? [];
   if (unknown === undefined) return message.replaceAll(/\s+/g, " ");
   const command = commandWord(words);
-  // Of an unknown command yargs knows no option.
+  // Without a known command, yargs reports every option as unknown.
   if (command === undefined) return NOTHING_TO_DO;
   if (!isCommand(command)) {
     const suggestion = didYouMean(command, Object.keys(commands)) ?? "`muchado --help` lists the commands";

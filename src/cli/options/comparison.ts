@@ -1,4 +1,4 @@
-/** What `muchado linearize` holds histories against, from its options. */
+/** Reads what `muchado linearize` checks histories against: a specification or an isolation level. */
 
 import { isolationLevels } from "../../history/isolation/isolation-level.ts";
 import type { Comparison } from "../../runner/histories/history-judge.ts";
@@ -23,14 +23,14 @@ export async function comparisonOf(typed: Typed): Promise<Comparison> {
       `unknown consistency ${JSON.stringify(consistency)}; ${hint}there are ${known.join(", ")}`,
     );
   }
-  // Elle's lists are what such histories are about; any other object is not.
+  // Transaction histories may be about Elle's lists, but about no other object.
   if (name !== undefined && name !== "list-append")
     throw new UsageError(
       `--spec ${name} goes with --consistency linearizable; leave it out for transactions`,
     );
   if (typed.value("max-memory") !== undefined)
     throw new UsageError(
-      "--max-memory goes with --consistency linearizable; transactions take what their file does",
+      "--max-memory goes with --consistency linearizable; the memory for transactions depends only on the size of their file",
     );
   return { kind: "isolation", level };
 }

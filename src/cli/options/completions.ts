@@ -1,9 +1,9 @@
-/** What can stand at the end of a command line that is being typed, for the completion of a shell. */
+/** Computes the shell completions for a partly typed command line. */
 
 import type { LoadCatalog } from "../../model/catalog.ts";
 import { type CommandInfo, commands, commandWord, isCommand } from "./commands.ts";
 
-/** Nothing where a file, or any value, can stand: the shell completes files by itself. */
+/** Returns nothing where a file or a free value is expected: the shell completes files itself. */
 export async function completions(
   words: readonly string[],
   loadCatalog: LoadCatalog,

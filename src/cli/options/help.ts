@@ -1,4 +1,4 @@
-/** The help. It loads next to nothing, since those who ask are in a hurry. */
+/** Formats the help. It imports very little, so that `--help` answers quickly. */
 
 import { wrap } from "../../report/text/wrap.ts";
 import { type Command, type CommandInfo, commandForm, commands, isCommand } from "./commands.ts";
@@ -16,7 +16,7 @@ const COMMON = [
   ["--version", "print the version"],
 ] as const;
 
-/** What `words` ask to be told of: a command, or all of it; `undefined` if they ask for something else. */
+/** The command whose help `words` ask for, or `"all"` for the overview; `undefined` if they ask for no help. */
 export function helpAsked(words: readonly string[]): Command | "all" | undefined {
   const own = optionWords(words);
   const isHelp = (word: string): boolean => word === "--help" || word === "-h";
@@ -71,7 +71,7 @@ function helpOf(name: Command, width: number): string[] {
 
 const MARGIN = "  ";
 
-/** Names, and beside each what is said of it; below it where the name takes more than half of the width. */
+/** Lays out names and descriptions in two columns. A name wider than half the width gets its own line. */
 function table(rows: readonly (readonly [name: string, about: string])[], width: number): string[] {
   const widest = Math.max(...rows.map(([name]) => name.length));
   const column = Math.min(widest + 2 * MARGIN.length, Math.floor(width / 2));

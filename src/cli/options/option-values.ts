@@ -1,4 +1,4 @@
-/** Values of options, read strictly: what is not plainly a value of the kind asked for is a mistake, never a guess. */
+/** Parses the values of options strictly: a malformed value is an error, never a guess. */
 
 import type { Assignments } from "../../model/assignments.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
@@ -28,7 +28,7 @@ export function seconds(option: string, text: string, { max }: { max: number }):
   return value;
 }
 
-/** What `--bound a=1 --bound b=2` and `--faults a=1,b=2` say. */
+/** Parses the values of `--bound a=1 --bound b=2` or `--faults a=1,b=2`. */
 export function assignments(option: string, texts: readonly string[]): Assignments {
   const values = new Map<string, number>();
   for (const text of texts.flatMap((list) => list.split(","))) {

@@ -1,4 +1,4 @@
-/** What `muchado simulate` was told. What it shares with `check` means the same there. */
+/** Reads and validates the options of `muchado simulate`. Those shared with `check` mean the same. */
 
 import { randomInt } from "node:crypto";
 import { DEFAULT_RUNS, DEFAULT_STEPS } from "../../runner/plan/defaults.ts";

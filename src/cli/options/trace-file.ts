@@ -1,4 +1,4 @@
-/** Reading trace files. */
+/** Reads the trace file that a command is given. */
 
 import { readFileSync } from "node:fs";
 import { requireFile } from "../../runner/files/text-file.ts";
@@ -6,7 +6,7 @@ import { UsageError } from "../../runner/process/usage-error.ts";
 import { decodeTrace, UnreadableTrace } from "../../trace/trace-bytes.ts";
 import type { TraceDocument } from "../../trace/trace-document.ts";
 
-/** The one trace that a command is given, with the file it is in.  @throws UsageError */
+/** Reads the only positional argument as a trace file.  @throws UsageError */
 export function readTraceFile({ targets }: { readonly targets: readonly string[] }): {
   file: string;
   document: TraceDocument;

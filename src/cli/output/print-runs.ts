@@ -6,9 +6,9 @@ import type { Painter } from "../../report/text/paint.ts";
 import { painter } from "../../report/text/paint.ts";
 import { noAnswer } from "../../runner/process/notices.ts";
 import type { TraceFiles } from "../../runner/run/result-files.ts";
-import type { Observer, Results } from "../../runner/run/run-jobs.ts";
+import type { Results, RunListener } from "../../runner/run/run-jobs.ts";
 import { jsonPieces } from "../../schema/plain/json-text.ts";
-import { toldDocument } from "../../verdict/document.ts";
+import { documentToJson } from "../../verdict/document.ts";
 import { FAULT } from "../../verdict/exit-codes.ts";
 import type { Run } from "../../verdict/run.ts";
 import type { CheckOptions } from "../options/check-options.ts";
@@ -28,7 +28,7 @@ export function terminalStyle({ isVerbose, hasCoverage, isPlain }: CheckOptions)
 /** Prints each run as it ends, and then a summary.  @returns the exit code */
 export async function printRuns(
   options: CheckOptions,
-  start: (observer: Observer) => Promise<Results>,
+  start: (listener: RunListener) => Promise<Results>,
 ): Promise<number> {
   const results = await start({
     display: new TerminalProgress(process.stderr, options.isQuiet),
@@ -37,7 +37,7 @@ export async function printRuns(
     },
   });
   const { document, unwritten } = results;
-  if (options.isJson) printPieces(jsonPieces(toldDocument(document)));
+  if (options.isJson) printPieces(jsonPieces(documentToJson(document)));
   else print(textOfSummary(results, terminalStyle(options)));
   return unwritten === undefined ? document.exitCode : noAnswer(FAULT, unwritten);
 }

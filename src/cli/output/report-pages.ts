@@ -1,4 +1,4 @@
-/** The folder of `--reporter html=FOLDER`: a page that opens in any browser, and each trace for `muchado show` and `replay`. */
+/** Writes the folder of `--reporter html=FOLDER`: an HTML page, and a file of each trace for `muchado show` and `replay`. */
 
 import { join } from "node:path";
 import type { PipelineReport } from "../../report/pipeline/pipeline-report.ts";

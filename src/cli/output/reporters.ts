@@ -1,4 +1,4 @@
-/** Which reports a pipeline wants, where they go, and their writing. */
+/** Parses the reporters of `muchado ci`, and writes their reports. */
 
 import { appendFileSync, existsSync, statSync } from "node:fs";
 import { resolve } from "node:path";
@@ -9,7 +9,7 @@ import { junitXml } from "../../report/pipeline/junit.ts";
 import { markdownSummary } from "../../report/pipeline/markdown.ts";
 import type { PipelineReport } from "../../report/pipeline/pipeline-report.ts";
 import { sarifLog } from "../../report/pipeline/sarif.ts";
-import { writeWhole } from "../../runner/files/whole-file.ts";
+import { writeAtomically } from "../../runner/files/atomic-write.ts";
 import { checkFolder, checkWritable } from "../../runner/files/writable.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
 import { didYouMean } from "../../schema/plain/suggestion.ts";
@@ -30,15 +30,15 @@ const SHARING = ["text", "github"];
 const PAGES = "html";
 const KINDS = [...SHARING, ...Object.keys(DOCUMENTS), PAGES];
 
-/** How much GitHub takes of a step's summary. */
+/** GitHub's size limit for the summary of a step. */
 const SUMMARY_BYTES = 1024 * 1024;
 
 export interface Asked {
   /** `junit=report.xml` */
   readonly text: string;
-  /** From which its file is found. */
+  /** The folder that its file is relative to. */
   readonly folder: string;
-  /** Who asks, for messages. */
+  /** The option or the place in the configuration that names it, for messages. */
   readonly by: string;
 }
 
@@ -46,12 +46,12 @@ export class Reporters {
   /** Whether text is printed as the runs go. */
   readonly isText: boolean;
   readonly #isGithub: boolean;
-  /** Kinds of documents with their files; without one, it is stdout. */
+  /** The documents to write. One without a file goes to stdout. */
   readonly #documents: readonly { readonly kind: string; readonly file: string | undefined }[];
   readonly #folders: readonly string[];
   readonly #summary: string | undefined;
 
-  /** @throws UsageError; nothing is written before all has been found to be possible. */
+  /** Validates all reporters before anything is written.  @throws UsageError */
   constructor(asked: readonly Asked[], summary: string | undefined) {
     const read = asked.map(readReporter);
     const printed = read.filter(({ kind, file }) => file === undefined && !SHARING.includes(kind));
@@ -84,7 +84,7 @@ export class Reporters {
       if (this.#summary !== undefined) appendSummary(this.#summary, report);
     }
     for (const folder of this.#folders) await writePages(folder, report);
-    // What is printed comes last: the other files may yet fail, and a document that is printed is the answer.
+    // Print last: writing a file may still fail, and a printed document is the final answer.
     const filesFirst = this.#documents.toSorted(
       (a, b) => Number(a.file === undefined) - Number(b.file === undefined),
     );
@@ -94,7 +94,7 @@ export class Reporters {
         print(text);
         continue;
       }
-      writeWhole(file, text);
+      writeAtomically(file, text);
     }
   }
 }
@@ -114,7 +114,7 @@ function readReporter({ text, folder, by }: Asked): { kind: string; file: string
   return { kind, file, by };
 }
 
-/** Other steps of the job may have written there, and the limit is for all of it. */
+/** The size limit also covers what other steps of the job have written to the file. */
 function appendSummary(file: string, report: PipelineReport): void {
   const taken = existsSync(file) ? statSync(file).size : 0;
   appendFileSync(file, markdownSummary(report, { mostBytes: SUMMARY_BYTES - taken }));

@@ -1,4 +1,4 @@
-/** The two streams that the command line writes to: results to stdout, everything else to stderr. */
+/** Writes the output of the command line: results to stdout, everything else to stderr. */
 
 import { interrupt } from "../../runner/process/interrupts.ts";
 import { inPassages } from "../../schema/plain/json-text.ts";
@@ -7,8 +7,10 @@ let isReaderGone = false;
 let isPrinted = false;
 let clear = (): void => {};
 
-/** Calls `onFailure` where stdout cannot be written to, a full disk for instance. If only its reader is gone, as in
- *  `muchado … | head`, that counts as an interrupt, and later output is dropped. */
+/**
+ * Calls `onFailure` if stdout cannot be written, for instance on a full disk. A closed pipe, as in `muchado … | head`,
+ * counts as an interrupt instead, and later output is dropped.
+ */
 export function guardStreams(onFailure: (error: NodeJS.ErrnoException) => void): void {
   process.stdout.on("error", (error: NodeJS.ErrnoException) => {
     if (error.code !== "EPIPE") {
@@ -21,7 +23,7 @@ export function guardStreams(onFailure: (error: NodeJS.ErrnoException) => void):
   process.stderr.on("error", () => {});
 }
 
-/** Calls `clearLine` before anything is written: what is shown for the moment only has to go. */
+/** Registers a function that erases the progress line before each write. */
 export function beforeWriting(clearLine: () => void): void {
   clear = clearLine;
 }
@@ -38,7 +40,7 @@ export function printPieces(pieces: Iterable<string>): void {
   for (const passage of inPassages(pieces)) print(passage);
 }
 
-/** Whether there are results already. */
+/** Whether any result has been printed. */
 export function hasPrinted(): boolean {
   return isPrinted;
 }
@@ -58,7 +60,10 @@ export function terminalWidth(): number | undefined {
   return process.stdout.isTTY ? process.stdout.columns || undefined : undefined;
 }
 
-/** Whether results are coloured: what the option says, then `NO_COLOR`, then `FORCE_COLOR`, then whether it is a terminal. */
+/**
+ * Whether to print colours. The option decides first, then `NO_COLOR`, then `FORCE_COLOR`, then whether stdout is a
+ * terminal.
+ */
 export function hasColor(isRefused: boolean): boolean {
   const { NO_COLOR, FORCE_COLOR, TERM } = process.env;
   if (isRefused || (NO_COLOR ?? "") !== "") return false;

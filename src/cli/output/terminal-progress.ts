@@ -1,4 +1,4 @@
-/** Shows on stderr how far a search is: one line that is written over on a terminal, else a line now and then. */
+/** Shows progress on stderr: one line that is overwritten on a terminal, and otherwise a new line at intervals. */
 
 import type { WriteStream } from "node:tty";
 import { Pace } from "../../report/runs/pace.ts";
@@ -13,7 +13,7 @@ const ERASE_LINE = "\r\x1b[2K";
 export class TerminalProgress implements ProgressDisplay {
   readonly #stream: WriteStream;
   readonly #isQuiet: boolean;
-  /** The oldest first: it is the one that is shown. */
+  /** Oldest first. Only the oldest is shown. */
   readonly #lines: ProgressLine[] = [];
   #isShown = false;
 

@@ -1,4 +1,4 @@
-/** The explorer's server: one page and a few questions, answered to that page on this machine and to nobody else. */
+/** The explorer's HTTP server. It serves one page, and answers only requests from that page on this machine. */
 
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
@@ -6,12 +6,12 @@ import { type Explorer, NoSuchWay } from "../../page/explorer.ts";
 import type { ChoicePath } from "../../page/page-data.ts";
 import { decodeTrace, UnreadableTrace } from "../../trace/trace-bytes.ts";
 
-/** The only address that is listened on: nobody beyond this machine can connect to it. */
+/** The server listens only here, so other machines cannot connect. */
 const LOOPBACK = "127.0.0.1";
-/** The largest trace file that is taken. */
+/** The size limit for an uploaded trace file. */
 const MOST_BYTES = 256 * 2 ** 20;
 const LONGEST_WAY = 100_000;
-/** A question holds a way. */
+/** The URL of a request holds a whole path through the model, so it can be long. */
 const LONGEST_QUESTION_BYTES = 2 ** 20;
 
 export interface ExplorerServer {
@@ -19,7 +19,7 @@ export interface ExplorerServer {
   close(): void;
 }
 
-/** What a request is answered with. */
+/** An HTTP response. */
 interface Reply {
   readonly status: number;
   readonly type: "text/html" | "application/json" | "text/plain";
@@ -72,9 +72,9 @@ async function reply(
 }
 
 /**
- * Whether a request is made to this server by its own page. A foreign page that has its name point here (DNS rebinding)
- * sends its own name as the host; one that just asks sends its own origin. A link on another site may open the page,
- * which that site cannot read.
+ * Whether a request comes from this server's own page. A foreign page that points its name here (DNS rebinding) sends
+ * that name as the host, and a plain cross-site request sends a foreign origin. A link on another site may open the
+ * page, since that site cannot read it.
  */
 export function isFromHere(
   { headers, url }: Pick<IncomingMessage, "headers" | "url">,

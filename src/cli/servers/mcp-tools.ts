@@ -13,7 +13,7 @@ export interface Tool {
   readonly description: string;
   /** A JSON Schema of the fields. */
   readonly inputSchema: object;
-  /** Answers for fields that the schema allows. `folder` is for the files that it leaves. */
+  /** Runs the tool on fields that match the schema. It writes its files to `folder`. */
   call(
     fields: never,
     context: { readonly folder: string; readonly signal: AbortSignal },

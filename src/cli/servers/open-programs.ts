@@ -1,4 +1,4 @@
-/** The programs that are open in an editor, each with the files that it imports. */
+/** Analyses the programs that are open in an editor, with their imports, for the language server. */
 
 import { dirname, join, resolve } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
@@ -33,23 +33,23 @@ export class OpenPrograms<Text extends OpenText> {
     this.#documents = documents;
   }
 
-  /** What the text spells, as far as it can be read. */
+  /** Parses a text as far as its errors allow. */
   programIn(text: Text, source = text.getText()): Program {
     return parseWithImports(source, pathOf(text), this.#read).program;
   }
 
-  /** Likewise with types, as far as they can be inferred. */
+  /** Parses a text and infers its types, as far as its errors allow. */
   typedIn(text: Text, source?: string): TypedProgram {
     return checkProgram(this.programIn(text, source)).typed;
   }
 
-  /** The texts whose errors may be others since `changed` is: itself, and all that import something. */
+  /** The texts whose errors may depend on `changed`: itself, and all that import something. */
   concernedBy(changed: Text): Text[] {
     const others = this.#documents.all().filter(({ uri }) => uri !== changed.uri);
     return [changed, ...others.filter((text) => importsOf(this.programIn(text)).length > 0)];
   }
 
-  /** The errors and warnings of a program. Those in other files stand where these are imported. */
+  /** The errors and warnings of a program. Those in an imported file are shown at the import. */
   diagnosticsOf(text: Text): object[] {
     const file = pathOf(text);
     const read = readProgram(text.getText(), file, this.#read);
@@ -69,7 +69,7 @@ export class OpenPrograms<Text extends OpenText> {
     });
   }
 
-  /** Where the name at a place of a text is declared; for the path of an import, the beginning of that file. */
+  /** The declaration of the name at `offset`. For the path of an import, it is the beginning of that file. */
   definitionAt(text: Text, offset: number): { readonly uri: string; readonly range: Range } | undefined {
     const typed = this.typedIn(text);
     const { program } = typed;
@@ -84,7 +84,7 @@ export class OpenPrograms<Text extends OpenText> {
     return { uri: file === program.file ? text.uri : uriOf(file), range: rangeOf(name.span) };
   }
 
-  /** A file that is open counts as it is in the editor. Editors differ in what they escape in a URI, so paths are compared. */
+  /** Reads a file from the editor if it is open there. Compares paths, since editors escape URIs differently. */
   readonly #read = (path: string): string =>
     this.#documents
       .all()

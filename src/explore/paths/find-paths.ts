@@ -10,7 +10,7 @@ import type { Memory } from "../kernel/memory.ts";
 import { shortestExchanges } from "../reduce/shortest-exchanges.ts";
 import { Canonicalizer, type IdGroup } from "../reduce/symmetry.ts";
 import { EnabledSteps } from "../steps/enabled-steps.ts";
-import { type Breakable, finish } from "./breakable.ts";
+import { finish, type Interruptible } from "./interruptible.ts";
 import { type PathNode, PathsBack } from "./paths-back.ts";
 
 /** A shortest path to a state, as plain data. */
@@ -77,7 +77,7 @@ export class Paths {
   }
 
   /** The path to one of the goals.  @throws Disagreement if the plain implementation cannot follow. */
-  *to(goal: Goal): Breakable<Path> {
+  *to(goal: Goal): Interruptible<Path> {
     const end = this.#nodes.get(goal)!;
     yield* this.#waysBack.find(end);
     const nodes: PathNode[] = [];
@@ -101,7 +101,7 @@ export class Paths {
     return { first: this.#visits.get(first!)!.state, steps: taken };
   }
 
-  *#begin(node: PathNode): Breakable<Visit> {
+  *#begin(node: PathNode): Interruptible<Visit> {
     const known = this.#visits.get(node);
     if (known !== undefined) return known;
     const state = yield* firstState(this.#instance, this.#plain(node.state));
@@ -185,7 +185,7 @@ export function* following(
   instance: Instance,
   [first, ...rest]: readonly object[],
   actions: readonly (string | undefined)[] = [],
-): Breakable<Path> {
+): Interruptible<Path> {
   const taken: PlainStep[] = [];
   const start = yield* firstState(instance, first!);
   let state = start;
@@ -200,7 +200,7 @@ export function* following(
 }
 
 /** The initial state of the plain implementation that equals `state`. */
-function* firstState(instance: Instance, state: object): Breakable<object> {
+function* firstState(instance: Instance, state: object): Interruptible<object> {
   for (const { after } of stepsOf(instance, instance.init, instance.root.initial)) {
     if (isSameState(after, state)) return after;
     yield;

@@ -5,7 +5,7 @@ import { BLOCK, type Memory } from "../kernel/memory.ts";
 import { PredecessorFinder } from "../kernel/predecessor-finder.ts";
 import { readState } from "../kernel/read-state.ts";
 import type { IdGroup } from "../reduce/symmetry.ts";
-import type { Breakable } from "./breakable.ts";
+import type { Interruptible } from "./interruptible.ts";
 
 /** A visited state with its depth and its predecessor. Paths to several states share nodes. */
 export interface PathNode {
@@ -48,7 +48,7 @@ export class PathsBack {
   }
 
   /** Links a node to its predecessors, back to an initial state. */
-  *find(node: PathNode): Breakable<void> {
+  *find(node: PathNode): Interruptible<void> {
     if (!this.#open.has(node)) return;
     const costOf = ({ depth }: PathNode): number => this.#memory.levels[depth]!;
     const together = [...this.#open].filter((other) => costOf(other) <= AS_WELL * costOf(node));
@@ -56,7 +56,7 @@ export class PathsBack {
     for (const found of together) this.#open.delete(found);
   }
 
-  *#walk(nodes: readonly PathNode[]): Breakable<void> {
+  *#walk(nodes: readonly PathNode[]): Interruptible<void> {
     const deepest = nodes.reduce((most, { depth }) => Math.max(most, depth), 0);
     let ahead: readonly PathNode[] = [];
     for (let depth = deepest; depth > 0; depth--) {
@@ -66,7 +66,7 @@ export class PathsBack {
   }
 
   /** Links the nodes at depth `level + 1` to their predecessors.  @returns the predecessors */
-  *#level(level: number, nodes: readonly PathNode[]): Breakable<readonly PathNode[]> {
+  *#level(level: number, nodes: readonly PathNode[]): Interruptible<readonly PathNode[]> {
     const least = yield* this.predecessors(
       level,
       nodes.map(({ state }) => state),
@@ -81,7 +81,7 @@ export class PathsBack {
   }
 
   /** The least state of a level that leads to each of some targets, by the target's position. */
-  *predecessors(level: number, targets: readonly Int32Array[]): Breakable<ReadonlyMap<number, Stored>> {
+  *predecessors(level: number, targets: readonly Int32Array[]): Interruptible<ReadonlyMap<number, Stored>> {
     // The level is empty if time was up before it was fetched from other machines.
     yield;
     const { fill, levels } = this.#memory;

@@ -2,7 +2,7 @@
 
 import type { Outcome } from "../../gate/outcome.ts";
 import { jsonText } from "../../schema/plain/json-text.ts";
-import { toldRun } from "../../verdict/document.ts";
+import { runToJson } from "../../verdict/document.ts";
 import { matrixRows } from "../runs/kill-matrix.ts";
 
 export function outcomeDocument({ tool, verdict, exitCode, runs, mutants, ...rest }: Outcome): string {
@@ -11,7 +11,7 @@ export function outcomeDocument({ tool, verdict, exitCode, runs, mutants, ...res
     tool,
     verdict,
     exitCode,
-    runs: runs.map(toldRun),
+    runs: runs.map(runToJson),
     mutants: matrixRows(mutants),
     gates,
     certified,

@@ -1,4 +1,4 @@
-/** The checkpoints of a command: where each run leaves one, and which it goes on from. */
+/** Plans, writes and resumes the checkpoints of a command's runs. */
 
 import { existsSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
@@ -14,7 +14,7 @@ import {
   writeCheckpoint,
 } from "../files/checkpoint-format.ts";
 import { makeFolder } from "../files/make-folder.ts";
-import { FreshNames, stemOf } from "../files/run-name.ts";
+import { stemOf, UniqueNames } from "../files/run-name.ts";
 import type { OpenedCheckpoint } from "../old-formats/old-formats.ts";
 import { oldFormatsOf } from "../old-formats/old-formats.ts";
 import type { PlannedRun } from "../plan/plan.ts";
@@ -24,12 +24,12 @@ import { UsageError } from "../process/usage-error.ts";
 import { identityOf, refuseOther } from "./identity.ts";
 import { inputsWarning } from "./model-inputs.ts";
 
-/** The checkpoint that a run is to go on from. */
+/** The checkpoint that a run resumes. */
 interface Source extends OpenedCheckpoint {
   readonly path: string;
   readonly reader: CheckpointReader;
   readonly groups: readonly IdGroup[];
-  /** Why the model may have changed unnoticed. */
+  /** A warning if the model may have changed unnoticed. */
   readonly warning: string | undefined;
 }
 
@@ -43,7 +43,7 @@ export class RunCheckpoints {
   readonly #isEarlier: boolean = false;
   #hasWritten = false;
 
-  /** @throws UsageError if the checkpoint to go on from is not one of this run. */
+  /** @throws UsageError if the checkpoint to resume belongs to another search. */
   constructor(
     identity: Identity,
     { to, from, everySeconds }: { to: string | undefined; from: Source | undefined; everySeconds: number },
@@ -59,7 +59,7 @@ export class RunCheckpoints {
     }
     this.#from = from;
     const { leavesOut, keepsDeadLocals, inputs } = from.identity;
-    // Later checkpoints hold the same states, so they must not claim to know what those were found with.
+    // If the inputs of the resumed states are unknown, later checkpoints must not record any either.
     const { inputs: _, ...unknowing } = identity;
     if (inputs === undefined) this.#identity = unknowing;
     if (keepsDeadLocals || (identity.leavesOut && !leavesOut)) {
@@ -89,8 +89,8 @@ export class RunCheckpoints {
   }
 
   /**
-   * Leaves what a run that was cut needs to go on, and removes what one that is finished does not.
-   * @returns what went wrong, if something did.
+   * Writes a checkpoint if the run was stopped, and removes the old one if it finished.
+   * @returns an error message if writing failed
    */
   async conclude({ snapshot, ending }: Exploration): Promise<string | undefined> {
     const to = this.#to;
@@ -119,7 +119,7 @@ export class RunCheckpoints {
   }
 }
 
-/** A run is worth more than its checkpoint: it goes on without one.  @returns whether it was written */
+/** Writes a checkpoint. A failure is only a remark, so that the run goes on.  @returns whether it was written */
 export async function tryToWrite(to: string, identity: Identity, snapshot: Snapshot): Promise<boolean> {
   try {
     await writeCheckpoint(to, identity, snapshot);
@@ -137,7 +137,7 @@ export function openCheckpoint(path: string, identity: Identity): CheckpointRead
   return reader;
 }
 
-/** Removes a checkpoint that nobody needs; if it stays, no answer is the worse for it. */
+/** Removes an obsolete checkpoint. A failure is only a remark, since it affects no result. */
 function removeOld(path: string): void {
   try {
     rmSync(path, { force: true });
@@ -158,7 +158,7 @@ export async function planCheckpoints(
   if (checkpoint === undefined && resume === undefined) return plans.map(() => undefined);
   if (plans.some(({ order }) => order !== undefined))
     throw new UsageError("--reduce order: such a run may have to begin again, so it has no checkpoints");
-  const names = new FreshNames();
+  const names = new UniqueNames();
   const found: RunCheckpoints[] = [];
   for (const plan of plans) {
     const { target, instance } = plan;
@@ -167,7 +167,7 @@ export async function planCheckpoints(
     const to = checkpoint === undefined ? undefined : placeToWrite(checkpoint, name, plans.length);
     const from = resume === undefined ? undefined : placeToRead(resume, name, plans.length);
     const identity = await identityOf(plan);
-    // Of the runs of a folder, some were not begun, or finished.
+    // A folder has no checkpoint for runs that finished or never began.
     const isThere = from !== undefined && (from === resume || existsSync(from));
     if (from !== undefined && !isThere) remark(printable(`${from} is not there: ${target} begins anew`));
     const source = isThere ? await openSource(from, plan, identity) : undefined;
@@ -183,7 +183,7 @@ async function openSource(path: string, plan: PlannedRun, now: Identity): Promis
   return { ...recognized, path, reader, groups: plan.groups, warning };
 }
 
-/** The file of a run; a disk that is full or a folder that is not to be written to is better found before the search. */
+/** The path of a run's checkpoint. Tries a write, to find a full disk or a read-only folder before the search. */
 function placeToWrite(path: string, name: string, runs: number): string {
   if (path === "") throw new UsageError("--checkpoint needs the name of a file or a folder");
   const isFolder = runs > 1 || /[/\\]$/.test(path) || isDirectory(path);
@@ -204,7 +204,7 @@ function placeToWrite(path: string, name: string, runs: number): string {
   return file;
 }
 
-/** The file of a run; in a folder there may be none. */
+/** The path of the checkpoint to resume. In a folder, that file may not exist. */
 function placeToRead(path: string, name: string, runs: number): string {
   if (isDirectory(path)) return join(path, name);
   if (!existsSync(path)) throw new UsageError(`--resume ${path}: there is no such file or folder`);

@@ -14,14 +14,14 @@ import { UsageError } from "../process/usage-error.ts";
 import { modelDigest } from "../targets/model-digest.ts";
 import { inputsOf } from "./model-inputs.ts";
 
-/** @throws UsageError, which names the differences, unless the two are of the same search */
+/** @throws UsageError, which names the differences, unless both identities are the same */
 export function refuseOther(path: string, then: Identity, now: Identity): void {
   const differences = compare(then, now);
   if (differences.length > 0)
     throw new UsageError(`${path}: this run cannot go on from there: ${differences.join("; ")}`);
 }
 
-/** What a run searches; with a `partition`, one partition of that. */
+/** The identity of a run's search, or of one `partition` of it. */
 export async function identityOf(plan: PlannedRun, partition?: PartitionId): Promise<Identity> {
   const { instance, origin, properties, groups } = plan;
   const inputs = await inputsOf(plan);
@@ -39,14 +39,14 @@ export async function identityOf(plan: PlannedRun, partition?: PartitionId): Pro
   };
 }
 
-/** Where each part of a state is in its words. */
+/** A digest of where each part of a state lies in its packed words. */
 function layoutDigest({ address, words, isTiny }: Instance): string {
   return createHash("sha256")
     .update(JSON.stringify([address, words, isTiny]))
     .digest("hex");
 }
 
-/** What differs between two searches, in words. */
+/** Describes the differences between two searches. */
 function compare(then: Identity, now: Identity): string[] {
   const differ = <T>(what: string, was: T, is: T, show: (value: T) => string): string[] =>
     JSON.stringify(was) === JSON.stringify(is) ? [] : [`${what} ${show(was)} there and ${show(is)} here`];
@@ -71,7 +71,7 @@ function compare(then: Identity, now: Identity): string[] {
     ...differ("bounds are", then.bounds, now.bounds, list),
     ...differ("faults are", then.faults, now.faults, list),
     ...differ(
-      "interchangeable are",
+      "the interchangeable ids are",
       then.interchangeable,
       now.interchangeable,
       (groups) => groups.map((names) => names.join(", ")).join("; ") || "none",

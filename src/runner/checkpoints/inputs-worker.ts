@@ -1,4 +1,4 @@
-/** The thread that loads a model, builds its system, and answers with the files and environment variables that these read. */
+/** A worker thread that loads a model, builds its system, and reports the files and environment variables that were read. */
 
 import fs from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
@@ -33,7 +33,10 @@ async function answer({ reference, bounds, faults }: InputsTask): Promise<void> 
   parentPort!.postMessage(inputs);
 }
 
-/** Notes what a function answers to the model and its packages. What Node and the engine read is code, or a cache. */
+/**
+ * Records what a file function returns to the model and its packages. Ignores Node and the engine, which read only code
+ * and caches.
+ */
 function watchFiles(owner: object, name: string): void {
   const functions = owner as { [name: string]: (...given: unknown[]) => unknown };
   const original = functions[name]!;

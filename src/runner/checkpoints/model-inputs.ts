@@ -1,4 +1,4 @@
-/** What a model file reads besides its code: environment variables and files. A checkpoint stands only while these stay the same. */
+/** Finds the environment variables and files that a model reads. A checkpoint is valid only while they stay the same. */
 
 import { Worker } from "node:worker_threads";
 import { STEP_SECONDS } from "../../explore/threads/watchdog.ts";
@@ -8,8 +8,9 @@ import { reachOf } from "../targets/model-digest.ts";
 import type { InputsTask } from "./inputs-worker.ts";
 
 /**
- * The variables that the model's code names, and what it is seen to read while it loads and builds its system. They are all
- * its inputs unless its reach is open.  @returns `undefined` if the model could not be watched.
+ * The variables that the model's code names, and what it reads while it loads and builds its system. The list is
+ * complete unless `Reach.isOpen` is set.
+ * @returns `undefined` if the model could not be watched.
  */
 export async function inputsOf({
   file,
@@ -25,7 +26,7 @@ export async function inputsOf({
   return seen && [...variables.map((name) => variableInput(name, process.env[name])), ...seen];
 }
 
-/** What `--resume` must say because it cannot compare all inputs; `then` are those of the checkpoint. */
+/** The warning for `--resume` if not all inputs can be compared. `then` are the inputs in the checkpoint. */
 export async function inputsWarning(
   { target, file, origin }: PlannedRun,
   then: readonly Input[] | undefined,

@@ -1,8 +1,9 @@
 /**
- * Checkpoints as files: a snapshot of a search and what it is a search of.
+ * Writes and reads checkpoint files, which hold a snapshot of a search and its identity.
  *
- * In order: a magic word, the number of this format and the length of the header, the header as JSON, the SHA-256 of all
- * that; the parts of the snapshot as they are in memory, and their SHA-256. A file that is not whole is refused.
+ * The layout: a magic word, the format number, the length of the header, the header as JSON, and the SHA-256 of all
+ * that; then the parts of the snapshot as they are in memory, and their SHA-256. A truncated or damaged file is
+ * refused.
  */
 
 import { createHash } from "node:crypto";
@@ -13,7 +14,7 @@ import type { PartToFill, Snapshot, SnapshotHeader } from "../../explore/checkpo
 import { UsageError } from "../process/usage-error.ts";
 import type { Input } from "./input.ts";
 
-/** What a search is a search of: it can be gone on with where all of this is the same. */
+/** Identifies a search. A run can resume a checkpoint only if all of this is the same. */
 export interface Identity {
   readonly version: string;
   readonly model: string;
@@ -26,9 +27,9 @@ export interface Identity {
   readonly bounds: { readonly [name: string]: number };
   readonly faults: { readonly [name: string]: number };
   readonly properties: readonly string[];
-  /** Names of the ids that were taken for interchangeable, by group. */
+  /** Names of the ids that were treated as interchangeable, by group. */
   readonly interchangeable: readonly (readonly string[])[];
-  /** Whether steps are left out that nobody can tell; see `Model.whole`. */
+  /** Whether the search omits steps that no client can observe; see `Model.whole`. */
   readonly leavesOut?: true;
   /** Whether the search began in the first release, which kept locals of this program that are forgotten now. */
   readonly keepsDeadLocals?: true;
@@ -50,12 +51,12 @@ const READABLE = [3, FORMAT];
 const PREFIX_BYTES = 16;
 const DIGEST_BYTES = 32;
 const MOST_HEADER_BYTES = 2 ** 28;
-/** What is copied at once: shared memory cannot be written from where it is. */
+/** The size of one copy. Shared memory must be copied before it can be written to a file. */
 const CHUNK_BYTES = 2 ** 22;
 
 type Part = Snapshot["parts"][number];
 
-/** Writes a checkpoint, whole or not at all.  @throws NodeJS.ErrnoException */
+/** Writes a checkpoint atomically.  @throws NodeJS.ErrnoException */
 export async function writeCheckpoint(path: string, identity: Identity, snapshot: Snapshot): Promise<void> {
   const partial = `${path}.partial`;
   try {
@@ -92,7 +93,7 @@ async function writeAll(file: FileHandle, identity: Identity, { header, parts }:
   await writeBytes(file, hash.digest());
 }
 
-/** A write may take less than it was given. */
+/** Repeats the write until all bytes are written. */
 async function writeBytes(file: FileHandle, bytes: Uint8Array): Promise<void> {
   for (let at = 0; at < bytes.length; ) {
     const { bytesWritten } = await file.write(bytes, at);
@@ -100,7 +101,7 @@ async function writeBytes(file: FileHandle, bytes: Uint8Array): Promise<void> {
   }
 }
 
-/** A new name outlives a crash only once its folder is on the disk; not every system can be asked for that. */
+/** A rename survives a crash only once its folder is synced. Some systems cannot sync folders. */
 async function syncFolder(path: string): Promise<void> {
   try {
     const folder = await open(path, "r");
@@ -108,7 +109,7 @@ async function syncFolder(path: string): Promise<void> {
   } catch {}
 }
 
-/** Whether the file begins as a checkpoint does; it may not be whole.  @throws NodeJS.ErrnoException */
+/** Whether the file begins with the magic word. It may still be damaged.  @throws NodeJS.ErrnoException */
 export function looksLikeCheckpoint(path: string): boolean {
   if (!statSync(path).isFile()) return false;
   const file = openSync(path, "r");
@@ -121,7 +122,7 @@ export function looksLikeCheckpoint(path: string): boolean {
   }
 }
 
-/** A checkpoint that is read part by part. */
+/** Reads the header of a checkpoint at once, and its parts on demand. */
 export class CheckpointReader {
   readonly format: number;
   readonly identity: Identity;
@@ -130,7 +131,7 @@ export class CheckpointReader {
   readonly #start: number;
   readonly #bytes: readonly number[];
 
-  /** @throws UsageError if the file is no checkpoint, or not whole. */
+  /** @throws UsageError if the file is not a checkpoint, or is damaged. */
   constructor(path: string) {
     this.#path = path;
     const file = this.#open();
@@ -159,7 +160,7 @@ export class CheckpointReader {
     }
   }
 
-  /** Copies the parts to where they belong, in order.  @throws UsageError if they are not what was written. */
+  /** Reads the stored parts into `parts`, in order.  @throws UsageError if they are damaged. */
   fill(parts: readonly PartToFill[]): void {
     if (parts.map(({ byteLength }) => byteLength).join() !== this.#bytes.join()) this.#refuse(NOT_WHOLE);
     const file = this.#open();

@@ -1,12 +1,14 @@
-/** From the bytes of a file to its text, however it was saved. */
+/** Decodes the bytes of a text file, and detects their encoding and compression. */
 
 import { isUtf8 } from "node:buffer";
 import { gunzipSync } from "node:zlib";
 
 const SAMPLE_BYTES = 1000;
 
-/** The text in `bytes`: UTF-8 or UTF-16, with or without a byte-order mark, perhaps packed by gzip. A mark is left out.
- *  @throws Error that says why it is no text, and perhaps what to do */
+/**
+ * Decodes UTF-8 or UTF-16, gzipped or not, and drops a byte-order mark.
+ * @throws Error that says why the bytes are not text
+ */
 export function decodeText(bytes: Uint8Array, { mostBytes }: { readonly mostBytes: number }): string {
   if (bytes[0] === 0x1f && bytes[1] === 0x8b) return decodeText(unpacked(bytes, mostBytes), { mostBytes });
   const encoding = encodingOf(bytes);
@@ -24,12 +26,12 @@ function unpacked(bytes: Uint8Array, mostBytes: number): Uint8Array {
   }
 }
 
-/** What is wrong with a file that has more bytes. */
+/** The message for a file that exceeds `mostBytes`. */
 export function tooLarge(mostBytes: number): string {
   return `it has more than ${mostBytes / 2 ** 20} MiB`;
 }
 
-/** By its mark, or else by the zeros that UTF-16 has beside each common character. */
+/** Detects the encoding by the byte-order mark, or else by the zero byte that UTF-16 has in each common character. */
 function encodingOf(bytes: Uint8Array): "utf-8" | "utf-16le" | "utf-16be" {
   const [first, second] = bytes;
   if (first === 0xff && second === 0xfe) return "utf-16le";

@@ -8,7 +8,7 @@ import type { Memory } from "../../explore/kernel/memory.ts";
 import { UsageError } from "../process/usage-error.ts";
 import { makeFolder } from "./make-folder.ts";
 
-/** What `--disk` and `--max-disk` say. */
+/** The values of `--disk` and `--max-disk`. */
 export interface DiskLimits {
   readonly folder: string;
   readonly maxBytes: number | undefined;
@@ -22,7 +22,7 @@ export class DiskFile implements DiskOptions {
   readonly maxBytes: number;
   readonly #folder: string;
 
-  /** @throws UsageError if the folder takes no file */
+  /** @throws UsageError if no file can be created in the folder */
   constructor({ folder, maxBytes }: DiskLimits) {
     this.#folder = folder;
     try {
@@ -31,14 +31,14 @@ export class DiskFile implements DiskOptions {
       this.maxBytes = maxBytes ?? Math.floor(DEFAULT_PART * bavail * bsize);
       const path = join(folder, `muchado-${randomUUID()}.states`);
       this.file = openSync(path, "wx+", 0o600);
-      // Without a name, the file goes with the process, even with one that is killed.
+      // The system frees an unlinked file when the process ends, even if it is killed.
       unlinkSync(path);
     } catch (error) {
       throw new UsageError(`--disk ${folder}: it cannot be written (${(error as Error).message})`);
     }
   }
 
-  /** What went wrong, if the file took no more states of a search. */
+  /** An error message if the file could take no more states. */
   failureOf({ disk }: Memory): string | undefined {
     const why = disk && whyFull(disk);
     if (why === undefined) return undefined;

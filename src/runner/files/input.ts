@@ -2,9 +2,9 @@
 
 import { createHash } from "node:crypto";
 
-/** It holds no value, since a value may be a secret. */
+/** It holds only a digest, since the value may be a secret. */
 export interface Input {
-  /** What a message calls it. */
+  /** Its name in messages. */
   readonly name: string;
   readonly digest: string;
 }

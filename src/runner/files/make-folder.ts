@@ -1,11 +1,11 @@
-/** Folders that are made with those above them, all or none. */
+/** Creates a folder with its missing parents. */
 
 import { existsSync, mkdirSync, rmdirSync, statSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 
 /**
- * Makes a folder and those above it that are missing, one level at a time: Node's own way to make several never ends where a
- * file system lets nobody make any, as /proc does. What was made is removed again where the rest cannot be.
+ * Creates the missing folders one level at a time, and removes them again on a failure. Node's recursive `mkdir` never
+ * returns on a file system that allows no new folders, such as /proc.
  */
 export function makeFolder(path: string): void {
   const missing: string[] = [];
@@ -21,7 +21,7 @@ export function makeFolder(path: string): void {
   }
 }
 
-/** @returns whether it was made here; another process may have made it meanwhile. */
+/** @returns whether this call created it; another process may have been faster. */
 function makeOne(folder: string): boolean {
   try {
     mkdirSync(folder);

@@ -1,23 +1,23 @@
-/** The folder of `--out`: one JSON file a run and a file for each of its traces, each whole or not there at all. */
+/** Writes the folder of `--out`: a JSON file for each run and a file for each trace, all atomically. */
 
 import { rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { jsonText } from "../../schema/plain/json-text.ts";
 import { encodeTrace, type TraceEncoding } from "../../trace/trace-bytes.ts";
 import type { TraceDocument } from "../../trace/trace-document.ts";
-import { type Document, toldDocument } from "../../verdict/document.ts";
+import { type Document, documentToJson } from "../../verdict/document.ts";
 import { UsageError } from "../process/usage-error.ts";
+import { writeAtomically } from "./atomic-write.ts";
 import { makeFolder } from "./make-folder.ts";
-import { FreshNames, safeName, stemOf } from "./run-name.ts";
-import { writeWhole } from "./whole-file.ts";
+import { safeName, stemOf, UniqueNames } from "./run-name.ts";
 
 const LONGEST_PROPERTY_BYTES = 60;
 
 export class OutFolder {
   readonly #path: string;
-  readonly #names = new FreshNames();
+  readonly #names = new UniqueNames();
 
-  /** Makes the folder and tries to write there.  @throws UsageError, beginning with what asks for it */
+  /** Creates the folder and tries a write.  @throws UsageError, which begins with the option `by` */
   constructor(path: string, by = "--out") {
     this.#path = path;
     try {
@@ -32,7 +32,7 @@ export class OutFolder {
 
   /** Writes the document of one run. */
   writeRun(document: Document): void {
-    this.#write(stemOf(document.runs[0]!), ".json", jsonText(toldDocument(document)));
+    this.#write(stemOf(document.runs[0]!), ".json", jsonText(documentToJson(document)));
   }
 
   /** Writes a trace.  @returns the path of the file. */
@@ -43,7 +43,7 @@ export class OutFolder {
 
   #write(stem: string, ending: string, content: string | Uint8Array): string {
     const path = join(this.#path, this.#names.next(stem, ending));
-    writeWhole(path, content);
+    writeAtomically(path, content);
     return path;
   }
 }

@@ -1,4 +1,4 @@
-/** The script and the style of a page, each as one text. */
+/** Loads the script and the style sheet of an HTML page, each as one bundled text. */
 
 import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
@@ -15,13 +15,13 @@ const styles = new URL("../../../../src/page/client/", import.meta.url);
 /** @param script which of the pages' scripts. */
 export async function pageAssets(script: "trace-page" | "explorer-page"): Promise<PageAssets> {
   const [code, style] = [new URL(`${script}.js`, client), new URL("page.css", client)];
-  // In `lib` they are joined already: after a large search there may be no memory left to start another process.
+  // In `lib` they are bundled already: after a large search there may be no memory left to start the bundler.
   if (existsSync(style))
     return { script: await readFile(code, "utf8"), style: await readFile(style, "utf8") };
   return { script: await joinPart(code), style: await joinPart(new URL("page.css", styles)) };
 }
 
-/** A script or a style with all that it imports. */
+/** Bundles a script or a style sheet with its imports. */
 export async function joinPart(entry: URL): Promise<string> {
   const { build } = await import("esbuild");
   const { outputFiles } = await build({
@@ -31,7 +31,7 @@ export async function joinPart(entry: URL): Promise<string> {
     minify: true,
     format: "iife",
     target: "es2023",
-    // The text stands between tags of HTML.
+    // The result is inlined in HTML.
     supported: { "inline-script": false },
     legalComments: "none",
     logLevel: "silent",

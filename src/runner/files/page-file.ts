@@ -1,4 +1,4 @@
-/** The file of `--html`: one page that shows traces, in any browser and without a network. */
+/** Writes the file of `--html`: one page of traces that opens in any browser, without a network. */
 
 import type { TracePage } from "../../page/page-data.ts";
 import { pageHtml } from "../../page/page-html.ts";
@@ -7,8 +7,8 @@ import { painter } from "../../report/text/paint.ts";
 import { stored } from "../../trace/stored-trace.ts";
 import type { TraceDocument } from "../../trace/trace-document.ts";
 import type { Run } from "../../verdict/run.ts";
+import { writeAtomically } from "./atomic-write.ts";
 import { pageAssets } from "./page-assets.ts";
-import { writeWhole } from "./whole-file.ts";
 import { checkWritable } from "./writable.ts";
 
 export class PageFile {
@@ -30,7 +30,7 @@ export class PageFile {
     this.#runs.push(run);
   }
 
-  /** Writes the page, violations first. A file is not left as it was: it may show what is no longer so. */
+  /** Writes the page, violations first. It does so even without traces, since an old file may show outdated results. */
   async write(): Promise<void> {
     const isViolation = ({ property }: TraceDocument): boolean => property.verdict === "violated";
     const traces = [
@@ -45,11 +45,14 @@ export class PageFile {
       answer: this.#runs.map((run) => runText(run, plain)).join("\n"),
       undecided: this.#runs.flatMap((run) => doubtsOf(run).map((line) => `${run.target}: ${line}`)),
     };
-    writeWhole(this.#path, pageHtml(data, { title, asksServer: false, ...(await pageAssets("trace-page")) }));
+    writeAtomically(
+      this.#path,
+      pageHtml(data, { title, asksServer: false, ...(await pageAssets("trace-page")) }),
+    );
   }
 }
 
-/** What a trace does not tell of its run: a witness looks like good news. */
+/** The caveats of a run. Its traces do not show them, and a witness alone looks like a success. */
 const doubtsOf = (run: Run): string[] => [
   ...(run.failure === null ? [] : ["the run failed"]),
   ...run.vacuous.map((what) => `vacuous: ${what}`),

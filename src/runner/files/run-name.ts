@@ -1,14 +1,14 @@
-/** Names of files that belong to a run. */
+/** Builds the names of a run's files. */
 
 import { assignmentsText } from "../../model/assignments.ts";
 import type { Run } from "../../verdict/run.ts";
 
-/** The most bytes of a name that a file system takes, less what is put behind. */
+/** The file system's limit for a name, less room for suffixes. */
 const LONGEST_STEM_BYTES = 160;
 
-/** Names of files in one folder: the second one of a name gets a number. */
-export class FreshNames {
-  /** In lower case: some file systems do not tell names apart otherwise. */
+/** Hands out unique file names for one folder. A repeated name gets a number. */
+export class UniqueNames {
+  /** In lower case, since some file systems ignore case. */
   readonly #taken: Set<string>;
 
   constructor(taken: readonly string[] = []) {
@@ -29,7 +29,7 @@ export function stemOf({ target, bounds, faults }: Pick<Run, "target" | "bounds"
   return safeName(values === "" ? target : `${target}-${values}`, LONGEST_STEM_BYTES);
 }
 
-/** Letters, digits and what is harmless in names of files, cut to a number of bytes. */
+/** Replaces characters that are unsafe in file names, and cuts the result to `longestBytes`. */
 export function safeName(text: string, longestBytes: number): string {
   let name = text.replaceAll(/[^\p{L}\d_.=-]+/gu, "-").replace(/^[.-]+/, "");
   while (Buffer.byteLength(name) > longestBytes) name = [...name].slice(0, -1).join("");

@@ -1,4 +1,4 @@
-/** Files of text that somebody names. */
+/** Reads the text files that a user names, with errors for users. */
 
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { UsageError } from "../process/usage-error.ts";
@@ -10,10 +10,10 @@ export function requireFile(path: string, what = path): void {
   if (!statSync(path).isFile()) throw new UsageError(`${what}: it is not a file`);
 }
 
-/** More is refused: it would be no text that somebody wrote or recorded, or take all memory. */
+/** A larger file is refused: it is unlikely to be a model or a recording, and could use up the memory. */
 export const LARGEST_TEXT_BYTES = 256 * 2 ** 20;
 
-/** The text of a file, in whatever way `decodeText` knows it was saved.  @throws UsageError if there is none */
+/** Reads a file in any encoding that `decodeText` knows.  @throws UsageError if it is missing or not text */
 export function readText(path: string): string {
   requireFile(path);
   if (statSync(path).size > LARGEST_TEXT_BYTES)
@@ -21,7 +21,7 @@ export function readText(path: string): string {
   return textOf(bytesOf(path), path);
 }
 
-/** The text in what was read from `path`.  @throws UsageError if it is none, or too large */
+/** Decodes the bytes that were read from `path`.  @throws UsageError if they are not text, or too many */
 export function textOf(bytes: Uint8Array, path: string): string {
   try {
     if (bytes.length > LARGEST_TEXT_BYTES) throw new Error(tooLarge(LARGEST_TEXT_BYTES));

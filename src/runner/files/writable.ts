@@ -1,19 +1,16 @@
-/** Whether a file can be written, found out without touching it. */
+/** Checks whether a file or a folder can be written, without changing anything. */
 
 import { accessSync, constants, existsSync, statSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { UsageError } from "../process/usage-error.ts";
 
-/**
- * Looks whether a file can be written, in a folder that is there, and leaves everything as it is.
- * @throws UsageError, beginning with `what`
- */
+/** Checks that a file can be written in an existing folder.  @throws UsageError, beginning with `what` */
 export function checkWritable(what: string, path: string): void {
   const problem = whyNotWritable(path);
   if (problem !== undefined) throw new UsageError(`${what}: ${problem}`);
 }
 
-/** Looks whether files can be written to a folder, which may have to be made first.  @throws UsageError, beginning with it */
+/** Checks that files can be written to a folder, which need not exist yet.  @throws UsageError, beginning with `path` */
 export function checkFolder(path: string): void {
   let there = resolve(path);
   while (!existsSync(there) && there !== dirname(there)) there = dirname(there);
@@ -24,7 +21,7 @@ export function checkFolder(path: string): void {
 function whyNotWritable(path: string): string | undefined {
   if (path === "") return "a path has at least one character";
   if (path.includes("\0")) return "a path has no null character";
-  if (/[/\\]$/.test(path)) return "it is no file but a folder";
+  if (/[/\\]$/.test(path)) return "it is a folder, not a file";
   if (existsSync(path) && !statSync(path).isFile()) return "it is there, and not a file";
   return whyNotFolder(dirname(path)) ?? (existsSync(path) ? whyNotAccessible(path) : undefined);
 }

@@ -1,4 +1,4 @@
-/** The histories that are meant by words on the command line: files, folders of them, and standard input. */
+/** Finds the histories that the command line names: files, folders, and standard input. */
 
 import { existsSync, readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
@@ -7,13 +7,18 @@ import { UsageError } from "../process/usage-error.ts";
 
 export const STANDARD_INPUT = "-";
 
-/** Endings of files that are histories where a folder is named. */
+/** The extensions that count as histories in a folder. */
 const ENDINGS = /\.(edn|jsonl|ndjson|json|txt|log|csv|tsv)(\.gz)?$/i;
-/** What Jepsen writes for each run: one history in several formats, and files that are none. */
+/**
+ * Only this file is read in the folder of a Jepsen run. The others are the same history in other formats, or no
+ * histories.
+ */
 const OF_JEPSEN = "history.edn";
 
-/** The files that `words` mean, each once, those of a folder by name; a folder below is looked into too.
- *  @throws UsageError if there is none */
+/**
+ * Lists the files that `words` name, each once. Folders are searched recursively, in name order.
+ * @throws UsageError if a folder has no history
+ */
 export function historyFiles(words: readonly string[]): string[] {
   const files = words.flatMap((word) => {
     if (word === STANDARD_INPUT || !existsSync(word) || !statSync(word).isDirectory()) return [word];
@@ -39,7 +44,7 @@ function filesIn(folder: string): string[] {
   ];
 }
 
-/** What stands on standard input; nothing if that was interrupted.  @throws UsageError if it is no text */
+/** Reads standard input; `undefined` after an interrupt.  @throws UsageError if it is not text */
 export async function readStandardInput(signal: AbortSignal): Promise<string | undefined> {
   const interrupted = new Promise<undefined>((resolve) => {
     signal.addEventListener("abort", () => resolve(undefined));

@@ -1,4 +1,4 @@
-/** How a history is judged, whatever it is held against. */
+/** Gives the checks of linearizability and of transaction isolation one interface. */
 
 import { parseHistory } from "../../history/formats/history-file.ts";
 import { valueOfWord } from "../../history/formats/value-text.ts";
@@ -22,18 +22,18 @@ export type Comparison =
   | {
       readonly kind: "object";
       readonly specification: SpecificationSource;
-      /** As it is called on the command line. */
+      /** Its name on the command line. */
       readonly name: string;
     }
   | { readonly kind: "isolation"; readonly level: IsolationLevel };
 
-/** Judges what is written in a file.  @throws HistoryFileError */
+/** Parses and checks the text of a history file.  @throws HistoryFileError */
 export type HistoryJudge = (written: string, file: string, limits: JudgingLimits) => JudgedHistory;
 
 interface JudgingLimits {
   readonly maxConfigurations: number;
   readonly maxBytes: number;
-  /** Whether to go on, asked after so many further configurations. */
+  /** Called with the number of configurations since the last call. Returns whether to go on. */
   readonly keepGoing: (configurations: number) => boolean;
 }
 
@@ -41,16 +41,16 @@ export interface JudgedHistory {
   readonly verdict: (HistoryJudgement | IsolationJudgement)["verdict"];
   /** Whether a limit or an interrupt came before the verdict. */
   readonly wasCut: boolean;
-  /** The answer as a JSON document, or as text if there are options for that. */
+  /** Formats the answer as text if `options` are given, and as JSON otherwise. */
   readonly print: (about: AboutAnswer, options: HistoryTextOptions | undefined) => string;
 }
 
-/** What answers say whatever was judged. */
+/** The fields that answers of both kinds share. */
 export type AboutAnswer = Pick<HistoryAnswer, "tool" | "exitCode" | "file" | "seconds" | "repeat"> & {
   readonly isInterrupted: boolean;
 };
 
-/** @param initial what the object, or each key, begins with, as typed.  @throws UsageError */
+/** @param initial the initial value of the object or of each key, as typed.  @throws UsageError */
 export async function judgeOf(comparison: Comparison, initial: string | undefined): Promise<HistoryJudge> {
   const value = initial === undefined ? undefined : refusing(() => valueOfWord(initial));
   return comparison.kind === "isolation"
@@ -99,7 +99,7 @@ function isolationJudge(level: IsolationLevel, initial: Value): HistoryJudge {
   };
 }
 
-/** Words for a first value that is none, or that the object cannot have, are the user's mistake. */
+/** Turns the error for a malformed or unsuitable `--initial` into a `UsageError`. */
 function refusing<Result>(run: () => Result): Result {
   try {
     return run();

@@ -14,7 +14,7 @@ import { type HistoryJudge, type JudgedHistory, judgeOf } from "./history-judge.
 export interface HistoryTask {
   readonly histories: readonly HistoryToJudge[];
   readonly comparison: Comparison;
-  /** What the object, or each key, begins with, as typed. */
+  /** The initial value of the object or of each key, as typed. */
   readonly initial: string | undefined;
   readonly maxConfigurations: number;
   readonly maxBytes: number;
@@ -26,7 +26,7 @@ export interface HistoryTask {
     readonly hasColor: boolean;
   };
   readonly tool: Tool;
-  /** At 0, not 0 once the search is to stop; at 1, how many configurations it has explored. */
+  /** Element 0 is set to stop the search. Element 1 counts the explored configurations. */
   readonly shared: Int32Array;
 }
 
@@ -38,8 +38,10 @@ export interface HistoryToJudge {
   readonly repeat: string;
 }
 
-/** What comes of a history: an answer in print, or else a mistake in it, or in the words and the specification that all
- *  histories share, or what the specification or the tool ran into. */
+/**
+ * The result for one history: a formatted answer, or an error. The error may lie in the history, in the options or the
+ * specification that all histories share, or in the tool.
+ */
 export type HistoryReply =
   | {
       readonly kind: "judged";
@@ -49,7 +51,7 @@ export type HistoryReply =
     }
   | {
       readonly kind: "usage" | "program" | "failed";
-      /** Whether others may still have an answer. */
+      /** Whether the error concerns only this history, so that the others can still be checked. */
       readonly isAboutHistory: boolean;
       readonly message: string;
     };
@@ -66,7 +68,7 @@ async function work(task: HistoryTask, reply: (reply: HistoryReply) => void): Pr
   try {
     const judge = await judgeOf(task.comparison, task.initial);
     for (const [index, history] of task.histories.entries()) {
-      // Of the first there is always something to say.
+      // The first history gets a reply even after an interrupt.
       if (index > 0 && Atomics.load(task.shared, 0) !== 0) return;
       Atomics.store(task.shared, 1, 0);
       reply(answerTo(history, judge, task));

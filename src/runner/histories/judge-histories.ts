@@ -7,8 +7,10 @@ import type { HistoryReply, HistoryTask } from "./history-worker.ts";
 
 const MILLISECONDS_BETWEEN_PROGRESS = 500;
 
-/** Runs the task in a thread of its own. Each reply is told when it is there.  @returns all of them, one for each history unless
- *  they were interrupted or the specification is at fault */
+/**
+ * Runs the task in a worker thread, and passes each reply to `hear` as it arrives.
+ * @returns one reply for each history, or fewer after an interrupt or a fault of the specification
+ */
 export async function judgeHistories(
   task: HistoryTask,
   signal: AbortSignal,
@@ -25,7 +27,8 @@ export async function judgeHistories(
     await new Promise<void>((resolve, reject) => {
       const worker = new Worker(new URL("./history-worker.js", import.meta.url), {
         workerData: task,
-        // What is read mostly stays, and to move it about while it is young is a fifth of the work on a long history.
+        // Most parsed data stays alive. Copying it in a small young generation is a fifth of the work on a long
+        // history.
         resourceLimits: { maxYoungGenerationSizeMb: 192 },
       });
       let isDone = false;

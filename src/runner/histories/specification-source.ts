@@ -1,4 +1,4 @@
-/** From what a person calls a specification to the specification: a built-in one, an ADO of a program, or an export of a module. */
+/** Resolves the name of a specification: a built-in one, an ADO of a program, or an export of a module. */
 
 import { existsSync } from "node:fs";
 import { extname } from "node:path";
@@ -7,7 +7,7 @@ import { didYouMean } from "../../schema/plain/suggestion.ts";
 import { readText } from "../files/text-file.ts";
 import { ProgramError, UsageError } from "../process/usage-error.ts";
 
-/** Where a specification is found, in any thread. */
+/** Plain data from which any thread can load a specification. */
 export type SpecificationSource =
   | { readonly kind: "built-in"; readonly name: string }
   | {

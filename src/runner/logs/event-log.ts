@@ -1,4 +1,4 @@
-/** Logs of real systems: JSON lines in one file or several, read a piece at a time, as often as needed. */
+/** Reads the log of a real system: JSON lines in one file or several. It streams them, and can be iterated repeatedly. */
 
 import { isUtf8 } from "node:buffer";
 import {
@@ -19,19 +19,19 @@ import type { LoggedEvent } from "../../validate/mapping.ts";
 import { requireFile } from "../files/text-file.ts";
 import { UsageError } from "../process/usage-error.ts";
 
-/** No event is longer; what is has lost its line ends. */
+/** A longer line is not an event: the file has lost its line ends. */
 const LONGEST_LINE_BYTES = 16 * 2 ** 20;
-/** What can come out of gzip, or of standard input. */
+/** The size limit for the output of gzip and for standard input. */
 const MOST_UNPACKED_BYTES = 8 * 2 ** 30;
 const PIECE_BYTES = 2 ** 16;
 
-/** A log with the name it is told by. */
+/** A log file, and its name in messages. */
 interface NamedFile {
   readonly name: string;
   readonly path: string;
 }
 
-/** The events of some files, a line of each in turn. */
+/** The events of several files, interleaved one line at a time. */
 export class EventLog implements Iterable<LoggedEvent> {
   readonly #files: readonly NamedFile[];
   readonly #folder: string | undefined;
@@ -41,7 +41,7 @@ export class EventLog implements Iterable<LoggedEvent> {
     this.#folder = folder;
   }
 
-  /** Opens files, which gzip may have packed; `-` is standard input.  @throws UsageError if one is none */
+  /** Opens files, which may be gzipped; `-` is standard input.  @throws UsageError if one cannot be read */
   static async open(names: readonly string[], signal: AbortSignal): Promise<EventLog> {
     let folder: string | undefined;
     const files: NamedFile[] = [];

@@ -1,4 +1,4 @@
-/** Logs with the models that are to explain them: what `muchado validate` and a configuration ask for. */
+/** Plans log validations for `muchado validate` and for suites: loads the model and the mapping of each log. */
 
 import { resolve } from "node:path";
 import type { Budget, ConfiguredLog } from "../../gate/config.ts";
@@ -18,20 +18,20 @@ export interface PlannedLog {
   readonly target: Target;
   readonly mapping: Mapping;
   readonly options: Omit<ValidateOptions, "onProgress">;
-  /** When it is stopped; never without it. */
+  /** The time limit, if any. */
   readonly seconds: number | undefined;
   /** The command that repeats it. */
   readonly repeat: string;
 }
 
-/** What a log is held against, by names. */
+/** The names of a log's files, its model and its mapping. */
 export interface LogNames {
   readonly files: readonly string[];
   readonly target: string;
   readonly mapping: string;
 }
 
-/** @throws UsageError for a model, a mapping or a file that there is not */
+/** @throws UsageError for a model, a mapping or a file that does not exist */
 export async function planLog(
   { files, ...names }: LogNames,
   { options, seconds }: Pick<PlannedLog, "options" | "seconds">,

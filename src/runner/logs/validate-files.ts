@@ -1,6 +1,6 @@
-/** Carries out validations: reads the files of a log and holds them against a model. */
+/** Runs a planned log validation: reads the log's files and checks them against the model. */
 
-import { BrokenOff, finishUnless } from "../../explore/paths/breakable.ts";
+import { finishUnless, Interrupted } from "../../explore/paths/interruptible.ts";
 import { BoundsError } from "../../model/model.ts";
 import { ActionError } from "../../model/plain.ts";
 import { type LogRunContext, runOfLog, unreadLog } from "../../report/runs/log-run.ts";
@@ -14,7 +14,7 @@ import type { ProgressDisplay } from "../run/progress.ts";
 import { EventLog } from "./event-log.ts";
 import type { PlannedLog } from "./planned-logs.ts";
 
-/** What a log is called. */
+/** The name of a log in reports. */
 export const nameOfLog = (files: readonly string[]): string =>
   files.map((file) => (file === "-" ? "standard input" : file)).join(", ");
 
@@ -49,7 +49,10 @@ export async function validateFiles(
   }
 }
 
-/** A log as a run of a pipeline, which goes on whatever becomes of it, with the place to look at. */
+/**
+ * Validates a log for a suite. An error becomes the run's failure, so the suite goes on. Also returns the line to point
+ * at.
+ */
 export async function runLog(
   plan: PlannedLog,
   surroundings: Surroundings,
@@ -70,7 +73,7 @@ export async function runLog(
       place: isKnown ? { file: event.file, line: Number(event.place.slice(event.file.length + 1)) } : place,
     };
   } catch (error) {
-    if (error instanceof BrokenOff)
+    if (error instanceof Interrupted)
       return { run: { ...unreadLog(circumstances()), limit: error.limit }, place };
     if (!(error instanceof UsageError || error instanceof ActionError || error instanceof Misread))
       throw error;

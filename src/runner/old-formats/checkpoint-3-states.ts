@@ -18,13 +18,10 @@ class UnfoldedStates {
   readonly #memory: Memory;
   readonly #folded: Words;
   readonly #makeRoom: () => boolean;
-  /** The state that is not whole yet. */
+  /** The state that is being filled. */
   readonly #state: Int32Array;
 
-  /**
-   * @param folded takes the two numbers of each state.
-   * @param makeRoom has the memory take more, or throws.
-   */
+  /** @param folded receives the two numbers of each state. @param makeRoom grows the memory, or throws. */
   constructor(memory: Memory, folded: Words, makeRoom: () => boolean) {
     this.#memory = memory;
     this.#folded = folded;

@@ -11,7 +11,7 @@ import { changeSinceCertificate, isReleasedCertificate } from "./certificate-1.t
 import type { Recognized } from "./checkpoint-3.ts";
 import { recognize } from "./checkpoint-3.ts";
 import { foldStates } from "./checkpoint-3-states.ts";
-import { wholePlan } from "./release-1-plan.ts";
+import { releasedPlan } from "./release-1-plan.ts";
 
 export interface OldFormats {
   /** Compares a checkpoint with the run that wants to resume it, whose identity is `now`. */
@@ -38,6 +38,6 @@ export function oldFormatsOf(plan: PlannedRun): OldFormats {
         : { identity },
     ownsCertificate: (certificate) => isReleasedCertificate(plan, certificate),
     changeSince: (certificate) => changeSinceCertificate(plan, certificate),
-    earlierPlan: () => wholePlan(plan),
+    earlierPlan: () => releasedPlan(plan),
   };
 }

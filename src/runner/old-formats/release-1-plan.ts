@@ -1,4 +1,4 @@
-/** Runs with the steps that the first release took, so that its checkpoints, certificates and counts stand. */
+/** Rebuilds runs with the steps that the first release took, so that its checkpoints, certificates and counts stay valid. */
 
 import { withAllSteps } from "../../language/compile/compile-theorem.ts";
 import { compileNamed, type TheoremSource } from "../../language/theorem/load-theorem.ts";
@@ -12,7 +12,7 @@ import { differsFromRelease } from "./release-1-code.ts";
 import { withDeadLocals } from "./release-1-loops.ts";
 
 /** The run as the first release searched it, if its model now omits steps or locals that no client can observe. */
-export function wholePlan(plan: PlannedRun): PlannedRun | undefined {
+export function releasedPlan(plan: PlannedRun): PlannedRun | undefined {
   const { model, bounds, budgets } = plan.instance;
   const { argument } = plan.reference;
   if (!isTheorem(argument) || argument.over !== undefined) return undefined;

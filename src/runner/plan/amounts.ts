@@ -4,7 +4,7 @@ import { UsageError } from "../process/usage-error.ts";
 
 const UNITS = ["", "k", "m", "g", "t"];
 
-/** An amount of memory such as `500M`, `1.5G` or `512MiB`; the units are powers of 1024. `what` it is for is named in errors. */
+/** Parses an amount of memory such as `500M`, `1.5G` or `512MiB`. Units are powers of 1024. Errors begin with `what`. */
 export function byteCount(
   what: string,
   text: string,

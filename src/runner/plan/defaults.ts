@@ -1,14 +1,14 @@
 /** Defaults and limits of settings. The help shows them, so this file imports nothing. */
 
 export const CHECKPOINT_SECONDS = 300;
-/** Of the memory that is free. */
+/** The default memory limit, as a percentage of the free memory. */
 export const MEMORY_PERCENT = 60;
 export const DEFAULT_RUNS = 10_000;
 export const DEFAULT_STEPS = 100;
 export const ESTIMATE_SECONDS = 20;
 export const STANDARD_PARTS = "muchado-parts";
 
-/** Processes that share a search, unless a number is given, and at the most. */
+/** The default and the largest number of processes that share a search. */
 export const MACHINES = 2;
 export const MOST_MACHINES = 256;
 

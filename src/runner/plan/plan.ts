@@ -8,8 +8,8 @@ import type { ModelReference } from "../../model/load.ts";
 import type { Model } from "../../model/model.ts";
 import { printable } from "../../report/text/printable.ts";
 import { shellWord } from "../../report/text/shell-word.ts";
-import { hearSignals, suspendHandlers } from "../process/interrupts.ts";
-import { attend } from "../process/main-thread-watch.ts";
+import { deliverSignals, suspendHandlers } from "../process/interrupts.ts";
+import { withWatchdog } from "../process/main-thread-watchdog.ts";
 import { remark } from "../process/notices.ts";
 import { ProgramError, UsageError } from "../process/usage-error.ts";
 import { findTargets, pinnedSuite, type Target } from "../targets/targets.ts";
@@ -17,7 +17,7 @@ import type { Guard, ModelOptions, Plan } from "./plan-model.ts";
 import { buildInstance, planModel, ReductionRefused } from "./plan-model.ts";
 import type { CheckSettings } from "./settings.ts";
 
-/** The commands that runs are planned for: it is the same one that repeats a run. */
+/** The command that a run is planned for. The same command repeats the run. */
 type Command = "check" | "simulate";
 
 /** The plan for a model that other threads and processes can load. */
@@ -28,7 +28,7 @@ export interface PlannedRun extends Plan {
   readonly file: string | undefined;
 }
 
-/** @throws UsageError for a target, a bound, a fault or a property that there is not. */
+/** @throws UsageError for an unknown target, bound, fault or property. */
 export async function planRuns(
   options: CheckSettings,
   loadCatalog: LoadCatalog,
@@ -39,11 +39,11 @@ export async function planRuns(
     const plans: PlannedRun[] = [];
     const refusals: ReductionRefused[] = [];
     for (const target of found) {
-      await hearSignals();
+      await deliverSignals();
       plans.push(planReduced(target, options, command, refusals));
     }
     for (const refusal of refusals) {
-      // One of several targets does not keep the others from being searched; but what is possible nowhere was asked in vain.
+      // A target that refuses a reduction is searched without it. It is an error only if all targets refuse it.
       if (!plans.some((plan) => plan.reductions.includes(refusal.reduction))) throw refusal;
       remark(printable(refusal.message.replace("check it without", "it is searched without")));
     }
@@ -62,7 +62,7 @@ export async function planRuns(
         wrong.push(error.message);
       }
     }
-    // Who mends programs wants to see all that is wrong with them.
+    // Report the errors of all programs at once.
     if (wrong.length > 0) throw new ProgramError(wrong.join("\n"));
     return planAll(found);
   }
@@ -70,9 +70,7 @@ export async function planRuns(
     ([, values]) => Object.keys(values).length > 0,
   ) ?? [undefined];
   if (given !== undefined) {
-    throw new UsageError(
-      `--${given} needs a target: the runs of the pinned suite say themselves what they check`,
-    );
+    throw new UsageError(`--${given} needs a target: the runs of the pinned suite have their own settings`);
   }
   return planAll(await pinnedSuite(loadCatalog));
 }
@@ -111,7 +109,7 @@ export function planRun(target: Target, options: RunOptions, command: Command = 
   return { ...plan, reference, origin, file, repeat };
 }
 
-/** The bounds at which random runs do not take the default. */
+/** The bounds that have another default in simulations. */
 function simulatedBounds({ bounds }: Model): { readonly [bound: string]: number } {
   return Object.fromEntries(
     Object.entries(bounds).flatMap(([name, { simulated }]) =>
@@ -135,7 +133,7 @@ function guardOf({ file }: Target, seconds = STEP_SECONDS): Guard {
   return ({ lack, isLong }, code) => {
     const restoreHandlers = isLong ? suspendHandlers() : undefined;
     try {
-      return isScript ? attend({ path: file, lack, seconds }, code) : code();
+      return isScript ? withWatchdog({ path: file, lack, seconds }, code) : code();
     } finally {
       restoreHandlers?.();
     }

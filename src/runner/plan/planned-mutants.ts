@@ -1,4 +1,4 @@
-/** Which mutants are to be tried, and their runs. */
+/** Selects mutants from the catalog, and plans their runs. */
 
 import { extname } from "node:path";
 import type { CatalogEntry, Mutant, PinnedRun } from "../../model/catalog.ts";
@@ -14,7 +14,7 @@ export interface PlannedMutant {
 }
 
 /** @throws UsageError */
-export function planPlaces(target: Target, mutant: Mutant, options: RunOptions): PlannedMutant {
+export function planMutantRuns(target: Target, mutant: Mutant, options: RunOptions): PlannedMutant {
   const { at: caughtAt, survivesAt = [] } = mutant;
   const plans = [caughtAt, ...survivesAt].map((at) => ({
     at,
@@ -24,7 +24,7 @@ export function planPlaces(target: Target, mutant: Mutant, options: RunOptions):
 }
 
 /**
- * The mutants of the catalog that `names` mean, by their own or their parent's; without a name all that need no compiler.
+ * The mutants that `names` select, by their own name or their parent's. Without names, all that need no compiler.
  * @throws UsageError
  */
 export function chosenMutants(catalog: readonly CatalogEntry[], names: readonly string[]): CatalogEntry[] {

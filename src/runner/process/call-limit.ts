@@ -1,4 +1,4 @@
-/** `--step-seconds`, which holds for all model code that a process runs. */
+/** Holds the value of `--step-seconds`, which limits every call of model code in this process. */
 
 import { STEP_SECONDS } from "../../explore/threads/watchdog.ts";
 

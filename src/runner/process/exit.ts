@@ -1,28 +1,28 @@
-/** The end of the process: only the command line brings it about, not a model file. */
+/** Ends the process, and reports it as a fault if a model file does so instead. */
 
 import { locate } from "../../model/stack.ts";
 import { FAULT } from "../../verdict/exit-codes.ts";
 import { noAnswer } from "./notices.ts";
 
-let isMeant = false;
+let isExpected = false;
 
 /** Ends the process. */
 export function end(exitCode: number): never {
-  isMeant = true;
+  isExpected = true;
   process.exit(exitCode);
 }
 
-/** From now on, others may end the process as well: a server that its client tells to. */
-export function allowOtherEnds(): void {
-  isMeant = true;
+/** Lets any code end the process from now on. A language server exits when its client asks it to. */
+export function allowAnyExit(): void {
+  isExpected = true;
 }
 
-/** A model file that ends the process, or has it end, must not look as if there were an answer. */
-export function refuseOtherEnds(): void {
+/** Turns an exit that does not come from {@link end} into a fault, so that it cannot be mistaken for an answer. */
+export function reportUnexpectedExit(): void {
   process.on("exit", (code) => {
-    if (isMeant) return;
+    if (isExpected) return;
     const ended = `the process ended with exit code ${code} before there was an answer`;
-    // What ends it stands below on the stack, unless it is an error that nobody caught.
+    // The caller of `process.exit` is on the stack, unless an uncaught error ends the process.
     const place = locate(new Error());
     process.exitCode = noAnswer(
       FAULT,

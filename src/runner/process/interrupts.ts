@@ -1,4 +1,4 @@
-/** Interrupts: the first asks for what was found so far, the second ends the process. */
+/** Handles interrupts: the first stops the work and keeps its results, and the second ends the process. */
 
 import { setImmediate } from "node:timers/promises";
 import { INTERRUPTED } from "../../verdict/exit-codes.ts";
@@ -7,20 +7,20 @@ import { noAnswer, remark } from "./notices.ts";
 
 export const SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
 
-/** Prepares something; an interrupt ends the process meanwhile, since nothing has been found yet. */
+/** Runs `prepare`. An interrupt meanwhile ends the process at once, since there are no results yet. */
 export async function preparing<T>(prepare: () => Promise<T>): Promise<T> {
   for (const signal of SIGNALS) process.on(signal, endInterrupted);
   try {
     return await prepare();
   } finally {
-    await hearSignals();
+    await deliverSignals();
     for (const signal of SIGNALS) process.off(signal, endInterrupted);
   }
 }
 
-/** Has signals that came while this thread was busy reach their handlers: with those, they would be gone. */
-export async function hearSignals(): Promise<void> {
-  // The first turn may have begun before the signal came.
+/** Lets pending signals reach their handlers. A pending signal is lost if its handler is removed first. */
+export async function deliverSignals(): Promise<void> {
+  // The first turn of the event loop may have begun before the signal came.
   await setImmediate();
   await setImmediate();
 }
@@ -40,7 +40,7 @@ export function watchForInterrupts(): AbortController {
     if (controller.signal.aborted) endInterrupted();
     controller.abort("interrupted");
     setTimeout(
-      () => remark("waiting for the step in hand; a second interrupt ends at once"),
+      () => remark("waiting for the current step; a second interrupt ends at once"),
       PATIENCE_MILLISECONDS,
     ).unref();
   };
@@ -55,8 +55,8 @@ export function interrupt(): void {
 }
 
 /**
- * Leaves signals to the system, which ends the process at once: where this thread may be blocked, no handler would run.
- * @returns what has the handlers run again
+ * Removes the signal handlers, so that a signal ends the process at once. A blocked thread could not run them.
+ * @returns a function that restores them
  */
 export function suspendHandlers(): () => void {
   const all = SIGNALS.map((signal) => [signal, process.listeners(signal)] as const);

@@ -1,11 +1,11 @@
-/** Threads that do the work of a command, so that the main one can be interrupted. */
+/** Supervises the worker threads that do a command's work while the main thread waits for interrupts. */
 
 import { threadId, type Worker } from "node:worker_threads";
 import { callText } from "../../explore/calls/call-text.ts";
 import { INTERRUPTED_SECONDS } from "../../explore/calls/follow-call.ts";
 import { labelThread, rest, watchThreads } from "../../explore/calls/watch-threads.ts";
 import { callSeconds } from "./call-limit.ts";
-import { hasAttended } from "./main-thread-watch.ts";
+import { hasRunUserCode } from "./main-thread-watchdog.ts";
 
 /** Such a thread calls this first, so that {@link faultOfThread} finds it. */
 export function labelOwnThread(): void {
@@ -31,7 +31,7 @@ export function faultOfThread(worker: Worker, interrupt: AbortSignal): Promise<s
       else reject(error);
     });
     // Programs and built-in models cannot loop, and a debugger would only slow them down.
-    if (!hasAttended()) return;
+    if (!hasRunUserCode()) return;
     rest({ seconds, signal })
       .then(() => watchThreads(label, { seconds, signal }))
       .then((call) => call && resolve(callText(call)), reject);

@@ -1,4 +1,4 @@
-/** What is running: the package's own name and version, and where its engine is found by model files. */
+/** Provides the package's name and version, and the engine modules that model files can import. */
 
 import { readFileSync } from "node:fs";
 import { relative, sep } from "node:path";
@@ -15,14 +15,14 @@ export function readTool(): Tool {
   return { name, version };
 }
 
-/** What models import by the package's name, whatever folder they are in: the modules behind those names. */
+/** The modules that a model in any folder can import by the package's name. */
 const modules: ReadonlyMap<string, string> = new Map([
   ["muchado", "index.js"],
   ["muchado/language", "language/load.js"],
   ["muchado/compiled", "compiled/compiled-system.js"],
 ]);
 
-/** Their files. */
+/** The URLs of those modules. */
 export const engineFiles: ReadonlyMap<string, URL> = new Map(
   [...modules].map(([name, module]) => [name, new URL(`../../${module}`, import.meta.url)]),
 );

@@ -1,17 +1,17 @@
-/** The simulations and searches that go on at a server, as far as a worker has heard. */
+/** A worker's list of the simulations and searches that are announced at a server. */
 
 import { once } from "node:events";
 import { ANNOUNCEMENTS, type Announcement, readAnnouncement } from "./announcement.ts";
 import type { Server } from "./server.ts";
 
-const LOOK_MILLISECONDS = 1000;
-/** A run of which nothing was heard between so many looks has ended without a word. */
-const MOST_SILENT_LOOKS = 10;
+const POLL_MILLISECONDS = 1000;
+/** A run that is not announced again for this many polls counts as ended. */
+const MOST_SILENT_POLLS = 10;
 
 interface Notice {
   readonly announcement: Announcement;
-  /** Looks since it was heard of. Time would not do: this process may have been too busy to hear. */
-  silentLooks: number;
+  /** Polls since its last announcement. Elapsed time would mislead: this process may have been too busy to receive. */
+  silentPolls: number;
   isTaken: boolean;
   readonly over: AbortController;
 }
@@ -19,7 +19,7 @@ interface Notice {
 export class AnnouncementFeed {
   readonly #server: Server;
   readonly #notices = new Map<string, Notice>();
-  /** Aborted, and another one, whenever there is a new notice. */
+  /** Aborted and replaced whenever a new run is announced. */
   #news = new AbortController();
 
   private constructor(server: Server) {
@@ -29,11 +29,11 @@ export class AnnouncementFeed {
   static async of(server: Server): Promise<AnnouncementFeed> {
     const feed = new AnnouncementFeed(server);
     await server.listen(ANNOUNCEMENTS, (message) => feed.#hear(message));
-    setInterval(() => feed.#clear(), LOOK_MILLISECONDS).unref();
+    setInterval(() => feed.#clear(), POLL_MILLISECONDS).unref();
     return feed;
   }
 
-  /** The run that has gone on for longest and was not handed out; `undefined` once `signal` is aborted. */
+  /** Waits for the oldest run that it has not returned yet; `undefined` once `signal` is aborted. */
   async next(signal: AbortSignal): Promise<Announcement | undefined> {
     while (!signal.aborted) {
       const notice = [...this.#notices.values()].find(({ isTaken }) => !isTaken);
@@ -60,11 +60,11 @@ export class AnnouncementFeed {
     }
     const known = this.#notices.get(read.id);
     if (known !== undefined) {
-      known.silentLooks = 0;
+      known.silentPolls = 0;
       return;
     }
     const over = new AbortController();
-    this.#notices.set(read.id, { announcement: read, silentLooks: 0, isTaken: false, over });
+    this.#notices.set(read.id, { announcement: read, silentPolls: 0, isTaken: false, over });
     const news = this.#news;
     this.#news = new AbortController();
     news.abort();
@@ -75,10 +75,10 @@ export class AnnouncementFeed {
     this.#notices.delete(id);
   }
 
-  /** Ends what is silent, and removes what it has left at the server. */
+  /** Ends the runs that are no longer announced, and removes their queues from the server. */
   #clear(): void {
     for (const [id, notice] of this.#notices) {
-      if (++notice.silentLooks <= MOST_SILENT_LOOKS) continue;
+      if (++notice.silentPolls <= MOST_SILENT_POLLS) continue;
       this.#end(id);
       this.#server.remove(id).catch(() => {});
     }

@@ -1,6 +1,6 @@
 /**
- * What a simulation or a search tells those who may take part: which model it is about, and how they make sure that they have the
- * same one. Models are named and never sent, so a worker runs no other code than that in its own folder.
+ * Announces a simulation or a search to workers, and lets them verify that they have the same model. Models are named
+ * and never sent, so a worker runs only the code in its own folder.
  */
 
 import { createHash } from "node:crypto";
@@ -24,7 +24,7 @@ import { forgetCode, moduleDigest } from "../targets/model-digest.ts";
 import { findTargets, modelFileOf } from "../targets/targets.ts";
 import type { Server } from "./server.ts";
 
-/** A run, as another machine finds it. */
+/** Describes a run so that another machine can plan the same one. */
 export interface NamedRun {
   readonly version: string;
   /** A name of the catalog, or a file by its path from the folder in which the run was started. */
@@ -52,7 +52,7 @@ export interface SearchAnnouncement extends NamedRun {
   readonly shape: string;
   readonly groups: readonly IdGroup[];
   readonly habits: AccessPatterns;
-  /** What the paths of its checkpoints begin with, and of those that it goes on from (`partition-files.ts`). */
+  /** The path prefixes of the checkpoints to write and to resume; see `partition-files.ts`. */
   readonly saveTo?: string | undefined;
   readonly resumeFrom?: string | undefined;
 }
@@ -64,9 +64,9 @@ export const kindOf = (announcement: Announcement): "search" | "simulation" =>
 
 const ANNOUNCEMENT_MILLISECONDS = 1000;
 
-/** Where runs are announced, again and again while they last, and where it is said that one is over. */
+/** The channel on which runs are announced repeatedly while they last, and once when they end. */
 export const ANNOUNCEMENTS = "simulations";
-/** Where workers say why they do not take part in a run. */
+/** The channel on which workers say why they refuse a run. */
 export const refusalsOf = (id: string): string => `refusals:${id}`;
 
 interface Refusal {
@@ -131,7 +131,7 @@ export function pathFromHere(file: string): string {
 const counts = { type: "object", additionalProperties: { type: "integer" } };
 const texts = { type: "array", items: { type: "string" } };
 const ajv = new Ajv2020({ strictRequired: false });
-/** What all versions have in common. */
+/** Validates the fields that announcements of all versions have. */
 const isAnnouncement = ajv.compile<Announcement>({
   type: "object",
   required: ["id", "version", "target"],
@@ -174,14 +174,14 @@ const isWhole = ajv.compile<Announcement>({
   },
 });
 
-/** A message on the channel {@link ANNOUNCEMENTS}; anything else is passed over. */
+/** Parses a message on the channel {@link ANNOUNCEMENTS}; `undefined` for an unknown one. */
 export function readAnnouncement(message: unknown): Announcement | { readonly over: string } | undefined {
   if (isAnnouncement(message)) return message;
   const { over } = Object(message) as { readonly over?: unknown };
   return typeof over === "string" ? { over } : undefined;
 }
 
-/** The same run on this machine, from the files that are here now.  @throws UsageError where it is another one, or not here */
+/** Plans an announced run from this machine's files.  @throws UsageError if the model is missing or differs */
 export async function planAnnounced(
   announcement: Announcement,
   loadCatalog: LoadCatalog,
@@ -191,7 +191,7 @@ export async function planAnnounced(
   const own = readTool().version;
   if (version !== own)
     throw new UsageError(`the worker has version ${own} of Muchado, and the ${kind} ${version}`);
-  if (!isWhole(announcement)) throw new UsageError(`the ${kind} is not told in full`);
+  if (!isWhole(announcement)) throw new UsageError(`the announcement of the ${kind} is incomplete`);
   const checkpoints = "partitions" in announcement ? [announcement.saveTo, announcement.resumeFrom] : [];
   if (checkpoints.some((path) => path !== undefined && !isBelow(`${path}.checkpoint`)))
     throw new UsageError("its checkpoints are outside of the worker's folder");

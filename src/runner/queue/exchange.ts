@@ -1,6 +1,7 @@
 /**
- * One machine's connection to a search at a Redis server. Each partition and the coordinator have a list as their inbox. A
- * subscription shows that a machine is there. No connection is ever made again, since that could lose a message or repeat it.
+ * One machine's connection to a search at a Redis server. Each partition and the coordinator have a list as their
+ * inbox. A subscription shows that a machine is alive, and the key `seats` counts the claims for partitions. A lost
+ * connection is never reopened, since that could lose or repeat a message.
  */
 
 import { setTimeout as wait } from "node:timers/promises";
@@ -73,8 +74,11 @@ export class Exchange {
     };
   }
 
-  /** Takes the next free partition; `undefined` if there is none.  @throws UsageError if the search is in another database */
-  async takeSeat(): Promise<{ readonly index: number; readonly link: PartitionLink } | undefined> {
+  /**
+   * Claims the next free partition; `undefined` if there is none.
+   * @throws UsageError if the search is in another database
+   */
+  async claimPartition(): Promise<{ readonly index: number; readonly link: PartitionLink } | undefined> {
     if ((await this.#sender.exists(this.#key("seats"))) === 0) {
       if ((await this.#count("coordinator")) === 0) return undefined;
       // All databases of a server share its channels.
@@ -110,15 +114,15 @@ export class Exchange {
     return { index, link };
   }
 
-  /** Resolves when a machine that took a partition is gone. Meanwhile, `onLook` hears how many partitions are still free. */
-  async partitionLost(onLook: (free: number) => void): Promise<void> {
+  /** Resolves when a machine that took a partition is gone. Meanwhile, `onPoll` hears how many partitions are still free. */
+  async partitionLost(onPoll: (free: number) => void): Promise<void> {
     for (; ; await wait(PRESENCE_MILLISECONDS)) {
-      // A machine subscribes before it takes a seat, so the seats are counted first.
-      const seated = Math.min(this.#partitions, Number(await this.#sender.get(this.#key("seats"))));
+      // A machine subscribes before it claims a partition, so the claims are counted first.
+      const claimed = Math.min(this.#partitions, Number(await this.#sender.get(this.#key("seats"))));
       const present = await this.#count("partition");
-      // The coordinator's own machine has a seat, unless the server has lost its keys.
-      if (present < seated || seated === 0) return;
-      onLook(this.#partitions - seated);
+      // The coordinator's own machine has claimed a partition, unless the server has lost its keys.
+      if (present < claimed || claimed === 0) return;
+      onPoll(this.#partitions - claimed);
     }
   }
 
@@ -126,7 +130,7 @@ export class Exchange {
     while ((await this.#count("coordinator")) > 0) await wait(PRESENCE_MILLISECONDS);
   }
 
-  /** Disconnects. Without a coordinator the search is over, and it first removes what is left of that. */
+  /** Disconnects. If the coordinator is gone, the search is over, so it first removes the search's keys. */
   async leave(): Promise<void> {
     const deadline = setTimeout(() => this.#close(), LEAVING_MILLISECONDS);
     try {
@@ -134,7 +138,7 @@ export class Exchange {
       if ((await this.#count("coordinator")) === 0)
         await this.#sender.unlink(...this.#inboxes(), this.#key("reports"), this.#key("seats"));
     } catch {
-      // Then the server is away.
+      // The server is unreachable.
     }
     clearTimeout(deadline);
     this.#close();
@@ -156,7 +160,7 @@ export class Exchange {
     for (const connection of this.#connections) connection.disconnect();
   }
 
-  /** How many machines are there in a role. */
+  /** The number of connected machines in a role. */
   async #count(role: Role): Promise<number> {
     const [, present] = await this.#sender.pubsub("NUMSUB", this.#key(role));
     return Number(present);

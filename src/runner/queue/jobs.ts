@@ -1,4 +1,4 @@
-/** The jobs of a shared simulation: stretches of runs that wait for whoever takes them, and the answers that come back. */
+/** The job queue of a distributed simulation: enqueues batches of runs, and adds up the results that workers return. */
 
 import type { Queue, QueueEvents } from "bullmq";
 import type { RunRange } from "../../simulate/tally.ts";
@@ -7,13 +7,13 @@ import type { Answer } from "./join-simulation.ts";
 import type { Server } from "./server.ts";
 
 /** Runs of one job: a fraction of a second, for most models. */
-const STRETCH_RUNS = 256;
-/** Jobs that wait or are in hand, at the most. */
+const BATCH_RUNS = 256;
+/** The most jobs that are waiting or running at once. */
 const MOST_JOBS = 500;
 /** After so long without an answer, the jobs are put into the queue again. */
 const SILENCE_MILLISECONDS = 10_000;
-/** What has been answered need not be kept. */
-const FLEETING = { removeOnComplete: true, removeOnFail: true };
+/** The server need not keep finished jobs. */
+const REMOVE_WHEN_DONE = { removeOnComplete: true, removeOnFail: true };
 
 export class Jobs {
   readonly tally: Tally;
@@ -51,12 +51,15 @@ export class Jobs {
     return [...this.#threads.values()].reduce((sum, threads) => sum + threads, 0);
   }
 
-  /** To be called now and then: a server that was away may have lost jobs. Of those that it has, none is put there twice. */
+  /**
+   * Call this periodically. After a long silence it enqueues unanswered jobs again, since the server may have lost
+   * them. The server ignores those that it still has.
+   */
   look(): void {
     if (performance.now() - this.#heard < SILENCE_MILLISECONDS) return;
     this.#heard = performance.now();
-    const put = [...this.#stretches(this.tally.next, this.#next)];
-    this.#put(put.filter((stretch) => !this.tally.has(stretch)));
+    const put = [...this.#batches(this.tally.next, this.#next)];
+    this.#put(put.filter((batch) => !this.tally.has(batch)));
   }
 
   async remove(): Promise<void> {
@@ -70,32 +73,32 @@ export class Jobs {
     this.tally.add(answer);
   }
 
-  /** Puts as many runs into the queue as there is room for; after one that failed, none is needed. */
+  /** Enqueues as many batches as there is room for. After a failing run, no more are needed. */
   #fill(): void {
     if (this.tally.hasFailed) return;
-    const end = Math.min(this.#to, this.tally.next + MOST_JOBS * STRETCH_RUNS);
-    const stretches = [...this.#stretches(this.#next, end)];
-    this.#next = stretches.at(-1)?.to ?? this.#next;
-    this.#put(stretches);
+    const end = Math.min(this.#to, this.tally.next + MOST_JOBS * BATCH_RUNS);
+    const batches = [...this.#batches(this.#next, end)];
+    this.#next = batches.at(-1)?.to ?? this.#next;
+    this.#put(batches);
   }
 
-  /** The stretches that begin in a range of runs. */
-  *#stretches(from: number, end: number): Generator<RunRange> {
+  /** The batches that begin in a range of runs. */
+  *#batches(from: number, end: number): Generator<RunRange> {
     for (let at = from; at < end; ) {
-      const to = Math.min(this.#to, at + STRETCH_RUNS);
+      const to = Math.min(this.#to, at + BATCH_RUNS);
       yield { from: at, to };
       at = to;
     }
   }
 
-  #put(stretches: readonly RunRange[]): void {
-    if (stretches.length === 0) return;
-    const jobs = stretches.map((data) => ({
+  #put(batches: readonly RunRange[]): void {
+    if (batches.length === 0) return;
+    const jobs = batches.map((data) => ({
       name: "runs",
       data,
-      opts: { ...FLEETING, jobId: `from-${data.from}` },
+      opts: { ...REMOVE_WHEN_DONE, jobId: `from-${data.from}` },
     }));
-    // Where the server is gone, that is noticed elsewhere.
+    // A lost server is detected elsewhere.
     this.#queue.addBulk(jobs).catch(() => {});
   }
 }

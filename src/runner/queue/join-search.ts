@@ -1,4 +1,4 @@
-/** One process among those that share a search: it takes a free partition and keeps it until the search is over. */
+/** Joins a distributed search: claims a free partition, and serves it until the search is over. */
 
 import { keepPartition, type PartitionOptions } from "../../distribute/partition.ts";
 import type { PartitionId } from "../../explore/kernel/partition-router.ts";
@@ -15,10 +15,10 @@ import type { Server } from "./server.ts";
 export interface Joining {
   readonly workers: number;
   readonly maxBytes: number;
-  /** Its abort makes this process leave. */
+  /** Aborting it makes this process leave. */
   readonly signal: AbortSignal;
   /** Called with the partition that it got, if one was free. */
-  readonly onSeat: (seat: PartitionId | undefined) => void;
+  readonly onPartition: (partitionId: PartitionId | undefined) => void;
 }
 
 /** Resolves when this process has no part in the search any more.  @throws Error if the server does not let it join */
@@ -26,23 +26,23 @@ export async function joinSearch(
   server: Server,
   announcement: SearchAnnouncement,
   plan: PlannedRun,
-  { workers, maxBytes, signal, onSeat }: Joining,
+  { workers, maxBytes, signal, onPartition }: Joining,
 ): Promise<void> {
   const { id, partitions, groups, habits, stepSeconds } = announcement;
   const { instance, reference, properties } = plan;
   const exchange = new Exchange(server, id, partitions);
   try {
-    const taken = await exchange.takeSeat();
-    if (taken === undefined) return onSeat(undefined);
-    const seat = { index: taken.index, count: partitions };
-    onSeat(seat);
+    const taken = await exchange.claimPartition();
+    if (taken === undefined) return onPartition(undefined);
+    const partitionId = { index: taken.index, count: partitions };
+    onPartition(partitionId);
     const over = new AbortController();
     const end = (): void => over.abort();
     exchange.coordinatorGone().then(end, end);
     Object.assign(instance.accessPatterns, habits);
     await keepPartition(instance, {
-      ...{ partitionId: seat, reference, properties, groups, workers, maxBytes, stepSeconds },
-      ...checkpointsOf(announcement, await identityOf({ ...plan, groups }, seat), seat),
+      ...{ partitionId: partitionId, reference, properties, groups, workers, maxBytes, stepSeconds },
+      ...checkpointsOf(announcement, await identityOf({ ...plan, groups }, partitionId), partitionId),
       link: taken.link,
       signal: AbortSignal.any([signal, over.signal]),
     });
@@ -55,12 +55,13 @@ export async function joinSearch(
 function checkpointsOf(
   { saveTo, resumeFrom }: SearchAnnouncement,
   identity: Identity,
-  seat: PartitionId,
+  partitionId: PartitionId,
 ): Pick<PartitionOptions, "keep" | "resume"> {
-  const from = resumeFrom && fileOf(resumeFrom, seat);
+  const from = resumeFrom && fileOf(resumeFrom, partitionId);
   return {
     ...(saveTo && {
-      keep: (snapshot) => tryToWrite(fileOf(setOf(saveTo, snapshot.header.depth), seat), identity, snapshot),
+      keep: (snapshot) =>
+        tryToWrite(fileOf(setOf(saveTo, snapshot.header.depth), partitionId), identity, snapshot),
     }),
     ...(from && { resume: (...into) => resuming(from, openCheckpoint(from, identity))(...into) }),
   };

@@ -1,6 +1,6 @@
-/** One process among those that share a simulation: it takes stretches of runs from the queue and does them in its threads. */
+/** Joins a distributed simulation: takes batches of runs from the queue, and runs them on this process's threads. */
 
-import { aborted } from "../../explore/paths/breakable.ts";
+import { aborted } from "../../explore/paths/interruptible.ts";
 import type { IdleThreads } from "../../simulate/idle-threads.ts";
 import { simulateParallel } from "../../simulate/simulate.ts";
 import { type RunRange, type RunRangeReport, reportOf } from "../../simulate/tally.ts";
@@ -8,7 +8,7 @@ import type { PlannedRun } from "../plan/plan.ts";
 import type { SimulationAnnouncement } from "./announcement.ts";
 import type { Server } from "./server.ts";
 
-/** What a stretch came to, and who did it: the answer to a job. */
+/** The result of a job: the report of its batch, and who ran it. */
 export interface Answer extends RunRangeReport {
   readonly by: Participant;
 }
@@ -21,21 +21,21 @@ export interface Participant {
 export interface Share {
   readonly by: Participant;
   readonly idleThreads: IdleThreads;
-  /** Its abort ends the part of this process: what it has not finished is left to others. */
+  /** Aborting it makes this process leave. Others take over its unfinished jobs. */
   readonly signal: AbortSignal;
-  /** Called after each stretch, with its runs. */
+  /** Called after each batch, with its runs. */
   readonly onDone?: (runs: number) => void;
 }
 
 /** Resolves when this process has no part in the simulation any more. */
-export async function takePart(
+export async function joinSimulation(
   server: Server,
   { id, seed, strategy, steps, stepSeconds }: SimulationAnnouncement,
   { instance, reference, properties }: PlannedRun,
   { by, idleThreads, signal, onDone }: Share,
 ): Promise<void> {
   const options = { properties, strategy, steps, seed, stepSeconds, reference, idleThreads, signal };
-  // Walks go on in threads: while this one is free, the server hears that their jobs are in hand.
+  // The runs use worker threads, so that this one stays free to renew the locks of their jobs.
   const worker = server.worker<RunRange, Answer>(id, by.threads, async ({ from, to }) => {
     const result = await simulateParallel(instance, { ...options, from, to, workers: 1, isRaw: true });
     if (result.ending === "interrupted") return undefined;

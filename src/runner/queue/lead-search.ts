@@ -7,7 +7,7 @@ import { randomUUID } from "node:crypto";
 import { setTimeout as wait } from "node:timers/promises";
 import { coordinate, obstacleTo } from "../../distribute/coordinator.ts";
 import type { Exploration } from "../../explore/explore.ts";
-import { aborted } from "../../explore/paths/breakable.ts";
+import { aborted } from "../../explore/paths/interruptible.ts";
 import { printable } from "../../report/text/printable.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import type { CheckSettings } from "../plan/settings.ts";
@@ -22,7 +22,7 @@ import { Recruiting } from "./recruiting.ts";
 import { Server } from "./server.ts";
 import { SharedCheckpoints } from "./shared-checkpoints.ts";
 
-/** A search that ends so many processes is at fault itself. */
+/** After losing this many workers, the search itself is the likely cause. */
 const MOST_LOSSES = 10;
 /** How long machines may take to stop, beyond the time for one step. */
 const STOPPING_SECONDS = 10;
@@ -38,7 +38,10 @@ interface Setting {
 
 type Asked = Parameters<SearchOnMachines>[0];
 
-/** How each plan is searched on `partitions` machines.  @throws UsageError where one cannot be, or there is no server */
+/**
+ * Prepares a search on `partitions` machines for each plan.
+ * @throws UsageError if one cannot be split, or there is no server
+ */
 export async function planSharedSearches(
   plans: readonly PlannedRun[],
   options: CheckSettings,
@@ -67,7 +70,7 @@ export async function planSharedSearches(
   const server = await Server.connect("--queue", url);
   if (await server.evictsKeys())
     throw new UsageError(
-      `--queue: ${server.name} may evict states on their way: set its maxmemory-policy to noeviction`,
+      `--queue: ${server.name} may evict states that are in transit: set its maxmemory-policy to noeviction`,
     );
   return settings.map((setting) => (asked) => lead({ ...setting, server }, asked));
 }
@@ -119,11 +122,11 @@ async function attempt(
   let own: Promise<void> | undefined;
   try {
     const link = await exchange.coordinate();
-    await new Promise((onSeat, reject) => {
+    await new Promise((onPartition, reject) => {
       const { workers, limits } = options;
       own = joinSearch(server, announcement, plan, {
         workers,
-        onSeat,
+        onPartition,
         maxBytes: limits.maxBytes,
         signal: over.signal,
       }).catch(reject);

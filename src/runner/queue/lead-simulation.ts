@@ -1,11 +1,11 @@
 /**
- * A simulation whose runs are shared out: they are put into a queue in stretches, and done by this process and all others that
- * take some. What fails first is run again here, and shrunk once, so the answer is the one that this process would find alone.
+ * Coordinates a distributed simulation. This process and the workers take batches of runs from a queue. The first
+ * failing run is repeated and shrunk here, so the result is the one that this process would find alone.
  */
 
 import { randomUUID } from "node:crypto";
 import { setTimeout as wait } from "node:timers/promises";
-import { aborted } from "../../explore/paths/breakable.ts";
+import { aborted } from "../../explore/paths/interruptible.ts";
 import { IdleThreads } from "../../simulate/idle-threads.ts";
 import { type SimulationResult, simulateParallel } from "../../simulate/simulate.ts";
 import type { Total } from "../../simulate/tally.ts";
@@ -13,13 +13,13 @@ import type { PlannedRun } from "../plan/plan.ts";
 import type { SimulationSettings } from "../plan/settings.ts";
 import { keepAnnouncing, nameRun, type SimulationAnnouncement } from "./announcement.ts";
 import { Jobs } from "./jobs.ts";
-import { takePart } from "./join-simulation.ts";
+import { joinSimulation } from "./join-simulation.ts";
 import type { Server } from "./server.ts";
 
-const LOOK_MILLISECONDS = 1000;
-/** How long what is left on the server may take to be cleared away. */
+const POLL_MILLISECONDS = 1000;
+/** The time limit for cleaning up the server. */
 const CLEARING_MILLISECONDS = 2000;
-/** How long runs may take that are done again when time is up; each takes a moment, but a machine may be busy. */
+/** The time for repeating runs after the time limit. Each is quick, but the machine may be busy. */
 const LATE_MILLISECONDS = 10_000;
 
 export interface SharedResult {
@@ -30,11 +30,11 @@ export interface SharedResult {
 
 export interface SharingOptions {
   readonly signal: AbortSignal;
-  /** Called now and then, with the runs that all have done and the threads that took part. */
+  /** Called periodically with the total numbers of finished runs and of threads. */
   readonly onProgress: (runs: number, workers: number) => void;
 }
 
-/** Shares out the runs of a plan when it is called. */
+/** Runs the distributed simulation of a plan. */
 export type Share = (sharing: SharingOptions) => Promise<SharedResult>;
 
 /** @throws UsageError for a model that others would not find */
@@ -61,7 +61,7 @@ async function shareOut(
     const jobs = new Jobs(server, announcement.id, options, plan.instance.transitions.length);
     await gather(announcement, plan, { jobs, idleThreads, server, threads: options.workers }, sharing);
     const again = runAgain(plan, options, idleThreads, sharing.signal);
-    return { result: await withWays(jobs.tally.finish(), again, sharing.signal), workers: jobs.workers };
+    return { result: await withPaths(jobs.tally.finish(), again, sharing.signal), workers: jobs.workers };
   } finally {
     await idleThreads.dismiss();
   }
@@ -74,7 +74,7 @@ interface Gathering {
   readonly threads: number;
 }
 
-/** Has all who hear of it do the jobs, this process among them, until all is known or time is up. */
+/** Announces the simulation and works on its jobs, until the result is known or time is up. */
 async function gather(
   announcement: SimulationAnnouncement,
   plan: PlannedRun,
@@ -87,8 +87,8 @@ async function gather(
   const tell = setInterval(() => {
     jobs.look();
     onProgress(jobs.tally.runs, jobs.workers);
-  }, LOOK_MILLISECONDS);
-  const own = takePart(server, announcement, plan, {
+  }, POLL_MILLISECONDS);
+  const own = joinSimulation(server, announcement, plan, {
     by: { name: id, threads },
     idleThreads,
     signal: over.signal,
@@ -107,7 +107,7 @@ async function gather(
 
 type Again = (run: number) => Promise<SimulationResult>;
 
-/** Does one run on this machine; what it finds is shrunk as long as there is time. */
+/** Returns a function that repeats one run on this machine, and shrinks a violation while there is time. */
 function runAgain(
   { instance, reference, properties }: PlannedRun,
   { seed, strategy, steps, stepSeconds }: SimulationSettings,
@@ -118,7 +118,7 @@ function runAgain(
   let late: AbortSignal | undefined;
   return async function again(run): Promise<SimulationResult> {
     const isLate = signal.aborted;
-    // What was found is told, though there is no time to shrink it.
+    // A violation is still reported if there is no time to shrink it.
     if (isLate) late ??= AbortSignal.timeout(LATE_MILLISECONDS);
     const result = await simulateParallel(instance, {
       ...options,
@@ -130,8 +130,8 @@ function runAgain(
   };
 }
 
-/** A total with the ways to what was found. */
-async function withWays(total: Total, again: Again, signal: AbortSignal): Promise<SimulationResult> {
+/** Completes the totals with the paths to the violation and the witnesses, by repeating their runs. */
+async function withPaths(total: Total, again: Again, signal: AbortSignal): Promise<SimulationResult> {
   const { runs, taken, longest, fired, events, failing, witnesses } = total;
   const failed = failing === null ? undefined : await again(failing.run);
   if (failing !== null && !failed?.violation && !failed?.fault)

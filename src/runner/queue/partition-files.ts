@@ -7,7 +7,7 @@ import { existsSync, readdirSync, rmSync } from "node:fs";
 import type { PartitionId } from "../../explore/kernel/partition-router.ts";
 
 /** Where the files of a run are, by a path from the project's folder. */
-export interface Shelf {
+export interface CheckpointLocation {
   readonly folder: string;
   readonly run: string;
   readonly partitions: number;
@@ -15,29 +15,32 @@ export interface Shelf {
 
 const AFTER_RUN = /^\.([0-9a-f]{8})\.level-(\d+)\.\d+-of-(\d+)\.checkpoint(\.partial)?$/;
 
-/** What the paths of an attempt's files begin with. */
-export const attemptOn = ({ folder, run }: Shelf, id: string): string => `${folder}/${run}.${id.slice(0, 8)}`;
+/** The path prefix of an attempt's files. */
+export const attemptAt = ({ folder, run }: CheckpointLocation, id: string): string =>
+  `${folder}/${run}.${id.slice(0, 8)}`;
 
-/** What the paths of a set begin with. */
+/** The path prefix of a set's files. */
 export const setOf = (attempt: string, depth: number): string => `${attempt}.level-${depth}`;
 
 export const fileOf = (set: string, { index, count }: PartitionId): string =>
   `${set}.${index + 1}-of-${count}.checkpoint`;
 
 /** The sets that have all their files, the deepest first. */
-export function wholeSets(shelf: Shelf): string[] {
-  const files = filesOn(shelf).filter(({ isPartial }) => !isPartial);
+export function completeSets(location: CheckpointLocation): string[] {
+  const files = filesAt(location).filter(({ isPartial }) => !isPartial);
   const sets = new Set(files.toSorted((a, b) => b.depth - a.depth).map(({ set }) => set));
-  return [...sets].filter((set) => files.filter((file) => file.set === set).length === shelf.partitions);
+  return [...sets].filter((set) => files.filter((file) => file.set === set).length === location.partitions);
 }
 
-/** Removes the files of a run, but for those of the set `kept`. */
-export function removeSets(shelf: Shelf, kept?: string): void {
-  for (const { path, set } of filesOn(shelf)) if (set !== kept) rmSync(path, { force: true });
+/** Removes the files of a run, except those of the set `kept`. */
+export function removeSets(location: CheckpointLocation, kept?: string): void {
+  for (const { path, set } of filesAt(location)) if (set !== kept) rmSync(path, { force: true });
 }
 
-function filesOn(shelf: Shelf): { path: string; set: string; depth: number; isPartial: boolean }[] {
-  const { folder, run, partitions } = shelf;
+function filesAt(
+  location: CheckpointLocation,
+): { path: string; set: string; depth: number; isPartial: boolean }[] {
+  const { folder, run, partitions } = location;
   // A search must outlive the loss of its checkpoints.
   if (!existsSync(folder)) return [];
   return readdirSync(folder).flatMap((name) => {
@@ -47,7 +50,7 @@ function filesOn(shelf: Shelf): { path: string; set: string; depth: number; isPa
     const depth = Number(level);
     return {
       path: `${folder}/${name}`,
-      set: setOf(attemptOn(shelf, id), depth),
+      set: setOf(attemptAt(location, id), depth),
       depth,
       isPartial: partial !== undefined,
     };

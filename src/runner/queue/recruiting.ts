@@ -1,10 +1,10 @@
-/** What a search does while it lacks workers: it tells the user, and settles with other searches which of them gets workers first. */
+/** Handles a search that lacks workers: tells the user, and agrees with other waiting searches on which goes first. */
 
 import { plural } from "../../report/text/figures.ts";
 import { remark } from "../process/notices.ts";
 import type { Server } from "./server.ts";
 
-/** Workers that are free come sooner than this. */
+/** Idle workers join within this time. */
 const WAITING_MILLISECONDS = 3000;
 /** The channel of searches that have some workers and wait for more. */
 const CLAIMS = "claims";

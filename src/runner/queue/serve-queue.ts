@@ -12,7 +12,7 @@ import { kindOf, planAnnounced, refusalsOf } from "./announcement.ts";
 import { AnnouncementFeed } from "./announcement-feed.ts";
 import { joinSearch } from "./join-search.ts";
 import type { Participant } from "./join-simulation.ts";
-import { takePart } from "./join-simulation.ts";
+import { joinSimulation } from "./join-simulation.ts";
 import type { Server } from "./server.ts";
 
 export interface QueueWorker {
@@ -20,7 +20,7 @@ export interface QueueWorker {
   readonly by: Participant;
   readonly maxBytes: number;
   readonly ending: AbortSignal;
-  /** Hears what the worker does. */
+  /** Receives messages about what the worker does. */
   readonly tell: (text: string) => void;
 }
 
@@ -56,9 +56,9 @@ async function simulate(
   const onDone = (runs: number): void => {
     done += runs;
   };
-  await takePart(server, announcement, plan, { by, idleThreads, signal, onDone });
+  await joinSimulation(server, announcement, plan, { by, idleThreads, signal, onDone });
   await idleThreads.dismiss();
-  // Who looked for jobs once more after the end has left a trace at the server.
+  // Polling for jobs after the end creates the queue's keys again.
   if (over.aborted && !server.lost.aborted) await server.remove(id).catch(() => {});
   tell(`did ${plural(done, "run")} of ${target}`);
 }
@@ -69,17 +69,21 @@ async function search(
   { server, by, maxBytes, ending, tell }: QueueWorker,
 ): Promise<void> {
   const what = `the search of ${announcement.target}`;
-  let hasSeat = false;
+  let hasPartition = false;
   await joinSearch(server, announcement, plan, {
     workers: by.threads,
     maxBytes,
     signal: ending,
-    onSeat(seat) {
-      hasSeat = seat !== undefined;
-      tell(seat ? `keeps partition ${seat.index + 1} of ${seat.count} in ${what}` : `stands by for ${what}`);
+    onPartition(partitionId) {
+      hasPartition = partitionId !== undefined;
+      tell(
+        partitionId
+          ? `keeps partition ${partitionId.index + 1} of ${partitionId.count} in ${what}`
+          : `stands by for ${what}`,
+      );
     },
   }).catch((error: Error) => refuse(announcement, error.message, server, by));
-  if (hasSeat) tell(`has left ${what}`);
+  if (hasPartition) tell(`has left ${what}`);
 }
 
 function refuse(announcement: Announcement, why: string, server: Server, { name }: Participant): void {
@@ -87,7 +91,7 @@ function refuse(announcement: Announcement, why: string, server: Server, { name 
   server.say(refusalsOf(announcement.id), { worker: name, why });
 }
 
-/** The run that was announced; nothing where this machine cannot do the same one, which is said here and there. */
+/** Plans an announced run. If this machine cannot run the same one, tells the user and the coordinator why. */
 async function planOrRefuse(
   announcement: Announcement,
   loadCatalog: LoadCatalog,

@@ -1,23 +1,23 @@
-/** The server through which machines share a simulation or a search: Redis, or another one that speaks its protocol. */
+/** The connection to the Redis-compatible server through which machines share a simulation or a search. */
 
 import type { Queue, QueueEvents, Worker } from "bullmq";
 import type { Redis } from "ioredis";
 import { UsageError } from "../process/usage-error.ts";
 
-/** What is loaded only where a queue is asked for: both packages are optional. */
+/** Both packages are optional, and are loaded only for `--queue`. */
 interface Packages {
   readonly bullmq: typeof import("bullmq");
   readonly ioredis: Pick<typeof import("ioredis"), "Redis">;
 }
 
-/** How long a connection that was lost is tried again, and how often. */
+/** How long a lost connection is retried, and at which interval. */
 const PATIENCE_MILLISECONDS = 10_000;
 const RETRY_MILLISECONDS = 500;
-/** Keys and channels on the server begin so. */
+/** The prefix of all keys and channels on the server. */
 export const PREFIX = "muchado";
-/** Whoever takes a job says so often that it still has it; one of which that is not heard goes to another. */
+/** A worker must renew the lock of its job within this time, or the job goes to another worker. */
 const LOCK_MILLISECONDS = 10_000;
-/** A job that ended so many processes is at fault itself. */
+/** After losing this many workers, the job itself is the likely cause. */
 const MOST_LOSSES = 10;
 
 const retryStrategy = (times: number): number | null =>
@@ -43,7 +43,10 @@ export class Server {
     this.#listener.on("message", (channel: string, text: string) => this.#hear(channel, text));
   }
 
-  /** @param option by which the address was given  @throws UsageError if it is none, or nobody answers there */
+  /**
+   * @param option the option that gave the address, for messages
+   * @throws UsageError if the address is malformed, or no server answers
+   */
   static async connect(option: string, url: string): Promise<Server> {
     const server = new Server(url, nameOf(option, url), await loadPackages(option));
     for (const connection of [server.#speaker, server.#listener]) {
@@ -69,18 +72,18 @@ export class Server {
     return this.#lost.signal;
   }
 
-  /** Tells all who listen to a channel now. */
+  /** Publishes a message on a channel. */
   say(channel: string, message: object): void {
     this.#speaker.publish(`${PREFIX}:${channel}`, JSON.stringify(message)).catch(() => {});
   }
 
-  /** @param hear is told what was said, which may be anything. */
+  /** Subscribes to a channel. The messages are not validated. */
   async listen(channel: string, hear: (message: unknown) => void): Promise<void> {
     this.#hearers.set(`${PREFIX}:${channel}`, hear);
     await this.#listener.subscribe(`${PREFIX}:${channel}`);
   }
 
-  /** Hears no more of a channel. */
+  /** Unsubscribes from a channel. */
   leave(channel: string): void {
     this.#hearers.delete(`${PREFIX}:${channel}`);
     this.#listener.unsubscribe(`${PREFIX}:${channel}`).catch(() => {});
@@ -91,7 +94,7 @@ export class Server {
     try {
       message = JSON.parse(text);
     } catch {
-      // Nobody here writes such a thing.
+      // Muchado publishes only JSON, so this is another program's message.
       return;
     }
     this.#hearers.get(channel)?.(message);
@@ -103,22 +106,25 @@ export class Server {
     return /^maxmemory_policy:allkeys/m.test(info) && /^maxmemory:[1-9]/m.test(info);
   }
 
-  /** A connection that ends for good when it is lost. */
+  /** Opens a connection that does not reconnect. */
   connectOnce(): Redis {
     return quiet(new this.#packages.ioredis.Redis(this.#url, { retryStrategy: () => null }));
   }
 
-  /** Where jobs are put. */
+  /** Opens a job queue. */
   queue<Job>(name: string): Queue<Job> {
     return quiet(new this.#packages.bullmq.Queue<Job>(name, { ...this.#options, skipMetasUpdate: true }));
   }
 
-  /** What becomes of the jobs, from the first one on. */
+  /** Opens the events of a job queue, from the first one on. */
   events(name: string): QueueEvents {
     return quiet(new this.#packages.bullmq.QueueEvents(name, { ...this.#options, lastEventId: "0-0" }));
   }
 
-  /** Does jobs, some at a time. Of `carryOut`, a result of `undefined` gives the job back for others to do. */
+  /**
+   * Starts to process jobs, `concurrency` at a time. If `carryOut` returns `undefined`, the job goes back into the
+   * queue.
+   */
   worker<Job, Result>(
     name: string,
     concurrency: number,
@@ -165,7 +171,7 @@ export class Server {
   }
 }
 
-/** Errors of connections are heard by the server's own: whoever emits one that nobody hears ends the process. */
+/** Ignores an emitter's errors, which would otherwise end the process. The two main connections detect a lost server. */
 function quiet<T extends { on(event: "error", hear: () => void): unknown }>(emitter: T): T {
   emitter.on("error", () => {});
   return emitter;

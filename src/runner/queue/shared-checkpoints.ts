@@ -16,14 +16,21 @@ import type { CheckpointSettings } from "../plan/settings.ts";
 import { remark } from "../process/notices.ts";
 import { UsageError } from "../process/usage-error.ts";
 import { pathFromHere } from "./announcement.ts";
-import { attemptOn, fileOf, removeSets, type Shelf, setOf, wholeSets } from "./partition-files.ts";
+import {
+  attemptAt,
+  type CheckpointLocation,
+  completeSets,
+  fileOf,
+  removeSets,
+  setOf,
+} from "./partition-files.ts";
 
 export class SharedCheckpoints {
   /** The set that the next attempt goes on from. */
   latest: string | undefined;
   readonly #plan: PlannedRun;
   readonly #partitions: number;
-  readonly #shelf: Shelf | undefined;
+  readonly #location: CheckpointLocation | undefined;
   readonly #everySeconds: number;
 
   /** @throws UsageError for a folder that cannot be used */
@@ -38,42 +45,42 @@ export class SharedCheckpoints {
     this.#partitions = partitions;
     this.#everySeconds = checkpointSeconds;
     if (checkpoint !== undefined)
-      this.#shelf = { folder: folderFor("checkpoint", checkpoint), run, partitions };
+      this.#location = { folder: folderFor("checkpoint", checkpoint), run, partitions };
     if (resume === undefined) return;
-    [this.latest] = wholeSets({ folder: folderFor("resume", resume), run, partitions });
+    [this.latest] = completeSets({ folder: folderFor("resume", resume), run, partitions });
     if (this.latest === undefined)
       remark(
         printable(`${resume} has no checkpoint of this run on ${partitions} machines: ${target} begins anew`),
       );
   }
 
-  /** @throws UsageError if the set to go on from is of another search */
+  /** @throws UsageError if the set to resume belongs to another search */
   async verify(groups: readonly IdGroup[]): Promise<void> {
     if (this.latest === undefined) return;
     let warning: string | undefined;
     for (let index = 0; index < this.#partitions; index++) {
-      const seat = { index, count: this.#partitions };
-      const now = await identityOf({ ...this.#plan, groups }, seat);
-      const { identity } = openCheckpoint(fileOf(this.latest, seat), now);
+      const partitionId = { index, count: this.#partitions };
+      const now = await identityOf({ ...this.#plan, groups }, partitionId);
+      const { identity } = openCheckpoint(fileOf(this.latest, partitionId), now);
       warning ??= await inputsWarning(this.#plan, identity.inputs);
     }
     if (warning !== undefined) remark(printable(warning));
   }
 
-  /** Where an attempt writes, if anywhere, and what follows when it has. */
+  /** The checkpoint options of an attempt; `undefined` if it writes none. */
   savingFor(id: string): (CoordinatorOptions["checkpoints"] & { readonly to: string }) | undefined {
-    const shelf = this.#shelf;
-    if (shelf === undefined) return undefined;
-    const to = attemptOn(shelf, id);
+    const location = this.#location;
+    if (location === undefined) return undefined;
+    const to = attemptAt(location, id);
     const onSaved = (depth: number): void => {
-      if (wholeSets(shelf).includes(setOf(to, depth))) this.latest = setOf(to, depth);
+      if (completeSets(location).includes(setOf(to, depth))) this.latest = setOf(to, depth);
       else
         remark(
           printable(
-            `the checkpoint of level ${depth} lacks files: can all machines write to the same ${shelf.folder}?`,
+            `the checkpoint of level ${depth} lacks files: can all machines write to the same ${location.folder}?`,
           ),
         );
-      removeSets(shelf, this.latest);
+      removeSets(location, this.latest);
     };
     return { to, everySeconds: this.#everySeconds, onSaved };
   }
@@ -81,15 +88,15 @@ export class SharedCheckpoints {
   /** Called when the search is finished, or its states have turned out wrong. */
   discard(): void {
     this.latest = undefined;
-    if (this.#shelf !== undefined) removeSets(this.#shelf);
+    if (this.#location !== undefined) removeSets(this.#location);
   }
 
   /** Tells the user how to go on, if a set was written. */
   mention(): void {
-    if (this.#shelf === undefined || !this.latest?.startsWith(`${this.#shelf.folder}/`)) return;
+    if (this.#location === undefined || !this.latest?.startsWith(`${this.#location.folder}/`)) return;
     remark(
       printable(
-        `left the checkpoint ${this.latest}; --resume ${shellWord(this.#shelf.folder)} goes on from there`,
+        `left the checkpoint ${this.latest}; --resume ${shellWord(this.#location.folder)} goes on from there`,
       ),
     );
   }

@@ -4,10 +4,10 @@ import { auditBeforeSearch } from "../../explore/explore-briefly.ts";
 import { withTheorem } from "../../verdict/blank-run.ts";
 import { brokenRun, unbegunRun } from "../../verdict/broken-run.ts";
 import { buildTraces } from "../../verdict/build-traces.ts";
+import { checkLiveness } from "../../verdict/check-liveness.ts";
 import { withPlace } from "../../verdict/failure-place.ts";
 import { verdictOn } from "../../verdict/judge.ts";
 import type { FinishedSearch } from "../../verdict/judge-properties.ts";
-import { checkLiveness } from "../../verdict/judge-runs.ts";
 import type { Limit, Run } from "../../verdict/run.ts";
 import { bareFailure } from "../../verdict/run.ts";
 import type { Plan } from "../plan/plan-model.ts";
@@ -41,8 +41,8 @@ async function runStages(context: RunContext): Promise<Run> {
  * Looks for the one mistake that a search would hide: a body that caches its answers. If there is one, the result stands for
  * the search. The rest of the audit needs reachable states, so each engine makes it at the end of its search.
  */
-function audit({ plan, hasMoment }: RunContext): FinishedSearch | undefined {
-  return hasMoment ? auditBeforeSearch(plan.instance) : undefined;
+function audit({ plan, hasTimeForBriefSearch }: RunContext): FinishedSearch | undefined {
+  return hasTimeForBriefSearch ? auditBeforeSearch(plan.instance) : undefined;
 }
 
 /** The reductions to search with, best first: symmetry is added where it pays, unless checkpoints fix the states. */

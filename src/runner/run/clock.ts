@@ -13,10 +13,10 @@ export function startClock({ maxSeconds }: { readonly maxSeconds: number | undef
   return { signal: controller.signal, stop: () => clearTimeout(timer) };
 }
 
-/** How long a run that is to end may go on to show ways to what it found: most take less. */
+/** How long a stopped run may go on to build its traces. Most need less. */
 const GRACE_MILLISECONDS = 500;
 
-/** Signals that wait for another: one for each, however many runs ask. */
+/** Caches the delayed signal of each signal, so that runs share it. */
 const waiting = new WeakMap<AbortSignal, AbortSignal>();
 
 /** A signal that is aborted a moment after `signal`, for the same reason; a moment from now if that is aborted already. */

@@ -1,6 +1,6 @@
 /** Writes the files of `--out` and `--html` as the runs finish. A file that cannot be written does not stop the runs. */
 
-import { unlessBrokenOff } from "../../explore/paths/breakable.ts";
+import { unlessInterrupted } from "../../explore/paths/interruptible.ts";
 import type { Instance } from "../../model/instance.ts";
 import { documenting } from "../../trace/document-trace.ts";
 import type { TraceEncoding } from "../../trace/trace-bytes.ts";
@@ -40,7 +40,7 @@ export class ResultFiles {
     const grace = withGrace(interrupt);
     const files: [string, string][] = [];
     for (const finding of findingsOf(run.properties)) {
-      const trace = await unlessBrokenOff(documenting(instance, finding, origin), grace);
+      const trace = await unlessInterrupted(documenting(instance, finding, origin), grace);
       if (trace === undefined) {
         remark(`interrupted before the trace of ${finding.name} was written`);
         continue;

@@ -3,8 +3,8 @@
 import type { CoordinatorOptions } from "../../distribute/coordinator.ts";
 import type { Exploration, Progress } from "../../explore/explore.ts";
 import { BRIEF_SECONDS } from "../../explore/explore-briefly.ts";
-import type { Breakable } from "../../explore/paths/breakable.ts";
-import { finish, finishUnless } from "../../explore/paths/breakable.ts";
+import type { Interruptible } from "../../explore/paths/interruptible.ts";
+import { finish, finishUnless } from "../../explore/paths/interruptible.ts";
 import type { IdGroup } from "../../explore/reduce/symmetry.ts";
 import type { SpareThreads } from "../../explore/threads/spare-threads.ts";
 import type { Circumstances } from "../../verdict/blank-run.ts";
@@ -86,12 +86,12 @@ export class RunContext {
   }
 
   /** Whether there is time for a brief search, during which this thread hears neither timers nor signals. */
-  get hasMoment(): boolean {
+  get hasTimeForBriefSearch(): boolean {
     return (this.settings.limits.maxSeconds ?? Infinity) >= BRIEF_SECONDS && !this.ending.aborted;
   }
 
   /** Does interruptible work, and breaks it off once `signal` is aborted. */
-  finish<T>(work: Breakable<T>, signal: AbortSignal): T | Promise<T> {
+  finish<T>(work: Interruptible<T>, signal: AbortSignal): T | Promise<T> {
     if (this.plan.reference !== undefined) return finishUnless(work, signal);
     // A test that checks a model in hand may have replaced the timers, so this must not wait for one.
     return unlessOverdue(this.settings.limits, this.seconds, () => finish(work));

@@ -17,7 +17,7 @@ import { ResultFiles } from "./result-files.ts";
 import type { Job } from "./scheduler.ts";
 import { schedule } from "./scheduler.ts";
 /** How a caller follows the runs. */
-export interface Observer {
+export interface RunListener {
   readonly display: ProgressDisplay;
   /** Hears of each run when it and all before it are done. */
   onRun(run: Run, traceFiles: TraceFiles, plannedRuns: number): void;
@@ -38,7 +38,7 @@ export interface Results {
 export async function runJobs(
   planJobs: () => Promise<readonly Job[]>,
   settings: CheckSettings,
-  { display, onRun }: Observer,
+  { display, onRun }: RunListener,
 ): Promise<Results> {
   const jobs = await preparing(planJobs);
   const start = performance.now();

@@ -10,7 +10,7 @@ import type { ProgressDisplay } from "./progress.ts";
 import { releaseMemory } from "./release-memory.ts";
 import type { Resources } from "./run-context.ts";
 
-/** A run that is planned, and how it is carried out: until it is done or the signal is aborted. */
+/** A planned run, and a function that carries it out until it is done or interrupted. */
 export interface Job {
   readonly plan: PlannedRun;
   carryOut(resources: Resources): Promise<Run>;
@@ -18,16 +18,19 @@ export interface Job {
 
 export interface ScheduleOptions {
   readonly workers: number;
-  /** Whether one is to be done after another, each by all workers. */
+  /** Whether jobs run one after another, each with all workers. */
   readonly isSequential: boolean;
-  /** What all that go on at the same time may take together. */
+  /** The memory limit for all concurrent jobs together. */
   readonly maxBytes: number;
-  /** Its abort is an interrupt: what has begun comes to an end, and nothing begins any more. */
+  /** Aborted by an interrupt: running jobs stop, and no more begin. */
   readonly signal: AbortSignal;
   readonly display: ProgressDisplay;
 }
 
-/** Answers in the order of the jobs; after an interrupt, only those that had begun.  @throws what a job throws */
+/**
+ * Yields the results in the order of the jobs; after an interrupt, only of those that had begun.
+ * @throws what a job throws
+ */
 export async function* schedule(
   jobs: readonly Job[],
   options: ScheduleOptions,
@@ -44,10 +47,10 @@ export async function* schedule(
   }
 }
 
-/** What finished runs may leave behind before it is collected, which takes longer than a small search. */
+/** How much garbage finished runs may leave before a collection, which takes longer than a small search. */
 const MOST_LEFT_BYTES = 2 ** 27;
 
-/** A job that goes on. */
+/** A running job. */
 interface Running {
   readonly ended: Promise<void>;
   readonly admitOthers: () => void;
@@ -61,7 +64,7 @@ class Scheduler {
   readonly #running = new Map<number, Running>();
   readonly #answers = new Map<number, () => Run>();
   #mostAtOnce: number;
-  /** The memory of finished runs that may still be there. */
+  /** The memory of finished runs that may not have been collected yet. */
   #leftBytes = 0;
 
   constructor(jobs: readonly Job[], options: ScheduleOptions) {
@@ -72,7 +75,7 @@ class Scheduler {
     this.#fill();
   }
 
-  /** What a job came to; `undefined` if it did not begin. */
+  /** Waits for a job.  @returns a function that returns its result or throws its error; `undefined` if it never began */
   async answer(i: number): Promise<(() => Run) | undefined> {
     const isOpen = (): boolean => !this.#answers.has(i) || this.#waiting.includes(i);
     while (isOpen() && this.#running.size > 0)
@@ -82,7 +85,7 @@ class Scheduler {
     return answer;
   }
 
-  /** Has jobs begin as long as there are processors, and gives those that are left over to jobs that go on. */
+  /** Starts jobs while cores are free, and gives the remaining cores to running jobs. */
   #fill(): void {
     const { signal, workers } = this.#options;
     while (!signal.aborted && this.#waiting.length > 0 && this.#running.size < this.#mostAtOnce)

@@ -1,4 +1,4 @@
-/** What is left of the budget of a whole pipeline, and so what the next run may take. */
+/** Tracks what is left of a suite's budget, and derives the limits of the next run from it. */
 
 import { totalmem } from "node:os";
 import type { Budget } from "../../gate/config.ts";
@@ -7,7 +7,7 @@ import { byteCount } from "../plan/amounts.ts";
 import type { CheckLimits } from "../plan/settings.ts";
 import { defaultBytes, LEAST_BYTES } from "../plan/settings.ts";
 
-export class Spending {
+export class BudgetTracker {
   readonly #whole: Budget;
   readonly #start = performance.now();
   #states = 0;
@@ -20,7 +20,7 @@ export class Spending {
     this.#states += states;
   }
 
-  /** The limit that leaves nothing for another run. */
+  /** The limit that is used up, if any. */
   get exhausted(): Limit | undefined {
     if (this.#secondsLeft <= 0) return "time";
     return this.#statesLeft <= 0 ? "states" : undefined;
@@ -49,7 +49,7 @@ export class Spending {
   }
 }
 
-/** A budget may be larger than this machine: it is never exceeded then.  @throws UsageError */
+/** The memory of a budget in bytes, capped at this machine's memory.  @throws UsageError */
 export function bytesOf(memory: Budget["memory"]): number {
   if (memory === undefined) return Infinity;
   return Math.min(

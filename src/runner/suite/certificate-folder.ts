@@ -1,4 +1,4 @@
-/** The folder of a suite's certificates: one JSON file each, found again by what it says and not by its name. */
+/** Reads and writes the certificates of a suite, one JSON file each. They are looked up by content, not by file name. */
 
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
@@ -11,9 +11,9 @@ import {
   isSameRun,
 } from "../../gate/certificate.ts";
 import { jsonText } from "../../schema/plain/json-text.ts";
+import { writeAtomically } from "../files/atomic-write.ts";
 import { makeFolder } from "../files/make-folder.ts";
-import { FreshNames, stemOf } from "../files/run-name.ts";
-import { writeWhole } from "../files/whole-file.ts";
+import { stemOf, UniqueNames } from "../files/run-name.ts";
 import { checkFolder } from "../files/writable.ts";
 import { UsageError } from "../process/usage-error.ts";
 
@@ -26,7 +26,7 @@ export class CertificateFolder {
   readonly #path: string;
   readonly #kept: Kept[];
 
-  /** Reads what is kept at `path`; nothing if there is no such folder.  @throws UsageError */
+  /** Reads the certificates at `path`; none if the folder does not exist.  @throws UsageError */
   constructor(path: string) {
     this.#path = path;
     if (existsSync(path) && !statSync(path).isDirectory())
@@ -40,12 +40,12 @@ export class CertificateFolder {
     checkFolder(this.#path);
   }
 
-  /** The certificate that is kept of a run. */
+  /** The stored certificate of a run. */
   of(run: CertifiedRun): Certificate | undefined {
     return this.#find(run)?.certificate;
   }
 
-  /** Why the certificate that is kept does not stand for `now`, in a sentence; nothing if it does. */
+  /** Why the stored certificate does not match `now`; `undefined` if it does. */
   objection(now: Certificate): string | undefined {
     const kept = this.#find(now);
     if (kept === undefined) return `there is no certificate in ${this.#path}`;
@@ -53,18 +53,18 @@ export class CertificateFolder {
     return difference && `${difference} (${join(this.#path, kept.file)})`;
   }
 
-  /** Certificates of none of `runs`, a sentence each. */
+  /** A message for each certificate that belongs to none of `runs`. */
   leftOver(runs: readonly CertifiedRun[]): string[] {
     return this.#kept
       .filter(({ certificate }) => !runs.some((run) => isSameRun(run, certificate)))
-      .map(({ file }) => `${join(this.#path, file)} is of no run that the configuration asks for: remove it`);
+      .map(({ file }) => `${join(this.#path, file)} belongs to no run of the configuration: remove it`);
   }
 
-  /** Writes a certificate in place of the one that is kept of its run.  @returns the file */
+  /** Writes a certificate, replacing the stored one of its run.  @returns the file */
   write(certificate: Certificate): string {
     const file = this.#find(certificate)?.file ?? this.#freshName(certificate);
     makeFolder(this.#path);
-    writeWhole(join(this.#path, file), jsonText(certificate));
+    writeAtomically(join(this.#path, file), jsonText(certificate));
     const others = this.#kept.filter((kept) => kept.file !== file);
     this.#kept.splice(0, this.#kept.length, ...others, { file, certificate });
     return join(this.#path, file);
@@ -75,7 +75,7 @@ export class CertificateFolder {
   }
 
   #freshName(run: CertifiedRun): string {
-    const names = new FreshNames(this.#kept.map(({ file }) => file));
+    const names = new UniqueNames(this.#kept.map(({ file }) => file));
     return names.next([stemOf(run), ...run.reductions].join("-"), ".json");
   }
 }

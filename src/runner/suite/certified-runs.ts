@@ -1,4 +1,7 @@
-/** Runs that need no search: a certificate says what it came to, and neither the model nor Muchado has changed since. */
+/**
+ * Seals certificates, and rebuilds results from them. A run needs no search if neither its model nor Muchado has
+ * changed.
+ */
 
 import { createHash } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";
@@ -14,20 +17,20 @@ import type { Run } from "../../verdict/run.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import { engineFiles } from "../process/tool.ts";
 
-/** A certificate that says by which build of Muchado the search was made, so that it can stand for the search. */
+/** Adds a seal, which ties a certificate to this build of Muchado, so that it can replace the search. */
 export function sealed(certificate: Certificate): Certificate {
   return { ...certificate, seal: sealOf(certificate) };
 }
 
-/** Whether this very build made the search, and nobody has changed what it found. */
+/** Whether this build wrote the certificate, and nobody has edited it. */
 export function isSealed(certificate: Certificate): boolean {
   return certificate.seal === sealOf(certificate);
 }
 
-/** Whether a certificate can stand for the search: where something may be absent, it does not say what was. */
+/** Whether a certificate can replace the search. It cannot if `absent` allows omissions, since it does not record them. */
 export const canBeSealed = ({ absent = [] }: GateRequirements): boolean => absent.length === 0;
 
-/** The run as its certificate tells it, which takes no time. */
+/** Rebuilds the result of a run from its certificate. */
 export function recalled(plan: PlannedRun, certificate: Certificate): Run {
   const { instance, target, repeat, properties } = plan;
   const { reductions, states, transitions, depth, exact, collisionProbability, coverage } = certificate;
@@ -49,7 +52,7 @@ export function recalled(plan: PlannedRun, certificate: Certificate): Run {
   return withTheorem(run, instance, properties);
 }
 
-/** What the certificate of a run is found by, before the run. */
+/** The key by which a run's certificate is looked up before the run. */
 export function certifiedRunOf(plan: PlannedRun, target: string): CertifiedRun {
   const { instance, reductions } = plan;
   const properties = propertiesNamed(instance, plan.properties).flatMap(([name, property]) => [

@@ -1,4 +1,4 @@
-/** The configuration of `muchado ci`, read from a file and validated. */
+/** Reads and validates the configuration of `muchado ci`. */
 
 import { existsSync } from "node:fs";
 import { dirname, extname } from "node:path";
@@ -12,17 +12,17 @@ import { explaining, openExports } from "../targets/model-file.ts";
 
 export interface ConfigFile {
   readonly config: Config;
-  /** Its path; where there is none, the one that it could have. */
+  /** Its path, or a default one if there is no file. */
   readonly path: string;
-  /** From which its files are found. */
+  /** The folder that its paths are relative to. */
   readonly folder: string;
-  /** Where a part of it stands: `muchado.config.json:4:15: runs[2].target`. */
+  /** The position of a field, for messages: `muchado.config.json:4:15: runs[2].target`. */
   place(path: readonly (string | number)[]): string;
 }
 
 const STANDARD_NAMES = ["ts", "mts", "js", "mjs", "json"].map((extension) => `muchado.config.${extension}`);
 
-/** What a file says, and where. */
+/** The value in a file, and a way to locate its fields. */
 interface Source {
   readonly value: unknown;
   locate(path: readonly string[]): string;
@@ -77,7 +77,7 @@ async function readSource(path: string): Promise<Source> {
 
 const DEEPEST = 20;
 
-/** A copy in which fields that are not set are not there.  @throws RangeError if it has no end */
+/** A deep copy without `undefined` fields.  @throws RangeError if it is cyclic or too deep */
 function plain(value: unknown, depth = 0): unknown {
   if (depth > DEEPEST) throw new RangeError(`nested deeper than ${DEEPEST}; does it contain itself?`);
   if (Array.isArray(value)) return value.map((item) => plain(item, depth + 1));

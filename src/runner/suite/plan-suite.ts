@@ -1,4 +1,4 @@
-/** Everything that a configuration asks for, built and validated before the first search starts. */
+/** Plans the runs, logs and mutants of a configuration. All are built and validated before the first search starts. */
 
 import { posix } from "node:path";
 import type { Budget, ConfiguredMutant, ConfiguredRun } from "../../gate/config.ts";
@@ -10,7 +10,7 @@ import { didYouMean } from "../../schema/plain/suggestion.ts";
 import { REDUCTIONS } from "../../verdict/run.ts";
 import { type PlannedLog, planConfiguredLog } from "../logs/planned-logs.ts";
 import { type PlannedRun, planRun, type RunOptions } from "../plan/plan.ts";
-import { chosenMutants, type PlannedMutant, planPlaces } from "../plan/planned-mutants.ts";
+import { chosenMutants, type PlannedMutant, planMutantRuns } from "../plan/planned-mutants.ts";
 import { UsageError } from "../process/usage-error.ts";
 import { findTargets, pinnedSuite, targetOf } from "../targets/targets.ts";
 import { bytesOf } from "./budget.ts";
@@ -20,7 +20,7 @@ export interface SuiteRun {
   readonly plan: PlannedRun;
   readonly demands: GateRequirements;
   readonly budget: Budget;
-  /** What the target is called in its certificate. */
+  /** The target's name in its certificate. */
   readonly certifiedAs: string;
 }
 
@@ -40,7 +40,7 @@ export function runsIn({ runs, mutants }: Suite): { readonly plan: PlannedRun; r
   return [...runs, ...mutants.flatMap(({ plans, budget }) => plans.map(({ plan }) => ({ plan, budget })))];
 }
 
-/** @throws UsageError with the place in the configuration of what there is not. */
+/** @throws UsageError with the position of the mistake in the configuration. */
 export async function planSuite(file: ConfigFile, loadCatalog: LoadCatalog): Promise<Suite> {
   const { config, place } = file;
   await locating(place(["budget"]), () => bytesOf(config.budget?.memory));
@@ -108,13 +108,13 @@ async function planConfigured(
   });
 }
 
-/** The instance of a model that is there to show something else than it says. */
+/** Overrides the verdict that the instance's model expects. */
 function expecting(instance: Instance, expected: "holds" | "violated"): Instance {
   const { expected: _, ...model } = instance.model;
   return { ...instance, model: expected === "holds" ? model : { ...model, expected } };
 }
 
-/** @throws UsageError for a name that nothing has whose occurrences are counted. */
+/** @throws UsageError for a name that is no action, fault, event or witness of the run. */
 function checkNames({ target, instance, properties }: PlannedRun, names: readonly string[]): void {
   const known = [
     ...instance.transitions.map(({ name }) => name),
@@ -148,17 +148,17 @@ async function planMutant(
   if (isKnown && !isElsewhere) return planAll(known, budget);
   const targets = isKnown ? known.map(targetOf) : await findTargets(name, loadCatalog, { folder });
   return targets.map((target) => ({
-    ...planPlaces(target, { of: target.name, model: target.model, at }, optionsOf({}, budget)),
+    ...planMutantRuns(target, { of: target.name, model: target.model, at }, optionsOf({}, budget)),
     budget,
   }));
 }
 
 function planAll(mutants: readonly CatalogEntry[], budget: Budget): SuiteMutant[] {
   const options = optionsOf({}, budget);
-  return mutants.map((entry) => ({ ...planPlaces(targetOf(entry), entry.mutant!, options), budget }));
+  return mutants.map((entry) => ({ ...planMutantRuns(targetOf(entry), entry.mutant!, options), budget }));
 }
 
-/** What a run is told, its budget as it would be typed. */
+/** The options of a configured run. Its budget becomes flags of the command that repeats it. */
 function optionsOf(
   {
     bounds = {},

@@ -9,28 +9,29 @@ import { modelDigest } from "../targets/model-digest.ts";
 import { runsIn, type Suite } from "./plan-suite.ts";
 import { runWithinBudget } from "./run-within-budget.ts";
 import { inPart, type Part, writePart } from "./suite-parts.ts";
-import type { SuiteObserver, SuiteSettings } from "./suite-settings.ts";
+import type { SuiteListener, SuiteSettings } from "./suite-settings.ts";
 import { budgetOptions } from "./suite-settings.ts";
 
 /**
- * Runs a part and writes what it came to. Gates are judged where all parts are put together.
- * @returns the exit code of its own runs, mutants left aside  @throws UsageError if the part cannot be written
+ * Runs a part and writes its results. The gates are applied when the parts are merged.
+ * @returns the exit code of its own runs, without the mutants
+ * @throws UsageError if the part cannot be written
  */
 export async function runPart(
   suite: Suite,
   part: Part,
   settings: SuiteSettings,
-  observer: SuiteObserver,
+  listener: SuiteListener,
 ): Promise<number> {
   const { parts } = settings;
   const all = runsIn(suite);
   const digests = await digestsOf(suite);
   const runs: Run[] = [];
-  for await (const run of runWithinBudget(inPart(all, part), budgetOptions(settings, observer))) {
+  for await (const run of runWithinBudget(inPart(all, part), budgetOptions(settings, listener))) {
     runs.push(run);
-    observer.onRun(run, []);
+    listener.onRun(run, []);
   }
-  if (observer.signal.aborted) return INTERRUPTED;
+  if (listener.signal.aborted) return INTERRUPTED;
   remark(
     `wrote ${writePart(parts, part, digests, runs)}; \`muchado ci --merge ${parts}\` judges all parts together`,
   );
@@ -41,7 +42,7 @@ export async function runPart(
   return exitCodeOf(runs.filter((_, i) => !isMutant[i]));
 }
 
-/** A digest of each run of a suite: of its model's code, what is expected of it, and how and by which version it is searched. */
+/** A digest of each run of a suite. It covers the model's code, the expected verdict, the settings and the version. */
 export function digestsOf(suite: Suite): Promise<string[]> {
   const { version } = readTool();
   return Promise.all(

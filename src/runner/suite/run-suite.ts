@@ -1,6 +1,6 @@
 /** Runs a suite, as `muchado ci` does: its searches, logs and mutants, each through its gates. */
 
-import { unlessBrokenOff } from "../../explore/paths/breakable.ts";
+import { unlessInterrupted } from "../../explore/paths/interruptible.ts";
 import type { Certificate } from "../../gate/certificate.ts";
 import { certify } from "../../gate/certificate.ts";
 import type { GateFailure } from "../../gate/gates.ts";
@@ -29,7 +29,7 @@ import { digestsOf } from "./run-part.ts";
 import { runWithinBudget } from "./run-within-budget.ts";
 import { fileOf, fromRoot, placesOfActions } from "./source-places.ts";
 import { readParts } from "./suite-parts.ts";
-import type { SuiteObserver, SuiteSettings } from "./suite-settings.ts";
+import type { SuiteListener, SuiteSettings } from "./suite-settings.ts";
 import { budgetOptions } from "./suite-settings.ts";
 
 export interface SuiteResults {
@@ -41,16 +41,16 @@ export interface SuiteResults {
 export async function runSuite(
   suite: Suite,
   settings: SuiteSettings,
-  observer: SuiteObserver,
+  listener: SuiteListener,
 ): Promise<SuiteResults> {
-  const { signal, display } = observer;
+  const { signal, display } = listener;
   const recalled = await recall(suite.runs, settings, signal);
   const due = suite.runs.filter((_, i) => recalled[i]!.run === undefined);
   const clock = startClock({ maxSeconds: settings.file.config.budget?.seconds });
   const ending = AbortSignal.any([signal, clock.signal]);
   const searches = settings.isMerging
     ? readParts(settings.parts, await digestsOf(suite)).values()
-    : runWithinBudget(runsIn({ ...suite, runs: due }), budgetOptions(settings, observer));
+    : runWithinBudget(runsIn({ ...suite, runs: due }), budgetOptions(settings, listener));
   const next = async (): Promise<Run> => (await searches.next()).value!;
 
   const gated: Gated[] = [];
@@ -61,11 +61,11 @@ export async function runSuite(
     gated.push(one);
     sources.push(source);
     failures.push(...own);
-    observer.onRun(one.run, own);
+    listener.onRun(one.run, own);
   };
   for (const [i, entry] of suite.runs.entries()) {
     const { run, digest } = recalled[i]!;
-    const one = await gateSearch(entry, { run: run ?? (await next()), digest }, settings, observer);
+    const one = await gateSearch(entry, { run: run ?? (await next()), digest }, settings, listener);
     add(one, await sourceOf(entry.plan, one.run, ending));
   }
   for (const log of suite.logs) {
@@ -81,7 +81,7 @@ export async function runSuite(
     failures.push(
       ...unexpectedResults(tried).map((message): GateFailure => ({ gate: "mutants", run: null, message })),
     );
-    observer.onMutant(tried);
+    listener.onMutant(tried);
   }
   clock.stop();
 
@@ -110,11 +110,11 @@ async function gateSearch(
   { plan, budget, demands, certifiedAs }: Suite["runs"][number],
   searched: Recalled & { readonly run: Run },
   settings: SuiteSettings,
-  observer: SuiteObserver,
+  listener: SuiteListener,
 ): Promise<Gated> {
   const { certificates, isCertifying } = settings;
   const standing = isCertifying ? undefined : certificates?.of(certifiedRunOf(plan, certifiedAs));
-  const digest = searched.digest ?? (await digestOf(plan, observer.signal, standing));
+  const digest = searched.digest ?? (await digestOf(plan, listener.signal, standing));
   const gate = (result: Run): Gated => {
     const { run, failures } = applyGates(result, demands);
     const bare =
@@ -132,7 +132,7 @@ async function gateSearch(
   if (earlier === undefined) return gated;
   const { value } = await runWithinBudget(
     [{ plan: earlier, budget }],
-    budgetOptions(settings, observer),
+    budgetOptions(settings, listener),
   ).next();
   const again = gate(value as Run);
   return again.failures.length === 0 ? again : gated;
@@ -144,14 +144,14 @@ function hasOtherFigures({ failures, certificate }: Gated, { certificates }: Sui
   return failures.some(({ gate }) => gate === "counts" || (gate === "certificate" && isOfModel));
 }
 
-/** Where a run's model stands, and its counterexamples, if there is something to point at. */
+/** The source positions of a run's model and its counterexamples, for reports. */
 async function sourceOf(plan: PlannedRun, run: Run, signal: AbortSignal): Promise<RunSource> {
   const violations = findingsOf(run.properties).filter(({ verdict }) => verdict === "violated");
   const origin = { tool: readTool(), target: run.target, repeat: run.repeat };
   const patience = withGrace(signal);
   const traces: TraceDocument[] = [];
   for (const finding of violations) {
-    const trace = await unlessBrokenOff(documenting(plan.instance, finding, origin), patience);
+    const trace = await unlessInterrupted(documenting(plan.instance, finding, origin), patience);
     if (trace !== undefined) traces.push(trace);
   }
   return { file: fileOf(plan), actions: violations.length > 0 ? placesOfActions(plan.instance) : {}, traces };

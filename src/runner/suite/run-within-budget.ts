@@ -7,7 +7,7 @@ import { callSeconds } from "../process/call-limit.ts";
 import { carryOut, notBegun } from "../run/carry-out.ts";
 import type { ProgressDisplay } from "../run/progress.ts";
 import { type Job, schedule } from "../run/scheduler.ts";
-import { Spending } from "./budget.ts";
+import { BudgetTracker } from "./budget.ts";
 
 export interface BudgetedRun {
   readonly plan: PlannedRun;
@@ -16,37 +16,37 @@ export interface BudgetedRun {
 
 export interface BudgetOptions {
   readonly workers: number;
-  /** For everything together. */
+  /** The budget of all runs together. */
   readonly budget: Budget;
   readonly display: ProgressDisplay;
-  /** Its abort is an interrupt. */
+  /** Aborted by an interrupt. */
   readonly signal: AbortSignal;
 }
 
-/** Answers all runs in their order; one for which nothing is left is inconclusive without having begun. */
+/** Yields the results in order. A run for which no budget is left does not begin, and is inconclusive. */
 export async function* runWithinBudget(
   runs: readonly BudgetedRun[],
   { workers, budget: whole, display, signal }: BudgetOptions,
 ): AsyncGenerator<Run, void, undefined> {
-  const spending = new Spending(whole);
+  const tracker = new BudgetTracker(whole);
   const jobs = runs.map(
     ({ plan, budget }): Job => ({
       plan,
       async carryOut(resources) {
-        const { exhausted } = spending;
+        const { exhausted } = tracker;
         if (exhausted !== undefined) return notBegun(plan, exhausted, workers);
-        const options = { workers, limits: spending.limits(budget), stepSeconds: callSeconds() };
+        const options = { workers, limits: tracker.limits(budget), stepSeconds: callSeconds() };
         const run = await carryOut(plan, options, resources);
-        spending.add(run);
+        tracker.add(run);
         return run;
       },
     }),
   );
-  // What is left for one is known when those before it are done; and beside others, it takes longer.
+  // A run's remaining budget is known only after the earlier runs, and parallel runs would slow it down.
   const isSequential =
     whole.states !== undefined ||
     [whole, ...runs.map(({ budget }) => budget)].some(({ seconds }) => seconds !== undefined);
-  const { maxBytes } = spending.limits({});
+  const { maxBytes } = tracker.limits({});
   let begun = 0;
   for await (const run of schedule(jobs, { workers, isSequential, maxBytes, signal, display })) {
     begun++;

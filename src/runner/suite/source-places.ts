@@ -1,4 +1,4 @@
-/** Where the bodies of a model's actions stand in its source. */
+/** Finds the source positions of a model and its actions, for the annotations of CI reports. */
 
 import { existsSync, readFileSync } from "node:fs";
 import { Session } from "node:inspector";
@@ -19,12 +19,12 @@ export function fileOf({ file, origin }: PlannedRun): string | undefined {
   return fromRoot(isMapped ? originalFile(entry.originalSource, script) : script);
 }
 
-/** A name under which the engine's inspector finds a function; it is there only while it is asked for. */
+/** A temporary global through which V8's inspector reaches a function. */
 const HOOK = "__muchadoFunction";
 
 /**
- * For each action and fault, where its body is written, as far as the engine and source maps tell. Only files of the
- * repository are named, since reports are read beside them.
+ * The position of each action's and fault's body, as far as V8 and source maps know it. Only files in the repository
+ * are named, since reports point into it.
  */
 export function placesOfActions({ model, bounds }: Instance): { readonly [action: string]: Place } {
   const { actions, faults } = model.system(bounds);
@@ -71,7 +71,7 @@ function locationOf(session: Session, body: unknown): Location | undefined {
   return location;
 }
 
-/** A place in a script as one in the file that it was made from. */
+/** Maps a position in a script to its original source. */
 function sourcePlace(url: string | undefined, line: number, column: number): Place | undefined {
   if (url === undefined || !url.startsWith("file:")) return undefined;
   const script = fileURLToPath(url);
@@ -91,8 +91,8 @@ function originalFile(source: string, script: string): string {
 }
 
 /**
- * The path of a file from the root of the repository that the working directory is in, or from that where it is in none, with
- * `/` between folders; nothing for a file that is elsewhere, or of an installed package.
+ * The path of a file from the repository's root, with `/` between folders. Outside a repository, the root is the
+ * working directory. `undefined` for a file outside the root or in an installed package.
  */
 export function fromRoot(file: string): string | undefined {
   const path = relative(rootAbove(process.cwd()), resolve(file));
@@ -102,7 +102,7 @@ export function fromRoot(file: string): string | undefined {
 }
 
 function rootAbove(folder: string): string {
-  // A file instead of a folder stands in further work trees and in submodules.
+  // In linked work trees and submodules, `.git` is a file.
   for (let at = folder; ; at = dirname(at)) {
     if (existsSync(join(at, ".git"))) return at;
     if (dirname(at) === at) return folder;

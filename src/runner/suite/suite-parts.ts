@@ -1,11 +1,11 @@
-/** Parts of a suite that were run on different machines: one JSON file each, judged together in the end. */
+/** Splits a suite into parts for different machines, and writes and merges their results, one JSON file each. */
 
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { jsonText } from "../../schema/plain/json-text.ts";
 import type { Run } from "../../verdict/run.ts";
+import { writeAtomically } from "../files/atomic-write.ts";
 import { makeFolder } from "../files/make-folder.ts";
-import { writeWhole } from "../files/whole-file.ts";
 import { UsageError } from "../process/usage-error.ts";
 
 /** Which of how many parts: `2/5`. */
@@ -14,11 +14,11 @@ export interface Part {
   readonly of: number;
 }
 
-/** What stands in the file of a part. */
+/** The contents of a part's file. */
 interface PartFile extends Part {
   readonly kind: "muchado suite part";
   readonly version: 1;
-  /** Says by their digests which runs the whole suite has, so that only parts of one suite are put together. */
+  /** The digests of all runs of the suite, so that only parts of the same suite are merged. */
   readonly suite: readonly string[];
   /** The runs of this part, in the order of the suite. */
   readonly runs: readonly Run[];
@@ -32,7 +32,7 @@ export function partOf(text: string): Part {
   return { number, of };
 }
 
-/** Those of the suite's runs that belong to a part: every `of`-th, so that neighbours, which often take as long, are shared out. */
+/** The runs of a part: every `of`-th, which spreads out neighbours, since those often take equally long. */
 export function inPart<T>(all: readonly T[], { number, of }: Part): T[] {
   return all.filter((_, i) => i % of === number - 1);
 }
@@ -48,14 +48,14 @@ export function writePart(
   const file: PartFile = { kind: "muchado suite part", version: 1, ...part, suite, runs };
   try {
     makeFolder(folder);
-    writeWhole(path, jsonText(file));
+    writeAtomically(path, jsonText(file));
   } catch (error) {
     throw new UsageError(`${path}: it cannot be written (${(error as Error).message})`);
   }
   return path;
 }
 
-/** The runs of a whole suite from the files of all its parts, in its order.  @throws UsageError where one is missing or of another suite */
+/** Merges the results of all parts, in the suite's order.  @throws UsageError if a part is missing or of another suite */
 export function readParts(folder: string, suite: readonly string[]): Run[] {
   const parts = filesIn(folder).map((path) => ({ path, ...read(path) }));
   const [first] = parts;
@@ -83,7 +83,7 @@ export function readParts(folder: string, suite: readonly string[]): Run[] {
     );
   const absent = suite.findIndex((_, i) => runs[i] === undefined);
   if (absent >= 0)
-    throw new UsageError(`${folder}: part ${(absent % of) + 1}/${of} has no answer for each of its runs`);
+    throw new UsageError(`${folder}: part ${(absent % of) + 1}/${of} lacks the results of some of its runs`);
   return runs;
 }
 

@@ -22,7 +22,7 @@ export interface SuiteSettings {
   readonly workers: number;
 }
 
-export interface SuiteObserver {
+export interface SuiteListener {
   readonly display: ProgressDisplay;
   /** Aborted by an interrupt. */
   readonly signal: AbortSignal;
@@ -34,7 +34,7 @@ export interface SuiteObserver {
 /** The options for the searches of a suite. */
 export function budgetOptions(
   { file, workers }: SuiteSettings,
-  { display, signal }: SuiteObserver,
+  { display, signal }: SuiteListener,
 ): BudgetOptions {
   return { workers, display, signal, budget: file.config.budget ?? {} };
 }

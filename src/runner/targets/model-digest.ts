@@ -1,4 +1,4 @@
-/** A digest of the code of a model, so that neither a checkpoint nor a certificate is taken for that of another one. */
+/** Computes the digest of a model's code, which ties checkpoints and certificates to that model. */
 
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
@@ -36,12 +36,12 @@ const CURRENT: Scheme = { coversWorkspace: true, coversRules: true };
 
 const codes = new Map<string, Promise<Code>>();
 
-/** Has files be read again, for a process that outlives what is in them. */
+/** Clears the cache, for a process during whose life the files may change. */
 export function forgetCode(): void {
   codes.clear();
 }
 
-/** Starts what digests are made with, as long as that can be done: a process that has searched may have too much memory reserved. */
+/** Starts the bundler early: after a search, this process may have reserved too much memory to start another one. */
 export async function prepareDigests(): Promise<void> {
   const { transform } = await import("esbuild");
   await transform("");
@@ -57,9 +57,9 @@ export async function modelDigest(origin: ModelReference, { root }: Instance): P
 }
 
 /**
- * SHA-256, in hexadecimal, of the module of a model with everything that imports, and what the module is
- * told; the same whatever folder it is in and however it is spaced and commented. The engine is left out, installed packages count
- * by name and version, and what a module reads from files while it runs is not seen.
+ * SHA-256, in hexadecimal, of a model's module, its imports and its argument. It does not depend on folders, spacing or
+ * comments. It omits the engine and the files that the module reads at run time. Installed packages count by name and
+ * version.
  */
 export async function moduleDigest(
   { module, export: name, argument }: ModelReference,
@@ -119,13 +119,13 @@ export async function filesCovered({ module }: ModelReference, scheme = CURRENT)
 export const isTheorem = (argument: unknown): argument is TheoremSource =>
   typeof argument === "object" && argument !== null && "program" in argument;
 
-/** What a module is told, where references to other modules say what is in those rather than where they are. */
+/** Makes a module's argument independent of paths: references to other modules become their digests. */
 async function portable(argument: unknown, scheme: Scheme): Promise<unknown> {
   if (typeof argument !== "object" || argument === null) return argument;
   if ("module" in argument && "export" in argument) return moduleDigest(argument as ModelReference, scheme);
   if (isTheorem(argument)) {
     const { program, name, over } = argument;
-    // What a version of the engine found that let no pull skip a time is of another model.
+    // Results of an engine whose pulls could not skip times belong to a different model.
     const rules =
       scheme.coversRules && compileNamed(checkProgram(program).typed, name).canSkipTimes
         ? ["pulls may skip times"]

@@ -1,4 +1,4 @@
-/** Model files: TypeScript or JavaScript modules anywhere on disk that export models, or specifications of histories. */
+/** Bundles and loads the TypeScript or JavaScript files that export models, specifications, mappings or configurations. */
 
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
@@ -13,7 +13,7 @@ import type { ModelReference } from "../../model/load.ts";
 import type { Bound, Model } from "../../model/model.ts";
 import { locate, nearest } from "../../model/stack.ts";
 import { thrownText } from "../../model/thrown.ts";
-import { attend, type Task } from "../process/main-thread-watch.ts";
+import { type Task, withWatchdog } from "../process/main-thread-watchdog.ts";
 import { engineFiles, engineNameOf } from "../process/tool.ts";
 import { UsageError } from "../process/usage-error.ts";
 
@@ -50,7 +50,7 @@ async function openBundle(path: string, module: string, seconds: number): Promis
   return { module, exports };
 }
 
-/** All models that the module at `path` exports, which has some seconds to load.  @throws UsageError */
+/** All models that the module at `path` exports. Loading may take up to `seconds`.  @throws UsageError */
 export async function openModule(path: string, seconds = STEP_SECONDS): Promise<FoundModel[]> {
   const opened = await openBundle(path, await bundle(path, true), seconds);
   return explaining(path, () => modelsIn(path, opened));
@@ -75,7 +75,7 @@ type Exports = { readonly [name: string]: unknown };
 
 async function load(module: string, task: Task): Promise<Exports> {
   const { path, lack, seconds } = task;
-  const loading = explaining(path, () => attend(task, () => import(module) as Promise<Exports>));
+  const loading = explaining(path, () => withWatchdog(task, () => import(module) as Promise<Exports>));
   const ended = new AbortController();
   const late = wait(seconds * 1000, undefined, { signal: ended.signal }).then(() => {
     throw new UsageError(`${path}: ${lack} within ${seconds} s; does it wait for what never happens?`);
@@ -83,7 +83,7 @@ async function load(module: string, task: Task): Promise<Exports> {
   return Promise.race([loading, late]).finally(() => ended.abort());
 }
 
-/** Does something with what the file at `path` says, which may throw anything at any time.  @throws UsageError */
+/** Calls `read`, which runs code of the file at `path`, and reports what it throws with its position.  @throws UsageError */
 export async function explaining<T>(path: string, read: () => T | Promise<T>): Promise<T> {
   try {
     return await read();
@@ -98,7 +98,7 @@ function isModelLike(value: unknown): boolean {
   return typeof value === "object" && value !== null && typeof (value as Model).system === "function";
 }
 
-/** What is missing in a model that was not written through the types; nothing if it is whole. */
+/** Validates a model that may have bypassed the types.  @returns what is wrong, if anything */
 function problem({ name, about, bounds }: Model): string | undefined {
   if (typeof name !== "string" || typeof about !== "string")
     return "a model has a `name` and says what it is `about`";
@@ -191,7 +191,10 @@ async function bundle(path: string, hasProbes: boolean): Promise<string> {
   return pathToFileURL(outfile).href;
 }
 
-/** Collects the files of a bundle, also of one that fails, and those that it looks for: they may be saved yet. */
+/**
+ * Collects the files of a bundle, even if it fails, and the missing ones that it looks for: the user may still create
+ * them.
+ */
 const noting = (files: Set<string>): Plugin => ({
   name: "noting",
   setup(build) {
@@ -227,7 +230,7 @@ const engine: Plugin = {
   },
 };
 
-/** A module that asks where it is, to read what lies beside it, is told the file that its author wrote. */
+/** Makes `import.meta.url` and its relatives name the original file, so that a module finds the files beside it. */
 const ownPlaces: Plugin = {
   name: "own-places",
   setup(build) {
@@ -255,7 +258,7 @@ const ownPlaces: Plugin = {
   },
 };
 
-/** Leaves installed packages where they are and imports them from there, but for JSON, which not every Node imports. */
+/** Keeps installed packages out of the bundle, except JSON files, which not every Node can import. */
 const installedPackages: Plugin = {
   name: "installed-packages",
   setup(build) {

@@ -4,7 +4,7 @@ import { existsSync, type FSWatcher, watch as watchFolder } from "node:fs";
 import { dirname, join } from "node:path";
 
 export class SourceWatcher {
-  /** The targets that have no answer for their files as they are now. */
+  /** The targets that have not been checked since their files last changed. */
   readonly due: Set<string>;
   readonly #targets: readonly string[];
   readonly #filesOf: (target: string) => readonly string[];
@@ -24,7 +24,7 @@ export class SourceWatcher {
     return this.#saved.signal;
   }
 
-  /** Watches what has become known since: only reading a target tells what it imports. */
+  /** Starts to watch newly known files: a target's imports are known only after it is loaded. */
   update(): void {
     for (const folder of this.#targets.flatMap(this.#filesOf).map(dirname)) {
       if (this.#folders.has(folder) || !existsSync(folder)) continue;

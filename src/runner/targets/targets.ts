@@ -1,4 +1,4 @@
-/** From what a person calls a model to the model: a name of the catalog, or a file. */
+/** Resolves the name of a target, which is an entry of the catalog or a file, to its models. */
 
 import { existsSync } from "node:fs";
 import { extname, resolve } from "node:path";
@@ -12,7 +12,7 @@ import { ProgramError, UsageError } from "../process/usage-error.ts";
 import { type FoundModel, noteSources, openModule } from "./model-file.ts";
 
 export interface Target {
-  /** What it is called on the command line. */
+  /** Its name on the command line. */
   readonly name: string;
   readonly model: Model;
   readonly reference: ModelReference;
@@ -37,7 +37,7 @@ const openers: { readonly [extension: string]: Opener } = {
   async ".ado"(path, loadCatalog) {
     const { formatErrors, protocolsOf, theoremsOf } = await import("../../language/load.ts");
     const source = readText(path);
-    // Also those that are not there: they may be saved yet.
+    // This includes missing files: the user may still create them.
     const imported = new Set<string>();
     const texts = new Map<string, string>();
     const readImported = (file: string): string => {
@@ -71,8 +71,8 @@ export function targetOf({ model, reference }: CatalogEntry): Target {
 }
 
 /**
- * The targets that `name` means: one of the catalog, or all models of a file, which is found from `folder` and has some
- * seconds to load.
+ * Resolves `name` to one model of the catalog, or to the models of a file. The file is relative to `folder`, and may
+ * take `stepSeconds` to load.
  * @throws UsageError if nothing has that name, or the file cannot be read.
  */
 export async function findTargets(
@@ -90,7 +90,7 @@ export async function findTargets(
   const entry = catalog.find(({ model }) => model.name === name);
   if (entry !== undefined) {
     const { mutant } = entry;
-    // A mutant is asked for to be caught: unless bounds are given, at those at which it is.
+    // By default, a mutant runs at the bounds at which it is caught.
     return [{ ...targetOf(entry), ...(mutant !== undefined && { pinned: mutant.at }) }];
   }
   throw new UsageError(unknown(name, catalog));

@@ -11,7 +11,7 @@ import { temporaryFile } from "./model-file.ts";
 
 const MANIFEST = "typescript/package.json";
 const MOST_SHOWN = 10;
-/** The compiler is given up after this time. */
+/** The time limit for the compiler. */
 const MOST_MILLISECONDS = 30_000;
 /** Errors about what is installed and configured, such as the types of Node: only the project's own settings can decide those. */
 const OF_SETTINGS = /^TS(2304|2307|2578|2580|2591|2688|2882|7016):|'ImportMeta'/;

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { explore } from "../../explore/explore.ts";
-import { BrokenOff, finishUnless } from "../../explore/paths/breakable.ts";
+import { finishUnless, Interrupted } from "../../explore/paths/interruptible.ts";
 import { longWay } from "../../explore/test/fixtures/long-way.ts";
 import { instantiate } from "../../model/instance.ts";
 import { judge, judging } from "../judge.ts";
@@ -38,7 +38,7 @@ describe("a way of thousands of steps", () => {
       const work = judging(instance, explored, circumstances);
       let next = work.next();
       for (let i = 0; i < begun; i++) next = work.next();
-      while (!next.done) next = work.throw(new BrokenOff(reason));
+      while (!next.done) next = work.throw(new Interrupted(reason));
       expect(next.value).toMatchObject({ verdict: "violated", limit, failure: null });
       expect(next.value.properties).toMatchObject([
         { verdict: "violated", why: "it came to its end", trace: null, missingSteps: 40 },

@@ -150,9 +150,7 @@ describe.concurrent("certificates", () => {
     expect(missing.stdout).toMatch(
       /gate certificate: there is no certificate in results\/certificates; .*--certify/,
     );
-    expect(missing.stdout).toMatch(
-      /gate certificate: results.* is of no run that the configuration asks for/,
-    );
+    expect(missing.stdout).toMatch(/gate certificate: results.* belongs to no run of the configuration/);
     expect(missing.exitCode).toBe(3);
   });
 
@@ -167,11 +165,11 @@ describe.concurrent("certificates", () => {
     const reduced = await ciOf("symmetry");
     expect(reduced.exitCode).toBe(3);
     expect(reduced.stdout).toContain("gate certificate: there is no certificate in kept; ");
-    expect(reduced.stdout).toContain("gate certificate: kept/small.ts-top=3.json is of no run that");
+    expect(reduced.stdout).toContain("gate certificate: kept/small.ts-top=3.json belongs to no run");
     await ciOf("symmetry", "--certify");
     const kept = readFileSync(join(cwd, "kept/small.ts-top=3-symmetry.json"), "utf8");
     expect(JSON.parse(kept)).toMatchObject({ states: 10, reductions: ["symmetry"] });
-    expect((await ciOf("none")).stdout).toContain("top=3-symmetry.json is of no run that");
+    expect((await ciOf("none")).stdout).toContain("top=3-symmetry.json belongs to no run");
   });
 
   test("are never written of a run that is violated, cut or vacuous", async () => {

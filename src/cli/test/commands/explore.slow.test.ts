@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { writeWhole } from "../../../runner/files/whole-file.ts";
+import { writeAtomically } from "../../../runner/files/atomic-write.ts";
 import { documentsOf, pinging } from "../../../trace/test/fixtures/documents.ts";
 import { encodeTrace } from "../../../trace/trace-bytes.ts";
 import { counting, folder, muchado } from "../fixtures/command.ts";
@@ -36,7 +36,7 @@ describe("muchado explore", () => {
   test("says in a line what is wrong with what was typed", async () => {
     const cwd = folder({ "model.ts": counting() });
     const trace = encodeTrace(documentsOf(pinging).get("endless")!, "msgpack");
-    writeWhole(join(cwd, "other.trace"), trace);
+    writeAtomically(join(cwd, "other.trace"), trace);
     const lines: [string[], RegExp][] = [
       [[], /say which model to explore/],
       [["model.ts", "--port", "70000"], /--port: "70000" is not a whole number from 0 to 65535/],

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { writeWhole } from "../../../runner/files/whole-file.ts";
+import { writeAtomically } from "../../../runner/files/atomic-write.ts";
 import { documentsOf, pinging } from "../../../trace/test/fixtures/documents.ts";
 import { encodeTrace } from "../../../trace/trace-bytes.ts";
 import { counting, folder, muchado } from "../fixtures/command.ts";
@@ -9,7 +9,7 @@ import { counting, folder, muchado } from "../fixtures/command.ts";
 describe("--html", () => {
   test("writes one page for a trace file", async () => {
     const cwd = folder();
-    writeWhole(join(cwd, "it.trace"), encodeTrace(documentsOf(pinging).get("endless")!, "msgpack"));
+    writeAtomically(join(cwd, "it.trace"), encodeTrace(documentsOf(pinging).get("endless")!, "msgpack"));
     const { exitCode, stdout, stderr } = await muchado(["show", "it.trace", "--html", "it.html"], { cwd });
     expect([exitCode, stdout, stderr]).toEqual([0, "", ""]);
     const page = readFileSync(join(cwd, "it.html"), "utf8");

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { describe, expect, test } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 import type { CatalogEntry } from "../../../model/catalog.ts";
 import { model, system } from "../../../model/model.ts";
 import { type PlannedRun, planRuns } from "../../../runner/plan/plan.ts";
@@ -76,7 +76,12 @@ theorem t: always C n == 0 given clients = 1, each get(), times = 1;\n`;
       file,
       `ADO C { shared n : int := 0; method add(x) { this.n := this.n + x; } }\n${same}${other}`,
     );
+    const stderr = vi.spyOn(process.stderr, "write").mockReturnValue(true);
+    onTestFinished(() => stderr.mockRestore());
     const runs = await plan(file, "--reduce", "symmetry");
+    expect(stderr).toHaveBeenCalledWith(
+      expect.stringContaining("different calls; it is searched without the reduction"),
+    );
     expect(runs.map(({ groups }) => groups.length)).toEqual([1, 0]);
     expect(runs.map(({ repeat }) => repeat.includes("--reduce"))).toEqual([true, false]);
     await expect(plan(`${file}:other`, "--reduce", "symmetry")).rejects.toThrow(

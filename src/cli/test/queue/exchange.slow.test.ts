@@ -9,7 +9,7 @@ describeWithRedis("an exchange", () => {
     const server = { connectOnce: () => new Redis(redis.url, { retryStrategy: () => null }) };
     const [leading, joining] = [new Exchange(server, "0", 1), new Exchange(server, "0", 1)];
     const coordinator = await leading.coordinate();
-    const { link } = (await joining.takeSeat())!;
+    const { link } = (await joining.claimPartition())!;
     // These are more than an inbox takes before its senders wait.
     const sends = Array.from({ length: 100 }, () =>
       link.send(0, { kind: "piece", piece: new Int32Array(2) }),

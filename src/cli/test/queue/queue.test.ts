@@ -39,7 +39,7 @@ describe("a worker", () => {
   test.each([
     ["another model", {}, /two-phase-commit is not the model of the simulation/],
     ["another version", { version: "0.0.1" }, /has version .*, and the simulation 0\.0\.1/],
-    ["a strategy that there is not", { strategy: "none" as never }, /not told in full/],
+    ["a strategy that there is not", { strategy: "none" as never }, /announcement .* is incomplete/],
     ["a file above its folder", { target: "../model.ts" }, /outside of the worker's folder/],
     [
       "checkpoints above its folder",

@@ -3,9 +3,9 @@
 import { exploreBriefly } from "../../../explore/explore-briefly.ts";
 import type { Engine } from "./engine.ts";
 
-export const searchBriefly: Engine = ({ plan, settings, hasMoment }, options) => {
+export const searchBriefly: Engine = ({ plan, settings, hasTimeForBriefSearch }, options) => {
   const { canBeBrief = true, limits, checkpoints } = settings;
-  if (!canBeBrief || !hasMoment) return undefined;
+  if (!canBeBrief || !hasTimeForBriefSearch) return undefined;
   const canWait = limits.maxSeconds === undefined && checkpoints === undefined;
   const found = exploreBriefly(plan.instance, options, canWait);
   // A run with checkpoints needs the workers. The brief search has still shown how the bodies use their drafts.

@@ -6,12 +6,12 @@
 import { once } from "node:events";
 import { setImmediate } from "node:timers/promises";
 
-/** A generator that yields wherever it may be interrupted. To interrupt it, {@link BrokenOff} is thrown into it. */
-export type Breakable<T> = Generator<void, T, void>;
+/** A generator that yields wherever it may be interrupted. To interrupt it, {@link Interrupted} is thrown into it. */
+export type Interruptible<T> = Generator<void, T, void>;
 
 /** Thrown into work that must end, because of the time limit or an interrupt. */
-export class BrokenOff extends Error {
-  override readonly name = "BrokenOff";
+export class Interrupted extends Error {
+  override readonly name = "Interrupted";
   readonly limit: "time" | "interrupted";
 
   /** @param reason of a signal: `"time"` is the time limit, anything else an interrupt. */
@@ -25,7 +25,7 @@ export class BrokenOff extends Error {
 const SLICE_MILLISECONDS = 30;
 
 /** Runs the work to its end without interruption. */
-export function finish<T>(work: Breakable<T>): T {
+export function finish<T>(work: Interruptible<T>): T {
   for (;;) {
     const { done, value } = work.next();
     if (done) return value as T;
@@ -33,11 +33,11 @@ export function finish<T>(work: Breakable<T>): T {
 }
 
 /**
- * Runs the work, and lets the event loop run in between. Once `signal` is aborted, {@link BrokenOff} is thrown into the
+ * Runs the work, and lets the event loop run in between. Once `signal` is aborted, {@link Interrupted} is thrown into the
  * work at each yield. The work may catch it and return a partial result.
- * @throws BrokenOff if it does not
+ * @throws Interrupted if it does not
  */
-export async function finishUnless<T>(work: Breakable<T>, signal: AbortSignal): Promise<T> {
+export async function finishUnless<T>(work: Interruptible<T>, signal: AbortSignal): Promise<T> {
   let since = performance.now();
   let next = work.next();
   while (!next.done) {
@@ -45,17 +45,20 @@ export async function finishUnless<T>(work: Breakable<T>, signal: AbortSignal): 
       await setImmediate();
       since = performance.now();
     }
-    next = signal.aborted ? work.throw(new BrokenOff(signal.reason)) : work.next();
+    next = signal.aborted ? work.throw(new Interrupted(signal.reason)) : work.next();
   }
   return next.value;
 }
 
 /** Like {@link finishUnless}, for work without partial results: `undefined` if it was interrupted. */
-export async function unlessBrokenOff<T>(work: Breakable<T>, signal: AbortSignal): Promise<T | undefined> {
+export async function unlessInterrupted<T>(
+  work: Interruptible<T>,
+  signal: AbortSignal,
+): Promise<T | undefined> {
   try {
     return await finishUnless(work, signal);
   } catch (error) {
-    if (error instanceof BrokenOff) return undefined;
+    if (error instanceof Interrupted) return undefined;
     throw error;
   }
 }

@@ -1,7 +1,7 @@
 /**
- * Model code on the main thread, which can block it for ever: then neither timers nor handlers of signals run. From the first
- * task of a model file to the end of the process, another thread looks on. It ends the process if a task, or any later call of
- * model code, takes too long.
+ * A watchdog for model code on the main thread, where an endless loop would keep timers and signal handlers from
+ * running. A second thread watches from the first task of a model file until the process ends. It ends the process if a
+ * task, or any later call of model code, takes too long.
  */
 
 import { Worker } from "node:worker_threads";
@@ -15,36 +15,36 @@ import { end } from "./exit.ts";
 import { SIGNALS, suspendHandlers } from "./interrupts.ts";
 import { noAnswer } from "./notices.ts";
 
-/** What is about to be done with a file. */
+/** Work that runs the code of a user's file, such as loading it. */
 export interface Task {
   readonly path: string;
-  /** What has not happened if it does not end: "it was not loaded". */
+  /** The message if it does not end, such as "it was not loaded". */
   readonly lack: string;
   readonly seconds: number;
 }
 
-/** What the threads have in common. Each array has one element. */
-export interface Attention {
+/** The state that both threads share. Each array has one element. */
+export interface WatchdogState {
   /** How many seconds a task or a call of model code may take. The latest task sets it. */
-  readonly patience: Float64Array;
-  /** Not 0 while the main thread is at a task. */
+  readonly limitSeconds: Float64Array;
+  /** Not 0 while the main thread runs a task. */
   readonly hasTask: Int32Array;
   /** Changes whenever the main thread shows that it is not blocked. */
-  readonly pulse: Int32Array;
+  readonly heartbeat: Int32Array;
   /** Not 0 while the main thread has handlers for `signals`. */
   readonly hasHandlers: Int32Array;
-  /** Not 0 once the other thread has started and hears signals. */
+  /** Not 0 once the watchdog has started and receives signals. */
   readonly isReady: Int32Array;
-  /** Not 0 while the other thread has a debugger attached to the main one. */
+  /** Not 0 while the watchdog has a debugger attached to the main thread. */
   readonly isAttached: Int32Array;
-  /** Not 0 once the process ends. The other thread then detaches for good. */
+  /** Not 0 once the process exits. The watchdog then detaches for good. */
   readonly isExiting: Int32Array;
   readonly signals: readonly NodeJS.Signals[];
-  /** What the main thread is to emit where it is blocked, with a {@link Blockage}. Then it is to end the process. */
+  /** The event that a blocked main thread is made to emit, with a {@link Blockage}. Its handler ends the process. */
   readonly event: string;
 }
 
-/** Why the main thread is to give up. */
+/** Why the watchdog stops the main thread. */
 export type Blockage =
   | { readonly kind: "task" }
   | { readonly kind: "call"; readonly call: EndlessCall }
@@ -52,18 +52,18 @@ export type Blockage =
   | { readonly kind: "signal"; readonly call?: EndlessCall };
 
 const EVENT = "muchado:blocked";
-const PULSE_MILLISECONDS = 100;
-/** How long the main thread waits for the other one to start or to detach. */
+const HEARTBEAT_MILLISECONDS = 100;
+/** How long the main thread waits for the watchdog to start or to detach. */
 const MOST_WAITING_MILLISECONDS = 5000;
 
-let onlooker: (Attention & { readonly thread: Worker }) | undefined;
+let watchdog: (WatchdogState & { readonly thread: Worker }) | undefined;
 let latestTask: Task | undefined;
 
 /**
- * Runs code of a file that may never give this thread back. If it keeps it for too long, the process ends with the place where
- * it was and the exit code of a fault; if a signal comes meanwhile, the process ends at once.
+ * Runs code of a user's file that may never return. If it takes too long, the process reports where it was and exits
+ * with a fault. A signal meanwhile ends the process at once.
  */
-export function attend<T>(task: Task, code: () => T): T {
+export function withWatchdog<T>(task: Task, code: () => T): T {
   if (!canInspect) return code();
   const leave = enter({ ...task, seconds: callSeconds(task.seconds) });
   let result: T;
@@ -78,31 +78,31 @@ export function attend<T>(task: Task, code: () => T): T {
   return result;
 }
 
-/** Starts the other thread early if one of `targets` is a script, so that its first task need not wait. */
+/** Starts the watchdog early if one of `targets` is a script, so that its first task need not wait. */
 export function expectTargets(targets: readonly string[]): void {
-  if (canInspect && targets.some((target) => /\.[cm]?[jt]s(:|$)/.test(target))) onlooker ??= startThread();
+  if (canInspect && targets.some((target) => /\.[cm]?[jt]s(:|$)/.test(target))) watchdog ??= startThread();
 }
 
-/** Whether this process has run code of a person's own file. */
-export function hasAttended(): boolean {
+/** Whether this process has run code of a user's file. */
+export function hasRunUserCode(): boolean {
   return latestTask !== undefined;
 }
 
-/** @returns what is to be called when the task is done */
+/** Marks the start of a task.  @returns a function that marks its end */
 function enter(task: Task): () => void {
-  onlooker ??= startThread();
-  const attention = onlooker;
+  watchdog ??= startThread();
+  const state = watchdog;
   latestTask = task;
-  attention.thread.postMessage(`${task.path}: ${complaintOf(task)}`);
-  attention.patience[0] = task.seconds;
-  Atomics.store(attention.hasTask, 0, 1);
-  beat(attention);
+  state.thread.postMessage(`${task.path}: ${complaintOf(task)}`);
+  state.limitSeconds[0] = task.seconds;
+  Atomics.store(state.hasTask, 0, 1);
+  beat(state);
   const restoreHandlers = suspendHandlers();
   return () => {
-    untilReady(attention);
+    untilReady(state);
     restoreHandlers();
-    Atomics.store(attention.hasTask, 0, 0);
-    beat(attention);
+    Atomics.store(state.hasTask, 0, 0);
+    beat(state);
   };
 }
 
@@ -110,20 +110,20 @@ function complaintOf({ lack, seconds }: Task): string {
   return `${lack} within ${seconds} s`;
 }
 
-function untilReady({ isReady }: Attention): void {
+function untilReady({ isReady }: WatchdogState): void {
   Atomics.wait(isReady, 0, 0, MOST_WAITING_MILLISECONDS);
 }
 
-function beat({ pulse }: Attention): void {
-  Atomics.add(pulse, 0, 1);
+function beat({ heartbeat }: WatchdogState): void {
+  Atomics.add(heartbeat, 0, 1);
 }
 
-function startThread(): Attention & { readonly thread: Worker } {
+function startThread(): WatchdogState & { readonly thread: Worker } {
   const one = (): Int32Array => new Int32Array(new SharedArrayBuffer(4));
-  const attention: Attention = {
+  const state: WatchdogState = {
     ...{
       hasTask: one(),
-      pulse: one(),
+      heartbeat: one(),
       hasHandlers: one(),
       isReady: one(),
       isAttached: one(),
@@ -131,31 +131,31 @@ function startThread(): Attention & { readonly thread: Worker } {
     },
     ...{
       signals: SIGNALS,
-      patience: new Float64Array(new SharedArrayBuffer(8)).fill(callSeconds()),
+      limitSeconds: new Float64Array(new SharedArrayBuffer(8)).fill(callSeconds()),
       event: EVENT,
     },
   };
-  setInterval(() => beat(attention), PULSE_MILLISECONDS).unref();
-  trackHandlers(attention);
+  setInterval(() => beat(state), HEARTBEAT_MILLISECONDS).unref();
+  trackHandlers(state);
   process.once(EVENT, (blockage: Blockage) => {
     const exitCode = complain(blockage);
-    // The other thread breaks off the blocked code first.
+    // The watchdog terminates the blocked code first.
     setImmediate(() => end(exitCode));
   });
   // Node would say that it waits for a debugger, and Node 20 cannot end a thread that loads modules.
   process.on("exit", () => {
-    Atomics.store(attention.isExiting, 0, 1);
-    untilReady(attention);
-    Atomics.wait(attention.isAttached, 0, 1, MOST_WAITING_MILLISECONDS);
+    Atomics.store(state.isExiting, 0, 1);
+    untilReady(state);
+    Atomics.wait(state.isAttached, 0, 1, MOST_WAITING_MILLISECONDS);
   });
-  const options = { workerData: attention, execArgv: ["--no-deprecation"] };
-  const thread = new Worker(new URL("./main-thread-watch-worker.js", import.meta.url), options);
+  const options = { workerData: state, execArgv: ["--no-deprecation"] };
+  const thread = new Worker(new URL("./main-thread-watchdog-worker.js", import.meta.url), options);
   thread.unref();
-  return { ...attention, thread };
+  return { ...state, thread };
 }
 
 /** Keeps `hasHandlers` up to date. All signals get and lose their handlers together. */
-function trackHandlers({ hasHandlers, signals: [signal] }: Attention): void {
+function trackHandlers({ hasHandlers, signals: [signal] }: WatchdogState): void {
   const note = (more: number) => (event: unknown) => {
     if (event === signal) Atomics.store(hasHandlers, 0, process.listenerCount(signal!) + more);
   };
@@ -163,7 +163,7 @@ function trackHandlers({ hasHandlers, signals: [signal] }: Attention): void {
   process.on("newListener", note(1)).on("removeListener", note(0));
 }
 
-/** Runs on top of the blocked code.  @returns the exit code */
+/** Reports a blockage. It runs on top of the blocked code's stack.  @returns the exit code */
 function complain(blockage: Blockage): number {
   switch (blockage.kind) {
     case "task": {

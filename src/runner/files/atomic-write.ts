@@ -1,9 +1,9 @@
-/** Files that are there as a whole or not at all. */
+/** Writes files atomically. */
 
 import { existsSync, realpathSync, renameSync, rmSync, writeFileSync } from "node:fs";
 
-/** Writes a file that is never seen half written: of a link, the one that it leads to. */
-export function writeWhole(file: string, content: string | Uint8Array): void {
+/** Writes a temporary file and renames it, so that no reader sees half a file. Follows a symbolic link. */
+export function writeAtomically(file: string, content: string | Uint8Array): void {
   const path = existsSync(file) ? realpathSync(file) : file;
   const partial = `${path}.${process.pid}.partial`;
   try {

@@ -1,4 +1,7 @@
-/** The thread that looks on while the main thread runs model code, and speaks up if that is blocked. */
+/**
+ * The watchdog thread: polls the heartbeat of the main thread, and stops that thread through the inspector if it is
+ * blocked.
+ */
 
 import { writeSync } from "node:fs";
 import { Session } from "node:inspector";
@@ -13,66 +16,66 @@ import {
   quietSeconds,
   watchMemory,
 } from "../../explore/calls/follow-call.ts";
-import type { Attention, Blockage } from "./main-thread-watch.ts";
+import type { Blockage, WatchdogState } from "./main-thread-watchdog.ts";
 
-const LOOK_MILLISECONDS = 50;
-/** By how much the pulse may be late. */
+const POLL_MILLISECONDS = 50;
+/** How late a heartbeat may be. */
 const SPARE_MILLISECONDS = 500;
-/** For how long the main thread may go on when it was interrupted: it may be blocked outside of JavaScript. */
+/** How long the main thread has to stop before the process is killed. It may be blocked outside of JavaScript. */
 const GRACE_MILLISECONDS = 5000;
 /** For how long a signal may wait while the main thread runs many calls, or the engine's own code. */
 const MOST_DEAF_MILLISECONDS = 15_000;
 
-const { patience, hasTask, pulse, hasHandlers, isReady, isAttached, isExiting, signals, event } =
-  workerData as Attention;
-/** Whether a signal has come, and whether the main thread has yet to get to it. */
+const { limitSeconds, hasTask, heartbeat, hasHandlers, isReady, isAttached, isExiting, signals, event } =
+  workerData as WatchdogState;
+/** Whether a signal has come, and whether the main thread has yet to handle it. */
 let [isSignalled, isUnheard] = [false, false];
 
-overhearSignals();
+listenForSignals();
 Atomics.store(isReady, 0, 1);
 Atomics.notify(isReady, 0);
 void look();
 
 async function look(): Promise<void> {
   let blockage: Blockage | undefined;
-  while (blockage === undefined) blockage = await untilPulse();
+  while (blockage === undefined) blockage = await untilHeartbeat();
   const timer = setTimeout(kill, GRACE_MILLISECONDS, blockage);
   await attached((inspector) => interrupt(inspector, blockage));
   clearTimeout(timer);
 }
 
-/** Waits for the next pulse.  @returns what keeps the main thread, if the pulse does not come in time */
-async function untilPulse(): Promise<Blockage | undefined> {
-  const last = Atomics.load(pulse, 0);
+/** Waits for the next heartbeat.  @returns what blocks the main thread, if the heartbeat does not come in time */
+async function untilHeartbeat(): Promise<Blockage | undefined> {
+  const last = Atomics.load(heartbeat, 0);
   const over = new AbortController();
-  // It counts looks, so that the time for which the whole process was suspended does not count.
+  // Time is counted in polls, so that a suspension of the whole process does not count.
   let [blocked, deaf, quiet] = [0, 0, 0];
-  let hasSwollen = watchMemory();
+  let hasMemoryGrown = watchMemory();
   let following: Promise<void> | undefined;
   let found: Blockage | undefined;
   const follow = async (): Promise<void> => {
-    const limit = (): number => Math.min(patience[0]!, isSignalled ? INTERRUPTED_SECONDS : Infinity);
+    const limit = (): number => Math.min(limitSeconds[0]!, isSignalled ? INTERRUPTED_SECONDS : Infinity);
     const call = await attached((inspector) =>
       followCall(inspector, { seconds: limit, signal: over.signal }),
     );
     if (call !== undefined) found = { kind: isSignalled ? "signal" : "call", call };
-    [following, quiet, hasSwollen] = [undefined, 0, watchMemory()];
+    [following, quiet, hasMemoryGrown] = [undefined, 0, watchMemory()];
   };
   try {
     while (found === undefined) {
-      await wait(LOOK_MILLISECONDS);
-      if (Atomics.load(pulse, 0) !== last || Atomics.load(isExiting, 0) !== 0) {
+      await wait(POLL_MILLISECONDS);
+      if (Atomics.load(heartbeat, 0) !== last || Atomics.load(isExiting, 0) !== 0) {
         isUnheard = false;
         return undefined;
       }
-      blocked += LOOK_MILLISECONDS;
-      quiet += LOOK_MILLISECONDS;
-      if (isUnheard) deaf += LOOK_MILLISECONDS;
+      blocked += POLL_MILLISECONDS;
+      quiet += POLL_MILLISECONDS;
+      if (isUnheard) deaf += POLL_MILLISECONDS;
       if (deaf > MOST_DEAF_MILLISECONDS) return { kind: "signal" };
-      const [isTask, seconds] = [Atomics.load(hasTask, 0) !== 0, patience[0]!];
+      const [isTask, seconds] = [Atomics.load(hasTask, 0) !== 0, limitSeconds[0]!];
       if (isTask && blocked > 1000 * seconds + SPARE_MILLISECONDS) return { kind: "task" };
       const isLate = !isTask && quiet > Math.max(SPARE_MILLISECONDS, 1000 * quietSeconds(seconds));
-      if (isLate || hasSwollen()) following ??= follow();
+      if (isLate || hasMemoryGrown()) following ??= follow();
     }
     return found;
   } finally {
@@ -81,7 +84,7 @@ async function untilPulse(): Promise<Blockage | undefined> {
   }
 }
 
-/** Does something with the inspector of the main thread. */
+/** Calls `use` with an inspector session on the main thread. */
 async function attached<T>(use: (inspector: Inspector) => Promise<T>): Promise<T> {
   const session = new Session();
   Atomics.store(isAttached, 0, 1);
@@ -97,14 +100,14 @@ async function attached<T>(use: (inspector: Inspector) => Promise<T>): Promise<T
     });
   } finally {
     session.disconnect();
-    // The main thread takes note of that between two instructions.
-    await wait(LOOK_MILLISECONDS);
+    // The main thread notices the disconnection between two instructions.
+    await wait(POLL_MILLISECONDS);
     Atomics.store(isAttached, 0, 0);
     Atomics.notify(isAttached, 0);
   }
 }
 
-/** Has the main thread emit the event where it is blocked, and then give up what it does there. */
+/** Makes the main thread emit the event where it is blocked, and then terminates the blocked code. */
 async function interrupt({ post, listen }: Inspector, blockage: Blockage): Promise<void> {
   const paused = new Promise<void>((resolve) =>
     listen((method) => {
@@ -137,10 +140,10 @@ interface SignalHandle {
 }
 
 /**
- * Hears signals beside the main thread. Node has no public way for a worker to do so. Where the private one is missing,
- * endless code still ends when its time is up.
+ * Receives signals on this thread too. Node has no public API for that in a worker. If the private one is missing,
+ * endless code still ends at its time limit.
  */
-function overhearSignals(): void {
+function listenForSignals(): void {
   try {
     const internals = process as unknown as { binding(name: string): { Signal: new () => SignalHandle } };
     const { Signal } = internals.binding("signal_wrap");

@@ -1,7 +1,7 @@
 /** Checks the liveness properties of a run, after its search. */
 
 import type { Exploration } from "../explore/explore.ts";
-import { type Breakable, BrokenOff } from "../explore/paths/breakable.ts";
+import { Interrupted, type Interruptible } from "../explore/paths/interruptible.ts";
 import { findViolatingRun, isEverTriggered } from "../liveness/check-runs.ts";
 import { loopOf, reasonOf } from "../liveness/describe-run.ts";
 import type { Instance } from "../model/instance.ts";
@@ -16,19 +16,19 @@ import { judgeAll } from "./judge-properties.ts";
 export function checkLiveness(
   { instance, exploration }: FinishedSearch,
   circumstances: Pick<Circumstances, "properties">,
-): Breakable<Answers> {
+): Interruptible<Answers> {
   return judgeAll(instance, circumstances, function* (name, property) {
-    return isOfRuns(property) ? [yield* judgeRuns(instance, exploration, name, property)] : [];
+    return isOfRuns(property) ? [yield* checkProperty(instance, exploration, name, property)] : [];
   });
 }
 
 /** Liveness needs all states, so the result is inconclusive if the search was incomplete or this check is interrupted. */
-function* judgeRuns(
+function* checkProperty(
   instance: Instance,
   exploration: Exploration,
   name: string,
   property: RunProperty<unknown>,
-): Breakable<Judged> {
+): Interruptible<Judged> {
   const undecided = { name, kind: property.kind, verdict: "inconclusive", why: null, trace: null } as const;
   if (exploration.ending !== "complete") return { result: undecided };
   try {
@@ -46,7 +46,7 @@ function* judgeRuns(
     const trace = { ...(yield* describing(instance, run.path)), loop: loopOf(run) };
     return { result: { ...undecided, verdict: "violated", why: reasonOf(run), trace } };
   } catch (error) {
-    if (!(error instanceof BrokenOff)) throw error;
+    if (!(error instanceof Interrupted)) throw error;
     return { result: undecided, limit: error.limit };
   }
 }
