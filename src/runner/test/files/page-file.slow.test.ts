@@ -4,12 +4,12 @@ import { describe, expect, test } from "vitest";
 import { counting, folder, muchado } from "../../../cli/test/fixtures/command.ts";
 import { documentsOf, pinging } from "../../../trace/test/fixtures/documents.ts";
 import { encodeTrace } from "../../../trace/trace-bytes.ts";
-import { writeWhole } from "../../files/whole-file.ts";
+import { writeAtomically } from "../../files/atomic-write.ts";
 
 describe("--html", () => {
   test("writes one page for a trace file", async () => {
     const cwd = folder();
-    writeWhole(join(cwd, "it.trace"), encodeTrace(documentsOf(pinging).get("endless")!, "msgpack"));
+    writeAtomically(join(cwd, "it.trace"), encodeTrace(documentsOf(pinging).get("endless")!, "msgpack"));
     const { exitCode, stdout, stderr } = await muchado(["show", "it.trace", "--html", "it.html"], { cwd });
     expect([exitCode, stdout, stderr]).toEqual([0, "", ""]);
     const page = readFileSync(join(cwd, "it.html"), "utf8");
