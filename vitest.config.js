@@ -23,12 +23,18 @@ const isBelow = (folders, file) => folders.some((folder) => file.startsWith(`dis
 delete process.env.NODE_EXTRA_CA_CERTS;
 
 // Tests run on the compiled output, so what is tested is what ships and worker threads load the same files.
-// Only the test files go through the runner's module transform; the project's own modules are loaded natively.
+// Node loads all of it natively.
 const shared = {
-  server: { deps: { external: [/\/dist\/(?!.*\.test\.js)/] } },
   pool: "forks",
+  experimental: { viteModuleRunner: false, nodeLoader: false },
   // The flags that the command runs under, and fewer collections: two files at a time leave no core for V8's own threads.
-  execArgv: ["--require", "./bin/engine-flags.js", "--min-semi-space-size=32", "--single-threaded-gc"],
+  execArgv: [
+    "--require",
+    "./bin/engine-flags.js",
+    "--min-semi-space-size=64",
+    "--max-semi-space-size=64",
+    "--single-threaded-gc",
+  ],
   globalSetup: "dist/src/test/fixtures/folder.js",
   setupFiles: "dist/src/test/fixtures/seed.js",
   // Far more than any takes alone: a busy machine is no defect.

@@ -10,7 +10,7 @@ import { explain, remark } from "../runner/process/notices.ts";
 import { readTool } from "../runner/process/tool.ts";
 import { FAULT } from "../verdict/exit-codes.ts";
 import type { Typed } from "./options/command-line.ts";
-import type { Command } from "./options/commands.ts";
+import type { Command } from "./options/flags.ts";
 import { helpAsked, helpText } from "./options/help.ts";
 import { seconds } from "./options/option-values.ts";
 import { optionWords } from "./options/option-words.ts";

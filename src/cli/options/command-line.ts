@@ -3,7 +3,7 @@
 import yargs, { type Options } from "yargs";
 import { UsageError } from "../../runner/process/usage-error.ts";
 import { didYouMean } from "../../schema/plain/suggestion.ts";
-import { type Command, type CommandInfo, commandForm, commands, commandWord, isCommand } from "./commands.ts";
+import { type Command, type CommandInfo, commandForm, commands, commandWord, isCommand } from "./flags.ts";
 import { optionWords } from "./option-words.ts";
 
 /** A parsed command line. */

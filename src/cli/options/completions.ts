@@ -1,7 +1,7 @@
 /** Computes the shell completions for a partly typed command line. */
 
 import type { LoadCatalog } from "../../model/catalog.ts";
-import { type CommandInfo, commands, commandWord, isCommand } from "./commands.ts";
+import { type CommandInfo, commands, commandWord, isCommand } from "./flags.ts";
 
 /** Returns nothing where a file or a free value is expected: the shell completes files itself. */
 export async function completions(

@@ -1,7 +1,7 @@
 /** Formats the help. It imports very little, so that `--help` answers quickly. */
 
 import { wrap } from "../../report/text/wrap.ts";
-import { type Command, type CommandInfo, commandForm, commands, isCommand } from "./commands.ts";
+import { type Command, type CommandInfo, commandForm, commands, isCommand } from "./flags.ts";
 import { optionWords } from "./option-words.ts";
 
 const ABOUT = "Checks models of replicated systems: every state they can reach within stated bounds.";

@@ -79,6 +79,17 @@ test("hundreds of small checks in one process keep little memory", async () => {
   expect(process.memoryUsage.rss() - before).toBeLessThan(2 ** 29);
 });
 
+test("a model file can be checked after many models in hand, which reserve much memory", async () => {
+  const idle = model({
+    name: "idle",
+    about: "",
+    bounds: {},
+    system: () => system({ n: range(0, 1) }, () => ({ actions: {} })),
+  });
+  for (let i = 0; i < 20; i++) await check(idle);
+  expect(await check("two-phase-commit", { bounds: { participants: 3 } })).toMatchObject({ states: 288 });
+});
+
 test("what a model file prints does not spoil its result", async () => {
   const cwd = folder({ "loud.ts": counting({ first: 'console.log("loading {");' }) });
   expect(await check(pathToFileURL(join(cwd, "loud.ts")))).toMatchObject({ verdict: "holds", states: 16 });

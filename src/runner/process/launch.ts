@@ -4,6 +4,7 @@ import { type ChildProcess, spawn } from "node:child_process";
 import type { Readable } from "node:stream";
 import { text } from "node:stream/consumers";
 import { fileURLToPath } from "node:url";
+import { releaseMemory } from "./release-memory.ts";
 
 const BIN = new URL("../../../../bin/", import.meta.url);
 
@@ -31,9 +32,7 @@ export async function launch(
   signal?: AbortSignal,
 ): Promise<Launched> {
   signal?.throwIfAborted();
-  const child = spawn(process.execPath, [fileURLToPath(new URL(script, BIN)), ...words], {
-    stdio: ["ignore", "pipe", "pipe", "pipe"],
-  });
+  const child = await start([fileURLToPath(new URL(script, BIN)), ...words]);
   const read = (pipe: number): Promise<string> => text(child.stdio[pipe] as Readable);
   const closed = new Promise<number | null>((resolve, reject) => {
     child.on("close", resolve);
@@ -42,6 +41,7 @@ export async function launch(
   const end = (): void => {
     child.kill();
   };
+  if (signal?.aborted) end();
   signal?.addEventListener("abort", end);
   if (going.size === 0) process.on("exit", endAll);
   going.add(child);
@@ -53,5 +53,18 @@ export async function launch(
     going.delete(child);
     if (going.size === 0) process.off("exit", endAll);
     signal?.removeEventListener("abort", end);
+  }
+}
+
+async function start(words: readonly string[]): Promise<ChildProcess> {
+  const attempt = (): ChildProcess =>
+    spawn(process.execPath, words, { stdio: ["ignore", "pipe", "pipe", "pipe"] });
+  try {
+    return attempt();
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== "ENOMEM") throw error;
+    // Linux refuses to fork a process that has reserved too much, and earlier searches may still hold their reservations.
+    await releaseMemory();
+    return attempt();
   }
 }

@@ -6,7 +6,7 @@ import { openCheckpoint, resuming, tryToWrite } from "../checkpoints/checkpoints
 import { identityOf } from "../checkpoints/identity.ts";
 import type { Identity } from "../files/checkpoint-format.ts";
 import type { PlannedRun } from "../plan/plan.ts";
-import { releaseMemory } from "../run/release-memory.ts";
+import { releaseMemory } from "../process/release-memory.ts";
 import type { SearchAnnouncement } from "./announcement.ts";
 import { Exchange } from "./exchange.ts";
 import { fileOf, setOf } from "./partition-files.ts";

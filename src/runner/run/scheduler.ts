@@ -6,8 +6,8 @@
 import { SpareThreads } from "../../explore/threads/spare-threads.ts";
 import type { Run } from "../../verdict/run.ts";
 import type { PlannedRun } from "../plan/plan.ts";
+import { releaseMemory } from "../process/release-memory.ts";
 import type { ProgressDisplay } from "./progress.ts";
-import { releaseMemory } from "./release-memory.ts";
 import type { Resources } from "./run-context.ts";
 
 /** A planned run, and a function that carries it out until it is done or interrupted. */

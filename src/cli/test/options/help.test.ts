@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { type Command, type CommandInfo, commands } from "../../options/commands.ts";
+import { type Command, type CommandInfo, commands } from "../../options/flags.ts";
 import { helpAsked, helpText } from "../../options/help.ts";
 
 describe("the help", () => {

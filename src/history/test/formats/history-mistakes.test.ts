@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { sliced } from "../../../test/fixtures/length.ts";
 import { parseEdn, parseJsonLines } from "../../formats/history-file.ts";
 import { HistoryFileError } from "../../formats/text-cursor.ts";
 import { builtInSpecifications } from "../../objects/specifications.ts";
@@ -161,7 +162,7 @@ describe("a mistake in a file", () => {
           }
         }
       }),
-      { numRuns: 2000 },
+      { numRuns: sliced(2000) },
     );
   });
 });

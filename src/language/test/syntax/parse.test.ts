@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
+import { sliced } from "../../../test/fixtures/length.ts";
 import { parseProgram } from "../../parser/parse.ts";
 import { readProgram } from "../../read-program.ts";
 import { formatError } from "../../syntax/errors.ts";
@@ -103,7 +104,7 @@ describe("the parser survives", () => {
         const { errors } = readProgram(source, "x.ado");
         for (const error of errors) expect(formatError(error)).toContain("x.ado:");
       }),
-      { numRuns: 300, seed: 1 },
+      { numRuns: sliced(300), seed: 1 },
     );
   });
 
@@ -127,7 +128,7 @@ describe("the parser survives", () => {
         const { errors } = readProgram(list.join(" "), "x.ado");
         for (const error of errors) expect(error.line).toBe(1);
       }),
-      { numRuns: 1000, seed: 2 },
+      { numRuns: sliced(1000), seed: 2 },
     );
   });
 
@@ -139,7 +140,7 @@ describe("the parser survives", () => {
           expect(error.sourceLine).toBe(source.split("\n")[error.line - 1]);
         }
       }),
-      { numRuns: 150, seed: 3 },
+      { numRuns: sliced(150), seed: 3 },
     );
   });
 
