@@ -28,13 +28,7 @@ const shared = {
   pool: "forks",
   experimental: { viteModuleRunner: false, nodeLoader: false },
   // The flags that the command runs under, and fewer collections: two files at a time leave no core for V8's own threads.
-  execArgv: [
-    "--require",
-    "./bin/engine-flags.js",
-    "--min-semi-space-size=64",
-    "--max-semi-space-size=64",
-    "--single-threaded-gc",
-  ],
+  execArgv: ["--require", "./bin/engine-flags.js", "--min-semi-space-size=32", "--single-threaded-gc"],
   globalSetup: "dist/src/test/fixtures/folder.js",
   setupFiles: "dist/src/test/fixtures/seed.js",
   // Far more than any takes alone: a busy machine is no defect.

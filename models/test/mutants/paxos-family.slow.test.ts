@@ -60,9 +60,12 @@ const mutants: readonly Mutant[] = [
 ].filter(({ model }) => model.name !== "multi-paxos/merges-slot-by-slot");
 
 describe("a defect in a protocol of the Paxos family", () => {
-  test.each(mutants.filter(({ survives }) => !survives))("$model.name is caught", ({ model, at }) => {
-    expect(outcome(check(model, at))).toBe(catches[model.name]);
-  });
+  test.each(sliceOf(mutants.filter(({ survives }) => !survives)))(
+    "$model.name is caught",
+    ({ model, at }) => {
+      expect(outcome(check(model, at))).toBe(catches[model.name]);
+    },
+  );
 
   // `muchado mutants` makes all of these searches, and those of the next two tests.
   test.each(

@@ -2,7 +2,7 @@ import { type ChildProcess, execFileSync } from "node:child_process";
 import { existsSync, mkdirSync, readdirSync, rmSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { isLong } from "../../test/fixtures/length.ts";
+import { isLong, sliceOf } from "../../test/fixtures/length.ts";
 import type { Document } from "../../verdict/document.ts";
 import type { Run } from "../../verdict/run.ts";
 import { counting, folder, muchado, type Outcome } from "./fixtures/command.ts";
@@ -37,11 +37,13 @@ function killAfterWriting(child: ChildProcess, path: string, milliseconds: numbe
 }
 
 describe("a run that is killed again and again", () => {
-  test.each([
-    isLong ? ["multi-paxos --bound ballots=3", 20] : ["multi-paxos --bound ballots=3 --faults crash=0", 3],
-    ["KV_correct", isLong ? 6 : 2],
-    ["model.ts --bound top=700", isLong ? 6 : 2],
-  ])("answers as one that never was: %s", async (target, kills) => {
+  test.each(
+    sliceOf([
+      isLong ? ["multi-paxos --bound ballots=3", 20] : ["multi-paxos --bound ballots=3 --faults crash=0", 3],
+      ["KV_correct", isLong ? 6 : 2],
+      ["model.ts --bound top=700", isLong ? 6 : 2],
+    ] as const),
+  )("answers as one that never was: %s", async (target, kills) => {
     const properties = "near: always((s) => s.hands.get(0) < 690 || s.hands.get(1) < 690)";
     const cwd = folder({ "model.ts": counting({ properties }) });
     const words = ["check", ...target.split(" "), "--json", "--quiet"];

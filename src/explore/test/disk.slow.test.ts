@@ -3,6 +3,7 @@ import { devNull } from "node:os";
 import fc from "fast-check";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { instantiate } from "../../model/instance.ts";
+import { sliceOf } from "../../test/fixtures/length.ts";
 import { explore } from "../explore.ts";
 import { whyFull } from "../kernel/disk.ts";
 import { diskHolding } from "./fixtures/disk.ts";
@@ -26,13 +27,18 @@ describe("a search on disk", () => {
     fc.assert(agrees, { numRuns: 40, seed: 27 });
   });
 
-  test.each([
-    ["is complete", crowd, { counters: 3 }],
-    ["is violated", crowd, { counters: 3, bad: 15 }],
-    ["numbers its values", words, { longest: 4 }],
-    ["folds its states", ledger, {}],
-    ["spills among the steps of one state", fan, { picks: 2000 }],
-  ])("answers the same with any number of workers, where it %s", async (_, reference, bounds) => {
+  test.each(
+    sliceOf(
+      [
+        ["is complete", crowd, { counters: 3 }],
+        ["is violated", crowd, { counters: 3, bad: 15 }],
+        ["numbers its values", words, { longest: 4 }],
+        ["folds its states", ledger, {}],
+        ["spills among the steps of one state", fan, { picks: 2000 }],
+      ] as const,
+      2,
+    ),
+  )("answers the same with any number of workers, where it %s", async (_, reference, bounds) => {
     const subject = new Subject(reference, bounds);
     const inMemory = await subject.answer({ workers: 1 });
     for (const options of [{ workers: 1 }, { workers: 2 }, { workers: 3, others: Promise.resolve() }])

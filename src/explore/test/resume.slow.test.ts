@@ -44,12 +44,17 @@ describe("a run that was cut and is gone on with", () => {
     await expect(subject.run({ resume, maxBytes: 2 ** 16 })).rejects.toThrow(/its states take \d+ MiB/);
   });
 
-  test.each([
-    ["is complete", crowd, {}, [1, 1500, 9000]],
-    ["is violated", crowd, { bad: 15 }, [10, 900, 2500]],
-    ["numbers its values", words, {}, [5, 1000, 2500]],
-    ["folds its states", ledger, {}, [20, 1000]],
-  ])("comes to the same as one that was not, where it %s", async (_, reference, bounds, cuts) => {
+  test.each(
+    sliceOf(
+      [
+        ["is complete", crowd, {}, [1, 1500, 9000]],
+        ["is violated", crowd, { bad: 15 }, [10, 900, 2500]],
+        ["numbers its values", words, {}, [5, 1000, 2500]],
+        ["folds its states", ledger, {}, [20, 1000]],
+      ] as const,
+      2,
+    ),
+  )("comes to the same as one that was not, where it %s", async (_, reference, bounds, cuts) => {
     const subject = new Subject(reference, bounds);
     expect(await subject.answerWithCuts(cuts)).toEqual(await subject.answer());
   });

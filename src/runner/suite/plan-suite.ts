@@ -12,7 +12,7 @@ import { type PlannedLog, planConfiguredLog } from "../logs/planned-logs.ts";
 import { type PlannedRun, planRun, type RunOptions } from "../plan/plan.ts";
 import { chosenMutants, type PlannedMutant, planMutantRuns } from "../plan/planned-mutants.ts";
 import { UsageError } from "../process/usage-error.ts";
-import { findTargets, pinnedSuite, targetOf } from "../targets/targets.ts";
+import { findTargets, modelFileOf, pinnedSuite, targetOf } from "../targets/targets.ts";
 import { bytesOf } from "./budget.ts";
 import type { ConfigFile } from "./config-file.ts";
 
@@ -140,7 +140,8 @@ async function planMutant(
   const budget = config.runBudget ?? {};
   const at: PinnedRun = { ...(bounds && { bounds }), ...(faults && { faults }) };
   const isElsewhere = bounds !== undefined || faults !== undefined;
-  const catalog = await loadCatalog();
+  // Loading the whole catalog takes seconds, and a file is never in it.
+  const catalog = modelFileOf(name) === undefined ? await loadCatalog() : [];
   const isKnown = catalog.some(
     ({ model, mutant }) => mutant !== undefined && [model.name, mutant.of].includes(name),
   );
