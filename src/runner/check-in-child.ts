@@ -17,8 +17,11 @@ export async function checkInChild(
   request: CheckRequest,
   signal?: AbortSignal,
 ): Promise<Reply & { readonly remarks: string }> {
-  // JSON has no infinity, which is no limit anyway.
-  const json = JSON.stringify(request, (_, value) => (value === Infinity ? undefined : value));
+  // JSON turns infinity and NaN into `null`, which would ask for the default. As text, the child refuses them.
+  const maxSeconds = request.maxSeconds === Infinity ? undefined : request.maxSeconds;
+  const json = JSON.stringify({ ...request, maxSeconds }, (_, value) =>
+    typeof value === "number" && !Number.isFinite(value) ? String(value) : value,
+  );
   const { reply, stderr } = await launch("check-child.js", ["check", json], signal);
   return { ...readReply(reply, stderr), remarks: stderr };
 }

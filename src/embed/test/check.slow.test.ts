@@ -9,6 +9,15 @@ import { range } from "../../schema/schema.ts";
 import { isLong } from "../../test/fixtures/length.ts";
 import { check } from "../check.ts";
 
+test("an infinite bound or budget of a named model is refused, and an infinite time is no limit", async () => {
+  const bounds = { participants: 3 };
+  await expect(check("two-phase-commit", { bounds: { participants: Infinity } })).rejects.toThrow(
+    "participants",
+  );
+  await expect(check("single-paxos", { faults: { crash: Infinity } })).rejects.toThrow("crash");
+  expect(await check("two-phase-commit", { bounds, maxSeconds: Infinity })).toMatchObject({ states: 288 });
+});
+
 test("a long counterexample of a model file keeps its loop", async () => {
   const cwd = folder({
     "ring.ts": `import { model, range, system } from "muchado";
