@@ -40,7 +40,7 @@ module.exports = async function start(entry) {
   }
   const { main } = isJoined ? require("./load-engine.js")[entry]() : await load(`dist/src/${entry}`);
   await main(process.argv.slice(2), async (...wanted) => {
-    const { loadCatalog } = await load(`${isJoined ? "lib" : "dist"}/models/catalog.js`);
+    const { loadCatalog } = await load(`${isJoined ? "lib" : "dist"}/models/all.js`);
     return loadCatalog(...wanted);
   });
 };

@@ -47,7 +47,7 @@ const ROOMS = [
   ["simulate", "liveness", "distribute"],
   ["ado"],
   ["refine", "history"],
-  ["language"],
+  ["language", "nodes"],
   ["estimate"],
   ["trace"],
   ["verdict"],
@@ -86,6 +86,7 @@ const DOORS = [
   "src/index.ts",
   "src/language/load.ts",
   "src/compiled/compiled-system.ts",
+  "src/nodes/nodes.ts",
   "src/testing/drive.ts",
 ];
 /** What the package exports beside them, for test runners. */
@@ -245,6 +246,7 @@ describe("the house", () => {
       "src/runner/child-main.ts",
       ...MATCHERS,
       "src/compiled/compiled-system.ts",
+      "src/nodes/nodes.ts",
       "src/testing/drive.ts",
       "src/compiled/clang-package.ts",
       "src/explore/threads/worker.ts",

@@ -20,6 +20,7 @@ const modules: ReadonlyMap<string, string> = new Map([
   ["muchado", "index.js"],
   ["muchado/language", "language/load.js"],
   ["muchado/compiled", "compiled/compiled-system.js"],
+  ["muchado/nodes", "nodes/nodes.js"],
 ]);
 
 /** The URLs of those modules. */

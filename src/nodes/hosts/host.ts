@@ -1,0 +1,78 @@
+/**
+ * The contract of a host, which runs the code of a black-box node. A node is a function of its inputs so far, so a host needs
+ * no more than a way to replay them. These types are also the JSON that a harness in another process reads and writes.
+ */
+
+import type { Method as Json } from "../../ado/ado-r.ts";
+import type { Observation } from "../../refine/observation.ts";
+
+export type { Json };
+
+export interface Host {
+  /**
+   * Starts a new node with the first input, gives it the others in order, and tells what the last one did. The same inputs
+   * must always give the same outcome. Any thread may call this.
+   * @throws HostError if the harness cannot run or breaks the protocol; a failure of the node is an outcome
+   */
+  run(inputs: readonly Input[]): Outcome;
+  /**
+   * Builds the code and starts what `run` needs, unless that has been done. It may take minutes.
+   * @throws HostError naming the toolchain or package that is missing
+   */
+  prepare?(): Prepared;
+}
+
+export interface Prepared {
+  /** A digest of the code, for checkpoints and certificates. It does not depend on folders. */
+  readonly digest: string;
+  /** The source files, for `--watch`. */
+  readonly files: readonly string[];
+  /** What "holds" rests on besides the search, each as a clause: "the harness's dump shows the whole state of a node". */
+  readonly assumptions: readonly string[];
+}
+
+/** Nodes are numbered from 0, and requests from 1. */
+export type Input =
+  | {
+      /** The first input of a node, and the first after each crash. */
+      readonly kind: "start";
+      readonly node: number;
+      readonly nodes: number;
+      /** What it has stored; empty at first. */
+      readonly stored: Stored;
+      /** The model's `settings` at the bounds of the run. */
+      readonly settings: { readonly [name: string]: Json };
+    }
+  | { readonly kind: "message"; readonly from: number; readonly message: Json }
+  | { readonly kind: "timer"; readonly name: string }
+  | { readonly kind: "request"; readonly id: number; readonly request: Json };
+
+export type Stored = { readonly [key: string]: Json };
+
+/** What a node does to the world. A crash can come between any two effects. */
+export type Effect =
+  /** Traces show `text` in place of the message, if there is one. */
+  | { readonly kind: "send"; readonly to: number; readonly message: Json; readonly text?: string }
+  /** Writes all these keys at once, durably. `null` deletes a key. */
+  | { readonly kind: "store"; readonly values: Stored }
+  | { readonly kind: "answer"; readonly id: number; readonly result: Json };
+
+export type Outcome =
+  | {
+      /** The effects of the last input, in order. */
+      readonly effects: readonly Effect[];
+      /** The node after the last input. */
+      readonly observed: Observation;
+      /**
+       * Its whole state, or a cryptographic digest of that: nodes with equal dumps must behave alike from then on. Without
+       * a dump, a node is known by its inputs so far, which is exact but makes many more states.
+       */
+      readonly dump?: string;
+    }
+  /** The node threw, trapped, panicked, exited or did not return: what happened and where, in one line. */
+  | { readonly failure: string };
+
+/** The harness cannot be built or started, or does not keep to the protocol. The message says what to do. */
+export class HostError extends Error {
+  override readonly name = "HostError";
+}

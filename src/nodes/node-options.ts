@@ -1,0 +1,77 @@
+/** What a harness tells `nodeModel` about its nodes. */
+
+import type { SequentialObject } from "../history/operations/sequential-object.ts";
+import type { Bound, Vocabulary } from "../model/model.ts";
+import type { Property } from "../model/property.ts";
+import type { Observation } from "../refine/observation.ts";
+import type { Host, Json } from "./hosts/host.ts";
+
+type Bounds = { readonly [name: string]: number };
+
+/** How often an input can come in a run, at all nodes together: the default, or the defaults for searches and random runs. */
+export type Budget = number | { readonly default: number; readonly simulated: number };
+
+export interface NodeOptions<Observed extends Observation = Observation> {
+  readonly name: string;
+  /** What it checks, in one line. */
+  readonly about: string;
+  /** The claim that a successful check supports. */
+  readonly theorem?: string;
+  /** Set this if a check is expected to find a counterexample. */
+  readonly expected?: "violated";
+  /** What runs a node. Give a function if the code is compiled for the bounds. */
+  readonly host: Host | ((bounds: Bounds) => Host);
+  /** The default of the bound `nodes`; 3 unless given. */
+  readonly nodes?: Budget;
+  /** The timers by name. Each becomes an action and a bound. */
+  readonly timers?: { readonly [name: string]: Budget };
+  /** The default of the bound `request`. Without it, no client makes a request. */
+  readonly request?: Budget;
+  /** What the client of request `id` may ask; by default the text `r1`, `r2` and so on. */
+  readonly requests?: (id: number) => readonly Json[];
+  /** The object that the nodes implement. Requests are then `[method, ...arguments]`, and answers must be linearizable. */
+  // biome-ignore lint/suspicious/noExplicitAny: only the object looks into its states
+  readonly object?: SequentialObject<any>;
+  /** `bags` reorder and delay messages (the default), `messages` also repeat them without limit, and `channels` keep their order. */
+  readonly network?: "bags" | "messages" | "channels";
+  /** The default budgets of the faults; 0 unless given. */
+  readonly faults?: {
+    /** A node stops, even within a call, and starts again from what it has stored. */
+    readonly crash?: number;
+    /** A message in `bags` or `channels` is copied. */
+    readonly duplicate?: number;
+    /** A message in `bags` or `channels` is lost. In `bags`, only liveness can tell that from a delay. */
+    readonly lose?: number;
+    /** An earlier request arrives again, at any node. */
+    readonly resend?: number;
+  };
+  /** Further bounds, for `host` and `settings`. */
+  readonly bounds?: { readonly [name: string]: Bound };
+  /** Values that each node gets when it starts. */
+  readonly settings?: (bounds: Bounds) => { readonly [name: string]: Json };
+  /** Declares that the nodes differ only in their numbers. The first timer of a run then fires at the first node. */
+  readonly symmetric?: boolean;
+  /** How many nodes must hold a committed entry; a majority unless given. */
+  readonly quorum?: (nodes: number) => number;
+  /** Properties besides those that every such model has. */
+  readonly properties?: (
+    words: Vocabulary<NodeState<Observed>>,
+    bounds: Bounds,
+  ) => { readonly [name: string]: Property<NodeState<Observed>> };
+}
+
+/** What properties can read. */
+export interface NodeState<Observed extends Observation = Observation> {
+  /** The observation of each node. That of a node that is down or has failed is empty. */
+  readonly nodes: { get(node: number): Observed; values(): readonly Observed[] };
+  /** The requests so far; the one with id 1 comes first. */
+  readonly requests: readonly Request[];
+}
+
+export interface Request {
+  readonly request: Json;
+  /** The ids of the requests that had been answered when this one was made. */
+  readonly after: readonly number[];
+  /** The different results that its client has got, in order. */
+  readonly results: readonly Json[];
+}

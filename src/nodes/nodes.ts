@@ -1,0 +1,14 @@
+/** `muchado/nodes`: checks code that was not written for Muchado, by running each node as a black box. */
+
+export type { Entry, Observation } from "../refine/observation.ts";
+export {
+  type Effect,
+  type Host,
+  HostError,
+  type Input,
+  type Json,
+  type Outcome,
+  type Prepared,
+  type Stored,
+} from "./hosts/host.ts";
+export type { Budget, NodeOptions, NodeState, Request } from "./node-options.ts";

@@ -1,0 +1,61 @@
+/** What a harness or a model tells about one node. Muchado derives the ADO from these observations alone. */
+
+import type { Method } from "../ado/ado-r.ts";
+import { show } from "../schema/drafts/errors.ts";
+
+/** A node as its own code sees it. All fields are optional, and further fields show in traces and properties. */
+export interface Observation {
+  /** Its term or ballot. A node that leads without one leads term 1. */
+  readonly term?: number;
+  readonly leads?: boolean;
+  /** Its log without the compacted entries, and with those that it has not stored yet. */
+  readonly log?: readonly Entry[];
+  /** How many entries come before `log[0]`, because a snapshot has replaced them. */
+  readonly compacted?: number;
+  /** How many entries it knows to be committed, the compacted ones included. */
+  readonly committed?: number;
+  /** How many entries it has applied; or the values that its state machine has got, in order and without no-ops. */
+  readonly applied?: number | readonly Method[];
+}
+
+export interface Entry {
+  /** The term of the leader that first appended it. */
+  readonly term: number;
+  /** Absent or `null` for a no-op. */
+  readonly value?: Method | undefined;
+}
+
+/**
+ * Validates an observation, because harnesses are written in any language. A `null` field counts as absent.
+ * @throws TypeError naming the field that does not fit {@link Observation}
+ */
+export function asObservation(given: unknown): Observation {
+  if (typeof given !== "object" || given === null || Array.isArray(given))
+    refuse("the observation", given, "an object such as { term: 1, leads: false }");
+  const fields = given as { readonly [name: string]: unknown };
+  const [term, leads, log, compacted, committed, applied] = OBSERVED.map((name) => fields[name] ?? undefined);
+  for (const [name, value] of Object.entries({ term, compacted, committed }))
+    if (value !== undefined) requireWhole(value, 0, `the observed ${name}`);
+  if (leads !== undefined && typeof leads !== "boolean") refuse("the observed leads", leads, "true or false");
+  if (applied !== undefined && !Array.isArray(applied)) requireWhole(applied, 0, "the observed applied");
+  if (log !== undefined && !Array.isArray(log)) refuse("the observed log", log, "a list");
+  if (leads === true && term === 0) refuse("the term of a leader", term, "a whole number from 1");
+  const entries = (log as readonly (Partial<Entry> | null)[] | undefined)?.map((entry, i): Entry => {
+    requireWhole(entry?.term, 1, `the observed log[${i}].term`);
+    return { term: entry!.term!, value: entry!.value ?? null };
+  });
+  const own = Object.entries(fields).filter(([name]) => !OBSERVED.includes(name));
+  const known = Object.entries({ term, leads, log: entries, compacted, committed, applied });
+  return Object.fromEntries([...known, ...own].filter(([, value]) => value !== undefined));
+}
+
+const OBSERVED = ["term", "leads", "log", "compacted", "committed", "applied"];
+
+function requireWhole(value: unknown, least: number, what: string): void {
+  if (!Number.isSafeInteger(value) || (value as number) < least)
+    refuse(what, value, `a whole number from ${least}`);
+}
+
+function refuse(what: string, value: unknown, wanted: string): never {
+  throw new TypeError(`${what} is ${show(value)}, and must be ${wanted}`);
+}
