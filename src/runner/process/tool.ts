@@ -1,8 +1,6 @@
-/** Provides the package's name and version, and the engine modules that model files can import. */
+/** Provides the package's name and version. */
 
 import { readFileSync } from "node:fs";
-import { relative, sep } from "node:path";
-import { engineFolders } from "../../model/stack.ts";
 
 export interface Tool {
   readonly name: string;
@@ -13,25 +11,4 @@ export function readTool(): Tool {
   const manifest = readFileSync(new URL("../../../../package.json", import.meta.url), "utf8");
   const { name, version } = JSON.parse(manifest) as Tool;
   return { name, version };
-}
-
-/** The modules that a model in any folder can import by the package's name. */
-const modules: ReadonlyMap<string, string> = new Map([
-  ["muchado", "index.js"],
-  ["muchado/language", "language/load.js"],
-  ["muchado/compiled", "compiled/compiled-system.js"],
-  ["muchado/nodes", "nodes/nodes.js"],
-]);
-
-/** The URLs of those modules. */
-export const engineFiles: ReadonlyMap<string, URL> = new Map(
-  [...modules].map(([name, module]) => [name, new URL(`../../${module}`, import.meta.url)]),
-);
-
-/** The name by which models import a file of the package, built or as a source, if there is one. */
-export function engineNameOf(file: string): string | undefined {
-  const folder = engineFolders.find((folder) => file.startsWith(folder + sep));
-  if (folder === undefined) return undefined;
-  const module = relative(folder, file).replaceAll(sep, "/").replace(/\.ts$/, ".js");
-  return [...modules.keys()].find((name) => modules.get(name) === module);
 }

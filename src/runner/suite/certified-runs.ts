@@ -9,13 +9,13 @@ import { dirname, join, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Certificate, CertifiedRun } from "../../gate/certificate.ts";
 import type { GateRequirements } from "../../gate/gates.ts";
+import { engineFiles } from "../../model/engine-modules.ts";
 import { propertiesNamed } from "../../model/instance.ts";
 import { witnessesOf } from "../../model/property.ts";
 import { jsonText } from "../../schema/plain/json-text.ts";
 import { blankRun, withTheorem } from "../../verdict/blank-run.ts";
 import type { Run } from "../../verdict/run.ts";
 import type { PlannedRun } from "../plan/plan.ts";
-import { engineFiles } from "../process/tool.ts";
 
 /** Adds a seal, which ties a certificate to this build of Muchado, so that it can replace the search. */
 export function sealed(certificate: Certificate): Certificate {

@@ -8,12 +8,12 @@ import type { Plugin } from "esbuild";
 import { printAround } from "../../language/syntax/print.ts";
 import { compileNamed, type TheoremSource } from "../../language/theorem/load-theorem.ts";
 import { checkProgram } from "../../language/types/check.ts";
+import { engineFiles, engineNameOf } from "../../model/engine-modules.ts";
 import { foreignCodeIn } from "../../model/foreign-code.ts";
 import type { Instance } from "../../model/instance.ts";
 import type { ModelReference } from "../../model/load.ts";
 import { isEngineFile } from "../../model/stack.ts";
 import { entry } from "../../schema/plain/entry.ts";
-import { engineFiles, engineNameOf } from "../process/tool.ts";
 import { STABLE_DIGESTS } from "./stable-digests.ts";
 
 /** A module with what it imports. */

@@ -1,20 +1,18 @@
 /** Bundles and loads the TypeScript or JavaScript files that export models, specifications, mappings or configurations. */
 
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { readFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { basename, dirname, extname, join, resolve, sep } from "node:path";
+import { basename, extname, join, resolve } from "node:path";
 import { setTimeout as wait } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
-import type { BuildFailure, Plugin } from "esbuild";
 import { STEP_SECONDS } from "../../explore/threads/watchdog.ts";
 import { prepareLibraries } from "../../model/audit/audit.ts";
+import { bundleModule, bundleProblem } from "../../model/bundle-module.ts";
 import type { ModelReference } from "../../model/load.ts";
 import type { Bound, Model } from "../../model/model.ts";
-import { locate, nearest } from "../../model/stack.ts";
+import { locate } from "../../model/stack.ts";
 import { thrownText } from "../../model/thrown.ts";
 import { type Task, withWatchdog } from "../process/main-thread-watchdog.ts";
-import { engineFiles, engineNameOf } from "../process/tool.ts";
 import { UsageError } from "../process/usage-error.ts";
 
 /** A model that was found in a file, and the export it was found under. */
@@ -141,132 +139,26 @@ export function noteSources(path: string, files: readonly string[]): void {
 /** The files that the module or program at `path` was made of when it was opened last. */
 export const sourcesOf = (path: string): readonly string[] => sources.get(resolve(path)) ?? [];
 
-const CHATTER = ["log", "info", "debug", "dir", "table"];
-
-/** CommonJS files in a bundle require Node's modules and installed packages. */
-const requireBeside = (path: string): string =>
-  `import { createRequire as $createRequire } from "node:module"; const require = $createRequire(${JSON.stringify(path)});`;
-
 /** Bundles a module with what it imports from near it, and with the probes of the audit if asked.  @returns the URL of the bundle. */
 async function bundle(path: string, hasProbes: boolean): Promise<string> {
-  const { build } = await import("esbuild");
   const outfile = temporaryFile(path, ".mjs");
   const files = new Set<string>();
   try {
-    const building = build({
-      entryPoints: [resolve(path)],
-      outfile,
-      bundle: true,
-      platform: "node",
-      format: "esm",
-      target: "node20",
-      sourcemap: "external",
-      write: false,
-      logLevel: "silent",
-      // stdout belongs to the results.
-      define: Object.fromEntries(CHATTER.map((method) => [`console.${method}`, "console.error"])),
-      banner: { js: requireBeside(resolve(path)) },
-      plugins: [engine, installedPackages, noting(files), ownPlaces],
-    });
+    const building = bundleModule(await import("esbuild"), path, { outfile, files });
     // The parser loads while the other process builds.
-    const [{ outputFiles }, probes] = await Promise.all([
+    const [built, probes] = await Promise.all([
       building,
       hasProbes ? import("../../model/audit/instrument.ts") : undefined,
     ]);
-    const textOf = (ending: string): string => outputFiles.find(({ path }) => path.endsWith(ending))!.text;
-    const map = JSON.parse(textOf(".mjs.map")) as { readonly mappings: string };
-    const plain = { code: textOf(".mjs"), mappings: map.mappings };
+    const plain = { code: built.code, mappings: built.map.mappings };
     const { code, mappings } = probes?.instrument(plain) ?? plain;
-    const inline = Buffer.from(JSON.stringify({ ...map, mappings })).toString("base64");
+    const inline = Buffer.from(JSON.stringify({ ...built.map, mappings })).toString("base64");
     writeFileSync(outfile, `${code}//# sourceMappingURL=data:application/json;base64,${inline}\n`);
   } catch (error) {
-    const [first] = (error as Partial<BuildFailure>).errors ?? [];
-    if (first === undefined) throw error;
-    const { file, line, column } = first.location ?? { file: path };
-    const place = line === undefined ? path : `${nearest(resolve(file))}:${line}:${column! + 1}`;
-    throw new UsageError(`${place}: ${first.text.replace("engine:muchado", "muchado")}`);
+    const problem = bundleProblem(path, error);
+    throw problem === undefined ? error : new UsageError(problem);
   } finally {
     noteSources(path, [...files]);
   }
   return pathToFileURL(outfile).href;
 }
-
-/**
- * Collects the files of a bundle, even if it fails, and the missing ones that it looks for: the user may still create
- * them.
- */
-const noting = (files: Set<string>): Plugin => ({
-  name: "noting",
-  setup(build) {
-    build.onResolve({ filter: /^\./ }, ({ path, resolveDir }) => {
-      const stem = path.replace(/\.js$/, "");
-      for (const name of [path, `${stem}.ts`, `${stem}.js`]) files.add(resolve(resolveDir, name));
-      return undefined;
-    });
-    build.onLoad({ filter: /^/, namespace: "file" }, ({ path }) => void files.add(path));
-  },
-});
-
-/**
- * Resolves `muchado`, and the sources of this very package, to the engine that is running. Its exports are listed one by
- * one, so that a name it does not have is an error with a place.
- */
-const engine: Plugin = {
-  name: "engine",
-  setup(build) {
-    build.onResolve({ filter: /^muchado(\/|$)/ }, ({ path }) =>
-      engineFiles.has(path) ? { path, namespace: "engine" } : undefined,
-    );
-    build.onResolve({ filter: /^\..*\.[tj]s$/ }, ({ path, resolveDir }) => {
-      const name = engineNameOf(resolve(resolveDir, path));
-      return name === undefined ? undefined : { path: name, namespace: "engine" };
-    });
-    build.onResolve({ filter: /^file:/ }, ({ path }) => ({ path, external: true }));
-    build.onLoad({ filter: /^/, namespace: "engine" }, async ({ path }) => {
-      const { href } = engineFiles.get(path)!;
-      const names = Object.keys((await import(href)) as object);
-      return { contents: `export { ${names.join(", ")} } from ${JSON.stringify(href)};` };
-    });
-  },
-};
-
-/** Makes `import.meta.url` and its relatives name the original file, so that a module finds the files beside it. */
-const ownPlaces: Plugin = {
-  name: "own-places",
-  setup(build) {
-    build.onLoad({ filter: /\.[cm]?[jt]s$/ }, async ({ path }) => {
-      const text = await readFile(path, "utf8");
-      if (!/import\.meta\.|__dirname|__filename/.test(text)) return undefined;
-      const [file, folder] = [JSON.stringify(path), JSON.stringify(dirname(path))];
-      const transformed = build.esbuild.transform(text, {
-        loader: /\.[cm]?ts$/.test(path) ? "ts" : "js",
-        sourcefile: path,
-        sourcemap: "inline",
-        define: {
-          "import.meta.url": JSON.stringify(pathToFileURL(path).href),
-          "import.meta.filename": file,
-          "import.meta.dirname": folder,
-          __filename: file,
-          __dirname: folder,
-        },
-      });
-      return transformed.then(
-        ({ code }) => ({ contents: code }),
-        ({ errors }: BuildFailure) => ({ errors }),
-      );
-    });
-  },
-};
-
-/** Keeps installed packages out of the bundle, except JSON files, which not every Node can import. */
-const installedPackages: Plugin = {
-  name: "installed-packages",
-  setup(build) {
-    build.onResolve({ filter: /^[^./]/ }, async ({ path, kind, resolveDir, pluginData }) => {
-      if (pluginData === installedPackages || kind === "entry-point" || path.includes(":")) return undefined;
-      const found = await build.resolve(path, { kind, resolveDir, pluginData: installedPackages });
-      if (!found.path.includes(`${sep}node_modules${sep}`) || found.path.endsWith(".json")) return found;
-      return { path: kind === "require-call" ? found.path : pathToFileURL(found.path).href, external: true };
-    });
-  },
-};

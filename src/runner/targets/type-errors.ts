@@ -5,8 +5,8 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
+import { engineFiles } from "../../model/engine-modules.ts";
 import { nearest, packageFolder } from "../../model/stack.ts";
-import { engineFiles } from "../process/tool.ts";
 import { temporaryFile } from "./model-file.ts";
 
 const MANIFEST = "typescript/package.json";

@@ -1,0 +1,141 @@
+/** Bundles a user's module with what it imports from near it. The engine and installed packages stay outside. */
+
+import { readFile } from "node:fs/promises";
+import { dirname, resolve, sep } from "node:path";
+import { pathToFileURL } from "node:url";
+import type { BuildFailure, Plugin } from "esbuild";
+import { engineFiles, engineNameOf } from "./engine-modules.ts";
+import { nearest } from "./stack.ts";
+
+/** An ES module, and its source map. */
+export interface Bundle {
+  readonly code: string;
+  readonly map: { readonly mappings: string };
+}
+
+export interface BundleOptions {
+  /** A path that ends with `.mjs`. Nothing is written there, but the paths in the source map start at its folder. */
+  readonly outfile: string;
+  /** Gets the files of the bundle, and the missing ones that it looks for. */
+  readonly files: Set<string>;
+}
+
+const CHATTER = ["log", "info", "debug", "dir", "table"];
+
+/** @throws an error that {@link bundleProblem} explains */
+export async function bundleModule(
+  { build }: typeof import("esbuild"),
+  path: string,
+  { outfile, files }: BundleOptions,
+): Promise<Bundle> {
+  const { outputFiles } = await build({
+    entryPoints: [resolve(path)],
+    outfile,
+    bundle: true,
+    platform: "node",
+    format: "esm",
+    target: "node20",
+    sourcemap: "external",
+    write: false,
+    logLevel: "silent",
+    // stdout belongs to the results.
+    define: Object.fromEntries(CHATTER.map((method) => [`console.${method}`, "console.error"])),
+    banner: { js: requireBeside(resolve(path)) },
+    plugins: [engine, installedPackages, noting(files), ownPlaces],
+  });
+  const textOf = (ending: string): string => outputFiles.find(({ path }) => path.endsWith(ending))!.text;
+  return { code: textOf(".mjs"), map: JSON.parse(textOf(".mjs.map")) };
+}
+
+/** Why the module at `path` could not be bundled, with file, line and column; `undefined` for any other error. */
+export function bundleProblem(path: string, error: unknown): string | undefined {
+  const [first] = (error as Partial<BuildFailure>).errors ?? [];
+  if (first === undefined) return undefined;
+  const { file, line, column } = first.location ?? { file: path };
+  const place = line === undefined ? path : `${nearest(resolve(file))}:${line}:${column! + 1}`;
+  return `${place}: ${first.text.replace("engine:muchado", "muchado")}`;
+}
+
+/** CommonJS files in a bundle require Node's modules and installed packages. */
+const requireBeside = (path: string): string =>
+  `import { createRequire as $createRequire } from "node:module"; const require = $createRequire(${JSON.stringify(path)});`;
+
+/**
+ * Collects the files of a bundle, even if it fails, and the missing ones that it looks for: the user may still create
+ * them.
+ */
+const noting = (files: Set<string>): Plugin => ({
+  name: "noting",
+  setup(build) {
+    build.onResolve({ filter: /^\./ }, ({ path, resolveDir }) => {
+      const stem = path.replace(/\.js$/, "");
+      for (const name of [path, `${stem}.ts`, `${stem}.js`]) files.add(resolve(resolveDir, name));
+      return undefined;
+    });
+    build.onLoad({ filter: /^/, namespace: "file" }, ({ path }) => void files.add(path));
+  },
+});
+
+/**
+ * Resolves `muchado`, and the sources of this very package, to the engine that is running. Its exports are listed one by
+ * one, so that a name it does not have is an error with a place.
+ */
+const engine: Plugin = {
+  name: "engine",
+  setup(build) {
+    build.onResolve({ filter: /^muchado(\/|$)/ }, ({ path }) =>
+      engineFiles.has(path) ? { path, namespace: "engine" } : undefined,
+    );
+    build.onResolve({ filter: /^\..*\.[tj]s$/ }, ({ path, resolveDir }) => {
+      const name = engineNameOf(resolve(resolveDir, path));
+      return name === undefined ? undefined : { path: name, namespace: "engine" };
+    });
+    build.onResolve({ filter: /^file:/ }, ({ path }) => ({ path, external: true }));
+    build.onLoad({ filter: /^/, namespace: "engine" }, async ({ path }) => {
+      const { href } = engineFiles.get(path)!;
+      const names = Object.keys((await import(href)) as object);
+      return { contents: `export { ${names.join(", ")} } from ${JSON.stringify(href)};` };
+    });
+  },
+};
+
+/** Makes `import.meta.url` and its relatives name the original file, so that a module finds the files beside it. */
+const ownPlaces: Plugin = {
+  name: "own-places",
+  setup(build) {
+    build.onLoad({ filter: /\.[cm]?[jt]s$/ }, async ({ path }) => {
+      const text = await readFile(path, "utf8");
+      if (!/import\.meta\.|__dirname|__filename/.test(text)) return undefined;
+      const [file, folder] = [JSON.stringify(path), JSON.stringify(dirname(path))];
+      const transformed = build.esbuild.transform(text, {
+        loader: /\.[cm]?ts$/.test(path) ? "ts" : "js",
+        sourcefile: path,
+        sourcemap: "inline",
+        define: {
+          "import.meta.url": JSON.stringify(pathToFileURL(path).href),
+          "import.meta.filename": file,
+          "import.meta.dirname": folder,
+          __filename: file,
+          __dirname: folder,
+        },
+      });
+      return transformed.then(
+        ({ code }) => ({ contents: code }),
+        ({ errors }: BuildFailure) => ({ errors }),
+      );
+    });
+  },
+};
+
+/** Keeps installed packages out of the bundle, except JSON files, which not every Node can import. */
+const installedPackages: Plugin = {
+  name: "installed-packages",
+  setup(build) {
+    build.onResolve({ filter: /^[^./]/ }, async ({ path, kind, resolveDir, pluginData }) => {
+      if (pluginData === installedPackages || kind === "entry-point" || path.includes(":")) return undefined;
+      const found = await build.resolve(path, { kind, resolveDir, pluginData: installedPackages });
+      if (!found.path.includes(`${sep}node_modules${sep}`) || found.path.endsWith(".json")) return found;
+      return { path: kind === "require-call" ? found.path : pathToFileURL(found.path).href, external: true };
+    });
+  },
+};

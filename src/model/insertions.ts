@@ -1,0 +1,40 @@
+/** Inserts code into JavaScript without moving a line. */
+
+import { decode, encode } from "@jridgewell/sourcemap-codec";
+import type { AnyNode } from "acorn";
+
+/** A module, and the mappings of its source map. */
+export interface MappedCode {
+  readonly code: string;
+  readonly mappings: string;
+}
+
+export type Insertion = readonly [offset: number, text: string];
+
+/** The children of a syntax node, in the order of the text. */
+export function childrenOf(node: AnyNode): AnyNode[] {
+  const isNode = (value: unknown): value is AnyNode =>
+    typeof value === "object" && value !== null && "type" in value && "start" in value;
+  // A shorthand property has one node as its key and its value.
+  return [...new Set(Object.values(node).flat().filter(isNode))].sort((a, b) => a.start - b.start);
+}
+
+/** Inserts texts without line breaks, which are sorted by offset. */
+export function insert({ code, mappings }: MappedCode, insertions: readonly Insertion[]): MappedCode {
+  const segments = decode(mappings);
+  let [next, lineStart] = [0, 0];
+  const lines = code.split("\n").map((line, number) => {
+    const added: Insertion[] = [];
+    for (; next < insertions.length && insertions[next]![0] <= lineStart + line.length; next++)
+      added.push([insertions[next]![0] - lineStart, insertions[next]![1]]);
+    lineStart += line.length + 1;
+    let [i, shift] = [0, 0];
+    for (const segment of segments[number] ?? []) {
+      for (; i < added.length && added[i]![0] <= segment[0]; i++) shift += added[i]![1].length;
+      segment[0] += shift;
+    }
+    const pieces = added.map(([column, text], k) => line.slice(added[k - 1]?.[0] ?? 0, column) + text);
+    return pieces.join("") + line.slice(added.at(-1)?.[0] ?? 0);
+  });
+  return { code: lines.join("\n"), mappings: encode(segments) };
+}
