@@ -31,6 +31,8 @@ const ALONE = [
   "runner/process/main-thread-watchdog-worker.js",
   "explore/calls/follow-call.js",
   "compiled/clang-package.js",
+  "nodes/hosts/process/broker-process.js",
+  "nodes/hosts/process/relay-worker.js",
   "embed/vitest.js",
 ];
 

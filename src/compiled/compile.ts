@@ -212,7 +212,7 @@ function splitOptions(options: readonly string[]) {
 const isFile = (path: string): boolean => existsSync(path) && statSync(path).isFile();
 
 /** A model that was built into `dist` or `lib` finds its sources where they were written. */
-function sourceAt(file: string | URL): string {
+export function sourceAt(file: string | URL): string {
   const path = String(file).startsWith("file:") ? fileURLToPath(file) : resolve(String(file));
   const written = path.replace(/([\\/])(?:dist|lib)[\\/]/, "$1");
   return existsSync(path) || !existsSync(written) ? path : written;
@@ -237,7 +237,7 @@ function readWithIncludes(path: string, searched: readonly string[], found: Map<
 }
 
 /** @throws CompileError if the text does not stand in just one place */
-function replaceIn(texts: Map<string, string>, { text, by }: Replacement): void {
+export function replaceIn(texts: Map<string, string>, { text, by }: Replacement): void {
   const places = [...texts].flatMap(([path, whole]) =>
     whole
       .split(text)
@@ -326,7 +326,7 @@ function inFolder<T>(use: (folder: string) => T): T {
 }
 
 /** Where modules are kept between runs; a machine that has no such place compiles for each process anew. */
-function cacheFolder(): string {
+export function cacheFolder(): string {
   const places = [process.env.XDG_CACHE_HOME || join(homedir(), ".cache"), tmpdir()];
   for (const place of places) {
     try {

@@ -1,0 +1,108 @@
+/**
+ * A small process that starts programs for all threads of a run, and kills them when the run ends. Muchado cannot do either
+ * itself: it may have reserved too much memory to fork, and it may be killed. The broker learns of that when its stdin closes.
+ */
+
+import { type ChildProcess, spawn, spawnSync } from "node:child_process";
+import { rmSync } from "node:fs";
+import { createServer, type Socket } from "node:net";
+import { createInterface } from "node:readline";
+
+/** The first line on a connection to the broker. A second line, or the end of the connection, kills the program. */
+export interface Launch {
+  readonly command: readonly string[];
+  readonly folder: string;
+  readonly env: NodeJS.ProcessEnv;
+}
+
+/** The broker's first line tells where to connect to the program's stdin and stdout. Its second is the last. */
+export type Notice = { readonly kind: "listening"; readonly address: string } | Ending;
+
+export interface Ending {
+  readonly kind: "ended";
+  /** "exited with code 1" */
+  readonly how: string;
+  /** The end of what it has written there. */
+  readonly stderr: string;
+}
+
+const KEPT_CHARACTERS = 65_536;
+/** A descendant that has left the process group can keep stderr open for ever. */
+const LAST_OUTPUT_MILLISECONDS = 500;
+
+const [privateFolder, address] = process.argv.slice(2) as [string, string];
+const isWindows = process.platform === "win32";
+const running = new Set<ChildProcess>();
+let launches = 0;
+
+function serve(control: Socket): void {
+  const notify = (notice: Notice): void => void control.write(`${JSON.stringify(notice)}\n`);
+  const lines = createInterface({ input: control }).on("error", () => control.destroy());
+  lines.once("line", (line) => {
+    const own = `${address}-${++launches}`;
+    const server = createServer({ pauseOnConnect: true }, (stdio) => {
+      server.close();
+      const child = start(JSON.parse(line), stdio, notify);
+      lines.once("line", () => kill(child));
+      control.once("close", () => kill(child));
+    });
+    control.once("close", () => server.close());
+    server.listen(own, () => notify({ kind: "listening", address: own }));
+  });
+}
+
+function start({ command, folder, env }: Launch, stdio: Socket, notify: (end: Ending) => void): ChildProcess {
+  // The program gets the socket itself, so calls do not pass through this process. Windows cannot hand it over.
+  const given = isWindows ? "pipe" : stdio;
+  const child = spawn(command[0]!, command.slice(1), {
+    cwd: folder,
+    env,
+    stdio: [given, given, "pipe"],
+    detached: !isWindows,
+    windowsHide: true,
+  });
+  running.add(child);
+  if (isWindows) {
+    stdio.on("error", () => kill(child)).pipe(child.stdin!.on("error", () => kill(child)));
+    child.stdout!.pipe(stdio);
+  } else stdio.destroy();
+
+  let stderr = "";
+  let failure: string | undefined;
+  child.stderr?.setEncoding("utf8").on("data", (text) => {
+    stderr = (stderr + text).slice(-KEPT_CHARACTERS);
+  });
+  child.on("error", ({ code }: NodeJS.ErrnoException) => {
+    failure = code === "ENOENT" ? "was not found" : `could not be started (${code})`;
+  });
+  child.on("exit", () => {
+    kill(child);
+    setTimeout(() => child.stderr?.destroy(), LAST_OUTPUT_MILLISECONDS);
+  });
+  child.on("close", (code, signal) => {
+    running.delete(child);
+    const how = failure ?? (signal === null ? `exited with code ${code}` : `was ended by ${signal}`);
+    notify({ kind: "ended", how, stderr });
+  });
+  return child;
+}
+
+/** Kills a program and its descendants. */
+function kill(child: ChildProcess): void {
+  if (!running.delete(child) || child.pid === undefined) return;
+  try {
+    if (!isWindows) process.kill(-child.pid, "SIGKILL");
+    else if (child.exitCode === null)
+      spawnSync("taskkill", ["/pid", String(child.pid), "/t", "/f"], { windowsHide: true });
+  } catch {
+    // All of them have ended already.
+  }
+}
+
+process.on("exit", () => {
+  for (const child of running) kill(child);
+  rmSync(privateFolder, { recursive: true, force: true });
+});
+for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.on(signal, () => process.exit());
+process.stdin.on("close", () => process.exit()).resume();
+createServer(serve).listen(address);

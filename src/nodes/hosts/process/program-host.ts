@@ -1,0 +1,131 @@
+/** The host of programs that speak the protocol of `docs/harness-programs.md`, however they are built. */
+
+import { type Host, HostError, type Input, type Outcome, type Prepared } from "../host.ts";
+import { brokerAddress } from "./broker.ts";
+import type { Ending } from "./broker-process.ts";
+import { causeIn, tailOf } from "./last-words.ts";
+import { RunningProgram } from "./running-program.ts";
+
+/** A program that is ready to run. */
+export interface Built extends Prepared {
+  readonly command: readonly string[];
+  /** Its working directory. */
+  readonly folder: string;
+}
+
+/** An outcome; with `exits`, the program cannot go on after it. */
+type Reply = Outcome & { readonly exits?: boolean };
+
+const CALL_SECONDS = 5;
+/** A virtual machine or an interpreter may take this long to start. */
+const START_SECONDS = 15;
+const SHOWN_CHARACTERS = 200;
+
+export class ProgramHost implements Host {
+  readonly #build: () => Built;
+  readonly #callSeconds: number;
+  #built: Built | undefined;
+  #running: RunningProgram | undefined;
+
+  /**
+   * The program finds `callSeconds` in its environment as `MUCHADO_CALL_SECONDS`, for a watchdog of its own.
+   * @param build is called once in each thread that uses the host, and should start no process if its work has been done
+   */
+  constructor(build: () => Built, callSeconds = CALL_SECONDS) {
+    if (!(callSeconds > 0)) throw new RangeError(`callSeconds is ${callSeconds}, and must be above 0`);
+    this.#build = build;
+    this.#callSeconds = callSeconds;
+  }
+
+  prepare(): Prepared {
+    this.#built ??= this.#build();
+    brokerAddress();
+    const { digest, files, assumptions } = this.#built;
+    return { digest, files, assumptions };
+  }
+
+  run(inputs: readonly Input[]): Outcome {
+    try {
+      const { exits, ...outcome } = this.#call(inputs);
+      if (exits) this.#stop();
+      return outcome;
+    } catch (error) {
+      this.#stop();
+      throw error;
+    }
+  }
+
+  #call(inputs: readonly Input[]): Reply {
+    const isNew = this.#running === undefined;
+    const failedStart = isNew ? this.#start(inputs[0]!) : undefined;
+    if (failedStart !== undefined) return failedStart;
+    const heard = this.#ask(inputs, this.#callSeconds);
+    if (typeof heard === "string") return this.#parse(heard);
+    if (heard === undefined)
+      return { failure: `the call did not return within ${this.#callSeconds} s`, exits: true };
+    if (isNew) return { failure: `the program ${heard.how}${causeIn(heard.stderr)}`, exits: true };
+    // Something else may have killed it, and its stderr tells of earlier calls too. A new process has neither doubt.
+    this.#stop();
+    return this.#call(inputs);
+  }
+
+  /** Starts the program, and has it start a node twice: one that cannot do that is no harness. Returns a fatal failure of that node. */
+  #start(first: Input): Reply | undefined {
+    this.#built ??= this.#build();
+    const { command, folder } = this.#built;
+    const env = { ...process.env, MUCHADO_CALL_SECONDS: String(this.#callSeconds) };
+    this.#running = new RunningProgram({ command, folder, env });
+    const seconds = Math.max(START_SECONDS, this.#callSeconds);
+    for (const when of ["", " after one reply, but must reply to every line"]) {
+      const heard = this.#ask([{ ...first, stored: {} } as Input], seconds);
+      if (heard === undefined) {
+        const advice = "It must end each reply with a newline and flush stdout";
+        this.#refuse(`was silent for ${seconds} s${when}. ${advice}${tailOf(this.#running.kill())}`);
+      }
+      if (typeof heard !== "string") this.#refuse(`${heard.how}${when}${tailOf(heard.stderr)}`);
+      const reply = this.#parse(heard);
+      if (reply.exits) return reply;
+    }
+    return undefined;
+  }
+
+  #ask(inputs: readonly Input[], seconds: number): string | Ending | undefined {
+    const unasked = this.#running!.read(0);
+    if (typeof unasked === "string") this.#refuseLine(unasked, "follows its reply");
+    if (unasked !== undefined) return unasked;
+    this.#running!.write(JSON.stringify({ inputs }));
+    return this.#running!.read(seconds);
+  }
+
+  #parse(line: string): Reply {
+    let reply: { readonly [name: string]: unknown };
+    try {
+      reply = Object(JSON.parse(line));
+    } catch {
+      this.#refuseLine(line, "is not JSON");
+    }
+    const { error, failure, exits, effects, observed, dump } = reply;
+    if (typeof error === "string") this.#refuse(`reports: ${error}`);
+    if (typeof failure === "string") return { failure, exits: exits === true };
+    // Many languages write an empty list as null.
+    if (!(effects === null || Array.isArray(effects)) || observed === undefined)
+      this.#refuseLine(line, 'has neither "effects" and "observed", nor a text as "failure" or "error"');
+    if (typeof (dump ?? "") !== "string") this.#refuse('gave a "dump" that is not a text');
+    return { effects: effects ?? [], observed, ...(typeof dump === "string" && { dump }) } as Outcome;
+  }
+
+  #refuseLine(line: string, flaw: string): never {
+    const shown = line.length > SHOWN_CHARACTERS ? `${line.slice(0, SHOWN_CHARACTERS)}…` : line;
+    const advice = "Write each reply to stdout as one line, and all other output to stderr";
+    this.#refuse(`wrote a line that ${flaw}. ${advice}:\n  ${shown}`);
+  }
+
+  #refuse(what: string): never {
+    throw new HostError(`the harness \`${this.#built!.command.join(" ")}\` ${what}`);
+  }
+
+  #stop(): void {
+    this.#running?.close();
+    this.#running = undefined;
+  }
+}

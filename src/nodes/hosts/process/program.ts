@@ -1,0 +1,73 @@
+/** Runs nodes in a program of any language, which a command starts. */
+
+import { existsSync, statSync } from "node:fs";
+import { basename, isAbsolute, resolve } from "node:path";
+import { getEnvironmentData, isMainThread, setEnvironmentData } from "node:worker_threads";
+import { sourceAt } from "../../../compiled/compile.ts";
+import { type Host, HostError } from "../host.ts";
+import { type Built, ProgramHost } from "./program-host.ts";
+import { digestOf, filesAt, folderAt, runTool } from "./toolchain.ts";
+
+export interface ProgramOptions {
+  /** The program and its arguments. No shell reads them. */
+  readonly command: readonly [string, ...string[]];
+  /** Where the commands run; by default the current directory. */
+  readonly folder?: string | URL;
+  /** A command that runs once before the program starts, such as `["make"]`. */
+  readonly build?: readonly [string, ...string[]];
+  /** How long a call may take before it counts as endless; 5 unless given. */
+  readonly callSeconds?: number;
+  /** What "holds" rests on, each as a clause; by default, that the dump shows the whole state of a node. */
+  readonly assumptions?: readonly string[];
+  /** Source files and folders besides those that the commands name. Checkpoints, certificates and `--watch` notice their changes. */
+  readonly files?: readonly (string | URL)[];
+}
+
+const ASSUMPTIONS = ["the harness's dump shows the whole state of a node"];
+
+/** The host for a program that speaks the protocol of `docs/harness-programs.md`. Each thread runs its own copy. */
+export function program(options: ProgramOptions): Host {
+  requireCommand(options.command, "command");
+  if (options.build !== undefined) requireCommand(options.build, "build");
+  return new ProgramHost(() => {
+    // Worker threads must not build again while others run the program.
+    const key = `muchado:program:${JSON.stringify(options)}`;
+    if (isMainThread || getEnvironmentData(key) === undefined) setEnvironmentData(key, built(options));
+    return getEnvironmentData(key) as Built;
+  }, options.callSeconds);
+}
+
+function requireCommand(given: unknown, option: string): void {
+  const isWord = (word: unknown): boolean => typeof word === "string" && !word.includes("\0");
+  if (!Array.isArray(given) || !given[0] || !given.every(isWord))
+    throw new TypeError(`${option} must list a program and its arguments, such as ["python3", "node.py"]`);
+}
+
+function built({ command, build, assumptions = ASSUMPTIONS, ...options }: ProgramOptions): Built {
+  const folder = folderAt(options.folder ?? ".");
+  const words = [...command, ...(build ?? [])];
+  const sources = (): string[] => [
+    ...new Set([...namedFiles(words, folder), ...listedFiles(options.files ?? [], folder)]),
+  ];
+  const changedAt = (file: string): number => statSync(file).mtimeMs;
+  const before = new Map(namedFiles(words, folder).map((file) => [file, changedAt(file)]));
+  if (build !== undefined) runTool({ command: build, folder });
+  const outputs = namedFiles(words, folder).filter((file) => before.get(file) !== changedAt(file));
+  const portable = words.map((word) => (isAbsolute(word) ? basename(word) : word));
+  const digest = digestOf(folder, sources(), portable);
+  // Watching what the build writes would start it again and again.
+  return { command, folder, digest, assumptions, files: sources().filter((file) => !outputs.includes(file)) };
+}
+
+function namedFiles(words: readonly string[], folder: string): string[] {
+  const paths = words.filter((word) => word !== process.execPath).map((word) => resolve(folder, word));
+  return paths.filter((path) => existsSync(path) && statSync(path).isFile());
+}
+
+function listedFiles(files: readonly (string | URL)[], folder: string): string[] {
+  return files.flatMap((file) => {
+    const path = String(file).startsWith("file:") ? sourceAt(file) : resolve(folder, String(file));
+    if (!existsSync(path)) throw new HostError(`${path} is among the harness's files, and does not exist`);
+    return filesAt(path);
+  });
+}

@@ -1,0 +1,96 @@
+/** What the hosts of compiled languages share: reading sources, running a toolchain, and keeping what it has built. */
+
+import { spawnSync } from "node:child_process";
+import { createHash } from "node:crypto";
+import { existsSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, statSync } from "node:fs";
+import { join, relative, sep } from "node:path";
+import { cacheFolder, type Replacement, replaceIn, sourceAt } from "../../../compiled/compile.ts";
+import { HostError } from "../host.ts";
+import { tailOf } from "./last-words.ts";
+
+/** The path of a folder that a user has named. @throws HostError if there is none */
+export function folderAt(given: string | URL): string {
+  const folder = sourceAt(given);
+  if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory())
+    throw new HostError(`the folder of the harness, ${folder}, does not exist`);
+  return folder;
+}
+
+const NO_SOURCES = /^(\..*|node_modules|target|__pycache__)$/;
+
+/** A file, or the files below a folder, sorted. Hidden files and the usual folders of packages and builds are left out. */
+export function filesAt(path: string): string[] {
+  if (!statSync(path, { throwIfNoEntry: false })?.isDirectory()) return existsSync(path) ? [path] : [];
+  const names = readdirSync(path).filter((name) => !NO_SOURCES.test(name));
+  return names.sort().flatMap((name) => filesAt(join(path, name)));
+}
+
+/** SHA-256, in hexadecimal, of files with their paths from `folder`, and of any JSON that also decides what is built. */
+export function digestOf(folder: string, files: readonly string[], more: unknown): string {
+  const hash = (contents: string | Buffer): string => createHash("sha256").update(contents).digest("hex");
+  const named = files.map((file) => [relative(folder, file).split(sep).join("/"), hash(readFileSync(file))]);
+  return hash(JSON.stringify([named, more]));
+}
+
+/** The new texts of the files that replacements change, by path. @throws HostError unless each text stands in just one place */
+export function replacedIn(files: readonly string[], replace: readonly Replacement[]): Map<string, string> {
+  const before = new Map(files.map((file) => [file, readFileSync(file, "utf8")]));
+  const after = new Map(before);
+  try {
+    for (const one of replace) replaceIn(after, one);
+  } catch (error) {
+    throw new HostError((error as Error).message);
+  }
+  return new Map([...after].filter(([file, text]) => text !== before.get(file)));
+}
+
+/**
+ * The cached folder for a digest. If there is none, `build` fills an empty folder, which is then renamed: so a build that fails
+ * or runs twice at once does no harm, and what it builds must not depend on its own path.
+ */
+export function buildOnce(digest: string, build: (folder: string) => void): string {
+  const kept = join(cacheFolder(), `${digest}-${process.platform}-${process.arch}`);
+  if (existsSync(kept)) return kept;
+  const own = mkdtempSync(`${kept}.`);
+  try {
+    build(own);
+    renameSync(own, kept);
+  } catch (error) {
+    if (!existsSync(kept)) throw error;
+  } finally {
+    rmSync(own, { recursive: true, force: true });
+  }
+  return kept;
+}
+
+export interface ToolCall {
+  readonly command: readonly string[];
+  readonly folder: string;
+  /** Added to Muchado's own environment. */
+  readonly env?: { readonly [name: string]: string };
+  /** What to do if the tool is missing: "install Go from https://go.dev/dl". */
+  readonly advice?: string;
+}
+
+/** Runs a tool to its end, and returns its stdout. @throws HostError if it is missing or fails */
+export function runTool({
+  command,
+  folder,
+  env,
+  advice = "install it, or add it to PATH",
+}: ToolCall): string {
+  const { error, status, stdout, stderr } = spawnSync(command[0]!, command.slice(1), {
+    cwd: folder,
+    env: { ...process.env, ...env },
+    stdio: ["ignore", "pipe", "pipe"],
+    encoding: "utf8",
+    maxBuffer: 2 ** 28,
+    windowsHide: true,
+  });
+  if ((error as NodeJS.ErrnoException | undefined)?.code === "ENOENT")
+    throw new HostError(`the harness is built with \`${command[0]}\`, which was not found: ${advice}`);
+  if (error !== undefined) throw new HostError(`\`${command[0]}\` could not be run: ${error.message}`);
+  if (status !== 0)
+    throw new HostError(`the harness in ${folder} could not be built:${tailOf(`${stdout}\n${stderr}`)}`);
+  return stdout;
+}
