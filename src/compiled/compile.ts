@@ -214,8 +214,11 @@ const isFile = (path: string): boolean => existsSync(path) && statSync(path).isF
 /** A model that was built into `dist` or `lib` finds its sources where they were written. */
 export function sourceAt(file: string | URL): string {
   const path = String(file).startsWith("file:") ? fileURLToPath(file) : resolve(String(file));
-  const written = path.replace(/([\\/])(?:dist|lib)[\\/]/, "$1");
-  return existsSync(path) || !existsSync(written) ? path : written;
+  // The package itself may be below such a folder, as in /usr/lib/node_modules.
+  const written = [...path.matchAll(/[\\/](?:dist|lib)(?=[\\/])/g)].map(
+    ({ 0: part, index }) => path.slice(0, index) + path.slice(index + part.length),
+  );
+  return [path, ...written].find((one) => existsSync(one)) ?? path;
 }
 
 /** Reads a file and what it includes, as far as that is beside it or in the `searched` folders: the rest is the compiler's. */
