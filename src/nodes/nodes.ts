@@ -11,5 +11,6 @@ export {
   type Prepared,
   type Stored,
 } from "./hosts/host.ts";
+export { type GoProgramOptions, goProgram } from "./hosts/process/go-program.ts";
 export { type ProgramOptions, program } from "./hosts/process/program.ts";
 export type { Budget, NodeOptions, NodeState, Request } from "./node-options.ts";

@@ -3,7 +3,7 @@
 const SHOWN_LINES = 20;
 const LONGEST_CAUSE = 200;
 
-const ALARM = /panic|fatal|exception|error|assert/i;
+const ALARM = /(panic|panicked|fatal|exception|error|assert|assertion)([: ]|$)/i;
 const PLACE = /([\w-]+\.[a-z]\w*)(?::|", line )(\d+)/i;
 /** Frames of Go's, Rust's and Node's own code. */
 const RUNTIME = /\/src\/runtime\/|\/rustc\/|\bnode:/;

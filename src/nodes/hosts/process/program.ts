@@ -2,11 +2,10 @@
 
 import { existsSync, statSync } from "node:fs";
 import { basename, isAbsolute, resolve } from "node:path";
-import { getEnvironmentData, isMainThread, setEnvironmentData } from "node:worker_threads";
 import { sourceAt } from "../../../compiled/compile.ts";
 import { type Host, HostError } from "../host.ts";
 import { type Built, ProgramHost } from "./program-host.ts";
-import { digestOf, filesAt, folderAt, runTool } from "./toolchain.ts";
+import { digestOf, filesAt, folderAt, oncePerRun, runTool } from "./toolchain.ts";
 
 export interface ProgramOptions {
   /** The program and its arguments. No shell reads them. */
@@ -29,12 +28,7 @@ const ASSUMPTIONS = ["the harness's dump shows the whole state of a node"];
 export function program(options: ProgramOptions): Host {
   requireCommand(options.command, "command");
   if (options.build !== undefined) requireCommand(options.build, "build");
-  return new ProgramHost(() => {
-    // Worker threads must not build again while others run the program.
-    const key = `muchado:program:${JSON.stringify(options)}`;
-    if (isMainThread || getEnvironmentData(key) === undefined) setEnvironmentData(key, built(options));
-    return getEnvironmentData(key) as Built;
-  }, options.callSeconds);
+  return new ProgramHost(() => oncePerRun(["program", options], () => built(options)), options.callSeconds);
 }
 
 function requireCommand(given: unknown, option: string): void {

@@ -4,6 +4,7 @@ import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { existsSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, statSync } from "node:fs";
 import { join, relative, sep } from "node:path";
+import { getEnvironmentData, isMainThread, setEnvironmentData } from "node:worker_threads";
 import { cacheFolder, type Replacement, replaceIn, sourceAt } from "../../../compiled/compile.ts";
 import { HostError } from "../host.ts";
 import { tailOf } from "./last-words.ts";
@@ -61,6 +62,13 @@ export function buildOnce(digest: string, build: (folder: string) => void): stri
     rmSync(own, { recursive: true, force: true });
   }
   return kept;
+}
+
+/** Calls `make` on the main thread. Worker threads that begin later get a copy of the result for the same `key`, which is JSON. */
+export function oncePerRun<Result extends object>(key: unknown, make: () => Result): Result {
+  const name = `muchado:${JSON.stringify(key)}`;
+  if (isMainThread || getEnvironmentData(name) === undefined) setEnvironmentData(name, make());
+  return getEnvironmentData(name) as Result;
 }
 
 export interface ToolCall {

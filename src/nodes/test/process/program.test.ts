@@ -1,7 +1,68 @@
 import { fileURLToPath } from "node:url";
+import { describe, expect, test } from "vitest";
+import { HostError } from "../../hosts/host.ts";
+import { causeIn } from "../../hosts/process/last-words.ts";
 import { program } from "../../hosts/process/program.ts";
 import { testHost } from "../fixtures/host-suite.ts";
+import { firing } from "./fixtures/inputs.ts";
 
-const script = fileURLToPath(new URL("../fixtures/sum-program.js", import.meta.url));
+const command = [
+  process.execPath,
+  fileURLToPath(new URL("fixtures/sum-program.js", import.meta.url)),
+] as const;
 
-testHost("a program", () => program({ command: [process.execPath, script], callSeconds: 0.7 }));
+testHost("a program", () => program({ command, callSeconds: 0.7 }));
+
+describe("a program", () => {
+  const host = program({ command });
+
+  test("may write a byte order mark, CRLF, blank lines and null for nothing", () => {
+    expect(host.run(firing("windows"))).toEqual({ effects: [], observed: { name: "é" } });
+  });
+
+  test("is shown the line that it should have written to stderr", () => {
+    expect(() => host.run(firing("chatter"))).toThrow(/is not JSON.*to stderr:\n {2}became leader$/);
+  });
+
+  test("that dies in a call fails, with the place that its stderr tells", () => {
+    expect(host.run(firing("throw"))).toEqual({
+      failure: expect.stringMatching(
+        /^the program exited with code 1: RangeError: out of range at sum-program.js:\d+$/,
+      ),
+    });
+  });
+
+  test("that is missing is no failure of the node", () => {
+    const missing = program({ command: ["no-such-program"] });
+    expect(() => missing.run(firing())).toThrow(new HostError("the harness `no-such-program` was not found"));
+  });
+
+  test("is not named by one text", () => {
+    expect(() => program({ command: "python3 node.py" as never })).toThrow(
+      /must list a program and its arguments/,
+    );
+  });
+});
+
+test.for([
+  [
+    'Traceback (most recent call last):\n  File "/a/node.py", line 9, in <module>\n    step()\n  File "/a/raft.py", line 4, in step\n    x["k"]\nKeyError: \'k\'\n',
+    ": KeyError: 'k' at raft.py:4",
+  ],
+  [
+    "elected\nthread 'main' panicked at src/main.rs:3:5:\nno leader\nnote: run with `RUST_BACKTRACE=1`\n",
+    ": no leader at main.rs:3",
+  ],
+  [
+    'Exception in thread "main" java.lang.IllegalStateException: no leader\n\tat a.Node.step(Node.java:12)\n',
+    ': Exception in thread "main" java.lang.IllegalStateException: no leader at Node.java:12',
+  ],
+  [
+    "node: /home/a/raft.c:12: step: Assertion `p != 0x7ffd12345678' failed.\n",
+    ": node: raft.c:12: step: Assertion `p != 0x…' failed.",
+  ],
+  ["starting\ngiving up\n", ": giving up"],
+  ["", ""],
+])("the last words %j give a cause without folders and addresses", ([stderr, cause]) => {
+  expect(causeIn(stderr!)).toBe(cause);
+});

@@ -1,0 +1,58 @@
+package node
+
+import "encoding/json"
+
+// input has the fields of all kinds of input.
+type input struct {
+	Kind, Name            string
+	Node, Nodes, From, ID int
+	Stored, Settings      map[string]json.RawMessage
+	Message, Request      json.RawMessage
+}
+
+// inputCache holds inputs by their JSON. Most of a call's inputs have come before.
+type inputCache map[string]*input
+
+const mostCachedInputs = 1 << 16
+
+// read returns the inputs of a call. Equal inputs are one pointer for as long as they are cached.
+func (cache *inputCache) read(line []byte) (inputs []*input) {
+	if *cache == nil || len(*cache) > mostCachedInputs {
+		*cache = inputCache{}
+	}
+	for _, text := range splitInputs(line) {
+		in := (*cache)[string(text)]
+		if in == nil {
+			in = decoded[*input](text)
+			(*cache)[string(text)] = in
+		}
+		inputs = append(inputs, in)
+	}
+	if len(inputs) == 0 || inputs[0].Kind != "start" {
+		refuse(`a call must be {"inputs":[...]} with a start as its first input`)
+	}
+	return inputs
+}
+
+// splitInputs finds the objects in {"inputs":[...]}. It only counts braces, which is much faster
+// than a pass of encoding/json.
+func splitInputs(line []byte) (texts [][]byte) {
+	depth, begin, isQuoted := 0, 0, false
+	for i := 0; i < len(line); i++ {
+		switch c := line[i]; {
+		case c == '"':
+			isQuoted = !isQuoted
+		case c == '\\':
+			i++
+		case c == '{' && !isQuoted:
+			if depth++; depth == 2 {
+				begin = i
+			}
+		case c == '}' && !isQuoted:
+			if depth--; depth == 1 {
+				texts = append(texts, line[begin:i+1])
+			}
+		}
+	}
+	return texts
+}

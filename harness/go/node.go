@@ -1,0 +1,144 @@
+// Package node is the common part of a Muchado harness in Go: it speaks the protocol, replays
+// inputs, reports panics and endless calls, and dumps the state. A harness implements [Node] and
+// calls [Serve].
+package node
+
+import (
+	"encoding/hex"
+	"encoding/json"
+	"fmt"
+	"unicode/utf8"
+)
+
+// Node is one node of the system. Messages and requests travel as JSON.
+//
+// The same inputs must always have the same effects. So a node keeps its state out of package
+// variables, reads no clock, and finishes its work before each method returns.
+type Node[Message, Request any] interface {
+	Receive(from int, message Message)
+	Timer(name string)
+	Request(id int, request Request)
+	// Observe must not change the node.
+	Observe() Observation
+}
+
+// Describer is a [Node] that words its messages for traces, which otherwise show their JSON.
+type Describer[Message any] interface {
+	Describe(message Message) string
+}
+
+// Observation is what Muchado derives the ADO from. Fill in what the node has.
+type Observation struct {
+	Term  uint64 `json:"term"`
+	Leads bool   `json:"leads"`
+	// Log lacks the compacted entries, and has those that are not stored yet.
+	Log []Entry `json:"log"`
+	// Compacted counts the entries before Log[0].
+	Compacted uint64 `json:"compacted"`
+	// Committed counts the committed entries, the compacted ones included.
+	Committed uint64 `json:"committed"`
+	// Applied is a count of entries, or a slice of the values that the state machine has got.
+	Applied any `json:"applied,omitempty"`
+	// More holds further fields for traces and properties.
+	More map[string]any `json:"-"`
+}
+
+// Entry is an entry of a log.
+type Entry struct {
+	Term uint64 `json:"term"`
+	// Value is nil for a no-op.
+	Value any `json:"value"`
+}
+
+// EntryOf makes an entry whose value is its data as text. Without data, it is a no-op.
+func EntryOf(term uint64, data []byte) Entry {
+	if len(data) == 0 {
+		return Entry{Term: term}
+	}
+	if !utf8.Valid(data) {
+		return Entry{term, hex.EncodeToString(data)}
+	}
+	return Entry{term, string(data)}
+}
+
+// Host is the world of one node. A crash can come between any two of its effects: Send, Store
+// and Answer.
+type Host struct {
+	// ID is the number of this node, from 0 to Nodes-1.
+	ID, Nodes int
+
+	stored, settings map[string]json.RawMessage
+	hasStarted       bool
+	// isLast is false while earlier inputs are replayed, whose effects are known already.
+	isLast  bool
+	effects []effect
+}
+
+// Values are what a node stores, by key.
+type Values = map[string]any
+
+type effect = map[string]any
+
+// Send sends a message to the node with the number to.
+func (h *Host) Send(to int, message any) {
+	if h.isLast {
+		h.effects = append(h.effects, effect{"kind": "send", "to": to, "message": encode(message)})
+	}
+}
+
+// Store writes all the values at once, durably. A nil value deletes its key.
+func (h *Host) Store(values Values) {
+	if h.isLast && len(values) > 0 {
+		h.effects = append(h.effects, effect{"kind": "store", "values": encode(values)})
+	}
+}
+
+// Answer gives a result to the client of the request with this id.
+func (h *Host) Answer(id int, result any) {
+	if h.isLast {
+		h.effects = append(h.effects, effect{"kind": "answer", "id": id, "result": encode(result)})
+	}
+}
+
+// Load decodes the stored value of a key, while the node starts. If there is none, Load leaves
+// into as it is and returns false.
+func (h *Host) Load(key string, into any) bool {
+	if h.hasStarted {
+		refuse("Load(%q) is called after the node has started: keep the value in a field", key)
+	}
+	text, isStored := h.stored[key]
+	if isStored {
+		decode(text, into)
+	}
+	return isStored
+}
+
+// Setting decodes one of the model's settings.
+func (h *Host) Setting(name string, into any) {
+	text, isSet := h.settings[name]
+	if !isSet {
+		refuse("the model has no setting %q", name)
+	}
+	decode(text, into)
+}
+
+// misuse is a mistake of the harness. Any other panic is a failure of the node.
+type misuse string
+
+func refuse(format string, arguments ...any) {
+	panic(misuse(fmt.Sprintf(format, arguments...)))
+}
+
+func encode(value any) json.RawMessage {
+	text, err := json.Marshal(value)
+	if err != nil {
+		refuse("a %T cannot be written as JSON: %v", value, err)
+	}
+	return text
+}
+
+func decode(text []byte, into any) {
+	if err := json.Unmarshal(text, into); err != nil {
+		refuse("%.200s cannot be read into a %T: %v", text, into, err)
+	}
+}

@@ -1,0 +1,133 @@
+package node
+
+import (
+	"bufio"
+	"encoding/json"
+	"maps"
+	"os"
+	"runtime"
+	"runtime/debug"
+	"slices"
+)
+
+// Serve answers Muchado's calls until stdin closes. It calls start for each new node, also after
+// a crash. From then on, what the program prints to os.Stdout goes to stderr.
+//
+// The dump of a node covers all that can be reached from it, unexported fields included. Each
+// omission leaves out the fields of one type, as "raft.Logger", or one field of a struct, as
+// "MemoryStorage.callStats". Omit only what has no influence on the node's behaviour.
+func Serve[Message, Request any](start func(*Host) Node[Message, Request], omit ...string) {
+	// Calls come one at a time, and each leaves a node as garbage.
+	runtime.GOMAXPROCS(1)
+	debug.SetGCPercent(400)
+	debug.SetMaxStack(64 << 20)
+
+	in, out := bufio.NewReaderSize(os.Stdin, 1<<16), json.NewEncoder(os.Stdout)
+	os.Stdout = os.Stderr
+	s := server[Message, Request]{start: start, layouts: newLayouts(omit)}
+	watchdog := startWatchdog(func(failure string) {
+		out.Encode(reply{"failure": failure, "exits": true})
+		os.Exit(1)
+	})
+	for {
+		line, err := in.ReadBytes('\n')
+		if err != nil {
+			return
+		}
+		var outcome reply
+		watchdog.watch(func() { outcome = s.answer(line) })
+		out.Encode(outcome)
+	}
+}
+
+type reply = map[string]any
+
+type server[Message, Request any] struct {
+	start   func(*Host) Node[Message, Request]
+	layouts *layouts
+	inputs  inputCache
+
+	// The node of the previous call, and the inputs that it has got.
+	node    Node[Message, Request]
+	host    *Host
+	history []*input
+}
+
+func (s *server[Message, Request]) answer(line []byte) (outcome reply) {
+	defer func() {
+		if outcome == nil {
+			s.history, outcome = nil, replyToPanic(recover())
+		}
+	}()
+	s.replay(s.inputs.read(line))
+	return reply{
+		"effects":  s.describedEffects(),
+		"observed": observed(s.node.Observe()),
+		"dump":     s.layouts.digest(s.node),
+	}
+}
+
+// replay goes on with the previous node if the inputs extend its history.
+func (s *server[Message, Request]) replay(inputs []*input) {
+	known := len(s.history)
+	if known >= len(inputs) || !slices.Equal(s.history, inputs[:known]) {
+		known = 0
+	}
+	for i := known; i < len(inputs); i++ {
+		if inputs[i].Kind == "start" {
+			s.boot(inputs[i], i == len(inputs)-1)
+		} else {
+			s.host.isLast, s.host.effects = i == len(inputs)-1, nil
+			s.give(inputs[i])
+		}
+	}
+	s.history = inputs
+}
+
+func (s *server[Message, Request]) boot(in *input, isLast bool) {
+	s.host = &Host{ID: in.Node, Nodes: in.Nodes, stored: in.Stored, settings: in.Settings, isLast: isLast}
+	if s.node = s.start(s.host); s.node == nil {
+		refuse("the function that starts a node returned nil")
+	}
+	s.host.hasStarted = true
+}
+
+// give decodes a message or a request anew each time, because the node may keep and change it.
+func (s *server[Message, Request]) give(in *input) {
+	switch in.Kind {
+	case "message":
+		s.node.Receive(in.From, decoded[Message](in.Message))
+	case "timer":
+		s.node.Timer(in.Name)
+	case "request":
+		s.node.Request(in.ID, decoded[Request](in.Request))
+	default:
+		refuse("%q is no kind of input", in.Kind)
+	}
+}
+
+func decoded[Value any](text []byte) (value Value) {
+	decode(text, &value)
+	return value
+}
+
+// describedEffects adds the node's words to the messages among its effects.
+func (s *server[Message, Request]) describedEffects() []effect {
+	if describer, canDescribe := s.node.(Describer[Message]); canDescribe {
+		for _, one := range s.host.effects {
+			if message, isSent := one["message"].(json.RawMessage); isSent {
+				one["text"] = describer.Describe(decoded[Message](message))
+			}
+		}
+	}
+	return s.host.effects
+}
+
+func observed(observation Observation) json.RawMessage {
+	if len(observation.More) == 0 {
+		return encode(observation)
+	}
+	fields := decoded[map[string]any](encode(observation))
+	maps.Copy(fields, observation.More)
+	return encode(fields)
+}

@@ -1,0 +1,89 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { describe, expect, test, vi } from "vitest";
+import type { Input } from "../../hosts/host.ts";
+import { goProgram } from "../../hosts/process/go-program.ts";
+import { folderAt, runTool } from "../../hosts/process/toolchain.ts";
+import { testHost } from "../fixtures/host-suite.ts";
+import { lacksGo } from "./fixtures/go.ts";
+import { firing, START } from "./fixtures/inputs.ts";
+
+const folder = folderAt(new URL("fixtures/go-sum", import.meta.url));
+const add = (amount: number): Input => ({ kind: "message", from: 2, message: amount });
+const replacing = (text: string, by: string) => goProgram({ folder, replace: [{ text, by }] });
+
+/** The place of the line that ends with this comment. */
+function placeOf(comment: string): string {
+  const lines = readFileSync(join(folder, "main.go"), "utf8").split("\n");
+  return `main.go:${lines.findIndex((line) => line.endsWith(`// ${comment}`)) + 1}`;
+}
+
+test("without Go, a harness tells where to get it", () => {
+  vi.stubEnv("PATH", folder);
+  expect(() => goProgram({ folder }).prepare!()).toThrow(/`go`, which was not found: install Go from/);
+  vi.unstubAllEnvs();
+});
+
+describe.skipIf(lacksGo)("with Go", () => {
+  testHost("a harness", () => goProgram({ folder, callSeconds: 2 }));
+  const host = goProgram({ folder, callSeconds: 2 });
+
+  test("the package passes its own tests", () => {
+    const own = fileURLToPath(new URL("../../../../../harness/go", import.meta.url));
+    expect(runTool({ command: ["go", "test", "."], folder: own })).toMatch(/^ok/);
+  });
+
+  test.for([
+    ["fail", "panic: broken on purpose in 0x…"],
+    ["nil", "panic: runtime error: invalid memory address or nil pointer dereference"],
+    ["hang", "main.(*adder).spin did not return"],
+    ["goroutine", "the program exited with code 2: panic: in the background"],
+  ])("the failure of %s has its place", ([timer, what]) => {
+    expect(host.run(firing(timer!))).toEqual({ failure: `${what} at ${placeOf(timer!)}` });
+  });
+
+  test.for([
+    ["block", /^main.\(\*adder\).Timer did not return at main.go:\d+$/],
+    ["recurse", /^the program exited with code 2: fatal error: stack overflow at main.go:\d+$/],
+    ["exit", /^the program exited with code 3$/],
+  ] as const)("%s is a failure", ([timer, failure]) => {
+    expect(host.run(firing(timer))).toEqual({ failure: expect.stringMatching(failure) });
+  });
+
+  test("a node may print, and words its messages", () => {
+    expect(host.run([...firing("print"), add(2)])).toMatchObject({ effects: [{}, { text: "the sum is 2" }] });
+  });
+
+  test("inputs may have braces, quotes and backslashes", () => {
+    const request: Input = { kind: "request", id: 1, request: '}"{{\\' };
+    expect(host.run([START, request, add(4)])).toMatchObject({ observed: { term: 4 } });
+  });
+
+  test("a call goes on with the previous node only if it extends that node's inputs", () => {
+    const startsAfter = (...inputs: Input[]): number => Object(host.run(inputs)).observed.starts;
+    const starts = startsAfter(START, add(1));
+    expect(startsAfter(START, add(1), add(2))).toBe(starts);
+    expect(startsAfter(START, add(1), add(2))).toBe(starts + 1);
+    expect(startsAfter(START, add(2), add(2), add(2))).toBe(starts + 2);
+  });
+
+  test("a mistake of the harness is no failure of the node", () => {
+    expect(() => host.run(firing("load"))).toThrow(/after the node has started.* at main.go:\d+$/);
+    expect(() => host.run([START, { ...add(1), message: "one" } as Input])).toThrow(
+      /"one" cannot be read into/,
+    );
+  });
+
+  test("a replacement changes the program and its digest", () => {
+    const mutant = replacing("a.sum += amount", "a.sum += 2 * amount");
+    expect(mutant.run([START, add(1)])).toMatchObject({ observed: { term: 2 } });
+    expect(mutant.prepare!().digest).not.toBe(host.prepare!().digest);
+    expect(mutant.prepare!().files).toEqual([join(folder, "main.go"), join(folder, "go.mod")]);
+  });
+
+  test("a replacement must fit one place, and compile", () => {
+    expect(() => replacing("no such text", "").prepare!()).toThrow(/stands in 0 places/);
+    expect(() => replacing("a.sum += amount", "a.sum += missing").prepare!()).toThrow(/undefined: missing/);
+  });
+});

@@ -1,0 +1,162 @@
+import { spawn, spawnSync } from "node:child_process";
+import { once } from "node:events";
+import { existsSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { createInterface } from "node:readline";
+import { fileURLToPath } from "node:url";
+import { Worker } from "node:worker_threads";
+import { describe, expect, test, vi } from "vitest";
+import { type Host, HostError } from "../../hosts/host.ts";
+import { program } from "../../hosts/process/program.ts";
+import { buildOnce } from "../../hosts/process/toolchain.ts";
+import { firing, START } from "./fixtures/inputs.ts";
+
+const fixture = (name: string): string => fileURLToPath(new URL(`fixtures/${name}.js`, import.meta.url));
+const command = [process.execPath, fixture("sum-program")] as const;
+const newFolder = (): string => mkdtempSync(join(tmpdir(), "p-"));
+const idsOf = (host: Host): { pid: number; parent: number } => Object(host.run(firing("ids"))).observed;
+
+/** A process that has ended counts as gone, even if nobody has collected its status. */
+function isAlive(pid: number): boolean {
+  const { stdout, error } = spawnSync("ps", ["-o", "stat=", "-p", String(pid)], { encoding: "utf8" });
+  if (error !== undefined) throw error;
+  return /^\s*[^Z\s]/.test(stdout);
+}
+
+const expectGone = (ids: number[]) => expect.poll(() => ids.filter(isAlive), { timeout: 20_000 }).toEqual([]);
+
+describe("a program", () => {
+  const host = program({ command });
+
+  test.for([
+    ["misuse", /reports: no such field$/],
+    ["log", /has neither "effects" and "observed".*\n {2}\{"level":"info"\}$/],
+  ] as const)("that breaks the protocol by %s is refused, and can be called again", ([timer, message]) => {
+    expect(() => host.run(firing(timer))).toThrow(message);
+    expect(host.run(firing())).toMatchObject({ observed: { term: 0 } });
+  });
+
+  test("cannot have a second reply taken for that of the next call", async () => {
+    host.run(firing("twice"));
+    await new Promise((resolve) => setTimeout(resolve, 500));
+    expect(() => host.run(firing())).toThrow(/follows its reply/);
+  });
+
+  test("is started anew after a failure that it cannot survive", async () => {
+    const { pid } = idsOf(host);
+    expect(host.run(firing("give-up"))).toEqual({ failure: "gave up" });
+    expect(idsOf(host).pid).not.toBe(pid);
+    await expectGone([pid]);
+  });
+
+  test("is not blamed if something else kills it", () => {
+    process.kill(idsOf(host).pid, "SIGKILL");
+    expect(host.run(firing())).toMatchObject({ observed: { term: 0 } });
+  });
+
+  test("takes calls that are larger than a socket's buffer", () => {
+    const request = { kind: "request", id: 1, request: "é".repeat(2 ** 21) } as const;
+    expect(host.run([START, request])).toMatchObject({ effects: [{ kind: "answer" }] });
+  });
+
+  test.for([
+    ["echo 'no module raft' >&2; exit 2", /exited with code 2\n {2}no module raft$/],
+    [`read line; echo '{"effects":[],"observed":{}}'`, /after one reply, but must reply to every line/],
+    ["echo waiting >&2; sleep 60", /silent for 15 s.*flush stdout\n {2}waiting$/],
+  ] as const)("that cannot start a node is no harness: %s", ([script, message]) => {
+    const error = expect.objectContaining({ name: "HostError", message: expect.stringMatching(message) });
+    expect(() => program({ command: ["sh", "-c", script] }).run(firing())).toThrow(error);
+  });
+});
+
+describe("a build", () => {
+  const copying = (source: string) => {
+    const folder = newFolder();
+    writeFileSync(join(folder, "source"), source);
+    return { folder, host: program({ folder, build: ["cp", "source", "made"], command: ["sh", "made"] }) };
+  };
+
+  test("gives a digest of the code alone, and its outputs are not watched", () => {
+    const { folder, host } = copying("a");
+    expect(host.prepare!().files).toEqual([join(folder, "source")]);
+    expect(host.prepare!().digest).toBe(copying("a").host.prepare!().digest);
+    expect(host.prepare!().digest).not.toBe(copying("b").host.prepare!().digest);
+  });
+
+  test("that fails, or lacks its tool or folder, says so", () => {
+    const prepare = (options: object) => () => program({ command, ...options }).prepare!();
+    expect(prepare({ build: ["sh", "-c", "echo broken >&2; false"] })).toThrow(/not be built:\n {2}broken$/);
+    expect(prepare({ build: ["no-such-tool"] })).toThrow(/`no-such-tool`, which was not found/);
+    expect(prepare({ folder: "no-such-folder" })).toThrow(HostError);
+    expect(prepare({ files: ["no-such-file"] })).toThrow(HostError);
+  });
+
+  test("is kept unless it fails, and may be overtaken by another", () => {
+    vi.stubEnv("XDG_CACHE_HOME", newFolder());
+    const writing = (text: string) => (folder: string) => writeFileSync(join(folder, "made"), text);
+    expect(() => buildOnce("digest", () => expect.unreachable())).toThrow();
+    const kept = buildOnce("digest", (folder) => {
+      buildOnce("digest", writing("first"));
+      writing("second")(folder);
+    });
+    expect(buildOnce("digest", writing("third"))).toBe(kept);
+    expect(readFileSync(join(kept, "made"), "utf8")).toBe("first");
+    expect(readdirSync(join(kept, ".."))).toHaveLength(1);
+    vi.unstubAllEnvs();
+  });
+});
+
+describe("a program, its shell and its child end", () => {
+  /** Starts a caller in a process group of its own, as a terminal does. */
+  async function call(timer: string) {
+    const [temporary, blocked] = [newFolder(), join(newFolder(), "blocked")];
+    const env = { ...process.env, TMPDIR: temporary, BLOCKED_FILE: blocked };
+    const caller = spawn(process.execPath, [fixture("caller"), timer], { env, detached: true });
+    const lines = createInterface({ input: caller.stdout })[Symbol.asyncIterator]();
+    const ids: number[] = JSON.parse((await lines.next()).value);
+    const expectEnd = async (): Promise<void> => {
+      await expectGone([caller.pid!, ...ids]);
+      await expect.poll(() => readdirSync(temporary)).toEqual([]);
+    };
+    const untilBlocked = () => expect.poll(() => existsSync(blocked)).toBe(true);
+    return { group: -caller.pid!, ids, lines, expectEnd, untilBlocked };
+  }
+
+  test("with a run that has nothing more to do", async () => {
+    await (await call("ids")).expectEnd();
+  });
+
+  test.for(["SIGINT", "SIGKILL"])("with a run that gets %s during an endless call", async (signal) => {
+    const { group, ids, expectEnd, untilBlocked } = await call("hang");
+    await untilBlocked();
+    expect(ids.filter(isAlive)).toHaveLength(3);
+    process.kill(group, signal);
+    await expectEnd();
+  });
+
+  test("only after the call that Ctrl-C has interrupted, which does not fail", async () => {
+    const { group, lines, expectEnd, untilBlocked } = await call("slow");
+    await untilBlocked();
+    process.kill(group, "SIGINT");
+    expect(JSON.parse((await lines.next()).value)).toEqual({ effects: [], observed: {} });
+    await expectEnd();
+  });
+
+  test("with a worker thread that is terminated during an endless call", async () => {
+    const host = program({ command });
+    const before = idsOf(host);
+    const blocked = join(newFolder(), "blocked");
+    const worker = new Worker(fixture("caller"), {
+      argv: ["hang"],
+      env: { ...process.env, BLOCKED_FILE: blocked },
+    });
+    const [ids] = await once(worker, "message");
+    await expect.poll(() => existsSync(blocked)).toBe(true);
+    const parentOfShell = spawnSync("ps", ["-o", "ppid=", "-p", String(ids[1])]).stdout;
+    expect(Number(parentOfShell), "all threads share one broker").toBe(before.parent);
+    await worker.terminate();
+    await expectGone(ids);
+    expect(idsOf(host)).toEqual(before);
+  });
+});
