@@ -80,12 +80,14 @@ export {
 } from "./model/model.ts";
 export type { Answer, Explanation, Property, Refines, Specification } from "./model/property.ts";
 export type { AdoView, Answered } from "./refine/ado-view.ts";
+export type { Entry, Observation } from "./refine/observation.ts";
 export {
   adoSpecification,
   type HeldLog,
   matchesBranch,
   type RefinesAdoOptions,
 } from "./refine/refines-ado.ts";
+export { type ObserveOptions, withObserver } from "./refine/with-observer.ts";
 export type { Domain } from "./schema/domain.ts";
 export { isBoundless } from "./schema/drafts/boundless.ts";
 export { OutOfRange } from "./schema/drafts/errors.ts";

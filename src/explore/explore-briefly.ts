@@ -74,7 +74,7 @@ export function exploreBriefly(
 
 /** Looks for a body that caches its answers.  @returns a search that has failed with that fault, or else `undefined` */
 export function auditBeforeSearch(instance: Instance): BriefExploration | undefined {
-  // An instance with an `account` was compiled from a program, which cannot cache anything.
+  // Muchado has written the bodies of an instance with an `account`: it is a program, or has black-box nodes.
   if (instance.account !== undefined) return undefined;
   try {
     return withinTime(LONGEST_TRIAL, () => {

@@ -4,6 +4,7 @@
  * more.
  */
 
+import { blackBoxOf } from "../model/black-box.ts";
 import { type Instance, internedTypes, pack, propertiesNamed } from "../model/instance.ts";
 import { initialStates } from "../model/plain.ts";
 import { type Always, isWitness, type Property } from "../model/property.ts";
@@ -49,6 +50,8 @@ export function findIndependence(
 ): Independence {
   const checked = propertiesNamed(instance, properties);
   const refusal = `${instance.model.name}: --reduce order is not possible`;
+  if (blackBoxOf(instance) !== undefined)
+    throw new NoOrder(`${refusal}: every step of black-box nodes passes through one observer`);
   for (const [name, { kind }] of checked) {
     const sort = NEED_ALL_STEPS.get(kind);
     if (sort !== undefined)

@@ -155,7 +155,7 @@ export interface Vocabulary<D> {
 
 type Body<D, P> = (state: D, choice: Arguments<P>) => boolean | undefined | void;
 
-const vocabulary: Vocabulary<unknown> = {
+export const vocabulary: Vocabulary<unknown> = {
   action(parameters, body, options = {}) {
     if ("budget" in Object(options))
       throw new TypeError("an action has no budget: one that has is a fault(…)");
@@ -270,6 +270,8 @@ export interface Model<B extends string = string, Choices = unknown> {
   /** The full model, if this one omits unobservable steps. Files from earlier versions may contain those steps. */
   readonly whole?: () => Model;
   readonly bounds: { readonly [K in B]: Bound };
+  /** Builds foreign code that its systems run. Unlike `system`, it may take long.  @throws Error that says what is missing */
+  prepare?(): void;
   /** `budgets` holds the run's overrides of fault budgets. @throws BoundsError if the bounds are inconsistent. */
   system(
     bounds: { readonly [K in B]: number },

@@ -3,6 +3,7 @@
  * its actions.
  */
 
+import { blackBoxOf } from "./black-box.ts";
 import { type Instance, systemOf } from "./instance.ts";
 import type { System } from "./model.ts";
 
@@ -32,5 +33,5 @@ export function packedStepsOf({ transitions }: Instance): MakePackedSteps | unde
 
 /** Whether an instance is a program on the ADO: its steps are packed, and its types decide whether clients are interchangeable. */
 export function isProgram(instance: Instance): boolean {
-  return packedStepsOf(instance) !== undefined;
+  return packedStepsOf(instance) !== undefined && blackBoxOf(instance) === undefined;
 }

@@ -53,12 +53,26 @@ export interface NodeOptions<Observed extends Observation = Observation> {
   readonly symmetric?: boolean;
   /** How many nodes must hold a committed entry; a majority unless given. */
   readonly quorum?: (nodes: number) => number;
+  /** Built-in properties that do not apply, such as `refines-ado` for nodes that keep no log. */
+  readonly without?: readonly (typeof BUILT_IN_PROPERTIES)[number][];
   /** Properties besides those that every such model has. */
   readonly properties?: (
     words: Vocabulary<NodeState<Observed>>,
     bounds: Bounds,
   ) => { readonly [name: string]: Property<NodeState<Observed>> };
 }
+
+export const BUILT_IN_PROPERTIES = [
+  "no-trap",
+  "term-grows",
+  "one-leader",
+  "agreement",
+  "committed-on-quorum",
+  "log-match",
+  "refines-ado",
+  "linearizable",
+  "answered",
+] as const;
 
 /** What properties can read. */
 export interface NodeState<Observed extends Observation = Observation> {

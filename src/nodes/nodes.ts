@@ -11,4 +11,5 @@ export {
   type Prepared,
   type Stored,
 } from "./hosts/host.ts";
+export { nodeModel } from "./node-model.ts";
 export type { Budget, NodeOptions, NodeState, Request } from "./node-options.ts";

@@ -33,6 +33,6 @@ export function partsOf(type: AnyType): readonly AnyType[] {
   if (type instanceof RowsPlace) return [type.index, type.row];
   if (type instanceof SetPlace || type instanceof ListPlace) return [type.item];
   if (type instanceof WideType) return [type.of];
-  if (type instanceof InternedType) return type.ids ? [type.ids.of] : [];
+  if (type instanceof InternedType) return type.ids ? [type.ids.of] : type.inner;
   return type instanceof Scalar ? type.inner : [];
 }

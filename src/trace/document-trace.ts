@@ -1,6 +1,7 @@
 /** Builds the trace document of a finding, adding the nodes, messages and trees that diagrams need. */
 
 import { finish, type Interruptible } from "../explore/paths/interruptible.ts";
+import { type BlackBox, blackBoxOf } from "../model/black-box.ts";
 import { type Instance, internedTypes, type Transition } from "../model/instance.ts";
 import { draftOf } from "../model/plain.ts";
 import type { CacheTree, Property } from "../model/property.ts";
@@ -48,6 +49,10 @@ export function* documenting(
     const objects = instance.drawObjects(draftOf(instance, { state }));
     return objects.length === 0 ? {} : { objects: copy(objects) };
   };
+  const inputsOf = (...step: Parameters<BlackBox["inputsOf"]>): Pick<DocumentedStep, "inputs"> => {
+    const inputs = blackBoxOf(instance)?.inputsOf(...step);
+    return inputs === undefined ? {} : { inputs: copy(inputs) };
+  };
   const messenger = new Messenger(instance, trace.first.state);
   const copies = new PlainCopies();
   const copy = <T>(value: T): T => copies.of(value) as T;
@@ -60,6 +65,7 @@ export function* documenting(
     ...{ state: copyState(state), ...copy(start) },
     ...{ fields: printedFields(root, before), tree: copy(treeOf(before)) },
     ...objectsOf(before),
+    ...inputsOf(),
   };
   const steps: DocumentedStep[] = [];
   for (const step of trace.steps) {
@@ -67,11 +73,12 @@ export function* documenting(
     const { action, choice, label, state, ...told } = step;
     const fields = changedFields(root, before, state);
     const passage = messenger.passage(action, choice, before, state);
+    const inputs = inputsOf(before, step);
     before = state;
     steps.push({
       ...copy({ action, choice, label }),
       ...{ state: copyState(state), ...copy(told) },
-      ...{ fields, tree: copy(treeOf(state)), ...objectsOf(state), ...passage },
+      ...{ fields, tree: copy(treeOf(state)), ...objectsOf(state), ...inputs, ...passage },
     });
   }
   return {

@@ -3,7 +3,8 @@
 import { join } from "../schema/drafts/errors.ts";
 import type { AnyType } from "../schema/drafts/type.ts";
 import { printedElements } from "../schema/fields.ts";
-import { RowsPlace } from "../schema/types/array.ts";
+import { CellsPlace, RowsPlace } from "../schema/types/array.ts";
+import { InboxType } from "../schema/types/inbox.ts";
 import { ListPlace } from "../schema/types/list.ts";
 import { RecordPlace } from "../schema/types/record.ts";
 import { RecordValueType, VariantType } from "../schema/types/record-values.ts";
@@ -49,6 +50,8 @@ function inRecord(
     const readField = (state: object): unknown => (read(state) as { [field: string]: unknown })[name];
     if (field instanceof RecordPlace) return inRecord(field, join(path, name), readField);
     if (areChannels(field)) return channelsIn(field, join(path, name), readField);
+    if (field instanceof CellsPlace && field.item instanceof InboxType)
+      return inboxesIn(field, join(path, name), readField);
     if (!(field instanceof SetPlace && isMessage(field.item))) return [];
     const { item } = field;
     const print = (message: unknown): string => item.print(message as object);
@@ -91,6 +94,19 @@ function channelsIn(
       };
     }),
   );
+}
+
+function inboxesIn(all: CellsPlace<unknown>, path: string, read: (state: object) => unknown): Mailbox[] {
+  const { message, isSet } = all.item as unknown as InboxType<unknown>;
+  return all.index.values().map((to) => ({
+    kind: isSet ? "set" : "bag",
+    network: path,
+    within: all,
+    from: null,
+    to: all.index.print(to),
+    read: (state) => printedElements(message, (read(state) as readonly (readonly unknown[])[])[to]!),
+    print: (one) => message.print(one),
+  }));
 }
 
 /** How a value of a type prints if it is a node. */

@@ -6,6 +6,7 @@
  */
 
 import type { Loop } from "../liveness/describe-run.ts";
+import type { NodeInput } from "../model/black-box.ts";
 import type { CacheTree, DrawnObject } from "../model/property.ts";
 import type { PrintedField } from "../schema/fields.ts";
 
@@ -50,6 +51,8 @@ export interface DocumentedState extends TraceState {
   readonly tree: CacheTree | null;
   /** The abstract objects that a program runs on; absent if there are none. */
   readonly objects?: readonly DrawnObject[];
+  /** What black-box nodes got on the way into this state; absent in other models. */
+  readonly inputs?: readonly NodeInput[];
 }
 
 /** A step with the details for a space-time diagram. */

@@ -1,10 +1,11 @@
 /** Rebuilds and replays the traces of a search: to violations of safety properties, to witnesses, and to a fault of the model. */
 
 import type { Exploration } from "../explore/explore.ts";
-import { Paths } from "../explore/paths/find-paths.ts";
+import { type Path, Paths } from "../explore/paths/find-paths.ts";
 import type { Interruptible } from "../explore/paths/interruptible.ts";
 import type { Finding } from "../explore/properties/finding.ts";
 import type { Fault } from "../explore/steps/fault.ts";
+import { blackBoxOf } from "../model/black-box.ts";
 import type { Instance } from "../model/instance.ts";
 import type { Property, StepProperty } from "../model/property.ts";
 import { isOfRuns, witnessesOf } from "../model/property.ts";
@@ -51,7 +52,7 @@ function* judgeProperty(
   }
   const violated = { ...common, verdict: "violated", why: null } as const;
   const judged = yield* withTrace(violated, stepsTo(violation), function* () {
-    const path = yield* paths.to(violation);
+    const path = yield* wholePath(instance, paths, violation);
     return {
       why: reason(instance, path, property),
       trace: yield* describing(instance, path, property),
@@ -75,13 +76,19 @@ function* judgeWitness(
   const witness = witnesses.find((finding) => finding.property === name);
   if (witness !== undefined) {
     return yield* withTrace({ ...common, verdict: "holds", why: null }, stepsTo(witness), function* () {
-      return { trace: yield* describing(instance, yield* paths.to(witness), property) };
+      return { trace: yield* describing(instance, yield* wholePath(instance, paths, witness), property) };
     });
   }
   if (ending !== "complete")
     return { result: { ...common, verdict: "inconclusive", why: null, trace: null } };
   const why = "no reachable state or step is a witness";
   return { result: { ...common, verdict: "vacuous", why, trace: null } };
+}
+
+/** The path to a finding, with the messages that the search has dropped. */
+function* wholePath(instance: Instance, paths: Paths, finding: Finding): Interruptible<Path> {
+  const path = yield* paths.to(finding);
+  return blackBoxOf(instance)?.withAllMessages(instance, path) ?? path;
 }
 
 const stepsTo = ({ depth, step }: Finding): number => depth + (step === undefined ? 0 : 1);

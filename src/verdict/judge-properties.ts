@@ -6,6 +6,7 @@ import { Disagreement } from "../explore/paths/find-paths.ts";
 import type { Interruptible } from "../explore/paths/interruptible.ts";
 import { Interrupted } from "../explore/paths/interruptible.ts";
 import { auditPath } from "../model/audit/audit.ts";
+import { blackBoxOf } from "../model/black-box.ts";
 import type { Instance } from "../model/instance.ts";
 import { propertiesNamed } from "../model/instance.ts";
 import { ActionError } from "../model/plain.ts";
@@ -98,6 +99,8 @@ export function reason(instance: Instance, path: Path, property: StepProperty<un
     path,
     instance.properties.filter(([, other]) => other === property),
   );
+  const disagreement = blackBoxOf(instance)?.disagreementOn(path);
+  if (disagreement !== undefined) throw new Misread(disagreement);
   const why = violationAt(instance, property, { before: states.at(-2), after: states.at(-1)! }, viewOf);
   if (why !== undefined) return why;
   throw new Disagreement("the property is violated on packed states and holds on plain ones");

@@ -24,6 +24,7 @@ export async function show(typed: Typed): Promise<number> {
   const format = exportFormat(typed);
   if (format !== undefined) {
     const text = (await EXPORTS[format]())(document);
+    if (text === undefined) throw new UsageError(`${file}: only a trace of black-box nodes has inputs`);
     const out = typed.value("out");
     if (out !== undefined) checkWritable(`--out ${out}`, out);
     if (out === undefined) print(text);
@@ -50,6 +51,7 @@ const EXPORTS = {
   itf: async () => (await import("../../report/exports/export-itf.ts")).itfText,
   mermaid: async () => (await import("../../report/exports/export-mermaid.ts")).mermaidText,
   svg: async () => (await import("../../report/exports/export-svg.ts")).svgText,
+  inputs: async () => (await import("../../report/exports/export-inputs.ts")).inputsText,
 };
 
 function exportFormat(typed: Typed): keyof typeof EXPORTS | undefined {

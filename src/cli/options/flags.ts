@@ -175,7 +175,7 @@ export const commands = {
       from: text("N", "begin at this step; 0 is the first state"),
       to: text("N", "end at this step"),
       html: text("FILE", "write a page with the trace to this file instead; it opens in any browser"),
-      export: text("FORMAT", "itf, mermaid or svg: print the trace in that format instead"),
+      export: text("FORMAT", "itf, mermaid, svg or inputs: print the trace in that format instead"),
       out: text("FILE", "write the export to this file"),
       ...output,
     },

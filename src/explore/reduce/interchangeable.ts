@@ -9,6 +9,7 @@
  * difference.
  */
 
+import { blackBoxOf } from "../../model/black-box.ts";
 import { type Instance, pack, propertiesNamed } from "../../model/instance.ts";
 import { isProgram } from "../../model/packed-steps.ts";
 import { initialStates } from "../../model/plain.ts";
@@ -50,6 +51,10 @@ export function findSymmetry(
   if (ofRuns !== undefined)
     throw new NoSymmetry(
       `${instance.model.name}: --reduce symmetry is not possible with ${ofRuns[0]}, a liveness property, which tells ids apart; ${OTHER_PROPERTIES}`,
+    );
+  if (blackBoxOf(instance) !== undefined)
+    throw new NoSymmetry(
+      `${instance.model.name}: --reduce symmetry is not possible: Muchado cannot rename the ids inside black-box nodes; the option \`symmetric\` of the harness does part of that`,
     );
   const { groups, refused } = unbroken(instance, () => findInterchangeable(instance, properties));
   const usable = affordable(groups.map((group) => sortable(instance, group)));

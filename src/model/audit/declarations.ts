@@ -39,6 +39,7 @@ const MODEL: Names<Model> = [
   "composes",
   "asymmetry",
   "whole",
+  "prepare",
   "bounds",
   "system",
 ];

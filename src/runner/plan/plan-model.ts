@@ -7,6 +7,7 @@ import type { ModelReference } from "../../model/load.ts";
 import { BoundsError } from "../../model/model.ts";
 import { locate } from "../../model/stack.ts";
 import { thrownText } from "../../model/thrown.ts";
+import { HostError } from "../../nodes/hosts/host.ts";
 import type { Reduction } from "../../verdict/run.ts";
 import { REDUCTIONS } from "../../verdict/run.ts";
 import { UsageError } from "../process/usage-error.ts";
@@ -91,6 +92,7 @@ export function buildInstance(
 ): Instance {
   const { name, model, pinned } = subject;
   try {
+    model.prepare?.();
     return guard({ lack: "its system was not built", isLong: false }, () =>
       instantiate(model, { ...pinned?.bounds, ...bounds }, { ...pinned?.faults, ...faults }),
     );
@@ -98,7 +100,9 @@ export function buildInstance(
     const message =
       cause instanceof BoundsError
         ? renamed(subject, cause)
-        : `${locate(cause) ?? name}: ${thrownText(cause)}`;
+        : cause instanceof HostError
+          ? `${name}: ${cause.message}`
+          : `${locate(cause) ?? name}: ${thrownText(cause)}`;
     throw new UsageError(message, { cause });
   }
 }

@@ -1,6 +1,7 @@
 /** The search stage of a run: finds an engine that takes it. */
 
 import type { ExploreOptions } from "../../explore/explore.ts";
+import { blackBoxOf } from "../../model/black-box.ts";
 import type { FinishedSearch } from "../../verdict/judge-properties.ts";
 import type { Reducers } from "../plan/reductions.ts";
 import { searchBriefly } from "./engines/brief.ts";
@@ -9,6 +10,7 @@ import { searchInHand } from "./engines/in-hand.ts";
 import { searchOnMachines } from "./engines/machines.ts";
 import { searchOnThreads } from "./engines/threads.ts";
 import type { RunContext } from "./run-context.ts";
+import { searchNodes } from "./search-nodes.ts";
 
 /** The first engine that answers is used. */
 const ENGINES: readonly Engine[] = [searchInHand, searchOnMachines, searchBriefly, searchOnThreads];
@@ -16,7 +18,11 @@ const ENGINES: readonly Engine[] = [searchInHand, searchOnMachines, searchBriefl
 /** Searches with the first choice of reductions, and with the next if the model fails: an unasked reduction must not fail a run. */
 export async function search(context: RunContext, choices: readonly Reducers[]): Promise<FinishedSearch> {
   const [reducers, ...others] = choices;
-  const found = await searchOnce(context, { ...limitsOf(context), ...reducers! });
+  const options = { ...limitsOf(context), ...reducers! };
+  const nodes = blackBoxOf(context.plan.instance);
+  if (nodes !== undefined)
+    return searchNodes(context, nodes, (isRepeated) => searchOnce(context, { ...options, isRepeated }));
+  const found = await searchOnce(context, options);
   return found.exploration.fault === undefined || others.length === 0 ? found : search(context, others);
 }
 

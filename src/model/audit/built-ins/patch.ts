@@ -34,3 +34,14 @@ export function loadedModule(name: string): object | undefined {
     ? undefined
     : process.getBuiltinModule(name);
 }
+
+/** Runs code that is not the model's, such as a host of foreign code, with the traps off. */
+export function unwatched<T>(code: () => T): T {
+  const { isOn } = watch;
+  watch.isOn = false;
+  try {
+    return code();
+  } finally {
+    watch.isOn = isOn;
+  }
+}

@@ -5,7 +5,11 @@ import type { FinishedSearch } from "../../../verdict/judge-properties.ts";
 import type { Reducers } from "../../plan/reductions.ts";
 import type { RunContext } from "../run-context.ts";
 
-export type EngineOptions = ExploreOptions & Reducers;
+export type EngineOptions = ExploreOptions &
+  Reducers & {
+    /** Whether an earlier search of this run has turned out incomplete, and with it the checkpoint that the run resumed. */
+    readonly isRepeated?: boolean;
+  };
 
 /** Searches, or answers `undefined` to leave the run to the next engine. */
 export type Engine = (

@@ -13,6 +13,7 @@ export const searchOnThreads: Engine = async (context, options) => {
   if (reference === undefined) return undefined;
   const { workers, stepSeconds, canBeBrief = true, checkpoints } = context.settings;
   const { others, spare } = context.resources;
+  const { snapshots, resume } = checkpoints?.options ?? {};
   const beginsAlone = canBeBrief && isProgram(instance);
   const aloneFor = Math.max(0, ALONE_MILLISECONDS - 1000 * context.seconds);
   const exploration = await exploreParallel(instance, {
@@ -21,7 +22,8 @@ export const searchOnThreads: Engine = async (context, options) => {
     others: beginsAlone ? Promise.all([others, wait(aloneFor, null, { ref: false })]) : others,
     // A model file may keep something of one run in its variables.
     spare: isProgram(instance) || file === undefined ? spare : undefined,
-    ...checkpoints?.options,
+    ...(snapshots && { snapshots }),
+    ...(resume && !options.isRepeated && { resume }),
     signal: context.ending,
     onProgress: (progress) => context.showProgress(progress),
   });

@@ -1,0 +1,44 @@
+/** What a system of black-box nodes needs from a run besides its steps. `nodes/node-model.ts` makes such systems. */
+
+import { type Instance, systemOf } from "./instance.ts";
+import type { System } from "./model.ts";
+import type { PlainStep, StepLabel } from "./plain.ts";
+
+interface Path {
+  readonly first: object;
+  readonly steps: readonly PlainStep[];
+}
+
+export interface BlackBox {
+  /** From now on, steps drop each message that its receiver ignores, unless {@link verify} has objected. */
+  dropIgnored(): void;
+  /**
+   * Checks what a complete search has assumed about the nodes. It yields often, so that it can be interrupted.
+   * @returns whether the search stands; if not, it has dropped a message that matters, and must be repeated
+   * @throws Error if nodes with equal dumps behave differently
+   */
+  verify(): Generator<void, boolean>;
+  /** The same steps without dropping, so that a trace shows every message and replays on a new instance. */
+  withAllMessages(instance: Instance, path: Path): Path;
+  /** Gives each node the inputs of a path anew, without remembered calls.  @returns what differs, if anything */
+  disagreementOn(path: Path): string | undefined;
+  /** What the nodes get in a step from the state `before`; without arguments, what they get in the first state. */
+  inputsOf(before?: object, step?: Pick<StepLabel, "action" | "choice">): NodeInput[];
+}
+
+/** One input of one node, with what the node did. Inputs and effects are JSON, as a harness reads and writes them. */
+export interface NodeInput {
+  /** From 0. */
+  readonly node: number;
+  /** A crash is `{ kind: "crash" }`. If it interrupts a call, that call lists only the effects before it. */
+  readonly input: object;
+  readonly effects: readonly object[];
+}
+
+/** A field would be copied to systems with other actions. */
+export const blackBoxes = new WeakMap<System<unknown>, BlackBox>();
+
+export function blackBoxOf({ transitions }: Instance): BlackBox | undefined {
+  const system = systemOf.get(transitions);
+  return system && blackBoxes.get(system);
+}

@@ -1,0 +1,71 @@
+/** Runs a host and validates its answer, because a harness is written in any language. */
+
+import { createHash } from "node:crypto";
+import { unwatched } from "../../model/audit/built-ins/patch.ts";
+import { asObservation, type Observation } from "../../refine/observation.ts";
+import { show } from "../../schema/drafts/errors.ts";
+import { type Effect, type Host, HostError, type Input, type Json } from "../hosts/host.ts";
+
+/** An outcome in canonical form: equal outcomes have equal JSON. */
+export type Result =
+  | {
+      readonly effects: readonly Effect[];
+      readonly observed: Observation;
+      readonly digest: string | undefined;
+    }
+  | { readonly failure: string };
+
+/** @throws HostError if the outcome is malformed */
+export function checkedRun(host: Host, inputs: readonly Input[], nodes: number): Result {
+  const outcome = unwatched(() => host.run(inputs));
+  if ("failure" in outcome) return { failure: String(outcome.failure) };
+  const { effects, observed, dump } = outcome;
+  try {
+    if (!Array.isArray(effects ?? []))
+      throw new TypeError(`the effects are ${show(effects)}, and must be a list`);
+    if (typeof (dump ?? "") !== "string")
+      throw new TypeError(`the dump is ${show(dump)}, and must be a text`);
+    return {
+      effects: (effects ?? []).map((effect) => asEffect(effect, nodes)),
+      observed: asObservation(sortedKeys((observed ?? {}) as Json)),
+      digest: typeof dump === "string" ? digestOf(dump) : undefined,
+    };
+  } catch (cause) {
+    throw new HostError(`the harness is wrong: ${(cause as Error).message}`, { cause });
+  }
+}
+
+export const digestOf = (text: string): string => createHash("sha256").update(text).digest("base64url");
+
+function asEffect(effect: Effect, nodes: number): Effect {
+  switch (effect?.kind) {
+    case "send": {
+      const { to, message = null, text } = effect;
+      if (!Number.isInteger(to) || to < 0 || to >= nodes)
+        throw new TypeError(
+          `it sends to node ${show(to)}, but the nodes are numbered from 0 to ${nodes - 1}`,
+        );
+      return { kind: "send", to, message, ...(text && { text: String(text) }) };
+    }
+    case "store": {
+      const { values } = effect;
+      if (typeof values !== "object" || values === null || Array.isArray(values))
+        throw new TypeError(`it stores ${show(values)}, which must be an object of keys and values`);
+      return { kind: "store", values };
+    }
+    case "answer":
+      if (!Number.isInteger(effect.id))
+        throw new TypeError(`it answers ${show(effect.id)}, which is no id of a request`);
+      return { kind: "answer", id: effect.id, result: sortedKeys(effect.result ?? null) };
+    default:
+      throw new TypeError(`${show(effect)} is no effect: its kind must be "send", "store" or "answer"`);
+  }
+}
+
+/** Hash maps of other languages list their keys in any order. */
+function sortedKeys<V extends Json>(value: V): V {
+  if (typeof value !== "object" || value === null) return value;
+  if (Array.isArray(value)) return value.map(sortedKeys) as Json as V;
+  const fields = Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1));
+  return Object.fromEntries(fields.map(([name, field]) => [name, sortedKeys(field)])) as V;
+}

@@ -1,0 +1,101 @@
+/** The values that a system of black-box nodes numbers as they appear, and how traces print them. */
+
+import { showMethod, showOwner } from "../../ado/ado-r.ts";
+import type { Observation } from "../../refine/observation.ts";
+import { showLog } from "../../refine/observer.ts";
+import type { Scalar } from "../../schema/drafts/type.ts";
+import { InternedType } from "../../schema/types/interned.ts";
+import type { Input, Json, Stored } from "../hosts/host.ts";
+
+/** The most different values of each kind in a run. */
+export const MOST_VALUES = 2 ** 24;
+
+/** The state of one node: its observation, and what identifies it. */
+export type Local = Observation & { readonly _host: Machine };
+
+/** A node is up if it has an identity. Otherwise it has failed for good, or is down and waits for its start. */
+export interface Machine {
+  readonly node: number;
+  readonly stored: Stored;
+  /** SHA-256 of its dump, or of its inputs so far. */
+  readonly identity?: string;
+  readonly failure?: string;
+}
+
+/** An input of a node. One that travels through the network names its receiver. */
+export type Delivery = Input & { readonly to?: number; readonly text?: string };
+
+export class LocalType extends InternedType<Local> {
+  /** The log of calls belongs to no state. As a part of this type, it is shared by the threads and saved in checkpoints. */
+  readonly journal = new Journal();
+
+  constructor() {
+    super({ _host: { node: 0, stored: {} } }, MOST_VALUES, printLocal);
+  }
+
+  override get inner(): readonly Scalar<unknown>[] {
+    return [this.journal];
+  }
+}
+
+/** An append-only list of texts that all threads share. Equal texts count once. */
+export class Journal extends InternedType<null> {
+  /** How often a checkpoint has replaced its contents, and with them the numbers of all values. */
+  generation = 0;
+
+  constructor() {
+    super(null, MOST_VALUES, String);
+  }
+
+  override refill(count: number, length: number): void {
+    super.refill(count, length);
+    this.generation++;
+  }
+}
+
+export const deliveryType = (): InternedType<Delivery> =>
+  new InternedType<Delivery>({ kind: "timer", name: "" }, MOST_VALUES, printDelivery);
+
+/** The input as its host gets it. */
+export function inputOf({ to: _to, text: _text, ...input }: Delivery): Input {
+  return input as Input;
+}
+
+/** `term 2; leads; log [2:no-op]; committed 1`. A trace shows which of these parts a step changes. */
+function printLocal({ _host, leads, log, ...fields }: Local): string {
+  if (_host.failure !== undefined) return "failed";
+  if (_host.identity === undefined) return "down";
+  const { term, ...others } = fields as { readonly [name: string]: Json };
+  return [
+    ...(term === undefined ? [] : [`term ${term}`]),
+    ...(leads ? ["leads"] : []),
+    ...(log === undefined ? [] : [`log ${showLog(log)}`]),
+    ...Object.entries(others).map(([name, value]) => `${name} ${printJson(value)}`),
+  ].join("; ");
+}
+
+/** `n1→n2 vote{term: 1}` */
+export function printDelivery(delivery: Delivery): string {
+  const receiver = delivery.to === undefined ? "" : `→${showOwner(delivery.to)}`;
+  switch (delivery.kind) {
+    case "message":
+      return `${showOwner(delivery.from)}${receiver} ${delivery.text ?? printJson(delivery.message)}`;
+    case "request":
+      return `c${delivery.id}${receiver} ${printJson(delivery.request)}`;
+    case "timer":
+      return delivery.name;
+    case "start":
+      return "restart";
+  }
+}
+
+/** JSON without quotes. An object with a `type` prints like a message of a model: `vote{term: 1}`. */
+export function printJson(value: Json): string {
+  if (Array.isArray(value)) return `[${value.map(printJson).join(", ")}]`;
+  if (typeof value !== "object" || value === null) return value === "" ? '""' : showMethod(value);
+  const { type, ...rest } = value as { readonly [field: string]: Json };
+  const [name, fields] = typeof type === "string" ? [type, rest] : ["", value];
+  return `${name}{${Object.entries(fields)
+    .map(([field, part]) => `${field}: ${printJson(part)}`)
+    .join(", ")}}`;
+}

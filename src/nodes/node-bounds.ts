@@ -1,0 +1,76 @@
+/** Validates the options of `nodeModel`, which may not have been type-checked, and derives the model's bounds from them. */
+
+import type { Bound } from "../model/model.ts";
+import { noField, show } from "../schema/drafts/errors.ts";
+import { BUILT_IN_PROPERTIES, type Budget, type NodeOptions } from "./node-options.ts";
+
+const OPTIONS: readonly (keyof NodeOptions)[] = [
+  ...(["name", "about", "theorem", "expected", "host", "nodes", "timers", "request", "requests"] as const),
+  ...([
+    "object",
+    "network",
+    "faults",
+    "bounds",
+    "settings",
+    "symmetric",
+    "quorum",
+    "properties",
+    "without",
+  ] as const),
+];
+const FAULTS = ["crash", "duplicate", "lose", "resend"];
+const NETWORKS = ["bags", "messages", "channels"];
+/** The names of the other actions, faults and bounds. */
+const TAKEN = ["receive", "request", "restart", "nodes", ...FAULTS];
+
+const [MOST_NODES, MOST_BUDGET] = [16, 255];
+
+/** @throws TypeError */
+export function checkOptions(options: NodeOptions): void {
+  const { name, host, timers = {}, faults = {}, network = "bags", without = [], bounds = {} } = options;
+  const refuse = (what: string): never => {
+    throw new TypeError(`${name}: ${what}`);
+  };
+  const requireAmong = (given: readonly string[], what: string, known: readonly string[]): void => {
+    const stray = given.find((one) => !known.includes(one));
+    if (stray !== undefined) throw noField(name, stray, what, known);
+  };
+  requireAmong(Object.keys(options), "the options of nodeModel", OPTIONS);
+  requireAmong(Object.keys(faults), "faults", FAULTS);
+  requireAmong(without, "the built-in properties", BUILT_IN_PROPERTIES);
+  if (typeof host !== "function" && typeof host?.run !== "function")
+    refuse("it needs a host, such as javascript(import.meta.url) or program({ command: […] })");
+  if (!NETWORKS.includes(network)) refuse(`network is ${show(network)}: write one of ${NETWORKS.join(", ")}`);
+  if (network === "messages" && (faults.duplicate || faults.lose))
+    refuse("the network `messages` already repeats and loses any message: leave out duplicate and lose");
+  if (Array.isArray(timers)) refuse("timers is a list: give each timer its budget, as in { election: 2 }");
+  for (const timer of Object.keys(timers)) {
+    if (!/^[a-z]\w*$/i.test(timer)) refuse(`the timer ${show(timer)} needs a name of letters, digits and _`);
+    if (TAKEN.includes(timer) || timer in bounds)
+      refuse(`the name of the timer ${timer} is taken: rename it`);
+  }
+  for (const [bound, { default: value, min, max }] of Object.entries(boundsOf(options)))
+    if (!Number.isInteger(value) || value < min || value > max)
+      refuse(`${bound} is ${show(value)}: write a whole number in ${min}..${max}`);
+}
+
+export function boundsOf({ nodes = 3, timers = {}, request, bounds }: NodeOptions): {
+  [name: string]: Bound;
+} {
+  const boundOf = (budget: Budget, rest: Omit<Bound, "default">): Bound => ({
+    ...(typeof budget === "object" ? budget : { default: budget }),
+    ...rest,
+  });
+  const budgetOf = (budget: Budget, about: string): Bound =>
+    boundOf(budget, { min: 0, max: MOST_BUDGET, about, runsOut: true });
+  const ofTimers = Object.entries(timers).map(([name, budget]) => [
+    name,
+    budgetOf(budget, `how often the timer ${name} fires`),
+  ]);
+  return {
+    nodes: boundOf(nodes, { min: 1, max: MOST_NODES, about: "nodes" }),
+    ...Object.fromEntries(ofTimers),
+    ...(request !== undefined && { request: budgetOf(request, "how many requests clients make") }),
+    ...bounds,
+  };
+}

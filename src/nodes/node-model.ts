@@ -1,0 +1,126 @@
+/** Builds a model whose nodes are black boxes: foreign code that a host runs. */
+
+import { blackBoxes } from "../model/black-box.ts";
+import { foreignFiles, noteForeignCode } from "../model/foreign-code.ts";
+import { type Model, type System, system, type Vocabulary } from "../model/model.ts";
+import { packedSteps } from "../model/packed-steps.ts";
+import type { Property } from "../model/property.ts";
+import type { Observation } from "../refine/observation.ts";
+import { drawObserved, observerProperties, observerType, unlessObjected } from "../refine/observer-parts.ts";
+import { entry } from "../schema/plain/entry.ts";
+import { asJson } from "../schema/plain/json.ts";
+import { InboxType } from "../schema/types/inbox.ts";
+import { deliveryType, LocalType, MOST_VALUES } from "./calls/values.ts";
+import type { Host } from "./hosts/host.ts";
+import { boundsOf, checkOptions } from "./node-bounds.ts";
+import type { NodeOptions } from "./node-options.ts";
+import { RunningNodes } from "./running-nodes.ts";
+import type { World } from "./steps/cluster.ts";
+import { PackedCluster } from "./steps/packed-cluster.ts";
+import { areLinearizable, requestsType } from "./steps/requests.ts";
+import type { Draft } from "./steps/state.ts";
+
+type Bounds = { readonly [name: string]: number };
+
+/**
+ * A model of a cluster that runs a library behind a harness. Its actions are `receive`, `request` and the timers, and its faults
+ * are `crash`, `duplicate`, `lose` and `resend`.
+ * @throws TypeError for an option that is unknown or of the wrong kind
+ */
+export function nodeModel<Observed extends Observation = Observation>(given: NodeOptions<Observed>): Model {
+  const options = given as unknown as NodeOptions;
+  checkOptions(options);
+  const { name, about, theorem, expected, host } = options;
+  const hosts = new Map<string, Host>();
+  const hostAt = (bounds: Bounds): Host =>
+    typeof host === "function" ? entry(hosts, JSON.stringify(bounds), () => host(bounds)) : host;
+  return {
+    ...{ name, about, ...(theorem && { theorem }), ...(expected && { expected }) },
+    bounds: boundsOf(options),
+    ...(typeof host !== "function" && { prepare: () => void host.prepare?.() }),
+    system: (bounds, budgets = {}) =>
+      nodeSystem(options, hostAt(bounds), bounds, { ...options.faults, ...budgets }),
+  };
+}
+
+function nodeSystem(options: NodeOptions, host: Host, bounds: Bounds, budgets: Bounds): System<Draft> {
+  const prepared = host.prepare?.();
+  const [locals, inputs] = [new LocalType(), deliveryType()];
+  const settings = asJson(options.settings?.(bounds) ?? {}, "settings");
+  const world = worldOf(options, bounds, inputs);
+  const nodes = new RunningNodes(
+    { host, count: bounds.nodes!, settings, locals, inputs },
+    world,
+    (budgets.crash ?? 0) > 0,
+  );
+  const { actions, fields } = nodes;
+  // A fault that neither the harness nor the run names would only lengthen every report.
+  const faults = Object.entries(actions.faults)
+    .filter(([name]) => name === "crash" || name in budgets)
+    .map(([name, fault]) => [name, { ...fault, budget: budgets[name] ?? 0 }]);
+  const assumptions = [...(prepared?.assumptions ?? []), ...(options.symmetric ? [SYMMETRIC] : [])];
+  const made = system(fields, (words) => ({
+    init: actions.init,
+    actions: actions.actions,
+    faults: Object.fromEntries(faults),
+    properties: propertiesOf(options, words as unknown as Vocabulary<Draft>, bounds),
+    objects: drawObserved,
+    // Bodies depend on the state alone if the harness does. `verify` tests that.
+    isPure: true,
+    account: () => ({ vacuous: [], remarks: assumptions.map((assumption) => `assumed: ${assumption}`) }),
+  })) as System<Draft>;
+  if (prepared !== undefined) noteForeignCode(fields.nodes, prepared.digest);
+  for (const file of prepared?.files ?? []) foreignFiles.add(file);
+  const names = world.budgets.map(([name]) => name);
+  packedSteps.set(made, (instance) => new PackedCluster(instance, nodes.cluster, names));
+  blackBoxes.set(made, nodes);
+  return made;
+}
+
+const SYMMETRIC = "the nodes differ only in their numbers, so the first timer may as well fire at n1";
+
+function worldOf(options: NodeOptions, bounds: Bounds, inputs: ReturnType<typeof deliveryType>): World {
+  const { network = "bags", timers = {}, requests = (id) => [`r${id}`] } = options;
+  const budgets = [...Object.keys(timers), "request"].map((name) => [name, bounds[name] ?? 0] as const);
+  return {
+    network,
+    budgets: budgets.filter(([, most]) => most > 0),
+    requests: Array.from({ length: bounds.request ?? 0 }, (_, i) => {
+      const choices = asJson(requests(i + 1), `requests(${i + 1})`);
+      if (!Array.isArray(choices))
+        throw new TypeError("requests must return a list of what a client may ask");
+      return choices;
+    }),
+    isSymmetric: options.symmetric === true,
+    types: {
+      inbox: new InboxType(inputs, { capacity: MOST_VALUES, isSet: network === "messages" }),
+      ado: observerType(MOST_VALUES),
+      requests: requestsType(),
+    },
+  };
+}
+
+function propertiesOf(
+  options: NodeOptions,
+  words: Vocabulary<Draft>,
+  bounds: Bounds,
+): { [name: string]: Property<Draft> } {
+  const { object, quorum = (nodes) => Math.floor(nodes / 2) + 1, without = [] } = options;
+  const hasRequests = (bounds.request ?? 0) > 0;
+  const builtIn = {
+    "no-trap": unlessObjected(words, "no-trap"),
+    "term-grows": unlessObjected(words, "term-grows"),
+    ...observerProperties(words, {
+      observations: (s) => s.nodes.values(),
+      quorum: quorum(bounds.nodes!),
+      mustCommit: hasRequests,
+    }),
+    ...(object &&
+      hasRequests && {
+        linearizable: words.always((s) => areLinearizable(s.requests, object)),
+        answered: words.sometimes((s) => s.requests.some(({ results }) => results.length > 0)),
+      }),
+  };
+  const kept = Object.entries(builtIn).filter(([name]) => !(without as readonly string[]).includes(name));
+  return { ...Object.fromEntries(kept), ...(options.properties?.(words as never, bounds) as object) };
+}

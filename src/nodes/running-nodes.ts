@@ -1,0 +1,142 @@
+/** The nodes of one instance on one thread: their remembered calls, their steps, and what a run asks of them. */
+
+import { Disagreement } from "../explore/paths/find-paths.ts";
+import type { BlackBox, NodeInput } from "../model/black-box.ts";
+import type { Instance } from "../model/instance.ts";
+import { draftOf, initialStates, type PlainStep, type StepLabel, stepsOf } from "../model/plain.ts";
+import { isSame } from "../schema/plain/same.ts";
+import { RecordPlace } from "../schema/types/record.ts";
+import { Calls, type Nodes } from "./calls/calls.ts";
+import { inputOf } from "./calls/values.ts";
+import { verifyDrops, verifyDumps } from "./calls/verify.ts";
+import { Actions } from "./steps/actions.ts";
+import { Cluster, type World } from "./steps/cluster.ts";
+import { cutsOf, downAfter, type Move } from "./steps/moves.ts";
+import { type Draft, fieldsOf } from "./steps/state.ts";
+
+type Path = Parameters<BlackBox["disagreementOn"]>[0];
+
+export class RunningNodes implements BlackBox {
+  readonly fields: ReturnType<typeof fieldsOf>;
+  readonly actions: Actions;
+  readonly #nodes: Nodes;
+  readonly #world: World;
+  readonly #canCrash: boolean;
+  #generation = -1;
+  #calls!: Calls;
+  #probes = new Map<string, boolean>();
+  /** The cluster that drops what the journal allows, and the one that drops nothing. They are made on first use. */
+  #clusters: { searched?: Cluster; whole?: Cluster } = {};
+  #isWhole = false;
+
+  constructor(nodes: Nodes, world: World, canCrash: boolean) {
+    this.#nodes = nodes;
+    this.#world = world;
+    this.#canCrash = canCrash;
+    this.fields = fieldsOf(nodes, world);
+    this.actions = new Actions(() => this.cluster, world, this.fields);
+  }
+
+  get calls(): Calls {
+    const { generation } = this.#nodes.locals.journal;
+    if (generation !== this.#generation) {
+      this.#generation = generation;
+      this.#calls = new Calls(this.#nodes);
+      this.#calls.catchUp();
+      this.#probes.clear();
+      this.#clusters = {};
+    }
+    return this.#calls;
+  }
+
+  get cluster(): Cluster {
+    const { calls } = this;
+    const which = this.#isWhole ? "whole" : "searched";
+    this.#clusters[which] ??= new Cluster(calls, this.#world, calls.drops && !this.#isWhole);
+    return this.#clusters[which];
+  }
+
+  dropIgnored(): void {
+    // In a channel, receiving an ignored message is a step, which a trace with all messages would lack.
+    if (this.#world.network !== "channels") this.calls.startDropping();
+    this.#clusters = {};
+  }
+
+  *verify(): Generator<void, boolean> {
+    const { calls } = this;
+    calls.catchUp();
+    if (calls.drops && !(yield* verifyDrops(calls, (local) => this.#successorsOf(local), this.#probes))) {
+      this.#clusters = {};
+      return false;
+    }
+    yield* verifyDumps(calls);
+    return true;
+  }
+
+  #successorsOf(local: number): number[] {
+    const { calls } = this;
+    const known = [...(calls.known.get(local)?.values() ?? [])];
+    const isOrdered = this.#world.network === "channels";
+    const cuts = known.flatMap((call) => cutsOf(call, isOrdered).map((effects) => ({ call, effects })));
+    const downs = this.#canCrash ? [undefined, ...cuts].map((part) => downAfter(calls, local, part)) : [];
+    return [...new Set([...known.map(({ next }) => next), ...downs])];
+  }
+
+  withAllMessages(instance: Instance, path: Path): Path {
+    this.#isWhole = true;
+    try {
+      const first = initialStates(instance)[0]!;
+      const steps: PlainStep[] = [];
+      for (const { label } of path.steps) {
+        const transition = instance.transitions.find(({ name }) => name === label.action)!;
+        const enabled = [...stepsOf(instance, transition, steps.at(-1)?.after ?? first)];
+        const step = enabled.find((one) => isSame(one.label.choice, label.choice));
+        if (step === undefined)
+          throw new Disagreement(`${label.text} is no step unless messages are dropped`);
+        steps.push(step);
+      }
+      return { first, steps };
+    } finally {
+      this.#isWhole = false;
+    }
+  }
+
+  disagreementOn({ first, steps }: Path): string | undefined {
+    const histories: number[][] = Array.from({ length: this.#nodes.count }, () => []);
+    const later = steps.flatMap(({ label }, i) => this.#movesOf(steps[i - 1]?.after ?? first, label));
+    for (const { at, move } of [...this.#movesOf(), ...later]) {
+      for (const part of move.parts) {
+        const history = histories[at]!;
+        if (part === undefined) history.length = 0;
+        else if (this.calls.agrees(history, part.call)) history.push(part.call.input);
+        else return this.calls.mismatch(part.call, history).message;
+      }
+    }
+    return undefined;
+  }
+
+  inputsOf(before?: object, step?: Pick<StepLabel, "action" | "choice">): NodeInput[] {
+    const { inputs } = this.#nodes;
+    const asSend = (number: number): object => {
+      const { to, message, text } = inputs.decode(number) as { to: number; message: unknown; text?: string };
+      return { kind: "send", to, message, ...(text !== undefined && { text }) };
+    };
+    return this.#movesOf(before, step).flatMap(({ at: node, move }) =>
+      move.parts.map((part) => {
+        if (part === undefined) return { node, input: { kind: "crash" }, effects: [] };
+        const effects = part.call.effects
+          .slice(0, part.effects)
+          .map((one) => (typeof one === "number" ? asSend(one) : one));
+        return { node, input: inputOf(inputs.decode(part.call.input)), effects };
+      }),
+    );
+  }
+
+  /** The moves of the nodes in a step, or at their first start. */
+  #movesOf(before?: object, step?: Pick<StepLabel, "action" | "choice">): { at: number; move: Move }[] {
+    if (before === undefined) return this.cluster.start().map((move, at) => ({ at, move }));
+    const draft = draftOf({ root: new RecordPlace(this.fields) }, { state: before }) as Draft;
+    const found = this.actions.stepOf(draft, step!);
+    return found === undefined ? [] : [found];
+  }
+}

@@ -1,0 +1,177 @@
+/** The steps of a cluster as actions and faults with named choices, for traces, replays and random runs. */
+
+import { showOwner } from "../../ado/ado-r.ts";
+import type { Action, Parameters } from "../../model/model.ts";
+import type { StepLabel } from "../../model/plain.ts";
+import { isSame } from "../../schema/plain/same.ts";
+import { Chosen } from "../../schema/received.ts";
+import { type Delivery, printDelivery, printJson } from "../calls/values.ts";
+import type { Json } from "../hosts/host.ts";
+import { type Cluster, LOCALS, RECEIVE, RESTART, type World } from "./cluster.ts";
+import type { Move } from "./moves.ts";
+import { offered } from "./offered.ts";
+import { type Draft, type fieldsOf, load, store } from "./state.ts";
+
+/** Where a node crashes: between two calls, or within one. */
+interface CrashPoint {
+  readonly at: number;
+  readonly within?: {
+    readonly action: string;
+    readonly input: Delivery;
+    readonly effects: number;
+    readonly of: number;
+  };
+}
+
+/** A step in which a node moves, and the input that it consumes. */
+interface NodeStep {
+  readonly at: number;
+  readonly move: Move;
+  readonly given?: { readonly kind: number; readonly input: number };
+}
+
+type Choice = { at: number; message: Delivery; request: Json; point: CrashPoint };
+
+export class Actions {
+  readonly #cluster: () => Cluster;
+  readonly #world: World;
+  readonly #fields: ReturnType<typeof fieldsOf>;
+  /** The kind of input of each action. */
+  readonly #kinds: ReadonlyMap<string, number>;
+
+  constructor(cluster: () => Cluster, world: World, fields: ReturnType<typeof fieldsOf>) {
+    this.#cluster = cluster;
+    this.#world = world;
+    this.#fields = fields;
+    const budgets = world.budgets.map(([name], kind) => [name, kind] as const);
+    this.#kinds = new Map([...budgets, ["receive", RECEIVE], ["restart", RESTART]]);
+  }
+
+  get init(): Action<Draft> {
+    return this.#action({}, (cluster) => cluster.start());
+  }
+
+  get actions(): { readonly [name: string]: Action<Draft> } {
+    const at = this.#fields.nodes.index;
+    const request = new Chosen((s: Draft) => this.#world.requests[s.requests.length] ?? [], printJson);
+    const parameters: { [name: string]: Parameters } = {
+      receive: { message: this.#arrivals },
+      request: { at, request },
+    };
+    const entries = [...this.#kinds.keys()].map((name) => {
+      const action = this.#nodeAction(name, parameters[name] ?? { at });
+      return [name, { ...action, fair: "weak", ...(name === "restart" && { mayBeAbsent: true }) }];
+    });
+    return Object.fromEntries(entries);
+  }
+
+  get faults(): { readonly [name: string]: Action<Draft> } {
+    const point = offered({
+      choose: (s: Draft) => this.#atEachNode(s, (cluster, at) => this.#crashPoints(cluster, at)),
+      print: printCrashPoint,
+      nodeOf: ({ at }) => at,
+    });
+    const resends = this.#messages((cluster, at) => cluster.resends(at));
+    const changing = (message: Parameters[string], change: "duplicate" | "lose" | "send") =>
+      this.#action({ message }, (cluster, { message }) => {
+        cluster[change](message.to!, cluster.calls.nodes.inputs.numberOf(message));
+        return true;
+      });
+    return {
+      crash: this.#nodeAction("crash", { point }),
+      ...(this.#world.network !== "messages" && {
+        duplicate: changing(this.#arrivals, "duplicate"),
+        lose: changing(this.#arrivals, "lose"),
+      }),
+      ...(this.#world.requests.length > 0 && { resend: changing(resends, "send") }),
+    };
+  }
+
+  /** The move in a step from a state, if a node moves in it. */
+  stepOf(draft: Draft, { action, choice }: Pick<StepLabel, "action" | "choice">): NodeStep | undefined {
+    const moves = action === "crash" || this.#kinds.has(action);
+    return moves ? this.#find(load(this.#cluster(), draft), action, choice as Choice) : undefined;
+  }
+
+  #action(parameters: Parameters, step: (cluster: Cluster, choice: Choice) => unknown): Action<Draft> {
+    return {
+      parameters,
+      body: (draft, choice: Choice) => {
+        const cluster = load(this.#cluster(), draft);
+        if (!step(cluster, choice)) return false;
+        store(cluster, draft);
+        return true;
+      },
+    };
+  }
+
+  #nodeAction(name: string, parameters: Parameters): Action<Draft> {
+    return this.#action(parameters, (cluster, choice) => {
+      const step = this.#find(cluster, name, choice);
+      if (step?.given !== undefined) cluster.give(step.at, step.given.kind, step.given.input, step.move);
+      else if (step !== undefined) cluster.move(step.at, step.move);
+      return step;
+    });
+  }
+
+  #find(cluster: Cluster, action: string, choice: Choice): NodeStep | undefined {
+    if (action === "crash") return this.#findCrash(cluster, choice.point);
+    const { inputs } = cluster.calls.nodes;
+    const kind = this.#kinds.get(action)!;
+    const at = kind === RECEIVE ? choice.message.to! : choice.at;
+    const input = cluster.offers(at, kind).find((number) => {
+      const input = inputs.decode(number);
+      if (kind === RECEIVE) return isSame(input, choice.message);
+      return input.kind !== "request" || isSame(input.request, choice.request);
+    });
+    const move = input === undefined ? undefined : cluster.moveFor(at, kind, input);
+    return move && { at, move, given: { kind, input: input! } };
+  }
+
+  #findCrash(cluster: Cluster, { at, within }: CrashPoint): NodeStep | undefined {
+    if (within === undefined) {
+      const move = cluster.crashFor(at);
+      return move && { at, move };
+    }
+    const input = cluster.calls.nodes.inputs.numberOf(within.input);
+    const options = cluster.moves.of(cluster.state[LOCALS + at]!, input);
+    const move = cluster.moves.crashWithin(options, options.cuts.indexOf(within.effects));
+    return { at, move, given: { kind: this.#kinds.get(within.action)!, input } };
+  }
+
+  #crashPoints(cluster: Cluster, at: number): CrashPoint[] {
+    const within = [...this.#kinds].flatMap(([action, kind]) =>
+      cluster.offers(at, kind).flatMap((number) => {
+        const { cuts, call } = cluster.moves.of(cluster.state[LOCALS + at]!, number);
+        const input = cluster.calls.nodes.inputs.decode(number);
+        return cuts.map((effects) => ({ at, within: { action, input, effects, of: call.effects.length } }));
+      }),
+    );
+    return [{ at }, ...within];
+  }
+
+  get #arrivals(): Parameters[string] {
+    return this.#messages((cluster, at) => cluster.arrivals(at));
+  }
+
+  #messages(numbersAt: (cluster: Cluster, at: number) => readonly number[]): Parameters[string] {
+    const { message } = this.#world.types.inbox;
+    return offered({
+      choose: (s: Draft) => this.#atEachNode(s, numbersAt).map((number) => message.decode(number)),
+      print: printDelivery,
+      nodeOf: ({ to }) => to!,
+      within: this.#fields.network,
+    });
+  }
+
+  #atEachNode<V>(draft: Draft, list: (cluster: Cluster, at: number) => readonly V[]): V[] {
+    const cluster = load(this.#cluster(), draft);
+    return Array.from({ length: cluster.nodes }, (_, at) => list(cluster, at)).flat() as V[];
+  }
+}
+
+/** `n2 in n1→n2 vote{term: 1} after 1 of 2 effects` */
+function printCrashPoint({ at, within }: CrashPoint): string {
+  if (within === undefined) return showOwner(at);
+  return `${showOwner(at)} in ${printDelivery(within.input)} after ${within.effects} of ${within.of} effects`;
+}

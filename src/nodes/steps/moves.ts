@@ -1,0 +1,152 @@
+/** Turns calls into moves: what a step does to its node, the network, the clients and the observer, with or without a crash. */
+
+import { showOwner } from "../../ado/ado-r.ts";
+import type { Observation } from "../../refine/observation.ts";
+import type { Objections, Sight } from "../../refine/observer.ts";
+import { entry } from "../../schema/plain/entry.ts";
+import { type Call, type Calls, isIgnored, storedAfter } from "../calls/calls.ts";
+import type { Json } from "../hosts/host.ts";
+import { PairTable } from "./pair-table.ts";
+
+export interface Move {
+  /** The node's next local state. */
+  readonly local: number;
+  readonly sends: readonly { readonly to: number; readonly message: number }[];
+  readonly answers: readonly { readonly id: number; readonly result: Json }[];
+  /** An index into {@link Moves.sights}. */
+  readonly sight: number;
+  /** The calls that it makes, each with the number of its effects that happen. A crash is `undefined`. */
+  readonly parts: readonly (Part | undefined)[];
+}
+
+export interface Part {
+  readonly call: Call;
+  readonly effects: number;
+}
+
+/** What a node can do with one input. */
+export interface Options {
+  readonly call: Call;
+  readonly isIgnored: boolean;
+  readonly whole: Move;
+  /** The numbers of effects after which a crash is worth trying. */
+  readonly cuts: readonly number[];
+  /** The move for each of them, once it has been asked for. */
+  readonly crashes: (Move | undefined)[];
+}
+
+export class Moves {
+  readonly sights: Sight[] = [];
+  readonly #calls: Calls;
+  readonly #isOrdered: boolean;
+  readonly #sightNumbers = new Map<string, number>();
+  readonly #options: Options[] = [];
+  readonly #index = new PairTable((local, input) => this.#options.push(this.#optionsOf(local, input)) - 1);
+  readonly #crashes = new Map<number, Move>();
+  readonly #isUp: (boolean | undefined)[] = [];
+
+  /** @param isOrdered whether the network delivers in order, so that a message cannot just stay behind */
+  constructor(calls: Calls, isOrdered: boolean) {
+    this.#calls = calls;
+    this.#isOrdered = isOrdered;
+  }
+
+  isUp(local: number): boolean {
+    while (this.#isUp.length <= local) this.#isUp.push(undefined);
+    this.#isUp[local] ??= this.#calls.nodes.locals.decode(local)._host.identity !== undefined;
+    return this.#isUp[local];
+  }
+
+  of(local: number, input: number): Options {
+    return this.#options[this.#index.at(local, input)]!;
+  }
+
+  /** The move in which the node crashes at the i-th cut of a call. */
+  crashWithin({ call, cuts, crashes }: Options, i: number): Move {
+    crashes[i] ??= this.#crashAfter(call.local, { call, effects: cuts[i]! });
+    return crashes[i];
+  }
+
+  /** The move in which a node that is up crashes between two calls. */
+  crash(local: number): Move {
+    return this.#crashes.get(local) ?? entry(this.#crashes, local, () => this.#crashAfter(local, undefined));
+  }
+
+  numberOfSight(sight: Sight): number {
+    return entry(this.#sightNumbers, JSON.stringify(sight), () => this.sights.push(sight) - 1);
+  }
+
+  #optionsOf(local: number, input: number): Options {
+    const call = this.#calls.call(local, input);
+    const whole = this.#moveOf(call.next, [{ call, effects: call.effects.length }]);
+    return { call, isIgnored: isIgnored(call), whole, cuts: cutsOf(call, this.#isOrdered), crashes: [] };
+  }
+
+  /** The node restarts in the same step, unless another crash could interrupt its start. */
+  #crashAfter(local: number, part: Part | undefined): Move {
+    const down = downAfter(this.#calls, local, part);
+    const { call, cuts } = this.of(down, this.#calls.startOf(down));
+    const parts = part === undefined ? [undefined] : [part, undefined];
+    if (cuts.length > 0) return this.#moveOf(down, parts);
+    return this.#moveOf(call.next, [...parts, { call, effects: call.effects.length }]);
+  }
+
+  #moveOf(local: number, parts: Move["parts"]): Move {
+    const { inputs } = this.#calls.nodes;
+    const effects = parts.flatMap((part) => part?.call.effects.slice(0, part.effects) ?? []);
+    return {
+      local,
+      sends: effects.flatMap((message) =>
+        typeof message === "number" ? { to: inputs.decode(message).to!, message } : [],
+      ),
+      answers: effects.flatMap((effect) =>
+        typeof effect !== "number" && effect.kind === "answer" ? effect : [],
+      ),
+      sight: this.numberOfSight(this.#sightOf(parts.filter((part) => part !== undefined))),
+      parts,
+    };
+  }
+
+  #sightOf(parts: readonly Part[]): Sight {
+    const { locals } = this.#calls.nodes;
+    const nodes: [number, Observation][] = [];
+    let wrong: Objections = {};
+    for (const { call, effects } of parts) {
+      const [before, after] = [locals.decode(call.local), locals.decode(call.next)];
+      const {
+        term,
+        leads,
+        log,
+        compacted,
+        committed,
+        applied,
+        _host: { node, failure },
+      } = after;
+      const who = showOwner(node);
+      if (failure !== undefined) wrong = { ...wrong, "no-trap": `${who} failed: ${failure}` };
+      else if ((term ?? Infinity) < (before.term ?? 0))
+        wrong = { ...wrong, "term-grows": `the term of ${who} falls from ${before.term} to ${term}` };
+      // What an interrupted leader has appended may be on its way. What it has committed may rest on a store that never came.
+      if (effects === call.effects.length)
+        nodes.push([node, { term, leads, log, compacted, committed, applied } as Observation]);
+      else if (leads) nodes.push([node, { term, leads, log, compacted } as Observation]);
+    }
+    return { nodes, wrong };
+  }
+}
+
+/**
+ * The points within a call at which a crash can lead somewhere new. If messages can stay behind, a crash before a send is
+ * like one after it, so only the points before stores count.
+ */
+export function cutsOf({ effects }: Call, isOrdered: boolean): number[] {
+  const isStore = (effect: Call["effects"][number]): boolean =>
+    typeof effect !== "number" && effect.kind === "store";
+  return effects.flatMap((effect, i) => (i > 0 && (isOrdered || isStore(effect)) ? i : []));
+}
+
+/** The local state of a node that has crashed in `local`, perhaps within a call. */
+export function downAfter(calls: Calls, local: number, part: Part | undefined): number {
+  const { node, stored } = calls.nodes.locals.decode(local)._host;
+  return calls.down(node, storedAfter(stored, part?.call.effects.slice(0, part.effects) ?? []));
+}

@@ -1,0 +1,70 @@
+/** The requests of clients and their answers, as a part of the state. Each request has a client of its own. */
+
+import { linearize } from "../../history/linearizability/linearize.ts";
+import type { Operation } from "../../history/operations/history.ts";
+import type { SequentialObject } from "../../history/operations/sequential-object.ts";
+import type { Answer } from "../../model/property.ts";
+import { isSame } from "../../schema/plain/same.ts";
+import { InternedType } from "../../schema/types/interned.ts";
+import { MOST_VALUES, printJson } from "../calls/values.ts";
+import type { Json } from "../hosts/host.ts";
+import type { Request } from "../node-options.ts";
+
+export type Requests = readonly Request[];
+
+export const requestsType = (): InternedType<Requests> =>
+  new InternedType<Requests>([], MOST_VALUES, printRequests);
+
+/** `c1 [swap, 1] = 0; c2 [swap, 2]` */
+function printRequests(requests: Requests): string {
+  return requests
+    .map(({ request, results }, i) =>
+      [`c${i + 1} ${printJson(request)}`, ...results.map(printJson)].join(" = "),
+    )
+    .join("; ");
+}
+
+export function withRequest(requests: Requests, request: Json): Requests {
+  const after = requests.flatMap(({ results }, i) => (results.length > 0 ? i + 1 : []));
+  return [...requests, { request, after, results: [] }];
+}
+
+/** `undefined` if no client has made that request. Only the first two different results are kept. */
+export function withAnswer(requests: Requests, id: number, result: Json): Requests | undefined {
+  const asked = requests[id - 1];
+  if (asked === undefined) return undefined;
+  const { results } = asked;
+  if (results.length > 1 || results.some((known) => isSame(known, result))) return requests;
+  return requests.with(id - 1, { ...asked, results: [...results, result] });
+}
+
+/** @throws TypeError if a request is not `[method, ...arguments]` */
+export function areLinearizable(requests: Requests, object: SequentialObject<unknown>): Answer {
+  const twice = requests.findIndex(({ results }) => results.length > 1);
+  if (twice >= 0)
+    return `c${twice + 1} gets two different answers: ${requests[twice]!.results.map(printJson).join(" and ")}`;
+  const { kind } = linearize(
+    requests.map((_, i) => operationOf(requests, i + 1)),
+    object,
+  );
+  if (kind === "unknown")
+    throw new RangeError("the requests are too many to decide whether they are linearizable");
+  return (
+    kind === "linearizable" || `no order of the requests explains their answers: ${printRequests(requests)}`
+  );
+}
+
+/** A request returns just before the first one that was made after its answer. */
+function operationOf(requests: Requests, id: number): Operation {
+  const { request, results } = requests[id - 1]!;
+  const [method, ...args] = Array.isArray(request) ? (request as readonly Json[]) : [];
+  if (typeof method !== "string")
+    throw new TypeError(
+      `a request to an object is [method, ...arguments], not ${JSON.stringify(request)}: give \`requests\``,
+    );
+  const gap = requests.length + 1;
+  const call = { client: `c${id}`, method, args, invoked: id * gap };
+  if (results.length === 0) return { kind: "pending", ...call };
+  const next = requests.findIndex(({ after }) => after.includes(id)) + 1 || gap;
+  return { kind: "complete", ...call, returned: next * gap - id, result: results[0]! };
+}

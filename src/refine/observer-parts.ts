@@ -1,0 +1,65 @@
+/** What the observer adds to a system: a field of the state, the properties that read it, and the drawing of its tree. */
+
+import { showRound } from "../ado/ado-r.ts";
+import { drawTree } from "../ado/tree.ts";
+import type { Vocabulary } from "../model/model.ts";
+import type { DrawnObject, Property, Specification } from "../model/property.ts";
+import { InternedType } from "../schema/types/interned.ts";
+import type { AdoView } from "./ado-view.ts";
+import type { Observation } from "./observation.ts";
+import { isOnQuorum, NOTHING_OBSERVED, type Observed } from "./observer.ts";
+import { adoSpecification } from "./refines-ado.ts";
+
+/** A state with the observer's field. */
+export interface HasObserver {
+  ado: Observed;
+}
+
+export interface ObserverOptions<D> {
+  observations(state: D): readonly Observation[];
+  /** How many nodes must hold a committed entry. */
+  readonly quorum: number;
+  /** Whether a run without an invoke and a push is vacuous. */
+  readonly mustCommit: boolean;
+}
+
+export function observerType(capacity: number): InternedType<Observed> {
+  return new InternedType(NOTHING_OBSERVED, capacity, ({ rounds }) => rounds.map(showRound).join("; "));
+}
+
+/** An invariant that holds unless the observer has objected to the last step in its name. */
+export function unlessObjected<D extends HasObserver>({ always }: Vocabulary<D>, name: string): Property<D> {
+  return always((state) => state.ado.wrong[name] ?? true);
+}
+
+export function observerProperties<D extends HasObserver>(
+  words: Vocabulary<D>,
+  { observations, quorum, mustCommit }: ObserverOptions<D>,
+): { readonly [name: string]: Property<D> } {
+  const specification: Specification<AdoView & { readonly refused: string | null }> = {
+    ...adoSpecification(),
+    initial: () => undefined,
+    invariant: ({ refused }) => refused ?? undefined,
+    ...(!mustCommit && { events: ["PullOk"] }),
+  };
+  return {
+    "one-leader": unlessObjected(words, "one-leader"),
+    agreement: unlessObjected(words, "agreement"),
+    "committed-on-quorum": words.always((state) => {
+      const { committed } = state.ado;
+      return committed.length === 0 || isOnQuorum(committed, observations(state), quorum);
+    }),
+    "log-match": unlessObjected(words, "log-match"),
+    "refines-ado": words.refines(specification, ({ ado: { rounds, wrong } }) => ({
+      rounds,
+      answers: [],
+      refused: wrong["refines-ado"] ?? null,
+    })),
+  };
+}
+
+/** The tree, for the traces of all properties. */
+export function drawObserved({ ado: { rounds } }: HasObserver): DrawnObject[] {
+  const tree = drawTree(rounds);
+  return [{ name: "ado", owner: tree.caches.at(-1)?.owner ?? null, tree }];
+}

@@ -1,0 +1,69 @@
+/** Checks an ordinary model against the ADO by observing its nodes, as a harness does. */
+
+import { type Action, type System, type Vocabulary, vocabulary } from "../model/model.ts";
+import { entry } from "../schema/plain/entry.ts";
+import { asJson } from "../schema/plain/json.ts";
+import type { NodeType } from "../schema/types/values.ts";
+import { asObservation, type Observation } from "./observation.ts";
+import { type Observed, observe } from "./observer.ts";
+import { drawObserved, type HasObserver, observerProperties, observerType } from "./observer-parts.ts";
+
+export interface ObserveOptions<D> {
+  readonly nodes: NodeType;
+  observe(state: D, node: number): Observation;
+  /** How many nodes must hold a committed entry; a majority unless given. */
+  readonly quorum?: number;
+}
+
+const MOST_TREES = 2 ** 20;
+/** The most results of the observer that are remembered. */
+const MOST_KEPT = 2 ** 18;
+
+/**
+ * Adds the field `ado` to a system, updates it after every step, and adds the properties `one-leader`, `agreement`,
+ * `committed-on-quorum`, `log-match` and `refines-ado`. The system's own properties of these names take precedence.
+ * @throws RangeError if the state has a field `ado`
+ */
+export function withObserver<D, Choices>(
+  inner: System<D, Choices>,
+  options: ObserveOptions<D>,
+): System<D, Choices> {
+  const { nodes, quorum = Math.floor(nodes.size / 2) + 1 } = options;
+  if (inner.state.names.includes("ado"))
+    throw new RangeError("the observer needs the field ado: rename yours");
+  const seenIn = (state: D): Observation[] => nodes.values().map((node) => options.observe(state, node));
+  const observations = (state: D): Observation[] =>
+    asJson(seenIn(state), "the observations").map(asObservation);
+  const ado = observerType(MOST_TREES);
+  const known = new Map<string, Observed>();
+
+  function update(state: D & HasObserver): void {
+    if (known.size > MOST_KEPT) known.clear();
+    const [before, seen] = [state.ado, observations(state)];
+    state.ado = entry(known, JSON.stringify([before, seen]), () =>
+      observe(asJson(before, "ado"), { nodes: [...seen.entries()] }),
+    );
+  }
+
+  const observing = <A extends Action<D>>(action: A): A => ({
+    ...action,
+    body(state: D & HasObserver, choice: never) {
+      const answer = action.body(state, choice);
+      if (answer !== false) update(state);
+      return answer;
+    },
+  });
+  const each = <A extends Action<D>>(actions: { readonly [name: string]: A } = {}) =>
+    Object.fromEntries(Object.entries(actions).map(([name, action]) => [name, observing(action)]));
+  const words = vocabulary as Vocabulary<D & HasObserver>;
+  const properties = observerProperties<D & HasObserver>(words, { observations, quorum, mustCommit: true });
+  return {
+    objects: (state) => drawObserved(state as HasObserver),
+    ...inner,
+    state: inner.state.with({ ado }),
+    init: observing(inner.init ?? { parameters: {}, body() {} }),
+    actions: each(inner.actions),
+    faults: each(inner.faults),
+    properties: { ...(properties as System<D>["properties"]), ...inner.properties },
+  };
+}

@@ -1,0 +1,30 @@
+/** The search of black-box nodes. It drops the messages that seem to be ignored, and is repeated until that has been verified. */
+
+import { Interrupted } from "../../explore/paths/interruptible.ts";
+import type { BlackBox } from "../../model/black-box.ts";
+import { propertiesNamed } from "../../model/instance.ts";
+import { isOfRuns } from "../../model/property.ts";
+import type { FinishedSearch } from "../../verdict/judge-properties.ts";
+import type { RunContext } from "./run-context.ts";
+
+/** @throws Error if the harness turns out to be wrong */
+export async function searchNodes(
+  context: RunContext,
+  nodes: BlackBox,
+  search: (isRepeated: boolean) => Promise<FinishedSearch>,
+): Promise<FinishedSearch> {
+  const { instance, properties } = context.plan;
+  // A loop with dropped messages need not be a loop with all of them.
+  if (!propertiesNamed(instance, properties).some(([, property]) => isOfRuns(property))) nodes.dropIgnored();
+  for (let isRepeated = false; ; isRepeated = true) {
+    const found = await search(isRepeated);
+    // A dropped message is a lost one, so a violation stands in any case.
+    if (found.exploration.ending !== "complete") return found;
+    try {
+      if (await context.finish(nodes.verify(), context.ending)) return found;
+    } catch (error) {
+      if (!(error instanceof Interrupted)) throw error;
+      return { ...found, exploration: { ...found.exploration, ending: error.limit } };
+    }
+  }
+}
