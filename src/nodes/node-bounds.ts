@@ -39,7 +39,7 @@ export function checkOptions(options: NodeOptions): void {
   requireAmong(Object.keys(faults), "faults", FAULTS);
   requireAmong(without, "the built-in properties", BUILT_IN_PROPERTIES);
   if (typeof host !== "function" && typeof host?.run !== "function")
-    refuse("it needs a host, such as javascript(import.meta.url) or program({ command: […] })");
+    refuse("it needs a host: javascript(…), webassembly(…) or program(…)");
   if (!NETWORKS.includes(network)) refuse(`network is ${show(network)}: write one of ${NETWORKS.join(", ")}`);
   if (network === "messages" && (faults.duplicate || faults.lose))
     refuse("the network `messages` already repeats and loses any message: leave out duplicate and lose");
