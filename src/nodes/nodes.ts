@@ -13,4 +13,5 @@ export {
 } from "./hosts/host.ts";
 export { type GoProgramOptions, goProgram } from "./hosts/process/go-program.ts";
 export { type ProgramOptions, program } from "./hosts/process/program.ts";
+export { nodeModel } from "./node-model.ts";
 export type { Budget, NodeOptions, NodeState, Request } from "./node-options.ts";
