@@ -212,10 +212,13 @@ function splitOptions(options: readonly string[]) {
 const isFile = (path: string): boolean => existsSync(path) && statSync(path).isFile();
 
 /** A model that was built into `dist` or `lib` finds its sources where they were written. */
-function sourceAt(file: string | URL): string {
+export function sourceAt(file: string | URL): string {
   const path = String(file).startsWith("file:") ? fileURLToPath(file) : resolve(String(file));
-  const written = path.replace(/([\\/])(?:dist|lib)[\\/]/, "$1");
-  return existsSync(path) || !existsSync(written) ? path : written;
+  // The package itself may be below such a folder, as in /usr/lib/node_modules.
+  const written = [...path.matchAll(/[\\/](?:dist|lib)(?=[\\/])/g)].map(
+    ({ 0: part, index }) => path.slice(0, index) + path.slice(index + part.length),
+  );
+  return [path, ...written].find((one) => existsSync(one)) ?? path;
 }
 
 /** Reads a file and what it includes, as far as that is beside it or in the `searched` folders: the rest is the compiler's. */
@@ -237,7 +240,7 @@ function readWithIncludes(path: string, searched: readonly string[], found: Map<
 }
 
 /** @throws CompileError if the text does not stand in just one place */
-function replaceIn(texts: Map<string, string>, { text, by }: Replacement): void {
+export function replaceIn(texts: Map<string, string>, { text, by }: Replacement): void {
   const places = [...texts].flatMap(([path, whole]) =>
     whole
       .split(text)
@@ -326,7 +329,7 @@ function inFolder<T>(use: (folder: string) => T): T {
 }
 
 /** Where modules are kept between runs; a machine that has no such place compiles for each process anew. */
-function cacheFolder(): string {
+export function cacheFolder(): string {
   const places = [process.env.XDG_CACHE_HOME || join(homedir(), ".cache"), tmpdir()];
   for (const place of places) {
     try {

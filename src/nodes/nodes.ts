@@ -11,4 +11,7 @@ export {
   type Prepared,
   type Stored,
 } from "./hosts/host.ts";
+export { type GoProgramOptions, goProgram } from "./hosts/process/go-program.ts";
+export { type ProgramOptions, program } from "./hosts/process/program.ts";
+export { nodeModel } from "./node-model.ts";
 export type { Budget, NodeOptions, NodeState, Request } from "./node-options.ts";
