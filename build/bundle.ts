@@ -30,6 +30,7 @@ async function modulesBelow(folder: string): Promise<string[]> {
 const ALONE = [
   "runner/process/main-thread-watchdog-worker.js",
   "explore/calls/follow-call.js",
+  "nodes/hosts/javascript/watchdog-worker.js",
   "compiled/clang-package.js",
   "nodes/hosts/process/broker-process.js",
   "nodes/hosts/process/relay-worker.js",

@@ -11,6 +11,8 @@ export {
   type Prepared,
   type Stored,
 } from "./hosts/host.ts";
+export { defineNode, type Env, type Harness, type Observed } from "./hosts/javascript/harness.ts";
+export { type JavaScriptOptions, javascript } from "./hosts/javascript/javascript.ts";
 export { type GoProgramOptions, goProgram } from "./hosts/process/go-program.ts";
 export { type ProgramOptions, program } from "./hosts/process/program.ts";
 export { nodeModel } from "./node-model.ts";

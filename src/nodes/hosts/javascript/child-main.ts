@@ -1,0 +1,116 @@
+/** The process that runs the nodes of a harness. It speaks the protocol of `docs/harness-programs.md`. */
+
+import { readSync, writeSync } from "node:fs";
+import { Worker } from "node:worker_threads";
+import { HostError, type Input, type Outcome } from "../host.ts";
+import { Dumps } from "./graph/dumps.ts";
+import { loadHarness } from "./load-harness.ts";
+import type { Start } from "./node-env.ts";
+import { Places, type Position } from "./places.ts";
+import { RunningNode, type Shared, type Trouble } from "./running-node.ts";
+import type { Setup } from "./setup.ts";
+import type { WatchdogState } from "./watchdog-worker.ts";
+import { Wire } from "./wire.ts";
+import { watchOtherIo } from "./world/refuse-io.ts";
+import { replace } from "./world/world.ts";
+
+/** Both are replaced later. */
+const [write, exit] = [writeSync, process.exit.bind(process)];
+/** For so many replays, all asynchronous work is watched. Real I/O nearly always shows in the first ones. */
+const WATCHED_REPLAYS = 50;
+
+const setup = JSON.parse(process.argv[2]!) as Setup;
+const places = new Places(setup);
+
+async function serve(): Promise<void> {
+  const calls = startWatchdog();
+  const { harness } = await loadHarness(setup, refuseIo);
+  const shared = { harness, places, wire: new Wire(harness.classes), dumps: new Dumps() };
+  catchFailures();
+  const endWatch = watchOtherIo(noteIo);
+  let [replays, last] = [0, ""];
+  for (const line of lines()) {
+    Atomics.add(calls, 0, 1);
+    // Random runs often ask for one input more than the last time.
+    const outcome = await replay(line, line.startsWith(`${last.slice(0, -2)},`) ? last : undefined, shared);
+    Atomics.add(calls, 0, 1);
+    reply(outcome);
+    last = line;
+    if (++replays === WATCHED_REPLAYS) endWatch();
+  }
+}
+
+/** @param done the line of the inputs that the latest node has taken, if `line` begins with them */
+async function replay(line: string, done: string | undefined, shared: Shared): Promise<Outcome | Trouble> {
+  const inputs: Input[] =
+    done === undefined ? JSON.parse(line).inputs : JSON.parse(`[${line.slice(done.length - 1, -1)}`);
+  const node = done === undefined ? new RunningNode(inputs[0] as Start, shared) : RunningNode.latest!;
+  for (const input of inputs) if (node.trouble === undefined) await node.take(input);
+  return node.outcome();
+}
+
+function* lines(): Generator<string> {
+  const [buffer, decoder] = [Buffer.alloc(2 ** 16), new TextDecoder()];
+  for (let [rest, size] = ["", readSync(0, buffer)]; size > 0; size = readSync(0, buffer)) {
+    const parts = (rest + decoder.decode(buffer.subarray(0, size), { stream: true })).split("\n");
+    rest = parts.pop()!;
+    yield* parts;
+  }
+}
+
+function reply(outcome: object): void {
+  const bytes = Buffer.from(`${JSON.stringify(outcome)}\n`);
+  for (let done = 0; done < bytes.length; ) done += write(1, bytes, done);
+}
+
+function refuseIo(attempt: Error): void {
+  const advice = "Give it a transport and a storage that use env.send and env.store. It calls";
+  RunningNode.latest?.refuse(`the node does real I/O. ${advice} ${attempt.message}`, attempt);
+}
+
+/** For work that is under way already. An exception in an asynchronous hook would end the process. */
+function noteIo(attempt: Error): void {
+  try {
+    refuseIo(attempt);
+  } catch {
+    // The node has noted it.
+  }
+}
+
+function catchFailures(): void {
+  for (const event of ["uncaughtException", "unhandledRejection"])
+    process.on(event, (thrown) => RunningNode.latest?.fail(thrown));
+  const exitNode = (code = 0): never => {
+    const error = new Error(`process.exit(${code}) was called`);
+    RunningNode.latest?.fail(error);
+    throw error;
+  };
+  // Listeners of the process would keep every node alive.
+  const ignore = (): unknown => process;
+  replace(process, { exit: exitNode, on: ignore, once: ignore, addListener: ignore });
+}
+
+/** @returns the counter of the beginnings and ends of calls */
+function startWatchdog(): Int32Array {
+  const calls = new Int32Array(new SharedArrayBuffer(4));
+  const workerData: WatchdogState = { calls, callSeconds: setup.callSeconds, event: "muchado:endless" };
+  process.on(workerData.event, (positions: readonly Position[]) => {
+    const place = positions.map((position) => places.of(position)).find((found) => found !== undefined);
+    const what = place === undefined ? "a call" : `the function at ${place}`;
+    reply({ failure: `${what} did not return within ${setup.callSeconds} s`, exits: true });
+  });
+  new Worker(new URL("./watchdog-worker.js", import.meta.url), {
+    workerData,
+    stdout: true,
+    stderr: true,
+  }).unref();
+  return calls;
+}
+
+serve().then(
+  () => exit(),
+  (error: unknown) => {
+    reply({ error: error instanceof HostError ? error.message : String((error as Error).stack) });
+    exit(1);
+  },
+);

@@ -1,0 +1,56 @@
+/** Names what exists before any node does. A dump has these names, and does not look inside. */
+
+import { createHash } from "node:crypto";
+import Module from "node:module";
+import { types } from "node:util";
+import { entry } from "../../../../schema/plain/entry.ts";
+import { allFunctions } from "./inspect.ts";
+import { numberOfWeak } from "./notes.ts";
+import { siteIn } from "./probe.ts";
+
+const { toString: functionText } = Function.prototype;
+
+export const sourceOf = (code: object): string => functionText.call(code);
+
+/** The name of a function. No getter runs. */
+export const nameOf = (code: object): string =>
+  String(Object.getOwnPropertyDescriptor(code, "name")?.value ?? "");
+
+/** Tells apart functions without inserted code. */
+export const textName = (code: object): string =>
+  `${nameOf(code)} ${createHash("sha1").update(sourceOf(code)).digest("base64")}`;
+
+/** The names are the same in every process that loads the same modules. */
+export class Constants {
+  /** A function that is named only when it is asked for has `undefined`. */
+  readonly #names = new Map<object, string | undefined>();
+
+  /** Call it once the modules have loaded. */
+  constructor() {
+    const bySite = new Map<string, object[]>();
+    for (const code of allFunctions()) {
+      if (typeof code !== "function") continue;
+      const site = siteIn(sourceOf(code));
+      if (site === undefined) this.#names.set(code, undefined);
+      else entry(bySite, site.id, () => []).push(code);
+    }
+    // Several closures of one site differ in what they have captured.
+    for (const [id, closures] of bySite) if (closures.length === 1) this.#names.set(closures[0]!, id);
+    const { env, stdout, stderr } = process;
+    const globals = Object.entries(Object.getOwnPropertyDescriptors(globalThis))
+      .filter(([, { enumerable }]) => !enumerable)
+      .map(([name, { value }]) => [name, value]);
+    const others = Object.entries({ globalThis, process, env, stdout, stderr, performance, crypto });
+    for (const [name, value] of [...globals, ...others])
+      if (Object(value) === value) this.#names.set(value, name);
+  }
+
+  nameOf(value: object): string | undefined {
+    if (this.#names.has(value)) return entry(this.#names, value, () => textName(value));
+    if (types.isProxy(value)) return undefined;
+    if (types.isModuleNamespaceObject(value)) return `module ${Object.keys(value)}`;
+    if (value instanceof Module) return "module";
+    const number = numberOfWeak(value);
+    return number === undefined ? undefined : `weak ${number}`;
+  }
+}

@@ -1,0 +1,48 @@
+/** Makes the dumps of nodes from their object graphs. */
+
+import { createHash } from "node:crypto";
+import { Constants } from "./constants.ts";
+import { GraphWalk, Hidden } from "./graph-walk.ts";
+import { Kinds } from "./kinds.ts";
+
+/** Make it once the modules have loaded, and before any node exists. */
+export class Dumps {
+  readonly #constants = new Constants();
+  readonly #kinds = new Kinds(this.#constants);
+
+  /**
+   * A digest of all that `roots` lead to, or what hides a part of it.
+   * @param given names the objects that are not to be walked
+   */
+  async of(roots: object, given: ReadonlyMap<unknown, string>): Promise<string | Hidden> {
+    const settlements = new Map<Promise<unknown>, unknown[]>();
+    const settlementOf = (promise: Promise<unknown>): unknown[] => {
+      if (!settlements.has(promise)) settlements.set(promise, watch(promise));
+      return settlements.get(promise)!;
+    };
+    const knowledge = { constants: this.#constants, kinds: this.#kinds, given, settlementOf };
+    try {
+      for (;;) {
+        const known = settlements.size;
+        const text = new GraphWalk(knowledge).textOf(roots);
+        if (settlements.size === known) return createHash("sha256").update(text).digest("base64");
+        // A promise tells its state a microtask later, so the graph is walked again.
+        await undefined;
+      }
+    } catch (error) {
+      if (error instanceof Hidden) return error;
+      throw error;
+    }
+  }
+}
+
+/** A list that will tell how a promise has settled. */
+function watch(promise: Promise<unknown>): unknown[] {
+  const settlement: unknown[] = [];
+  Promise.prototype.then.call(
+    promise,
+    (value) => settlement.push("fulfilled", value),
+    (reason) => settlement.push("rejected", reason),
+  );
+  return settlement;
+}

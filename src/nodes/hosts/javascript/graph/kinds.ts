@@ -1,0 +1,58 @@
+/** Tells what the objects with a given prototype hold besides their properties. */
+
+import { type Constants, nameOf, sourceOf, textName } from "./constants.ts";
+import { siteIn } from "./probe.ts";
+
+export interface Kind {
+  /** The name of the prototype, if that is the same object for all nodes. */
+  readonly name: string | undefined;
+  /** The classes in the chain of prototypes that have inserted code. */
+  readonly classes: readonly object[];
+  /** Whether another class in the chain has private fields. */
+  readonly needsInspector: boolean;
+  /** The native class in the chain whose state cannot be read, if any. */
+  readonly opaque: string | undefined;
+}
+
+const NO_PROTOTYPE: Kind = { name: "null", classes: [], needsInspector: false, opaque: undefined };
+
+const READABLE =
+  /^(Object|\w*Function|\w*Array|\w*Error|(Weak)?(Map|Set)|Date|RegExp|Promise|\w*ArrayBuffer|DataView|Number|String|Boolean|BigInt)$/;
+const PRIVATE_FIELD = /\.#[\w$]/;
+
+export class Kinds {
+  readonly #constants: Constants;
+  readonly #known = new Map<object, Kind>();
+
+  constructor(constants: Constants) {
+    this.#constants = constants;
+  }
+
+  of(prototype: object | null): Kind {
+    if (prototype === null) return NO_PROTOTYPE;
+    const kind = this.#known.get(prototype) ?? this.#examine(prototype);
+    if (kind.name !== undefined) this.#known.set(prototype, kind);
+    return kind;
+  }
+
+  #examine(prototype: object): Kind {
+    const inherited = this.of(Object.getPrototypeOf(prototype));
+    const own = (key: PropertyKey): unknown => Object.getOwnPropertyDescriptor(prototype, key)?.value;
+    const owner = own("constructor");
+    if (typeof owner !== "function" || owner.prototype !== prototype) {
+      const tag = String(own(Symbol.toStringTag));
+      const opaque = /(Iterator|Generator|Helper)$/.test(tag) ? tag : inherited.opaque;
+      return { ...inherited, name: this.#constants.nameOf(prototype), opaque };
+    }
+    const source = sourceOf(owner);
+    if (siteIn(source) !== undefined)
+      return { ...inherited, name: this.#constants.nameOf(owner), classes: [...inherited.classes, owner] };
+    const isOpaque = source.endsWith("{ [native code] }") && !READABLE.test(nameOf(owner));
+    return {
+      name: textName(owner),
+      classes: inherited.classes,
+      needsInspector: inherited.needsInspector || PRIVATE_FIELD.test(source),
+      opaque: isOpaque ? nameOf(owner) : inherited.opaque,
+    };
+  }
+}

@@ -1,0 +1,57 @@
+/** Keeps notes of what built-in objects hide: the parts of bound functions, and the entries of weak maps and sets. */
+
+import { entry } from "../../../../schema/plain/entry.ts";
+
+type Weak = WeakMap<object, unknown> | WeakSet<object>;
+
+const { set } = WeakMap.prototype;
+/** A weak map of which no notes are kept. */
+export const quietMap = <Value>(): WeakMap<object, Value> => Object.assign(new WeakMap(), { set });
+
+const boundParts = quietMap<readonly unknown[]>();
+const weakHolders = quietMap<Set<Weak>>();
+const weakNumbers = quietMap<number>();
+
+/** The target, `this` and the arguments of a bound function. */
+export const partsOfBound = (bound: object): readonly unknown[] | undefined => boundParts.get(bound);
+
+/** The weak maps and sets that have had an object as a key. Compilers keep private fields there for older targets. */
+export const holdersOf = (key: object): Iterable<Weak> => weakHolders.get(key) ?? [];
+
+/** Numbers the weak maps and sets that modules have made while they loaded, in that order. */
+export const numberOfWeak = (weak: object): number | undefined => weakNumbers.get(weak);
+
+/** @returns what to call once the modules have loaded */
+export function keepNotes(): () => void {
+  const { bind } = Function.prototype;
+  Function.prototype.bind = function (...parts: [unknown, ...unknown[]]) {
+    const bound = Reflect.apply(bind, this, parts);
+    boundParts.set(bound, [this, ...parts]);
+    return bound;
+  };
+  noteKeys(WeakMap.prototype, "set");
+  noteKeys(WeakSet.prototype, "add");
+  let [count, isLoading] = [0, true];
+  for (const name of ["WeakMap", "WeakSet"] as const) {
+    const numbering = new Proxy(globalThis[name], {
+      construct(target, given, newTarget) {
+        const weak = Reflect.construct(target, given, newTarget);
+        if (isLoading) weakNumbers.set(weak, count++);
+        return weak;
+      },
+    });
+    Reflect.set(globalThis, name, numbering);
+  }
+  return () => {
+    isLoading = false;
+  };
+}
+
+function noteKeys(prototype: object, method: string): void {
+  const original = Reflect.get(prototype, method);
+  Reflect.set(prototype, method, function (this: Weak, key: object, value: unknown) {
+    original.call(this, key, value);
+    entry(weakHolders, key, () => new Set()).add(this);
+    return this;
+  });
+}

@@ -1,0 +1,83 @@
+/** Asks functions and classes for what they hide. `reveal.ts` has inserted the code that answers. */
+
+/** The global variable that the inserted code uses. */
+export const PROBE = "$muchado";
+
+/** Reads a captured variable, and writes it if the code ever does. Reading throws before its declaration has run. */
+export type Accessor = readonly [read: () => unknown, write?: (value: unknown) => void];
+
+/** The place of a function or class in the code. */
+export interface Site {
+  readonly id: string;
+  readonly hasCaptures: boolean;
+}
+
+/** It ends the source of a function, which `toString` gives. */
+export const siteComment = (id: string, hasCaptures: boolean): string =>
+  `/*$${id}${hasCaptures ? "+" : ""}*/`;
+
+const SITE = /\/\*\$(\w+:\d+)(\+?)\*\/\}$/;
+const LONGEST_SITE = 40;
+
+/** `undefined` for a function without inserted code. */
+export function siteIn(source: string): Site | undefined {
+  const [, id, plus] = SITE.exec(source.slice(-LONGEST_SITE)) ?? [];
+  return id === undefined ? undefined : { id, hasCaptures: plus === "+" };
+}
+
+/** The calls of `import()` that have not settled. */
+export const imports = new Set<Promise<unknown>>();
+
+let told: readonly Accessor[] | undefined;
+
+const probe = {
+  isAsking: false,
+  tell(...accessors: Accessor[]): void {
+    told = accessors;
+  },
+  importing(module: Promise<unknown>): Promise<unknown> {
+    const tracked = module.finally(() => imports.delete(tracked));
+    imports.add(tracked);
+    return tracked;
+  },
+  captured: Symbol("captured"),
+  fields: Symbol("fields"),
+  staticFields: Symbol("staticFields"),
+};
+
+export function installProbe(): void {
+  Object.defineProperty(globalThis, PROBE, { value: probe });
+}
+
+/** Whether a key is that of an inserted method. */
+export const isInserted = (key: PropertyKey): boolean =>
+  key === probe.captured || key === probe.fields || key === probe.staticFields;
+
+/** An argument that fits every pattern of parameters, so that no default value is computed. */
+const anything: object = new Proxy(
+  {},
+  { get: (_, key) => (key === Symbol.iterator ? () => ARGUMENTS.values() : anything) },
+);
+const ARGUMENTS = Array.from({ length: 16 }, () => anything);
+
+/** The variables of a function or class whose site has captures. No code of its body runs. */
+export function capturedBy(closure: object): readonly Accessor[] | undefined {
+  if (Object.hasOwn(closure, probe.captured)) return Reflect.get(closure, probe.captured)();
+  told = undefined;
+  probe.isAsking = true;
+  try {
+    // The body of a generator begins with `next`.
+    Reflect.apply(closure as () => Partial<Iterator<unknown>> | undefined, undefined, ARGUMENTS)?.next?.();
+  } catch {
+    // A class, or parameters that cannot be bound: nothing is told.
+  } finally {
+    probe.isAsking = false;
+  }
+  return told;
+}
+
+/** Reads the private fields that `owner`, a class, declares for an instance or for itself. */
+export function privateFields(owner: object, object: object): readonly (() => unknown)[] {
+  const key = owner === object ? probe.staticFields : probe.fields;
+  return Object.hasOwn(owner, key) ? Reflect.get(owner, key)(object) : [];
+}

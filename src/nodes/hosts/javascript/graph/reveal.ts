@@ -1,0 +1,115 @@
+/**
+ * Inserts the code by which functions and classes tell what reflection cannot see: captured variables and private fields.
+ * `probe.ts` asks them. In `function add(n) { total += n; }`, the body becomes:
+ *
+ *     { if ($muchado.isAsking) return $muchado.tell([() => total, ($value) => total = $value]); total += n; }
+ *
+ * The inspector is no alternative: it shows neither the `this` of an arrow function, nor which closures share a variable.
+ */
+
+import { createHash } from "node:crypto";
+import { type AnyNode, type Class, type Function as FunctionNode, type Program, parse } from "acorn";
+import { childrenOf, type Insertion, insert, type MappedCode } from "../../../../model/insertions.ts";
+import { PROBE, siteComment } from "./probe.ts";
+import { type Captures, capturesIn } from "./scopes.ts";
+
+/**
+ * The code with those insertions. Code that cannot be parsed stays as it is, and Node reports its mistake.
+ * @param id tells it from other files; a digest of its text unless given
+ */
+export function reveal(file: MappedCode, id = digestOf(file.code)): MappedCode {
+  const program = parseEither(file.code);
+  if (program === undefined) return file;
+  const plan = new Plan(capturesIn(program), id);
+  plan.visit(program);
+  return insert(
+    file,
+    plan.insertions.sort(([a], [b]) => a - b),
+  );
+}
+
+const digestOf = (code: string): string => createHash("sha1").update(code).digest("hex").slice(0, 12);
+
+function parseEither(code: string): Program | undefined {
+  for (const sourceType of ["module", "commonjs"] as const) {
+    try {
+      return parse(code, { ecmaVersion: "latest", sourceType, preserveParens: true });
+    } catch {
+      // The other kind of file may fit.
+    }
+  }
+  return undefined;
+}
+
+class Plan {
+  /** In the order in which they nest. */
+  readonly insertions: Insertion[] = [];
+  readonly #captures: Captures;
+  readonly #file: string;
+  #sites = 0;
+  #evaluations = 0;
+
+  constructor(captures: Captures, file: string) {
+    this.#captures = captures;
+    this.#file = file;
+  }
+
+  visit(node: AnyNode): void {
+    const before = this.#evaluations;
+    if (node.type === "WithStatement" || isEval(node)) this.#evaluations++;
+    if ("params" in node) this.#openFunction(node);
+    if (node.type === "ImportExpression") this.#add(node.start, ` ${PROBE}.importing(`);
+    for (const child of childrenOf(node)) this.visit(child);
+    if (node.type === "ImportExpression") this.#add(node.end, ")");
+    const isClass = node.type === "ClassDeclaration" || node.type === "ClassExpression";
+    if (!isClass && !("params" in node)) return;
+    // With `eval` or `with`, a function can capture anything. It gets no site, and so counts as hiding state.
+    const isPlain = this.#evaluations === before;
+    const site = isPlain ? siteComment(`${this.#file}:${this.#sites++}`, this.#captures.has(node)) : "";
+    if (isClass) this.#add(node.end - 1, this.#classMembers(node) + site);
+    else if (node.expression) this.#add(node.end, `;${site}}`);
+    else this.#add(node.end - 1, site);
+  }
+
+  #openFunction(node: AnyNode & FunctionNode): void {
+    const { body } = node;
+    const answer = this.#captures.has(node)
+      ? `;if(${PROBE}.isAsking)return ${PROBE}.tell(${this.#accessors(node)});`
+      : "";
+    if (body.type !== "BlockStatement") this.#add(body.start, `{${answer}return `);
+    else this.#add(body.body.findLast((first) => "directive" in first)?.end ?? body.start + 1, answer);
+  }
+
+  #classMembers(node: AnyNode & Class): string {
+    const fields = (isStatic: boolean): string[] =>
+      node.body.body.flatMap((member) =>
+        member.type === "PropertyDefinition" &&
+        member.key.type === "PrivateIdentifier" &&
+        member.static === isStatic
+          ? [`() => $object.#${member.key.name}`]
+          : [],
+      );
+    const members = [
+      ["captured", this.#accessors(node)],
+      ["fields", fields(false).join()],
+      ["staticFields", fields(true).join()],
+    ];
+    return members
+      .map(([key, list]) => (list === "" ? "" : `;static[${PROBE}.${key}]($object){return[${list}]}`))
+      .join("");
+  }
+
+  #accessors(node: AnyNode): string {
+    const variables = [...(this.#captures.get(node) ?? [])];
+    return variables
+      .map(({ name, isAssigned }) => `[()=>${name}${isAssigned ? `,$value=>${name}=$value` : ""}]`)
+      .join();
+  }
+
+  #add(offset: number, text: string): void {
+    if (text !== "") this.insertions.push([offset, text]);
+  }
+}
+
+const isEval = (node: AnyNode): boolean =>
+  node.type === "CallExpression" && node.callee.type === "Identifier" && node.callee.name === "eval";

@@ -1,0 +1,136 @@
+/** Finds the variables that each function and class of a file captures. */
+
+import type { AnyNode, Pattern, Program } from "acorn";
+import { childrenOf } from "../../../../model/insertions.ts";
+import { entry } from "../../../../schema/plain/entry.ts";
+
+/** A declared name, `this` or `arguments`. */
+export interface Variable {
+  readonly name: string;
+  isAssigned: boolean;
+}
+
+/** What a function or class uses of the scopes around it. The variables of the file's top level are left out. */
+export type Captures = ReadonlyMap<AnyNode, ReadonlySet<Variable>>;
+
+interface Scope {
+  readonly outer: Scope | undefined;
+  /** The function or class that opens it, if any. */
+  readonly closure: AnyNode | undefined;
+  /** Whether `var` declares into it. */
+  readonly holdsVars: boolean;
+  readonly variables: Map<string, Variable>;
+}
+
+interface Use {
+  readonly name: string;
+  readonly scope: Scope;
+  readonly isAssignment: boolean;
+}
+
+export function capturesIn(program: Program): Captures {
+  const uses = new Uses();
+  uses.visit(program, scopeIn(undefined, { holdsVars: true }));
+  const captures = new Map<AnyNode, Set<Variable>>();
+  for (const { name, scope, isAssignment } of uses.found) {
+    const crossed: AnyNode[] = [];
+    let home = scope;
+    for (; home.outer !== undefined && !home.variables.has(name); home = home.outer)
+      if (home.closure !== undefined) crossed.push(home.closure);
+    if (home.outer === undefined) continue;
+    const variable = home.variables.get(name)!;
+    variable.isAssigned ||= isAssignment;
+    for (const closure of crossed) entry(captures, closure, () => new Set()).add(variable);
+  }
+  return captures;
+}
+
+function scopeIn(outer: Scope | undefined, { closure, holdsVars = false }: Partial<Scope> = {}): Scope {
+  return { outer, closure, holdsVars, variables: new Map() };
+}
+
+function declare(scope: Scope, ...names: string[]): void {
+  for (const name of names) entry(scope.variables, name, () => ({ name, isAssigned: false }));
+}
+
+const OPENS_BLOCK = /^(Block|For|ForIn|ForOf|Switch)Statement$|^CatchClause$/;
+
+const OPENS_BODY = /Function|^Class(Declaration|Expression)$|^StaticBlock$|^PropertyDefinition$/;
+
+/** Collects the uses of names. They are resolved afterwards, because a declaration may follow its uses. */
+class Uses {
+  readonly found: Use[] = [];
+
+  visit(node: AnyNode, around: Scope): void {
+    const scope = OPENS_BLOCK.test(node.type) ? scopeIn(around) : around;
+    this.#noteBindings(node, scope);
+    if (node.type === "Identifier") this.#use(node.name, scope);
+    if (node.type === "ThisExpression" || node.type === "Super") this.#use("this", scope);
+    const inner = OPENS_BODY.test(node.type) ? scopeOf(node, scope) : scope;
+    for (const child of childrenOf(node))
+      if (!isLabel(child, node)) this.visit(child, "key" in node && child === node.key ? scope : inner);
+  }
+
+  /** Notes the names that a node declares in `scope`, and those that it assigns. */
+  #noteBindings(node: AnyNode, scope: Scope): void {
+    if (node.type === "VariableDeclaration") {
+      let home = scope;
+      while (node.kind === "var" && !home.holdsVars) home = home.outer!;
+      declare(home, ...node.declarations.flatMap(({ id }) => namesIn(id)));
+    } else if (node.type === "FunctionDeclaration" || node.type === "ClassDeclaration") {
+      if (node.id) declare(scope, node.id.name);
+    } else if (node.type === "CatchClause") declare(scope, ...namesIn(node.param));
+    else if (node.type === "UpdateExpression") this.#assign(node.argument, scope);
+    else if (/^(AssignmentExpression|For(In|Of)Statement)$/.test(node.type) && "left" in node)
+      this.#assign(node.left, scope);
+  }
+
+  #assign(target: AnyNode, scope: Scope): void {
+    for (const name of namesIn(target)) this.found.push({ name, scope, isAssignment: true });
+  }
+
+  #use(name: string, scope: Scope): void {
+    this.found.push({ name, scope, isAssignment: false });
+  }
+}
+
+/** Whether a child is the name of a property or of a statement, and so no variable. */
+function isLabel(child: AnyNode, parent: AnyNode): boolean {
+  if ("key" in parent && "computed" in parent)
+    return !parent.computed && child === parent.key && child !== parent.value;
+  if (parent.type === "MemberExpression") return !parent.computed && child === parent.property;
+  return parent.type === "MetaProperty" || ("label" in parent && child === parent.label);
+}
+
+/** The scope inside a function, a class, a static block or the initializer of a field. */
+function scopeOf(node: AnyNode, outer: Scope): Scope {
+  const isClass = node.type.startsWith("Class");
+  const scope = scopeIn(outer, { closure: isClass || "params" in node ? node : undefined, holdsVars: true });
+  if (!isClass && node.type !== "ArrowFunctionExpression") declare(scope, "this", "arguments");
+  if ("params" in node) declare(scope, ...node.params.flatMap(namesIn));
+  if ((node.type === "FunctionExpression" || node.type === "ClassExpression") && node.id)
+    declare(scope, node.id.name);
+  return scope;
+}
+
+/** The names that a pattern binds or assigns. */
+function namesIn(pattern: AnyNode | Pattern | null | undefined): string[] {
+  switch (pattern?.type) {
+    case "Identifier":
+      return [pattern.name];
+    case "ObjectPattern":
+      return pattern.properties.flatMap(namesIn);
+    case "ArrayPattern":
+      return pattern.elements.flatMap(namesIn);
+    case "Property":
+      return namesIn(pattern.value);
+    case "AssignmentPattern":
+      return namesIn(pattern.left);
+    case "RestElement":
+      return namesIn(pattern.argument);
+    case "ParenthesizedExpression":
+      return namesIn(pattern.expression);
+    default:
+      return [];
+  }
+}

@@ -1,0 +1,97 @@
+/** What a JavaScript harness exports as `node`, and what its handlers get. */
+
+import { didYouMean } from "../../../schema/plain/suggestion.ts";
+import { HostError, type Json } from "../host.ts";
+
+/** The world of one node. Every handler of the node gets the same object. */
+export interface Env {
+  /** Its number, from 0. */
+  readonly id: number;
+  readonly nodes: number;
+  /** The numbers of the other nodes. */
+  readonly peers: readonly number[];
+  /** The model's `settings`. */
+  readonly settings: { readonly [name: string]: Json };
+  /** What it has stored so far, also before a crash. */
+  readonly stored: { readonly [key: string]: unknown };
+  /** Sends a copy of the message. */
+  send(to: number, message: unknown): void;
+  /** Sends a request, and resolves to what `receive` returns at the other node. It stays pending while no reply comes. */
+  call<Reply = unknown>(to: number, request: unknown): Promise<Reply>;
+  /** Writes all these keys at once, durably. `null` and `undefined` delete a key. */
+  store(values: { readonly [key: string]: unknown }): void;
+  /** Answers the client of a request. */
+  answer(id: number, result: unknown): void;
+  /**
+   * Fires the earliest pending timer of the node whose delay in milliseconds passes the test, and moves the clock to its time.
+   * @returns whether there was one
+   */
+  fire(hasDelay?: (delay: number) => boolean): boolean;
+  /** Lets time pass before the call ends. All timers that become due fire, in order. */
+  advance(milliseconds: number): void;
+}
+
+/** An `Observation` in JavaScript's own values. Further fields show in traces. */
+export interface Observed {
+  readonly term?: number | bigint | undefined;
+  readonly leads?: boolean | undefined;
+  readonly log?: readonly { readonly term: number | bigint; readonly value?: unknown }[] | undefined;
+  readonly compacted?: number | bigint | undefined;
+  readonly committed?: number | bigint | undefined;
+  readonly applied?: number | bigint | readonly unknown[] | undefined;
+  readonly [name: string]: unknown;
+}
+
+/** Any handler may be asynchronous. A call ends when no microtask, tick or immediate is left, even if its promise is pending. */
+export interface Harness<Node> {
+  /** Makes a node, at first and after each crash. */
+  start(env: Env): Node | Promise<Node>;
+  receive(node: Node, message: unknown, from: number, env: Env): unknown;
+  /** A handler for each timer of the model. Without `timers`, each of them is `env.fire()`. */
+  readonly timers?: { readonly [name: string]: (node: Node, env: Env) => unknown };
+  request?(node: Node, request: Json, id: number, env: Env): unknown;
+  observe(node: Node, env: Env): Observed | Promise<Observed>;
+  /** A value that shows the whole state of the node, in place of its object graph, timers and clock. */
+  dump?(node: Node): unknown;
+  /** How traces show a message. */
+  text?(message: unknown): string;
+  /** The classes whose instances occur in messages and stored values. Their constructors are not called. */
+  readonly classes?: readonly (abstract new (
+    ...given: never[]
+  ) => unknown)[];
+}
+
+/** Returns the harness. With it, TypeScript infers the type of the node from `start`. */
+export function defineNode<Node>(harness: Harness<Node>): Harness<Node> {
+  return harness;
+}
+
+const REQUIRED = ["start", "receive", "observe"];
+const FUNCTIONS = [...REQUIRED, "request", "dump", "text"];
+const MEMBERS = [...FUNCTIONS, "timers", "classes"];
+
+/** The harness among the exports of a file.  @throws HostError if it is missing or malformed */
+export function harnessIn({ node }: { readonly node?: unknown }, file: string): Harness<unknown> {
+  const problem = problemOf(node);
+  if (problem !== undefined) throw new HostError(`${file}: ${problem}`);
+  return node as Harness<unknown>;
+}
+
+function problemOf(node: unknown): string | undefined {
+  if (typeof node !== "object" || node === null)
+    return "no harness is exported; write `export const node = defineNode({ start, receive, observe })`";
+  const members = node as { readonly [name: string]: unknown };
+  const unknown = Object.keys(members).find((name) => !MEMBERS.includes(name));
+  if (unknown !== undefined)
+    return `a harness has no \`${unknown}\`; ${didYouMean(unknown, MEMBERS) ?? `it can have ${MEMBERS.join(", ")}`}`;
+  const missing = REQUIRED.find((name) => members[name] === undefined);
+  if (missing !== undefined) return `the harness lacks \`${missing}\``;
+  const isFunction = (value: unknown): boolean => typeof value === "function";
+  const wrong = FUNCTIONS.find((name) => members[name] !== undefined && !isFunction(members[name]));
+  if (wrong !== undefined) return `\`${wrong}\` must be a function`;
+  const { timers = {}, classes = [] } = members;
+  if (typeof timers !== "object" || timers === null || !Object.values(timers).every(isFunction))
+    return "`timers` must have a function for each name, as in { election(node, env) { … } }";
+  if (!Array.isArray(classes) || !classes.every(isFunction)) return "`classes` must be a list of classes";
+  return undefined;
+}

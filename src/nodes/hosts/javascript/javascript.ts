@@ -1,0 +1,110 @@
+/** Runs nodes that are JavaScript objects, in a child process whose clocks, randomness and I/O belong to the host. */
+
+import { existsSync, realpathSync, writeSync } from "node:fs";
+import { basename, resolve } from "node:path";
+import { fileURLToPath } from "node:url";
+import { getEnvironmentData, isMainThread, setEnvironmentData } from "node:worker_threads";
+import { type Host, HostError, type Input, type Outcome } from "../host.ts";
+import { type Built, ProgramHost } from "../process/program-host.ts";
+import { runTool } from "../process/toolchain.ts";
+import { type Building, HIDDEN, type Setup } from "./setup.ts";
+
+export interface JavaScriptOptions {
+  /** How much processor time a call may take before it counts as endless; 5 unless given. */
+  readonly callSeconds?: number;
+  /** What `Math.random()` always returns. If nodes draw only their timeouts from it, this saves many states. */
+  readonly random?: number;
+}
+
+interface BuiltHarness extends Built {
+  /** Whether any thread has told the user of hidden state. */
+  readonly hasTold: Int32Array;
+}
+
+/** The child's watchdog finds the place of an endless call. The time after which the child is killed leaves room for that. */
+const SPARE_SECONDS = 5;
+
+/**
+ * The host for the harness that a JavaScript or TypeScript file exports as `node`.
+ * @param file usually `import.meta.url`
+ */
+export function javascript(file: string | URL, { callSeconds = 5, random }: JavaScriptOptions = {}): Host {
+  if (typeof file !== "string" && !(file instanceof URL))
+    throw new TypeError("javascript takes the file that exports `node`, as in javascript(import.meta.url)");
+  if (!(callSeconds > 0)) throw new RangeError(`callSeconds is ${callSeconds}, and must be above 0`);
+  if (random !== undefined && !(random >= 0 && random < 1))
+    throw new RangeError(`random is ${random}, and must be at least 0 and below 1`);
+  let built: BuiltHarness;
+  const host = new ProgramHost(
+    () => {
+      const key = `muchado:javascript:${JSON.stringify([file, callSeconds, random])}`;
+      if (isMainThread || getEnvironmentData(key) === undefined)
+        setEnvironmentData(key, build({ harness: harnessAt(file), callSeconds, random }));
+      built = getEnvironmentData(key) as BuiltHarness;
+      return built;
+    },
+    2 * callSeconds + SPARE_SECONDS,
+  );
+  return {
+    prepare: () => host.prepare(),
+    run(inputs) {
+      const outcome = runOn(host, inputs);
+      if (!("dump" in outcome) || !outcome.dump?.startsWith(HIDDEN)) return outcome;
+      const { dump, ...rest } = outcome;
+      if (Atomics.exchange(built.hasTold, 0, 1) === 0) writeSync(2, noteOf(dump.slice(HIDDEN.length)));
+      return rest;
+    },
+  };
+}
+
+/** The command of the child would mean nothing to the user, so errors leave it out. */
+function runOn(host: Host, inputs: readonly Input[]): Outcome {
+  try {
+    return host.run(inputs);
+  } catch (error) {
+    if (!(error instanceof HostError)) throw error;
+    throw new HostError(
+      error.message.replace(/^the harness `.*?\}` (reports: )?/, (_, reports) =>
+        reports ? "" : "the harness ",
+      ),
+    );
+  }
+}
+
+const noteOf = (hidden: string): string =>
+  `muchado: some state of a node is hidden behind ${hidden}. Such a node is known by its inputs so far, which is exact but makes more states. A \`dump\` of plain data in the harness avoids that.\n`;
+
+/** As in an import, `node.js` may stand for `node.ts`. */
+function harnessAt(file: string | URL): string {
+  const path = String(file).startsWith("file:") ? fileURLToPath(file) : resolve(String(file));
+  const found = [path, path.replace(/js$/, "ts")].find(existsSync);
+  if (found === undefined) throw new HostError(`the harness ${path} does not exist`);
+  return realpathSync(found);
+}
+
+function build(options: Omit<Setup, "bundle">): BuiltHarness {
+  const builder = fileURLToPath(new URL("./build-main.js", import.meta.url));
+  const printed = runTool({
+    command: [process.execPath, builder, JSON.stringify(options)],
+    folder: process.cwd(),
+  });
+  if (!printed.endsWith("}"))
+    throw new HostError(`${basename(options.harness)} ends the process while it loads`);
+  const building: Building = JSON.parse(printed.slice(printed.lastIndexOf("\n")));
+  if ("problem" in building) throw new HostError(building.problem);
+  const { bundle, digest, files, hasDump } = building;
+  const child = fileURLToPath(new URL("./child-main.js", import.meta.url));
+  const setup: Setup = { ...options, bundle };
+  return {
+    command: [process.execPath, child, JSON.stringify(setup)],
+    folder: process.cwd(),
+    digest,
+    files,
+    assumptions: [
+      hasDump
+        ? "the harness's dump shows the whole state of a node"
+        : "nodes keep no state in module-level variables, and module-level constants differ in content",
+    ],
+    hasTold: new Int32Array(new SharedArrayBuffer(4)),
+  };
+}

@@ -1,0 +1,65 @@
+/** Loads a harness into this process, whose clocks, randomness and I/O it replaces first. */
+
+import { readFileSync } from "node:fs";
+import Module, { register, syncBuiltinESMExports } from "node:module";
+import { basename, sep } from "node:path";
+import { pathToFileURL } from "node:url";
+import { isEngineFile, packageFolder } from "../../../model/stack.ts";
+import { HostError } from "../host.ts";
+import { keepNotes } from "./graph/notes.ts";
+import { installProbe } from "./graph/probe.ts";
+import { reveal } from "./graph/reveal.ts";
+import { type Harness, harnessIn } from "./harness.ts";
+import { Places } from "./places.ts";
+import type { Setup } from "./setup.ts";
+import { dropOutput, guardIo, type OnIo } from "./world/refuse-io.ts";
+import { replaceRandomness } from "./world/replace-randomness.ts";
+import { replaceTime } from "./world/replace-time.ts";
+
+export interface Loaded {
+  readonly harness: Harness<unknown>;
+  /** The files that were required, and the packages' files that the bundle imports. */
+  readonly modules: readonly string[];
+}
+
+/** @throws HostError */
+export async function loadHarness(setup: Setup, onIo: OnIo): Promise<Loaded> {
+  const imported = readFileSync(setup.bundle, "utf8").match(/(?<=")file:[^"]+\/node_modules\/[^"]+/g) ?? [];
+  // The thread of the hook takes long to start.
+  if (imported.length > 0) register(new URL("./load-hook.js", import.meta.url));
+  const required = revealRequired();
+  dropOutput();
+  replaceTime();
+  replaceRandomness(setup.random);
+  guardIo(onIo);
+  syncBuiltinESMExports();
+  installProbe();
+  const endLoading = keepNotes();
+  const file = basename(setup.harness);
+  const exports = await import(pathToFileURL(setup.bundle).href).catch((error: unknown) => {
+    const missing = /^Cannot find (?:module|package) '((?:@[^/]+\/)?\w[^/':]*)['/]/.exec(
+      (error as Error)?.message,
+    )?.[1];
+    if (missing !== undefined)
+      throw new HostError(`${file} needs the package ${missing}: run \`npm install ${missing}\``);
+    throw new HostError(`${file} could not be loaded: ${new Places(setup).describe(error)}`);
+  });
+  endLoading();
+  return { harness: harnessIn(exports, file), modules: [...required, ...imported] };
+}
+
+/** Gives CommonJS modules the code of `reveal.ts`. Node 20 has no public hook for `require`.  @returns their files so far */
+function revealRequired(): readonly string[] {
+  const files: string[] = [];
+  const modules = Module.prototype as unknown as {
+    _compile(code: string, file: string, ...rest: unknown[]): unknown;
+  };
+  const compile = modules._compile;
+  modules._compile = function (code, file, ...rest) {
+    if (isEngineFile(file) || file.startsWith(`${packageFolder}bin${sep}`))
+      return compile.call(this, code, file, ...rest);
+    files.push(file);
+    return compile.call(this, reveal({ code, mappings: "" }).code, file, ...rest);
+  };
+  return files;
+}

@@ -1,0 +1,15 @@
+/** The hook of Node's module loader that gives ES modules of packages the code of `reveal.ts`. It runs on a thread of its own. */
+
+import type { LoadHook } from "node:module";
+import { fileURLToPath } from "node:url";
+import { isEngineFile } from "../../../model/stack.ts";
+import { reveal } from "./graph/reveal.ts";
+
+export const load: LoadHook = async (url, context, nextLoad) => {
+  const loaded = await nextLoad(url, context);
+  const isPackage =
+    url.includes("/node_modules/") && url.startsWith("file:") && !isEngineFile(fileURLToPath(url));
+  if (!isPackage || loaded.format !== "module") return loaded;
+  const code = typeof loaded.source === "string" ? loaded.source : new TextDecoder().decode(loaded.source);
+  return { ...loaded, source: reveal({ code, mappings: "" }).code };
+};

@@ -1,0 +1,153 @@
+/** The `env` of one node, which turns what the node does into effects. */
+
+import { show } from "../../../schema/drafts/errors.ts";
+import type { Effect, Input, Json } from "../host.ts";
+import type { Env, Harness } from "./harness.ts";
+import { Unsendable, type Wire } from "./wire.ts";
+import type { Clock } from "./world/clock.ts";
+
+export type Start = Extract<Input, { kind: "start" }>;
+
+export interface Surroundings {
+  readonly harness: Harness<unknown>;
+  readonly wire: Wire;
+  readonly clock: Clock;
+  /** Takes an effect. */
+  readonly emit: (effect: Effect) => void;
+  /** Reports a mistake of the harness, and throws. */
+  readonly refuse: (problem: string) => never;
+}
+
+/** The request of `env.call`, or its reply. Both have the same id. */
+type Envelope =
+  | { readonly call: string; readonly request: Json }
+  | { readonly call: string; readonly reply: Json };
+
+/** The stored key that counts the starts in which a node has made calls, so that no reply fits a call after a crash. */
+const CALLERS = "$callers";
+
+export class NodeEnv {
+  readonly env: Env;
+  readonly #around: Surroundings;
+  readonly #stored: { [key: string]: Json };
+  readonly #pending = new Map<string, { readonly sent: Json; readonly resolve: (reply: unknown) => void }>();
+  #calls = 0;
+
+  constructor({ node, nodes, stored, settings }: Start, around: Surroundings) {
+    this.#around = around;
+    this.#stored = { ...stored };
+    const { wire, clock } = around;
+    const decoded = (): Env["stored"] =>
+      Object.fromEntries(
+        this.#storedEntries()
+          .filter(([key]) => key !== CALLERS)
+          .map(([key, json]) => [key, wire.decode(json)]),
+      );
+    this.env = Object.freeze({
+      id: node,
+      nodes,
+      peers: Object.freeze(Array.from({ length: nodes }, (_, id) => id).filter((id) => id !== node)),
+      settings: frozen(settings),
+      get stored() {
+        return decoded();
+      },
+      send: (to: number, message: unknown) => this.#send(to, this.#encode(message, "message"), message),
+      call: <Reply>(to: number, request: unknown) => this.#call(to, request) as Promise<Reply>,
+      store: (values: Env["stored"]) => this.#store(values),
+      answer: (id: number, result: unknown) =>
+        around.emit({ kind: "answer", id, result: this.#encode(result, "result", "display") }),
+      fire(hasDelay = (_: number) => true) {
+        const timer = clock.timers.find(({ delay }) => hasDelay(delay));
+        if (timer !== undefined) clock.fire(timer);
+        return timer !== undefined;
+      },
+      advance(milliseconds: number) {
+        if (!(milliseconds >= 0 && milliseconds < Infinity))
+          around.refuse(`env.advance takes milliseconds, and got ${show(milliseconds)}`);
+        clock.ahead += milliseconds;
+      },
+    });
+  }
+
+  /** All that can make `env` behave differently later, as plain data. */
+  state(): string {
+    const pending = [...this.#pending.values()].map(({ sent }) => sent);
+    return JSON.stringify([
+      this.env.id,
+      this.env.nodes,
+      this.env.settings,
+      this.#storedEntries(),
+      this.#calls,
+      pending,
+    ]);
+  }
+
+  /** The functions that resume the code that waits for replies. */
+  waiting(): unknown[] {
+    return [...this.#pending.values()].map(({ resolve }) => resolve);
+  }
+
+  /** Gives a message to the harness, or a reply to the call that waits for it. */
+  async deliver(node: unknown, json: Json, from: number): Promise<void> {
+    const { harness, wire } = this.#around;
+    const envelope = (json as { readonly $rpc?: Envelope } | null)?.$rpc;
+    if (envelope === undefined || Object.keys(json!).length > 1)
+      await harness.receive(node, wire.decode(json), from, this.env);
+    else if ("request" in envelope) {
+      const reply = await harness.receive(node, wire.decode(envelope.request), from, this.env);
+      const message = { $rpc: { call: envelope.call, reply: this.#encode(reply, "reply") } };
+      const text = `reply ${envelope.call} ${JSON.stringify(wire.display(reply, "reply"))}`;
+      this.#around.emit({ kind: "send", to: from, message, text });
+    } else {
+      this.#pending.get(envelope.call)?.resolve(wire.decode(envelope.reply));
+      this.#pending.delete(envelope.call);
+    }
+  }
+
+  #send(to: number, message: Json, shown: unknown, title?: string): void {
+    const { harness, wire, emit, refuse } = this.#around;
+    if (!Number.isInteger(to) || to < 0 || to >= this.env.nodes)
+      refuse(`a message goes to ${show(to)}, but nodes are the numbers from 0 to ${this.env.nodes - 1}`);
+    let text = harness.text?.(shown);
+    if (title !== undefined) text = `${title} ${text ?? JSON.stringify(wire.display(shown, "request"))}`;
+    emit({ kind: "send", to, message, ...(text !== undefined && { text: String(text) }) });
+  }
+
+  #call(to: number, request: unknown): Promise<unknown> {
+    if (this.#calls++ === 0) this.#store({ [CALLERS]: Number(this.#stored[CALLERS] ?? 0) + 1 });
+    const call = `${this.#stored[CALLERS]}.${this.#calls}`;
+    const message = { $rpc: { call, request: this.#encode(request, "request") } };
+    this.#send(to, message, request, `call ${call}`);
+    return new Promise((resolve) => this.#pending.set(call, { sent: [to, message], resolve }));
+  }
+
+  #store(given: Env["stored"]): void {
+    if (typeof given !== "object" || given === null || Symbol.iterator in given)
+      this.#around.refuse(`env.store takes an object such as { term: 2 }, and got ${show(given)}`);
+    const entries = Object.entries(given).map(
+      ([key, value]) => [key, this.#encode(value ?? null, key)] as const,
+    );
+    this.#around.emit({ kind: "store", values: Object.fromEntries(entries) });
+    for (const [key, json] of entries)
+      if (json === null) delete this.#stored[key];
+      else this.#stored[key] = json;
+  }
+
+  #storedEntries(): [string, Json][] {
+    return Object.entries(this.#stored).sort(([a], [b]) => (a < b ? -1 : 1));
+  }
+
+  #encode(value: unknown, path: string, how: "encode" | "display" = "encode"): Json {
+    try {
+      return this.#around.wire[how](value, path);
+    } catch (error) {
+      if (error instanceof Unsendable) this.#around.refuse(error.message);
+      throw error;
+    }
+  }
+}
+
+function frozen<Value>(json: Value): Value {
+  if (typeof json === "object" && json !== null) Object.values(json).forEach(frozen);
+  return Object.freeze(json);
+}

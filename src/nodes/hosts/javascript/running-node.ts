@@ -1,0 +1,170 @@
+/** One node, from its start to the end of a replay. */
+
+import { didYouMean } from "../../../schema/plain/suggestion.ts";
+import type { Effect, Input, Outcome } from "../host.ts";
+import type { Dumps } from "./graph/dumps.ts";
+import { imports } from "./graph/probe.ts";
+import type { Harness } from "./harness.ts";
+import { NodeEnv, type Start } from "./node-env.ts";
+import type { Places } from "./places.ts";
+import { HIDDEN } from "./setup.ts";
+import { Unsendable, type Wire } from "./wire.ts";
+import { current, World } from "./world/world.ts";
+
+/** What the nodes of a process share. */
+export interface Shared {
+  readonly harness: Harness<unknown>;
+  readonly wire: Wire;
+  readonly places: Places;
+  readonly dumps: Dumps;
+}
+
+/** A failure of the node, or a mistake of the harness. */
+export type Trouble = { readonly failure: string } | { readonly error: string };
+
+/** Taken before the harness is loaded, which replaces it. */
+const realImmediate = setImmediate;
+
+/** Resolves when no microtask and no tick is left. */
+const drained = (): Promise<void> => new Promise((resolve) => realImmediate(resolve));
+
+/** A call that runs more immediates and timers than this counts as endless. */
+const MOST_TURNS = 20_000;
+
+export class RunningNode {
+  /** The node that was made last. Earlier ones never run again. */
+  static latest: RunningNode | undefined;
+
+  /** The first thing that went wrong. The node takes no input after it. */
+  trouble: Trouble | undefined;
+  readonly #shared: Shared;
+  readonly #world: World;
+  readonly #env: NodeEnv;
+  #node: unknown;
+  #observed: unknown;
+  #effects: Effect[] = [];
+
+  constructor(start: Start, shared: Shared) {
+    this.#shared = shared;
+    this.#world = current.world = new World(start.node);
+    const emit = (effect: Effect): void => {
+      if (RunningNode.latest === this) this.#effects.push(effect);
+      else
+        RunningNode.latest!.refuse(
+          "the env of an earlier node is used; a module-level variable must have kept that node",
+        );
+    };
+    const refuse = (problem: string): never => this.refuse(problem);
+    this.#env = new NodeEnv(start, { ...shared, clock: this.#world.clock, emit, refuse });
+    RunningNode.latest = this;
+  }
+
+  /** Runs one call. The node is observed after each, so that a getter with a cache leaves the same state in every replay. */
+  async take(input: Input): Promise<void> {
+    const { harness } = this.#shared;
+    this.#effects = [];
+    if (input.kind === "start") this.#node = await this.#result("start", () => harness.start(this.#env.env));
+    else await this.#settle(() => this.#handle(input));
+    if (this.trouble !== undefined) return;
+    const count = this.#effects.length;
+    this.#observed = await this.#result("observe", () => harness.observe(this.#node, this.#env.env));
+    if (this.#effects.length > count) this.trouble ??= { error: "`observe` must not send, store or answer" };
+  }
+
+  /** What the last call did. */
+  async outcome(): Promise<Outcome | Trouble> {
+    if (this.trouble !== undefined) return this.trouble;
+    const { harness, wire, dumps } = this.#shared;
+    const { env } = this.#env;
+    const graph = harness.dump
+      ? { dump: await this.#result("dump", () => harness.dump!(this.#node)) }
+      : { node: this.#node, ...this.#world, "env.call": this.#env.waiting() };
+    const members = Object.entries(Object.getOwnPropertyDescriptors(env)).map(
+      ([name, { value }]) => [value, name] as const,
+    );
+    const given = new Map<unknown, string>([[env, "env"], ...members]);
+    try {
+      const observed = wire.display(this.#observed, "the observation") as object;
+      const dump = await dumps.of({ ...graph, env: this.#env.state() }, given);
+      return (
+        this.trouble ?? {
+          effects: this.#effects,
+          observed,
+          dump: typeof dump === "string" ? dump : HIDDEN + dump.message,
+        }
+      );
+    } catch (error) {
+      if (error instanceof Unsendable) return { error: error.message };
+      throw error;
+    }
+  }
+
+  /** Notes an exception or a rejection that nobody has handled. */
+  fail(thrown: unknown): void {
+    this.trouble ??= { failure: this.#shared.places.describe(thrown) };
+  }
+
+  /** Notes a mistake of the harness. It stays noted if the node catches what this throws. */
+  refuse(problem: string, origin = new Error()): never {
+    this.trouble ??= { error: problem + this.#shared.places.at(origin) };
+    throw new Error(problem);
+  }
+
+  #handle(input: Exclude<Input, Start>): unknown {
+    const { harness } = this.#shared;
+    const [node, { env }] = [this.#node, this.#env];
+    switch (input.kind) {
+      case "message":
+        return this.#env.deliver(node, input.message, input.from);
+      case "request":
+        if (harness.request === undefined)
+          this.refuse("the model has requests, but the harness has no `request`");
+        return harness.request(node, input.request, input.id, env);
+      case "timer": {
+        const { timers } = harness;
+        if (timers === undefined) return env.fire();
+        if (Object.hasOwn(timers, input.name)) return timers[input.name]!(node, env);
+        const advice = didYouMean(input.name, Object.keys(timers)) ?? "add a handler for it";
+        return this.refuse(
+          `the model has the timer \`${input.name}\`, which the harness's \`timers\` lack; ${advice}`,
+        );
+      }
+    }
+  }
+
+  /** The result of a handler that must have one by the end of the call. */
+  async #result(name: "start" | "observe" | "dump", handler: () => unknown): Promise<unknown> {
+    let settled: { readonly value: unknown } | undefined;
+    await this.#settle(async () => {
+      settled = { value: await handler() };
+    });
+    if (settled === undefined)
+      this.trouble ??= {
+        error: `\`${name}\` does not finish; it must not await a timer, a message or real I/O`,
+      };
+    else if (settled.value === undefined) this.trouble ??= { error: `\`${name}\` returns nothing` };
+    return settled?.value;
+  }
+
+  /** Calls `handler`, and then all that it has made ready to run. */
+  async #settle(handler: () => unknown): Promise<void> {
+    const { clock } = this.#world;
+    const attempt = async (task: () => unknown): Promise<unknown> => task();
+    let task = handler;
+    for (let turns = 0; ; turns++) {
+      attempt(task).catch((thrown) => this.fail(thrown));
+      await drained();
+      while (imports.size > 0) await Promise.allSettled(imports).then(drained);
+      const timer = this.trouble === undefined ? clock.next() : undefined;
+      if (timer === undefined) return;
+      task = () => clock.fire(timer);
+      if (turns === MOST_TURNS) return this.#failEndless(timer.run);
+    }
+  }
+
+  #failEndless({ name }: { readonly name: string }): void {
+    this.trouble = {
+      failure: `immediates or timers follow one another without end, such as ${name || "a function without a name"}`,
+    };
+  }
+}

@@ -1,0 +1,127 @@
+/** Converts JavaScript's values to JSON and back. What JSON lacks becomes an object with one key, as in `{"$Map":[[1,2]]}`. */
+
+import { types } from "node:util";
+import type { Json } from "../host.ts";
+
+type Class = { readonly name: string; readonly prototype: object };
+
+/** A value that has no JSON. The message names the part and what to do. */
+export class Unsendable extends Error {}
+
+const VIEWS = /^((Big)?(Int|Uint)\d+|Uint8Clamped|Float\d+)Array$/;
+const ERRORS = { Error, RangeError, SyntaxError, TypeError };
+
+export class Wire {
+  readonly #classes: readonly Class[];
+
+  constructor(classes: readonly Class[] = []) {
+    this.#classes = classes;
+  }
+
+  /**
+   * As in JSON, properties that are `undefined` are left out.
+   * @param path names the value in errors
+   * @throws Unsendable
+   */
+  encode(value: unknown, path: string): Json {
+    return this.#encode(value, { path, around: [], isForDisplay: false });
+  }
+
+  /** The JSON of a value that is only compared and shown: big integers become numbers if they fit, and instances plain objects. */
+  display(value: unknown, path: string): Json {
+    return this.#encode(value, { path, around: [], isForDisplay: true });
+  }
+
+  decode(json: Json): unknown {
+    if (typeof json !== "object" || json === null) return json;
+    if (Array.isArray(json)) return json.map((item) => this.decode(item));
+    const entries = Object.entries(json);
+    const [tag, content] = entries[0] ?? [];
+    return entries.length === 1 && tag!.startsWith("$")
+      ? this.#revive(tag!.slice(1), content!)
+      : this.#fields(json);
+  }
+
+  #fields(json: Json): object {
+    return Object.fromEntries(Object.entries(json!).map(([key, item]) => [key, this.decode(item)]));
+  }
+
+  #revive(tag: string, content: Json): unknown {
+    const listed = this.#classes.find(({ name }) => name === tag);
+    if (listed !== undefined) return Object.setPrototypeOf(this.#fields(content), listed.prototype);
+    if (tag === "Object") return this.#fields(content);
+    if (tag === "undefined") return undefined;
+    if (tag === "Number") return Number(content);
+    if (tag === "BigInt") return BigInt(content as string);
+    if (tag === "Date") return new Date(this.decode(content) as number);
+    if (tag === "Map") return new Map(this.decode(content) as [unknown, unknown][]);
+    if (tag === "Set") return new Set(this.decode(content) as unknown[]);
+    if (tag === "Error") return reviveError(this.#fields(content) as Error);
+    if (tag !== "Buffer" && tag !== "ArrayBuffer" && !VIEWS.test(tag))
+      return { [`$${tag}`]: this.decode(content) };
+    const { buffer } = Uint8Array.from(Buffer.from(content as string, "hex"));
+    if (tag === "ArrayBuffer") return buffer;
+    return tag === "Buffer" ? Buffer.from(buffer) : new (Reflect.get(globalThis, tag))(buffer);
+  }
+
+  #encode(value: unknown, at: Position): Json {
+    if (value === null || typeof value === "string" || typeof value === "boolean") return value;
+    if (typeof value === "number") return Number.isFinite(value) ? value : { $Number: String(value) };
+    if (value === undefined) return at.isForDisplay ? null : { $undefined: null };
+    if (typeof value === "bigint")
+      return at.isForDisplay && Number.isSafeInteger(Number(value))
+        ? Number(value)
+        : { $BigInt: String(value) };
+    if (typeof value !== "object") throw new Unsendable(`${at.path} is a ${typeof value}, which is no data`);
+    if (at.around.includes(value)) throw new Unsendable(`${at.path} contains itself`);
+    return this.#encodeObject(value, { ...at, around: [...at.around, value] });
+  }
+
+  #encodeObject(value: object, at: Position): Json {
+    const items = (list: Iterable<unknown>): Json =>
+      Array.from(list, (item, i) => this.#encode(item, { ...at, path: `${at.path}[${i}]` }));
+    const fields = (object: object): { [key: string]: Json } =>
+      Object.fromEntries(
+        Object.entries(object)
+          .filter(([, item]) => item !== undefined)
+          .map(([key, item]) => [key, this.#encode(item, { ...at, path: `${at.path}.${key}` })]),
+      );
+    if (Array.isArray(value)) return items(value);
+    const prototype = Object.getPrototypeOf(value);
+    if (prototype === Object.prototype || prototype === null) {
+      const json = fields(value);
+      const keys = Object.keys(json);
+      return keys.length === 1 && keys[0]!.startsWith("$") && !at.isForDisplay ? { $Object: json } : json;
+    }
+    if (types.isMap(value)) return { $Map: items(value) };
+    if (types.isSet(value)) return { $Set: items(value) };
+    if (types.isDate(value)) return { $Date: this.#encode(value.getTime(), at) };
+    if (types.isArrayBuffer(value)) return { $ArrayBuffer: Buffer.from(value).toString("hex") };
+    if (types.isTypedArray(value)) {
+      const tag = Buffer.isBuffer(value) ? "Buffer" : value[Symbol.toStringTag];
+      return { [`$${tag}`]: Buffer.from(value.buffer, value.byteOffset, value.byteLength).toString("hex") };
+    }
+    if (value instanceof Error)
+      return { $Error: fields({ ...value, name: value.name, message: value.message }) };
+    if (value instanceof Promise) throw new Unsendable(`${at.path} is a promise; await it first`);
+    if (at.isForDisplay) return fields(value);
+    const listed = this.#classes.find((one) => one.prototype === prototype);
+    if (listed !== undefined) return { [`$${listed.name}`]: fields(value) };
+    const { name } = value.constructor;
+    throw new Unsendable(
+      `${at.path} is an instance of ${name}; list \`classes: [${name}]\` in the harness, or convert it to plain data`,
+    );
+  }
+}
+
+interface Position {
+  readonly path: string;
+  /** The objects that contain the value. */
+  readonly around: readonly object[];
+  readonly isForDisplay: boolean;
+}
+
+function reviveError({ name, message, ...fields }: Error): Error {
+  const error = new (ERRORS[name as keyof typeof ERRORS] ?? Error)(message);
+  return Object.assign(error, fields, error.name === name ? {} : { name });
+}

@@ -1,0 +1,85 @@
+/** Keeps nodes from the real world: their output is dropped, and sockets, processes and writing to files are refused. */
+
+import { AsyncResource, createHook } from "node:async_hooks";
+import { createRequire } from "node:module";
+import { Writable } from "node:stream";
+import { imports } from "../graph/probe.ts";
+import { replace } from "./world.ts";
+
+type Members = { [name: string]: unknown };
+
+/** Is told of real I/O, with an error whose stack shows the place. */
+export type OnIo = (attempt: Error) => void;
+
+const require = createRequire(import.meta.url);
+
+/** stdout belongs to the protocol. */
+export function dropOutput(): void {
+  const sink = (): Writable => new Writable({ write: (_, __, done) => done() });
+  replace(process, { stdout: sink(), stderr: sink() });
+  for (const name of Object.keys(console)) if (/^[a-z]/.test(name)) replace(console, { [name]: () => {} });
+  const fs = require("node:fs") as Members;
+  for (const name of ["write", "writeSync"]) {
+    const original = fs[name] as () => unknown;
+    fs[name] = (...given: [number, string | Buffer, ...unknown[]]) => {
+      if (given[0] !== 1 && given[0] !== 2) return Reflect.apply(original, fs, given);
+      const [bytes, done] = [Buffer.byteLength(given[1]), given.at(-1)];
+      return typeof done === "function" ? process.nextTick(done, null, bytes) : bytes;
+    };
+  }
+}
+
+/** Synchronous reading is allowed, because modules and their settings are read that way. */
+const REFUSED_OF_FILES =
+  /^(?!write$|\w*Sync$|[A-Z_])|^(writeFile|appendFile|mkdir|mkdtemp|rename|rm|rmdir|unlink|copyFile|cp|truncate|link|symlink)Sync$/;
+
+/** Has the functions that begin real I/O call `onIo` first, which throws if a node runs. */
+export function guardIo(onIo: OnIo): void {
+  const guard = (title: string, target: Members, names: RegExp, isIo = (..._: unknown[]) => true): void => {
+    for (const [name, { value }] of Object.entries(Object.getOwnPropertyDescriptors(target))) {
+      if (typeof value !== "function" || !names.test(name)) continue;
+      const check = (given: unknown[]): unknown[] => {
+        if (isIo(...given)) onIo(new Error(title + name));
+        return given;
+      };
+      target[name] = new Proxy(value, {
+        apply: (original, self, given) => Reflect.apply(original, self, check(given)),
+        construct: (original, given, newTarget) => Reflect.construct(original, check(given), newTarget),
+      });
+    }
+  };
+  const [fs, net] = [require("node:fs"), require("node:net")];
+  guard("fs.", fs, REFUSED_OF_FILES);
+  guard("fs.", fs, /^openSync$/, (_, flags) => /[wa+]|[1-9]/.test(String(flags ?? "r")));
+  guard("fs.promises.", fs.promises, /^/);
+  guard("a server's ", net.Server.prototype, /^listen$/);
+  guard("a socket's ", net.Socket.prototype, /^connect$/);
+  guard("a UDP socket's ", require("node:dgram").Socket.prototype, /^(bind|connect|send)$/);
+  guard("dns.", require("node:dns"), /^(lookup|resolve|reverse)/);
+  guard("dns.promises.", require("node:dns").promises, /^(lookup|resolve|reverse)/);
+  guard("child_process.", require("node:child_process"), /^(spawn|exec|fork)/);
+  guard("new ", require("node:worker_threads"), /^Worker$/);
+  guard("process.", process as unknown as Members, /^kill$/);
+  replace(globalThis, { fetch: () => onIo(new Error("fetch")) });
+}
+
+const WITHIN_A_CALL = ["PROMISE", "TickObject", "Microtask", "Immediate"];
+
+/**
+ * Watches for any other work that ends outside of JavaScript, such as that of a native addon, of `zlib` or of `crypto.subtle`.
+ * It makes promises several times slower.
+ * @returns a function that ends the watch
+ */
+export function watchOtherIo(onIo: OnIo): () => void {
+  const begun = new Map<number, Error>();
+  const hook = createHook({
+    init(id, type, _, resource) {
+      if (WITHIN_A_CALL.includes(type) || resource instanceof AsyncResource || imports.size > 0) return;
+      begun.set(id, new Error(`asynchronous native code (${type})`));
+    },
+    before(id) {
+      if (begun.has(id)) onIo(begun.get(id)!);
+    },
+  }).enable();
+  return () => void hook.disable();
+}

@@ -1,0 +1,98 @@
+/** Makes Node's clocks and timers use the clock of the node that runs. */
+
+import timers from "node:timers";
+import timerPromises from "node:timers/promises";
+import { promisify } from "node:util";
+import { EPOCH, Timer } from "./clock.ts";
+import { current, replace } from "./world.ts";
+
+type Run = (...given: unknown[]) => void;
+
+export function replaceTime(): void {
+  replaceClocks();
+  const functions = {
+    setTimeout: Object.assign((run: Run, delay?: number, ...given: unknown[]) => start(run, delay, given), {
+      [promisify.custom]: sleep,
+    }),
+    setInterval: (run: Run, delay?: number, ...given: unknown[]) => start(run, delay || 1, given, true),
+    setImmediate: Object.assign((run: Run, ...given: unknown[]) => start(run, 0, given), {
+      [promisify.custom]: pause,
+    }),
+    clearTimeout: clear,
+    clearInterval: clear,
+    clearImmediate: clear,
+  };
+  replace(globalThis, functions);
+  replace(timers, functions);
+  replace(timerPromises, { setTimeout: sleep, setImmediate: pause, setInterval: ticks });
+  replace(timerPromises.scheduler, {
+    wait: (delay: number, options?: Options) => sleep(delay, undefined, options),
+    yield: () => pause(),
+  });
+  replace(AbortSignal, { timeout: abortLater });
+}
+
+const elapsed = (): number => current.world.clock.read();
+
+function replaceClocks(): void {
+  const now = (): number => EPOCH + Math.floor(elapsed());
+  const date = new Proxy(Date, {
+    construct: (target, given, newTarget) =>
+      Reflect.construct(target, given.length === 0 ? [now()] : given, newTarget),
+    apply: (target) => new target(now()).toString(),
+  });
+  replace(Date, { now });
+  replace(globalThis, { Date: date });
+  replace(performance, { now: elapsed, timeOrigin: EPOCH });
+  const bigint = (): bigint => BigInt(Math.round(elapsed() * 1e6));
+  const hrtime = ([seconds, nanoseconds] = [0, 0]): number[] => {
+    const passed = Number(bigint()) - seconds! * 1e9 - nanoseconds!;
+    return [Math.floor(passed / 1e9), passed % 1e9];
+  };
+  replace(process, { hrtime: Object.assign(hrtime, { bigint }), uptime: () => elapsed() / 1000 });
+}
+
+function start(run: Run, delay: number | undefined, given: unknown[], repeats = false): Timer {
+  if (typeof run !== "function") throw new TypeError("the callback of a timer must be a function");
+  const { clock } = current.world;
+  const milliseconds = Math.max(repeats ? 1 : 0, Math.ceil(Number(delay)) || 0);
+  return clock.schedule(new Timer(clock, { run, given, delay: milliseconds, repeats }));
+}
+
+function clear(timer: unknown): void {
+  current.world.clock.cancel(timer);
+}
+
+interface Options {
+  readonly signal?: AbortSignal;
+}
+
+function sleep(delay?: number, value?: unknown, { signal }: Options = {}): Promise<unknown> {
+  return new Promise((resolve, reject) => {
+    const abort = (): void => {
+      clear(timer);
+      const error = new Error("The operation was aborted", { cause: signal!.reason });
+      reject(Object.assign(error, { name: "AbortError", code: "ABORT_ERR" }));
+    };
+    const wake = (): void => {
+      signal?.removeEventListener("abort", abort);
+      resolve(value);
+    };
+    const timer = start(wake, delay, []);
+    if (signal?.aborted) abort();
+    else signal?.addEventListener("abort", abort, { once: true });
+  });
+}
+
+const pause = (value?: unknown, options?: Options): Promise<unknown> => sleep(0, value, options);
+
+async function* ticks(delay?: number, value?: unknown, options?: Options): AsyncGenerator<unknown> {
+  for (;;) yield await sleep(delay || 1, value, options);
+}
+
+function abortLater(delay: number): AbortSignal {
+  const controller = new AbortController();
+  const reason = new DOMException("The operation was aborted due to timeout", "TimeoutError");
+  start(controller.abort.bind(controller), delay, [reason]);
+  return controller.signal;
+}
