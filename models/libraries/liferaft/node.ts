@@ -58,8 +58,8 @@ const leads = (raft: Node): boolean => raft.state === Raft.LEADER;
 
 export const node = defineNode({
   start(env) {
-    const raft: Node = new Raft(`n${env.id}`, { Log, adapter: () => storage(env) });
-    for (const peer of env.peers) raft.join(`n${peer}`, (packet) => env.send(peer, packet));
+    const raft: Node = new Raft(`n${env.id + 1}`, { Log, adapter: () => storage(env) });
+    for (const peer of env.peers) raft.join(`n${peer + 1}`, (packet) => env.send(peer, packet));
     return raft;
   },
   receive(raft, packet: Packet, from, env) {

@@ -30,7 +30,7 @@ const SPARE_SECONDS = 5;
  */
 export function javascript(file: string | URL, { callSeconds = 5, random }: JavaScriptOptions = {}): Host {
   if (typeof file !== "string" && !(file instanceof URL))
-    throw new TypeError("javascript takes the file that exports `node`, as in javascript(import.meta.url)");
+    throw new TypeError("javascript takes the file that exports `node`, such as `import.meta.url`");
   if (!(callSeconds > 0)) throw new RangeError(`callSeconds is ${callSeconds}, and must be above 0`);
   if (random !== undefined && !(random >= 0 && random < 1))
     throw new RangeError(`random is ${random}, and must be at least 0 and below 1`);

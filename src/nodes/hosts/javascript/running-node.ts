@@ -158,13 +158,14 @@ export class RunningNode {
       const timer = this.trouble === undefined ? clock.next() : undefined;
       if (timer === undefined) return;
       task = () => clock.fire(timer);
-      if (turns === MOST_TURNS) return this.#failEndless(timer.run);
+      if (turns === MOST_TURNS) clock.schedule = () => this.#failEndless();
     }
   }
 
-  #failEndless({ name }: { readonly name: string }): void {
-    this.trouble = {
-      failure: `immediates or timers follow one another without end, such as ${name || "a function without a name"}`,
-    };
+  /** Stands in for the clock's `schedule`, so that the stack shows who asks for one more turn. */
+  #failEndless(): never {
+    const error = new Error("immediates or timers follow one another without end");
+    this.trouble ??= { failure: error.message + this.#shared.places.at(error) };
+    throw error;
   }
 }

@@ -5,7 +5,7 @@ import Module from "node:module";
 import { types } from "node:util";
 import { entry } from "../../../../schema/plain/entry.ts";
 import { allFunctions } from "./inspect.ts";
-import { numberOfWeak } from "./notes.ts";
+import { numberOfWeak, partsOfBound } from "./notes.ts";
 import { siteIn } from "./probe.ts";
 
 const { toString: functionText } = Function.prototype;
@@ -29,7 +29,7 @@ export class Constants {
   constructor() {
     const bySite = new Map<string, object[]>();
     for (const code of allFunctions()) {
-      if (typeof code !== "function") continue;
+      if (typeof code !== "function" || partsOfBound(code) !== undefined) continue;
       const site = siteIn(sourceOf(code));
       if (site === undefined) this.#names.set(code, undefined);
       else entry(bySite, site.id, () => []).push(code);

@@ -113,6 +113,7 @@ export class GraphWalk {
     if (!Object.isExtensible(object)) this.#text += "closed,";
     for (const key of Reflect.ownKeys(object)) {
       if (isFunction && (IMPLIED_OF_FUNCTION.has(key) || isInserted(key))) continue;
+      if (key === "prototype" && types.isGeneratorFunction(object)) continue;
       // Node marks promises with symbols while it tracks asynchronous work.
       if (isPromise ? typeof key === "symbol" : key === "stack" && object instanceof Error) continue;
       const { value, get, set, writable, enumerable } = Reflect.getOwnPropertyDescriptor(object, key)!;

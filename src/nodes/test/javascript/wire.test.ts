@@ -1,0 +1,35 @@
+import { expect, test } from "vitest";
+import { Wire } from "../../hosts/javascript/wire.ts";
+
+class Ask {
+  readonly terms = new Set([1n]);
+}
+
+const wire = new Wire([Ask]);
+
+test.for<unknown>([
+  { plain: [1, "a", null, true] },
+  [undefined, Number.NaN, -Infinity, 2n ** 70n],
+  new Map([[{ a: 1 }, new Set([new Date(5)])]]),
+  [Buffer.from("ab"), new Int16Array([1, -2, 3]).subarray(1), new Uint8Array([7]).buffer],
+  [Object.assign(new RangeError("far"), { code: 3 })],
+  { $Map: [[1, 2]] },
+  new Ask(),
+])("value %# survives JSON", (value) => {
+  expect(wire.decode(JSON.parse(JSON.stringify(wire.encode(value, "it"))))).toStrictEqual(value);
+});
+
+test("plain data is its own JSON", () => {
+  expect(wire.encode({ a: [1], b: undefined }, "it")).toStrictEqual({ a: [1] });
+});
+
+test("what is no data is refused by its path", () => {
+  const loop: { next?: object } = {};
+  loop.next = [loop];
+  expect(() => wire.encode(loop, "it")).toThrow("it.next[0] contains itself");
+  expect(() => wire.encode({ a: Promise.resolve() }, "it")).toThrow("it.a is a promise; await it first");
+});
+
+test("values that are only shown lose their classes", () => {
+  expect(wire.display([new Ask(), undefined], "it")).toEqual([{ terms: { $Set: [1] } }, null]);
+});
