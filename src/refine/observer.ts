@@ -47,7 +47,12 @@ export interface Sight {
 
 /** The observer after a step. If the ADO refuses the step, the rounds stay as they were. */
 export function observe(before: Observed, { nodes, wrong = {} }: Sight): Observed {
-  return nodes.reduce((observed, [node, seen]) => observeNode(observed, node, seen), { ...before, wrong });
+  // In one step of a model, followers may already hold what their leader appends.
+  const leadersFirst = nodes.toSorted(([, a], [, b]) => Number(b.leads ?? false) - Number(a.leads ?? false));
+  return leadersFirst.reduce((observed, [node, seen]) => observeNode(observed, node, seen), {
+    ...before,
+    wrong,
+  });
 }
 
 function observeNode(before: Observed, node: number, seen: Observation): Observed {

@@ -1,0 +1,35 @@
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { searchPlainly, statesIn } from "../../explore/test/fixtures/plain-search.ts";
+import { instantiate } from "../../model/instance.ts";
+import { testForAll } from "../../test/fixtures/for-all.ts";
+import { sliced } from "../../test/fixtures/length.ts";
+import { randomNodes } from "./fixtures/random-nodes.ts";
+import { searchDropping, searchWhole, sightsIn } from "./fixtures/searches.ts";
+
+testForAll([randomNodes], { numRuns: sliced(100, 10) })(
+  "the packed steps of random nodes are those of their actions",
+  (model) => {
+    const instance = instantiate(model);
+    const [packed, plain] = [searchWhole(instance), searchPlainly(instance)];
+    expect(new Set(statesIn(instance, packed.memory))).toEqual(
+      new Set(plain.states.map(({ state }) => JSON.stringify(state))),
+    );
+    expect(packed.fired).toEqual(
+      instance.transitions.map((_, i) => plain.edges.filter(({ action }) => action === i).length),
+    );
+  },
+);
+
+test("dropping loses nothing but messages, on random nodes", () => {
+  const seen = { fewer: 0, repeated: 0 };
+  const law = fc.property(randomNodes, (model) => {
+    const [one, other] = [instantiate(model), instantiate(model)];
+    const [dropping, whole] = [searchDropping(one), searchWhole(other)];
+    expect(sightsIn(one, dropping)).toEqual(sightsIn(other, whole));
+    seen.fewer += Number(dropping.states < whole.states);
+    seen.repeated += Number(dropping.searches > 1);
+  });
+  fc.assert(law, { numRuns: sliced(400, 20), seed: 1 });
+  expect(Math.min(seen.fewer, seen.repeated)).toBeGreaterThan(0);
+});

@@ -1,0 +1,121 @@
+import { describe, expect, test } from "vitest";
+import { asObservation, type Entry } from "../observation.ts";
+import { isOnQuorum, NOTHING_OBSERVED, type Observed, observe } from "../observer.ts";
+
+/** `1:a 2:` is a log with the value a in term 1, and a no-op in term 2. */
+const log = (text: string): Entry[] =>
+  text
+    .split(" ")
+    .flatMap((entry) => (entry === "" ? [] : { term: Number(entry[0]), value: entry.slice(2) || null }));
+
+/** The observer after one step for each observation. */
+const seeing = (...steps: [node: number, observation: object][]): Observed =>
+  steps.reduce(
+    (observed, [node, seen]) => observe(observed, { nodes: [[node, asObservation(seen)]] }),
+    NOTHING_OBSERVED,
+  );
+
+const committedA: [number, object] = [0, { term: 1, leads: true, log: log("1:a"), committed: 1 }];
+
+describe("the observer", () => {
+  test("derives a pull, invokes and a push from a leader", () => {
+    const observed = seeing(committedA, [1, { term: 3, leads: true, log: log("1:a 3: 3:b"), committed: 2 }]);
+    expect(observed.wrong).toEqual({});
+    expect(observed.rounds).toEqual([
+      { round: 1, owner: 0, parent: { round: 0, index: 0 }, methods: ["a"], committed: 1 },
+      { round: 3, owner: 1, parent: { round: 1, index: 1 }, methods: ["no-op", "b"], committed: 1 },
+    ]);
+  });
+
+  test("takes a commit from any node, in the round that appended the entry", () => {
+    const { rounds, wrong } = seeing(
+      [0, { term: 1, leads: true, log: log("1:a") }],
+      [2, { term: 4, log: log("1:a"), committed: 1 }],
+    );
+    expect([rounds[0]!.committed, wrong]).toEqual([1, {}]);
+  });
+
+  test("fills in compacted entries, also those that a leader commits in the same step", () => {
+    const leader = { term: 1, leads: true };
+    const observed = seeing(
+      [0, { ...leader, log: log("1:a 1:b") }],
+      [0, { ...leader, compacted: 1, log: log("1:b"), committed: 1 }],
+      [1, { term: 2, leads: true, compacted: 1, log: log("1:b 2:c"), applied: ["a"] }],
+    );
+    expect([observed.rounds[1]!.parent, observed.wrong]).toEqual([{ round: 1, index: 2 }, {}]);
+  });
+
+  test.for<[string, object, string, RegExp]>([
+    [
+      "a second leader",
+      { term: 1, leads: true, log: log("1:a") },
+      "one-leader",
+      /n1 and n2 both lead term 1/,
+    ],
+    ["a leader without a committed entry", { term: 2, leads: true, log: [] }, "refines-ado", /PullPre/],
+    ["an entry of no leader", { term: 1, log: log("1:a 1:b") }, "log-match", /n2 holds \[1:a, 1:b\]/],
+    [
+      "another committed value",
+      { log: log("1:b"), committed: 1 },
+      "agreement",
+      /two values are committed at index 1/,
+    ],
+    ["a commit beyond the log", { log: log("1:a"), committed: 2 }, "agreement", /holds only 1/],
+    [
+      "another applied value",
+      { log: log("1:a"), committed: 1, applied: ["b"] },
+      "agreement",
+      /has applied \[b\]/,
+    ],
+    [
+      "a value applied twice",
+      { log: log("1:a"), committed: 1, applied: ["a", "a"] },
+      "agreement",
+      /has applied \[a, a\]/,
+    ],
+    ["an entry applied early", { log: log("1:a"), applied: 1 }, "agreement", /committed only 0/],
+    ["a snapshot of unknown entries", { term: 5, compacted: 2, log: [] }, "agreement", /compacted 2 entries/],
+  ])("objects to %s, and keeps its tree", ([, seen, property, why]) => {
+    const { wrong, rounds } = seeing(committedA, [1, seen]);
+    expect(wrong[property]).toMatch(why);
+    expect(rounds).toEqual(seeing(committedA).rounds);
+  });
+
+  test("refuses a commit that a later leader has passed over, as in Figure 8 of the paper on Raft", () => {
+    const { wrong } = seeing(
+      [0, { term: 2, leads: true, log: log("2:a") }],
+      [4, { term: 3, leads: true, log: log("3:b") }],
+      [0, { term: 4, leads: true, log: log("2:a"), committed: 1 }],
+    );
+    expect(wrong["refines-ado"]).toMatch(/n1 commits \[2:a\]: PushPre: later owner of round 3/);
+  });
+
+  test("compares the applied values of nodes that show no log", () => {
+    expect(seeing([0, { applied: ["a", "b"] }], [1, { applied: ["a"] }]).wrong).toEqual({});
+    expect(seeing([0, { applied: ["a"] }], [1, { applied: ["b"] }]).wrong).toHaveProperty("agreement");
+  });
+
+  test("forgets an objection in the next step", () => {
+    expect(seeing(committedA, [1, { term: 2, leads: true }], [2, {}]).wrong).toEqual({});
+  });
+
+  test("counts snapshots and unknown logs towards a quorum", () => {
+    const [holds, lacks] = [{ log: log("1:a") }, { log: [] }];
+    expect(isOnQuorum(log("1:a"), [holds, { compacted: 1, log: [] }, lacks], 2)).toBe(true);
+    expect(isOnQuorum(log("1:a"), [holds, {}, lacks], 2)).toBe(true);
+    expect(isOnQuorum(log("1:a"), [holds, lacks, lacks], 2)).toBe(
+      "[1:a] is committed, but it is held only by n1",
+    );
+  });
+});
+
+test.for<[unknown, RegExp]>([
+  [3, /the observation is 3/],
+  [{ term: "2" }, /term is "2"/],
+  [{ committed: -1 }, /committed is -1/],
+  [{ leads: 1 }, /leads is 1/],
+  [{ leads: true, term: 0 }, /term of a leader/],
+  [{ log: [{ value: 1 }] }, /log\[0\].term is undefined/],
+])("the observation %j is refused", ([given, message]) => {
+  expect(() => asObservation(given)).toThrow(message);
+});
