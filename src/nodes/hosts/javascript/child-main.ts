@@ -4,6 +4,7 @@ import { readSync, writeSync } from "node:fs";
 import { Worker } from "node:worker_threads";
 import { HostError, type Input, type Outcome } from "../host.ts";
 import { Dumps } from "./graph/dumps.ts";
+import { ModuleState } from "./graph/module-state.ts";
 import { loadHarness } from "./load-harness.ts";
 import type { Start } from "./node-env.ts";
 import { Places, type Position } from "./places.ts";
@@ -25,7 +26,13 @@ const places = new Places(setup);
 async function serve(): Promise<void> {
   const calls = startWatchdog();
   const { harness } = await loadHarness(setup, refuseIo);
-  const shared = { harness, places, wire: new Wire(harness.classes), dumps: new Dumps() };
+  const shared = {
+    harness,
+    places,
+    wire: new Wire(harness.classes),
+    dumps: new Dumps(),
+    modules: new ModuleState(),
+  };
   catchFailures();
   const endWatch = watchOtherIo(noteIo);
   let [replays, last] = [0, ""];

@@ -103,7 +103,7 @@ function build(options: Omit<Setup, "bundle">): BuiltHarness {
     assumptions: [
       hasDump
         ? "the harness's dump shows the whole state of a node"
-        : "nodes keep no state in module-level variables, and module-level constants differ in content",
+        : "the objects that modules make as they load do not change, and differ in content",
     ],
     hasTold: new Int32Array(new SharedArrayBuffer(4)),
   };

@@ -25,10 +25,10 @@ export interface Loaded {
 /** @throws HostError */
 export async function loadHarness(setup: Setup, onIo: OnIo): Promise<Loaded> {
   const imported = readFileSync(setup.bundle, "utf8").match(/(?<=")file:[^"]+\/node_modules\/[^"]+/g) ?? [];
+  dropOutput();
   // The thread of the hook takes long to start.
   if (imported.length > 0) register(new URL("./load-hook.js", import.meta.url));
   const required = revealRequired();
-  dropOutput();
   replaceTime();
   replaceRandomness(setup.random);
   guardIo(onIo);

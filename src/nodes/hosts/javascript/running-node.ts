@@ -3,6 +3,7 @@
 import { didYouMean } from "../../../schema/plain/suggestion.ts";
 import type { Effect, Input, Outcome } from "../host.ts";
 import type { Dumps } from "./graph/dumps.ts";
+import type { ModuleState } from "./graph/module-state.ts";
 import { imports } from "./graph/probe.ts";
 import type { Harness } from "./harness.ts";
 import { NodeEnv, type Start } from "./node-env.ts";
@@ -17,6 +18,7 @@ export interface Shared {
   readonly wire: Wire;
   readonly places: Places;
   readonly dumps: Dumps;
+  readonly modules: ModuleState;
 }
 
 /** A failure of the node, or a mistake of the harness. */
@@ -46,12 +48,13 @@ export class RunningNode {
 
   constructor(start: Start, shared: Shared) {
     this.#shared = shared;
+    shared.modules.restore();
     this.#world = current.world = new World(start.node);
     const emit = (effect: Effect): void => {
       if (RunningNode.latest === this) this.#effects.push(effect);
       else
         RunningNode.latest!.refuse(
-          "the env of an earlier node is used; a module-level variable must have kept that node",
+          "the env of an earlier node is used; a module-level object must have kept that node",
         );
     };
     const refuse = (problem: string): never => this.refuse(problem);
@@ -74,11 +77,11 @@ export class RunningNode {
   /** What the last call did. */
   async outcome(): Promise<Outcome | Trouble> {
     if (this.trouble !== undefined) return this.trouble;
-    const { harness, wire, dumps } = this.#shared;
+    const { harness, wire, dumps, modules } = this.#shared;
     const { env } = this.#env;
     const graph = harness.dump
       ? { dump: await this.#result("dump", () => harness.dump!(this.#node)) }
-      : { node: this.#node, ...this.#world, "env.call": this.#env.waiting() };
+      : { node: this.#node, ...this.#world, modules: modules.changes(), "env.call": this.#env.waiting() };
     const members = Object.entries(Object.getOwnPropertyDescriptors(env)).map(
       ([name, { value }]) => [value, name] as const,
     );

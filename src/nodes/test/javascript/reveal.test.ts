@@ -2,12 +2,12 @@ import { runInNewContext } from "node:vm";
 import { parse } from "acorn";
 import { expect, test } from "vitest";
 import { reveal } from "../../hosts/javascript/graph/reveal.ts";
-import { capturesIn } from "../../hosts/javascript/graph/scopes.ts";
+import { variablesIn } from "../../hosts/javascript/graph/scopes.ts";
 
 /** The variables that the functions and classes in `body` capture. Those that are assigned end with "=". */
 function captured(body: string): string {
   const program = parse(`let top; function outer(a, b) { ${body} }`, { ecmaVersion: "latest" });
-  const variables = [...capturesIn(program).values()].flatMap((all) => [...all]);
+  const variables = [...variablesIn(program).captures.values()].flatMap((all) => [...all]);
   return [...new Set(variables.map(({ name, isAssigned }) => name + (isAssigned ? "=" : "")))]
     .sort()
     .join(" ");

@@ -30,6 +30,10 @@ describe("a call", () => {
 
   test("can print", () => expect(sent("print")).toEqual(["printed"]));
 
+  test("finds module-level variables as no other node has changed them", () => {
+    expect([sent("count", "count"), sent("count")]).toEqual([[2], [1]]);
+  });
+
   test("reads what the node has stored, also before a crash", () => {
     const values = { votes: { $Set: [{ $BigInt: "1" }] }, gone: null };
     expect(run("remember")).toMatchObject({ effects: [{ kind: "store", values }] });

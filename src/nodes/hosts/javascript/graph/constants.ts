@@ -36,11 +36,11 @@ export class Constants {
     }
     // Several closures of one site differ in what they have captured.
     for (const [id, closures] of bySite) if (closures.length === 1) this.#names.set(closures[0]!, id);
-    const { env, stdout, stderr } = process;
+    const { env, stdin, stdout, stderr } = process;
     const globals = Object.entries(Object.getOwnPropertyDescriptors(globalThis))
       .filter(([, { enumerable }]) => !enumerable)
       .map(([name, { value }]) => [name, value]);
-    const others = Object.entries({ globalThis, process, env, stdout, stderr, performance, crypto });
+    const others = Object.entries({ globalThis, process, env, stdin, stdout, stderr, performance, crypto });
     for (const [name, value] of [...globals, ...others])
       if (Object(value) === value) this.#names.set(value, name);
   }

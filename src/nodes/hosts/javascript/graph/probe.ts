@@ -28,12 +28,20 @@ export function siteIn(source: string): Site | undefined {
 /** The calls of `import()` that have not settled. */
 export const imports = new Set<Promise<unknown>>();
 
+/** By the id of each file, the variables of its top level that its functions assign. */
+export const moduleVariables: (readonly [file: string, variables: readonly ModuleVariable[]])[] = [];
+
+type ModuleVariable = readonly [accessor: Required<Accessor>, isVar: boolean];
+
 let told: readonly Accessor[] | undefined;
 
 const probe = {
   isAsking: false,
   tell(...accessors: Accessor[]): void {
     told = accessors;
+  },
+  keep(file: string, ...variables: ModuleVariable[]): void {
+    moduleVariables.push([file, variables]);
   },
   importing(module: Promise<unknown>): Promise<unknown> {
     const tracked = module.finally(() => imports.delete(tracked));

@@ -11,7 +11,7 @@ import { createHash } from "node:crypto";
 import { type AnyNode, type Class, type Function as FunctionNode, type Program, parse } from "acorn";
 import { childrenOf, type Insertion, insert, type MappedCode } from "../../../../model/insertions.ts";
 import { PROBE, siteComment } from "./probe.ts";
-import { type Captures, capturesIn } from "./scopes.ts";
+import { type Variable, type Variables, variablesIn } from "./scopes.ts";
 
 /**
  * The code with those insertions. Code that cannot be parsed stays as it is, and Node reports its mistake.
@@ -20,8 +20,11 @@ import { type Captures, capturesIn } from "./scopes.ts";
 export function reveal(file: MappedCode, id = digestOf(file.code)): MappedCode {
   const program = parseEither(file.code);
   if (program === undefined) return file;
-  const plan = new Plan(capturesIn(program), id);
+  const { captures, changing } = variablesIn(program);
+  const plan = new Plan(captures, id);
   plan.visit(program);
+  const kept = [...changing].map((variable) => `[${accessorOf(variable)},${variable.isVar}]`);
+  if (kept.length > 0) plan.insertions.push([file.code.length, `\n;${PROBE}.keep("${id}",${kept});`]);
   return insert(
     file,
     plan.insertions.sort(([a], [b]) => a - b),
@@ -44,12 +47,12 @@ function parseEither(code: string): Program | undefined {
 class Plan {
   /** In the order in which they nest. */
   readonly insertions: Insertion[] = [];
-  readonly #captures: Captures;
+  readonly #captures: Variables["captures"];
   readonly #file: string;
   #sites = 0;
   #evaluations = 0;
 
-  constructor(captures: Captures, file: string) {
+  constructor(captures: Variables["captures"], file: string) {
     this.#captures = captures;
     this.#file = file;
   }
@@ -100,16 +103,16 @@ class Plan {
   }
 
   #accessors(node: AnyNode): string {
-    const variables = [...(this.#captures.get(node) ?? [])];
-    return variables
-      .map(({ name, isAssigned }) => `[()=>${name}${isAssigned ? `,$value=>${name}=$value` : ""}]`)
-      .join();
+    return [...(this.#captures.get(node) ?? [])].map(accessorOf).join();
   }
 
   #add(offset: number, text: string): void {
     if (text !== "") this.insertions.push([offset, text]);
   }
 }
+
+const accessorOf = ({ name, isAssigned }: Variable): string =>
+  `[()=>${name}${isAssigned ? `,$value=>${name}=$value` : ""}]`;
 
 const isEval = (node: AnyNode): boolean =>
   node.type === "CallExpression" && node.callee.type === "Identifier" && node.callee.name === "eval";

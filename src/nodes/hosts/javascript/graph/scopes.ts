@@ -8,10 +8,15 @@ import { entry } from "../../../../schema/plain/entry.ts";
 export interface Variable {
   readonly name: string;
   isAssigned: boolean;
+  isVar: boolean;
 }
 
-/** What a function or class uses of the scopes around it. The variables of the file's top level are left out. */
-export type Captures = ReadonlyMap<AnyNode, ReadonlySet<Variable>>;
+export interface Variables {
+  /** What each function or class uses of the scopes around it, without the file's top level. */
+  readonly captures: ReadonlyMap<AnyNode, ReadonlySet<Variable>>;
+  /** The variables of the top level that a function assigns. */
+  readonly changing: ReadonlySet<Variable>;
+}
 
 interface Scope {
   readonly outer: Scope | undefined;
@@ -28,21 +33,24 @@ interface Use {
   readonly isAssignment: boolean;
 }
 
-export function capturesIn(program: Program): Captures {
+export function variablesIn(program: Program): Variables {
   const uses = new Uses();
   uses.visit(program, scopeIn(undefined, { holdsVars: true }));
   const captures = new Map<AnyNode, Set<Variable>>();
+  const changing = new Set<Variable>();
   for (const { name, scope, isAssignment } of uses.found) {
     const crossed: AnyNode[] = [];
     let home = scope;
     for (; home.outer !== undefined && !home.variables.has(name); home = home.outer)
       if (home.closure !== undefined) crossed.push(home.closure);
-    if (home.outer === undefined) continue;
-    const variable = home.variables.get(name)!;
+    const variable = home.variables.get(name);
+    if (variable === undefined) continue;
     variable.isAssigned ||= isAssignment;
-    for (const closure of crossed) entry(captures, closure, () => new Set()).add(variable);
+    if (home.outer !== undefined)
+      for (const closure of crossed) entry(captures, closure, () => new Set()).add(variable);
+    else if (isAssignment && crossed.length > 0) changing.add(variable);
   }
-  return captures;
+  return { captures, changing };
 }
 
 function scopeIn(outer: Scope | undefined, { closure, holdsVars = false }: Partial<Scope> = {}): Scope {
@@ -50,7 +58,7 @@ function scopeIn(outer: Scope | undefined, { closure, holdsVars = false }: Parti
 }
 
 function declare(scope: Scope, ...names: string[]): void {
-  for (const name of names) entry(scope.variables, name, () => ({ name, isAssigned: false }));
+  for (const name of names) entry(scope.variables, name, () => ({ name, isAssigned: false, isVar: false }));
 }
 
 const OPENS_BLOCK = /^(Block|For|ForIn|ForOf|Switch)Statement$|^CatchClause$/;
@@ -76,7 +84,9 @@ class Uses {
     if (node.type === "VariableDeclaration") {
       let home = scope;
       while (node.kind === "var" && !home.holdsVars) home = home.outer!;
-      declare(home, ...node.declarations.flatMap(({ id }) => namesIn(id)));
+      const names = node.declarations.flatMap(({ id }) => namesIn(id));
+      declare(home, ...names);
+      for (const name of names) home.variables.get(name)!.isVar = node.kind === "var";
     } else if (node.type === "FunctionDeclaration" || node.type === "ClassDeclaration") {
       if (node.id) declare(scope, node.id.name);
     } else if (node.type === "CatchClause") declare(scope, ...namesIn(node.param));

@@ -2,7 +2,7 @@
 
 import { AsyncResource, createHook } from "node:async_hooks";
 import { createRequire } from "node:module";
-import { Writable } from "node:stream";
+import { Readable, Writable } from "node:stream";
 import { imports } from "../graph/probe.ts";
 import { replace } from "./world.ts";
 
@@ -13,10 +13,10 @@ export type OnIo = (attempt: Error) => void;
 
 const require = createRequire(import.meta.url);
 
-/** stdout belongs to the protocol. */
+/** stdin and stdout belong to the protocol. Call it before any thread starts: Node's own streams make them non-blocking. */
 export function dropOutput(): void {
   const sink = (): Writable => new Writable({ write: (_, __, done) => done() });
-  replace(process, { stdout: sink(), stderr: sink() });
+  replace(process, { stdin: Readable.from([]), stdout: sink(), stderr: sink() });
   for (const name of Object.keys(console)) if (/^[a-z]/.test(name)) replace(console, { [name]: () => {} });
   const fs = require("node:fs") as Members;
   for (const name of ["write", "writeSync"]) {
