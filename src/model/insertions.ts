@@ -13,11 +13,16 @@ export type Insertion = readonly [offset: number, text: string];
 
 /** The children of a syntax node, in the order of the text. */
 export function childrenOf(node: AnyNode): AnyNode[] {
-  const isNode = (value: unknown): value is AnyNode =>
-    typeof value === "object" && value !== null && "type" in value && "start" in value;
-  // A shorthand property has one node as its key and its value.
-  return [...new Set(Object.values(node).flat().filter(isNode))].sort((a, b) => a.start - b.start);
+  const children: AnyNode[] = [];
+  for (const value of Object.values(node))
+    if (Array.isArray(value)) for (const item of value.filter(isNode)) children.push(item);
+    // A shorthand property has one node as its key and its value.
+    else if (isNode(value) && !children.includes(value)) children.push(value);
+  return children.sort((a, b) => a.start - b.start);
 }
+
+const isNode = (value: unknown): value is AnyNode =>
+  typeof value === "object" && value !== null && "type" in value && "start" in value;
 
 /** Inserts texts without line breaks, which are sorted by offset. */
 export function insert({ code, mappings }: MappedCode, insertions: readonly Insertion[]): MappedCode {

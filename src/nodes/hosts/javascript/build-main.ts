@@ -1,24 +1,23 @@
-/** The process that bundles a harness into the cache, loads it once, and prints a {@link Building}. */
+/** The process that bundles a harness into its folder, loads it once, and prints a {@link Building}. */
 
-import { createHash } from "node:crypto";
-import { readFileSync, realpathSync, statSync, writeFileSync, writeSync } from "node:fs";
+import { existsSync, readFileSync, statSync, writeFileSync, writeSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { bundleModule, bundleProblem } from "../../../model/bundle-module.ts";
 import { HostError } from "../host.ts";
-import { buildOnce, digestOf } from "../process/toolchain.ts";
+import { digestOf } from "../process/toolchain.ts";
 import { reveal } from "./graph/reveal.ts";
 import { loadHarness } from "./load-harness.ts";
-import type { Building, Setup } from "./setup.ts";
+import { type Building, bundleOf, type Setup } from "./setup.ts";
 
 /** Loading replaces it. */
 const write = writeSync;
-const setup = JSON.parse(process.argv[2]!) as Omit<Setup, "bundle">;
+const setup = JSON.parse(process.argv[2]!) as Setup;
 
 async function build(): Promise<Building> {
   const sought = new Set<string>();
-  const bundle = await writeBundle(sought);
-  const { harness, modules } = await loadHarness({ ...setup, bundle }, () => {});
+  await writeBundle(sought);
+  const { harness, modules } = await loadHarness(setup);
   const paths = [...sought, ...modules].map((file) =>
     file.startsWith("file:") ? fileURLToPath(file) : file,
   );
@@ -26,23 +25,15 @@ async function build(): Promise<Building> {
   const files = used.filter((file) => packageOf(file) === undefined).sort();
   const packages = [...new Set(used.flatMap((file) => packageOf(file) ?? []))].map(versionOf).sort();
   const digest = digestOf(dirname(setup.harness), files, [packages, setup.random ?? null]);
-  return { bundle, digest, files, hasDump: harness.dump !== undefined };
+  return { digest, files, hasDump: harness.dump !== undefined };
 }
 
-async function writeBundle(files: Set<string>): Promise<string> {
+async function writeBundle(files: Set<string>): Promise<void> {
   const outfile = `${setup.harness}.mjs`;
   const { code, map } = await bundleModule(await import("esbuild"), setup.harness, { outfile, files });
   const revealed = reveal({ code, mappings: map.mappings }, "harness");
-  const mapText = JSON.stringify({ ...map, mappings: revealed.mappings });
-  const folder = buildOnce(
-    createHash("sha256").update(revealed.code).update(mapText).digest("hex"),
-    (empty) => {
-      writeFileSync(join(empty, "harness.mjs"), revealed.code);
-      writeFileSync(join(empty, "harness.mjs.map"), mapText);
-    },
-  );
-  // Stack traces have the real path.
-  return realpathSync(join(folder, "harness.mjs"));
+  writeFileSync(bundleOf(setup), revealed.code);
+  writeFileSync(`${bundleOf(setup)}.map`, JSON.stringify({ ...map, mappings: revealed.mappings }));
 }
 
 const packageOf = (file: string): string | undefined =>
@@ -50,9 +41,8 @@ const packageOf = (file: string): string | undefined =>
 
 function versionOf(folder: string): string {
   const manifest = join(folder, "package.json");
-  const { name, version } = statSync(manifest, { throwIfNoEntry: false })
-    ? JSON.parse(readFileSync(manifest, "utf8"))
-    : ({} as never);
+  if (!existsSync(manifest)) return "";
+  const { name, version } = JSON.parse(readFileSync(manifest, "utf8"));
   return `${name}@${version}`;
 }
 

@@ -70,8 +70,8 @@ const REQUIRED = ["start", "receive", "observe"];
 const FUNCTIONS = [...REQUIRED, "request", "dump", "text"];
 const MEMBERS = [...FUNCTIONS, "timers", "classes"];
 
-/** The harness among the exports of a file.  @throws HostError if it is missing or malformed */
-export function harnessIn({ node }: { readonly node?: unknown }, file: string): Harness<unknown> {
+/** Validates what a file exports as `node`.  @throws HostError if it is missing or malformed */
+export function asHarness(node: unknown, file: string): Harness<unknown> {
   const problem = problemOf(node);
   if (problem !== undefined) throw new HostError(`${file}: ${problem}`);
   return node as Harness<unknown>;

@@ -1,7 +1,8 @@
 /** Runs nodes that are JavaScript objects, in a child process whose clocks, randomness and I/O belong to the host. */
 
-import { existsSync, realpathSync, writeSync } from "node:fs";
-import { basename, resolve } from "node:path";
+import { existsSync, mkdtempSync, realpathSync, rmSync, writeSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { basename, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { getEnvironmentData, isMainThread, setEnvironmentData } from "node:worker_threads";
 import { type Host, HostError, type Input, type Outcome } from "../host.ts";
@@ -39,7 +40,10 @@ export function javascript(file: string | URL, { callSeconds = 5, random }: Java
     () => {
       const key = `muchado:javascript:${JSON.stringify([file, callSeconds, random])}`;
       if (isMainThread || getEnvironmentData(key) === undefined)
-        setEnvironmentData(key, build({ harness: harnessAt(file), callSeconds, random }));
+        setEnvironmentData(
+          key,
+          build({ harness: harnessAt(file), folder: temporaryFolder(), callSeconds, random }),
+        );
       built = getEnvironmentData(key) as BuiltHarness;
       return built;
     },
@@ -82,19 +86,32 @@ function harnessAt(file: string | URL): string {
   return realpathSync(found);
 }
 
-function build(options: Omit<Setup, "bundle">): BuiltHarness {
+let parent: string | undefined;
+
+/** It is removed when the process ends. The path is the real one, as in stack traces. */
+function temporaryFolder(): string {
+  if (parent === undefined) {
+    const made = realpathSync(mkdtempSync(join(tmpdir(), "muchado-")));
+    process.on("exit", () => rmSync(made, { recursive: true, force: true }));
+    parent = made;
+  }
+  return mkdtempSync(join(parent, "harness-"));
+}
+
+function build(setup: Setup): BuiltHarness {
   const builder = fileURLToPath(new URL("./build-main.js", import.meta.url));
   const printed = runTool({
-    command: [process.execPath, builder, JSON.stringify(options)],
+    command: [process.execPath, builder, JSON.stringify(setup)],
     folder: process.cwd(),
   });
   if (!printed.endsWith("}"))
-    throw new HostError(`${basename(options.harness)} ends the process while it loads`);
+    throw new HostError(
+      `${basename(setup.harness)} does not finish loading; it must neither exit nor await a timer`,
+    );
   const building: Building = JSON.parse(printed.slice(printed.lastIndexOf("\n")));
   if ("problem" in building) throw new HostError(building.problem);
-  const { bundle, digest, files, hasDump } = building;
+  const { digest, files, hasDump } = building;
   const child = fileURLToPath(new URL("./child-main.js", import.meta.url));
-  const setup: Setup = { ...options, bundle };
   return {
     command: [process.execPath, child, JSON.stringify(setup)],
     folder: process.cwd(),

@@ -8,10 +8,10 @@ import { isEngineFile, packageFolder } from "../../../model/stack.ts";
 import { HostError } from "../host.ts";
 import { keepNotes } from "./graph/notes.ts";
 import { installProbe } from "./graph/probe.ts";
-import { reveal } from "./graph/reveal.ts";
-import { type Harness, harnessIn } from "./harness.ts";
+import { asHarness, type Harness } from "./harness.ts";
 import { Places } from "./places.ts";
-import type { Setup } from "./setup.ts";
+import { type RevealedFiles, revealFile } from "./reveal-file.ts";
+import { bundleOf, type Setup } from "./setup.ts";
 import { dropOutput, guardIo, type OnIo } from "./world/refuse-io.ts";
 import { replaceRandomness } from "./world/replace-randomness.ts";
 import { replaceTime } from "./world/replace-time.ts";
@@ -22,21 +22,26 @@ export interface Loaded {
   readonly modules: readonly string[];
 }
 
-/** @throws HostError */
-export async function loadHarness(setup: Setup, onIo: OnIo): Promise<Loaded> {
-  const imported = readFileSync(setup.bundle, "utf8").match(/(?<=")file:[^"]+\/node_modules\/[^"]+/g) ?? [];
+/**
+ * @param onIo is absent in the process that builds the harness, which runs no node
+ * @throws HostError
+ */
+export async function loadHarness(setup: Setup, onIo?: OnIo): Promise<Loaded> {
+  const revealed = { folder: setup.folder, mayWrite: onIo === undefined };
+  const imported =
+    readFileSync(bundleOf(setup), "utf8").match(/(?<=")file:[^"]+\/node_modules\/[^"]+/g) ?? [];
   dropOutput();
   // The thread of the hook takes long to start.
-  if (imported.length > 0) register(new URL("./load-hook.js", import.meta.url));
-  const required = revealRequired();
+  if (imported.length > 0) register(new URL("./load-hook.js", import.meta.url), { data: revealed });
+  const required = revealRequired(revealed);
   replaceTime();
   replaceRandomness(setup.random);
-  guardIo(onIo);
+  if (onIo !== undefined) guardIo(onIo);
   syncBuiltinESMExports();
   installProbe();
   const endLoading = keepNotes();
   const file = basename(setup.harness);
-  const exports = await import(pathToFileURL(setup.bundle).href).catch((error: unknown) => {
+  const exports = await import(pathToFileURL(bundleOf(setup)).href).catch((error: unknown) => {
     const missing = /^Cannot find (?:module|package) '((?:@[^/]+\/)?\w[^/':]*)['/]/.exec(
       (error as Error)?.message,
     )?.[1];
@@ -45,11 +50,13 @@ export async function loadHarness(setup: Setup, onIo: OnIo): Promise<Loaded> {
     throw new HostError(`${file} could not be loaded: ${new Places(setup).describe(error)}`);
   });
   endLoading();
-  return { harness: harnessIn(exports, file), modules: [...required, ...imported] };
+  // The exports of a CommonJS file are the default export of its bundle.
+  const harness = asHarness(exports.node ?? exports.default?.node, file);
+  return { harness, modules: [...required, ...imported] };
 }
 
 /** Gives CommonJS modules the code of `reveal.ts`. Node 20 has no public hook for `require`.  @returns their files so far */
-function revealRequired(): readonly string[] {
+function revealRequired(revealed: RevealedFiles): readonly string[] {
   const files: string[] = [];
   const modules = Module.prototype as unknown as {
     _compile(code: string, file: string, ...rest: unknown[]): unknown;
@@ -59,7 +66,7 @@ function revealRequired(): readonly string[] {
     if (isEngineFile(file) || file.startsWith(`${packageFolder}bin${sep}`))
       return compile.call(this, code, file, ...rest);
     files.push(file);
-    return compile.call(this, reveal({ code, mappings: "" }).code, file, ...rest);
+    return compile.call(this, revealFile(code, revealed), file, ...rest);
   };
   return files;
 }

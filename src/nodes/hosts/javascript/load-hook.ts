@@ -3,7 +3,13 @@
 import type { LoadHook } from "node:module";
 import { fileURLToPath } from "node:url";
 import { isEngineFile } from "../../../model/stack.ts";
-import { reveal } from "./graph/reveal.ts";
+import { type RevealedFiles, revealFile } from "./reveal-file.ts";
+
+let files: RevealedFiles;
+
+export function initialize(given: RevealedFiles): void {
+  files = given;
+}
 
 export const load: LoadHook = async (url, context, nextLoad) => {
   const loaded = await nextLoad(url, context);
@@ -11,5 +17,5 @@ export const load: LoadHook = async (url, context, nextLoad) => {
     url.includes("/node_modules/") && url.startsWith("file:") && !isEngineFile(fileURLToPath(url));
   if (!isPackage || loaded.format !== "module") return loaded;
   const code = typeof loaded.source === "string" ? loaded.source : new TextDecoder().decode(loaded.source);
-  return { ...loaded, source: reveal({ code, mappings: "" }).code };
+  return { ...loaded, source: revealFile(code, files) };
 };

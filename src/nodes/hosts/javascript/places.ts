@@ -6,7 +6,7 @@ import { dirname, isAbsolute, relative, sep } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { isEngineFile } from "../../../model/stack.ts";
 import { thrownText } from "../../../model/thrown.ts";
-import type { Setup } from "./setup.ts";
+import { bundleOf, type Setup } from "./setup.ts";
 
 /** Lines and columns count from 0. */
 export interface Position {
@@ -46,7 +46,7 @@ export class Places {
   of({ url, line, column }: Position): string | undefined {
     const file = url.startsWith("file:") ? fileURLToPath(url) : url;
     if (!isAbsolute(file) || isEngineFile(file)) return undefined;
-    if (file !== this.#setup.bundle) return this.#short(file, line);
+    if (file !== bundleOf(this.#setup)) return this.#short(file, line);
     this.#map ??= new SourceMap(JSON.parse(readFileSync(`${file}.map`, "utf8")));
     const found = this.#map.findEntry(line, column);
     if (!("originalSource" in found)) return undefined;

@@ -138,9 +138,16 @@ export class RunningNode {
   /** The result of a handler that must have one by the end of the call. */
   async #result(name: "start" | "observe" | "dump", handler: () => unknown): Promise<unknown> {
     let settled: { readonly value: unknown } | undefined;
-    await this.#settle(async () => {
-      settled = { value: await handler() };
-    });
+    const keep = (value: unknown): void => {
+      settled = { value };
+    };
+    try {
+      const value = handler();
+      if (name !== "start" && !(value instanceof Promise)) keep(value);
+      else await this.#settle(() => Promise.resolve(value).then(keep));
+    } catch (thrown) {
+      await this.#settle(() => Promise.reject(thrown));
+    }
     if (settled === undefined)
       this.trouble ??= {
         error: `\`${name}\` does not finish; it must not await a timer, a message or real I/O`,

@@ -1,20 +1,24 @@
 /** What the host and its processes tell each other besides the protocol. */
 
-/** The argument of the process that runs nodes. */
+import { join } from "node:path";
+
+/** The argument of each process. */
 export interface Setup {
   /** The path of the harness. */
   readonly harness: string;
-  /** The path of its bundle, beside which is a source map. */
-  readonly bundle: string;
+  /** A temporary folder with its bundle, and with the files of packages as `reveal.ts` has rewritten them. */
+  readonly folder: string;
   readonly callSeconds: number;
   readonly random: number | undefined;
 }
+
+/** Its source map is beside it. */
+export const bundleOf = ({ folder }: Setup): string => join(folder, "harness.mjs");
 
 /** What the process that builds a harness prints. */
 export type Building =
   | { readonly problem: string }
   | {
-      readonly bundle: string;
       readonly digest: string;
       readonly files: readonly string[];
       readonly hasDump: boolean;

@@ -39,7 +39,7 @@ test.for([
   "(x => { with ({ x: 2 }) return (() => x)() })(1)",
   "(x => (() => /a/)().source + (() => x)() // end\n)(1)",
 ])("%s computes the same with the inserted code, on the same lines", (code) => {
-  const revealed = reveal({ code, mappings: "" }).code;
+  const revealed = reveal({ code, mappings: "" }, "file").code;
   const $muchado = { isAsking: false, captured: "c", fields: "f", staticFields: "s" };
   expect(revealed).not.toBe(code);
   expect(JSON.stringify(runInNewContext(revealed, { $muchado }))).toBe(JSON.stringify(runInNewContext(code)));

@@ -7,7 +7,6 @@
  * The inspector is no alternative: it shows neither the `this` of an arrow function, nor which closures share a variable.
  */
 
-import { createHash } from "node:crypto";
 import { type AnyNode, type Class, type Function as FunctionNode, type Program, parse } from "acorn";
 import { childrenOf, type Insertion, insert, type MappedCode } from "../../../../model/insertions.ts";
 import { PROBE, siteComment } from "./probe.ts";
@@ -15,9 +14,9 @@ import { type Variable, type Variables, variablesIn } from "./scopes.ts";
 
 /**
  * The code with those insertions. Code that cannot be parsed stays as it is, and Node reports its mistake.
- * @param id tells it from other files; a digest of its text unless given
+ * @param id tells it from other files
  */
-export function reveal(file: MappedCode, id = digestOf(file.code)): MappedCode {
+export function reveal(file: MappedCode, id: string): MappedCode {
   const program = parseEither(file.code);
   if (program === undefined) return file;
   const { captures, changing } = variablesIn(program);
@@ -30,8 +29,6 @@ export function reveal(file: MappedCode, id = digestOf(file.code)): MappedCode {
     plan.insertions.sort(([a], [b]) => a - b),
   );
 }
-
-const digestOf = (code: string): string => createHash("sha1").update(code).digest("hex").slice(0, 12);
 
 function parseEither(code: string): Program | undefined {
   for (const sourceType of ["module", "commonjs"] as const) {

@@ -56,7 +56,7 @@ export class Timer {
   }
 }
 
-/** Time passes only when a timer fires or the harness advances it. All fields are public, because they are part of a dump. */
+/** Time passes only when a timer fires or the harness advances it. A dump walks it, and private members would need the inspector. */
 export class Clock {
   /** The pending timers, the earliest first. */
   readonly timers: Timer[] = [];
@@ -97,7 +97,7 @@ export class Clock {
 
   /** Moves on to the time of a pending timer, and runs it. Earlier timers become due, and stay pending. */
   fire(timer: Timer): void {
-    this.#pass(timer.remaining);
+    this.pass(timer.remaining);
     this.cancel(timer);
     if (timer.repeats) this.schedule(timer);
     Reflect.apply(timer.run, timer, timer.given);
@@ -109,7 +109,7 @@ export class Clock {
     const [first] = this.timers;
     const isDue = first !== undefined && first.remaining <= this.ahead;
     const milliseconds = isDue ? first.remaining : this.ahead;
-    this.#pass(milliseconds);
+    this.pass(milliseconds);
     this.ahead -= milliseconds;
     if (!isDue) return undefined;
     // Other timers may be due at the same time.
@@ -118,7 +118,7 @@ export class Clock {
     return first;
   }
 
-  #pass(milliseconds: number): void {
+  pass(milliseconds: number): void {
     if (this.elapsed !== undefined) this.elapsed += milliseconds;
     for (const timer of this.timers) timer.remaining = Math.max(0, timer.remaining - milliseconds);
   }

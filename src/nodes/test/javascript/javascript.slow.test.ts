@@ -1,0 +1,98 @@
+import { mkdirSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { describe, expect, test } from "vitest";
+import { folder } from "../../../cli/test/fixtures/command.ts";
+import { type Host, javascript } from "../../nodes.ts";
+import { testHost } from "../fixtures/host-suite.ts";
+import { message, start } from "./fixtures/inputs.ts";
+
+testHost("the JavaScript host", () =>
+  javascript(new URL("./fixtures/sum.js", import.meta.url), { callSeconds: 1 }),
+);
+
+/** The host of the first file, in a folder that has no `muchado` in its `node_modules`. */
+function hostOf(files: { readonly [name: string]: string }): Host {
+  const root = folder();
+  for (const [name, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(root, name)), { recursive: true });
+    writeFileSync(join(root, name), text);
+  }
+  return javascript(join(root, Object.keys(files)[0]!));
+}
+
+describe("a harness of packages", () => {
+  const files = (version: string) => ({
+    "harness.ts": `import { defineNode } from "muchado/nodes";
+import { Box } from "modern";
+import counter from "classic";
+enum Part { Box, Counter, Later }
+export const node = defineNode({
+  start: () => ({ box: new Box(), add: counter() }),
+  async receive({ box, add }, [part, amount]: [Part, number], from, env) {
+    if (part === Part.Later) env.send(from, (await import("later")).text);
+    else part === Part.Box ? box.put(amount) : add(amount);
+  },
+  observe: () => ({}),
+});`,
+    "node_modules/modern/package.json": `{ "name": "modern", "version": "${version}", "type": "module", "exports": "./box.js" }`,
+    "node_modules/modern/box.js":
+      "export class Box { #held = 0; put(value) {\nif (value < 0) throw new Error('negative');\nthis.#held = value; } }",
+    "node_modules/classic/index.js":
+      "module.exports = function () { var sum = 0; return function (n) { sloppy = sum += n; }; }; // end",
+    "node_modules/later/package.json": '{ "type": "module", "main": "index.js" }',
+    "node_modules/later/index.js": 'export const text = "loaded";',
+  });
+  const host = hostOf(files("1.0.0"));
+  const run = (part: number, amount: number) => host.run([start(), message([part, amount])]);
+
+  test.for([0, 1])("has their hidden state in its dumps (%i)", (part) => {
+    expect(run(part, 1)).toEqual({ ...run(part, 1), dump: expect.any(String) });
+    expect(run(part, 1)).not.toEqual(run(part, 2));
+  });
+
+  test("fails at their lines", () => {
+    expect(run(0, -1)).toEqual({ failure: "Error: negative at modern/box.js:2" });
+  });
+
+  test("can import one within a call", () => {
+    expect(run(2, 0)).toMatchObject({ effects: [{ message: "loaded" }] });
+  });
+
+  test("has a digest that depends on their versions and not on folders", () => {
+    const { digest, files: own } = host.prepare!();
+    expect(own).toEqual([expect.stringMatching(/harness\.ts$/)]);
+    expect(hostOf(files("1.0.0")).prepare!().digest).toBe(digest);
+    expect(hostOf(files("1.0.1")).prepare!().digest).not.toBe(digest);
+  });
+});
+
+test("a harness's own dump replaces the object graph, and is an assumption", () => {
+  const host = hostOf({
+    "harness.cjs": `exports.node = {
+  start: () => ({ calls: 0, last: new Set(), weak: new WeakRef({}) }),
+  receive(node, value) { node.calls++; node.last = new Set([value]); },
+  observe: () => ({}),
+  dump: (node) => node.last,
+};`,
+  });
+  expect(host.prepare!().assumptions).toEqual(["the harness's dump shows the whole state of a node"]);
+  expect(host.run([start(), message(1), message(2)])).toEqual(host.run([start(), message(2)]));
+  expect(host.run([start(), message(1)])).not.toEqual(host.run([start(), message(2)]));
+});
+
+test.for([
+  ["export const nodes = {};", /^harness\.js: no harness is exported/],
+  ["export const node = { start() {}, recieve() {} };", /no `recieve`; did you mean `receive`\?$/],
+  ["export const node = { start() {}, receive() {} };", /lacks `observe`$/],
+  ["export const node = {", /harness\.js:1:\d+: /],
+  [
+    'require("@absent/package/part");',
+    /needs the package @absent\/package: run `npm install @absent\/package`$/,
+  ],
+  [
+    "export const node = { start: () => new Promise(() => {}), receive() {}, observe() {} };",
+    /^`start` does not finish/,
+  ],
+] as const)("%s is refused", ([text, problem]) => {
+  expect(() => hostOf({ "harness.js": text }).run([start()])).toThrow(problem);
+});
