@@ -5,6 +5,7 @@ import type { Bound, Vocabulary } from "../model/model.ts";
 import type { Property } from "../model/property.ts";
 import type { Observation } from "../refine/observation.ts";
 import type { Host, Json } from "./hosts/host.ts";
+import type { Request } from "./steps/requests.ts";
 
 type Bounds = { readonly [name: string]: number };
 
@@ -80,12 +81,4 @@ export interface NodeState<Observed extends Observation = Observation> {
   readonly nodes: { get(node: number): Observed; values(): readonly Observed[] };
   /** The requests so far; the one with id 1 comes first. */
   readonly requests: readonly Request[];
-}
-
-export interface Request {
-  readonly request: Json;
-  /** The ids of the requests that had been answered when this one was made. */
-  readonly after: readonly number[];
-  /** The different results that its client has got, in order. */
-  readonly results: readonly Json[];
 }

@@ -14,4 +14,5 @@ export {
 export { type GoProgramOptions, goProgram } from "./hosts/process/go-program.ts";
 export { type ProgramOptions, program } from "./hosts/process/program.ts";
 export { nodeModel } from "./node-model.ts";
-export type { Budget, NodeOptions, NodeState, Request } from "./node-options.ts";
+export type { Budget, NodeOptions, NodeState } from "./node-options.ts";
+export type { Request } from "./steps/requests.ts";

@@ -1,13 +1,16 @@
 /** Simulates named targets: random runs on this machine's threads, or shared with the workers of a queue. */
 
 import { finishUnless } from "../explore/paths/interruptible.ts";
+import { blackBoxOf } from "../model/black-box.ts";
 import type { LoadCatalog } from "../model/catalog.ts";
+import { simulateInRounds } from "../simulate/in-rounds.ts";
 import type { SimulationResult } from "../simulate/simulate.ts";
 import { simulateParallel } from "../simulate/simulate.ts";
 import { brokenRun } from "../verdict/broken-run.ts";
 import { withPlace } from "../verdict/failure-place.ts";
 import { judgeSimulation } from "../verdict/judge-simulation.ts";
 import type { Run } from "../verdict/run.ts";
+import { BLACK_BOX_RUNS } from "./plan/defaults.ts";
 import type { PlannedRun } from "./plan/plan.ts";
 import { planRuns } from "./plan/plan.ts";
 import type { SimulationSettings } from "./plan/settings.ts";
@@ -55,9 +58,12 @@ async function simulateOne(
   { signal, line }: Resources,
   share?: Share,
 ): Promise<Run> {
-  const { limits, seed, strategy, steps, from, to, budget, stepSeconds } = settings;
+  const { limits, seed, strategy, steps, from, stepSeconds } = settings;
   let { workers } = settings;
   const { target, instance, reference, properties, repeat } = plan;
+  const isBlackBox = blackBoxOf(instance) !== undefined;
+  const isShortened = isBlackBox && settings.hasDefaultRuns && share === undefined;
+  const { to, budget } = isShortened ? { to: BLACK_BOX_RUNS, budget: `--runs ${BLACK_BOX_RUNS}` } : settings;
   const start = performance.now();
   const elapsed = (): number => (performance.now() - start) / 1000;
   const simulation = { seed, strategy, maxSteps: steps };
@@ -72,7 +78,7 @@ async function simulateOne(
     const show = (runs: number, workers?: number): void => line.showCount(runs, "run", elapsed(), workers);
     let result: SimulationResult;
     if (share === undefined)
-      result = await simulateParallel(instance, {
+      result = await (isBlackBox ? simulateInRounds : simulateParallel)(instance, {
         ...{ properties, strategy, steps, seed, from, to, workers, reference, stepSeconds },
         signal: ending,
         onProgress: ({ runs }) => show(runs),

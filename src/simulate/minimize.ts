@@ -13,8 +13,8 @@ export interface MinimizeOptions {
   isStopped(): boolean;
 }
 
-/** The number of random runs that try to beat each new best path. */
-const SHORTER_RUNS = 1000;
+/** For so many attempts, one random run tries to beat each new best path. */
+const ATTEMPTS_OF_RUN = 20;
 
 /**
  * Tries variations of a path, skipping disabled steps, until none is better. For a violation, it then tries shorter
@@ -39,13 +39,16 @@ export function minimize(
 function shorter(
   walker: Walker,
   length: number,
-  { seed, isStopped }: MinimizeOptions & { readonly seed: number },
+  { seed, attempts, isStopped }: MinimizeOptions & { readonly seed: number },
 ): Finding | undefined {
   if (length < 1) return undefined;
   // The last step is checked but not taken.
   const walks = new Walks({ strategy: "mixed", steps: length - 1, isStopped });
   const property = fc.property(walks, (walk) => isStopped() || survives(walker, walk));
-  const { counterexample } = fc.check<[Walk]>(property, { seed, numRuns: SHORTER_RUNS });
+  const { counterexample } = fc.check<[Walk]>(property, {
+    seed,
+    numRuns: Math.ceil(attempts / ATTEMPTS_OF_RUN),
+  });
   return counterexample?.[0].finding;
 }
 

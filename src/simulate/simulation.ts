@@ -5,15 +5,18 @@ import { withOutcomes } from "../explore/search/report.ts";
 import { Activity } from "../explore/steps/activity.ts";
 import { faultOf } from "../explore/steps/fault.ts";
 import { guarded, watching } from "../model/audit/audit.ts";
+import { blackBoxOf } from "../model/black-box.ts";
 import type { Instance } from "../model/instance.ts";
 import { steps } from "../model/plain.ts";
 import { witnessesOf } from "../model/property.ts";
 import { muted } from "../schema/drafts/alarm.ts";
+import { EagerWalker } from "./eager-walker.ts";
+import { LazyWalker } from "./lazy-walker.ts";
 import { type MinimizeOptions, minimize } from "./minimize.ts";
 import { BATCH_RUNS, CountAt, type Shared, SharedAt } from "./shared.ts";
 import type { StrategyName } from "./strategy.ts";
 import { type Finding, runWalk, type Walk, Walks } from "./walk.ts";
-import { Walker } from "./walker.ts";
+import type { Walker } from "./walker.ts";
 
 /** Which random runs to do. */
 export interface SimulationOptions {
@@ -28,6 +31,8 @@ export interface SimulationOptions {
   readonly to: number;
   /** Whether to skip shrinking. */
   readonly isRaw?: boolean;
+  /** @internal Witnesses that earlier runs have found. */
+  readonly witnessed?: readonly string[];
 }
 
 /** The findings of one thread, as data that can be sent between threads. */
@@ -62,8 +67,8 @@ export interface SimulationFault {
 }
 
 /** The number of walks to try when shrinking a violation or a witness. */
-const VIOLATION_ATTEMPTS = 20_000;
-const WITNESS_ATTEMPTS = 2_000;
+const ATTEMPTS = { violation: 20_000, witness: 2_000 };
+const BLACK_BOX_ATTEMPTS = { violation: 2_000, witness: 100 };
 
 export class Simulation {
   readonly #instance: Instance;
@@ -73,6 +78,7 @@ export class Simulation {
   readonly #walker: Walker;
   /** A second walker, so that shrinking does not affect the step counts. */
   readonly #shrinker: Walker;
+  readonly #attempts: typeof ATTEMPTS;
   /** The names of the wanted witnesses. */
   readonly #wanted: ReadonlySet<string>;
   readonly #witnesses = new Map<string, FoundPath>();
@@ -85,9 +91,16 @@ export class Simulation {
     this.#options = options;
     this.#shared = shared;
     this.#activity = new Activity(shared.activity, 0, instance.words);
-    this.#walker = new Walker(instance, options.properties, this.#activity, true);
-    this.#shrinker = new Walker(instance, options.properties, this.#activity);
-    this.#wanted = new Set(instance.properties.flatMap(([name, property]) => witnessesOf(name, property)));
+    const isBlackBox = blackBoxOf(instance) !== undefined;
+    const walker = (isAudited: boolean): Walker =>
+      isBlackBox
+        ? new LazyWalker(instance, options.properties, this.#activity)
+        : new EagerWalker(instance, options.properties, this.#activity, isAudited);
+    this.#walker = walker(true);
+    this.#shrinker = walker(false);
+    this.#attempts = isBlackBox ? BLACK_BOX_ATTEMPTS : ATTEMPTS;
+    const witnesses = instance.properties.flatMap(([name, property]) => witnessesOf(name, property));
+    this.#wanted = new Set(witnesses.filter((name) => !options.witnessed?.includes(name)));
   }
 
   /** Takes batches of runs until none is left, or any thread has a finding in an earlier batch. */
@@ -157,13 +170,13 @@ export class Simulation {
     });
     const finding = details.counterexample?.[0].finding;
     if (finding !== undefined) {
-      this.#violation = this.#shrunk(finding, run, { goal: "violation", attempts: VIOLATION_ATTEMPTS });
+      this.#violation = this.#shrunk(finding, run, { goal: "violation", attempts: this.#attempts.violation });
     }
     for (const witness of fresh.values()) {
       const goal = { witness: witness.property };
       this.#witnesses.set(
         witness.property,
-        this.#shrunk(witness, witness.run, { goal, attempts: WITNESS_ATTEMPTS }),
+        this.#shrunk(witness, witness.run, { goal, attempts: this.#attempts.witness }),
       );
     }
   }

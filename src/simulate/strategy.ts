@@ -2,7 +2,7 @@
 
 import type { Random } from "fast-check";
 
-/** The candidate steps: those that change the state. */
+/** The candidate steps: those that change the state, as far as the walker knows. */
 export interface Candidates {
   readonly count: number;
   /** The action of the i-th step. The steps of one action are contiguous. */
@@ -47,14 +47,15 @@ const consequences: Strategy = (random, { agents }) => {
     odds.set(action, known);
     return known;
   };
-  let before = new Map<number, number>();
-  return (candidates) => {
+  let [known, before] = [new Map<number, number>(), new Map<number, number>()];
+  let lastTurn = -1;
+  return (candidates, turn) => {
     const choices = new Map<number, number>();
     const kindOf = (i: number): number => candidates.action(i) * agents + candidates.agent(i);
     const kinds = Array.from({ length: candidates.count }, (_, i) => kindOf(i));
     for (const kind of kinds) choices.set(kind, (choices.get(kind) ?? 0) + 1);
-    const known = before;
-    before = choices;
+    // A lazy walker asks again in the same turn if the chosen step is not enabled.
+    if (turn !== lastTurn) [known, before, lastTurn] = [before, choices, turn];
     const goesOn = random.nextDouble() < patience;
     const isNew = (i: number): boolean => choices.get(kinds[i]!)! > (known.get(kinds[i]!) ?? 0);
     return among(random, candidates, (i) => !goesOn || isNew(i), oddsOf);

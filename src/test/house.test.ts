@@ -63,6 +63,7 @@ const ROOMS = [
 const FOLDERS: { readonly [room: string]: readonly string[] } = {
   schema: ["plain", "drafts", "types"],
   history: ["operations", "formats", "objects", "linearizability", "isolation"],
+  nodes: ["hosts", "calls", "steps"],
   report: ["text", "traces", "runs", "exports", "histories", "pipeline"],
   explore: ["calls", "steps", "reduce", "kernel", "properties", "paths", "search", "threads", "checkpoints"],
   language: ["syntax", "parser", "types", "compile", "steps", "theorem", "editor"],

@@ -53,6 +53,7 @@ export function simulateOptions(typed: Typed): SimulateOptions {
     steps,
     from: path ?? 0,
     to: path === undefined ? (runs ?? (time === undefined ? DEFAULT_RUNS : MOST_RUNS)) : path + 1,
+    hasDefaultRuns: (runs ?? path ?? time) === undefined,
     budget: budget.join(" "),
     queue,
   };

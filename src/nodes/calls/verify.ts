@@ -62,7 +62,7 @@ function ignores(calls: Calls, local: number, input: number): boolean {
 }
 
 /** Up to this many calls, each is tested after several other histories. */
-const [FEW_CALLS, SEVERAL] = [20_000, 3];
+const [FEW_CALLS, SEVERAL] = [5000, 3];
 
 /**
  * Makes every call again, after another history with the same dump. That history ends with all inputs that the node seems to

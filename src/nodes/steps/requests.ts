@@ -8,7 +8,14 @@ import { isSame } from "../../schema/plain/same.ts";
 import { InternedType } from "../../schema/types/interned.ts";
 import { MOST_VALUES, printJson } from "../calls/values.ts";
 import type { Json } from "../hosts/host.ts";
-import type { Request } from "../node-options.ts";
+
+export interface Request {
+  readonly request: Json;
+  /** The ids of the requests that had been answered when this one was made. */
+  readonly after: readonly number[];
+  /** The different results that its client has got, in order. */
+  readonly results: readonly Json[];
+}
 
 export type Requests = readonly Request[];
 

@@ -4,6 +4,8 @@ export const CHECKPOINT_SECONDS = 300;
 /** The default memory limit, as a percentage of the free memory. */
 export const MEMORY_PERCENT = 60;
 export const DEFAULT_RUNS = 10_000;
+/** The default for black-box nodes, where most steps of a random run cost a real call. */
+export const BLACK_BOX_RUNS = 256;
 export const DEFAULT_STEPS = 100;
 export const ESTIMATE_SECONDS = 20;
 export const STANDARD_PARTS = "muchado-parts";

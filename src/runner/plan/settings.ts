@@ -68,6 +68,8 @@ export interface SimulationSettings extends CheckSettings {
   /** The runs to make, by number. */
   readonly from: number;
   readonly to: number;
+  /** Whether the user has left the number of runs open. */
+  readonly hasDefaultRuns: boolean;
   /** The budget as options: `--runs 10000`. */
   readonly budget: string;
   /** The address of a server that shares the runs with other machines. */

@@ -1,0 +1,51 @@
+/** Writes into README.md beside this file how fast black-box nodes are searched, beside an ordinary model. It needs Go. */
+
+import { readFileSync, writeFileSync } from "node:fs";
+import etcdRaft from "../models/libraries/etcd-raft.ts";
+import twoPhaseCommit from "../models/protocols/two-phase-commit.ts";
+import { finish } from "../src/explore/paths/interruptible.ts";
+import { explore, type Instance, instantiate } from "../src/index.ts";
+import { blackBoxOf } from "../src/model/black-box.ts";
+import { root } from "./contenders.ts";
+import { startCpuClock } from "./cpu-clock.ts";
+import { insert, machine } from "./report.ts";
+
+const ROUNDS = 5;
+
+/** A complete search with one worker and all properties. */
+function search(instance: Instance): { states: number; steps: number; rate: number } {
+  const secondsSoFar = startCpuClock();
+  const { states, transitions, ending } = explore(instance);
+  if (ending !== "complete") throw new Error(`${instance.model.name}: ${ending}`);
+  return { states, steps: transitions, rate: transitions / secondsSoFar() };
+}
+
+/** An instance whose calls are all remembered, and whose drops are verified. */
+function remembered(instance: Instance): Instance {
+  const nodes = blackBoxOf(instance)!;
+  nodes.dropIgnored();
+  do search(instance);
+  while (!finish(nodes.verify()));
+  return instance;
+}
+
+const library = remembered(instantiate(etcdRaft));
+const rounds = Array.from({ length: ROUNDS }, () => [
+  search(instantiate(twoPhaseCommit, { participants: 8 })),
+  search(library),
+]);
+const median = (values: number[]): number => values.sort((a, b) => a - b)[values.length >> 1]!;
+const whole = (value: number): string => Math.round(value).toLocaleString("en");
+const rows = ["two-phase-commit, 8 participants", "etcd-raft, calls remembered"].map((name, i) => {
+  const { states, steps } = rounds[0]![i]!;
+  const rate = median(rounds.map((round) => round[i]!.rate));
+  const ratio = median(rounds.map((round) => round[i]!.rate / round[0]!.rate));
+  return `| ${[name, whole(states), whole(steps), (rate / 1e6).toFixed(1), ratio.toFixed(2)].join(" | ")} |`;
+});
+const head = [
+  "| model | states | steps | million steps a CPU second | ratio |",
+  "| --- | ---: | ---: | ---: | ---: |",
+];
+const file = `${root}bench/README.md`;
+const figures = `${machine(ROUNDS)}\n\n${[...head, ...rows].join("\n")}`;
+writeFileSync(file, insert(readFileSync(file, "utf8"), figures, "libraries"));
