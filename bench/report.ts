@@ -26,6 +26,7 @@ export interface Extras {
 const MARKS = {
   figures: ["<!-- figures: written by npm run bench -->", "<!-- end of figures -->"],
   reductions: ["<!-- reductions: written by npm run reductions -->", "<!-- end of reductions -->"],
+  libraries: ["<!-- libraries: written by npm run libraries -->", "<!-- end of libraries -->"],
   liveness: ["<!-- liveness: written by npm run liveness -->", "<!-- end of liveness -->"],
   implementations: [
     "<!-- implementations: written by npm run implementations -->",

@@ -4,6 +4,8 @@
  */
 
 import { type Ending, type ExploreOptions, explore } from "../explore/explore.ts";
+import { finish } from "../explore/paths/interruptible.ts";
+import { blackBoxOf } from "../model/black-box.ts";
 import { type Instance, instantiate } from "../model/instance.ts";
 import { bitCount } from "../schema/drafts/layout.ts";
 import { extrapolate, type Point } from "./growth.ts";
@@ -162,13 +164,13 @@ function instanceAt(
 function run(instance: Instance, { properties, reductionAt }: EstimateOptions, deadline: number): Run {
   const reductions = reductionAt?.(instance);
   const start = performance.now();
-  const { ending, fault, states, transitions, bytes } = explore(instance, {
-    // The audit of a small run would count as the time of its states.
-    auditWork: 0,
-    properties,
-    until: start + (deadline - start) * SHARE,
-    ...reductions,
-  });
+  // The audit of a small run would count as the time of its states.
+  const options = { auditWork: 0, properties, until: start + (deadline - start) * SHARE, ...reductions };
+  const nodes = blackBoxOf(instance);
+  nodes?.dropIgnored();
+  let found = explore(instance, options);
+  while (nodes && found.ending === "complete" && !finish(nodes.verify())) found = explore(instance, options);
+  const { ending, fault, states, transitions, bytes } = found;
   const seconds = (performance.now() - start) / 1000;
   const { bounds, budgets: faults } = instance;
   return { ending, fault: fault?.message, cost: { bounds, faults, states, transitions, seconds, bytes } };

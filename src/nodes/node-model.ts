@@ -2,9 +2,9 @@
 
 import { blackBoxes } from "../model/black-box.ts";
 import { foreignFiles, noteForeignCode } from "../model/foreign-code.ts";
-import { type Model, type System, system, type Vocabulary } from "../model/model.ts";
+import { type Model, type System, system, type Vocabulary, vocabulary } from "../model/model.ts";
 import { packedSteps } from "../model/packed-steps.ts";
-import type { Property } from "../model/property.ts";
+import { isOfRuns, type Property } from "../model/property.ts";
 import type { Observation } from "../refine/observation.ts";
 import { drawObserved, observerProperties, observerType, unlessObjected } from "../refine/observer-parts.ts";
 import { entry } from "../schema/plain/entry.ts";
@@ -47,7 +47,14 @@ function nodeSystem(options: NodeOptions, host: Host, bounds: Bounds, budgets: B
   const prepared = host.prepare?.();
   const [locals, inputs] = [new LocalType(), deliveryType()];
   const settings = asJson(options.settings?.(bounds) ?? {}, "settings");
-  const world = worldOf(options, bounds, inputs);
+  const properties = propertiesOf(options, vocabulary as Vocabulary<Draft>, bounds);
+  const isAboutProgress = Object.values(properties).some(
+    (one) => one?.kind === "atEnd" || (one && isOfRuns(one)),
+  );
+  const world = {
+    ...worldOf(options, bounds, inputs),
+    needsEveryCut: isAboutProgress || options.network === "channels",
+  };
   const nodes = new RunningNodes(
     { host, count: bounds.nodes!, settings, locals, inputs },
     world,
@@ -59,11 +66,11 @@ function nodeSystem(options: NodeOptions, host: Host, bounds: Bounds, budgets: B
     .filter(([name]) => name === "crash" || name in budgets)
     .map(([name, fault]) => [name, { ...fault, budget: budgets[name] ?? 0 }]);
   const assumptions = [...(prepared?.assumptions ?? []), ...(options.symmetric ? [SYMMETRIC] : [])];
-  const made = system(fields, (words) => ({
+  const made = system(fields, () => ({
     init: actions.init,
     actions: actions.actions,
     faults: Object.fromEntries(faults),
-    properties: propertiesOf(options, words as unknown as Vocabulary<Draft>, bounds),
+    properties,
     objects: drawObserved,
     // Bodies depend on the state alone if the harness does. `verify` tests that.
     isPure: true,
@@ -79,7 +86,11 @@ function nodeSystem(options: NodeOptions, host: Host, bounds: Bounds, budgets: B
 
 const SYMMETRIC = "the nodes differ only in their numbers, so the first timer may as well fire at n1";
 
-function worldOf(options: NodeOptions, bounds: Bounds, inputs: ReturnType<typeof deliveryType>): World {
+function worldOf(
+  options: NodeOptions,
+  bounds: Bounds,
+  inputs: ReturnType<typeof deliveryType>,
+): Omit<World, "needsEveryCut"> {
   const { network = "bags", timers = {}, requests = (id) => [`r${id}`] } = options;
   const budgets = [...Object.keys(timers), "request"].map((name) => [name, bounds[name] ?? 0] as const);
   return {

@@ -11,7 +11,7 @@ import { inputOf } from "./calls/values.ts";
 import { verifyDrops, verifyDumps } from "./calls/verify.ts";
 import { Actions } from "./steps/actions.ts";
 import { Cluster, type World } from "./steps/cluster.ts";
-import { cutsOf, downAfter, type Move } from "./steps/moves.ts";
+import { downAfter, type Move } from "./steps/moves.ts";
 import { type Draft, fieldsOf } from "./steps/state.ts";
 
 type Path = Parameters<BlackBox["disagreementOn"]>[0];
@@ -76,8 +76,9 @@ export class RunningNodes implements BlackBox {
   #successorsOf(local: number): number[] {
     const { calls } = this;
     const known = [...(calls.known.get(local)?.values() ?? [])];
-    const isOrdered = this.#world.network === "channels";
-    const cuts = known.flatMap((call) => cutsOf(call, isOrdered).map((effects) => ({ call, effects })));
+    const cuts = known.flatMap((call) =>
+      this.cluster.moves.cutsOf(call).map((effects) => ({ call, effects })),
+    );
     const downs = this.#canCrash ? [undefined, ...cuts].map((part) => downAfter(calls, local, part)) : [];
     return [...new Set([...known.map(({ next }) => next), ...downs])];
   }

@@ -3,7 +3,10 @@ import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { replayed } from "./fixtures/guide.ts";
 
-test("docs/implementations.md shows what its commands print; `vitest -u` has it show what they print now", async () => {
-  const path = fileURLToPath(new URL("../../../../docs/implementations.md", import.meta.url));
-  await expect(await replayed(readFileSync(path, "utf8"))).toMatchFileSnapshot(path);
-});
+test.for(["implementations", "libraries"])(
+  "docs/%s.md shows what its commands print; `vitest -u` has it show what they print now",
+  async (page) => {
+    const path = fileURLToPath(new URL(`../../../../docs/${page}.md`, import.meta.url));
+    await expect(await replayed(readFileSync(path, "utf8"))).toMatchFileSnapshot(path);
+  },
+);

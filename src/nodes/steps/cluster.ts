@@ -23,6 +23,8 @@ export interface World {
   /** What each request may be. */
   readonly requests: readonly (readonly Json[])[];
   readonly isSymmetric: boolean;
+  /** Whether a message that is never sent differs from one that never arrives: on channels, and for properties of progress. */
+  readonly needsEveryCut: boolean;
   readonly types: {
     readonly inbox: InboxType<Delivery>;
     readonly ado: InternedType<Observed>;
@@ -69,7 +71,7 @@ export class Cluster {
     this.inboxes = LOCALS + count;
     this.used = this.inboxes + count;
     this.state = new Int32Array(this.used + budgets.length);
-    this.moves = new Moves(calls, world.network === "channels");
+    this.moves = new Moves(calls, world.needsEveryCut);
     this.world = world;
     this.#network = new Network(world.network, types.inbox);
     this.#drops = drops;

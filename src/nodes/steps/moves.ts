@@ -38,17 +38,16 @@ export interface Options {
 export class Moves {
   readonly sights: Sight[] = [];
   readonly #calls: Calls;
-  readonly #isOrdered: boolean;
+  readonly #cutsEverywhere: boolean;
   readonly #sightNumbers = new Map<string, number>();
   readonly #options: Options[] = [];
   readonly #index = new PairTable((local, input) => this.#options.push(this.#optionsOf(local, input)) - 1);
   readonly #crashes = new Map<number, Move>();
   readonly #isUp: (boolean | undefined)[] = [];
 
-  /** @param isOrdered whether the network delivers in order, so that a message cannot just stay behind */
-  constructor(calls: Calls, isOrdered: boolean) {
+  constructor(calls: Calls, cutsEverywhere: boolean) {
     this.#calls = calls;
-    this.#isOrdered = isOrdered;
+    this.#cutsEverywhere = cutsEverywhere;
   }
 
   isUp(local: number): boolean {
@@ -72,6 +71,17 @@ export class Moves {
     return this.#crashes.get(local) ?? entry(this.#crashes, local, () => this.#crashAfter(local, undefined));
   }
 
+  /**
+   * The points within a call at which a crash can lead somewhere new. Where a message may as well stay undelivered, a crash
+   * before a send is like one after it, and only the points before stores count.
+   */
+  cutsOf({ local, effects }: Call): number[] {
+    return effects.flatMap((effect, i) => {
+      const isStore = typeof effect !== "number" && effect.kind === "store";
+      return (this.#cutsEverywhere ? i > 0 || this.isUp(local) : i > 0 && isStore) ? i : [];
+    });
+  }
+
   numberOfSight(sight: Sight): number {
     return entry(this.#sightNumbers, JSON.stringify(sight), () => this.sights.push(sight) - 1);
   }
@@ -79,7 +89,7 @@ export class Moves {
   #optionsOf(local: number, input: number): Options {
     const call = this.#calls.call(local, input);
     const whole = this.#moveOf(call.next, [{ call, effects: call.effects.length }]);
-    return { call, isIgnored: isIgnored(call), whole, cuts: cutsOf(call, this.#isOrdered), crashes: [] };
+    return { call, isIgnored: isIgnored(call), whole, cuts: this.cutsOf(call), crashes: [] };
   }
 
   /** The node restarts in the same step, unless another crash could interrupt its start. */
@@ -133,16 +143,6 @@ export class Moves {
     }
     return { nodes, wrong };
   }
-}
-
-/**
- * The points within a call at which a crash can lead somewhere new. If messages can stay behind, a crash before a send is
- * like one after it, so only the points before stores count.
- */
-export function cutsOf({ effects }: Call, isOrdered: boolean): number[] {
-  const isStore = (effect: Call["effects"][number]): boolean =>
-    typeof effect !== "number" && effect.kind === "store";
-  return effects.flatMap((effect, i) => (i > 0 && (isOrdered || isStore(effect)) ? i : []));
 }
 
 /** The local state of a node that has crashed in `local`, perhaps within a call. */

@@ -1,11 +1,13 @@
 /** The search of black-box nodes. It drops the messages that seem to be ignored, and is repeated until that has been verified. */
 
-import { Interrupted } from "../../explore/paths/interruptible.ts";
+import { Interrupted, type Interruptible } from "../../explore/paths/interruptible.ts";
 import type { BlackBox } from "../../model/black-box.ts";
 import { propertiesNamed } from "../../model/instance.ts";
 import { isOfRuns } from "../../model/property.ts";
 import type { FinishedSearch } from "../../verdict/judge-properties.ts";
 import type { RunContext } from "./run-context.ts";
+
+const TESTS_BETWEEN_LINES = 1000;
 
 /** @throws Error if the harness turns out to be wrong */
 export async function searchNodes(
@@ -21,10 +23,20 @@ export async function searchNodes(
     // A dropped message is a lost one, so a violation stands in any case.
     if (found.exploration.ending !== "complete") return found;
     try {
-      if (await context.finish(nodes.verify(), context.ending)) return found;
+      if (await context.finish(showing(nodes.verify(), context), context.ending)) return found;
     } catch (error) {
       if (!(error instanceof Interrupted)) throw error;
       return { ...found, exploration: { ...found.exploration, ending: error.limit } };
     }
+  }
+}
+
+/** Counts the turns of a verification on the progress line. */
+function* showing(verification: Interruptible<boolean>, context: RunContext): Interruptible<boolean> {
+  for (let tests = 0; ; tests++) {
+    const { done, value } = verification.next();
+    if (done) return value;
+    if (tests % TESTS_BETWEEN_LINES === 0) context.resources.line.showCount(tests, "test", context.seconds);
+    yield;
   }
 }
