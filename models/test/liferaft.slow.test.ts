@@ -4,9 +4,12 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import { folder, muchado } from "../../src/cli/test/fixtures/command.ts";
 
 test("liferaft commits two values at one index", async () => {
-  const { exitCode, stdout } = await muchado(["check", "liferaft", "--property", "agreement"], {
-    cwd: folder(),
-  });
+  const { exitCode, stdout } = await muchado(
+    ["check", "liferaft", "--property", "agreement", "--workers", "1"],
+    {
+      cwd: folder(),
+    },
+  );
   expect(stdout).toContain("agreement: two values are committed at index 1");
   expect(exitCode).toBe(0);
 });

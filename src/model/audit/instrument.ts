@@ -4,7 +4,7 @@
  */
 
 import { type AnyNode, parse, type WhileStatement } from "acorn";
-import { childrenOf, type Insertion, insert, type MappedCode } from "../insertions.ts";
+import { childrenOf, type Insertion, insert, type MappedCode } from "../bundling/insertions.ts";
 import { marked } from "./probes.ts";
 
 const PROBES = new URL("./probes.js", import.meta.url);

@@ -9,7 +9,7 @@ import { dirname, join, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Certificate, CertifiedRun } from "../../gate/certificate.ts";
 import type { GateRequirements } from "../../gate/gates.ts";
-import { engineFiles } from "../../model/engine-modules.ts";
+import { engineFiles } from "../../model/bundling/engine-modules.ts";
 import { propertiesNamed } from "../../model/instance.ts";
 import { witnessesOf } from "../../model/property.ts";
 import { jsonText } from "../../schema/plain/json-text.ts";

@@ -8,7 +8,7 @@ import type { Plugin } from "esbuild";
 import { printAround } from "../../language/syntax/print.ts";
 import { compileNamed, type TheoremSource } from "../../language/theorem/load-theorem.ts";
 import { checkProgram } from "../../language/types/check.ts";
-import { engineFiles, engineNameOf } from "../../model/engine-modules.ts";
+import { engineFiles, engineNameOf } from "../../model/bundling/engine-modules.ts";
 import { foreignCodeIn } from "../../model/foreign-code.ts";
 import type { Instance } from "../../model/instance.ts";
 import type { ModelReference } from "../../model/load.ts";

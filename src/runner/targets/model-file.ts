@@ -7,7 +7,7 @@ import { setTimeout as wait } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 import { STEP_SECONDS } from "../../explore/threads/watchdog.ts";
 import { prepareLibraries } from "../../model/audit/audit.ts";
-import { bundleModule, bundleProblem } from "../../model/bundle-module.ts";
+import { bundleModule, bundleProblem } from "../../model/bundling/bundle-module.ts";
 import type { ModelReference } from "../../model/load.ts";
 import type { Bound, Model } from "../../model/model.ts";
 import { locate } from "../../model/stack.ts";

@@ -5,7 +5,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
-import { engineFiles } from "../../model/engine-modules.ts";
+import { engineFiles } from "../../model/bundling/engine-modules.ts";
 import { nearest, packageFolder } from "../../model/stack.ts";
 import { temporaryFile } from "./model-file.ts";
 

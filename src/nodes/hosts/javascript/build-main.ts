@@ -3,7 +3,7 @@
 import { existsSync, readFileSync, statSync, writeFileSync, writeSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { bundleModule, bundleProblem } from "../../../model/bundle-module.ts";
+import { bundleModule, bundleProblem } from "../../../model/bundling/bundle-module.ts";
 import { HostError } from "../host.ts";
 import { digestOf } from "../process/toolchain.ts";
 import { reveal } from "./graph/reveal.ts";

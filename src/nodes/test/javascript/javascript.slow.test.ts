@@ -86,7 +86,7 @@ test.for([
   ["export const node = { start() {}, receive() {} };", /lacks `observe`$/],
   ["export const node = {", /harness\.js:1:\d+: /],
   [
-    'require("@absent/package/part");',
+    'process.getBuiltinModule("module").createRequire(import.meta.url)("@absent/package/part");',
     /needs the package @absent\/package: run `npm install @absent\/package`$/,
   ],
   [

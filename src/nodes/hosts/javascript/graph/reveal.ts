@@ -8,7 +8,12 @@
  */
 
 import { type AnyNode, type Class, type Function as FunctionNode, type Program, parse } from "acorn";
-import { childrenOf, type Insertion, insert, type MappedCode } from "../../../../model/insertions.ts";
+import {
+  childrenOf,
+  type Insertion,
+  insert,
+  type MappedCode,
+} from "../../../../model/bundling/insertions.ts";
 import { PROBE, siteComment } from "./probe.ts";
 import { type Variable, type Variables, variablesIn } from "./scopes.ts";
 

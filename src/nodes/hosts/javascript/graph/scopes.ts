@@ -1,7 +1,7 @@
 /** Finds the variables that each function and class of a file captures. */
 
 import type { AnyNode, Pattern, Program } from "acorn";
-import { childrenOf } from "../../../../model/insertions.ts";
+import { childrenOf } from "../../../../model/bundling/insertions.ts";
 import { entry } from "../../../../schema/plain/entry.ts";
 
 /** A declared name, `this` or `arguments`. */

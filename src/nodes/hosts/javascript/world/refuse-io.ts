@@ -48,7 +48,7 @@ export function guardIo(onIo: OnIo): void {
       });
     }
   };
-  const [fs, net] = [require("node:fs"), require("node:net")];
+  const [fs, net, threads] = [require("node:fs"), require("node:net"), require("node:worker_threads")];
   guard("fs.", fs, REFUSED_OF_FILES);
   guard("fs.", fs, /^openSync$/, (_, flags) => /[wa+]|[1-9]/.test(String(flags ?? "r")));
   guard("fs.promises.", fs.promises, /^/);
@@ -58,12 +58,14 @@ export function guardIo(onIo: OnIo): void {
   guard("dns.", require("node:dns"), /^(lookup|resolve|reverse)/);
   guard("dns.promises.", require("node:dns").promises, /^(lookup|resolve|reverse)/);
   guard("child_process.", require("node:child_process"), /^(spawn|exec|fork)/);
-  guard("new ", require("node:worker_threads"), /^Worker$/);
+  guard("new ", threads, /^(Worker|\w+Channel)$/);
+  replace(globalThis, { MessageChannel: threads.MessageChannel, BroadcastChannel: threads.BroadcastChannel });
   guard("process.", process as unknown as Members, /^kill$/);
   replace(globalThis, { fetch: () => onIo(new Error("fetch")) });
 }
 
-const WITHIN_A_CALL = ["PROMISE", "TickObject", "Microtask", "Immediate"];
+/** `import()` opens a message port. */
+const WITHIN_A_CALL = ["PROMISE", "TickObject", "Microtask", "Immediate", "MESSAGEPORT"];
 
 /**
  * Watches for any other work that ends outside of JavaScript, such as that of a native addon, of `zlib` or of `crypto.subtle`.

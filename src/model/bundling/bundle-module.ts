@@ -4,8 +4,8 @@ import { readFile } from "node:fs/promises";
 import { dirname, resolve, sep } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { BuildFailure, Plugin } from "esbuild";
+import { nearest } from "../stack.ts";
 import { engineFiles, engineNameOf } from "./engine-modules.ts";
-import { nearest } from "./stack.ts";
 
 /** An ES module, and its source map. */
 export interface Bundle {

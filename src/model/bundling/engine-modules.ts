@@ -1,7 +1,7 @@
 /** The modules of the engine that model files can import. */
 
 import { relative, sep } from "node:path";
-import { engineFolders } from "./stack.ts";
+import { engineFolders } from "../stack.ts";
 
 /** The modules that a model in any folder can import by the package's name. */
 const modules: ReadonlyMap<string, string> = new Map([
@@ -13,7 +13,7 @@ const modules: ReadonlyMap<string, string> = new Map([
 
 /** The URLs of those modules. */
 export const engineFiles: ReadonlyMap<string, URL> = new Map(
-  [...modules].map(([name, module]) => [name, new URL(`../${module}`, import.meta.url)]),
+  [...modules].map(([name, module]) => [name, new URL(`../../${module}`, import.meta.url)]),
 );
 
 /** The name by which models import a file of the package, built or as a source, if there is one. */
