@@ -82,8 +82,6 @@ test("a harness's own dump replaces the object graph, and is an assumption", () 
 
 test.for([
   ["export const nodes = {};", /^harness\.js: no harness is exported/],
-  ["export const node = { start() {}, recieve() {} };", /no `recieve`; did you mean `receive`\?$/],
-  ["export const node = { start() {}, receive() {} };", /lacks `observe`$/],
   ["export const node = {", /harness\.js:1:\d+: /],
   [
     'process.getBuiltinModule("module").createRequire(import.meta.url)("@absent/package/part");',

@@ -28,6 +28,7 @@ test("what is no data is refused by its path", () => {
   loop.next = [loop];
   expect(() => wire.encode(loop, "it")).toThrow("it.next[0] contains itself");
   expect(() => wire.encode({ a: Promise.resolve() }, "it")).toThrow("it.a is a promise; await it first");
+  expect(() => new Wire().encode(new Ask(), "it")).toThrow("it is an instance of Ask; list `classes: [Ask]`");
 });
 
 test("values that are only shown lose their classes", () => {

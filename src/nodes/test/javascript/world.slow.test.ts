@@ -4,7 +4,7 @@ import { type Effect, type Host, type Input, type Json, javascript } from "../..
 import { message, start, timer } from "./fixtures/inputs.ts";
 
 const file = new URL("./fixtures/deeds.js", import.meta.url);
-const host = javascript(file, { callSeconds: 1 });
+const host = javascript(file, { callSeconds: 0.5 });
 const lines = readFileSync(
   new URL("../../../../../src/nodes/test/javascript/fixtures/deeds.ts", import.meta.url),
   "utf8",
@@ -91,8 +91,8 @@ test.for([
   ["throwLater", "Error: later at $", '"later"'],
   ["exit", "Error: process.exit(3) was called at $", "process.exit"],
   ["poll", "immediates or timers follow one another without end at $", "setImmediate(poll)"],
-  ["spin", "the function at $ did not return within 1 s", "function spin"],
-  ["spinAwaiting", "the function at $ did not return within 1 s", "async spinAwaiting"],
+  ["spin", "the function at $ did not return within 0.5 s", "function spin"],
+  ["spinAwaiting", "the function at $ did not return within 0.5 s", "async spinAwaiting"],
 ] as const)("%s is a failure with its place", ([name, text, line]) => {
   const { failure } = run(name) as { failure: string };
   expect(failure.replace(/\S*(?=fixtures\/)/, "")).toBe(text.replace("$", placeOf(line)));
@@ -101,7 +101,6 @@ test.for([
 
 test.for([
   ["sendFunction", /^message\.done\[0\] is a function, which is no data at .*deeds\.ts:\d+$/],
-  ["sendUnlisted", /^message is an instance of Unlisted; list `classes: \[Unlisted\]`/],
   ["sendNowhere", /^a message goes to 3, but nodes are the numbers from 0 to 2/],
   ["makeServer", /^the node does real I\/O.* a server's listen at .*deeds\.ts:\d+/],
   ["write", /real I\/O.* fs\.writeFileSync at/],

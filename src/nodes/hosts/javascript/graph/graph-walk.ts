@@ -138,16 +138,18 @@ export class GraphWalk {
   }
 
   #function(code: object): void {
-    const bound = partsOfBound(code);
-    if (bound !== undefined) {
+    const source = sourceOf(code);
+    const isNative = source.endsWith("{ [native code] }");
+    // Node binds some functions in a way that leaves no note.
+    const bound = partsOfBound(code) ?? (isNative && nameOf(code).startsWith("bound ") && innerValues(code));
+    if (bound) {
       this.#list("bound", bound);
       return;
     }
-    const source = sourceOf(code);
     const site = siteIn(source);
     const captured = site?.hasCaptures ? capturedBy(code) : [];
     if (site === undefined || captured === undefined) {
-      const isResolver = nameOf(code) === "" && source.endsWith("{ [native code] }");
+      const isResolver = isNative && nameOf(code) === "";
       this.#hide(isResolver ? "a function that settles a promise" : "a closure that cannot be read");
     }
     this.#list(

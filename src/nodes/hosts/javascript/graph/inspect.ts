@@ -17,16 +17,16 @@ export function allFunctions(): readonly object[] {
   });
 }
 
-/** The private fields of an object of Node's own classes, or the target and handler of a proxy. */
+/** The private fields of an object of Node's own classes, or the parts of a proxy or of a bound function. */
 export function innerValues(object: object): unknown[] {
   type Found = {
     readonly [kind in "privateProperties" | "internalProperties"]?: Runtime.InternalPropertyDescriptor[];
   };
   return inspecting(object, (objectId) => {
     const found = post<Found>("Runtime.getProperties", { objectId, ownProperties: true });
-    const ofProxy = found.internalProperties?.filter(({ name }) => /Target|Handler/.test(name));
+    const parts = found.internalProperties?.filter(({ name }) => /Target|Handler|Bound/.test(name));
     return valuesOf(
-      [...(found.privateProperties ?? []), ...(ofProxy ?? [])].flatMap(({ value }) => value ?? []),
+      [...(found.privateProperties ?? []), ...(parts ?? [])].flatMap(({ value }) => value ?? []),
     );
   });
 }
