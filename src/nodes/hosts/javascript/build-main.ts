@@ -2,7 +2,6 @@
 
 import { existsSync, readFileSync, statSync, writeFileSync, writeSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { bundleModule, bundleProblem } from "../../../model/bundling/bundle-module.ts";
 import { HostError } from "../host.ts";
 import { digestOf } from "../process/toolchain.ts";
@@ -18,10 +17,9 @@ async function build(): Promise<Building> {
   const sought = new Set<string>();
   await writeBundle(sought);
   const { harness, modules } = await loadHarness(setup);
-  const paths = [...sought, ...modules].map((file) =>
-    file.startsWith("file:") ? fileURLToPath(file) : file,
+  const used = [...new Set([...sought, ...modules])].filter((file) =>
+    statSync(file, { throwIfNoEntry: false })?.isFile(),
   );
-  const used = [...new Set(paths)].filter((file) => statSync(file, { throwIfNoEntry: false })?.isFile());
   const files = used.filter((file) => packageOf(file) === undefined).sort();
   const packages = [...new Set(used.flatMap((file) => packageOf(file) ?? []))].map(versionOf).sort();
   const digest = digestOf(dirname(setup.harness), files, [packages, setup.random ?? null]);

@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import Module, { register, syncBuiltinESMExports } from "node:module";
 import { basename, sep } from "node:path";
-import { pathToFileURL } from "node:url";
+import { fileURLToPath, pathToFileURL } from "node:url";
 import { isEngineFile, packageFolder } from "../../../model/stack.ts";
 import { HostError } from "../host.ts";
 import { keepNotes } from "./graph/notes.ts";
@@ -28,8 +28,8 @@ export interface Loaded {
  */
 export async function loadHarness(setup: Setup, onIo?: OnIo): Promise<Loaded> {
   const revealed = { folder: setup.folder, mayWrite: onIo === undefined };
-  const imported =
-    readFileSync(bundleOf(setup), "utf8").match(/(?<=")file:[^"]+\/node_modules\/[^"]+/g) ?? [];
+  const urls = readFileSync(bundleOf(setup), "utf8").match(/(?<=")file:[^"]+\/node_modules\/[^"]+/g) ?? [];
+  const imported = urls.map((url) => fileURLToPath(url)).filter((file) => !isEngineFile(file));
   dropOutput();
   // The thread of the hook takes long to start.
   if (imported.length > 0) register(new URL("./load-hook.js", import.meta.url), { data: revealed });

@@ -1,5 +1,6 @@
 /** Writes an object graph as a text. Two graphs get the same text only if no code can tell them apart. */
 
+import { Writable } from "node:stream";
 import { types } from "node:util";
 import { type Constants, nameOf, sourceOf } from "./constants.ts";
 import { innerValues } from "./inspect.ts";
@@ -34,9 +35,6 @@ interface Visit {
   readonly from: Visit | undefined;
   readonly key: PropertyKey | undefined;
 }
-
-/** They follow from the code, or tell only how it was called. */
-const IMPLIED_OF_FUNCTION = new Set<PropertyKey>(["name", "length", "arguments", "caller"]);
 
 /** Objects are numbered and written breadth first. No code of the node runs: not even a getter. */
 export class GraphWalk {
@@ -109,13 +107,9 @@ export class GraphWalk {
   }
 
   #properties(object: object): void {
-    const [isFunction, isPromise] = [typeof object === "function", object instanceof Promise];
     if (!Object.isExtensible(object)) this.#text += "closed,";
     for (const key of Reflect.ownKeys(object)) {
-      if (isFunction && (IMPLIED_OF_FUNCTION.has(key) || isInserted(key))) continue;
-      if (key === "prototype" && types.isGeneratorFunction(object)) continue;
-      // Node marks promises with symbols while it tracks asynchronous work.
-      if (isPromise ? typeof key === "symbol" : key === "stack" && object instanceof Error) continue;
+      if (isNoState(object, key)) continue;
       const { value, get, set, writable, enumerable } = Reflect.getOwnPropertyDescriptor(object, key)!;
       this.#value(key);
       if (!writable || !enumerable) this.#text += `${writable}/${enumerable},`;
@@ -182,6 +176,23 @@ export class GraphWalk {
       if (visit.key !== undefined && !(visit.from.object instanceof Cell)) keys.unshift(String(visit.key));
     throw new Hidden(`${what}, in ${keys.join(".")}`);
   }
+}
+
+const IMPLIED_OF_FUNCTION = new Set<PropertyKey>(["name", "length", "arguments", "caller"]);
+
+/** Whether a property follows from the rest of the graph, or tells only how the code was run. */
+function isNoState(object: object, key: PropertyKey): boolean {
+  if (typeof object === "function")
+    return (
+      IMPLIED_OF_FUNCTION.has(key) ||
+      isInserted(key) ||
+      (key === "prototype" && types.isGeneratorFunction(object))
+    );
+  // Node marks promises with symbols while it tracks asynchronous work.
+  if (typeof key === "symbol") return object instanceof Promise;
+  // This closure of Node's own captures only the stream that the state belongs to.
+  if (key === "onwrite") return object instanceof Reflect.get(Writable, "WritableState");
+  return key === "stack" && object instanceof Error;
 }
 
 /** The value of a variable or field that has not been initialized. */
