@@ -69,7 +69,7 @@ function observeNode(before: Observed, node: number, seen: Observation): Observe
   const led = seen.leads ? lead(before, node, seen.term ?? 1, log) : before;
   let observed = agree(push(led, who, committed), who, committed);
   if (!isBranch(observed.rounds, log))
-    observed = objecting(observed, "log-match", `${who} holds ${showLog(log)}, which no leader has held`);
+    observed = objecting(observed, "log-match", `${who} holds ${showLog(log)}, which is no branch of the ADO`);
   if (seen.log !== undefined && count > log.length)
     observed = objecting(
       observed,
