@@ -63,6 +63,16 @@ void __assert_fail(const char *text, const char *file, int line, const char *fun
 }
 `;
 
+/** Code of Muchado's own that is compiled with the sources. Its names do not depend on where Muchado is installed. */
+export interface Runtime {
+  /** By file name. */
+  readonly texts: { readonly [file: string]: string };
+  /** What the command ends with: the files to compile, and options. */
+  readonly command: readonly string[];
+}
+
+const ASSERTIONS: Runtime = { texts: { [SUPPORT]: SUPPORT_TEXT }, command: [SUPPORT] };
+
 /**
  * Checks that a build for tests has anyway; the stack comes first in memory, so that what overflows it traps. The level of optimization
  * is for the compiler alone: clang would have `wasm-opt` do more, if that is in the PATH, and no line would be where it says.
@@ -118,12 +128,7 @@ interface Made {
 export function compile(sources: Sources): CompiledCode {
   const compilation = compilationOf(sources);
   const { texts, command } = compilation;
-  const digest = createHash("sha256")
-    .update(JSON.stringify([texts, OPTIONS, PRECISE, FINDINGS_VERSION, command]))
-    .digest("hex");
-  const [moduleFile, findingsFile] = ["wasm", "json"].map((ending) =>
-    join(cacheFolder(), `${digest}.${ending}`),
-  ) as [string, string];
+  const [moduleFile, findingsFile] = [cacheFile(compilation, "wasm"), cacheFile(compilation, "json")];
   if (existsSync(moduleFile) && existsSync(findingsFile))
     return { module: readFileSync(moduleFile), findings: JSON.parse(readFileSync(findingsFile, "utf8")) };
   const given = { ...compilation, texts: { ...texts, [`${LIMITS_FOLDER}/stdint.h`]: LIMITS_TEXT } };
@@ -132,6 +137,24 @@ export function compile(sources: Sources): CompiledCode {
   keep(moduleFile, module);
   keep(findingsFile, JSON.stringify(findings));
   return { module, findings };
+}
+
+/**
+ * Like {@link compile}, with another runtime and without the findings, which take most of the time.
+ * @throws CompileError
+ */
+export function compileModule(sources: Sources, runtime: Runtime): Uint8Array {
+  const compilation = { ...compilationOf(sources, runtime), treeCommands: [] };
+  const file = cacheFile(compilation, "wasm");
+  if (existsSync(file)) return readFileSync(file);
+  const { module } = compileWithClang(compilation) ?? compileWithPackage(compilation);
+  keep(file, module);
+  return module;
+}
+
+function cacheFile({ texts, command }: Compilation, ending: string): string {
+  const key = JSON.stringify([texts, OPTIONS, PRECISE, FINDINGS_VERSION, command]);
+  return join(cacheFolder(), `${createHash("sha256").update(key).digest("hex")}.${ending}`);
 }
 
 /** Others may compile the same at the same time: each writes a file of its own and gives it the name. */
@@ -145,14 +168,24 @@ function keep(file: string, contents: Uint8Array | string): void {
  * SHA-256, in hexadecimal, of a module, or of sources with their headers, macros and options: the same in any folder and with any compiler.
  * @throws CompileError
  */
-export function codeDigest(code: Sources | Uint8Array): string {
+export function codeDigest(code: Sources | Uint8Array, runtime = ASSERTIONS): string {
   const hash = createHash("sha256");
   if (code instanceof Uint8Array) return hash.update(code).digest("hex");
-  const { texts, command } = compilationOf(code);
+  const { texts, command } = compilationOf(code, runtime);
   return hash.update(JSON.stringify([{ ...texts, [SUPPORT]: "" }, command])).digest("hex");
 }
 
-function compilationOf({ files, defines = {}, options = [], replace = [] }: Sources): Compilation {
+/**
+ * The paths of the sources and of the headers that they include.
+ * @throws CompileError
+ */
+export function sourceFiles(sources: Sources): string[] {
+  const { folder, texts } = compilationOf(sources, { texts: {}, command: [] });
+  return Object.keys(texts).map((file) => join(folder, file));
+}
+
+function compilationOf(sources: Sources, runtime = ASSERTIONS): Compilation {
+  const { files, defines = {}, options = [], replace = [] } = sources;
   const paths = files.map(sourceAt);
   const found = new Map<string, string>();
   const { folders, headers, others } = splitOptions(options);
@@ -167,7 +200,7 @@ function compilationOf({ files, defines = {}, options = [], replace = [] }: Sour
   const texts = Object.fromEntries([...found].map(([path, text]) => [named(path), text]));
   const macros = Object.entries(defines).map(([name, value]) => `-D${name}=${value}`);
   const given = [...macros, ...others, ...includes];
-  const command = [...given, "-o", OUT, ...paths.map(named), SUPPORT];
+  const command = [...given, "-o", OUT, ...paths.map(named), ...runtime.command];
   const treeCommands = paths.map((path) => [
     ...PRINTS_TREE,
     ...given,
@@ -175,7 +208,7 @@ function compilationOf({ files, defines = {}, options = [], replace = [] }: Sour
     LIMITS_FOLDER,
     named(path),
   ]);
-  return { folder, texts: { ...texts, [SUPPORT]: SUPPORT_TEXT }, command, treeCommands };
+  return { folder, texts: { ...texts, ...runtime.texts }, command, treeCommands };
 }
 
 /** An option that names a header, or a folder of headers. */
@@ -212,7 +245,7 @@ function splitOptions(options: readonly string[]) {
 const isFile = (path: string): boolean => existsSync(path) && statSync(path).isFile();
 
 /** A model that was built into `dist` or `lib` finds its sources where they were written. */
-function sourceAt(file: string | URL): string {
+export function sourceAt(file: string | URL): string {
   const path = String(file).startsWith("file:") ? fileURLToPath(file) : resolve(String(file));
   const written = path.replace(/([\\/])(?:dist|lib)[\\/]/, "$1");
   return existsSync(path) || !existsSync(written) ? path : written;

@@ -17,6 +17,11 @@ export class FailedAssertion extends Error {
   override readonly name = "FailedAssertion";
 }
 
+/** The code ended in a function of the host, such as `exit`. The message says how, and is followed by the place. */
+export class Halt extends Error {
+  override readonly name = "Halt";
+}
+
 export interface TrapSite {
   readonly debug: DebugInfo | undefined;
   /** Where in the code section, as the compiler wrote it, an instruction of the running module is. */
@@ -37,6 +42,14 @@ const KINDS: readonly (readonly [RegExp, string])[] = [
 /** The functions with which clang names the reason of a check: `__clang_trap_msg$Undefined Behavior Sanitizer$Array index out of bounds`. */
 const REASON = /^__clang_trap_msg\$[^$]*\$/;
 
+/** Adds the line of each check of clang's. The table has none for it, so a trap would get the line of the code before. */
+export function withLinesOfChecks(debug: DebugInfo): DebugInfo {
+  const checks = debug.functions.flatMap(({ name, low, calledAt }) =>
+    REASON.test(name) && calledAt ? [{ address: low, ...calledAt, isInLibrary: false }] : [],
+  );
+  return { ...debug, lines: [...debug.lines, ...checks].sort((a, b) => a.address - b.address) };
+}
+
 /** The functions through which Rust panics. */
 const PANIC = /^panic_(?:nounwind_)?fmt$/;
 
@@ -45,6 +58,7 @@ export function trapOf(error: unknown, { debug, placeOf, rounds }: TrapSite): un
   const isTrap =
     error instanceof WebAssembly.RuntimeError ||
     error instanceof FailedAssertion ||
+    error instanceof Halt ||
     error instanceof RangeError;
   if (!isTrap) return error;
   const places = [...(error.stack ?? "").matchAll(/wasm-function\[\d+\]:0x([0-9a-f]+)/g)].map(([, place]) =>
@@ -58,12 +72,13 @@ export function trapOf(error: unknown, { debug, placeOf, rounds }: TrapSite): un
     debug?.lines.findLast(({ address, line }) => address <= place && line > 0);
   const panic = places.findIndex((place) => within(place).some(({ name }) => PANIC.test(name)));
   if (panic >= 0) {
+    const how = error instanceof Halt ? error.message : "a panic";
     // The first caller outside of Rust's library is to blame. The library may be inlined into all of them.
     const place = places.slice(panic + 1).find((place) => lineAt(place)?.isInLibrary === false);
     if (place === undefined)
-      return new Trap(`a panic in ${within(places.at(-1)!).at(-1)?.name ?? "the code"}`);
+      return new Trap(`${how} in ${within(places.at(-1)!).at(-1)?.name ?? "the code"}`);
     const { file, line } = lineAt(place)!;
-    return new Trap(`a panic in ${within(place)[0]?.name}, ${file}:${line}`);
+    return new Trap(`${how} in ${within(place)[0]?.name}, ${file}:${line}`);
   }
   const known = places.find((place) => within(place).some(({ name }) => name !== "__assert_fail"));
   const around = known === undefined ? [] : within(known);
@@ -76,6 +91,7 @@ export function trapOf(error: unknown, { debug, placeOf, rounds }: TrapSite): un
 
 function what(error: Error, rounds: number, reason: string | undefined): string {
   if (error instanceof FailedAssertion) return `a failed assertion, ${error.message},`;
+  if (error instanceof Halt) return error.message;
   const known = KINDS.find(([pattern]) => pattern.test(error.message))?.[1];
   if (known !== undefined) return known;
   if (rounds === 0) return "a loop without end";

@@ -12,6 +12,8 @@ export interface CodeRange {
   readonly name: string;
   readonly low: number;
   readonly high: number;
+  /** Where an inlined function was called. */
+  readonly calledAt?: { readonly file: string; readonly line: number };
 }
 
 export interface Variable {
@@ -59,9 +61,11 @@ export function debugInfoOf(module: Uint8Array): DebugInfo | undefined {
   });
   const ranges = contents(".debug_ranges");
   const { lines, files } = lineTableOf(contents(".debug_line"));
-  const types = new Types(entries, ({ unit, values }) => {
-    const file = files.get(entries.units[unit]!.values.get(AT.stmtList))?.[Number(values.get(AT.declFile))];
-    return file && `${file}:${values.get(AT.declLine)}`;
+  const fileOf = ({ unit, values }: Entry, attribute: number): string | undefined =>
+    files.get(entries.units[unit]!.values.get(AT.stmtList))?.[Number(values.get(attribute))];
+  const types = new Types(entries, (entry) => {
+    const file = fileOf(entry, AT.declFile);
+    return file && `${file}:${entry.values.get(AT.declLine)}`;
   });
   const all = entries.units.flatMap(withDescendants);
   const tagged = (...tags: number[]): Entry[] => all.filter(({ tag }) => tags.includes(tag));
@@ -77,10 +81,12 @@ export function debugInfoOf(module: Uint8Array): DebugInfo | undefined {
   });
   const functions = tagged(TAG.subprogram, TAG.inlinedSubroutine).flatMap((entry) => {
     const unitLow = Number(entries.units[entry.unit]!.values.get(AT.lowPc) ?? 0);
+    const [file, line] = [fileOf(entry, AT.callFile), Number(entry.values.get(AT.callLine))];
     return rangesOf(entry, ranges, unitLow).map(([low, high]) => ({
       name: nameOf(entries, entry),
       low,
       high,
+      ...(file && line > 0 && { calledAt: { file, line } }),
     }));
   });
   const structs = structsOf(tagged(TAG.structureType, TAG.typedef), types);
