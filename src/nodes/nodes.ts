@@ -11,4 +11,5 @@ export {
   type Prepared,
   type Stored,
 } from "./hosts/host.ts";
+export { type WebAssemblyOptions, webassembly } from "./hosts/wasm/webassembly.ts";
 export type { Budget, NodeOptions, NodeState, Request } from "./node-options.ts";

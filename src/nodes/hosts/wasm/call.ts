@@ -1,0 +1,45 @@
+/** What the host keeps while a handler runs. */
+
+import { Halt } from "../../../compiled/trap.ts";
+import type { Effect, Input, Json } from "../host.ts";
+import { Values } from "./values.ts";
+
+/** The part of a node's state that is outside its memory. */
+export interface Surroundings {
+  readonly node: number;
+  /** How far the harness has advanced the clock. */
+  readonly elapsedMilliseconds: number;
+}
+
+export class Call {
+  readonly values = new Values();
+  readonly effects: Effect[] = [];
+  readonly fields: { [name: string]: Json } = {};
+  readonly log: Json[] = [];
+  readonly node: number;
+  elapsedMilliseconds: number;
+  /** How many random bytes the code has drawn. */
+  drawn = 0;
+  /** How often the code has called the host. */
+  hostCalls = 0;
+  /** Absent while the node is observed. */
+  readonly input: Input | undefined;
+  readonly #memory: () => ArrayBuffer;
+
+  constructor(memory: () => ArrayBuffer, { node, elapsedMilliseconds }: Surroundings, input?: Input) {
+    this.#memory = memory;
+    this.node = node;
+    this.elapsedMilliseconds = elapsedMilliseconds;
+    this.input = input;
+  }
+
+  /** A view of the code's memory. */
+  bytesAt(address: number, size: number): Buffer {
+    const memory = this.#memory();
+    if ((address >>> 0) + (size >>> 0) > memory.byteLength) throw new Halt("an access outside of memory");
+    return Buffer.from(memory, address, size);
+  }
+}
+
+/** Functions that a module can import, by name. */
+export type Imports = { readonly [name: string]: (call: Call, ...values: number[]) => number | void };

@@ -1,0 +1,104 @@
+/** The functions that a harness imports from the module `muchado`. `harness/c/muchado.h` describes them. */
+
+import { Halt } from "../../../compiled/trap.ts";
+import { type Effect, HostError, type Input, type Json } from "../host.ts";
+import type { Call, Imports } from "./call.ts";
+import { bytesValue, hasBytes } from "./values.ts";
+
+const VALUES: Imports = {
+  bytes: (call, address, size) => call.values.add(bytesValue(call.bytesAt(address, size))),
+  text: (call, address, size) => call.values.add(call.bytesAt(address, size).toString()),
+  number({ values }, number) {
+    if (!Number.isFinite(number))
+      throw new HostError(`the harness makes the number ${number}, which JSON lacks`);
+    return values.add(number);
+  },
+  boolean: ({ values }, isTrue) => values.add(isTrue !== 0),
+  parse: ({ values }, text) => values.add(parse(values.text(text))),
+  list: ({ values }) => values.add([]),
+  push: ({ values }, list, item) => values.push(list, item),
+  item: ({ values }, list, index) => values.add(values.list(list)[index]),
+  as_number: ({ values }, value) => values.number(value),
+  read(call, value, address, room) {
+    const bytes = call.values.bytes(value);
+    const size = Math.min(room >>> 0, bytes.length);
+    bytes.copy(call.bytesAt(address, size), 0, 0, size);
+    return bytes.length;
+  },
+};
+
+const EFFECTS: Imports = {
+  send(call, to, handle, text) {
+    const message = call.values.get(handle);
+    if (text === 0 && hasBytes(message))
+      throw new HostError(
+        "the harness sends bytes without a text: give one that says what the message means",
+      );
+    cause(call, { kind: "send", to, message, ...(text !== 0 && { text: call.values.text(text) }) });
+  },
+  store: (call, key, value) =>
+    cause(call, { kind: "store", values: { [call.values.text(key)]: call.values.get(value) } }),
+  answer: (call, id, result) =>
+    cause(call, { kind: "answer", id, result: call.values.readable(result, "an answer") }),
+};
+
+const OBSERVATIONS: Imports = {
+  field(call, key, value) {
+    const name = call.values.text(key);
+    requireObserving(call, name);
+    call.fields[name] = call.values.readable(value, `the field ${name}`);
+  },
+  entry(call, term, value) {
+    requireObserving(call, "an entry");
+    call.log.push({ term, value: call.values.readable(value, "the value of an entry") });
+  },
+};
+
+export const HARNESS_IMPORTS: Imports = {
+  ...VALUES,
+  ...EFFECTS,
+  ...OBSERVATIONS,
+  load: (call, key) => lookUp(call, startOf(call, "loads a key").stored, key),
+  setting: (call, name) => lookUp(call, startOf(call, "reads a setting").settings, name),
+  advance_clock(call, milliseconds) {
+    if (!Number.isFinite(milliseconds) || milliseconds < 0)
+      throw new HostError(`the harness advances the clock by ${milliseconds} ms: it can only go forward`);
+    call.elapsedMilliseconds += milliseconds;
+  },
+  fail({ values }, text) {
+    throw new Halt(values.text(text));
+  },
+};
+
+/** A handler with more effects is taken to loop. */
+const MOST_EFFECTS = 10_000;
+
+function cause({ input, effects }: Call, effect: Effect): void {
+  if (input === undefined)
+    throw new HostError(`the harness calls ${effect.kind} while it only describes the node`);
+  if (effects.push(effect) > MOST_EFFECTS) throw new Halt("a loop without end");
+}
+
+function requireObserving({ input }: Call, what: string): void {
+  if (input !== undefined) throw new HostError(`the harness reports ${what} outside muchado_on_observe`);
+}
+
+function startOf({ input }: Call, doing: string): Input & { kind: "start" } {
+  if (input?.kind === "start") return input;
+  throw new HostError(
+    `the harness ${doing} outside muchado_on_start: do it there, and keep the value in memory`,
+  );
+}
+
+function lookUp({ values }: Call, table: { readonly [key: string]: Json }, handle: number): number {
+  const key = values.text(handle);
+  return Object.hasOwn(table, key) ? values.add(table[key]) : 0;
+}
+
+function parse(text: string): Json {
+  try {
+    return JSON.parse(text);
+  } catch {
+    throw new HostError(`the harness gives ${text} as JSON, which it is not`);
+  }
+}

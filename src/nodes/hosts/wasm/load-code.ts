@@ -1,0 +1,72 @@
+/** Gets the module of a harness: compiles its sources with the runtime in `harness/c`, or reads it. */
+
+import { readFileSync } from "node:fs";
+import {
+  CompileError,
+  codeDigest,
+  compileModule,
+  type Runtime,
+  type Sources,
+  sourceAt,
+  sourceFiles,
+} from "../../../compiled/compile.ts";
+import { HostError } from "../host.ts";
+
+/** C or C++ sources, or a `.wasm` file as its bytes, URL or path. */
+export type Code = Sources | Uint8Array | URL | string;
+
+export interface LoadedCode {
+  readonly module: Uint8Array;
+  readonly digest: string;
+  readonly files: readonly string[];
+}
+
+/** @throws HostError if the file cannot be read, the sources do not compile, or there is no compiler */
+export function loadCode(code: Code): LoadedCode {
+  if (code instanceof Uint8Array) return { module: code, digest: codeDigest(code), files: [] };
+  if (typeof code === "string" || "href" in code) return readModule(sourceAt(code));
+  const runtime = runtimeFor(code);
+  try {
+    const module = compileModule(code, runtime);
+    return { module, digest: codeDigest(code, runtime), files: sourceFiles(code) };
+  } catch (error) {
+    throw error instanceof CompileError ? new HostError(error.message) : error;
+  }
+}
+
+function readModule(path: string): LoadedCode {
+  try {
+    return { ...loadCode(readFileSync(path)), files: [path] };
+  } catch {
+    throw new HostError(`${path} cannot be read: build the module first`);
+  }
+}
+
+const FOLDER = "muchado-runtime";
+const UNITS = ["muchado", "muchado-allocator"];
+const OPTIONS = [
+  `-I${FOLDER}`,
+  // Otherwise the padding of a local struct carries old bytes of the stack into messages and the heap.
+  "-ftrivial-auto-var-init=zero",
+  "-Wl,--no-export-dynamic",
+];
+
+/** @param file without its folder */
+export const isRuntimeFile = (file: string): boolean => UNITS.includes(file.replace(/\.c(pp)?$/, ""));
+
+function runtimeFor({ files }: Sources): Runtime {
+  const isCpp = (file: string | URL): boolean => /\.(cc|cpp|cxx)$/.test(String(file));
+  // One command compiles all files, and an option such as -std=c++20 is an error for a C file.
+  const ending = files.every(isCpp) ? "cpp" : "c";
+  const read = (file: string): string =>
+    readFileSync(new URL(`../../../../../harness/c/${file}`, import.meta.url), "utf8");
+  const units = UNITS.map((name) => [`${FOLDER}/${name}.${ending}`, read(`${name}.c`)] as const);
+  return {
+    texts: Object.fromEntries([[`${FOLDER}/muchado.h`, read("muchado.h")], ...units]),
+    command: [
+      ...units.map(([file]) => file),
+      ...OPTIONS,
+      ...(files.some(isCpp) ? ["-lc++", "-lc++abi"] : []),
+    ],
+  };
+}

@@ -1,0 +1,159 @@
+/** Runs the functions of a module from any snapshot of its memory. */
+
+import { codeStart, type DebugInfo, debugInfoOf } from "../../../compiled/debug/debug-info.ts";
+import { PAGE } from "../../../compiled/memory/heap.ts";
+import { stackOf } from "../../../compiled/memory/stack.ts";
+import { trapOf, withLinesOfChecks } from "../../../compiled/trap.ts";
+import {
+  EVENT,
+  EXPORTED,
+  type InstrumentedCode,
+  installHook,
+  instrument,
+} from "../../../compiled/wasm/instrument.ts";
+import { type Outline, outlineOf } from "../../../compiled/wasm/outline.ts";
+import { isRuntimeFile } from "./load-code.ts";
+import { MemoryImage } from "./memory-image.ts";
+
+/** The state of a module between two calls. */
+export interface Snapshot {
+  readonly pages: number;
+  readonly globals: readonly (number | bigint)[];
+  readonly changes: Int32Array;
+}
+
+export type WasmFunction = (...values: number[]) => number | void;
+
+/** Finds the function that a module imports. */
+export type Linker = (module: string, name: string) => WasmFunction;
+
+interface Instance {
+  readonly exports: WebAssembly.Exports;
+  readonly memory: WebAssembly.Memory;
+  readonly globals: readonly WebAssembly.Global[];
+  readonly rounds: WebAssembly.Global;
+}
+
+/** Beyond 256 MB, `memory.grow` fails. */
+const MOST_PAGES = 4096;
+const MOST_INSTANCES = 8;
+/** The stack of a trap tells its line, and a panic of Rust is a dozen calls away from that. */
+const TRACED_FRAMES = 40;
+
+export class Sandbox {
+  /** The module before any of its code has run. */
+  readonly first: Snapshot;
+  readonly #original: Uint8Array;
+  readonly #outline: Outline;
+  readonly #instrumented: InstrumentedCode;
+  readonly #module: WebAssembly.Module;
+  readonly #imports: { [module: string]: { [name: string]: WasmFunction } } = {};
+  readonly #image: MemoryImage;
+  /** A memory cannot shrink, and an access behind its end must trap. So a snapshot needs an instance of its own size. */
+  #instances: Instance[] = [];
+  #current: Instance;
+  #debug: { readonly info: DebugInfo | undefined } | undefined;
+
+  /** @throws TypeError or WebAssembly.CompileError if the module cannot be run */
+  constructor(module: Uint8Array, link: Linker) {
+    this.#original = module;
+    this.#outline = outlineOf(module);
+    this.#instrumented = instrument(module, this.#outline, new Map());
+    this.#module = new WebAssembly.Module(this.#instrumented.module);
+    for (const { module: from, name } of WebAssembly.Module.imports(this.#module))
+      this.#imports[from] = { ...this.#imports[from], [name]: link(from, name) };
+    this.#current = this.#instantiate();
+    const { exports } = this.#current;
+    const debug = "__data_end" in exports ? undefined : this.#debugInfo();
+    this.#image = new MemoryImage(this.memory, stackOf({ exports, outline: this.#outline, debug }));
+    this.first = this.snapshot();
+  }
+
+  /** It is detached when the memory grows. */
+  get memory(): ArrayBuffer {
+    return this.#current.memory.buffer;
+  }
+
+  exports(name: string): boolean {
+    return typeof this.#current.exports[name] === "function";
+  }
+
+  imports(name: string): boolean {
+    return Object.values(this.#imports).some((functions) => name in functions);
+  }
+
+  snapshot(): Snapshot {
+    return {
+      pages: this.memory.byteLength / PAGE,
+      globals: this.#current.globals.map(({ value }) => value as number | bigint),
+      changes: this.#image.changesIn(this.memory),
+    };
+  }
+
+  /** @param rounds how often all loops together may go round from now on */
+  restore({ pages, globals, changes }: Snapshot, rounds: number): void {
+    const fitting = this.#instances.find(({ memory }) => memory.buffer.byteLength === pages * PAGE);
+    this.#current = fitting ?? this.#instantiate();
+    if (!fitting) this.#current.memory.grow(pages - this.memory.byteLength / PAGE);
+    this.#image.restore(this.memory, changes);
+    for (const [i, global] of this.#current.globals.entries()) global.value = globals[i];
+    this.#current.rounds.value = rounds;
+  }
+
+  /**
+   * Calls the exported function of that name, if there is one.
+   * @throws Trap if the code fails; the memory must then be restored
+   */
+  call(name: string, ...values: number[]): number | void {
+    const { exports, rounds } = this.#current;
+    const { stackTraceLimit } = Error;
+    Error.stackTraceLimit = TRACED_FRAMES;
+    try {
+      return (exports[name] as WasmFunction | undefined)?.(...values);
+    } catch (error) {
+      const placeOf = (place: number): number => this.#blamedPlace(place);
+      throw trapOf(error, { debug: this.#debugInfo(), placeOf, rounds: rounds.value as number });
+    } finally {
+      Error.stackTraceLimit = stackTraceLimit;
+    }
+  }
+
+  /** The place in the original code section; -1 within Muchado's runtime, so that its caller gets the blame. */
+  #blamedPlace(place: number): number {
+    const original = this.#instrumented.originalPlace(place) - codeStart(this.#original);
+    const line = this.#debugInfo()?.lines.findLast(({ address }) => address <= original);
+    return line && isRuntimeFile(line.file) ? -1 : original;
+  }
+
+  #debugInfo(): DebugInfo | undefined {
+    if (this.#debug === undefined) {
+      const info = debugInfoOf(this.#original);
+      this.#debug = { info: info && withLinesOfChecks(info) };
+    }
+    return this.#debug.info;
+  }
+
+  #instantiate(): Instance {
+    const { exports } = new WebAssembly.Instance(this.#module, this.#imports);
+    const { memory } = exports;
+    if (!(memory instanceof WebAssembly.Memory))
+      throw new TypeError("the module does not export its memory: export it under the name `memory`");
+    installHook(exports, (more, _, event) =>
+      event === EVENT.size ? memory.buffer.byteLength / PAGE : tryToGrow(memory, more >>> 0),
+    );
+    const global = (name: string) => exports[name] as WebAssembly.Global;
+    const globals = this.#outline.mutableGlobals.map(({ index }) => global(EXPORTED.global(index)));
+    const instance = { exports, memory, globals, rounds: global(EXPORTED.rounds) };
+    this.#instances = [instance, ...this.#instances].slice(0, MOST_INSTANCES);
+    return instance;
+  }
+}
+
+/** Does what the instruction `memory.grow` does: returns the pages before, or -1. */
+function tryToGrow(memory: WebAssembly.Memory, more: number): number {
+  try {
+    return memory.buffer.byteLength / PAGE + more > MOST_PAGES ? -1 : memory.grow(more);
+  } catch {
+    return -1;
+  }
+}

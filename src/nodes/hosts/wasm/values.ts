@@ -1,0 +1,70 @@
+/** The values that a harness makes and reads in one call. Its code holds only their numbers, so it needs no JSON library. */
+
+import { HostError, type Json } from "../host.ts";
+
+export class Values {
+  /** Null has the number 0. */
+  readonly #held: Json[] = [null];
+
+  add(value: Json | undefined): number {
+    return value === null || value === undefined ? 0 : this.#held.push(value) - 1;
+  }
+
+  get(handle: number): Json {
+    const value = this.#held[handle];
+    if (value === undefined)
+      throw new HostError(
+        "the harness uses a value that it did not get in this call: values end with their handler",
+      );
+    return value;
+  }
+
+  /** Lists are never changed in place, because they may be part of an input or of an effect. */
+  push(list: number, item: number): void {
+    this.#held[list] = [...this.list(list), this.get(item)];
+  }
+
+  list(handle: number): readonly Json[] {
+    const value = this.get(handle);
+    return Array.isArray(value) ? value : refuse(value, "a list");
+  }
+
+  text(handle: number): string {
+    const value = this.get(handle);
+    return typeof value === "string" ? value : refuse(value, "a text");
+  }
+
+  number(handle: number): number {
+    const value = this.get(handle) ?? 0;
+    return typeof value === "number" || typeof value === "boolean"
+      ? Number(value)
+      : refuse(value, "a number");
+  }
+
+  /** What `muchado_read` copies. */
+  bytes(handle: number): Buffer {
+    const value = this.get(handle) ?? "";
+    if (isBytes(value)) return Buffer.from(value.$bytes, "hex");
+    return Buffer.from(typeof value === "string" ? value : JSON.stringify(value));
+  }
+
+  /** A value that traces will show as `what`. */
+  readable(handle: number, what: string): Json {
+    const value = this.get(handle);
+    if (hasBytes(value)) throw new HostError(`the harness gives bytes as ${what}: give a text or a number`);
+    return value;
+  }
+}
+
+/** How bytes travel as JSON. */
+export const bytesValue = (bytes: Buffer): Json => ({ $bytes: bytes.toString("hex") });
+
+export const hasBytes = (value: Json): boolean =>
+  isBytes(value) || (Array.isArray(value) && value.some(hasBytes));
+
+const isBytes = (value: Json): value is { readonly $bytes: string } =>
+  typeof (value as { $bytes?: unknown } | null)?.$bytes === "string";
+
+function refuse(value: Json, wanted: string): never {
+  throw new HostError(`the harness uses ${isBytes(value) ? "bytes" : JSON.stringify(value)} as ${wanted}`);
+}

@@ -1,0 +1,129 @@
+/** A module as a node: a function from a state and an input to the next state and the effects. */
+
+import { createHash } from "node:crypto";
+import { Halt } from "../../../compiled/trap.ts";
+import { EXPORTED } from "../../../compiled/wasm/instrument.ts";
+import type { Observation } from "../../../refine/observation.ts";
+import { type Effect, HostError, type Input } from "../host.ts";
+import { Call, type Surroundings } from "./call.ts";
+import { HARNESS_IMPORTS } from "./harness-imports.ts";
+import { Sandbox, type Snapshot, type WasmFunction } from "./sandbox.ts";
+import { systemImport } from "./system-imports.ts";
+import type { Values } from "./values.ts";
+
+export interface WasmState extends Surroundings {
+  readonly snapshot: Snapshot;
+  /** SHA-256 of all the rest. */
+  readonly digest: string;
+}
+
+const FINGERPRINT = "muchado_on_fingerprint";
+/** A call into the host takes far longer than a round of a loop, so these calls have a limit of their own. */
+const ROUNDS_PER_HOST_CALL = 100;
+
+export class WasmNode {
+  readonly #sandbox: Sandbox;
+  readonly #rounds: number;
+  #call!: Call;
+
+  /**
+   * @param rounds how often the loops of one call may go round
+   * @throws HostError if the module cannot be run
+   */
+  constructor(module: Uint8Array, rounds: number) {
+    this.#rounds = rounds;
+    try {
+      this.#sandbox = new Sandbox(module, (from, name) => this.#link(from, name));
+    } catch (error) {
+      throw new HostError((error as Error).message);
+    }
+    this.#require("start");
+  }
+
+  get assumptions(): string[] {
+    const sandbox = this.#sandbox;
+    return [
+      sandbox.exports(FINGERPRINT) && "the harness's fingerprint shows the whole state of a node",
+      sandbox.imports("clock_time_get") && "a node's clock moves only when the harness advances it",
+      sandbox.imports("random_get") && "other random numbers than the host's lead to no other behaviour",
+    ].filter((assumption) => assumption !== false);
+  }
+
+  /**
+   * @param before absent for the input `start`
+   * @throws Trap if the node fails
+   */
+  step(before: WasmState | undefined, input: Input): { after: WasmState; effects: readonly Effect[] } {
+    const handler = this.#require(input.kind);
+    const from = input.kind === "start" ? this.#unstarted(input.node) : before;
+    if (from === undefined) throw new HostError("the first input of a node must be start");
+    const call = this.#begin(from, input);
+    if (input.kind === "start") for (const name of [EXPORTED.start, "_initialize"]) this.#sandbox.call(name);
+    this.#sandbox.call(handler, ...argumentsOf(input, call.values));
+    this.#sandbox.call("muchado_after_input");
+    const { node, elapsedMilliseconds, effects } = call;
+    const snapshot = this.#sandbox.snapshot();
+    const digest = createHash("sha256")
+      .update(`${[node, elapsedMilliseconds, snapshot.pages, ...snapshot.globals]};`)
+      .update(snapshot.changes)
+      .digest("base64");
+    return { after: { node, elapsedMilliseconds, snapshot, digest }, effects };
+  }
+
+  /** @throws Trap if the node fails */
+  observe(state: WasmState): Observation {
+    const { fields, log } = this.#begin(state);
+    this.#sandbox.call("muchado_on_observe");
+    return (log.length > 0 ? { ...fields, log } : fields) as Observation;
+  }
+
+  /** @throws Trap if the node fails */
+  dump(state: WasmState): string {
+    if (!this.#sandbox.exports(FINGERPRINT)) return state.digest;
+    const { values } = this.#begin(state);
+    return JSON.stringify([state.node, values.get(this.#sandbox.call(FINGERPRINT) as number)]);
+  }
+
+  #unstarted(node: number): Omit<WasmState, "digest"> {
+    return { node, elapsedMilliseconds: 0, snapshot: this.#sandbox.first };
+  }
+
+  #require(kind: Input["kind"]): string {
+    const handler = `muchado_on_${kind}`;
+    if (!this.#sandbox.exports(handler)) throw new HostError(`the harness does not define ${handler}`);
+    return handler;
+  }
+
+  #begin(state: Omit<WasmState, "digest">, input?: Input): Call {
+    this.#sandbox.restore(state.snapshot, this.#rounds);
+    this.#call = new Call(() => this.#sandbox.memory, state, input);
+    return this.#call;
+  }
+
+  /** A missing function is an error only when it is called: libraries have code for sockets and files that a harness avoids. */
+  #link(from: string, name: string): WasmFunction {
+    const isSystem = from === "wasi_snapshot_preview1";
+    const provided = isSystem ? systemImport(name) : from === "muchado" ? HARNESS_IMPORTS[name] : undefined;
+    const advice = isSystem
+      ? "a node has no files or sockets, and cannot sleep"
+      : "add the file that defines it, or define it in the harness";
+    return (...values) => {
+      if (provided === undefined) throw new HostError(`the code calls ${name}: ${advice}`);
+      if (++this.#call.hostCalls > this.#rounds / ROUNDS_PER_HOST_CALL) throw new Halt("a loop without end");
+      return provided(this.#call, ...values);
+    };
+  }
+}
+
+function argumentsOf(input: Input, values: Values): number[] {
+  switch (input.kind) {
+    case "start":
+      return [input.node, input.nodes];
+    case "message":
+      return [input.from, values.add(input.message)];
+    case "timer":
+      return [values.add(input.name)];
+    case "request":
+      return [input.id, values.add(input.request)];
+  }
+}

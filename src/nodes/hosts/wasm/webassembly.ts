@@ -1,0 +1,58 @@
+/** The host for C, C++, Rust and whatever else compiles to WebAssembly. A node's state is its memory without the stack. */
+
+import { Trap } from "../../../compiled/trap.ts";
+import { type Host, HostError, type Input, type Outcome, type Prepared } from "../host.ts";
+import { KnownStates } from "./known-states.ts";
+import { type Code, loadCode } from "./load-code.ts";
+import { WasmNode } from "./wasm-node.ts";
+
+export interface WebAssemblyOptions {
+  /** The harness with its library: C or C++ sources, which can include `muchado.h`, or a `.wasm` file. */
+  readonly code: Code;
+  /**
+   * When a call counts as endless; 5 unless given. Each second stands for 20 million rounds of loops, so the verdict does
+   * not depend on the speed of the machine.
+   */
+  readonly callSeconds?: number;
+}
+
+const ROUNDS_PER_SECOND = 20_000_000;
+/** The counter of rounds is an `i32`. */
+const MOST_ROUNDS = 2 ** 31 - 1;
+/** For the snapshots of one thread. */
+const CACHE_BYTES = 64 * 2 ** 20;
+
+/** @throws HostError if `callSeconds` is not positive */
+export function webassembly({ code, callSeconds = 5 }: WebAssemblyOptions): Host {
+  if (!(callSeconds > 0)) throw new HostError(`callSeconds is ${callSeconds}, and must be a positive number`);
+  const known = new KnownStates(CACHE_BYTES);
+  let loaded: { readonly node: WasmNode; readonly prepared: Prepared } | undefined;
+  const load = () => {
+    if (loaded !== undefined) return loaded;
+    const { module, digest, files } = loadCode(code);
+    const node = new WasmNode(module, Math.min(MOST_ROUNDS, Math.ceil(callSeconds * ROUNDS_PER_SECOND)));
+    loaded = { node, prepared: { digest, files, assumptions: node.assumptions } };
+    return loaded;
+  };
+  return {
+    prepare: () => load().prepared,
+    run(inputs) {
+      try {
+        return outcomeOf(load().node, known, inputs);
+      } catch (error) {
+        if (error instanceof Trap) return { failure: error.message.replaceAll(/\s*\n\s*/g, " ") };
+        throw error;
+      }
+    },
+  };
+}
+
+function outcomeOf(node: WasmNode, known: KnownStates, inputs: readonly Input[]): Outcome {
+  let place = known.begin();
+  for (const input of inputs.slice(0, -1))
+    place = known.after(place, input) ?? known.add(place, input, node.step(place.state, input).after);
+  const last = inputs.at(-1)!;
+  const { after, effects } = node.step(place.state, last);
+  known.add(place, last, after);
+  return { effects, observed: node.observe(after), dump: node.dump(after) };
+}
