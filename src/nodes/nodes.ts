@@ -12,4 +12,5 @@ export {
   type Stored,
 } from "./hosts/host.ts";
 export { type WebAssemblyOptions, webassembly } from "./hosts/wasm/webassembly.ts";
+export { nodeModel } from "./node-model.ts";
 export type { Budget, NodeOptions, NodeState, Request } from "./node-options.ts";
