@@ -1,6 +1,7 @@
 /** A process that compiles with the package `@yowasp/clang`: a {@link Compilation} comes in as JSON, a file is written. */
 
 import { readFileSync, writeFileSync } from "node:fs";
+import { posix } from "node:path";
 import { setFlagsFromString } from "node:v8";
 
 interface Task {
@@ -31,7 +32,15 @@ for (const [path, text] of Object.entries(texts)) {
     tree[folder] ??= {};
     tree = tree[folder] as Tree;
   }
-  tree[name] = text;
+  tree[name] = withoutParentFolders(path, text);
+}
+
+/** The package's file system has no `..`, so such an include gets the path from its root. */
+function withoutParentFolders(path: string, text: string): string {
+  return text.replaceAll(/^(\s*#\s*include\s*)"([^"]*\.\.\/[^"]+)"/gm, (whole, directive, name) => {
+    const included = posix.join(posix.dirname(path), name);
+    return included in texts ? `${directive}"/${included}"` : whole;
+  });
 }
 
 const messages: Uint8Array[] = [];
