@@ -1,7 +1,13 @@
 /** Harnesses of published libraries. Each needs its library and its toolchain. */
 
 import type { CatalogEntry } from "../src/index.ts";
+import { entry, mutantsOf } from "./catalog.ts";
+import multiPaxosWasm from "./libraries/multi-paxos-wasm/multi-paxos-wasm.ts";
+import { mutants as multiPaxosWasmMutants } from "./libraries/multi-paxos-wasm/mutants.ts";
 
-const entries: readonly CatalogEntry[] = [];
+const entries: readonly CatalogEntry[] = [
+  entry("protocol", multiPaxosWasm, "libraries/multi-paxos-wasm/multi-paxos-wasm", []),
+  ...mutantsOf(multiPaxosWasmMutants, "libraries/multi-paxos-wasm/mutants"),
+];
 
 export const libraries = entries.map((entry) => ({ ...entry, needsCompiler: true }));

@@ -74,7 +74,8 @@ export class WasmNode {
   observe(state: WasmState): Observation {
     const { fields, log } = this.#begin(state);
     this.#sandbox.call("muchado_on_observe");
-    return (log.length > 0 ? { ...fields, log } : fields) as Observation;
+    // An empty log differs from an unknown one. A harness that can report entries knows its log.
+    return (this.#sandbox.imports("entry") ? { log, ...fields } : fields) as Observation;
   }
 
   /** @throws Trap if the node fails */
