@@ -11,6 +11,8 @@ export {
   type Prepared,
   type Stored,
 } from "./hosts/host.ts";
+export { type GoProgramOptions, goProgram } from "./hosts/process/go-program.ts";
+export { type ProgramOptions, program } from "./hosts/process/program.ts";
 export { type WebAssemblyOptions, webassembly } from "./hosts/wasm/webassembly.ts";
 export { nodeModel } from "./node-model.ts";
 export type { Budget, NodeOptions, NodeState, Request } from "./node-options.ts";
