@@ -1,13 +1,19 @@
 /** The values that a harness makes and reads in one call. Its code holds only their numbers, so it needs no JSON library. */
 
+import { Halt } from "../../../compiled/trap.ts";
 import { HostError, type Json } from "../host.ts";
+
+/** Characters and copied list items in one call. An endless loop would fill the host's memory before it ran out of rounds. */
+const MOST_SIZE = 2 ** 26;
 
 export class Values {
   /** Null has the number 0. */
   readonly #held: Json[] = [null];
+  #size = 0;
 
-  add(value: Json | undefined): number {
-    return value === null || value === undefined ? 0 : this.#held.push(value) - 1;
+  add(value: Json = null): number {
+    this.#count(isBytes(value) ? value.$bytes.length : typeof value === "string" ? value.length : 1);
+    return value === null ? 0 : this.#held.push(value) - 1;
   }
 
   get(handle: number): Json {
@@ -21,7 +27,9 @@ export class Values {
 
   /** Lists are never changed in place, because they may be part of an input or of an effect. */
   push(list: number, item: number): void {
-    this.#held[list] = [...this.list(list), this.get(item)];
+    const items = [...this.list(list), this.get(item)];
+    this.#count(items.length);
+    this.#held[list] = items;
   }
 
   list(handle: number): readonly Json[] {
@@ -53,6 +61,11 @@ export class Values {
     const value = this.get(handle);
     if (hasBytes(value)) throw new HostError(`the harness gives bytes as ${what}: give a text or a number`);
     return value;
+  }
+
+  #count(size: number): void {
+    this.#size += size;
+    if (this.#size > MOST_SIZE) throw new Halt("values without end");
   }
 }
 

@@ -115,7 +115,7 @@ test.for([
   expect(outcomeOf(name).failure).toMatch(new RegExp(`^${what}.* in muchado_on_timer, corners.c:${line}$`));
 });
 
-test.for(["recurse", "flood"])("a node that fails by %s leaves nothing behind", (name) => {
+test.for(["recurse", "flood", "hoard"])("a node that fails by %s leaves nothing behind", (name) => {
   const { dump } = outcomeOf("churn");
   expect(outcomeOf(name).failure).toMatch(/corners\.c:\d+$/);
   expect(outcomeOf("churn").dump).toBe(dump);
@@ -138,7 +138,7 @@ test.for([
 
 describe("preparing", () => {
   test("names the sources, and what the verdict rests on", () => {
-    expect(corners.prepare!().files.map((file) => basename(file))).toEqual(["corners.c"]);
+    expect(corners.prepare!().files.map((file) => basename(file))).toEqual(["corners.c", "padded.h"]);
     expect(corners.prepare!().assumptions).toEqual([
       expect.stringMatching(/clock/),
       expect.stringMatching(/random/),
