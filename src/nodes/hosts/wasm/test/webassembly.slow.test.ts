@@ -29,7 +29,7 @@ describe.skipIf(!existsSync(rustLibrary.stdout?.trim() ?? ""))("with Rust's targ
   });
 });
 
-const corners = webassembly({ code: { files: [fixture("corners.c")] }, callSeconds: 0.5 });
+const corners = webassembly({ code: { files: [fixture("corners/corners.c")] }, callSeconds: 0.5 });
 const START = { kind: "start", node: 0, nodes: 3, stored: {}, settings: {} } as const;
 const timer = (name: string): Input => ({ kind: "timer", name });
 const outcomeOf = (...timers: string[]) =>
@@ -110,7 +110,7 @@ test.for([
   ["exit", "an exit with status 3"],
   ["poll", "a loop without end"],
 ] as const)("the failure of %s names its line", ([name, what]) => {
-  const lines = readFileSync(fixture("corners.c"), "utf8").split("\n");
+  const lines = readFileSync(fixture("corners/corners.c"), "utf8").split("\n");
   const line = lines.findIndex((text) => text.includes(`ON("${name}")`)) + 1;
   expect(outcomeOf(name).failure).toMatch(new RegExp(`^${what}.* in muchado_on_timer, corners.c:${line}$`));
 });
