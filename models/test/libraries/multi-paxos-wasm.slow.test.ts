@@ -23,8 +23,9 @@ const catches: { readonly [defect: string]: string } = {
   "commits-inherited": "commits-own-entry, 9 steps: a leader commits adopted entries without one of its own",
 };
 
+// This search keeps the ignored messages, so it has more states than that of the command.
 test("Multi-Paxos in C holds as a black box, and not vacuously", () => {
-  expect(outcome(check(multiPaxosWasm))).toEqual([13_021, 94_097, 17]);
+  expect(outcome(check(multiPaxosWasm))).toEqual([246_551, 1_414_682, 21]);
 });
 
 // Each mutant is compiled for each of its bounds.
