@@ -28,8 +28,8 @@ test("Multi-Paxos in C holds as a black box, and not vacuously", () => {
   expect(outcome(check(multiPaxosWasm))).toEqual([246_551, 1_414_682, 21]);
 });
 
-// Each mutant is compiled for each of its bounds.
-describe.each(sliceOf(mutants, 7))("$model.name", ({ model, at, survivesAt = [] }) => {
+// A mutant is compiled for each of its bounds, so a short run tries only one.
+describe.each(sliceOf(mutants, mutants.length))("$model.name", ({ model, at, survivesAt = [] }) => {
   test("is caught", () => {
     expect(outcome(check(model, at))).toBe(catches[model.name.replace("multi-paxos-wasm/", "")]);
   });
