@@ -5,11 +5,15 @@ import { entry, mutantsOf } from "./catalog.ts";
 import etcdRaft from "./libraries/etcd-raft.ts";
 import { mutants as etcdRaftMutants } from "./libraries/etcd-raft-mutants.ts";
 import liferaft from "./libraries/liferaft.ts";
+import multiPaxosWasm from "./libraries/multi-paxos-wasm/multi-paxos-wasm.ts";
+import { mutants as multiPaxosWasmMutants } from "./libraries/multi-paxos-wasm/mutants.ts";
 
 const entries: readonly CatalogEntry[] = [
   entry("protocol", liferaft, "libraries/liferaft", []),
   entry("protocol", etcdRaft, "libraries/etcd-raft", []),
   ...mutantsOf(etcdRaftMutants, "libraries/etcd-raft-mutants"),
+  entry("protocol", multiPaxosWasm, "libraries/multi-paxos-wasm/multi-paxos-wasm", []),
+  ...mutantsOf(multiPaxosWasmMutants, "libraries/multi-paxos-wasm/mutants"),
 ];
 
 export const libraries = entries.map((entry) => ({ ...entry, needsCompiler: true }));

@@ -74,7 +74,10 @@ function nodeSystem(options: NodeOptions, host: Host, bounds: Bounds, budgets: B
     objects: drawObserved,
     // Bodies depend on the state alone if the harness does. `verify` tests that.
     isPure: true,
-    account: () => ({ vacuous: [], remarks: assumptions.map((assumption) => `assumed: ${assumption}`) }),
+    account: () => ({
+      vacuous: [],
+      remarks: [...nodes.failureRemarks(), ...assumptions.map((assumption) => `assumed: ${assumption}`)],
+    }),
   })) as System<Draft>;
   if (prepared !== undefined) noteForeignCode(fields.nodes, prepared.digest);
   for (const file of prepared?.files ?? []) foreignFiles.add(file);

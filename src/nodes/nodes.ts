@@ -15,6 +15,7 @@ export { defineNode, type Env, type Harness, type Observed } from "./hosts/javas
 export { type JavaScriptOptions, javascript } from "./hosts/javascript/javascript.ts";
 export { type GoProgramOptions, goProgram } from "./hosts/process/go-program.ts";
 export { type ProgramOptions, program } from "./hosts/process/program.ts";
+export { type WebAssemblyOptions, webassembly } from "./hosts/wasm/webassembly.ts";
 export { nodeModel } from "./node-model.ts";
 export type { Budget, NodeOptions, NodeState } from "./node-options.ts";
 export type { Request } from "./steps/requests.ts";

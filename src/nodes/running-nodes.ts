@@ -73,6 +73,18 @@ export class RunningNodes implements BlackBox {
     return true;
   }
 
+  /** A node that fails takes no further steps, which a run that does not check `no-trap` must still say. */
+  failureRemarks(): string[] {
+    const failures = Array.from(
+      this.calls.all(),
+      ({ next }) => this.#nodes.locals.decode(next)._host.failure,
+    );
+    const [first] = failures.filter((failure) => failure !== undefined).sort();
+    return first === undefined
+      ? []
+      : [`some runs end early for a node, because it fails (see no-trap): ${first}`];
+  }
+
   #successorsOf(local: number): number[] {
     const { calls } = this;
     const known = [...(calls.known.get(local)?.values() ?? [])];

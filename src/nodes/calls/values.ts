@@ -66,12 +66,14 @@ function printLocal({ _host, leads, log, ...fields }: Local): string {
   if (_host.failure !== undefined) return "failed";
   if (_host.identity === undefined) return "down";
   const { term, ...others } = fields as { readonly [name: string]: Json };
-  return [
-    ...(term === undefined ? [] : [`term ${term}`]),
-    ...(leads ? ["leads"] : []),
-    ...(log === undefined ? [] : [`log ${showLog(log)}`]),
-    ...Object.entries(others).map(([name, value]) => `${name} ${printJson(value)}`),
-  ].join("; ");
+  return (
+    [
+      ...(term === undefined ? [] : [`term ${term}`]),
+      ...(leads ? ["leads"] : []),
+      ...(log === undefined ? [] : [`log ${showLog(log)}`]),
+      ...Object.entries(others).map(([name, value]) => `${name} ${printJson(value)}`),
+    ].join("; ") || "up"
+  );
 }
 
 /** `n1→n2 vote{term: 1}` */

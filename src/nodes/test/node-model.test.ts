@@ -52,6 +52,11 @@ describe("a small Raft as a black box", () => {
     expect(replayed).toMatchObject({ outcome: "fails", step: steps, difference: null });
   });
 
+  test("says that a node fails, even if that is not checked", async () => {
+    const { remarks } = await check(smallRaft("throws", { faults: {} }), { properties: ["one-leader"] });
+    expect(remarks).toEqual([expect.stringMatching(/it fails .*: a candidate got entries$/)]);
+  });
+
   test("has a trace with arrows, and with inputs that give the same effects again", async () => {
     const model = smallRaft("sends-first", { symmetric: true });
     const document = documentOf(model, await check(model, { properties: ["committed-on-quorum"] }));
