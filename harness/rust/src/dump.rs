@@ -1,0 +1,156 @@
+//! The state of a node as text. `Debug` is the only view that Rust gives of the private fields of a foreign type.
+
+use std::fmt::{self, Debug, Display};
+use std::str::Chars;
+
+/// Makes a [`Dump`] of the `Debug` texts of its arguments, which may be dumps themselves.
+///
+/// ```
+/// use muchado_node::dump;
+/// let (term, votes) = (2, std::collections::HashSet::from([3, 1]));
+/// assert_eq!(dump![term, dump![votes].sorted()].to_string(), "[2, [{1, 3}]]");
+/// ```
+#[macro_export]
+macro_rules! dump {
+    ($($part:expr),* $(,)?) => { $crate::Dump::of(&[$(&$part),*]) };
+}
+
+/// The `Debug` texts of some values. Its methods expect texts such as `#[derive(Debug)]` writes.
+pub struct Dump(String);
+
+impl Dump {
+    /// What [`dump!`] calls.
+    pub fn of(parts: &[&dyn Debug]) -> Self {
+        Self(format!("{parts:?}"))
+    }
+
+    /// Sorts all maps and sets, at any depth. That is sound only if their order changes no effect.
+    pub fn sorted(self) -> Self {
+        self.edit(&|group| {
+            if group.open == '{' && !group.is_named {
+                group.items.sort();
+            }
+        })
+    }
+
+    /// Leaves out the field `name` of all structs, at any depth: a random timeout, say, or statistics.
+    pub fn without(self, name: &str) -> Self {
+        let prefix = format!("{name}: ");
+        self.edit(&|group| {
+            if group.open == '{' && group.is_named {
+                group.items.retain(|item| !item.starts_with(&prefix));
+            }
+        })
+    }
+
+    /// Lets `change` edit each pair of brackets, the inner ones first.
+    fn edit(self, change: &dyn Fn(&mut Group)) -> Self {
+        let (mut text, mut edited) = (self.0.chars(), String::new());
+        // A `Debug` that is written by hand can close more brackets than it opens.
+        while !text.as_str().is_empty() {
+            let (items, close) = read_items(&mut text, change);
+            edited.push_str(&items.join(", "));
+            edited.extend(close);
+        }
+        Self(edited)
+    }
+}
+
+impl Display for Dump {
+    fn fmt(&self, formatter: &mut fmt::Formatter) -> fmt::Result {
+        formatter.write_str(&self.0)
+    }
+}
+
+impl Debug for Dump {
+    fn fmt(&self, formatter: &mut fmt::Formatter) -> fmt::Result {
+        formatter.write_str(&self.0)
+    }
+}
+
+/// What stands between a pair of brackets, split at its commas.
+struct Group {
+    open: char,
+    /// Whether a name comes before it, which tells a struct from a map.
+    is_named: bool,
+    items: Vec<String>,
+}
+
+/// Reads up to the next closing bracket without a partner, and gives the edited items and that bracket.
+fn read_items(text: &mut Chars, change: &dyn Fn(&mut Group)) -> (Vec<String>, Option<char>) {
+    let (mut items, mut item) = (Vec::new(), String::new());
+    loop {
+        match text.next() {
+            Some(',') => items.push(std::mem::take(&mut item).trim().to_owned()),
+            Some(quote @ ('"' | '\'')) => copy_quoted(quote, text, &mut item),
+            Some(open @ ('(' | '[' | '{')) => {
+                let is_named =
+                    item.trim_end().ends_with(|last: char| last.is_alphanumeric() || "_>".contains(last));
+                let (items, close) = read_items(text, change);
+                let mut group = Group { open, is_named, items };
+                change(&mut group);
+                item.push(open);
+                item.push_str(&group.items.join(", "));
+                item.extend(close);
+            }
+            close @ (None | Some(')' | ']' | '}')) => {
+                items.push(item.trim().to_owned());
+                return (items, close);
+            }
+            Some(other) => item.push(other),
+        }
+    }
+}
+
+fn copy_quoted(quote: char, text: &mut Chars, item: &mut String) {
+    item.push(quote);
+    while let Some(next) = text.next() {
+        item.push(next);
+        match next {
+            '\\' => item.extend(text.next()),
+            _ if next == quote => return,
+            _ => {}
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::collections::{HashMap, HashSet};
+
+    #[derive(Debug)]
+    #[allow(dead_code)]
+    struct Peer {
+        name: &'static str,
+        timeout: (u8, u8),
+        acks: HashMap<char, HashSet<u8>>,
+        queue: Vec<u8>,
+    }
+
+    fn peer(name: &'static str) -> Peer {
+        let acks = HashMap::from([('}', HashSet::from([3, 1, 2])), ('\'', HashSet::new())]);
+        Peer { name, timeout: (1, 2), acks, queue: vec![2, 1] }
+    }
+
+    #[test]
+    fn sorts_maps_and_sets_but_no_lists_fields_or_strings() {
+        assert_eq!(
+            dump![peer("{b, \"a}")].sorted().to_string(),
+            r#"[Peer {name: "{b, \"a}", timeout: (1, 2), acks: {'\'': {}, '}': {1, 2, 3}}, queue: [2, 1]}]"#
+        );
+    }
+
+    #[test]
+    fn leaves_out_fields_but_no_text_of_strings() {
+        assert_eq!(
+            dump![[peer("timeout: 1")]].without("timeout").without("acks").to_string(),
+            r#"[[Peer {name: "timeout: 1", queue: [2, 1]}]]"#
+        );
+    }
+
+    #[test]
+    fn loses_nothing_after_a_bracket_without_a_partner() {
+        let text = |last: u8| dump![format_args!("(0, 1]]"), last].sorted().to_string();
+        assert_ne!(text(1), text(2));
+    }
+}

@@ -1,0 +1,14 @@
+//! The common part of a Rust harness for Muchado. Implement [`Node`], and call [`serve`] from `main`.
+
+mod dump;
+mod node;
+mod panics;
+mod replay;
+mod serve;
+mod world;
+
+pub use dump::Dump;
+pub use node::{Input, Node, Start};
+pub use serde_json::{self, json, Value};
+pub use serve::serve;
+pub use world::World;

@@ -1,0 +1,73 @@
+//! What a harness implements, and the inputs that it gets.
+
+use serde::{de::DeserializeOwned, Deserialize};
+use serde_json::{Map, Value};
+
+use crate::{Dump, World};
+
+/// One node of the system. The same inputs must always cause the same effects in the same order, so a node uses
+/// no clock, no random numbers, no threads and no global state. A panic is a violation.
+pub trait Node: Sized {
+    /// What [`World::send`] is given at one node, and what arrives at another.
+    type Message: DeserializeOwned;
+
+    /// Makes a node, at first and after each crash.
+    fn start(start: Start, world: &mut World) -> Self;
+
+    /// Takes one input, and does all the work that follows from it.
+    fn step(&mut self, input: Input<Self::Message>, world: &mut World);
+
+    /// An object with any of `term`, `leads`, `log`, `compacted`, `committed` and `applied`.
+    fn observe(&self) -> Value;
+
+    /// The whole state: nodes with equal dumps must behave alike from then on. Without a dump, a node is known by
+    /// its inputs so far, which is exact but makes many more states.
+    fn dump(&self) -> Option<Dump> {
+        None
+    }
+}
+
+/// What a node knows when it starts.
+#[derive(Debug, Deserialize)]
+pub struct Start {
+    /// Its number, from 0.
+    pub node: u64,
+    /// How many nodes there are.
+    pub nodes: u64,
+    /// The model's `settings`.
+    pub settings: Map<String, Value>,
+    stored: Map<String, Value>,
+}
+
+impl Start {
+    /// What the node has stored under `key`, if anything.
+    ///
+    /// # Panics
+    /// If the value is not a `T`.
+    #[track_caller]
+    pub fn stored<T: DeserializeOwned>(&self, key: &str) -> Option<T> {
+        match T::deserialize(self.stored.get(key)?) {
+            Ok(value) => Some(value),
+            Err(error) => panic!("the stored {key} has another type: {error}"),
+        }
+    }
+}
+
+/// What happens to a node that runs.
+#[derive(Debug, Deserialize)]
+#[serde(tag = "kind", rename_all = "lowercase")]
+pub enum Input<Message> {
+    Message {
+        from: u64,
+        message: Message,
+    },
+    /// One of the model's `timers` fires.
+    Timer {
+        name: String,
+    },
+    /// A client waits for [`World::answer`] with this `id`.
+    Request {
+        id: u64,
+        request: Value,
+    },
+}

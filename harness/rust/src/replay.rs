@@ -1,0 +1,56 @@
+//! Brings a node into the state after a list of inputs.
+
+use serde::de::DeserializeOwned;
+use serde_json::{json, value::RawValue, Value};
+
+use crate::{Node, World};
+
+/// Keeps the node of the previous call, because the next call often only adds inputs.
+pub(crate) struct Replay<N> {
+    node: Option<N>,
+    /// The inputs that `node` has had, as JSON.
+    history: Vec<Box<RawValue>>,
+}
+
+impl<N: Node> Replay<N> {
+    pub fn new() -> Self {
+        Self { node: None, history: Vec::new() }
+    }
+
+    /// The outcome of the last input, or what is wrong with the inputs.
+    pub fn run(&mut self, inputs: &[&RawValue]) -> Result<Value, String> {
+        if !self.is_extended_by(inputs) {
+            (self.node, self.history) = (None, Vec::new());
+        }
+        // Until the call has succeeded, no node is kept: a panic may leave it half changed.
+        let mut node = self.node.take();
+        let mut effects = Vec::new();
+        for (index, &input) in inputs.iter().enumerate().skip(self.history.len()) {
+            let mut world = World::new(index + 1 == inputs.len());
+            match &mut node {
+                None => node = Some(N::start(parse(input)?, &mut world)),
+                Some(node) => node.step(parse(input)?, &mut world),
+            }
+            effects = world.into_effects();
+            self.history.push(input.to_owned());
+        }
+        let node = node.ok_or("a call needs at least the input `start`")?;
+        let mut outcome = json!({ "effects": effects, "observed": node.observe() });
+        if let Some(dump) = node.dump() {
+            outcome["dump"] = dump.to_string().into();
+        }
+        self.node = Some(node);
+        Ok(outcome)
+    }
+
+    fn is_extended_by(&self, inputs: &[&RawValue]) -> bool {
+        self.node.is_some()
+            && self.history.len() < inputs.len()
+            && self.history.iter().zip(inputs).all(|(had, input)| had.get() == input.get())
+    }
+}
+
+fn parse<T: DeserializeOwned>(input: &RawValue) -> Result<T, String> {
+    serde_json::from_str(input.get())
+        .map_err(|error| format!("the node cannot read the input {input}: {error}"))
+}
