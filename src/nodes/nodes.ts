@@ -12,4 +12,5 @@ export {
   type Stored,
 } from "./hosts/host.ts";
 export { type ProgramOptions, program } from "./hosts/process/program.ts";
+export { type RustProgramOptions, rustProgram } from "./hosts/rust-program.ts";
 export type { Budget, NodeOptions, NodeState, Request } from "./node-options.ts";
