@@ -1,9 +1,15 @@
 /** Harnesses of published libraries. Each needs its library and its toolchain. */
 
 import type { CatalogEntry } from "../src/index.ts";
-import { entry } from "./catalog.ts";
+import { entry, mutantsOf } from "./catalog.ts";
+import etcdRaft from "./libraries/etcd-raft.ts";
+import { mutants as etcdRaftMutants } from "./libraries/etcd-raft-mutants.ts";
 import raftRs from "./libraries/raft-rs.ts";
 
-const entries: readonly CatalogEntry[] = [entry("protocol", raftRs, "libraries/raft-rs", [])];
+const entries: readonly CatalogEntry[] = [
+  entry("protocol", etcdRaft, "libraries/etcd-raft", []),
+  ...mutantsOf(etcdRaftMutants, "libraries/etcd-raft-mutants"),
+  entry("protocol", raftRs, "libraries/raft-rs", []),
+];
 
 export const libraries = entries.map((entry) => ({ ...entry, needsCompiler: true }));

@@ -11,6 +11,7 @@ export {
   type Prepared,
   type Stored,
 } from "./hosts/host.ts";
+export { type GoProgramOptions, goProgram } from "./hosts/process/go-program.ts";
 export { type ProgramOptions, program } from "./hosts/process/program.ts";
 export { type RustProgramOptions, rustProgram } from "./hosts/rust-program.ts";
 export { nodeModel } from "./node-model.ts";
