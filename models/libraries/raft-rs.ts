@@ -1,19 +1,18 @@
 import { nodeModel, rustProgram } from "../../src/nodes/nodes.ts";
 
+const budget = (searched: number, simulated: number) => ({ default: searched, simulated });
+
+/** The crate `raft`, unmodified, behind the harness in `raft-rs/src/main.rs`. */
 export default nodeModel({
   name: "raft-rs",
-  about: "the crate raft 0.7.0, unmodified, replicating a register",
+  about: "a register on the crate raft 0.7.0; needs Rust",
+  theorem: "raft-rs refines the ADO, and a register on it is linearizable",
   host: rustProgram({ folder: new URL("raft-rs", import.meta.url) }),
-  nodes: { default: 3, simulated: 5 },
-  timers: {
-    election: { default: 2, simulated: 4 },
-    heartbeat: { default: 0, simulated: 4 },
-    snapshot: { default: 0, simulated: 4 },
-  },
-  request: { default: 1, simulated: 3 },
+  nodes: budget(3, 5),
+  timers: { election: budget(2, 4), heartbeat: budget(0, 4), snapshot: budget(0, 4) },
+  request: budget(1, 3),
   requests: (id) => [["swap", 10 * id]],
-  // `swap` writes its argument, and returns the previous value.
-  object: { initial: null, apply: (old, _swap, [value]) => [value, old], key: String },
+  object: { initial: null, apply: (held, _swap, [value]) => [value, held], key: String },
   faults: { crash: 1 },
   symmetric: true,
 });

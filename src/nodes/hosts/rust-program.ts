@@ -2,11 +2,10 @@
 
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join, resolve, sep } from "node:path";
-import { getEnvironmentData, isMainThread, setEnvironmentData } from "node:worker_threads";
 import { cacheFolder } from "../../compiled/compile.ts";
 import { type Host, HostError } from "./host.ts";
 import { type Built, ProgramHost } from "./process/program-host.ts";
-import { digestOf, filesAt, folderAt, runTool } from "./process/toolchain.ts";
+import { digestOf, filesAt, folderAt, oncePerRun, runTool } from "./process/toolchain.ts";
 
 export interface RustProgramOptions {
   /** The folder with the harness's `Cargo.toml`. */
@@ -17,21 +16,16 @@ export interface RustProgramOptions {
   readonly features?: readonly string[];
   /** How long a call may take before it counts as endless; 5 unless given. */
   readonly callSeconds?: number;
-  /** What "holds" rests on, each as a clause; by default, that the dump shows the whole state of a node. */
+  /** What "holds" rests on besides the dump, each as a clause. */
   readonly assumptions?: readonly string[];
 }
 
 /** The host for a Rust harness. Cargo builds it into Muchado's cache, with debug assertions and overflow checks. */
 export function rustProgram(options: RustProgramOptions): Host {
-  return new ProgramHost(() => {
-    // Worker threads must not build again while others run the program.
-    const key = `muchado:rust:${JSON.stringify(options)}`;
-    if (isMainThread || getEnvironmentData(key) === undefined) setEnvironmentData(key, build(options));
-    return getEnvironmentData(key) as Built;
-  }, options.callSeconds);
+  return new ProgramHost(() => oncePerRun(["rust", options], () => build(options)), options.callSeconds);
 }
 
-const ASSUMPTIONS = ["the harness's dump shows the whole state of a node"];
+const ASSUMPTION = "the harness's dump shows the whole state of a node";
 
 /** Cargo's `dev` profile, with the least optimisation that makes calls fast, and with panics that can be caught. */
 const SETTINGS = {
@@ -51,7 +45,7 @@ interface Artifact {
   readonly executable: string | null;
 }
 
-function build({ bin, features = [], assumptions = ASSUMPTIONS, ...options }: RustProgramOptions): Built {
+function build({ bin, features = [], assumptions = [], ...options }: RustProgramOptions): Built {
   const folder = folderAt(options.folder);
   if (!existsSync(join(folder, "Cargo.toml"))) throw new HostError(`${folder} has no Cargo.toml`);
   // In a shared target directory, Cargo can take the build of another folder for that of this one.
@@ -79,7 +73,8 @@ function build({ bin, features = [], assumptions = ASSUMPTIONS, ...options }: Ru
   const manifests = artifacts.filter(isLocal).map((artifact) => artifact.manifest_path);
   const sources = sourcesOf(executable, folder).filter((file) => !file.startsWith(target + sep));
   const files = [...new Set([workspace, lock, ...manifests, ...sources])].sort();
-  return { command: [executable], folder, digest: digestOf(folder, files, choice), files, assumptions };
+  const digest = digestOf(folder, files, choice);
+  return { command: [executable], folder, digest, files, assumptions: [ASSUMPTION, ...assumptions] };
 }
 
 function artifactsIn(output: string): Artifact[] {

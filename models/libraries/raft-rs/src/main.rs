@@ -6,7 +6,7 @@ use raft::{prelude::*, storage::MemStorage, StateRole::Leader};
 
 struct Server {
     raw: RawNode<MemStorage>,
-    value: Value,
+    last: (u64, Value), // The register: the id and value of the last swap.
 }
 
 impl Node for Server {
@@ -14,7 +14,7 @@ impl Node for Server {
 
     fn start(start: Start, world: &mut World) -> Self {
         let disk = MemStorage::new_with_conf_state((1..=start.nodes, []));
-        let (applied, term, value) = start.stored("snapshot").unwrap_or_default();
+        let (applied, term, last) = start.stored("snapshot").unwrap_or_default();
         let mut snapshot = disk.snapshot(applied, 0).unwrap();
         snapshot.mut_metadata().term = term;
         _ = disk.wl().apply_snapshot(snapshot); // It refuses an empty one.
@@ -26,7 +26,7 @@ impl Node for Server {
         disk.wl().set_hardstate(HardState { term, vote, commit: applied.max(commit), ..HardState::new() });
         let config = Config { applied, max_size_per_msg: 1 << 20, ..Config::new(start.node + 1) };
         let raw = RawNode::new(&config, disk, &slog::Logger::root(slog::Discard, slog::o!())).unwrap();
-        let mut server = Server { raw, value };
+        let mut server = Server { raw, last };
         server.drain(world);
         server
     }
@@ -58,7 +58,7 @@ impl Node for Server {
         let progress = (raft.state == Leader).then(|| Vec::from_iter(raft.prs().iter()));
         let peers = dump![raft.prs().conf(), progress].without("committed_index");
         let disk = dump![log.store.initial_state(), log.first_index(), log.term(log.first_index() - 1)];
-        Some(dump![role, peers, disk, log.all_entries(), log.persisted, log.applied, self.value])
+        Some(dump![role, peers, disk, log.all_entries(), log.persisted, log.applied, self.last])
     }
 }
 
@@ -69,7 +69,7 @@ impl Server {
             let mut ready = self.raw.ready();
             self.send(ready.take_messages(), world);
             if !ready.snapshot().is_empty() {
-                self.value = from_slice(&ready.snapshot().data).unwrap();
+                self.last = from_slice(&ready.snapshot().data).unwrap();
                 self.compact(ready.snapshot().clone(), world);
             }
             self.apply(ready.take_committed_entries(), world);
@@ -90,26 +90,28 @@ impl Server {
     fn send(&self, messages: Vec<Message>, world: &mut World) {
         for mut message in messages {
             if let Some(snapshot) = message.snapshot.as_mut() {
-                snapshot.data = self.value.to_string().into(); // `MemStorage` leaves that to us.
+                snapshot.data = json!(self.last).to_string().into(); // `MemStorage` leaves that to us.
             }
             let text = format!("{:?}", Message { from: 0, to: 0, ..message.clone() });
             world.send_as(message.to - 1, message.write_to_bytes().unwrap(), &text["msg_type: ".len()..]);
         }
     }
 
+    /// Skips no-ops, and requests that are repeated or overtaken.
     fn apply(&mut self, entries: Vec<Entry>, world: &mut World) {
         for (id, value) in entries.iter().filter_map(|entry| from_slice(&entry.data).ok()) {
-            world.answer(id, std::mem::replace(&mut self.value, value));
+            if id > self.last.0 {
+                world.answer(id, std::mem::replace(&mut self.last, (id, value)).1);
+            }
         }
     }
 
     fn compact(&self, snapshot: Snapshot, world: &mut World) {
         let SnapshotMetadata { index, term, .. } = *snapshot.get_metadata();
-        let rest =
-            Vec::from_iter(self.raw.raft.raft_log.all_entries().into_iter().filter(|e| e.index > index));
+        let entries = self.raw.raft.raft_log.all_entries();
         if self.raw.store().wl().apply_snapshot(snapshot).is_ok() {
-            self.raw.store().wl().append(&rest).unwrap();
-            world.store_all(json!({ "snapshot": (index, term, &self.value), "log": self.log() }));
+            self.raw.store().wl().append(&entries[entries.partition_point(|e| e.index <= index)..]).unwrap();
+            world.store_all(json!({ "snapshot": (index, term, &self.last), "log": self.log() }));
         }
     }
 
