@@ -6,9 +6,9 @@ import { afterEach, describe, expect, test, vi } from "vitest";
 import { TEST_FOLDER } from "../../test/fixtures/folder.ts";
 import type { Input } from "../hosts/host.ts";
 import { rustProgram } from "../hosts/rust-program.ts";
+import { lacksCargo } from "./fixtures/cargo.ts";
 import { testHost } from "./fixtures/host-suite.ts";
 
-const hasCargo = spawnSync("cargo", ["--version"]).status === 0;
 const sum = fileURLToPath(new URL("../../../../src/nodes/test/fixtures/rust-sum", import.meta.url));
 const crate = fileURLToPath(new URL("../../../../harness/rust", import.meta.url));
 
@@ -41,7 +41,7 @@ test("a Rust program needs a Cargo.toml", () => {
   expect(() => rustProgram({ folder: join(sum, "src") }).prepare!()).toThrow(/has no Cargo.toml/);
 });
 
-describe.skipIf(!hasCargo)("with Cargo", () => {
+describe.skipIf(lacksCargo)("with Cargo", () => {
   const host = rustProgram({ folder: sum, callSeconds: 2 });
   testHost("a Rust program", () => host);
 
