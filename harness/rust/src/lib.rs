@@ -3,6 +3,7 @@
 mod dump;
 mod node;
 mod panics;
+mod read;
 mod replay;
 mod serve;
 mod world;

@@ -1,6 +1,6 @@
 //! What a harness implements, and the inputs that it gets.
 
-use serde::{de::DeserializeOwned, Deserialize};
+use serde::de::DeserializeOwned;
 use serde_json::{Map, Value};
 
 use crate::{Dump, World};
@@ -28,7 +28,7 @@ pub trait Node: Sized {
 }
 
 /// What a node knows when it starts.
-#[derive(Debug, Deserialize)]
+#[derive(Debug)]
 pub struct Start {
     /// Its number, from 0.
     pub node: u64,
@@ -36,7 +36,7 @@ pub struct Start {
     pub nodes: u64,
     /// The model's `settings`.
     pub settings: Map<String, Value>,
-    stored: Map<String, Value>,
+    pub(crate) stored: Map<String, Value>,
 }
 
 impl Start {
@@ -54,8 +54,7 @@ impl Start {
 }
 
 /// What happens to a node that runs.
-#[derive(Debug, Deserialize)]
-#[serde(tag = "kind", rename_all = "lowercase")]
+#[derive(Debug)]
 pub enum Input<Message> {
     Message {
         from: u64,

@@ -1,9 +1,8 @@
 //! Brings a node into the state after a list of inputs.
 
-use serde::de::DeserializeOwned;
 use serde_json::{json, value::RawValue, Value};
 
-use crate::{Node, World};
+use crate::{read, Node, World};
 
 /// Keeps the node of the previous call, because the next call often only adds inputs.
 pub(crate) struct Replay<N> {
@@ -28,8 +27,8 @@ impl<N: Node> Replay<N> {
         for (index, &input) in inputs.iter().enumerate().skip(self.history.len()) {
             let mut world = World::new(index + 1 == inputs.len());
             match &mut node {
-                None => node = Some(N::start(parse(input)?, &mut world)),
-                Some(node) => node.step(parse(input)?, &mut world),
+                None => node = Some(N::start(parse(input, read::start)?, &mut world)),
+                Some(node) => node.step(parse(input, read::input)?, &mut world),
             }
             effects = world.into_effects();
             self.history.push(input.to_owned());
@@ -50,7 +49,7 @@ impl<N: Node> Replay<N> {
     }
 }
 
-fn parse<T: DeserializeOwned>(input: &RawValue) -> Result<T, String> {
-    serde_json::from_str(input.get())
-        .map_err(|error| format!("the node cannot read the input {input}: {error}"))
+fn parse<T>(input: &RawValue, read: fn(&Value) -> serde_json::Result<T>) -> Result<T, String> {
+    let parsed = serde_json::from_str(input.get()).and_then(|value| read(&value));
+    parsed.map_err(|error| format!("the node cannot read the input {input}: {error}"))
 }

@@ -2,16 +2,9 @@
 
 use std::io::{self, BufRead, Write};
 
-use serde::Deserialize;
-use serde_json::{json, value::RawValue, Value};
+use serde_json::{json, Value};
 
-use crate::{panics, replay::Replay, Node};
-
-#[derive(Deserialize)]
-struct Call<'a> {
-    #[serde(borrow)]
-    inputs: Vec<&'a RawValue>,
-}
+use crate::{panics, read, replay::Replay, Node};
 
 /// Answers Muchado's calls until stdin closes. On Unix, what the node prints goes to stderr.
 pub fn serve<N: Node>() {
@@ -28,7 +21,7 @@ pub fn serve<N: Node>() {
 }
 
 fn outcome_of<N: Node>(line: &str, replay: &mut Replay<N>) -> Value {
-    let run = || replay.run(&serde_json::from_str::<Call>(line).map_err(|error| error.to_string())?.inputs);
+    let run = || replay.run(&read::call(line).map_err(|error| format!("the line is no call: {error}"))?);
     match panics::catch(run) {
         Ok(Ok(outcome)) => outcome,
         Ok(Err(error)) => json!({ "error": error }),

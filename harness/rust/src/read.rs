@@ -1,0 +1,36 @@
+//! Reads the JSON of calls and inputs.
+
+use std::collections::HashMap;
+
+use serde::de::{DeserializeOwned, Error as _};
+use serde_json::{from_str, value::RawValue, Error, Result, Value};
+
+use crate::{Input, Start};
+
+/// The inputs of a call, still as text.
+pub(crate) fn call(line: &str) -> Result<Vec<&RawValue>> {
+    let fields: HashMap<&str, &RawValue> = from_str(line)?;
+    from_str(fields.get("inputs").ok_or(Error::missing_field("inputs"))?.get())
+}
+
+pub(crate) fn start(input: &Value) -> Result<Start> {
+    Ok(Start {
+        node: field(input, "node")?,
+        nodes: field(input, "nodes")?,
+        settings: field(input, "settings")?,
+        stored: field(input, "stored")?,
+    })
+}
+
+pub(crate) fn input<Message: DeserializeOwned>(input: &Value) -> Result<Input<Message>> {
+    match input["kind"].as_str().unwrap_or_default() {
+        "message" => Ok(Input::Message { from: field(input, "from")?, message: field(input, "message")? }),
+        "timer" => Ok(Input::Timer { name: field(input, "name")? }),
+        "request" => Ok(Input::Request { id: field(input, "id")?, request: field(input, "request")? }),
+        other => Err(Error::unknown_variant(other, &["message", "timer", "request"])),
+    }
+}
+
+fn field<T: DeserializeOwned>(input: &Value, name: &str) -> Result<T> {
+    T::deserialize(&input[name])
+}
