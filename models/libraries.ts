@@ -4,9 +4,11 @@ import type { CatalogEntry } from "../src/index.ts";
 import { entry, mutantsOf } from "./catalog.ts";
 import etcdRaft from "./libraries/etcd-raft.ts";
 import { mutants as etcdRaftMutants } from "./libraries/etcd-raft-mutants.ts";
+import liferaft from "./libraries/liferaft.ts";
 import raftRs from "./libraries/raft-rs.ts";
 
 const entries: readonly CatalogEntry[] = [
+  entry("protocol", liferaft, "libraries/liferaft", []),
   entry("protocol", etcdRaft, "libraries/etcd-raft", []),
   ...mutantsOf(etcdRaftMutants, "libraries/etcd-raft-mutants"),
   entry("protocol", raftRs, "libraries/raft-rs", []),
