@@ -7,6 +7,7 @@ import { mutants as etcdRaftMutants } from "./libraries/etcd-raft-mutants.ts";
 import liferaft from "./libraries/liferaft.ts";
 import multiPaxosWasm from "./libraries/multi-paxos-wasm/multi-paxos-wasm.ts";
 import { mutants as multiPaxosWasmMutants } from "./libraries/multi-paxos-wasm/mutants.ts";
+import raftRs from "./libraries/raft-rs.ts";
 
 const entries: readonly CatalogEntry[] = [
   entry("protocol", liferaft, "libraries/liferaft", []),
@@ -14,6 +15,7 @@ const entries: readonly CatalogEntry[] = [
   ...mutantsOf(etcdRaftMutants, "libraries/etcd-raft-mutants"),
   entry("protocol", multiPaxosWasm, "libraries/multi-paxos-wasm/multi-paxos-wasm", []),
   ...mutantsOf(multiPaxosWasmMutants, "libraries/multi-paxos-wasm/mutants"),
+  entry("protocol", raftRs, "libraries/raft-rs", []),
 ];
 
 export const libraries = entries.map((entry) => ({ ...entry, needsCompiler: true }));

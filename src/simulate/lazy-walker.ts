@@ -7,7 +7,11 @@ import { isSame } from "../schema/plain/same.ts";
 import { type PackedPath, Walker } from "./walker.ts";
 
 /** A step that may or may not be enabled. Without a choice, it stands for all steps of a fault, which take calls to list. */
-type Candidate = NamedStep | { readonly action: number; readonly choice?: undefined };
+interface Candidate {
+  readonly action: number;
+  readonly choice?: NamedStep["choice"];
+  agent?: number;
+}
 
 /** The steps of each path, for the walker that shrinks it. */
 const namesOf = new WeakMap<PackedPath, NamedStep[]>();
@@ -30,10 +34,9 @@ export class LazyWalker extends Walker {
   }
 
   agent(i: number): number {
-    const { action, choice } = this.#candidates[i]!;
-    const { name, parameters } = this.instance.transitions[action]!;
-    const nodes = this.isFault(i) ? [] : parameters.flatMap(([key, domain]) => domain.nodesIn(choice![key]));
-    return this.agents.names.indexOf(nodes[0] ?? name);
+    const candidate = this.#candidates[i]!;
+    candidate.agent ??= this.#agentOf(candidate);
+    return candidate.agent;
   }
 
   take(i: number): void {
@@ -41,7 +44,7 @@ export class LazyWalker extends Walker {
     if (candidate.choice === undefined) {
       this.#postponed = this.#candidates;
       this.#candidates = this.#stepsOf(candidate.action);
-    } else if (this.#step(candidate)) return;
+    } else if (this.#step({ action: candidate.action, choice: candidate.choice })) return;
     if (this.count === 0) [this.#candidates, this.#postponed] = [this.#postponed, []];
     const hasActions = [...this.#candidates, ...this.#postponed].some(
       ({ action }) => this.instance.transitions[action]!.budget === undefined,
@@ -85,6 +88,14 @@ export class LazyWalker extends Walker {
     const path = super.path(more);
     namesOf.set(path, this.#names.slice(0, this.length + more));
     return path;
+  }
+
+  /** The node that a step names. A fault is an agent of its own. */
+  #agentOf({ action, choice }: Candidate): number {
+    const { name, parameters, budget } = this.instance.transitions[action]!;
+    const [key, domain] = parameters[0] ?? [];
+    const node = budget === undefined ? domain?.nodesIn(choice![key!])[0] : undefined;
+    return this.agents.names.indexOf(node ?? name);
   }
 
   /** Adds the first enabled step of an action that passes a test to the candidates.  @returns its index, or −1 */
