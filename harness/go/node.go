@@ -33,6 +33,8 @@ type Observation struct {
 	Leads bool   `json:"leads"`
 	// Log lacks the compacted entries, and has those that are not stored yet.
 	Log []Entry `json:"log"`
+	// HasNoLog tells a node that keeps no log from one whose log is empty.
+	HasNoLog bool `json:"-"`
 	// Compacted counts the entries before Log[0].
 	Compacted uint64 `json:"compacted"`
 	// Committed counts the committed entries, the compacted ones included.

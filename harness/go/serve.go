@@ -124,6 +124,10 @@ func (s *server[Message, Request]) describedEffects() []effect {
 }
 
 func observed(observation Observation) json.RawMessage {
+	// A nil slice would be written as null, and a log that is unknown passes for one with all entries.
+	if observation.Log == nil && !observation.HasNoLog {
+		observation.Log = []Entry{}
+	}
 	if len(observation.More) == 0 {
 		return encode(observation)
 	}

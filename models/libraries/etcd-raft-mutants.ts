@@ -61,12 +61,12 @@ export const mutants: readonly Mutant[] = [
         'if !raft.IsEmptyHardState(ready.HardState) { s.host.Store(node.Values{"state": ready.HardState}) }',
       ),
     ],
-    { at: at(1, 0, 1), survivesAt: [at(1, 0, 0)] },
+    { at: at(1, 1, 1), survivesAt: [at(1, 0, 1), at(1, 1, 0)] },
   ),
   mutant(
     "snapshot-not-applied",
     "a follower hands a snapshot to its log, and not to its register",
     [{ text: "s.register = string(ready.Snapshot.Data)", by: "" }],
-    { at: at(1, 2, 0, { snapshot: 1 }), survivesAt: [at(1, 2, 0), at(1, 1, 0, { snapshot: 1 })] },
+    { at: at(1, 2, 0, { snapshot: 1 }), survivesAt: [at(1, 1, 0, { snapshot: 1 })] },
   ),
 ];

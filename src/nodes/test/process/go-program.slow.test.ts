@@ -55,6 +55,10 @@ describe.skipIf(lacksGo)("with Go", () => {
     expect(host.run([...firing("print"), add(2)])).toMatchObject({ effects: [{}, { text: "the sum is 2" }] });
   });
 
+  test("a nil log is an empty one", () => {
+    expect(host.run([START])).toMatchObject({ observed: { log: [] } });
+  });
+
   test("inputs may have braces, quotes and backslashes", () => {
     const request: Input = { kind: "request", id: 1, request: '}"{{\\' };
     expect(host.run([START, request, add(4)])).toMatchObject({ observed: { term: 4 } });
