@@ -3,7 +3,7 @@
  * itself: it may have reserved too much memory to fork, and it may be killed. The broker learns of that when its stdin closes.
  */
 
-import { type ChildProcess, spawn, spawnSync } from "node:child_process";
+import { type ChildProcess, type IOType, spawn, spawnSync } from "node:child_process";
 import { rmSync } from "node:fs";
 import { createServer, type Socket } from "node:net";
 import { createInterface } from "node:readline";
@@ -13,21 +13,25 @@ export interface Launch {
   readonly command: readonly string[];
   readonly folder: string;
   readonly env: NodeJS.ProcessEnv;
+  /** A tool gets no input, and its stdout comes with its ending. */
+  readonly isTool?: boolean;
 }
 
-/** The broker's first line tells where to connect to the program's stdin and stdout. Its second is the last. */
+/** The broker's first line tells where to connect to the program's stdin and stdout, unless that is a tool. An ending is its last. */
 export type Notice = { readonly kind: "listening"; readonly address: string } | Ending;
 
 export interface Ending {
   readonly kind: "ended";
   /** "exited with code 1" */
   readonly how: string;
+  readonly isSuccess: boolean;
+  readonly stdout: string;
   /** The end of what it has written there. */
   readonly stderr: string;
 }
 
 const KEPT_CHARACTERS = 65_536;
-/** A descendant that has left the process group can keep stderr open for ever. */
+/** A descendant that has left the process group can keep the output open for ever. */
 const LAST_OUTPUT_MILLISECONDS = 500;
 
 const [privateFolder, address] = process.argv.slice(2) as [string, string];
@@ -38,37 +42,48 @@ let launches = 0;
 function serve(control: Socket): void {
   const notify = (notice: Notice): void => void control.write(`${JSON.stringify(notice)}\n`);
   const lines = createInterface({ input: control }).on("error", () => control.destroy());
+  const supervise = (child: ChildProcess, launch: Launch): void => {
+    follow(child, launch, notify);
+    lines.once("line", () => kill(child));
+    control.once("close", () => kill(child));
+  };
   lines.once("line", (line) => {
+    const launch: Launch = JSON.parse(line);
+    if (launch.isTool) return supervise(start(launch, "ignore", "pipe"), launch);
     const own = `${address}-${++launches}`;
     const server = createServer({ pauseOnConnect: true }, (stdio) => {
       server.close();
-      const child = start(JSON.parse(line), stdio, notify);
-      lines.once("line", () => kill(child));
-      control.once("close", () => kill(child));
+      supervise(startOn(stdio, launch), launch);
     });
     control.once("close", () => server.close());
     server.listen(own, () => notify({ kind: "listening", address: own }));
   });
 }
 
-function start({ command, folder, env }: Launch, stdio: Socket, notify: (end: Ending) => void): ChildProcess {
-  // The program gets the socket itself, so calls do not pass through this process. Windows cannot hand it over.
+function start({ command, folder, env }: Launch, ...stdio: (IOType | Socket)[]): ChildProcess {
+  const options = { cwd: folder, env, detached: !isWindows, windowsHide: true };
+  return spawn(command[0]!, command.slice(1), { ...options, stdio: [...stdio, "pipe"] });
+}
+
+/** The program gets the socket itself, so calls do not pass through this process. Windows cannot hand it over. */
+function startOn(stdio: Socket, launch: Launch): ChildProcess {
   const given = isWindows ? "pipe" : stdio;
-  const child = spawn(command[0]!, command.slice(1), {
-    cwd: folder,
-    env,
-    stdio: [given, given, "pipe"],
-    detached: !isWindows,
-    windowsHide: true,
-  });
-  running.add(child);
+  const child = start(launch, given, given);
   if (isWindows) {
     stdio.on("error", () => kill(child)).pipe(child.stdin!.on("error", () => kill(child)));
     child.stdout!.pipe(stdio);
   } else stdio.destroy();
+  return child;
+}
 
-  let stderr = "";
+function follow(child: ChildProcess, { isTool }: Launch, notify: (ending: Ending) => void): void {
+  running.add(child);
+  let [stdout, stderr] = ["", ""];
   let failure: string | undefined;
+  if (isTool)
+    child.stdout?.setEncoding("utf8").on("data", (text) => {
+      stdout += text;
+    });
   child.stderr?.setEncoding("utf8").on("data", (text) => {
     stderr = (stderr + text).slice(-KEPT_CHARACTERS);
   });
@@ -77,14 +92,14 @@ function start({ command, folder, env }: Launch, stdio: Socket, notify: (end: En
   });
   child.on("exit", () => {
     kill(child);
-    setTimeout(() => child.stderr?.destroy(), LAST_OUTPUT_MILLISECONDS);
+    for (const output of [child.stdout, child.stderr])
+      setTimeout(() => output?.destroy(), LAST_OUTPUT_MILLISECONDS);
   });
   child.on("close", (code, signal) => {
     running.delete(child);
     const how = failure ?? (signal === null ? `exited with code ${code}` : `was ended by ${signal}`);
-    notify({ kind: "ended", how, stderr });
+    notify({ kind: "ended", how, isSuccess: code === 0, stdout, stderr });
   });
-  return child;
 }
 
 /** Kills a program and its descendants. */

@@ -38,8 +38,8 @@ export class ProgramHost implements Host {
   }
 
   prepare(): Prepared {
-    this.#built ??= this.#build();
     brokerAddress();
+    this.#built ??= this.#build();
     const { digest, files, assumptions } = this.#built;
     return { digest, files, assumptions };
   }

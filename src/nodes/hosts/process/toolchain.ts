@@ -7,7 +7,9 @@ import { join, relative, sep } from "node:path";
 import { getEnvironmentData, isMainThread, setEnvironmentData } from "node:worker_threads";
 import { cacheFolder, type Replacement, replaceIn, sourceAt } from "../../../compiled/compile.ts";
 import { HostError } from "../host.ts";
+import type { Ending, Launch } from "./broker-process.ts";
 import { tailOf } from "./last-words.ts";
+import { RunningProgram } from "./running-program.ts";
 
 /** The path of a folder that a user has named. @throws HostError if there is none */
 export function folderAt(given: string | URL): string {
@@ -87,18 +89,36 @@ export function runTool({
   env,
   advice = "install it, or add it to PATH",
 }: ToolCall): string {
+  const launch = { command, folder, env: { ...process.env, ...env }, isTool: true };
+  const { how, isSuccess, stdout, stderr } = runHere(launch) ?? runByBroker(launch);
+  if (isSuccess) return stdout;
+  if (how === NOT_FOUND)
+    throw new HostError(`the harness is built with \`${command[0]}\`, which was not found: ${advice}`);
+  const why = tailOf(`${stdout}\n${stderr}`) || ` \`${command[0]}\` ${how}`;
+  throw new HostError(`the harness in ${folder} could not be built:${why}`);
+}
+
+const NOT_FOUND = "was not found";
+
+/** Ctrl-C reaches a tool that runs here. Returns `undefined` if an earlier search has reserved too much memory to fork. */
+function runHere({ command, folder, env }: Launch): Ending | undefined {
   const { error, status, stdout, stderr } = spawnSync(command[0]!, command.slice(1), {
     cwd: folder,
-    env: { ...process.env, ...env },
+    env,
     stdio: ["ignore", "pipe", "pipe"],
     encoding: "utf8",
     maxBuffer: 2 ** 28,
     windowsHide: true,
   });
-  if ((error as NodeJS.ErrnoException | undefined)?.code === "ENOENT")
-    throw new HostError(`the harness is built with \`${command[0]}\`, which was not found: ${advice}`);
-  if (error !== undefined) throw new HostError(`\`${command[0]}\` could not be run: ${error.message}`);
-  if (status !== 0)
-    throw new HostError(`the harness in ${folder} could not be built:${tailOf(`${stdout}\n${stderr}`)}`);
-  return stdout;
+  const code = (error as NodeJS.ErrnoException | undefined)?.code;
+  if (code === "ENOMEM") return undefined;
+  const how = code === "ENOENT" ? NOT_FOUND : code ? `could not be run (${code})` : "failed";
+  return { kind: "ended", how, isSuccess: status === 0, stdout: stdout ?? "", stderr: stderr ?? "" };
+}
+
+function runByBroker(launch: Launch): Ending {
+  const tool = new RunningProgram(launch);
+  const ending = tool.read(Number.POSITIVE_INFINITY) as Ending;
+  tool.close();
+  return ending;
 }
