@@ -1,0 +1,59 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, test } from "vitest";
+import { instantiate, type PinnedRun } from "../../src/index.ts";
+import { folderAt } from "../../src/nodes/hosts/process/toolchain.ts";
+import { type Host, nodeModel } from "../../src/nodes/nodes.ts";
+import { searchDropping, searchWhole, sightsIn } from "../../src/nodes/test/fixtures/searches.ts";
+import { lacksGo } from "../../src/nodes/test/process/fixtures/go.ts";
+import etcdRaft, { folder, options } from "../libraries/etcd-raft.ts";
+import { mutants } from "../libraries/etcd-raft-mutants.ts";
+import { check, outcome } from "./fixtures/check.ts";
+
+test("the harness and its model have at most 150 lines", () => {
+  const files = ["main.go", "../etcd-raft.ts"].map((file) => join(folderAt(folder), file));
+  const text = files.map((file) => readFileSync(file, "utf8")).join("");
+  expect(text.match(/\n/g)!.length).toBeLessThanOrEqual(150);
+});
+
+// `.ci/run` checks the default bounds and all mutants, which takes longer.
+describe.skipIf(lacksGo)("etcd's raft", () => {
+  const small: PinnedRun = { bounds: { election: 1, request: 1 }, faults: { crash: 1 } };
+
+  test("reaches the same local states and views with and without dropping", () => {
+    const instance = () => instantiate(etcdRaft, small.bounds, small.faults);
+    const [one, other] = [instance(), instance()];
+    const [dropping, whole] = [searchDropping(one), searchWhole(other)];
+    expect(sightsIn(one, dropping)).toEqual(sightsIn(other, whole));
+    expect(dropping.states).toBeLessThan(whole.states);
+  });
+
+  test("holds where a follower catches up by a snapshot", () => {
+    const host = options.host as Host;
+    let restored = 0;
+    const run: Host["run"] = (inputs) => {
+      const outcome = host.run(inputs);
+      const isMessage = inputs.at(-1)!.kind === "message";
+      const hasCompacted = inputs.some((input) => input.kind === "timer" && input.name === "snapshot");
+      if (isMessage && !hasCompacted && "observed" in outcome && outcome.observed.compacted) restored++;
+      return outcome;
+    };
+    const model = nodeModel({ ...options, host: { run } });
+    const at = { bounds: { election: 1, request: 1, snapshot: 1 }, faults: { crash: 0 } };
+    expect(outcome(check(model, at))).toEqual(expect.any(Array));
+    expect(restored).toBeGreaterThan(0);
+  });
+
+  test.for([
+    ["sends-before-storing", /^committed-on-quorum, 5 steps/],
+    ["vote-not-stored", /^one-leader, 7 steps/],
+    ["entries-lost-at-restart", /^committed-on-quorum, 6 steps/],
+    [
+      "commit-stored-first",
+      /^no-trap, \d+ steps: .*panic: .*state.commit 2 is out of range .* at raft.go:\d+/,
+    ],
+  ] as const)("is used wrongly by %s", ([defect, caught]) => {
+    const { model, at } = mutants.find((mutant) => mutant.model.name === `etcd-raft/${defect}`)!;
+    expect(outcome(check(model, at))).toMatch(caught);
+  });
+});
