@@ -48,7 +48,7 @@ func start(host *node.Host) node.Node[*pb.Message, []string] {
 func (s *server) Receive(_ int, message *pb.Message) { s.raft.Step(message); s.advance() }
 
 func (s *server) Request(id int, call []string) {
-	s.raft.Propose(fmt.Appendf(nil, "%d: swap %s", id, call[1]))
+	s.raft.Propose(fmt.Appendf(nil, "c%d swap %s", id, call[1]))
 	s.advance()
 }
 
@@ -87,7 +87,7 @@ func (s *server) advance() {
 		}
 		for _, entry := range ready.CommittedEntries {
 			if id, old := 0, s.register; len(entry.Data) > 0 {
-				fmt.Sscanf(string(entry.Data), "%d: swap %s", &id, &s.register)
+				fmt.Sscanf(string(entry.Data), "c%d swap %s", &id, &s.register)
 				s.host.Answer(id, old)
 			}
 		}

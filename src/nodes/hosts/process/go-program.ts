@@ -44,6 +44,7 @@ function built({ replace = [], assumptions = [], ...options }: GoProgramOptions)
   });
   return {
     command: [join(kept, EXECUTABLE)],
+    name: packages.at(-1)!.ImportPath,
     folder,
     digest,
     files: [...new Set(editable.flatMap((one) => [...filesOf(one), one.Module!.GoMod]))],
@@ -70,7 +71,7 @@ type Package = { readonly [list in (typeof FILE_LISTS)[number]]?: readonly strin
   };
 };
 
-/** The package in a folder and all that it imports, except the standard library. */
+/** All that the package in a folder imports, except the standard library, and then that package. */
 function packagesOf(folder: string): Package[] {
   const fields = ["ImportPath", "Dir", "Standard", "Module", ...FILE_LISTS];
   const printed = go(folder, "list", "-deps", `-json=${fields.join()}`, ".");

@@ -11,6 +11,8 @@ export interface Built extends Prepared {
   readonly command: readonly string[];
   /** Its working directory. */
   readonly folder: string;
+  /** What messages call it; by default its command. */
+  readonly name?: string;
 }
 
 /** An outcome; with `exits`, the program cannot go on after it. */
@@ -121,7 +123,8 @@ export class ProgramHost implements Host {
   }
 
   #refuse(what: string): never {
-    throw new HostError(`the harness \`${this.#built!.command.join(" ")}\` ${what}`);
+    const { command, name = command.join(" ") } = this.#built!;
+    throw new HostError(`the harness \`${name}\` ${what}`);
   }
 
   #stop(): void {
