@@ -4,8 +4,10 @@ import type { CatalogEntry } from "../src/index.ts";
 import { entry, mutantsOf } from "./catalog.ts";
 import etcdRaft from "./libraries/etcd-raft.ts";
 import { mutants as etcdRaftMutants } from "./libraries/etcd-raft-mutants.ts";
+import liferaft from "./libraries/liferaft.ts";
 
 const entries: readonly CatalogEntry[] = [
+  entry("protocol", liferaft, "libraries/liferaft", []),
   entry("protocol", etcdRaft, "libraries/etcd-raft", []),
   ...mutantsOf(etcdRaftMutants, "libraries/etcd-raft-mutants"),
 ];

@@ -1,0 +1,58 @@
+/** The process that bundles a harness into its folder, loads it once, and prints a {@link Building}. */
+
+import { existsSync, readFileSync, statSync, writeFileSync, writeSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { bundleModule, bundleProblem } from "../../../model/bundling/bundle-module.ts";
+import { HostError } from "../host.ts";
+import { digestOf } from "../process/toolchain.ts";
+import { reveal } from "./graph/reveal.ts";
+import { loadHarness } from "./load-harness.ts";
+import { type Building, bundleOf, type Setup } from "./setup.ts";
+
+/** Loading replaces it. */
+const write = writeSync;
+const setup = JSON.parse(process.argv[2]!) as Setup;
+
+async function build(): Promise<Building> {
+  const sought = new Set<string>();
+  await writeBundle(sought);
+  const { harness, modules } = await loadHarness(setup);
+  const used = [...new Set([...sought, ...modules])].filter((file) =>
+    statSync(file, { throwIfNoEntry: false })?.isFile(),
+  );
+  const files = used.filter((file) => packageOf(file) === undefined).sort();
+  const packages = [...new Set(used.flatMap((file) => packageOf(file) ?? []))].map(versionOf).sort();
+  const digest = digestOf(dirname(setup.harness), files, [packages, setup.random ?? null]);
+  return { digest, files, hasDump: harness.dump !== undefined };
+}
+
+async function writeBundle(files: Set<string>): Promise<void> {
+  const outfile = `${setup.harness}.mjs`;
+  const { code, map } = await bundleModule(await import("esbuild"), setup.harness, { outfile, files });
+  const revealed = reveal({ code, mappings: map.mappings }, "harness");
+  writeFileSync(bundleOf(setup), revealed.code);
+  writeFileSync(`${bundleOf(setup)}.map`, JSON.stringify({ ...map, mappings: revealed.mappings }));
+}
+
+const packageOf = (file: string): string | undefined =>
+  /^.*node_modules[\\/](?:@[^\\/]+[\\/])?[^\\/]+/.exec(file)?.[0];
+
+function versionOf(folder: string): string {
+  const manifest = join(folder, "package.json");
+  if (!existsSync(manifest)) return "";
+  const { name, version } = JSON.parse(readFileSync(manifest, "utf8"));
+  return `${name}@${version}`;
+}
+
+function explain(error: unknown): Building {
+  const problem = error instanceof HostError ? error.message : bundleProblem(setup.harness, error);
+  if (problem === undefined) throw error;
+  return { problem };
+}
+
+void build()
+  .catch(explain)
+  .then((building) => {
+    write(1, `\n${JSON.stringify(building)}`);
+    process.exit();
+  });

@@ -1,0 +1,28 @@
+/** What the host and its processes tell each other besides the protocol. */
+
+import { join } from "node:path";
+
+/** The argument of each process. */
+export interface Setup {
+  /** The path of the harness. */
+  readonly harness: string;
+  /** A temporary folder with its bundle, and with the files of packages as `reveal.ts` has rewritten them. */
+  readonly folder: string;
+  readonly callSeconds: number;
+  readonly random: number | undefined;
+}
+
+/** Its source map is beside it. */
+export const bundleOf = ({ folder }: Setup): string => join(folder, "harness.mjs");
+
+/** What the process that builds a harness prints. */
+export type Building =
+  | { readonly problem: string }
+  | {
+      readonly digest: string;
+      readonly files: readonly string[];
+      readonly hasDump: boolean;
+    };
+
+/** A dump that begins like this is none: the rest says what hides the state. */
+export const HIDDEN = "hidden: ";
