@@ -10,6 +10,7 @@ import { drawObserved, observerProperties, observerType, unlessObjected } from "
 import { entry } from "../schema/plain/entry.ts";
 import { asJson } from "../schema/plain/json.ts";
 import { InboxType } from "../schema/types/inbox.ts";
+import { checkedRun } from "./calls/checked-run.ts";
 import { deliveryType, LocalType, MOST_VALUES } from "./calls/values.ts";
 import type { Host } from "./hosts/host.ts";
 import { boundsOf, checkOptions } from "./node-bounds.ts";
@@ -47,6 +48,8 @@ function nodeSystem(options: NodeOptions, host: Host, bounds: Bounds, budgets: B
   const prepared = host.prepare?.();
   const [locals, inputs] = [new LocalType(), deliveryType()];
   const settings = asJson(options.settings?.(bounds) ?? {}, "settings");
+  // A harness that cannot even start a node is the user's mistake, and no step is to blame.
+  checkedRun(host, [{ kind: "start", node: 0, nodes: bounds.nodes!, stored: {}, settings }], bounds.nodes!);
   const properties = propertiesOf(options, vocabulary as Vocabulary<Draft>, bounds);
   const isAboutProgress = Object.values(properties).some(
     (one) => one?.kind === "atEnd" || (one && isOfRuns(one)),
@@ -125,7 +128,8 @@ function propertiesOf(
     "no-trap": unlessObjected(words, "no-trap"),
     "term-grows": unlessObjected(words, "term-grows"),
     ...observerProperties(words, {
-      observations: (s) => s.nodes.values(),
+      observations: (s) =>
+        s.nodes.values().map((local) => (local._host.identity === undefined ? undefined : local)),
       quorum: quorum(bounds.nodes!),
       mustCommit: hasRequests,
     }),

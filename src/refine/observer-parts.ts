@@ -16,7 +16,8 @@ export interface HasObserver {
 }
 
 export interface ObserverOptions<D> {
-  observations(state: D): readonly Observation[];
+  /** A node that is down has none. */
+  observations(state: D): readonly (Observation | undefined)[];
   /** How many nodes must hold a committed entry. */
   readonly quorum: number;
   /** Whether a run without an invoke and a push is vacuous. */

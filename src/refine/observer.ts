@@ -69,7 +69,11 @@ function observeNode(before: Observed, node: number, seen: Observation): Observe
   const led = seen.leads ? lead(before, node, seen.term ?? 1, log) : before;
   let observed = agree(push(led, who, committed), who, committed);
   if (!isBranch(observed.rounds, log))
-    observed = objecting(observed, "log-match", `${who} holds ${showLog(log)}, which is no branch of the ADO`);
+    observed = objecting(
+      observed,
+      "log-match",
+      `${who} holds ${showLog(log)}, which is no branch of the ADO`,
+    );
   if (seen.log !== undefined && count > log.length)
     observed = objecting(
       observed,
@@ -173,14 +177,15 @@ function compareApplied(
   return objecting(before, "agreement", `${who} has applied ${is}, but ${other} ${was}`);
 }
 
-/** Whether a quorum holds every committed entry. A node whose log is unknown counts as one that does. */
+/** Whether a quorum holds every committed entry. A node that cannot be observed counts as one that does. */
 export function isOnQuorum(
   committed: readonly Entry[],
-  nodes: readonly Observation[],
+  nodes: readonly (Observation | undefined)[],
   quorum: number,
 ): true | string {
-  const holders = nodes.flatMap(({ log, compacted = 0 }, node) => {
-    const holds = log === undefined || committed.slice(compacted).every((entry, i) => isSame(entry, log[i]));
+  const holders = nodes.flatMap((seen, node) => {
+    const { log = [], compacted = 0 } = seen ?? {};
+    const holds = seen === undefined || committed.slice(compacted).every((entry, i) => isSame(entry, log[i]));
     return holds ? [showOwner(node)] : [];
   });
   if (holders.length >= quorum) return true;

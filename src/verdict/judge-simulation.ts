@@ -34,7 +34,7 @@ export function* judgeSimulation(
   );
   const failure = fault ? failureIn(instance, fault) : disagreement;
   const coverage = cover(instance, result);
-  const unwitnessed = results.filter(({ kind, trace }) => kind === "sometimes" && trace === null);
+  const unwitnessed = results.filter(({ kind, verdict }) => kind === "sometimes" && verdict !== "holds");
   const isViolated = results.some(({ verdict }) => verdict === "violated");
   return {
     ...blankRun(instance, circumstances),

@@ -196,7 +196,7 @@ describe("a wrong harness ends the run with a failure", () => {
     [{ observed: { term: -1 } }, /observed term is -1/],
     [{ dump: 7 }, /dump is 7/],
   ])("if it answers %j", async ([outcome, message]) => {
-    expect(await failureOf(relay(() => true, { host: { run: () => outcome } as Host }))).toMatch(message);
+    await expect(check(relay(() => true, { host: { run: () => outcome } as Host }))).rejects.toThrow(message);
   });
 });
 

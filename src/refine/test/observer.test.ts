@@ -99,10 +99,11 @@ describe("the observer", () => {
     expect(seeing(committedA, [1, { term: 2, leads: true }], [2, {}]).wrong).toEqual({});
   });
 
-  test("counts snapshots and unknown logs towards a quorum", () => {
+  test("counts snapshots and nodes that are down towards a quorum", () => {
     const [holds, lacks] = [{ log: log("1:a") }, { log: [] }];
     expect(isOnQuorum(log("1:a"), [holds, { compacted: 1, log: [] }, lacks], 2)).toBe(true);
-    expect(isOnQuorum(log("1:a"), [holds, {}, lacks], 2)).toBe(true);
+    expect(isOnQuorum(log("1:a"), [holds, undefined, lacks], 2)).toBe(true);
+    expect(isOnQuorum(log("1:a"), [holds, {}, lacks], 2)).not.toBe(true);
     expect(isOnQuorum(log("1:a"), [holds, lacks, lacks], 2)).toBe(
       "[1:a] is committed, but it is held only by n1",
     );

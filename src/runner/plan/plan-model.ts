@@ -10,7 +10,7 @@ import { thrownText } from "../../model/thrown.ts";
 import { HostError } from "../../nodes/hosts/host.ts";
 import type { Reduction } from "../../verdict/run.ts";
 import { REDUCTIONS } from "../../verdict/run.ts";
-import { UsageError } from "../process/usage-error.ts";
+import { ProgramError, UsageError } from "../process/usage-error.ts";
 import type { Target } from "../targets/targets.ts";
 import type { Reducers } from "./reductions.ts";
 import { ANALYSES, NO_REDUCERS } from "./reductions.ts";
@@ -97,12 +97,15 @@ export function buildInstance(
       instantiate(model, { ...pinned?.bounds, ...bounds }, { ...pinned?.faults, ...faults }),
     );
   } catch (cause) {
+    // It may quote a compiler, so it keeps its lines.
+    if (cause instanceof HostError) {
+      const message = cause.message.startsWith(`${name}: `) ? cause.message : `${name}: ${cause.message}`;
+      throw new ProgramError(message, { cause });
+    }
     const message =
       cause instanceof BoundsError
         ? renamed(subject, cause)
-        : cause instanceof HostError
-          ? `${name}: ${cause.message}`
-          : `${locate(cause) ?? name}: ${thrownText(cause)}`;
+        : `${locate(cause) ?? name}: ${thrownText(cause)}`;
     throw new UsageError(message, { cause });
   }
 }

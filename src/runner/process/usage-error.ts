@@ -3,7 +3,7 @@ export class UsageError extends Error {
   override readonly name: string = "UsageError";
 }
 
-/** Errors in a program. Each has several lines: what is wrong, where it is, and what to write instead. */
+/** Errors in a program or a harness. Each has several lines: what is wrong, where it is, and what to write instead. */
 export class ProgramError extends UsageError {
   override readonly name = "ProgramError";
 }
