@@ -23,7 +23,7 @@ const NETWORKS = ["bags", "messages", "channels"];
 /** The names of the other actions, faults and bounds. */
 const TAKEN = ["receive", "request", "restart", "nodes", ...FAULTS];
 
-const [MOST_NODES, MOST_BUDGET] = [16, 255];
+const [MOST_NODES, MOST_TIMERS, MOST_BUDGET] = [16, 16, 255];
 
 /** @throws TypeError */
 export function checkOptions(options: NodeOptions): void {
@@ -44,6 +44,7 @@ export function checkOptions(options: NodeOptions): void {
   if (network === "messages" && (faults.duplicate || faults.lose))
     refuse("the network `messages` already repeats and loses any message: leave out duplicate and lose");
   if (Array.isArray(timers)) refuse("timers is a list: give each timer its budget, as in { election: 2 }");
+  if (Object.keys(timers).length > MOST_TIMERS) refuse(`it has more than ${MOST_TIMERS} timers`);
   for (const timer of Object.keys(timers)) {
     if (!/^[a-z]\w*$/i.test(timer)) refuse(`the timer ${show(timer)} needs a name of letters, digits and _`);
     if (TAKEN.includes(timer) || timer in bounds)

@@ -17,7 +17,6 @@ import { boundsOf, checkOptions } from "./node-bounds.ts";
 import type { NodeOptions } from "./node-options.ts";
 import { RunningNodes } from "./running-nodes.ts";
 import type { World } from "./steps/cluster.ts";
-import { PackedCluster } from "./steps/packed-cluster.ts";
 import { areLinearizable, requestsType } from "./steps/requests.ts";
 import type { Draft } from "./steps/state.ts";
 
@@ -84,8 +83,7 @@ function nodeSystem(options: NodeOptions, host: Host, bounds: Bounds, budgets: B
   })) as System<Draft>;
   if (prepared !== undefined) noteForeignCode(fields.nodes, prepared.digest);
   for (const file of prepared?.files ?? []) foreignFiles.add(file);
-  const names = world.budgets.map(([name]) => name);
-  packedSteps.set(made, (instance) => new PackedCluster(instance, nodes.cluster, names));
+  packedSteps.set(made, (instance) => nodes.packedSteps(instance));
   blackBoxes.set(made, nodes);
   return made;
 }
@@ -108,6 +106,7 @@ function worldOf(
         throw new TypeError("requests must return a list of what a client may ask");
       return choices;
     }),
+    quorum: options.quorum?.(bounds.nodes!) ?? Math.floor(bounds.nodes! / 2) + 1,
     isSymmetric: options.symmetric === true,
     types: {
       inbox: new InboxType(inputs, { capacity: MOST_VALUES, isSet: network === "messages" }),
@@ -122,17 +121,12 @@ function propertiesOf(
   words: Vocabulary<Draft>,
   bounds: Bounds,
 ): { [name: string]: Property<Draft> } {
-  const { object, quorum = (nodes) => Math.floor(nodes / 2) + 1, without = [] } = options;
+  const { object, without = [] } = options;
   const hasRequests = (bounds.request ?? 0) > 0;
   const builtIn = {
     "no-trap": unlessObjected(words, "no-trap"),
     "term-grows": unlessObjected(words, "term-grows"),
-    ...observerProperties(words, {
-      observations: (s) =>
-        s.nodes.values().map((local) => (local._host.identity === undefined ? undefined : local)),
-      quorum: quorum(bounds.nodes!),
-      mustCommit: hasRequests,
-    }),
+    ...observerProperties(words, hasRequests),
     ...(object &&
       hasRequests && {
         linearizable: words.always((s) => areLinearizable(s.requests, object)),

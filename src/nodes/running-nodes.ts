@@ -12,6 +12,7 @@ import { verifyDrops, verifyDumps } from "./calls/verify.ts";
 import { Actions } from "./steps/actions.ts";
 import { Cluster, type World } from "./steps/cluster.ts";
 import { downAfter, type Move } from "./steps/moves.ts";
+import { PackedCluster } from "./steps/packed-cluster.ts";
 import { type Draft, fieldsOf } from "./steps/state.ts";
 
 type Path = Parameters<BlackBox["disagreementOn"]>[0];
@@ -27,6 +28,7 @@ export class RunningNodes implements BlackBox {
   #probes = new Map<string, boolean>();
   /** The cluster that drops what the journal allows, and the one that drops nothing. They are made on first use. */
   #clusters: { searched?: Cluster; whole?: Cluster } = {};
+  #packed: PackedCluster | undefined;
   #isWhole = false;
 
   constructor(nodes: Nodes, world: World, canCrash: boolean) {
@@ -54,6 +56,11 @@ export class RunningNodes implements BlackBox {
     const which = this.#isWhole ? "whole" : "searched";
     this.#clusters[which] ??= new Cluster(calls, this.#world, calls.drops && !this.#isWhole);
     return this.#clusters[which];
+  }
+
+  packedSteps(instance: Instance): PackedCluster {
+    if (this.#packed?.cluster !== this.cluster) this.#packed = new PackedCluster(instance, this.cluster);
+    return this.#packed;
   }
 
   dropIgnored(): void {

@@ -6,22 +6,12 @@ import type { Vocabulary } from "../model/model.ts";
 import type { DrawnObject, Property, Specification } from "../model/property.ts";
 import { InternedType } from "../schema/types/interned.ts";
 import type { AdoView } from "./ado-view.ts";
-import type { Observation } from "./observation.ts";
-import { isOnQuorum, NOTHING_OBSERVED, type Observed } from "./observer.ts";
+import { NOTHING_OBSERVED, type Observed } from "./observer.ts";
 import { adoSpecification } from "./refines-ado.ts";
 
 /** A state with the observer's field. */
 export interface HasObserver {
   ado: Observed;
-}
-
-export interface ObserverOptions<D> {
-  /** A node that is down has none. */
-  observations(state: D): readonly (Observation | undefined)[];
-  /** How many nodes must hold a committed entry. */
-  readonly quorum: number;
-  /** Whether a run without an invoke and a push is vacuous. */
-  readonly mustCommit: boolean;
 }
 
 export function observerType(capacity: number): InternedType<Observed> {
@@ -33,9 +23,10 @@ export function unlessObjected<D extends HasObserver>({ always }: Vocabulary<D>,
   return always((state) => state.ado.wrong[name] ?? true);
 }
 
+/** @param mustCommit whether a run without an invoke and a push is vacuous */
 export function observerProperties<D extends HasObserver>(
   words: Vocabulary<D>,
-  { observations, quorum, mustCommit }: ObserverOptions<D>,
+  mustCommit: boolean,
 ): { readonly [name: string]: Property<D> } {
   const specification: Specification<AdoView & { readonly refused: string | null }> = {
     ...adoSpecification(),
@@ -46,10 +37,7 @@ export function observerProperties<D extends HasObserver>(
   return {
     "one-leader": unlessObjected(words, "one-leader"),
     agreement: unlessObjected(words, "agreement"),
-    "committed-on-quorum": words.always((state) => {
-      const { committed } = state.ado;
-      return committed.length === 0 || isOnQuorum(committed, observations(state), quorum);
-    }),
+    "committed-on-quorum": unlessObjected(words, "committed-on-quorum"),
     "log-match": unlessObjected(words, "log-match"),
     "refines-ado": words.refines(specification, ({ ado: { rounds, wrong } }) => ({
       rounds,

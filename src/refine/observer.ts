@@ -177,24 +177,27 @@ function compareApplied(
   return objecting(before, "agreement", `${who} has applied ${is}, but ${other} ${was}`);
 }
 
-/** Whether a quorum holds every committed entry. A node that cannot be observed counts as one that does. */
-export function isOnQuorum(
-  committed: readonly Entry[],
+/** Whether a node holds the committed entries. One that cannot be observed, because it is down, counts as one that does. */
+export function holdsLog(seen: Observation | undefined, committed: readonly Entry[]): boolean {
+  const { log = [], compacted = 0 } = seen ?? {};
+  return seen === undefined || committed.slice(compacted).every((entry, i) => isSame(entry, log[i]));
+}
+
+/** Objects unless a quorum of the nodes holds the committed entries. */
+export function withQuorumChecked(
+  observed: Observed,
   nodes: readonly (Observation | undefined)[],
   quorum: number,
-): true | string {
-  const holders = nodes.flatMap((seen, node) => {
-    const { log = [], compacted = 0 } = seen ?? {};
-    const holds = seen === undefined || committed.slice(compacted).every((entry, i) => isSame(entry, log[i]));
-    return holds ? [showOwner(node)] : [];
-  });
-  if (holders.length >= quorum) return true;
+): Observed {
+  const { committed } = observed;
+  const holders = nodes.flatMap((seen, node) => (holdsLog(seen, committed) ? showOwner(node) : []));
+  if (holders.length >= quorum || committed.length === 0) return observed;
   const held = holders.length === 0 ? "no node holds it" : `it is held only by ${holders.join(" and ")}`;
-  return `${showLog(committed)} is committed, but ${held}`;
+  return objecting(observed, "committed-on-quorum", `${showLog(committed)} is committed, but ${held}`);
 }
 
 /** Keeps the first reason for each property. */
-function objecting(observed: Observed, property: string, why: string): Observed {
+export function objecting(observed: Observed, property: string, why: string): Observed {
   return { ...observed, wrong: { [property]: why, ...observed.wrong } };
 }
 

@@ -5,7 +5,7 @@ import { entry } from "../schema/plain/entry.ts";
 import { asJson } from "../schema/plain/json.ts";
 import type { NodeType } from "../schema/types/values.ts";
 import { asObservation, type Observation } from "./observation.ts";
-import { type Observed, observe } from "./observer.ts";
+import { type Observed, observe, withQuorumChecked } from "./observer.ts";
 import { drawObserved, type HasObserver, observerProperties, observerType } from "./observer-parts.ts";
 
 export interface ObserveOptions<D> {
@@ -41,7 +41,7 @@ export function withObserver<D, Choices>(
     if (known.size > MOST_KEPT) known.clear();
     const [before, seen] = [state.ado, observations(state)];
     state.ado = entry(known, JSON.stringify([before, seen]), () =>
-      observe(asJson(before, "ado"), { nodes: [...seen.entries()] }),
+      withQuorumChecked(observe(asJson(before, "ado"), { nodes: [...seen.entries()] }), seen, quorum),
     );
   }
 
@@ -56,7 +56,7 @@ export function withObserver<D, Choices>(
   const each = <A extends Action<D>>(actions: { readonly [name: string]: A } = {}) =>
     Object.fromEntries(Object.entries(actions).map(([name, action]) => [name, observing(action)]));
   const words = vocabulary as Vocabulary<D & HasObserver>;
-  const properties = observerProperties<D & HasObserver>(words, { observations, quorum, mustCommit: true });
+  const properties = observerProperties<D & HasObserver>(words, true);
   return {
     objects: (state) => drawObserved(state as HasObserver),
     ...inner,

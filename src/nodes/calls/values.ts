@@ -56,6 +56,21 @@ export class Journal extends InternedType<null> {
 export const deliveryType = (): InternedType<Delivery> =>
   new InternedType<Delivery>({ kind: "timer", name: "" }, MOST_VALUES, printDelivery);
 
+/** What the observer sees of a node; `undefined` if it is down or has failed. */
+export function observationOf({
+  term,
+  leads,
+  log,
+  compacted,
+  committed,
+  applied,
+  _host,
+}: Local): Observation | undefined {
+  return _host.identity === undefined
+    ? undefined
+    : ({ term, leads, log, compacted, committed, applied } as Observation);
+}
+
 /** The input as its host gets it. */
 export function inputOf({ to: _to, text: _text, ...input }: Delivery): Input {
   return input as Input;

@@ -7,8 +7,7 @@ import { isSame } from "../../schema/plain/same.ts";
 import { Chosen } from "../../schema/received.ts";
 import { type Delivery, printDelivery, printJson } from "../calls/values.ts";
 import type { Json } from "../hosts/host.ts";
-import { type Cluster, LOCALS, RECEIVE, RESTART, type World } from "./cluster.ts";
-import type { Move } from "./moves.ts";
+import { type Cluster, type Given, LOCALS, RECEIVE, RESTART, type World } from "./cluster.ts";
 import { offered } from "./offered.ts";
 import { type Draft, type fieldsOf, load, store } from "./state.ts";
 
@@ -24,10 +23,8 @@ interface CrashPoint {
 }
 
 /** A step in which a node moves, and the input that it consumes. */
-interface NodeStep {
+interface NodeStep extends Given {
   readonly at: number;
-  readonly move: Move;
-  readonly given?: { readonly kind: number; readonly input: number };
 }
 
 type Choice = { at: number; message: Delivery; request: Json; point: CrashPoint };
@@ -72,9 +69,10 @@ export class Actions {
       nodeOf: ({ at }) => at,
     });
     const resends = this.#messages((cluster, at) => cluster.resends(at));
-    const changing = (message: Parameters[string], change: "duplicate" | "lose" | "send") =>
+    const changing = (message: Parameters[string], fault: "duplicate" | "lose" | "resend") =>
       this.#action({ message }, (cluster, { message }) => {
-        cluster[change](message.to!, cluster.calls.nodes.inputs.numberOf(message));
+        const number = cluster.calls.nodes.inputs.numberOf(message);
+        cluster.state[cluster.inboxes + message.to!] = cluster.disturbed(fault, message.to!, number);
         return true;
       });
     return {
@@ -83,7 +81,7 @@ export class Actions {
         duplicate: changing(this.#arrivals, "duplicate"),
         lose: changing(this.#arrivals, "lose"),
       }),
-      ...(this.#world.requests.length > 0 && { resend: changing(resends, "send") }),
+      ...(this.#world.requests.length > 0 && { resend: changing(resends, "resend") }),
     };
   }
 
@@ -108,8 +106,7 @@ export class Actions {
   #nodeAction(name: string, parameters: Parameters): Action<Draft> {
     return this.#action(parameters, (cluster, choice) => {
       const step = this.#find(cluster, name, choice);
-      if (step?.given !== undefined) cluster.give(step.at, step.given.kind, step.given.input, step.move);
-      else if (step !== undefined) cluster.move(step.at, step.move);
+      if (step !== undefined) cluster.give(step.at, step);
       return step;
     });
   }
@@ -125,18 +122,18 @@ export class Actions {
       return input.kind !== "request" || isSame(input.request, choice.request);
     });
     const move = input === undefined ? undefined : cluster.moveFor(at, kind, input);
-    return move && { at, move, given: { kind, input: input! } };
+    return move && { at, move, kind, input: input! };
   }
 
   #findCrash(cluster: Cluster, { at, within }: CrashPoint): NodeStep | undefined {
     if (within === undefined) {
       const move = cluster.crashFor(at);
-      return move && { at, move };
+      return move && { at, move, kind: RESTART, input: 0 };
     }
     const input = cluster.calls.nodes.inputs.numberOf(within.input);
     const options = cluster.moves.of(cluster.state[LOCALS + at]!, input);
     const move = cluster.moves.crashWithin(options, options.cuts.indexOf(within.effects));
-    return { at, move, given: { kind: this.#kinds.get(within.action)!, input } };
+    return { at, move, kind: this.#kinds.get(within.action)!, input };
   }
 
   #crashPoints(cluster: Cluster, at: number): CrashPoint[] {

@@ -4,16 +4,17 @@
  */
 
 import { showOwner } from "../../ado/ado-r.ts";
-import { type Observed, observe } from "../../refine/observer.ts";
+import type { Observed } from "../../refine/observer.ts";
 import type { InboxType } from "../../schema/types/inbox.ts";
 import type { InternedType } from "../../schema/types/interned.ts";
 import { type Calls, numberIn } from "../calls/calls.ts";
 import type { Delivery } from "../calls/values.ts";
 import type { Json } from "../hosts/host.ts";
-import { type Move, Moves } from "./moves.ts";
+import { MemoTable } from "./memo-table.ts";
+import { type Move, Moves, NO_ANSWERS } from "./moves.ts";
 import { Network, type NetworkKind } from "./network.ts";
-import { PairTable } from "./pair-table.ts";
-import { type Requests, withAnswer, withRequest } from "./requests.ts";
+import { NO_SIGHT, ObserverTable } from "./observer-table.ts";
+import { type Requests, withAnswers, withRequest } from "./requests.ts";
 
 /** The environment of the nodes at given bounds. */
 export interface World {
@@ -22,6 +23,7 @@ export interface World {
   readonly budgets: readonly (readonly [name: string, most: number])[];
   /** What each request may be. */
   readonly requests: readonly (readonly Json[])[];
+  readonly quorum: number;
   readonly isSymmetric: boolean;
   /** Whether a message that is never sent differs from one that never arrives: on channels, and for properties of progress. */
   readonly needsEveryCut: boolean;
@@ -32,11 +34,18 @@ export interface World {
   };
 }
 
-/** The kinds of input that have no budget. The others are indices into {@link World.budgets}. */
+/** The kinds of input that have no budget; a crash between two calls counts as a restart. The others are indices into {@link World.budgets}. */
 export const [RECEIVE, RESTART] = [-1, -2];
 
 /** The slots of a state. Local states, inboxes and the used budgets follow them. */
 export const [ADO, REQUESTS, LOCALS] = [0, 1, 2];
+
+/** An input that a node consumes, and the move that it makes. */
+export interface Given {
+  readonly kind: number;
+  readonly input: number;
+  readonly move: Move;
+}
 
 const NONE: readonly number[] = [];
 
@@ -56,11 +65,16 @@ export class Cluster {
   readonly #offers: readonly (readonly (readonly number[])[])[];
   /** The index of `request` among the budgets, which is also the number of timers. */
   readonly #request: number;
-  readonly #observed: PairTable;
-  readonly #requested: PairTable;
-  readonly #answered = new Map<Move, Map<number, number>>();
-  readonly #pruned: PairTable;
-  readonly #dropped: PairTable;
+  readonly #observer: ObserverTable;
+  readonly #locals: Int32Array;
+  readonly #requested: MemoTable;
+  readonly #answered: MemoTable;
+  readonly #sent = new MemoTable((local, inbox, message) =>
+    this.#isDropped(local, message) ? inbox : this.#network.with(inbox, message),
+  );
+  readonly #pruned = new MemoTable((local, inbox) =>
+    this.#network.filter(inbox, (message) => !this.#isDropped(local, message)),
+  );
 
   /** @param drops whether steps drop the messages that their receivers ignore */
   constructor(calls: Calls, world: World, drops: boolean) {
@@ -71,7 +85,9 @@ export class Cluster {
     this.inboxes = LOCALS + count;
     this.used = this.inboxes + count;
     this.state = new Int32Array(this.used + budgets.length);
-    this.moves = new Moves(calls, world.needsEveryCut);
+    this.#locals = this.state.subarray(LOCALS, this.inboxes);
+    this.#observer = new ObserverTable(types.ado, calls.nodes.locals, world.quorum);
+    this.moves = new Moves(calls, this.#observer, world.needsEveryCut);
     this.world = world;
     this.#network = new Network(world.network, types.inbox);
     this.#drops = drops;
@@ -83,21 +99,14 @@ export class Cluster {
     this.#offers = budgets.map(([name, most]) =>
       Array.from({ length: most }, (_, used) => offered(name, used).map((input) => numberIn(inputs, input))),
     );
-    this.#observed = new PairTable((ado, sight) =>
-      numberIn(types.ado, observe(types.ado.decode(ado), this.moves.sights[sight]!)),
-    );
-    this.#requested = new PairTable((requests, input) => {
+    this.#requested = new MemoTable((requests, input) => {
       const { request } = inputs.decode(input) as { readonly request: Json };
       return numberIn(types.requests, withRequest(types.requests.decode(requests), request));
     });
-    this.#dropped = new PairTable((local, message) =>
-      Number(
-        this.moves.isUp(local) && this.moves.of(local, message).isIgnored && !calls.isKept(local, message),
-      ),
-    );
-    this.#pruned = new PairTable((inbox, local) =>
-      this.#network.filter(inbox, (message) => !this.#isDropped(local, message)),
-    );
+    this.#answered = new MemoTable((requests, answers) => {
+      const after = withAnswers(types.requests.decode(requests), this.moves.answers[answers]!);
+      return after === undefined ? -1 : numberIn(types.requests, after);
+    });
   }
 
   /** Makes the first state: every node starts, with nothing stored. */
@@ -106,13 +115,14 @@ export class Cluster {
     const downs = Array.from({ length: this.nodes }, (_, at) => this.calls.down(at, {}));
     this.state.set(downs, LOCALS);
     const moves = downs.map((down) => this.moves.of(down, this.calls.startOf(down)).whole);
-    for (const [at, move] of moves.entries()) this.#apply(at, move);
-    const sights = moves.map(({ sight }) => this.moves.sights[sight]!);
-    const all = {
-      nodes: sights.flatMap(({ nodes }) => nodes),
-      wrong: Object.assign({}, ...sights.map(({ wrong }) => wrong).reverse()),
-    };
-    this.state[ADO] = this.#observed.at(0, this.moves.numberOfSight(all));
+    const sight = this.#observer.together(moves.map(({ sight }) => sight));
+    // The observer sees all nodes in the last step, since it keeps only the objections to that one.
+    for (const [at, move] of moves.entries())
+      this.give(at, {
+        kind: RESTART,
+        input: 0,
+        move: { ...move, sight: at === this.nodes - 1 ? sight : NO_SIGHT },
+      });
     return moves;
   }
 
@@ -144,31 +154,72 @@ export class Cluster {
     const local = this.state[LOCALS + at]!;
     if (!this.moves.isUp(local)) return undefined;
     const move = this.moves.crash(local);
-    return move.local === local && move.sends.length + move.answers.length === 0 ? undefined : move;
+    return move.local === local && move.sends.length === 0 && move.answers === NO_ANSWERS ? undefined : move;
   }
 
-  /** Consumes an offered input, and makes a move that begins with it. */
-  give(at: number, kind: number, input: number, move: Move): void {
-    const { state } = this;
+  /** A number that is the same for all states in which {@link offers} has the same timers and requests. */
+  budgetsLeft(): number {
+    const { state, used } = this;
+    let left = 2 * (state[used + this.#request] ?? 0) + Number(this.#hasTimerFired());
+    for (let timer = 0; timer < this.#request; timer++)
+      left = 2 * left + Number(state[used + timer]! < this.#offers[timer]!.length);
+    return left;
+  }
+
+  /** Lets a node consume an offered input, and make a move that begins with it. */
+  give(at: number, given: Given): void {
+    const { state, inboxes } = this;
+    const { kind, input, move } = given;
     if (kind >= 0) state[this.used + kind]!++;
-    if (kind === this.#request) state[REQUESTS] = this.#requested.at(state[REQUESTS]!, input);
-    if (kind === RECEIVE && this.world.network !== "messages") this.lose(at, input);
-    this.move(at, move);
+    state[LOCALS + at] = move.local;
+    state[inboxes + at] = this.inboxAfter(at, state[inboxes + at]!, given);
+    for (const { to, message } of move.sends)
+      if (to !== at) state[inboxes + to] = this.inboxWith(state[LOCALS + to]!, state[inboxes + to]!, message);
+    state[ADO] = this.observed(move.sight);
+    const requests = this.requestsAfter(kind, input, move.answers);
+    if (requests < 0) state[ADO] = this.withStrayAnswer(state[ADO]!, at);
+    else state[REQUESTS] = requests;
   }
 
-  move(at: number, move: Move): void {
-    this.state[ADO] = this.#observed.at(this.state[ADO]!, move.sight);
-    this.#apply(at, move);
+  /** A node's own inbox after its move: without the message that it got and those that it now drops, and with what it sent itself. */
+  inboxAfter(at: number, inbox: number, { kind, input, move }: Given): number {
+    let left =
+      kind === RECEIVE && this.world.network !== "messages" ? this.#network.without(inbox, input) : inbox;
+    if (this.#drops) left = this.#pruned.at(move.local, left);
+    for (const { to, message } of move.sends) if (to === at) left = this.inboxWith(move.local, left, message);
+    return left;
   }
 
-  /** Takes one of the {@link arrivals} out of the network. */
-  lose(at: number, message: number): void {
-    this.state[this.inboxes + at] = this.#network.without(this.state[this.inboxes + at]!, message);
+  /** The inbox of a node in a local state, after a message is sent to it. */
+  inboxWith(local: number, inbox: number, message: number): number {
+    return this.#sent.at(local, inbox, message);
   }
 
-  /** Copies one of the {@link arrivals}. */
-  duplicate(at: number, message: number): void {
-    this.state[this.inboxes + at] = this.#network.withCopy(this.state[this.inboxes + at]!, message);
+  /** The requests after an input and some answers; −1 if one of these is for no request. */
+  requestsAfter(kind: number, input: number, answers: number): number {
+    const before = this.state[REQUESTS]!;
+    const asked = kind === this.#request ? this.#requested.at(before, input) : before;
+    return answers === NO_ANSWERS ? asked : this.#answered.at(asked, answers);
+  }
+
+  withStrayAnswer(ado: number, at: number): number {
+    return this.#observer.objecting(
+      ado,
+      "no-trap",
+      `${showOwner(at)} answers a request that no client has made`,
+    );
+  }
+
+  /** The observer after the step that has led to the current local states. */
+  observed(sight: number): number {
+    return this.#observer.after(this.state[ADO]!, sight, this.#locals);
+  }
+
+  /** A node's inbox after a fault has lost or copied one of its {@link arrivals}, or sent it one of the {@link resends}. */
+  disturbed(fault: "lose" | "duplicate" | "resend", at: number, message: number): number {
+    const inbox = this.state[this.inboxes + at]!;
+    if (fault === "resend") return this.inboxWith(this.state[LOCALS + at]!, inbox, message);
+    return fault === "lose" ? this.#network.without(inbox, message) : this.#network.withCopy(inbox, message);
   }
 
   /** The earlier requests, as messages to a node. */
@@ -179,50 +230,11 @@ export class Cluster {
     );
   }
 
-  send(to: number, message: number): void {
-    const { state, inboxes } = this;
-    if (!this.#isDropped(state[LOCALS + to]!, message))
-      state[inboxes + to] = this.#network.with(state[inboxes + to]!, message);
-  }
-
-  #apply(at: number, move: Move): void {
-    const { state, inboxes } = this;
-    const { local, sends } = move;
-    state[LOCALS + at] = local;
-    if (this.#drops && state[inboxes + at] !== 0)
-      state[inboxes + at] = this.#pruned.at(state[inboxes + at]!, local);
-    for (let i = 0; i < sends.length; i++) this.send(sends[i]!.to, sends[i]!.message);
-    if (move.answers.length > 0) this.#answer(at, move);
-  }
-
-  #answer(at: number, move: Move): void {
-    const before = this.state[REQUESTS]!;
-    const known = this.#answered.get(move)?.get(before);
-    if (known !== undefined) {
-      this.state[REQUESTS] = known;
-      return;
-    }
-    const { ado, requests: type } = this.world.types;
-    let requests = type.decode(before);
-    for (const { id, result } of move.answers) {
-      const answered = withAnswer(requests, id, result);
-      if (answered === undefined) {
-        const observed = ado.decode(this.state[ADO]!);
-        const wrong = {
-          ...observed.wrong,
-          "no-trap": `${showOwner(at)} answers request ${id}, which no client has made`,
-        };
-        this.state[ADO] = numberIn(ado, { ...observed, wrong });
-        return;
-      }
-      requests = answered;
-    }
-    this.state[REQUESTS] = numberIn(type, requests);
-    this.#answered.set(move, (this.#answered.get(move) ?? new Map()).set(before, this.state[REQUESTS]));
-  }
-
   #isDropped(local: number, message: number): boolean {
-    return this.#drops && this.#dropped.at(local, message) === 1;
+    const { moves, calls } = this;
+    return (
+      this.#drops && moves.isUp(local) && moves.of(local, message).isIgnored && !calls.isKept(local, message)
+    );
   }
 
   #restartOf(local: number): readonly number[] {

@@ -4,16 +4,20 @@ import { showOwner } from "../../ado/ado-r.ts";
 import type { Observation } from "../../refine/observation.ts";
 import type { Objections, Sight } from "../../refine/observer.ts";
 import { entry } from "../../schema/plain/entry.ts";
+import { isSame } from "../../schema/plain/same.ts";
 import { type Call, type Calls, isIgnored, storedAfter } from "../calls/calls.ts";
-import type { Json } from "../hosts/host.ts";
-import { PairTable } from "./pair-table.ts";
+import { observationOf } from "../calls/values.ts";
+import { MemoTable } from "./memo-table.ts";
+import type { ObserverTable } from "./observer-table.ts";
+import type { Answered } from "./requests.ts";
 
 export interface Move {
   /** The node's next local state. */
   readonly local: number;
   readonly sends: readonly { readonly to: number; readonly message: number }[];
-  readonly answers: readonly { readonly id: number; readonly result: Json }[];
-  /** An index into {@link Moves.sights}. */
+  /** An index into {@link Moves.answers}. */
+  readonly answers: number;
+  /** What the observer sees, by its number there. */
   readonly sight: number;
   /** The calls that it makes, each with the number of its effects that happen. A crash is `undefined`. */
   readonly parts: readonly (Part | undefined)[];
@@ -35,18 +39,23 @@ export interface Options {
   readonly crashes: (Move | undefined)[];
 }
 
+export const NO_ANSWERS = 0;
+
 export class Moves {
-  readonly sights: Sight[] = [];
+  /** The different lists of answers that moves give. */
+  readonly answers: (readonly Answered[])[] = [[]];
+  readonly #answerNumbers = new Map([["[]", NO_ANSWERS]]);
+  readonly #observer: ObserverTable;
   readonly #calls: Calls;
   readonly #cutsEverywhere: boolean;
-  readonly #sightNumbers = new Map<string, number>();
   readonly #options: Options[] = [];
-  readonly #index = new PairTable((local, input) => this.#options.push(this.#optionsOf(local, input)) - 1);
+  readonly #index = new MemoTable((local, input) => this.#options.push(this.#optionsOf(local, input)) - 1);
   readonly #crashes = new Map<number, Move>();
   readonly #isUp: (boolean | undefined)[] = [];
 
-  constructor(calls: Calls, cutsEverywhere: boolean) {
+  constructor(calls: Calls, observer: ObserverTable, cutsEverywhere: boolean) {
     this.#calls = calls;
+    this.#observer = observer;
     this.#cutsEverywhere = cutsEverywhere;
   }
 
@@ -82,10 +91,6 @@ export class Moves {
     });
   }
 
-  numberOfSight(sight: Sight): number {
-    return entry(this.#sightNumbers, JSON.stringify(sight), () => this.sights.push(sight) - 1);
-  }
-
   #optionsOf(local: number, input: number): Options {
     const call = this.#calls.call(local, input);
     const whole = this.#moveOf(call.next, [{ call, effects: call.effects.length }]);
@@ -104,15 +109,16 @@ export class Moves {
   #moveOf(local: number, parts: Move["parts"]): Move {
     const { inputs } = this.#calls.nodes;
     const effects = parts.flatMap((part) => part?.call.effects.slice(0, part.effects) ?? []);
+    const answers = effects.flatMap((effect) =>
+      typeof effect !== "number" && effect.kind === "answer" ? effect : [],
+    );
     return {
       local,
       sends: effects.flatMap((message) =>
         typeof message === "number" ? { to: inputs.decode(message).to!, message } : [],
       ),
-      answers: effects.flatMap((effect) =>
-        typeof effect !== "number" && effect.kind === "answer" ? effect : [],
-      ),
-      sight: this.numberOfSight(this.#sightOf(parts.filter((part) => part !== undefined))),
+      answers: entry(this.#answerNumbers, JSON.stringify(answers), () => this.answers.push(answers) - 1),
+      sight: this.#observer.numberOf(this.#sightOf(parts.filter((part) => part !== undefined))),
       parts,
     };
   }
@@ -123,22 +129,19 @@ export class Moves {
     let wrong: Objections = {};
     for (const { call, effects } of parts) {
       const [before, after] = [locals.decode(call.local), locals.decode(call.next)];
-      const {
-        term,
-        leads,
-        log,
-        compacted,
-        committed,
-        applied,
-        _host: { node, failure },
-      } = after;
-      const who = showOwner(node);
-      if (failure !== undefined) wrong = { ...wrong, "no-trap": `${who} failed: ${failure}` };
-      else if ((term ?? Infinity) < (before.term ?? 0))
-        wrong = { ...wrong, "term-grows": `the term of ${who} falls from ${before.term} to ${term}` };
+      const { node, failure } = after._host;
+      const seen = observationOf(after);
+      if (seen === undefined)
+        return { nodes, wrong: { ...wrong, "no-trap": `${showOwner(node)} failed: ${failure}` } };
+      const { term, leads, log, compacted } = seen;
+      if ((term ?? Infinity) < (before.term ?? 0))
+        wrong = {
+          ...wrong,
+          "term-grows": `the term of ${showOwner(node)} falls from ${before.term} to ${term}`,
+        };
+      if (isSame(seen, observationOf(before))) continue;
       // What an interrupted leader has appended may be on its way. What it has committed may rest on a store that never came.
-      if (effects === call.effects.length)
-        nodes.push([node, { term, leads, log, compacted, committed, applied } as Observation]);
+      if (effects === call.effects.length) nodes.push([node, seen]);
       else if (leads) nodes.push([node, { term, leads, log, compacted } as Observation]);
     }
     return { nodes, wrong };

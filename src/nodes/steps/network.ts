@@ -3,7 +3,7 @@
 import type { InboxType } from "../../schema/types/inbox.ts";
 import { DictionaryFull } from "../../schema/types/interned.ts";
 import type { Delivery } from "../calls/values.ts";
-import { PairTable } from "./pair-table.ts";
+import { MemoTable } from "./memo-table.ts";
 
 export type NetworkKind = "bags" | "messages" | "channels";
 
@@ -11,8 +11,8 @@ export class Network {
   readonly kind: NetworkKind;
   readonly #type: InboxType<Delivery>;
   readonly #arrivals: (readonly number[] | undefined)[] = [];
-  readonly #added = new PairTable((inbox, message) => this.#add(inbox, message));
-  readonly #removed = new PairTable((inbox, message) => {
+  readonly #added = new MemoTable((inbox, message) => this.#add(inbox, message));
+  readonly #removed = new MemoTable((inbox, message) => {
     const messages = this.#type.listOf(inbox);
     return this.#numberOf(messages.toSpliced(messages.indexOf(message), 1));
   });

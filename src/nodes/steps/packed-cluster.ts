@@ -2,18 +2,24 @@
 
 import type { Instance } from "../../model/instance.ts";
 import type { PackedSteps } from "../../model/packed-steps.ts";
-import type { Position } from "../../schema/drafts/layout.ts";
-import type { Scalar } from "../../schema/drafts/type.ts";
-import type { CellsPlace } from "../../schema/types/array.ts";
-import { part, type RecordPlace } from "../../schema/types/record.ts";
-import { type Cluster, LOCALS, RESTART } from "./cluster.ts";
+import { ADO, type Cluster, LOCALS, REQUESTS, RESTART } from "./cluster.ts";
+import { type Field, fieldAt, read, write } from "./fields.ts";
+import { NO_ANSWERS } from "./moves.ts";
+import {
+  ANSWERS,
+  END,
+  HEAD,
+  INBOX,
+  INPUT,
+  IS_CRASH,
+  KIND,
+  LOCAL,
+  SENDS,
+  SIGHT,
+  SiteSteps,
+} from "./site-steps.ts";
 
 type Take = Parameters<PackedSteps["expand"]>[2];
-
-/** Where a number lies in a packed state. */
-interface Field extends Position {
-  readonly mask: number;
-}
 
 interface Fault {
   readonly transition: number;
@@ -21,139 +27,113 @@ interface Fault {
   readonly spent: Field;
 }
 
+/** When the lists of steps have this many numbers, they are dropped. */
+const MOST_LISTED = 2 ** 25;
+
 const UNTOLD: readonly string[] = [];
 
 export class PackedCluster implements PackedSteps {
-  readonly #cluster: Cluster;
+  readonly cluster: Cluster;
   /** The place of each slot of the cluster's state. */
   readonly #fields: readonly Field[];
   /** The transition of each kind of input, from `RESTART` on. */
   readonly #transitions: readonly number[];
-  readonly #faults: { readonly [name: string]: Fault | undefined };
-  /** The state whose steps are taken, in the cluster's slots. */
-  readonly #source: Int32Array;
-  #after!: Int32Array;
-  #take!: Take;
+  readonly #crash: Fault | undefined;
+  readonly #others: readonly (Fault & { readonly name: "duplicate" | "lose" | "resend" })[];
+  #lists: SiteSteps;
 
-  constructor(instance: Instance, cluster: Cluster, budgets: readonly string[]) {
+  constructor(instance: Instance, cluster: Cluster) {
+    const budgets = cluster.world.budgets.map(([name]) => name);
     const transitionOf = (name: string): number => instance.transitions.findIndex((one) => one.name === name);
     const cells = (name: string): Field[] =>
       Array.from({ length: cluster.nodes }, (_, at) => fieldAt(instance, name, at));
-    const fault = (name: string): Fault | undefined => {
-      const budget = instance.budgets[name];
-      return budget
-        ? { transition: transitionOf(name), budget, spent: fieldAt(instance, "spent", name) }
-        : undefined;
-    };
-    this.#cluster = cluster;
+    const faults = <N extends string>(...names: N[]) =>
+      names.flatMap((name) => {
+        const budget = instance.budgets[name];
+        return budget
+          ? { name, transition: transitionOf(name), budget, spent: fieldAt(instance, "spent", name) }
+          : [];
+      });
+    this.cluster = cluster;
     this.#fields = [
       ...[fieldAt(instance, "ado"), fieldAt(instance, "requests"), ...cells("nodes"), ...cells("network")],
       ...budgets.map((name) => fieldAt(instance, "used", name)),
     ];
     this.#transitions = ["restart", "receive", ...budgets].map(transitionOf);
-    this.#faults = {
-      crash: fault("crash"),
-      duplicate: fault("duplicate"),
-      lose: fault("lose"),
-      resend: fault("resend"),
-    };
-    this.#source = cluster.state.slice();
+    [this.#crash] = faults("crash");
+    this.#others = faults("duplicate", "lose", "resend");
+    this.#lists = new SiteSteps(cluster);
   }
 
   expand(before: Int32Array, after: Int32Array, take: Take): void {
-    const cluster = this.#cluster;
-    this.#after = after;
-    this.#take = take;
-    for (let slot = 0; slot < this.#fields.length; slot++)
-      cluster.state[slot] = this.#source[slot] = read(before, this.#fields[slot]!);
-    const { crash, duplicate, lose, resend } = this.#faults;
-    const crashes = isLeft(crash, before) ? crash : undefined;
+    const { cluster } = this;
+    const { state, inboxes } = cluster;
+    if (this.#lists.length > MOST_LISTED) this.#lists = new SiteSteps(cluster);
+    for (let slot = 0; slot < state.length; slot++) state[slot] = read(before, this.#fields[slot]!);
+    const budgets =
+      2 * cluster.budgetsLeft() + Number(this.#crash !== undefined && isLeft(this.#crash, before));
+    for (let at = 0; at < cluster.nodes; at++)
+      this.#takeListed(
+        at,
+        this.#lists.startOf(state[LOCALS + at]!, state[inboxes + at]!, budgets),
+        after,
+        take,
+      );
+    for (let i = 0; i < this.#others.length; i++)
+      if (isLeft(this.#others[i]!, before)) this.#disturb(i, after, take);
+  }
+
+  /** Does what {@link Cluster.give} does, for each step of a list, and writes straight into the packed state. */
+  #takeListed(at: number, start: number, after: Int32Array, take: Take): void {
+    const { cluster } = this;
+    const { state, inboxes } = cluster;
+    const fields = this.#fields;
+    const list = this.#lists.numbers;
+    const local = state[LOCALS + at]!;
+    for (let step = start, end = start; list[step + KIND] !== END; step = end) {
+      const kind = list[step + KIND]!;
+      end = step + HEAD + 2 * list[step + SENDS]!;
+      if (kind >= 0) write(after, fields[cluster.used + kind]!, state[cluster.used + kind]! + 1);
+      write(after, fields[LOCALS + at]!, list[step + LOCAL]!);
+      write(after, fields[inboxes + at]!, list[step + INBOX]!);
+      for (let send = step + HEAD; send < end; send += 2) {
+        const inbox = fields[inboxes + list[send]!]!;
+        write(
+          after,
+          inbox,
+          cluster.inboxWith(state[LOCALS + list[send]!]!, read(after, inbox), list[send + 1]!),
+        );
+      }
+      state[LOCALS + at] = list[step + LOCAL]!;
+      let ado = cluster.observed(list[step + SIGHT]!);
+      state[LOCALS + at] = local;
+      if (kind >= 0 || list[step + ANSWERS] !== NO_ANSWERS) {
+        const requests = cluster.requestsAfter(kind, list[step + INPUT]!, list[step + ANSWERS]!);
+        if (requests < 0) ado = cluster.withStrayAnswer(ado, at);
+        else write(after, fields[REQUESTS]!, requests);
+      }
+      write(after, fields[ADO]!, ado);
+      if (list[step + IS_CRASH] === 0) take(this.#transitions[kind - RESTART]!, UNTOLD);
+      else takeFault(this.#crash!, after, take);
+    }
+  }
+
+  /** Takes the steps of a fault of the network. */
+  #disturb(index: number, after: Int32Array, take: Take): void {
+    const { cluster } = this;
+    const fault = this.#others[index]!;
     for (let at = 0; at < cluster.nodes; at++) {
-      for (let kind = RESTART; kind < RESTART + this.#transitions.length; kind++)
-        this.#giveAll(at, kind, crashes);
-      const move = crashes && cluster.crashFor(at);
-      if (move !== undefined) {
-        cluster.move(at, move);
-        this.#emitFault(crashes!);
-      }
-      if (isLeft(duplicate, before)) this.#disturb(duplicate, at, cluster.arrivals(at), cluster.duplicate);
-      if (isLeft(lose, before)) this.#disturb(lose, at, cluster.arrivals(at), cluster.lose);
-      if (isLeft(resend, before)) this.#disturb(resend, at, cluster.resends(at), cluster.send);
-    }
-  }
-
-  /** Gives a node each input of one kind, and lets it crash within each call. */
-  #giveAll(at: number, kind: number, crash: Fault | undefined): void {
-    const cluster = this.#cluster;
-    const inputs = cluster.offers(at, kind);
-    for (let i = 0; i < inputs.length; i++) {
-      const input = inputs[i]!;
-      const move = cluster.moveFor(at, kind, input);
-      if (move === undefined) continue;
-      cluster.give(at, kind, input, move);
-      this.#emit(this.#transitions[kind - RESTART]!);
-      if (crash === undefined) continue;
-      const options = cluster.moves.of(cluster.state[LOCALS + at]!, input);
-      for (let cut = 0; cut < options.cuts.length; cut++) {
-        cluster.give(at, kind, input, cluster.moves.crashWithin(options, cut));
-        this.#emitFault(crash);
+      for (const message of fault.name === "resend" ? cluster.resends(at) : cluster.arrivals(at)) {
+        write(after, this.#fields[cluster.inboxes + at]!, cluster.disturbed(fault.name, at, message));
+        takeFault(fault, after, take);
       }
     }
   }
-
-  #disturb(
-    fault: Fault,
-    at: number,
-    messages: readonly number[],
-    change: (at: number, message: number) => void,
-  ): void {
-    for (const message of messages) {
-      change.call(this.#cluster, at, message);
-      this.#emitFault(fault);
-    }
-  }
-
-  #emitFault({ transition, spent }: Fault): void {
-    write(this.#after, spent, read(this.#after, spent) + 1);
-    this.#emit(transition);
-  }
-
-  /** Hands the cluster's state to the search, and puts the cluster back. */
-  #emit(transition: number): void {
-    const { state } = this.#cluster;
-    const source = this.#source;
-    for (let slot = 0; slot < state.length; slot++) {
-      if (state[slot] === source[slot]) continue;
-      write(this.#after, this.#fields[slot]!, state[slot]!);
-      state[slot] = source[slot]!;
-    }
-    this.#take(transition, UNTOLD);
-  }
 }
 
-function isLeft(fault: Fault | undefined, words: Int32Array): fault is Fault {
-  return fault !== undefined && read(words, fault.spent) < fault.budget;
-}
+const isLeft = ({ spent, budget }: Fault, words: Int32Array): boolean => read(words, spent) < budget;
 
-const read = (words: Int32Array, { word, shift, mask }: Field): number => (words[word]! >>> shift) & mask;
-
-function write(words: Int32Array, { word, shift, mask }: Field, number: number): void {
-  words[word] = (words[word]! & ~(mask << shift)) | (number << shift);
-}
-
-/** A field of the state; or, with `inner`, an element of that array or a field of that record. */
-function fieldAt({ root, address }: Instance, name: string, inner?: number | string): Field {
-  const [type, at] = [new Map(root.fields).get(name)!, part(address, name)];
-  const field = ({ word, shift }: Position, { bits }: Scalar<unknown>): Field => ({
-    word,
-    shift,
-    mask: 2 ** bits - 1,
-  });
-  if (inner === undefined) return field(at as Position, type as Scalar<unknown>);
-  if (typeof inner === "number") {
-    const cells = type as CellsPlace<unknown>;
-    return field(cells.positionOf(at, inner), cells.item);
-  }
-  const fields = new Map((type as RecordPlace<object, unknown>).fields);
-  return field(part(at, inner) as Position, fields.get(inner) as Scalar<unknown>);
+function takeFault({ spent, transition }: Fault, after: Int32Array, take: Take): void {
+  write(after, spent, read(after, spent) + 1);
+  take(transition, UNTOLD);
 }

@@ -36,13 +36,22 @@ export function withRequest(requests: Requests, request: Json): Requests {
   return [...requests, { request, after, results: [] }];
 }
 
-/** `undefined` if no client has made that request. Only the first two different results are kept. */
-export function withAnswer(requests: Requests, id: number, result: Json): Requests | undefined {
-  const asked = requests[id - 1];
-  if (asked === undefined) return undefined;
-  const { results } = asked;
-  if (results.length > 1 || results.some((known) => isSame(known, result))) return requests;
-  return requests.with(id - 1, { ...asked, results: [...results, result] });
+export interface Answered {
+  readonly id: number;
+  readonly result: Json;
+}
+
+/** `undefined` if no client has made one of the requests. Only the first two different results of each are kept. */
+export function withAnswers(before: Requests, answers: readonly Answered[]): Requests | undefined {
+  const requests = [...before];
+  for (const { id, result } of answers) {
+    const asked = requests[id - 1];
+    if (asked === undefined) return undefined;
+    const { results } = asked;
+    if (results.length < 2 && !results.some((known) => isSame(known, result)))
+      requests[id - 1] = { ...asked, results: [...results, result] };
+  }
+  return requests;
 }
 
 /** @throws TypeError if a request is not `[method, ...arguments]` */

@@ -2,24 +2,32 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { searchPlainly, statesIn } from "../../explore/test/fixtures/plain-search.ts";
 import { instantiate } from "../../model/instance.ts";
+import type { Model } from "../../model/model.ts";
 import { testForAll } from "../../test/fixtures/for-all.ts";
 import { sliced } from "../../test/fixtures/length.ts";
 import { randomNodes } from "./fixtures/random-nodes.ts";
 import { searchDropping, searchWhole, sightsIn } from "./fixtures/searches.ts";
+import { smallRaft } from "./fixtures/small-raft.ts";
+
+function expectSameSteps(model: Model): void {
+  const instance = instantiate(model);
+  const [packed, plain] = [searchWhole(instance), searchPlainly(instance)];
+  expect(new Set(statesIn(instance, packed.memory))).toEqual(
+    new Set(plain.states.map(({ state }) => JSON.stringify(state))),
+  );
+  expect(packed.fired).toEqual(
+    instance.transitions.map((_, i) => plain.edges.filter(({ action }) => action === i).length),
+  );
+}
 
 testForAll([randomNodes], { numRuns: sliced(100, 10) })(
   "the packed steps of random nodes are those of their actions",
-  (model) => {
-    const instance = instantiate(model);
-    const [packed, plain] = [searchWhole(instance), searchPlainly(instance)];
-    expect(new Set(statesIn(instance, packed.memory))).toEqual(
-      new Set(plain.states.map(({ state }) => JSON.stringify(state))),
-    );
-    expect(packed.fired).toEqual(
-      instance.transitions.map((_, i) => plain.edges.filter(({ action }) => action === i).length),
-    );
-  },
+  expectSameSteps,
 );
+
+test("so are those of a Raft that commits on a minority", () => {
+  expectSameSteps(smallRaft("sends-first", { symmetric: true, timers: { election: 1 } }));
+});
 
 test("dropping loses nothing but messages, on random nodes", () => {
   const seen = { fewer: 0, repeated: 0 };

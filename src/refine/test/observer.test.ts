@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { asObservation, type Entry } from "../observation.ts";
-import { isOnQuorum, NOTHING_OBSERVED, type Observed, observe } from "../observer.ts";
+import { asObservation, type Entry, type Observation } from "../observation.ts";
+import { NOTHING_OBSERVED, type Observed, observe, withQuorumChecked } from "../observer.ts";
 
 /** `1:a 2:` is a log with the value a in term 1, and a no-op in term 2. */
 const log = (text: string): Entry[] =>
@@ -100,13 +100,13 @@ describe("the observer", () => {
   });
 
   test("counts snapshots and nodes that are down towards a quorum", () => {
-    const [holds, lacks] = [{ log: log("1:a") }, { log: [] }];
-    expect(isOnQuorum(log("1:a"), [holds, { compacted: 1, log: [] }, lacks], 2)).toBe(true);
-    expect(isOnQuorum(log("1:a"), [holds, undefined, lacks], 2)).toBe(true);
-    expect(isOnQuorum(log("1:a"), [holds, {}, lacks], 2)).not.toBe(true);
-    expect(isOnQuorum(log("1:a"), [holds, lacks, lacks], 2)).toBe(
-      "[1:a] is committed, but it is held only by n1",
-    );
+    const wrongWith = (second: Observation | undefined) =>
+      withQuorumChecked(seeing(committedA), [{ log: log("1:a") }, second, { log: [] }], 2).wrong;
+    expect([{ compacted: 1, log: [] }, undefined].map(wrongWith)).toEqual([{}, {}]);
+    for (const second of [{ log: log("2:a") }, {}])
+      expect(wrongWith(second)).toEqual({
+        "committed-on-quorum": "[1:a] is committed, but it is held only by n1",
+      });
   });
 });
 

@@ -1,0 +1,73 @@
+/** The observer on numbers, memoized. */
+
+import {
+  holdsLog,
+  type Observed,
+  objecting,
+  observe,
+  type Sight,
+  withQuorumChecked,
+} from "../../refine/observer.ts";
+import { entry } from "../../schema/plain/entry.ts";
+import type { InternedType } from "../../schema/types/interned.ts";
+import { numberIn } from "../calls/calls.ts";
+import { type LocalType, observationOf } from "../calls/values.ts";
+import { MemoTable } from "./memo-table.ts";
+
+/** The number of the sight of a step that changes no observation. */
+export const NO_SIGHT = 0;
+
+export class ObserverTable {
+  readonly #type: InternedType<Observed>;
+  readonly #locals: LocalType;
+  readonly #quorum: number;
+  readonly #sights: Sight[] = [];
+  readonly #numbers = new Map<string, number>();
+  readonly #after = new MemoTable((ado, sight) =>
+    numberIn(this.#type, observe(this.#type.decode(ado), this.#sights[sight]!)),
+  );
+  /** Few values of the observer differ in what is committed. This maps each to the first with its committed log. */
+  readonly #firstAlike = new MemoTable((ado) =>
+    entry(this.#byCommitted, JSON.stringify(this.#type.decode(ado).committed), () => ado),
+  );
+  readonly #byCommitted = new Map([["[]", 0]]);
+  readonly #holds = new MemoTable((ado, local) =>
+    Number(holdsLog(observationOf(this.#locals.decode(local)), this.#type.decode(ado).committed)),
+  );
+
+  constructor(type: InternedType<Observed>, locals: LocalType, quorum: number) {
+    this.#type = type;
+    this.#locals = locals;
+    this.#quorum = quorum;
+    this.numberOf({ nodes: [], wrong: {} });
+  }
+
+  numberOf(sight: Sight): number {
+    return entry(this.#numbers, JSON.stringify(sight), () => this.#sights.push(sight) - 1);
+  }
+
+  /** The sight of several steps at once. */
+  together(numbers: readonly number[]): number {
+    const sights = numbers.map((number) => this.#sights[number]!);
+    return this.numberOf({
+      nodes: sights.flatMap(({ nodes }) => nodes),
+      wrong: Object.assign({}, ...sights.map(({ wrong }) => wrong).reverse()),
+    });
+  }
+
+  /** The observer after a step that has led to these local states. */
+  after(before: number, sight: number, locals: Int32Array): number {
+    const ado = this.#after.at(before, sight);
+    const alike = sight === NO_SIGHT ? 0 : this.#firstAlike.at(ado);
+    if (alike === 0) return ado;
+    let holders = 0;
+    for (let at = 0; at < locals.length; at++) holders += this.#holds.at(alike, locals[at]!);
+    if (holders >= this.#quorum) return ado;
+    const seen = Array.from(locals, (local) => observationOf(this.#locals.decode(local)));
+    return numberIn(this.#type, withQuorumChecked(this.#type.decode(ado), seen, this.#quorum));
+  }
+
+  objecting(ado: number, property: string, why: string): number {
+    return numberIn(this.#type, objecting(this.#type.decode(ado), property, why));
+  }
+}

@@ -1,0 +1,73 @@
+/**
+ * What a node can do depends only on its *site*, which is its local state and its inbox, and on the budgets that are left. These
+ * steps are worked out once and kept as a flat list of numbers, so most states need no offer, call or inbox operation.
+ */
+
+import { type Cluster, LOCALS, RESTART } from "./cluster.ts";
+import { MemoTable } from "./memo-table.ts";
+import type { Move } from "./moves.ts";
+
+/**
+ * The numbers of a listed step, up to its `HEAD`. `LOCAL` and `INBOX` are the node's own afterwards. `SENDS` pairs of another node
+ * and a message follow. A list ends where `KIND` is `END`.
+ */
+export const [KIND, IS_CRASH, INPUT, LOCAL, INBOX, SIGHT, ANSWERS, SENDS, HEAD] = [0, 1, 2, 3, 4, 5, 6, 7, 8];
+export const END = RESTART - 1;
+
+export class SiteSteps {
+  /** All lists, one after another. */
+  numbers = new Int32Array(1024);
+  length = 0;
+  readonly #starts: MemoTable;
+
+  constructor(cluster: Cluster) {
+    this.#starts = new MemoTable((local, _inbox, budgets) => {
+      return this.#append(
+        listOf(cluster, cluster.calls.nodes.locals.decode(local)._host.node, budgets % 2 === 1),
+      );
+    });
+  }
+
+  /** Where the list of a node in the cluster's state begins.  @param budgets twice {@link Cluster.budgetsLeft}, plus 1 if a node can crash */
+  startOf(local: number, inbox: number, budgets: number): number {
+    return this.#starts.at(local, inbox, budgets);
+  }
+
+  #append(numbers: readonly number[]): number {
+    const start = this.length;
+    this.length += numbers.length;
+    if (this.length > this.numbers.length) {
+      const larger = new Int32Array(2 * this.length);
+      larger.set(this.numbers);
+      this.numbers = larger;
+    }
+    this.numbers.set(numbers, start);
+    return start;
+  }
+}
+
+/** Each input of a node, a crash within each call, and a crash between calls. */
+function listOf(cluster: Cluster, at: number, canCrash: boolean): number[] {
+  const [local, inbox] = [cluster.state[LOCALS + at]!, cluster.state[cluster.inboxes + at]!];
+  const numbers: number[] = [];
+  const add = (kind: number, isCrash: boolean, input: number, move: Move): void => {
+    const left = cluster.inboxAfter(at, inbox, { kind, input, move });
+    const head = numbers.push(kind, Number(isCrash), input, move.local, left, move.sight, move.answers, 0);
+    for (const { to, message } of move.sends) if (to !== at) numbers.push(to, message);
+    numbers[head - 1] = (numbers.length - head) / 2;
+  };
+  for (let kind = RESTART; kind < cluster.world.budgets.length; kind++) {
+    for (const input of cluster.offers(at, kind)) {
+      const move = cluster.moveFor(at, kind, input);
+      if (move !== undefined) add(kind, false, input, move);
+      const options = cluster.moves.of(local, input);
+      if (canCrash)
+        for (const cut of options.cuts.keys())
+          add(kind, true, input, cluster.moves.crashWithin(options, cut));
+    }
+  }
+  const between = canCrash ? cluster.crashFor(at) : undefined;
+  if (between !== undefined) add(RESTART, true, 0, between);
+  numbers.push(END);
+  return numbers;
+}
