@@ -7,7 +7,7 @@ import { HostError } from "../host.ts";
 import { digestOf } from "../process/toolchain.ts";
 import { reveal } from "./graph/reveal.ts";
 import { loadHarness } from "./load-harness.ts";
-import { type Building, bundleOf, type Setup } from "./setup.ts";
+import { type Building, bundleOf, HARNESS_FILE, type Setup } from "./setup.ts";
 
 /** Loading replaces it. */
 const write = writeSync;
@@ -29,7 +29,7 @@ async function build(): Promise<Building> {
 async function writeBundle(files: Set<string>): Promise<void> {
   const outfile = `${setup.harness}.mjs`;
   const { code, map } = await bundleModule(await import("esbuild"), setup.harness, { outfile, files });
-  const revealed = reveal({ code, mappings: map.mappings }, "harness");
+  const revealed = reveal({ code, mappings: map.mappings }, HARNESS_FILE);
   writeFileSync(bundleOf(setup), revealed.code);
   writeFileSync(`${bundleOf(setup)}.map`, JSON.stringify({ ...map, mappings: revealed.mappings }));
 }

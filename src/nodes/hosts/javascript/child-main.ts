@@ -4,6 +4,7 @@ import { readSync, writeSync } from "node:fs";
 import { Worker } from "node:worker_threads";
 import { HostError, type Input, type Outcome } from "../host.ts";
 import { Dumps } from "./graph/dumps.ts";
+import { ModuleObjects } from "./graph/module-objects.ts";
 import { ModuleState } from "./graph/module-state.ts";
 import { loadHarness } from "./load-harness.ts";
 import type { Start } from "./node-env.ts";
@@ -26,12 +27,14 @@ const places = new Places(setup);
 async function serve(): Promise<void> {
   const calls = startWatchdog();
   const { harness } = await loadHarness(setup, refuseIo);
+  const modules = new ModuleState(["node", harness]);
   const shared = {
     harness,
     places,
     wire: new Wire(harness.classes),
-    dumps: new Dumps(),
-    modules: new ModuleState(),
+    dumps: new Dumps(modules.numbers),
+    modules,
+    moduleObjects: new ModuleObjects(["node", harness]),
   };
   catchFailures();
   const endWatch = watchOtherIo(noteIo);
@@ -42,7 +45,7 @@ async function serve(): Promise<void> {
     const outcome = await replay(line, line.startsWith(`${last.slice(0, -2)},`) ? last : undefined, shared);
     Atomics.add(calls, 0, 1);
     reply(outcome);
-    last = line;
+    last = shared.dumps.hasLeftHandler ? "" : line;
     if (++replays === WATCHED_REPLAYS) endWatch();
   }
 }

@@ -51,7 +51,7 @@ export interface Harness<Node> {
   readonly timers?: { readonly [name: string]: (node: Node, env: Env) => unknown };
   request?(node: Node, request: Json, id: number, env: Env): unknown;
   observe(node: Node, env: Env): Observed | Promise<Observed>;
-  /** A value that shows the whole state of the node, in place of its object graph, timers and clock. */
+  /** A value that shows the whole state of the node, in place of its object graph and clock. The delays of its timers are added. */
   dump?(node: Node): unknown;
   /** How traces show a message. */
   text?(message: unknown): string;

@@ -25,6 +25,8 @@ interface BuiltHarness extends Built {
 /** The child's watchdog finds the place of an endless call. The time after which the child is killed leaves room for that. */
 const SPARE_SECONDS = 5;
 
+const UNSHARED = "nodes change no module-level or global object";
+
 /**
  * The host for the harness that a JavaScript or TypeScript file exports as `node`.
  * @param file usually `import.meta.url`
@@ -118,9 +120,9 @@ function build(setup: Setup): BuiltHarness {
     digest,
     files,
     assumptions: [
-      hasDump
-        ? "the harness's dump shows the whole state of a node"
-        : "the objects that modules make as they load do not change, and differ in content",
+      hasDump ? `the harness's dump shows the whole state of a node, and ${UNSHARED}` : UNSHARED,
+      "other random numbers and clock readings than the host's lead to no other behaviour",
+      "immediates and timers without a delay run before a node's next input",
     ],
     hasTold: new Int32Array(new SharedArrayBuffer(4)),
   };

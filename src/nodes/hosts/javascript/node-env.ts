@@ -1,7 +1,7 @@
 /** The `env` of one node, which turns what the node does into effects. */
 
 import { show } from "../../../schema/drafts/errors.ts";
-import type { Effect, Input, Json } from "../host.ts";
+import type { Effect, Input, Json, Stored } from "../host.ts";
 import type { Env, Harness } from "./harness.ts";
 import { Unsendable, type Wire } from "./wire.ts";
 import type { Clock } from "./world/clock.ts";
@@ -23,24 +23,31 @@ type Envelope =
   | { readonly call: string; readonly request: Json }
   | { readonly call: string; readonly reply: Json };
 
-/** The stored key that counts the starts in which a node has made calls, so that no reply fits a call after a crash. */
-const CALLERS = "$callers";
+/**
+ * The stored key that counts the starts after which a node has used `env.call`, random numbers or the clock. With it, the ids
+ * of calls, random numbers and times do not repeat after a crash. Other nodes do without it, which keeps more states equal.
+ */
+const STARTS = "$starts";
+
+export const startsIn = (stored: Stored): number => Number(stored[STARTS] ?? 0);
 
 export class NodeEnv {
   readonly env: Env;
   readonly #around: Surroundings;
   readonly #stored: { [key: string]: Json };
   readonly #pending = new Map<string, { readonly sent: Json; readonly resolve: (reply: unknown) => void }>();
+  readonly #earlierStarts: number;
   #calls = 0;
 
   constructor({ node, nodes, stored, settings }: Start, around: Surroundings) {
     this.#around = around;
     this.#stored = { ...stored };
+    this.#earlierStarts = startsIn(stored);
     const { wire, clock } = around;
     const decoded = (): Env["stored"] =>
       Object.fromEntries(
         this.#storedEntries()
-          .filter(([key]) => key !== CALLERS)
+          .filter(([key]) => key !== STARTS)
           .map(([key, json]) => [key, wire.decode(json)]),
       );
     this.env = Object.freeze({
@@ -77,9 +84,18 @@ export class NodeEnv {
       this.env.nodes,
       this.env.settings,
       this.#storedEntries(),
+      this.#earlierStarts,
       this.#calls,
       pending,
     ]);
+  }
+
+  /** The effect that counts this start, if that has become necessary. It must precede the other effects of the call. */
+  countStart(hasUsedWorld: boolean): Effect[] {
+    if ((!hasUsedWorld && this.#calls === 0) || startsIn(this.#stored) > this.#earlierStarts) return [];
+    const values = { [STARTS]: this.#earlierStarts + 1 };
+    Object.assign(this.#stored, values);
+    return [{ kind: "store", values }];
   }
 
   /** The functions that resume the code that waits for replies. */
@@ -114,8 +130,7 @@ export class NodeEnv {
   }
 
   #call(to: number, request: unknown): Promise<unknown> {
-    if (this.#calls++ === 0) this.#store({ [CALLERS]: Number(this.#stored[CALLERS] ?? 0) + 1 });
-    const call = `${this.#stored[CALLERS]}.${this.#calls}`;
+    const call = `${this.#earlierStarts + 1}.${++this.#calls}`;
     const message = { $rpc: { call, request: this.#encode(request, "request") } };
     this.#send(to, message, request, `call ${call}`);
     return new Promise((resolve) => this.#pending.set(call, { sent: [to, message], resolve }));

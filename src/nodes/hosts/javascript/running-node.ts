@@ -3,10 +3,11 @@
 import { didYouMean } from "../../../schema/plain/suggestion.ts";
 import type { Effect, Input, Outcome } from "../host.ts";
 import type { Dumps } from "./graph/dumps.ts";
+import type { ModuleObjects } from "./graph/module-objects.ts";
 import type { ModuleState } from "./graph/module-state.ts";
 import { imports } from "./graph/probe.ts";
 import type { Harness } from "./harness.ts";
-import { NodeEnv, type Start } from "./node-env.ts";
+import { NodeEnv, type Start, startsIn } from "./node-env.ts";
 import type { Places } from "./places.ts";
 import { HIDDEN } from "./setup.ts";
 import { Unsendable, type Wire } from "./wire.ts";
@@ -19,6 +20,7 @@ export interface Shared {
   readonly places: Places;
   readonly dumps: Dumps;
   readonly modules: ModuleState;
+  readonly moduleObjects: ModuleObjects;
 }
 
 /** A failure of the node, or a mistake of the harness. */
@@ -44,17 +46,18 @@ export class RunningNode {
   readonly #env: NodeEnv;
   #node: unknown;
   #observed: unknown;
+  #dumped: unknown;
   #effects: Effect[] = [];
 
   constructor(start: Start, shared: Shared) {
     this.#shared = shared;
     shared.modules.restore();
-    this.#world = current.world = new World(start.node);
+    this.#world = current.world = new World(start.node, startsIn(start.stored));
     const emit = (effect: Effect): void => {
       if (RunningNode.latest === this) this.#effects.push(effect);
       else
         RunningNode.latest!.refuse(
-          "the env of an earlier node is used; a module-level object must have kept that node",
+          "the env of an earlier node is used; a module-level or global object must have kept that node",
         );
     };
     const refuse = (problem: string): never => this.refuse(problem);
@@ -62,44 +65,57 @@ export class RunningNode {
     RunningNode.latest = this;
   }
 
-  /** Runs one call. The node is observed after each, so that a getter with a cache leaves the same state in every replay. */
+  /** Runs one call. */
   async take(input: Input): Promise<void> {
     const { harness } = this.#shared;
     this.#effects = [];
     if (input.kind === "start") this.#node = await this.#result("start", () => harness.start(this.#env.env));
     else await this.#settle(() => this.#handle(input));
-    if (this.trouble !== undefined) return;
+    if (this.trouble === undefined) await this.#describe();
+    this.#effects.unshift(...this.#env.countStart(this.#world.isUsed()));
+  }
+
+  /** It follows every call, and not only the last, so that its side effects are the same in every replay. */
+  async #describe(): Promise<void> {
+    const { harness, wire } = this.#shared;
     const count = this.#effects.length;
-    this.#observed = await this.#result("observe", () => harness.observe(this.#node, this.#env.env));
-    if (this.#effects.length > count) this.trouble ??= { error: "`observe` must not send, store or answer" };
+    const observed = await this.#result("observe", () => harness.observe(this.#node, this.#env.env));
+    try {
+      this.#observed = wire.display(observed, "the observation");
+    } catch (error) {
+      if (!(error instanceof Unsendable)) throw error;
+      this.trouble ??= { error: error.message };
+    }
+    if (harness.dump) this.#dumped = await this.#result("dump", () => harness.dump!(this.#node));
+    if (this.#effects.length > count)
+      this.trouble ??= { error: "`observe` and `dump` must not send, store or answer" };
   }
 
   /** What the last call did. */
   async outcome(): Promise<Outcome | Trouble> {
     if (this.trouble !== undefined) return this.trouble;
-    const { harness, wire, dumps, modules } = this.#shared;
+    const { harness, dumps, modules, moduleObjects } = this.#shared;
+    const variable = moduleObjects.changed();
+    if (variable !== undefined)
+      return {
+        error: `a node changes an object in the module-level \`${variable}\`, which all nodes share; make that object in \`start\`, or keep it in the node`,
+      };
     const { env } = this.#env;
     const graph = harness.dump
-      ? { dump: await this.#result("dump", () => harness.dump!(this.#node)) }
+      ? { dump: this.#dumped, timers: this.#world.clock.timers.map(({ delay }) => delay).join() }
       : { node: this.#node, ...this.#world, modules: modules.changes(), "env.call": this.#env.waiting() };
     const members = Object.entries(Object.getOwnPropertyDescriptors(env)).map(
       ([name, { value }]) => [value, name] as const,
     );
     const given = new Map<unknown, string>([[env, "env"], ...members]);
-    try {
-      const observed = wire.display(this.#observed, "the observation") as object;
-      const dump = await dumps.of({ ...graph, env: this.#env.state() }, given);
-      return (
-        this.trouble ?? {
-          effects: this.#effects,
-          observed,
-          dump: typeof dump === "string" ? dump : HIDDEN + dump.message,
-        }
-      );
-    } catch (error) {
-      if (error instanceof Unsendable) return { error: error.message };
-      throw error;
-    }
+    const dump = await dumps.of({ ...graph, env: this.#env.state() }, given);
+    return (
+      this.trouble ?? {
+        effects: this.#effects,
+        observed: this.#observed as object,
+        dump: typeof dump === "string" ? dump : HIDDEN + dump.message,
+      }
+    );
   }
 
   /** Notes an exception or a rejection that nobody has handled. */

@@ -15,6 +15,9 @@ export interface Setup {
 /** Its source map is beside it. */
 export const bundleOf = ({ folder }: Setup): string => join(folder, "harness.mjs");
 
+/** The id of the bundle among the files that `reveal.ts` rewrites. */
+export const HARNESS_FILE = "harness";
+
 /** What the process that builds a harness prints. */
 export type Building =
   | { readonly problem: string }

@@ -1,12 +1,11 @@
 /** The part of WASI preview 1 that a node may use. Output goes nowhere, and no result depends on the machine. */
 
 import { Halt } from "../../../compiled/trap.ts";
+import { EPOCH } from "../epoch.ts";
 import type { Call, Imports } from "./call.ts";
 
 const [SUCCESS, BAD_FILE] = [0, 8];
 const STDERR = 2;
-/** The clocks start here, because code often takes the time 0 for "never". */
-const EPOCH_MILLISECONDS = Date.UTC(2000, 0, 1);
 
 function noStrings(call: Call, count: number, size: number): number {
   for (const address of [count, size]) call.bytesAt(address, 4).fill(0);
@@ -22,8 +21,7 @@ const SYSTEM: Imports = {
     return SUCCESS;
   },
   clock_time_get(call, _clock, _precision, time) {
-    const nanoseconds =
-      BigInt(EPOCH_MILLISECONDS) * 1_000_000n + BigInt(Math.round(call.elapsedMilliseconds * 1e6));
+    const nanoseconds = BigInt(EPOCH) * 1_000_000n + BigInt(Math.round(call.elapsedMilliseconds * 1e6));
     call.bytesAt(time, 8).writeBigUInt64LE(BigInt.asUintN(64, nanoseconds));
     return SUCCESS;
   },
@@ -33,7 +31,7 @@ const SYSTEM: Imports = {
   },
   random_get(call, address, size) {
     const bytes = call.bytesAt(address, size);
-    for (let i = 0; i < bytes.length; i++) bytes[i] = randomByte(call.node, call.drawn++);
+    for (let i = 0; i < bytes.length; i++) bytes[i] = randomByte(call, call.drawn++);
     return SUCCESS;
   },
   args_sizes_get: noStrings,
@@ -50,9 +48,10 @@ const SYSTEM: Imports = {
 export const systemImport = (name: string): Imports[string] | undefined =>
   SYSTEM[name] ?? (name.startsWith("fd_") ? () => BAD_FILE : undefined);
 
-/** Each call of a node draws the same bytes, so that no generator is part of its state. */
-function randomByte(node: number, index: number): number {
-  let mixed = Math.imul(node + 1, 0x9e3779b1) + index;
+/** Each request draws its own bytes, and all other calls of a node draw the same. So no generator is part of its state. */
+function randomByte({ node, input }: Call, index: number): number {
+  const request = input?.kind === "request" ? input.id : 0;
+  let mixed = Math.imul(node + 1, 0x9e3779b1) + Math.imul(request, 0x2c1b3c6d) + index;
   for (const factor of [0x85ebca6b, 0xc2b2ae35]) mixed = Math.imul(mixed ^ (mixed >>> 15), factor);
   return mixed >>> 24;
 }

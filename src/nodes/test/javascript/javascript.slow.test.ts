@@ -1,24 +1,12 @@
-import { mkdirSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { folder } from "../../../cli/test/fixtures/command.ts";
-import { type Host, javascript } from "../../nodes.ts";
+import { type Json, javascript } from "../../nodes.ts";
 import { testHost } from "../fixtures/host-suite.ts";
+import { hostOf } from "./fixtures/host-of.ts";
 import { message, start } from "./fixtures/inputs.ts";
 
 testHost("the JavaScript host", () =>
   javascript(new URL("./fixtures/sum.js", import.meta.url), { callSeconds: 1 }),
 );
-
-/** The host of the first file, in a folder that has no `muchado` in its `node_modules`. */
-function hostOf(files: { readonly [name: string]: string }): Host {
-  const root = folder();
-  for (const [name, text] of Object.entries(files)) {
-    mkdirSync(dirname(join(root, name)), { recursive: true });
-    writeFileSync(join(root, name), text);
-  }
-  return javascript(join(root, Object.keys(files)[0]!));
-}
 
 describe("a harness of packages", () => {
   const files = (version: string) => ({
@@ -75,9 +63,40 @@ test("a harness's own dump replaces the object graph, and is an assumption", () 
   dump: (node) => node.last,
 };`,
   });
-  expect(host.prepare!().assumptions).toEqual(["the harness's dump shows the whole state of a node"]);
+  expect(host.prepare!().assumptions[0]).toMatch(/^the harness's dump shows the whole state of a node/);
   expect(host.run([start(), message(1), message(2)])).toEqual(host.run([start(), message(2)]));
   expect(host.run([start(), message(1)])).not.toEqual(host.run([start(), message(2)]));
+});
+
+describe("a harness with a dump", () => {
+  const host = hostOf({
+    "harness.js": `export const node = {
+  start: () => ({ dumps: 0, reads: 0, promise: undefined }),
+  receive(node, value) {
+    if (value === "promise") node.promise = new Promise((_, reject) => { node.reject = reject; });
+    else if (value === "reject") node.reject(new Error("unheard"));
+    else for (const delay of value) setTimeout(() => {}, delay);
+  },
+  observe: (node) => ({ dumps: node.dumps, get reads() { return node.reads++; } }),
+  dump: (node) => (node.dumps++, [node.promise]),
+};`,
+  });
+  const run = (...values: Json[]) => host.run([start(), ...values.map((value) => message(value))]);
+
+  test("has the delays of its pending timers added to it", () => {
+    expect(run([10, 20])).toEqual(run([20, 10]));
+    expect(run([10, 20])).not.toEqual(run([10, 30]));
+  });
+
+  test.for<[string, Json, Json]>([
+    ["side effects of `dump` and `observe`", [], []],
+    ["a promise that a dump has looked at", "promise", "reject"],
+  ])("has the same outcome whichever run came before, despite %s", ([, first, second]) => {
+    run("promise", []);
+    const replayed = run(first, second);
+    run(first);
+    expect(run(first, second)).toEqual(replayed);
+  });
 });
 
 test.for([

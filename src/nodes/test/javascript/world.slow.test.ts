@@ -45,7 +45,7 @@ describe("a call", () => {
     const [request] = sent("call");
     const [reply] = sentOn(host, start(2), message(request!, 0));
     expect(sentOn(host, start(), timer("call"), message(reply!, 2))).toEqual(["a vote"]);
-    expect(sentOn(host, start(0, { $callers: 1 }), timer("call"), message(reply!, 2))).toEqual([]);
+    expect(sentOn(host, start(0, { $starts: 1 }), timer("call"), message(reply!, 2))).toEqual([]);
   });
 });
 
@@ -69,6 +69,27 @@ describe("time", () => {
       "interval 40",
       "interval 50",
     ]);
+  });
+});
+
+describe("after a restart", () => {
+  const counted = (starts: number) => ({ kind: "store", values: { $starts: starts } });
+  const restart = start(0, { $starts: 1 });
+
+  test("random numbers differ, and the clock is later", () => {
+    const [before, after] = [sent("draw"), sentOn(host, restart, timer("draw"))].flat() as Json[][];
+    for (const [i, value] of before!.entries()) expect(after![i]).not.toEqual(value);
+    const timeIn = (drawn: Json[]): number => (drawn.at(-1) as { $Date: number }).$Date;
+    expect(timeIn(after!)).toBeGreaterThan(timeIn(before!));
+  });
+
+  test("the count grows once, before any effect that depends on it, and only if the node needs it", () => {
+    const send = { kind: "send" };
+    expect(host.run([restart, timer("draw")])).toMatchObject({ effects: [counted(2), send] });
+    expect(run("arm")).toMatchObject({ effects: [counted(1)] });
+    expect(run("draw", "draw")).toMatchObject({ effects: [send] });
+    expect(host.run([restart])).toMatchObject({ effects: [] });
+    expect(run("print")).toMatchObject({ effects: [send] });
   });
 });
 

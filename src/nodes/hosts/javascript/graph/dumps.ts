@@ -7,8 +7,16 @@ import { Kinds } from "./kinds.ts";
 
 /** Make it once the modules have loaded, and before any node exists. */
 export class Dumps {
+  /** Whether the last dump has left a handler on a pending promise, whose rejection would then count as handled. */
+  hasLeftHandler = false;
   readonly #constants = new Constants();
   readonly #kinds = new Kinds(this.#constants);
+  readonly #ofModules: ReadonlyMap<unknown, number>;
+
+  /** @param ofModules numbers the objects and symbols that modules have made */
+  constructor(ofModules: ReadonlyMap<unknown, number>) {
+    this.#ofModules = ofModules;
+  }
 
   /**
    * A digest of all that `roots` lead to, or what hides a part of it.
@@ -20,7 +28,13 @@ export class Dumps {
       if (!settlements.has(promise)) settlements.set(promise, watch(promise));
       return settlements.get(promise)!;
     };
-    const knowledge = { constants: this.#constants, kinds: this.#kinds, given, settlementOf };
+    const knowledge = {
+      constants: this.#constants,
+      kinds: this.#kinds,
+      ofModules: this.#ofModules,
+      given,
+      settlementOf,
+    };
     try {
       for (;;) {
         const known = settlements.size;
@@ -32,6 +46,8 @@ export class Dumps {
     } catch (error) {
       if (error instanceof Hidden) return error;
       throw error;
+    } finally {
+      this.hasLeftHandler = [...settlements.values()].some((settlement) => settlement.length === 0);
     }
   }
 }

@@ -6,7 +6,15 @@ import { type Constants, nameOf, sourceOf } from "./constants.ts";
 import { innerValues } from "./inspect.ts";
 import type { Kinds } from "./kinds.ts";
 import { holdersOf, partsOfBound } from "./notes.ts";
-import { type Accessor, capturedBy, isInserted, privateFields, siteIn } from "./probe.ts";
+import {
+  type Accessor,
+  capturedBy,
+  isInserted,
+  privateFields,
+  readSafely,
+  siteIn,
+  UNREADABLE,
+} from "./probe.ts";
 
 /** Something in the graph whose state cannot be read. The message says what and where. */
 export class Hidden extends Error {}
@@ -14,6 +22,8 @@ export class Hidden extends Error {}
 export interface Knowledge {
   readonly constants: Constants;
   readonly kinds: Kinds;
+  /** Numbers the objects and symbols that modules have made. */
+  readonly ofModules: ReadonlyMap<unknown, number>;
   /** Objects of the host that have no state of their own, with their names. */
   readonly given: ReadonlyMap<unknown, string>;
   /** How a promise has settled: `[]` if it is pending. */
@@ -76,15 +86,16 @@ export class GraphWalk {
     const thing = value as object | symbol;
     const known = this.#numbers.get(thing);
     if (known !== undefined) return `@${known}`;
+    const origin = this.#knowledge.ofModules.get(thing) ?? "";
     if (typeof thing === "symbol") {
       this.#numbers.set(thing, this.#numbers.size);
-      return `symbol ${JSON.stringify(thing.description)}`;
+      return `symbol${origin} ${JSON.stringify(thing.description)}`;
     }
     const name = this.#knowledge.given.get(thing) ?? this.#knowledge.constants.nameOf(thing);
     if (name !== undefined) return `<${name}>`;
     this.#numbers.set(thing, this.#numbers.size);
     this.#visits.push({ object: thing, from: this.#current, key });
-    return "@";
+    return `new${origin}`;
   }
 
   #object(object: object): void {
@@ -193,15 +204,4 @@ function isNoState(object: object, key: PropertyKey): boolean {
   // This closure of Node's own captures only the stream that the state belongs to.
   if (key === "onwrite") return object instanceof Reflect.get(Writable, "WritableState");
   return key === "stack" && object instanceof Error;
-}
-
-/** The value of a variable or field that has not been initialized. */
-const UNREADABLE = Symbol("unreadable");
-
-function readSafely(read: () => unknown): unknown {
-  try {
-    return read();
-  } catch {
-    return UNREADABLE;
-  }
 }

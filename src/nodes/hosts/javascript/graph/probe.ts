@@ -6,6 +6,17 @@ export const PROBE = "$muchado";
 /** Reads a captured variable, and writes it if the code ever does. Reading throws before its declaration has run. */
 export type Accessor = readonly [read: () => unknown, write?: (value: unknown) => void];
 
+/** The value of a variable or field that has not been initialized. */
+export const UNREADABLE = Symbol("unreadable");
+
+export function readSafely(read: () => unknown): unknown {
+  try {
+    return read();
+  } catch {
+    return UNREADABLE;
+  }
+}
+
 /** The place of a function or class in the code. */
 export interface Site {
   readonly id: string;
@@ -28,10 +39,11 @@ export function siteIn(source: string): Site | undefined {
 /** The calls of `import()` that have not settled. */
 export const imports = new Set<Promise<unknown>>();
 
-/** By the id of each file, the variables of its top level that its functions assign. */
-export const moduleVariables: (readonly [file: string, variables: readonly ModuleVariable[]])[] = [];
+/** The id of a file, and the variables of its top level that its functions use. */
+type TopLevel = readonly [file: string, variables: readonly Accessor[]];
 
-type ModuleVariable = readonly [accessor: Required<Accessor>, isVar: boolean];
+/** The files that have loaded, and who is told of the next. */
+export const modules: { readonly loaded: TopLevel[]; onLoad?: (...file: TopLevel) => void } = { loaded: [] };
 
 let told: readonly Accessor[] | undefined;
 
@@ -40,8 +52,9 @@ const probe = {
   tell(...accessors: Accessor[]): void {
     told = accessors;
   },
-  keep(file: string, ...variables: ModuleVariable[]): void {
-    moduleVariables.push([file, variables]);
+  keep(file: string, ...variables: Accessor[]): void {
+    modules.loaded.push([file, variables]);
+    modules.onLoad?.(file, variables);
   },
   importing(module: Promise<unknown>): Promise<unknown> {
     const tracked = module.finally(() => imports.delete(tracked));

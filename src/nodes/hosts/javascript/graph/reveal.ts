@@ -24,10 +24,10 @@ import { type Variable, type Variables, variablesIn } from "./scopes.ts";
 export function reveal(file: MappedCode, id: string): MappedCode {
   const program = parseEither(file.code);
   if (program === undefined) return file;
-  const { captures, changing } = variablesIn(program);
+  const { captures, topLevel } = variablesIn(program);
   const plan = new Plan(captures, id);
   plan.visit(program);
-  const kept = [...changing].map((variable) => `[${accessorOf(variable)},${variable.isVar}]`);
+  const kept = [...topLevel].map(accessorOf);
   if (kept.length > 0) plan.insertions.push([file.code.length, `\n;${PROBE}.keep("${id}",${kept});`]);
   return insert(
     file,

@@ -8,14 +8,13 @@ import { entry } from "../../../../schema/plain/entry.ts";
 export interface Variable {
   readonly name: string;
   isAssigned: boolean;
-  isVar: boolean;
 }
 
 export interface Variables {
   /** What each function or class uses of the scopes around it, without the file's top level. */
   readonly captures: ReadonlyMap<AnyNode, ReadonlySet<Variable>>;
-  /** The variables of the top level that a function assigns. */
-  readonly changing: ReadonlySet<Variable>;
+  /** The variables of the top level that a function or class uses. */
+  readonly topLevel: ReadonlySet<Variable>;
 }
 
 interface Scope {
@@ -37,7 +36,7 @@ export function variablesIn(program: Program): Variables {
   const uses = new Uses();
   uses.visit(program, scopeIn(undefined, { holdsVars: true }));
   const captures = new Map<AnyNode, Set<Variable>>();
-  const changing = new Set<Variable>();
+  const topLevel = new Set<Variable>();
   for (const { name, scope, isAssignment } of uses.found) {
     const crossed: AnyNode[] = [];
     let home = scope;
@@ -48,9 +47,9 @@ export function variablesIn(program: Program): Variables {
     variable.isAssigned ||= isAssignment;
     if (home.outer !== undefined)
       for (const closure of crossed) entry(captures, closure, () => new Set()).add(variable);
-    else if (isAssignment && crossed.length > 0) changing.add(variable);
+    else if (crossed.length > 0) topLevel.add(variable);
   }
-  return { captures, changing };
+  return { captures, topLevel };
 }
 
 function scopeIn(outer: Scope | undefined, { closure, holdsVars = false }: Partial<Scope> = {}): Scope {
@@ -58,7 +57,7 @@ function scopeIn(outer: Scope | undefined, { closure, holdsVars = false }: Parti
 }
 
 function declare(scope: Scope, ...names: string[]): void {
-  for (const name of names) entry(scope.variables, name, () => ({ name, isAssigned: false, isVar: false }));
+  for (const name of names) entry(scope.variables, name, () => ({ name, isAssigned: false }));
 }
 
 const OPENS_BLOCK = /^(Block|For|ForIn|ForOf|Switch)Statement$|^CatchClause$/;
@@ -84,12 +83,12 @@ class Uses {
     if (node.type === "VariableDeclaration") {
       let home = scope;
       while (node.kind === "var" && !home.holdsVars) home = home.outer!;
-      const names = node.declarations.flatMap(({ id }) => namesIn(id));
-      declare(home, ...names);
-      for (const name of names) home.variables.get(name)!.isVar = node.kind === "var";
+      declare(home, ...node.declarations.flatMap(({ id }) => namesIn(id)));
     } else if (node.type === "FunctionDeclaration" || node.type === "ClassDeclaration") {
       if (node.id) declare(scope, node.id.name);
     } else if (node.type === "CatchClause") declare(scope, ...namesIn(node.param));
+    else if (node.type === "ImportDeclaration")
+      declare(scope, ...node.specifiers.map(({ local }) => local.name));
     else if (node.type === "UpdateExpression") this.#assign(node.argument, scope);
     else if (/^(AssignmentExpression|For(In|Of)Statement)$/.test(node.type) && "left" in node)
       this.#assign(node.left, scope);

@@ -1,8 +1,5 @@
 /** The time and the timers of one node. */
 
-/** What `Date.now()` says at first: the start of the year 2000. */
-export const EPOCH = Date.UTC(2000, 0, 1);
-
 /** What `setTimeout`, `setInterval` and `setImmediate` return. */
 export class Timer {
   readonly clock: Clock;

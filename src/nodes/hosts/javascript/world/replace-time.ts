@@ -3,7 +3,7 @@
 import timers from "node:timers";
 import timerPromises from "node:timers/promises";
 import { promisify } from "node:util";
-import { EPOCH, Timer } from "./clock.ts";
+import { Timer } from "./clock.ts";
 import { current, replace } from "./world.ts";
 
 type Run = (...given: unknown[]) => void;
@@ -35,7 +35,7 @@ export function replaceTime(): void {
 const elapsed = (): number => current.world.clock.read();
 
 function replaceClocks(): void {
-  const now = (): number => EPOCH + Math.floor(elapsed());
+  const now = (): number => current.world.origin + Math.floor(elapsed());
   const date = new Proxy(Date, {
     construct: (target, given, newTarget) =>
       Reflect.construct(target, given.length === 0 ? [now()] : given, newTarget),
@@ -43,7 +43,8 @@ function replaceClocks(): void {
   });
   replace(Date, { now });
   replace(globalThis, { Date: date });
-  replace(performance, { now: elapsed, timeOrigin: EPOCH });
+  replace(performance, { now: elapsed });
+  Object.defineProperty(performance, "timeOrigin", { get: () => now() - Math.floor(elapsed()) });
   const bigint = (): bigint => BigInt(Math.round(elapsed() * 1e6));
   const hrtime = ([seconds, nanoseconds] = [0, 0]): number[] => {
     const passed = Number(bigint()) - seconds! * 1e9 - nanoseconds!;

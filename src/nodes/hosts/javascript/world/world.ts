@@ -1,18 +1,32 @@
 /** What the replaced globals act on: the clock and the randomness of the node that runs. */
 
+import { EPOCH } from "../../epoch.ts";
 import { Clock } from "./clock.ts";
+
+/** How much later than the last one each start of a node is: 30 days, which is more than Node allows for a timer. */
+const RESTART_MILLISECONDS = 30 * 24 * 60 * 60 * 1000;
 
 export class World {
   readonly clock = new Clock();
   /** The state of its random numbers. */
   seed: number;
+  hasDrawn = false;
+  /** What `Date.now()` says at first. */
+  readonly origin: number;
 
-  constructor(node: number) {
-    this.seed = Math.imul(node + 1, 0x632be5ab);
+  constructor(node: number, earlierStarts: number) {
+    this.seed = Math.imul(node + 1, 0x632be5ab) ^ Math.imul(earlierStarts, 0x2c1b3c6d);
+    this.origin = EPOCH + earlierStarts * RESTART_MILLISECONDS;
+  }
+
+  /** Whether the node has drawn a random number or read the clock. */
+  isUsed(): boolean {
+    return this.hasDrawn || this.clock.elapsed !== undefined;
   }
 
   /** 32 random bits: a counter, mixed by the finalizer of MurmurHash3. */
   draw(): number {
+    this.hasDrawn = true;
     this.seed = (this.seed + 0x9e3779b9) | 0;
     let bits = Math.imul(this.seed ^ (this.seed >>> 16), 0x85ebca6b);
     bits = Math.imul(bits ^ (bits >>> 13), 0xc2b2ae35);
@@ -21,7 +35,7 @@ export class World {
 }
 
 /** While modules load, they have a world of their own, whose timers never fire. */
-export const current = { world: new World(-1) };
+export const current = { world: new World(-1, 0) };
 
 /** Replaces properties, also those that have only a getter. */
 export function replace(target: object, values: { readonly [name: string]: unknown }): void {

@@ -79,6 +79,12 @@ describe("the state of a node", () => {
       effects: outcomeOf("random").effects,
     });
   });
+
+  test("gives each request its own random numbers, and keeps no trace of them", () => {
+    const [first, second] = [1, 2].map((id) => corners.run([START, { kind: "request", id, request: null }]));
+    expect(first).not.toEqual(second);
+    expect([first, second]).toMatchObject([{ dump: outcomeOf().dump }, { dump: outcomeOf().dump }]);
+  });
 });
 
 describe("values", () => {

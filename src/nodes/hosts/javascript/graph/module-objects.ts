@@ -1,0 +1,34 @@
+/** Notices when a node changes a module-level object, which all nodes of the process share. */
+
+import { HARNESS_FILE } from "../setup.ts";
+import { COMPUTED, contentsOf, type Held, heldBy, ModuleWalk } from "./module-walk.ts";
+import { modules } from "./probe.ts";
+
+/** So many values are compared per call, on average. */
+const VALUES_PER_CALL = 500;
+
+/** Make it once the modules have loaded. It leaves out packages, whose caches a user could not remove. */
+export class ModuleObjects {
+  readonly #objects: readonly { readonly held: Held<object>; readonly first: readonly unknown[] }[];
+  /** After how many calls the objects are compared again. */
+  readonly #period: number;
+  #calls = 0;
+
+  constructor(harness: Held) {
+    const roots = modules.loaded.flatMap(([file, all]) => (file === HARNESS_FILE ? all.map(heldBy) : []));
+    const { entered } = new ModuleWalk([...roots, harness], HARNESS_FILE);
+    this.#objects = entered.map((held) => ({ held, first: contentsOf(held[1]) }));
+    const values = this.#objects.reduce((sum, { first }) => sum + first.length, 0);
+    this.#period = Math.ceil(values / VALUES_PER_CALL);
+  }
+
+  /** The name of a variable that leads to a changed object. Ask after each call. */
+  changed(): string | undefined {
+    if (this.#calls++ % this.#period !== 0) return undefined;
+    return this.#objects.find(({ held, first }) => !isUnchanged(first, contentsOf(held[1])))?.held[0];
+  }
+}
+
+/** A getter may put its result in its own place, as in Node's modules. */
+const isUnchanged = (first: readonly unknown[], now: readonly unknown[]): boolean =>
+  first.length === now.length && first.every((value, i) => value === COMPUTED || Object.is(value, now[i]));

@@ -1,0 +1,95 @@
+/** Finds the objects and the captured variables that module-level variables lead to. */
+
+import { types } from "node:util";
+import { sourceOf } from "./constants.ts";
+import { partsOfBound } from "./notes.ts";
+import { type Accessor, capturedBy, privateFields, readSafely, siteIn } from "./probe.ts";
+
+/** A value, and the last variable on the way to it. */
+export type Held<Value = unknown> = readonly [variable: string, value: Value];
+
+const CONTAINERS = new Set([null, Object.prototype, Array.prototype, Map.prototype, Set.prototype]);
+
+/** Its lists have the same order in every process. No code of the modules runs. */
+export class ModuleWalk {
+  /** Numbers every object and symbol that it has reached. */
+  readonly numbers = new Map<unknown, number>();
+  /** The objects that it has looked into. */
+  readonly entered: Held<object>[] = [];
+  /** The variables that closures have captured, such as those of a CommonJS file in a bundle. */
+  readonly captured: Accessor[] = [];
+  readonly #file: string;
+
+  /** @param file if given, only the functions and classes of this file are looked into, and their instances */
+  constructor(roots: readonly Held[], file?: string) {
+    this.#file = file === undefined ? "" : `${file}:`;
+    const queue = [...roots];
+    for (const [variable, value] of queue) {
+      if ((Object(value) !== value && typeof value !== "symbol") || this.numbers.has(value)) continue;
+      this.numbers.set(value, this.numbers.size);
+      if (typeof value === "symbol" || !this.#enters(value as object)) continue;
+      this.entered.push([variable, value as object]);
+      for (const part of partsOf(value as object)) queue.push([variable, part]);
+      for (const accessor of variablesOf(value as object)) {
+        this.captured.push(accessor);
+        queue.push(heldBy(accessor));
+      }
+    }
+  }
+
+  #enters(object: object): boolean {
+    if (types.isProxy(object)) return false;
+    if (types.isModuleNamespaceObject(object)) return this.#file === "";
+    const isOurs = (code: object): boolean => siteIn(sourceOf(code))?.id.startsWith(this.#file) ?? false;
+    if (typeof object === "function") return partsOfBound(object) !== undefined || isOurs(object);
+    return CONTAINERS.has(Object.getPrototypeOf(object)) || classesOf(object).some(isOurs);
+  }
+}
+
+/** The name of the variable is in the source of its accessor. */
+export const heldBy = ([read]: Accessor): Held => [sourceOf(read).replace("()=>", ""), readSafely(read)];
+
+/** Stands for the value of a property that has a getter. */
+export const COMPUTED = Symbol("computed");
+
+/** The keys and values of an object's properties, its entries, and its private fields. */
+export function contentsOf(object: object): unknown[] {
+  const contents: unknown[] = [];
+  for (const key of Reflect.ownKeys(object)) {
+    const property = Reflect.getOwnPropertyDescriptor(object, key)!;
+    contents.push(key, "value" in property ? property.value : COMPUTED);
+  }
+  if (types.isMap(object)) Map.prototype.forEach.call(object, (value, key) => contents.push(key, value));
+  if (types.isSet(object)) Set.prototype.forEach.call(object, (value) => contents.push(value));
+  for (const owner of typeof object === "function" ? [object] : classesOf(object))
+    contents.push(...privateFields(owner, object).map(readSafely));
+  return contents;
+}
+
+function partsOf(object: object): unknown[] {
+  const accessors = Reflect.ownKeys(object).flatMap((key) => {
+    const { get, set } = Reflect.getOwnPropertyDescriptor(object, key)!;
+    return [get, set];
+  });
+  return [
+    ...contentsOf(object),
+    ...accessors,
+    ...(partsOfBound(object) ?? []),
+    Object.getPrototypeOf(object),
+  ];
+}
+
+function variablesOf(object: object): readonly Accessor[] {
+  const hasCaptures = typeof object === "function" && siteIn(sourceOf(object))?.hasCaptures;
+  return (hasCaptures && capturedBy(object)) || [];
+}
+
+/** The constructors in its chain of prototypes, which begins with itself if it is a prototype. */
+function classesOf(object: object): object[] {
+  const classes: object[] = [];
+  for (let link = object; !CONTAINERS.has(link) && !types.isProxy(link); link = Object.getPrototypeOf(link)) {
+    const owner = Reflect.getOwnPropertyDescriptor(link, "constructor")?.value;
+    if (typeof owner === "function") classes.push(owner);
+  }
+  return classes;
+}

@@ -1,0 +1,101 @@
+import { describe, expect, test } from "vitest";
+import { hostOf } from "./fixtures/host-of.ts";
+import { message, start } from "./fixtures/inputs.ts";
+
+const COUNTER = "let count; export const next = () => (count = (count ?? 0) + 1);";
+const COMMON_COUNTER = "let count = 0; exports.next = () => ++count;";
+
+/** A message names one of `deeds`, and the node sends what that returns. */
+const harnessOf = (head: string, deeds: string): string => `${head}
+const deeds = { nothing: () => 0, ${deeds} };
+export const node = {
+  start: () => ({}),
+  receive: async (_, name, from, env) => env.send(from, await deeds[name]()),
+  observe: () => ({}),
+};`;
+
+describe("each node has its own variable, which its dump shows,", () => {
+  const host = hostOf({
+    "harness.js": harnessOf(
+      `import { next } from "./plain.js";
+import common from "./common.cjs";
+import wrapped from "wrapped";
+const made = ((count) => () => ++count)(0);`,
+      `"without an initializer": next,
+"in a CommonJS file": () => common.next(),
+"in a closure that a module has made": made,
+"in a package's wrapper": () => wrapped.next(),
+"in an ES module that a call loads": async () => (await import("./late.js")).next(),
+"in a CommonJS file that a call loads": () => require("./late.cjs").next(),
+"in a package that a call loads": () => require("late").next(),`,
+    ),
+    "plain.js": COUNTER,
+    "late.js": COUNTER,
+    "common.cjs": COMMON_COUNTER,
+    "late.cjs": COMMON_COUNTER,
+    "node_modules/late/index.js": COMMON_COUNTER,
+    "node_modules/wrapped/index.js": `(function () { ${COMMON_COUNTER} })();`,
+  });
+
+  test.for([
+    "without an initializer",
+    "in a CommonJS file",
+    "in a closure that a module has made",
+    "in a package's wrapper",
+    "in an ES module that a call loads",
+    "in a CommonJS file that a call loads",
+    "in a package that a call loads",
+  ])("%s", (name) => {
+    const run = (...names: string[]) => host.run([start(), ...names.map((one) => message(one))]);
+    expect(run(name, name)).toMatchObject({ effects: [{ message: 2 }] });
+    expect(run(name)).toMatchObject({ effects: [{ message: 1 }] });
+    expect(run(name, "nothing")).toEqual({ ...run(name, "nothing"), dump: expect.any(String) });
+    expect(run(name, "nothing")).not.toEqual(run(name, name, "nothing"));
+  });
+});
+
+describe("a change to a module-level object", () => {
+  const host = hostOf({
+    "harness.js": harnessOf(
+      `import common from "./common.cjs";
+import cached from "cached";
+const util = require("node:util");
+const registry = new Map();
+let nested = { lists: [[]] };
+class Open { static count = 0; }
+class Closed { static #count = 0; static next() { return ++this.#count; } }
+const single = new (class { #count = 0; next() { return ++this.#count; } })();`,
+      `registry: () => registry.set(1, 2).size,
+nested: () => nested.lists[0].push(1),
+Open: () => ++Open.count,
+Closed: () => Closed.next(),
+single: () => single.next(),
+seen: () => common.see(),
+packages: () => cached() + typeof util.parseArgs,`,
+    ),
+    "common.cjs": "const seen = new Set(); exports.see = () => seen.add(1).size;",
+    "node_modules/cached/index.js": "const cache = {}; module.exports = () => (cache.one ??= 1);",
+  });
+  /** The objects are not compared after every call. */
+  const repeat = (name: string) => () => {
+    for (let calls = 0; calls < 10; calls++) host.run([start(), message(name)]);
+  };
+
+  test.for(["registry", "nested", "Open", "Closed", "single", "seen"])(
+    "is refused with the name %s",
+    (name) => {
+      expect(repeat(name)).toThrow(
+        `a node changes an object in the module-level \`${name}\`, which all nodes share`,
+      );
+    },
+  );
+
+  test("is left to an assumption in packages", () => {
+    expect(repeat("packages")).not.toThrow();
+    expect(host.prepare!().assumptions).toEqual([
+      "nodes change no module-level or global object",
+      expect.stringMatching(/random numbers and clock/),
+      expect.stringMatching(/immediates/),
+    ]);
+  });
+});
