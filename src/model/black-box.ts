@@ -10,7 +10,7 @@ interface Path {
 }
 
 export interface BlackBox {
-  /** From now on, steps drop each message that its receiver ignores, unless {@link verify} has objected. */
+  /** From now on, steps drop each message that its receiver ignores, unless {@link verify} has objected or every message counts. */
   dropIgnored(): void;
   /**
    * Checks what a complete search has assumed about the nodes. It yields often, so that it can be interrupted.

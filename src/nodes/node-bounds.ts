@@ -14,6 +14,7 @@ const OPTIONS: readonly (keyof NodeOptions)[] = [
     "settings",
     "symmetric",
     "quorum",
+    "reaccepts",
     "properties",
     "without",
   ] as const),

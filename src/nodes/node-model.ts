@@ -6,12 +6,14 @@ import { type Model, type System, system, type Vocabulary, vocabulary } from "..
 import { packedSteps } from "../model/packed-steps.ts";
 import { isOfRuns, type Property } from "../model/property.ts";
 import type { Observation } from "../refine/observation.ts";
+import { majorityOf } from "../refine/observed-commits.ts";
 import { drawObserved, observerProperties, observerType, unlessObjected } from "../refine/observer-parts.ts";
 import { entry } from "../schema/plain/entry.ts";
 import { asJson } from "../schema/plain/json.ts";
 import { InboxType } from "../schema/types/inbox.ts";
+import type { InternedType } from "../schema/types/interned.ts";
 import { checkedRun } from "./calls/checked-run.ts";
-import { deliveryType, LocalType, MOST_VALUES } from "./calls/values.ts";
+import { type Delivery, deliveryType, LocalType, MOST_VALUES } from "./calls/values.ts";
 import type { Host } from "./hosts/host.ts";
 import { boundsOf, checkOptions } from "./node-bounds.ts";
 import type { NodeOptions } from "./node-options.ts";
@@ -20,6 +22,7 @@ import type { World } from "./steps/cluster.ts";
 import { areLinearizable, requestsType } from "./steps/requests.ts";
 import type { Draft } from "./steps/state.ts";
 
+type Properties = { readonly [name: string]: Property<Draft> };
 type Bounds = { readonly [name: string]: number };
 
 /**
@@ -50,18 +53,8 @@ function nodeSystem(options: NodeOptions, host: Host, bounds: Bounds, budgets: B
   // A harness that cannot even start a node is the user's mistake, and no step is to blame.
   checkedRun(host, [{ kind: "start", node: 0, nodes: bounds.nodes!, stored: {}, settings }], bounds.nodes!);
   const properties = propertiesOf(options, vocabulary as Vocabulary<Draft>, bounds);
-  const isAboutProgress = Object.values(properties).some(
-    (one) => one?.kind === "atEnd" || (one && isOfRuns(one)),
-  );
-  const world = {
-    ...worldOf(options, bounds, inputs),
-    needsEveryCut: isAboutProgress || options.network === "channels",
-  };
-  const nodes = new RunningNodes(
-    { host, count: bounds.nodes!, settings, locals, inputs },
-    world,
-    (budgets.crash ?? 0) > 0,
-  );
+  const world = worldOf(options, { bounds, budgets, properties }, inputs);
+  const nodes = new RunningNodes({ host, count: bounds.nodes!, settings, locals, inputs }, world);
   const { actions, fields } = nodes;
   // A fault that neither the harness nor the run names would only lengthen every report.
   const faults = Object.entries(actions.faults)
@@ -92,9 +85,13 @@ const SYMMETRIC = "the nodes differ only in their numbers, so the first timer ma
 
 function worldOf(
   options: NodeOptions,
-  bounds: Bounds,
-  inputs: ReturnType<typeof deliveryType>,
-): Omit<World, "needsEveryCut"> {
+  run: { readonly bounds: Bounds; readonly budgets: Bounds; readonly properties: Properties },
+  inputs: InternedType<Delivery>,
+): World {
+  const { bounds, properties } = run;
+  const isAboutProgress = Object.values(properties).some(
+    (one) => one && (one.kind === "atEnd" || isOfRuns(one)),
+  );
   const { network = "bags", timers = {}, requests = (id) => [`r${id}`] } = options;
   const budgets = [...Object.keys(timers), "request"].map((name) => [name, bounds[name] ?? 0] as const);
   return {
@@ -106,7 +103,10 @@ function worldOf(
         throw new TypeError("requests must return a list of what a client may ask");
       return choices;
     }),
-    quorum: options.quorum?.(bounds.nodes!) ?? Math.floor(bounds.nodes! / 2) + 1,
+    canCrash: (run.budgets.crash ?? 0) > 0,
+    isEveryMessageDue: isAboutProgress || network === "channels",
+    quorum: (options.quorum ?? majorityOf)(bounds.nodes!),
+    reaccepts: options.reaccepts === true,
     isSymmetric: options.symmetric === true,
     types: {
       inbox: new InboxType(inputs, { capacity: MOST_VALUES, isSet: network === "messages" }),
@@ -116,11 +116,7 @@ function worldOf(
   };
 }
 
-function propertiesOf(
-  options: NodeOptions,
-  words: Vocabulary<Draft>,
-  bounds: Bounds,
-): { [name: string]: Property<Draft> } {
+function propertiesOf(options: NodeOptions, words: Vocabulary<Draft>, bounds: Bounds): Properties {
   const { object, without = [] } = options;
   const hasRequests = (bounds.request ?? 0) > 0;
   const builtIn = {

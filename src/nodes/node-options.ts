@@ -54,6 +54,8 @@ export interface NodeOptions<Observed extends Observation = Observation> {
   readonly symmetric?: boolean;
   /** How many nodes must hold a committed entry; a majority unless given. */
   readonly quorum?: (nodes: number) => number;
+  /** Whether a new leader has the entries that it adopts accepted anew, as in Paxos, and so may commit them without one of its own. */
+  readonly reaccepts?: boolean;
   /** Built-in properties that do not apply, such as `refines-ado` for nodes that keep no log. */
   readonly without?: readonly (typeof BUILT_IN_PROPERTIES)[number][];
   /** Properties besides those that every such model has. */

@@ -22,7 +22,6 @@ export class RunningNodes implements BlackBox {
   readonly actions: Actions;
   readonly #nodes: Nodes;
   readonly #world: World;
-  readonly #canCrash: boolean;
   #generation = -1;
   #calls!: Calls;
   #probes = new Map<string, boolean>();
@@ -31,10 +30,9 @@ export class RunningNodes implements BlackBox {
   #packed: PackedCluster | undefined;
   #isWhole = false;
 
-  constructor(nodes: Nodes, world: World, canCrash: boolean) {
+  constructor(nodes: Nodes, world: World) {
     this.#nodes = nodes;
     this.#world = world;
-    this.#canCrash = canCrash;
     this.fields = fieldsOf(nodes, world);
     this.actions = new Actions(() => this.cluster, world, this.fields);
   }
@@ -64,8 +62,7 @@ export class RunningNodes implements BlackBox {
   }
 
   dropIgnored(): void {
-    // In a channel, receiving an ignored message is a step, which a trace with all messages would lack.
-    if (this.#world.network !== "channels") this.calls.startDropping();
+    if (!this.#world.isEveryMessageDue) this.calls.startDropping();
     this.#clusters = {};
   }
 
@@ -98,7 +95,9 @@ export class RunningNodes implements BlackBox {
     const cuts = known.flatMap((call) =>
       this.cluster.moves.cutsOf(call).map((effects) => ({ call, effects })),
     );
-    const downs = this.#canCrash ? [undefined, ...cuts].map((part) => downAfter(calls, local, part)) : [];
+    const downs = this.#world.canCrash
+      ? [undefined, ...cuts].map((part) => downAfter(calls, local, part))
+      : [];
     return [...new Set([...known.map(({ next }) => next), ...downs])];
   }
 

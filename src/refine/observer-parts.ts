@@ -6,7 +6,7 @@ import type { Vocabulary } from "../model/model.ts";
 import type { DrawnObject, Property, Specification } from "../model/property.ts";
 import { InternedType } from "../schema/types/interned.ts";
 import type { AdoView } from "./ado-view.ts";
-import { NOTHING_OBSERVED, type Observed } from "./observer.ts";
+import { NOTHING_OBSERVED, type Observed } from "./observed.ts";
 import { adoSpecification } from "./refines-ado.ts";
 
 /** A state with the observer's field. */
@@ -32,7 +32,8 @@ export function observerProperties<D extends HasObserver>(
     ...adoSpecification(),
     initial: () => undefined,
     invariant: ({ refused }) => refused ?? undefined,
-    ...(!mustCommit && { events: ["PullOk"] }),
+    // A node may lead from the first state on, and then no step is a pull.
+    events: mustCommit ? ["InvokeOk", "PushOk"] : ["PullOk"],
   };
   return {
     "one-leader": unlessObjected(words, "one-leader"),

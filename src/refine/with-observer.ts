@@ -5,7 +5,9 @@ import { entry } from "../schema/plain/entry.ts";
 import { asJson } from "../schema/plain/json.ts";
 import type { NodeType } from "../schema/types/values.ts";
 import { asObservation, type Observation } from "./observation.ts";
-import { type Observed, observe, withQuorumChecked } from "./observer.ts";
+import type { Observed } from "./observed.ts";
+import { majorityOf, withQuorumChecked } from "./observed-commits.ts";
+import { observe } from "./observer.ts";
 import { drawObserved, type HasObserver, observerProperties, observerType } from "./observer-parts.ts";
 
 export interface ObserveOptions<D> {
@@ -13,6 +15,8 @@ export interface ObserveOptions<D> {
   observe(state: D, node: number): Observation;
   /** How many nodes must hold a committed entry; a majority unless given. */
   readonly quorum?: number;
+  /** Whether a new leader has the entries that it adopts accepted anew, as in Paxos, and so may commit them without one of its own. */
+  readonly reaccepts?: boolean;
 }
 
 const MOST_TREES = 2 ** 20;
@@ -28,7 +32,7 @@ export function withObserver<D, Choices>(
   inner: System<D, Choices>,
   options: ObserveOptions<D>,
 ): System<D, Choices> {
-  const { nodes, quorum = Math.floor(nodes.size / 2) + 1 } = options;
+  const { nodes, quorum = majorityOf(nodes.size), reaccepts } = options;
   if (inner.state.names.includes("ado"))
     throw new RangeError("the observer needs the field ado: rename yours");
   const seenIn = (state: D): Observation[] => nodes.values().map((node) => options.observe(state, node));
@@ -41,7 +45,11 @@ export function withObserver<D, Choices>(
     if (known.size > MOST_KEPT) known.clear();
     const [before, seen] = [state.ado, observations(state)];
     state.ado = entry(known, JSON.stringify([before, seen]), () =>
-      withQuorumChecked(observe(asJson(before, "ado"), { nodes: [...seen.entries()] }), seen, quorum),
+      withQuorumChecked(
+        observe(asJson(before, "ado"), { nodes: [...seen.entries()] }, reaccepts),
+        seen,
+        quorum,
+      ),
     );
   }
 

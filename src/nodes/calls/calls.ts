@@ -11,7 +11,7 @@ import { entry } from "../../schema/plain/entry.ts";
 import { isSame } from "../../schema/plain/same.ts";
 import { DictionaryFull, type InternedType } from "../../schema/types/interned.ts";
 import { type Effect, type Host, HostError, type Input, type Json, type Stored } from "../hosts/host.ts";
-import { checkedRun, digestOf, type Result } from "./checked-run.ts";
+import { checkedRun, type Result, sha256Of } from "./checked-run.ts";
 import { type Delivery, inputOf, type Local, type LocalType, printDelivery } from "./values.ts";
 
 export interface Call {
@@ -202,7 +202,7 @@ function outcomeOf({ _host: before }: Local, input: Input, result: Result): Outc
     // Storing what is stored already is no effect, so the input may still count as ignored.
     return effect.kind === "store" && isSame(was, stored) ? [] : [effect];
   });
-  const identity = result.digest ?? digestOf((before.identity ?? "") + JSON.stringify(input));
+  const identity = result.digest ?? sha256Of((before.identity ?? "") + JSON.stringify(input));
   return { next: { ...result.observed, _host: { node, stored, identity } }, effects };
 }
 

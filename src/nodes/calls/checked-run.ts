@@ -28,14 +28,14 @@ export function checkedRun(host: Host, inputs: readonly Input[], nodes: number):
     return {
       effects: (effects ?? []).map((effect) => asEffect(effect, nodes)),
       observed: asObservation(sortedKeys((observed ?? {}) as Json)),
-      digest: typeof dump === "string" ? digestOf(dump) : undefined,
+      digest: typeof dump === "string" ? sha256Of(dump) : undefined,
     };
   } catch (cause) {
     throw new HostError(`the harness is wrong: ${(cause as Error).message}`, { cause });
   }
 }
 
-export const digestOf = (text: string): string => createHash("sha256").update(text).digest("base64url");
+export const sha256Of = (text: string): string => createHash("sha256").update(text).digest("base64url");
 
 function asEffect(effect: Effect, nodes: number): Effect {
   switch (effect?.kind) {

@@ -2,7 +2,7 @@
 
 import { showMethod, showOwner } from "../../ado/ado-r.ts";
 import type { Observation } from "../../refine/observation.ts";
-import { showLog } from "../../refine/observer.ts";
+import { showEntries } from "../../refine/observed.ts";
 import type { Scalar } from "../../schema/drafts/type.ts";
 import { InternedType } from "../../schema/types/interned.ts";
 import type { Input, Json, Stored } from "../hosts/host.ts";
@@ -85,7 +85,7 @@ function printLocal({ _host, leads, log, ...fields }: Local): string {
     [
       ...(term === undefined ? [] : [`term ${term}`]),
       ...(leads ? ["leads"] : []),
-      ...(log === undefined ? [] : [`log ${showLog(log)}`]),
+      ...(log === undefined ? [] : [`log ${showEntries(log)}`]),
       ...Object.entries(others).map(([name, value]) => `${name} ${printJson(value)}`),
     ].join("; ") || "up"
   );

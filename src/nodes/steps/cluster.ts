@@ -4,7 +4,7 @@
  */
 
 import { showOwner } from "../../ado/ado-r.ts";
-import type { Observed } from "../../refine/observer.ts";
+import type { Observed } from "../../refine/observed.ts";
 import type { InboxType } from "../../schema/types/inbox.ts";
 import type { InternedType } from "../../schema/types/interned.ts";
 import { type Calls, numberIn } from "../calls/calls.ts";
@@ -13,20 +13,23 @@ import type { Json } from "../hosts/host.ts";
 import { MemoTable } from "./memo-table.ts";
 import { type Move, Moves, NO_ANSWERS } from "./moves.ts";
 import { Network, type NetworkKind } from "./network.ts";
-import { NO_SIGHT, ObserverTable } from "./observer-table.ts";
+import { NO_SIGHT, type ObserverRules, ObserverTable } from "./observer-table.ts";
 import { type Requests, withAnswers, withRequest } from "./requests.ts";
 
 /** The environment of the nodes at given bounds. */
-export interface World {
+export interface World extends ObserverRules {
   readonly network: NetworkKind;
   /** The timers that can fire, and then `request` if there can be any. */
   readonly budgets: readonly (readonly [name: string, most: number])[];
   /** What each request may be. */
   readonly requests: readonly (readonly Json[])[];
-  readonly quorum: number;
   readonly isSymmetric: boolean;
-  /** Whether a message that is never sent differs from one that never arrives: on channels, and for properties of progress. */
-  readonly needsEveryCut: boolean;
+  readonly canCrash: boolean;
+  /**
+   * Whether it matters that a message does not arrive: on channels, and for properties of progress. Otherwise a message that stays
+   * behind stands for one that is never sent, or is received and ignored.
+   */
+  readonly isEveryMessageDue: boolean;
   readonly types: {
     readonly inbox: InboxType<Delivery>;
     readonly ado: InternedType<Observed>;
@@ -86,8 +89,8 @@ export class Cluster {
     this.used = this.inboxes + count;
     this.state = new Int32Array(this.used + budgets.length);
     this.#locals = this.state.subarray(LOCALS, this.inboxes);
-    this.#observer = new ObserverTable(types.ado, calls.nodes.locals, world.quorum);
-    this.moves = new Moves(calls, this.#observer, world.needsEveryCut);
+    this.#observer = new ObserverTable(types.ado, calls.nodes.locals, world);
+    this.moves = new Moves(calls, this.#observer, world.isEveryMessageDue);
     this.world = world;
     this.#network = new Network(world.network, types.inbox);
     this.#drops = drops;
@@ -109,12 +112,12 @@ export class Cluster {
     });
   }
 
-  /** Makes the first state: every node starts, with nothing stored. */
+  /** Makes the first state: every node starts with nothing stored, unless a crash could interrupt that. */
   start(): Move[] {
     this.state.fill(0);
     const downs = Array.from({ length: this.nodes }, (_, at) => this.calls.down(at, {}));
     this.state.set(downs, LOCALS);
-    const moves = downs.map((down) => this.moves.of(down, this.calls.startOf(down)).whole);
+    const moves = downs.map((down) => this.moves.start(down, this.world.canCrash));
     const sight = this.#observer.together(moves.map(({ sight }) => sight));
     // The observer sees all nodes in the last step, since it keeps only the objections to that one.
     for (const [at, move] of moves.entries())
@@ -140,13 +143,15 @@ export class Cluster {
     return this.#network.arrivals(this.state[this.inboxes + at]!);
   }
 
-  /**
-   * The move of a node that gets an offered input; `undefined` if that is no step. An ignored message stays where it is,
-   * except in a channel, which it would block.
-   */
+  /** The move of a node that gets an offered input; `undefined` if the node ignores it and nothing else can tell. */
   moveFor(at: number, kind: number, input: number): Move | undefined {
     const { isIgnored, whole } = this.moves.of(this.state[LOCALS + at]!, input);
-    return isIgnored && (kind !== RECEIVE || this.world.network !== "channels") ? undefined : whole;
+    if (!isIgnored) return whole;
+    const { isEveryMessageDue, requests } = this.world;
+    // The next request may be a different one.
+    if (kind === this.#request)
+      return isEveryMessageDue || this.state[this.used + kind]! + 1 < requests.length ? whole : undefined;
+    return kind === RECEIVE && isEveryMessageDue ? whole : undefined;
   }
 
   /** The move of a node that crashes between two calls; `undefined` if that changes nothing. */

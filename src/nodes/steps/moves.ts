@@ -1,15 +1,11 @@
 /** Turns calls into moves: what a step does to its node, the network, the clients and the observer, with or without a crash. */
 
-import { showOwner } from "../../ado/ado-r.ts";
-import type { Observation } from "../../refine/observation.ts";
-import type { Objections, Sight } from "../../refine/observer.ts";
 import { entry } from "../../schema/plain/entry.ts";
-import { isSame } from "../../schema/plain/same.ts";
 import { type Call, type Calls, isIgnored, storedAfter } from "../calls/calls.ts";
-import { observationOf } from "../calls/values.ts";
 import { MemoTable } from "./memo-table.ts";
 import type { ObserverTable } from "./observer-table.ts";
 import type { Answered } from "./requests.ts";
+import { type Part, sightOf } from "./sight.ts";
 
 export interface Move {
   /** The node's next local state. */
@@ -21,11 +17,6 @@ export interface Move {
   readonly sight: number;
   /** The calls that it makes, each with the number of its effects that happen. A crash is `undefined`. */
   readonly parts: readonly (Part | undefined)[];
-}
-
-export interface Part {
-  readonly call: Call;
-  readonly effects: number;
 }
 
 /** What a node can do with one input. */
@@ -69,6 +60,13 @@ export class Moves {
     return this.#options[this.#index.at(local, input)]!;
   }
 
+  /** The move in which a node starts, after some `parts`. It stays down if a crash could interrupt the start, which is then a step. */
+  start(down: number, canCrash: boolean, parts: Move["parts"] = []): Move {
+    const { call, cuts } = this.of(down, this.#calls.startOf(down));
+    if (canCrash && cuts.length > 0) return this.#moveOf(down, parts);
+    return this.#moveOf(call.next, [...parts, { call, effects: call.effects.length }]);
+  }
+
   /** The move in which the node crashes at the i-th cut of a call. */
   crashWithin({ call, cuts, crashes }: Options, i: number): Move {
     crashes[i] ??= this.#crashAfter(call.local, { call, effects: cuts[i]! });
@@ -97,13 +95,12 @@ export class Moves {
     return { call, isIgnored: isIgnored(call), whole, cuts: this.cutsOf(call), crashes: [] };
   }
 
-  /** The node restarts in the same step, unless another crash could interrupt its start. */
   #crashAfter(local: number, part: Part | undefined): Move {
-    const down = downAfter(this.#calls, local, part);
-    const { call, cuts } = this.of(down, this.#calls.startOf(down));
-    const parts = part === undefined ? [undefined] : [part, undefined];
-    if (cuts.length > 0) return this.#moveOf(down, parts);
-    return this.#moveOf(call.next, [...parts, { call, effects: call.effects.length }]);
+    return this.start(
+      downAfter(this.#calls, local, part),
+      true,
+      part === undefined ? [undefined] : [part, undefined],
+    );
   }
 
   #moveOf(local: number, parts: Move["parts"]): Move {
@@ -118,33 +115,14 @@ export class Moves {
         typeof message === "number" ? { to: inputs.decode(message).to!, message } : [],
       ),
       answers: entry(this.#answerNumbers, JSON.stringify(answers), () => this.answers.push(answers) - 1),
-      sight: this.#observer.numberOf(this.#sightOf(parts.filter((part) => part !== undefined))),
+      sight: this.#observer.numberOf(
+        sightOf(
+          this.#calls.nodes.locals,
+          parts.filter((part) => part !== undefined),
+        ),
+      ),
       parts,
     };
-  }
-
-  #sightOf(parts: readonly Part[]): Sight {
-    const { locals } = this.#calls.nodes;
-    const nodes: [number, Observation][] = [];
-    let wrong: Objections = {};
-    for (const { call, effects } of parts) {
-      const [before, after] = [locals.decode(call.local), locals.decode(call.next)];
-      const { node, failure } = after._host;
-      const seen = observationOf(after);
-      if (seen === undefined)
-        return { nodes, wrong: { ...wrong, "no-trap": `${showOwner(node)} failed: ${failure}` } };
-      const { term, leads, log, compacted } = seen;
-      if ((term ?? Infinity) < (before.term ?? 0))
-        wrong = {
-          ...wrong,
-          "term-grows": `the term of ${showOwner(node)} falls from ${before.term} to ${term}`,
-        };
-      if (isSame(seen, observationOf(before))) continue;
-      // What an interrupted leader has appended may be on its way. What it has committed may rest on a store that never came.
-      if (effects === call.effects.length) nodes.push([node, seen]);
-      else if (leads) nodes.push([node, { term, leads, log, compacted } as Observation]);
-    }
-    return { nodes, wrong };
   }
 }
 

@@ -1,13 +1,8 @@
 /** The observer on numbers, memoized. */
 
-import {
-  holdsLog,
-  type Observed,
-  objecting,
-  observe,
-  type Sight,
-  withQuorumChecked,
-} from "../../refine/observer.ts";
+import { type Observed, objecting } from "../../refine/observed.ts";
+import { holdsLog, withQuorumChecked } from "../../refine/observed-commits.ts";
+import { observe, type Sight } from "../../refine/observer.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import type { InternedType } from "../../schema/types/interned.ts";
 import { numberIn } from "../calls/calls.ts";
@@ -17,14 +12,20 @@ import { MemoTable } from "./memo-table.ts";
 /** The number of the sight of a step that changes no observation. */
 export const NO_SIGHT = 0;
 
+export interface ObserverRules {
+  readonly quorum: number;
+  readonly reaccepts: boolean;
+}
+
 export class ObserverTable {
   readonly #type: InternedType<Observed>;
   readonly #locals: LocalType;
   readonly #quorum: number;
+  readonly #reaccepts: boolean;
   readonly #sights: Sight[] = [];
   readonly #numbers = new Map<string, number>();
   readonly #after = new MemoTable((ado, sight) =>
-    numberIn(this.#type, observe(this.#type.decode(ado), this.#sights[sight]!)),
+    numberIn(this.#type, observe(this.#type.decode(ado), this.#sights[sight]!, this.#reaccepts)),
   );
   /** Few values of the observer differ in what is committed. This maps each to the first with its committed log. */
   readonly #firstAlike = new MemoTable((ado) =>
@@ -35,10 +36,11 @@ export class ObserverTable {
     Number(holdsLog(observationOf(this.#locals.decode(local)), this.#type.decode(ado).committed)),
   );
 
-  constructor(type: InternedType<Observed>, locals: LocalType, quorum: number) {
+  constructor(type: InternedType<Observed>, locals: LocalType, { quorum, reaccepts }: ObserverRules) {
     this.#type = type;
     this.#locals = locals;
     this.#quorum = quorum;
+    this.#reaccepts = reaccepts;
     this.numberOf({ nodes: [], wrong: {} });
   }
 

@@ -1,7 +1,7 @@
 /** The state of a system of black-box nodes, and how a cluster reads and writes its draft. */
 
 import { showOwner } from "../../ado/ado-r.ts";
-import type { Observed } from "../../refine/observer.ts";
+import type { Observed } from "../../refine/observed.ts";
 import { array, node, range, record } from "../../schema/schema.ts";
 import type { Cells } from "../../schema/types/array.ts";
 import { RangeType } from "../../schema/types/values.ts";

@@ -7,8 +7,9 @@ import { inputsText } from "../../report/exports/export-inputs.ts";
 import { documentTrace } from "../../trace/document-trace.ts";
 import { replay } from "../../trace/replay.ts";
 import { findingsOf } from "../../verdict/run.ts";
-import { type Effect, type Host, type Input, type NodeOptions, nodeModel } from "../nodes.ts";
-import { type PlainNode, plainHost } from "./fixtures/plain-host.ts";
+import type { Effect, Host, Input, NodeOptions } from "../nodes.ts";
+import { plainHost } from "./fixtures/plain-host.ts";
+import { never, relay } from "./fixtures/relay.ts";
 import { type Mistake, raftNode, smallRaft } from "./fixtures/small-raft.ts";
 
 const whyOf = ({ properties }: CheckResult, name: string) => properties.find((one) => one.name === name)?.why;
@@ -84,38 +85,6 @@ describe("a small Raft as a black box", () => {
       }
     }
   });
-});
-
-/** Two nodes; a tick sends `first` and then `second` to the second node, which records what it accepts. */
-function relay(
-  accepts: (got: string[], message: string) => boolean,
-  more: Partial<NodeOptions> & { node?: Partial<PlainNode<string[]>> } = {},
-) {
-  const { node, ...options } = more;
-  const host = plainHost<string[]>({
-    start: () => [],
-    step(got, input, effects) {
-      if (input.kind === "timer")
-        effects.push(...["first", "second"].map((message) => ({ kind: "send", to: 1, message }) as const));
-      else if (input.kind === "message" && accepts(got, String(input.message)))
-        got.push(String(input.message));
-    },
-    observe: (got) => ({ got: got.join() }) as object,
-    ...node,
-  });
-  return nodeModel({
-    name: "relay",
-    about: "",
-    host,
-    nodes: 2,
-    timers: { tick: 1 },
-    without: ["refines-ado"],
-    ...options,
-  });
-}
-
-const never = (got: string): Pick<NodeOptions, "properties"> => ({
-  properties: ({ always }) => ({ never: always((s) => (s.nodes.get(1) as { got?: string }).got !== got) }),
 });
 
 describe("the network", () => {

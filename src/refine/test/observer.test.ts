@@ -1,6 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { asObservation, type Entry, type Observation } from "../observation.ts";
-import { NOTHING_OBSERVED, type Observed, observe, withQuorumChecked } from "../observer.ts";
+import { NOTHING_OBSERVED, type Observed } from "../observed.ts";
+import { withQuorumChecked } from "../observed-commits.ts";
+import { observe } from "../observer.ts";
 
 /** `1:a 2:` is a log with the value a in term 1, and a no-op in term 2. */
 const log = (text: string): Entry[] =>
@@ -73,7 +75,12 @@ describe("the observer", () => {
       "agreement",
       /has applied \[a, a\]/,
     ],
-    ["an entry applied early", { log: log("1:a"), applied: 1 }, "agreement", /committed only 0/],
+    [
+      "an entry applied early",
+      { log: log("1:a"), committed: 1, applied: 2 },
+      "agreement",
+      /applied 2 entries, but only 1 are/,
+    ],
     ["a snapshot of unknown entries", { term: 5, compacted: 2, log: [] }, "agreement", /compacted 2 entries/],
   ])("objects to %s, and keeps its tree", ([, seen, property, why]) => {
     const { wrong, rounds } = seeing(committedA, [1, seen]);
@@ -88,6 +95,36 @@ describe("the observer", () => {
       [0, { term: 4, leads: true, log: log("2:a"), committed: 1 }],
     );
     expect(wrong["refines-ado"]).toMatch(/n1 commits \[2:a\]: PushPre: later owner of round 3/);
+  });
+
+  test("allows that commit if adopted entries are accepted anew, and then refuses a leader without them", () => {
+    const paxos = (before: Observed, node: number, seen: object): Observed =>
+      observe(before, { nodes: [[node, asObservation({ leads: true, ...seen })]] }, true);
+    const elected = [log("1:a"), log("2:b"), log("1:a")].reduce(
+      (before, log, i) => paxos(before, i, { term: i + 1, log }),
+      NOTHING_OBSERVED,
+    );
+    const committed = paxos(paxos(elected, 0, { term: 4, log: log("1:a") }), 2, {
+      term: 3,
+      log: log("1:a"),
+      committed: 1,
+    });
+    expect([committed.wrong, committed.rounds[2]!.committed]).toEqual([{}, 0]);
+    expect(paxos(committed, 1, { term: 5, log: log("1:a 5:c"), committed: 2 }).wrong).toEqual({});
+    expect(paxos(committed, 1, { term: 5, log: log("2:b") }).wrong["refines-ado"]).toMatch(/PullPre/);
+  });
+
+  test("sees two leaders of a term that the ADO has refused", () => {
+    const stale = { term: 2, leads: true };
+    expect(seeing(committedA, [1, stale], [2, stale]).wrong["one-leader"]).toBe("n2 and n3 both lead term 2");
+  });
+
+  test("takes applied entries for committed ones, also when a restart has reset the commit index", () => {
+    const applied = seeing(
+      [0, { term: 1, leads: true, log: log("1:a"), applied: 1 }],
+      [0, { log: log("1:a"), committed: 0, applied: 1 }],
+    );
+    expect([applied.committed, applied.wrong]).toEqual([log("1:a"), {}]);
   });
 
   test("compares the applied values of nodes that show no log", () => {

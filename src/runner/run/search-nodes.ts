@@ -2,8 +2,6 @@
 
 import { Interrupted, type Interruptible } from "../../explore/paths/interruptible.ts";
 import type { BlackBox } from "../../model/black-box.ts";
-import { propertiesNamed } from "../../model/instance.ts";
-import { isOfRuns } from "../../model/property.ts";
 import type { FinishedSearch } from "../../verdict/judge-properties.ts";
 import type { RunContext } from "./run-context.ts";
 
@@ -15,13 +13,11 @@ export async function searchNodes(
   nodes: BlackBox,
   search: (isRepeated: boolean) => Promise<FinishedSearch>,
 ): Promise<FinishedSearch> {
-  const { instance, properties } = context.plan;
-  // A loop with dropped messages need not be a loop with all of them.
-  if (!propertiesNamed(instance, properties).some(([, property]) => isOfRuns(property))) nodes.dropIgnored();
+  nodes.dropIgnored();
   for (let isRepeated = false; ; isRepeated = true) {
     const found = await search(isRepeated);
-    // A dropped message is a lost one, so a violation stands in any case.
-    if (found.exploration.ending !== "complete") return found;
+    // A dropped message is a lost one, so a violation stands. A search to some depth claims to have seen all shorter runs.
+    if (!["complete", "depth"].includes(found.exploration.ending)) return found;
     try {
       if (await context.finish(showing(nodes.verify(), context), context.ending)) return found;
     } catch (error) {

@@ -1,0 +1,43 @@
+/** What the observer sees of the calls that a node makes in one step. */
+
+import { showOwner } from "../../ado/ado-r.ts";
+import type { Observation } from "../../refine/observation.ts";
+import type { Sight } from "../../refine/observer.ts";
+import { isSame } from "../../schema/plain/same.ts";
+import type { Call } from "../calls/calls.ts";
+import { type LocalType, observationOf } from "../calls/values.ts";
+
+/** A call, and how many of its effects happen. */
+export interface Part {
+  readonly call: Call;
+  readonly effects: number;
+}
+
+/** @param parts a call; or what there is of an interrupted call, and of the start after the crash */
+export function sightOf(locals: LocalType, parts: readonly Part[]): Sight {
+  const nodes: [number, Observation][] = [];
+  const wrong: { [property: string]: string } = {};
+  for (const [i, { call, effects }] of parts.entries()) {
+    const [before, after] = [locals.decode(call.local), locals.decode(call.next)];
+    const { node, failure } = after._host;
+    const seen = observationOf(after);
+    if (failure !== undefined) wrong["no-trap"] = `${showOwner(node)} failed: ${failure}`;
+    if (seen === undefined || isSame(seen, observationOf(before))) continue;
+    const { term, leads, log, compacted } = seen;
+    if ((term ?? Infinity) < (before.term ?? 0))
+      wrong["term-grows"] = `the term of ${showOwner(node)} falls from ${before.term} to ${term}`;
+    if (effects === call.effects.length) nodes.push([node, seen]);
+    // What an interrupted leader has committed may rest on a store that never came.
+    else if (leads && mayHaveLasted(locals, parts[i]!, parts[i + 1]))
+      nodes.push([node, { term, leads, log, compacted } as Observation]);
+  }
+  return { nodes, wrong };
+}
+
+/** Whether the entries of an interrupted call may be on their way to others, or in the log after the restart. */
+function mayHaveLasted(locals: LocalType, { call, effects }: Part, restart: Part | undefined): boolean {
+  if (call.effects.slice(0, effects).some((effect) => typeof effect === "number")) return true;
+  return restart === undefined
+    ? effects > 0
+    : !isSame(locals.decode(restart.call.next).log, locals.decode(call.local).log);
+}

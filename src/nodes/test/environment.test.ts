@@ -1,0 +1,80 @@
+/** Runs that the network, the clients and crashes must make possible, or must not. */
+
+import { describe, expect, test } from "vitest";
+import { check } from "../../embed/check.ts";
+import { type Effect, type NodeOptions, nodeModel } from "../nodes.ts";
+import { type PlainNode, plainHost } from "./fixtures/plain-host.ts";
+import { never, relay } from "./fixtures/relay.ts";
+
+function single<S>(node: Partial<PlainNode<S>>, options: Partial<NodeOptions>) {
+  const host = plainHost({ start: () => ({}) as S, step() {}, observe: () => ({}), ...node });
+  return nodeModel({ name: "single", about: "", host, nodes: 1, ...options });
+}
+
+const store = (key: string): Effect => ({ kind: "store", values: { [key]: true } });
+
+test("a crash can interrupt the first start", async () => {
+  const start: PlainNode<object>["start"] = ({ stored }, effects) => {
+    if (stored.meta && !stored.log) throw new Error("there is no log");
+    effects.push(store("meta"), store("log"));
+    return {};
+  };
+  const model = single({ start }, { without: ["refines-ado"] });
+  expect((await check(model)).verdict).toBe("holds");
+  expect((await check(model, { faults: { crash: 1 } })).counterexample?.why).toBe(
+    "n1 failed: there is no log",
+  );
+});
+
+test("a request that a node ignores does not keep the next one from being made", async () => {
+  const step: PlainNode<object>["step"] = (_, input) => {
+    if (input.kind === "request" && input.id === 2) throw new Error("a read");
+  };
+  expect((await check(single({ step }, { request: 2 }))).counterexample?.why).toBe("n1 failed: a read");
+});
+
+test("an answer to a request that nobody has made is a failure of the node", async () => {
+  const model = single(
+    { step: (_, __, effects) => void effects.push({ kind: "answer", id: 2, result: 0 }) },
+    { request: 1 },
+  );
+  expect((await check(model)).counterexample?.why).toBe("n1 answers a request that no client has made");
+});
+
+test("a node that always leads is not credited with an entry that a crash kept it from storing", async () => {
+  const primary: Partial<PlainNode<{ log: { term: number; value: number }[] }>> = {
+    start: ({ stored }) => ({ log: (stored.log ?? []) as never }),
+    step({ log }, input, effects) {
+      if (input.kind !== "request") return;
+      log.push({ term: 1, value: input.id });
+      effects.push({ kind: "store", values: { log } });
+    },
+    observe: ({ log }) => ({ leads: true, log, committed: log.length }),
+  };
+  expect(
+    (await check(single(primary, { request: 2, network: "channels", faults: { crash: 1 } }))).holds,
+  ).toBe(true);
+});
+
+describe("a message that is ignored until another has come", () => {
+  const inOrder = (got: string[], message: string): boolean => message === ["first", "second"][got.length];
+  const hasBoth = (s: { nodes: { get(at: number): object } }): boolean =>
+    (s.nodes.get(1) as { got: string }).got.includes(",");
+
+  test("is not dropped by a search to some depth", async () => {
+    const model = relay(inOrder, { ...never("first,second"), request: 9, requests: () => [1, 2] });
+    expect((await check(model, { maxDepth: 3 })).verdict).toBe("violated");
+  });
+
+  test("is gone if it comes too early, for properties of progress", async () => {
+    const atEnd = await check(relay(inOrder, { properties: ({ atEnd }) => ({ both: atEnd(hasBoth) }) }));
+    expect(atEnd.counterexample?.trace?.steps.map(({ label }) => label).slice(1)).toEqual([
+      "receive(message: n1→n2 second)",
+      "receive(message: n1→n2 first)",
+    ]);
+    const live = await check(
+      relay(inOrder, { properties: ({ eventually }) => ({ both: eventually(hasBoth) }) }),
+    );
+    expect(live.verdict).not.toBe("holds");
+  });
+});

@@ -1,0 +1,69 @@
+/** Compares what nodes have committed and applied. This does not depend on the ADO's tree, so it goes on where that is refused. */
+
+import { type Method, showMethod, showOwner } from "../ado/ado-r.ts";
+import { isSame } from "../schema/plain/same.ts";
+import type { Entry, Observation } from "./observation.ts";
+import { type Observed, objecting, showEntries, showEntry } from "./observed.ts";
+
+export const disagreeing = (observed: Observed, why: string): Observed =>
+  objecting(observed, "agreement", why);
+
+/** Compares a node's committed entries with those of all nodes so far. */
+export function withCommitted(before: Observed, node: number, committed: readonly Entry[]): Observed {
+  const at = firstDifference(committed, before.committed);
+  if (at < 0) return committed.length > before.committed.length ? { ...before, committed } : before;
+  const [is, was] = [committed, before.committed].map((entries) => showEntry(entries[at]!));
+  return disagreeing(
+    before,
+    `two values are committed at index ${at + 1}: ${was}, and ${is} at ${showOwner(node)}`,
+  );
+}
+
+/** Compares what a node has applied with the committed entries or, if it shows no log, with what others have applied. */
+export function withApplied(before: Observed, node: number, { applied = 0, log }: Observation): Observed {
+  const { committed } = before;
+  const has = `${showOwner(node)} has applied`;
+  if (typeof applied === "number") {
+    const isEarly = log !== undefined && applied > committed.length;
+    return isEarly
+      ? disagreeing(before, `${has} ${applied} entries, but only ${committed.length} are committed`)
+      : before;
+  }
+  const expected =
+    log === undefined
+      ? before.applied
+      : committed.flatMap(({ value = null }) => (value === null ? [] : [value]));
+  const isPrefix = firstDifference(applied, expected) < 0;
+  if (isPrefix && applied.length <= expected.length) return before;
+  if (isPrefix && log === undefined) return { ...before, applied };
+  const other = log === undefined ? "another node has applied" : "the committed values are";
+  return disagreeing(before, `${has} ${showValues(applied)}, but ${other} ${showValues(expected)}`);
+}
+
+const showValues = (values: readonly Method[]): string => `[${values.map(showMethod).join(", ")}]`;
+
+/** The first index at which both lists have an item and these differ; −1 if one is a prefix of the other. */
+function firstDifference<T>(a: readonly T[], b: readonly T[]): number {
+  return a.findIndex((item, i) => i < b.length && !isSame(item, b[i]));
+}
+
+export const majorityOf = (nodes: number): number => Math.floor(nodes / 2) + 1;
+
+/** Whether a node holds the committed entries. One that cannot be observed, because it is down, counts as one that does. */
+export function holdsLog(seen: Observation | undefined, committed: readonly Entry[]): boolean {
+  const { log = [], compacted = 0 } = seen ?? {};
+  return seen === undefined || committed.slice(compacted).every((entry, i) => isSame(entry, log[i]));
+}
+
+/** Objects unless a quorum of the nodes holds the committed entries. */
+export function withQuorumChecked(
+  observed: Observed,
+  nodes: readonly (Observation | undefined)[],
+  quorum: number,
+): Observed {
+  const { committed } = observed;
+  const holders = nodes.flatMap((seen, node) => (holdsLog(seen, committed) ? showOwner(node) : []));
+  if (holders.length >= quorum || committed.length === 0) return observed;
+  const held = holders.length === 0 ? "no node holds it" : `it is held only by ${holders.join(" and ")}`;
+  return objecting(observed, "committed-on-quorum", `${showEntries(committed)} is committed, but ${held}`);
+}

@@ -1,0 +1,109 @@
+/**
+ * Derives pulls, invokes and pushes from logs. A leader's term is a round. The round adopts the entries of earlier terms in the
+ * leader's log, and the others are its methods. A commit pushes an entry in the round that appended it. If the ADO refuses a step,
+ * the rounds stay as they were.
+ */
+
+import {
+  type AdoR,
+  apply,
+  best,
+  branchPositions,
+  comparePositions,
+  exists,
+  type Position,
+  type Round,
+  roundAt,
+  showOwner,
+} from "../ado/ado-r.ts";
+import { isSame } from "../schema/plain/same.ts";
+import type { Entry } from "./observation.ts";
+import { methodOf, NO_OP, type Observed, objecting, showEntries } from "./observed.ts";
+import { adoSpecification } from "./refines-ado.ts";
+
+/** A node with its whole log. */
+export interface Holder {
+  readonly node: number;
+  readonly term: number;
+  readonly log: readonly Entry[];
+  /** Whether a leader's quorum accepts the adopted entries anew, as in Paxos. They can then be pushed in the leader's round. */
+  readonly reaccepts: boolean;
+}
+
+/** Pulls the round of a leader, and invokes the entries that it has appended. */
+export function lead(before: Observed, leader: Holder): Observed {
+  const { node: owner, term, log } = leader;
+  const adopted = log.slice(0, log.findLastIndex((entry) => entry.term !== term) + 1);
+  const was = roundAt(before.rounds, term);
+  const round: Round = {
+    round: term,
+    owner,
+    parent:
+      was && isAt(before.rounds, was.parent, adopted) ? was.parent : parentOf(before.rounds, adopted, leader),
+    methods: log.slice(adopted.length).map(methodOf),
+    committed: was?.committed ?? -1,
+  };
+  const rounds = [...before.rounds.filter((other) => other !== was), round].sort((a, b) => a.round - b.round);
+  const after = advance(
+    before,
+    rounds,
+    `${showOwner(owner)} leads term ${term} with the log ${showEntries(log)}`,
+  );
+  const first = was ?? before.strays.find((stray) => stray.round === term);
+  if (first === undefined)
+    return after.rounds === rounds ? after : { ...after, strays: [...after.strays, { round: term, owner }] };
+  const both = `${showOwner(first.owner)} and ${showOwner(owner)} both lead term ${term}`;
+  return first.owner === owner ? after : objecting(after, "one-leader", both);
+}
+
+/** Where adopted entries end. If leaders accept them anew, that is in the latest round that has adopted just these. */
+function parentOf(rounds: AdoR, adopted: readonly Entry[], { term, reaccepts }: Holder): Position {
+  const latest =
+    reaccepts && rounds.findLast(({ round, parent }) => round < term && isAt(rounds, parent, adopted));
+  return latest ? { round: latest.round, index: 0 } : endOf(adopted);
+}
+
+/** Pushes the first `count` entries of a node's log, unless they are committed already. */
+export function push(before: Observed, { node, term, log, reaccepts }: Holder, count: number): Observed {
+  const { rounds } = before;
+  const committed = log.slice(0, count);
+  const end = endOf(committed);
+  const isWithin = (last: Position): boolean =>
+    branchPositions(rounds, last).some((at) => comparePositions(at, end) === 0);
+  if (committed.length === 0 || isWithin(best(rounds))) return before;
+  const what = `${showOwner(node)} commits ${showEntries(committed)}`;
+  if (!isBranch(rounds, committed))
+    return objecting(before, "refines-ado", `${what}, which is not in the tree`);
+  const adopter = reaccepts && rounds.findLast(({ round, parent }) => round <= term && isWithin(parent));
+  const at = adopter ? { round: adopter.round, index: 0 } : end;
+  if (at.index <= roundAt(rounds, at.round)!.committed) return before;
+  return advance(before, apply(rounds, { kind: "push", ...at }), what);
+}
+
+const ADO = adoSpecification();
+
+function advance(before: Observed, rounds: AdoR, what: string): Observed {
+  const step = ADO.explain({ rounds: before.rounds, answers: [] }, { rounds, answers: [] });
+  return "why" in step ? objecting(before, "refines-ado", `${what}: ${step.why}`) : { ...before, rounds };
+}
+
+export const isBranch = (rounds: AdoR, log: readonly Entry[]): boolean => isAt(rounds, endOf(log), log);
+
+/** Whether the branch up to a position is this log. */
+function isAt(rounds: AdoR, end: Position, log: readonly Entry[]): boolean {
+  const named = (entries: readonly Entry[]) => entries.map((entry) => [entry.term, methodOf(entry)]);
+  return exists(rounds, end) && isSame(named(entriesTo(rounds, end)), named(log));
+}
+
+/** Where a log ends in the tree. */
+function endOf(log: readonly Entry[]): Position {
+  const round = log.at(-1)?.term ?? 0;
+  return { round, index: log.filter(({ term }) => term === round).length };
+}
+
+export function entriesTo(rounds: AdoR, end: Position): Entry[] {
+  return branchPositions(rounds, end).map(({ round, index }) => {
+    const method = roundAt(rounds, round)!.methods[index - 1]!;
+    return { term: round, value: method === NO_OP ? null : method };
+  });
+}

@@ -1,0 +1,33 @@
+/** What the observer remembers of a run. It is a value, and a field of the state. */
+
+import { type AdoR, type Method, showMethod } from "../ado/ado-r.ts";
+import type { Entry } from "./observation.ts";
+
+export interface Observed {
+  readonly rounds: AdoR;
+  /** The leaders whose pulls the ADO has refused. */
+  readonly strays: readonly { readonly round: number; readonly owner: number }[];
+  /** The longest log that a node has reported as committed. */
+  readonly committed: readonly Entry[];
+  /** The longest list of applied values, from nodes that show no log. */
+  readonly applied: readonly Method[];
+  /** Why the last step violates a property, by the property's name. */
+  readonly wrong: Objections;
+}
+
+export type Objections = { readonly [property: string]: string };
+
+export const NOTHING_OBSERVED: Observed = { rounds: [], strays: [], committed: [], applied: [], wrong: {} };
+
+/** Keeps the first reason for each property. */
+export function objecting(observed: Observed, property: string, why: string): Observed {
+  return { ...observed, wrong: { [property]: why, ...observed.wrong } };
+}
+
+export const NO_OP = "no-op";
+export const methodOf = ({ value }: Entry): Method => value ?? NO_OP;
+
+/** `2:r1`, the term before the value. */
+export const showEntry = (entry: Entry): string => `${entry.term}:${showMethod(methodOf(entry))}`;
+
+export const showEntries = (log: readonly Entry[]): string => `[${log.map(showEntry).join(", ")}]`;
