@@ -19,6 +19,12 @@ const OPTIONS: readonly (keyof NodeOptions)[] = [
     "without",
   ] as const),
 ];
+const FUNCTIONS = {
+  requests: '(id) => [["write", id]]; the number of requests is `request`',
+  settings: "(bounds) => ({ size: bounds.size })",
+  quorum: "(nodes) => nodes",
+  properties: "({ always }) => ({ name: always((s) => …) })",
+};
 const FAULTS = ["crash", "duplicate", "lose", "resend"];
 const NETWORKS = ["bags", "messages", "channels"];
 /** The names of the other actions, faults and bounds. */
@@ -41,6 +47,11 @@ export function checkOptions(options: NodeOptions): void {
   requireAmong(without, "the built-in properties", BUILT_IN_PROPERTIES);
   if (typeof host !== "function" && typeof host?.run !== "function")
     refuse("it needs a host: javascript(…), webassembly(…) or program(…)");
+  for (const [option, example] of Object.entries(FUNCTIONS))
+    if (typeof (options[option as keyof NodeOptions] ?? (() => {})) !== "function")
+      refuse(`${option} must be a function, as in ${example}`);
+  if (options.request === undefined && (options.requests ?? options.object) !== undefined)
+    refuse("no client makes a request: say how many with `request: 1`");
   if (!NETWORKS.includes(network)) refuse(`network is ${show(network)}: write one of ${NETWORKS.join(", ")}`);
   if (network === "messages" && (faults.duplicate || faults.lose))
     refuse("the network `messages` already repeats and loses any message: leave out duplicate and lose");

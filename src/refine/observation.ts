@@ -2,6 +2,7 @@
 
 import type { Method } from "../ado/ado-r.ts";
 import { show } from "../schema/drafts/errors.ts";
+import { nearestTo } from "../schema/plain/suggestion.ts";
 
 /** A node as its own code sees it. All fields are optional, and further fields show in traces and properties. */
 export interface Observation {
@@ -45,11 +46,32 @@ export function asObservation(given: unknown): Observation {
     return { term: entry!.term!, value: entry!.value ?? null };
   });
   const own = Object.entries(fields).filter(([name]) => !OBSERVED.includes(name));
+  for (const [name, value] of own) refuseNearMiss(name, value, fields);
   const known = Object.entries({ term, leads, log: entries, compacted, committed, applied });
   return Object.fromEntries([...known, ...own].filter(([, value]) => value !== undefined));
 }
 
 const OBSERVED = ["term", "leads", "log", "compacted", "committed", "applied"];
+
+/** Libraries' own names for these fields. */
+const SYNONYMS: { readonly [name: string]: string } = {
+  ballot: "term",
+  commit: "committed",
+  commitIndex: "committed",
+  entries: "log",
+};
+
+/** A misspelt field would count as one of the harness's own, and the library would be blamed for what is missing. */
+function refuseNearMiss(name: string, value: unknown, fields: object): void {
+  const isLeading = typeof value === "boolean" && /^(is_?)?lead(er|ing)$/i.test(name);
+  const meant = isLeading
+    ? "leads"
+    : Object.hasOwn(SYNONYMS, name)
+      ? SYNONYMS[name]
+      : nearestTo(name, OBSERVED);
+  if (meant !== undefined && !(meant in fields))
+    throw new TypeError(`the observation has ${name} and no ${meant}: rename it, or give both`);
+}
 
 function requireWhole(value: unknown, least: number, what: string): void {
   if (!Number.isSafeInteger(value) || (value as number) < least)

@@ -23,7 +23,9 @@ export function requireOptions<O extends object>(what: string, options: O, known
   }
   const stray = Object.keys(options).find((name) => !known.includes(name));
   if (stray === undefined) return options;
-  throw new TypeError(`${stray} is no option of ${what}, which has ${known.join(" and ")}`);
+  throw new TypeError(
+    `${stray} is no option of ${what}, which has ${known.join(known.length > 2 ? ", " : " and ")}`,
+  );
 }
 
 /** Returns `named`.  @throws TypeError if its entries are not properties, as in a `Map` */

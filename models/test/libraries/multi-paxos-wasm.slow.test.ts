@@ -15,8 +15,8 @@ const catches: { readonly [defect: string]: string } = {
     "no-trap, 4 steps: n1 failed: an entry without a ballot in muchado_on_observe, harness.c:76",
   "ballot-wraps": "term-grows, 3 steps: the term of n2 falls from 3 to 2",
   "role-not-reset": "one-leader, 6 steps: n1 and n2 both lead term 2",
-  "restart-forgets-promise": "log-match, 8 steps: n1 holds [2:1, 1:no-op], which no leader has held",
-  "log-cut-too-long": "log-match, 11 steps: n1 holds [2:1, 1:1], which no leader has held",
+  "restart-forgets-promise": "log-match, 8 steps: n1 holds [2:1, 1:no-op], which is no branch of the ADO",
+  "log-cut-too-long": "log-match, 11 steps: n1 holds [2:1, 1:1], which is no branch of the ADO",
   "answers-last-client":
     "linearizable, 7 steps: no order of the requests explains their answers: c1 [append, 1]; c2 [append, 2] = [1]",
   "request-appended-twice": "linearizable, 10 steps: c1 gets two different answers: [1] and [1, 1]",
@@ -25,7 +25,7 @@ const catches: { readonly [defect: string]: string } = {
 
 // This search keeps the ignored messages, so it has more states than that of the command.
 test("Multi-Paxos in C holds as a black box, and not vacuously", () => {
-  expect(outcome(check(multiPaxosWasm))).toEqual([246_551, 1_414_682, 21]);
+  expect(outcome(check(multiPaxosWasm))).toEqual([281_821, 1_589_974, 21]);
 });
 
 // A mutant is compiled for each of its bounds, so a short run tries only one.

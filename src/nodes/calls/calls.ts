@@ -12,6 +12,7 @@ import { isSame } from "../../schema/plain/same.ts";
 import { DictionaryFull, type InternedType } from "../../schema/types/interned.ts";
 import { type Effect, type Host, HostError, type Input, type Json, type Stored } from "../hosts/host.ts";
 import { checkedRun, type Result, sha256Of } from "./checked-run.ts";
+import { differenceOf } from "./difference.ts";
 import { type Delivery, inputOf, type Local, type LocalType, printDelivery } from "./values.ts";
 
 export interface Call {
@@ -77,28 +78,33 @@ export class Calls {
   }
 
   /** Whether a node that has got `history` does with an input what a call says. Nothing is remembered. */
-  agrees(history: readonly number[], { local, input, next, effects }: Call): boolean {
-    const { locals, inputs } = this.nodes;
-    const expected = effects.map((effect) => (typeof effect === "number" ? inputs.decode(effect) : effect));
-    return isSame(this.#run(local, history, input), { next: locals.decode(next), effects: expected });
+  agrees(history: readonly number[], call: Call): boolean {
+    return isSame(this.#run(call.local, history, call.input), this.#outcomeOf(call));
   }
 
-  /** The error for a call that has another outcome after `history`. */
-  mismatch(call: Call, history: readonly number[] = []): HostError {
+  /** The error for a call that has another outcome after `history`: the one that is `found`, or else that of a new run. */
+  mismatch(
+    call: Call,
+    history: readonly number[],
+    found = this.#run(call.local, history, call.input),
+  ): HostError {
     const { locals, inputs } = this.nodes;
-    const print = (numbers: readonly number[]): string =>
-      `[${numbers
-        .slice(1)
-        .map((number) => printDelivery(inputs.decode(number)))
-        .join(", ")}]`;
+    const print = (number: number): string => printDelivery(inputs.decode(number));
+    const list = ([, ...numbers]: readonly number[]): string => `[${numbers.map(print).join(", ")}]`;
     const who = showOwner(locals.decode(call.local)._host.node);
-    const [what, first] = [printDelivery(inputs.decode(call.input)), this.historyOf(call.local)];
-    const isDumpWrong = history.length > 0 && !isSame(history, first) && this.agrees(first, call);
+    const first = this.historyOf(call.local);
+    const how = differenceOf(this.#outcomeOf(call), found) ?? "it differs only now and then";
     return new HostError(
-      isDumpWrong
-        ? `the dump leaves out state that matters: ${who} has the same dump after ${print(first)} and after ${print(history)}, but then does different things with ${what}`
-        : `${who} does not do the same twice with ${what} after ${print(first)}: does it depend on a clock, randomness, addresses, the order of a hash map, a variable that outlives the node, or state that its dump leaves out?`,
+      !isSame(history, first) && this.agrees(first, call)
+        ? `the dump leaves out state that matters: ${who} has the same dump after ${list(first)} and after ${list(history)}, but then does different things with ${print(call.input)}: ${how}`
+        : `${who} does not do the same twice with ${print(call.input)} after ${list(first)}: ${how}. Does it use a variable that outlives the node, a clock, randomness, addresses or the order of a hash map, or does its dump leave something out?`,
     );
+  }
+
+  #outcomeOf({ next, effects }: Call): Outcome {
+    const { locals, inputs } = this.nodes;
+    const values = effects.map((effect) => (typeof effect === "number" ? inputs.decode(effect) : effect));
+    return { next: locals.decode(next), effects: values as Outcome["effects"] };
   }
 
   *all(): Generator<Call> {
@@ -136,8 +142,9 @@ export class Calls {
   }
 
   #learn(call: Call): void {
-    const calls = entry(this.known, call.local, () => new Map());
-    if (calls.has(call.input)) throw this.mismatch(call);
+    const calls = entry(this.known, call.local, () => new Map<number, Call>());
+    const known = calls.get(call.input);
+    if (known) throw this.mismatch(known, this.historyOf(call.local), this.#outcomeOf(call));
     calls.set(call.input, call);
     if (!this.#origins.has(call.next)) this.#origins.set(call.next, call);
   }

@@ -3,6 +3,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join, resolve, sep } from "node:path";
 import { cacheFolder } from "../../compiled/compile.ts";
+import { requireOptions } from "../../schema/arguments.ts";
 import { type Host, HostError } from "./host.ts";
 import { type Built, ProgramHost } from "./process/program-host.ts";
 import { digestOf, filesAt, folderAt, oncePerRun, runTool } from "./process/toolchain.ts";
@@ -22,6 +23,7 @@ export interface RustProgramOptions {
 
 /** The host for a Rust harness. Cargo builds it into Muchado's cache, with debug assertions and overflow checks. */
 export function rustProgram(options: RustProgramOptions): Host {
+  requireOptions("rustProgram", options, ["folder", "bin", "features", "callSeconds", "assumptions"]);
   return new ProgramHost(() => oncePerRun(["rust", options], () => build(options)), options.callSeconds);
 }
 

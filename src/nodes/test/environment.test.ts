@@ -52,8 +52,8 @@ test("a node that always leads is not credited with an entry that a crash kept i
     observe: ({ log }) => ({ leads: true, log, committed: log.length }),
   };
   expect(
-    (await check(single(primary, { request: 2, network: "channels", faults: { crash: 1 } }))).holds,
-  ).toBe(true);
+    (await check(single(primary, { request: 2, network: "channels", faults: { crash: 1 } }))).verdict,
+  ).toBe("holds");
 });
 
 describe("a message that is ignored until another has come", () => {

@@ -148,6 +148,16 @@ describe("a wrong harness ends the run with a failure", () => {
     ]);
   });
 
+  test("if a message has an id from a counter of all nodes, which it names", async () => {
+    let id = 0;
+    const step = (_: string[], input: Input, effects: Effect[]): void => {
+      if (input.kind === "timer") effects.push({ kind: "send", to: 1, message: { id: id++ } });
+    };
+    expect(await failureOf(relay(() => true, { node: { step } }))).toMatch(
+      /effects\[0\].message.id is \d+ one time and \d+ the other/,
+    );
+  });
+
   test("if a node does not do the same twice", async () => {
     let calls = 0;
     expect(await failureOf(relay(() => true, { node: { dump: () => String(calls++) } }))).toMatch(
@@ -183,6 +193,8 @@ test.for<[object, RegExp]>([
   [{ timers: { crash: 1 } }, /the name of the timer crash is taken/],
   [{ timers: { tick: true } }, /tick is true: write a whole number/],
   [{ faults: { crashes: 1 } }, /crashes is not a field of faults/],
+  [{ requests: 1 }, /requests must be a function.*the number of requests is `request`/],
+  [{ requests: () => [1] }, /no client makes a request/],
   [{ network: "tcp" }, /network is "tcp"/],
   [{ without: ["refines"] }, /refines is not a field of the built-in properties/],
 ])("the options %j are refused", ([options, message]) => {

@@ -151,6 +151,8 @@ test.for<[unknown, RegExp]>([
   [3, /the observation is 3/],
   [{ term: "2" }, /term is "2"/],
   [{ committed: -1 }, /committed is -1/],
+  [{ commited: 1 }, /has commited and no committed/],
+  [{ isLeader: false }, /has isLeader and no leads/],
   [{ leads: 1 }, /leads is 1/],
   [{ leads: true, term: 0 }, /term of a leader/],
   [{ log: [{ value: 1 }] }, /log\[0\].term is undefined/],

@@ -5,7 +5,7 @@ import type { CacheTree, DrawnCache, DrawnObject } from "../../model/property.ts
 /** Prints one of several objects: its committed state and owner, then its uncommitted branches. */
 export function objectLines({ name, owner, tree: { caches, log } }: DrawnObject): string[] {
   const owned = owner === null ? "" : `, owned by ${owner}`;
-  return [`${name}: ${log.join(", ")}${owned}`, ...allBranches(caches)];
+  return [`${name}: ${log.join(", ") || "nothing committed"}${owned}`, ...allBranches(caches)];
 }
 
 export function treeLines({ caches, log, answers }: CacheTree): string[] {

@@ -3,6 +3,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Replacement } from "../../../compiled/compile.ts";
+import { requireOptions } from "../../../schema/arguments.ts";
 import type { Host } from "../host.ts";
 import { type Built, ProgramHost } from "./program-host.ts";
 import { buildOnce, digestOf, folderAt, oncePerRun, replacedIn, runTool } from "./toolchain.ts";
@@ -20,6 +21,7 @@ export interface GoProgramOptions {
 
 /** The host for a harness in Go. It needs `go` in the PATH, which downloads the modules that the harness requires. */
 export function goProgram(options: GoProgramOptions): Host {
+  requireOptions("goProgram", options, ["folder", "replace", "callSeconds", "assumptions"]);
   return new ProgramHost(() => oncePerRun(["go", options], () => built(options)), options.callSeconds);
 }
 

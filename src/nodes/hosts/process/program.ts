@@ -3,6 +3,7 @@
 import { existsSync, statSync } from "node:fs";
 import { basename, isAbsolute, resolve } from "node:path";
 import { sourceAt } from "../../../compiled/compile.ts";
+import { requireOptions } from "../../../schema/arguments.ts";
 import { type Host, HostError } from "../host.ts";
 import { type Built, ProgramHost } from "./program-host.ts";
 import { digestOf, filesAt, folderAt, oncePerRun, runTool } from "./toolchain.ts";
@@ -26,6 +27,7 @@ const ASSUMPTIONS = ["the harness's dump shows the whole state of a node"];
 
 /** The host for a program that speaks the protocol of `docs/harness-programs.md`. Each thread runs its own copy. */
 export function program(options: ProgramOptions): Host {
+  requireOptions("program", options, ["command", "folder", "build", "callSeconds", "assumptions", "files"]);
   requireCommand(options.command, "command");
   if (options.build !== undefined) requireCommand(options.build, "build");
   return new ProgramHost(() => oncePerRun(["program", options], () => built(options)), options.callSeconds);

@@ -1,0 +1,36 @@
+/** Says in what two outcomes of one call differ, which usually names the cause. */
+
+import { show } from "../../schema/drafts/errors.ts";
+import { isSame } from "../../schema/plain/same.ts";
+import type { Local } from "./values.ts";
+
+interface Outcome {
+  readonly next: Local;
+  readonly effects: readonly object[];
+}
+
+const MOST_CHARACTERS = 120;
+
+/** `effects[0].message.id is "a1" one time and "a2" the other`; `undefined` if they do not differ. */
+export function differenceOf(one: Outcome, other: Outcome): string | undefined {
+  const [a, b] = [one, other].map(({ effects, next: { _host, ...observed } }) => ({
+    failure: _host.failure,
+    effects,
+    observed,
+  }));
+  if (!isSame(a, b)) return firstDifference(a, b, "").slice(1);
+  return isSame(one.next, other.next) ? undefined : "only its dump differs";
+}
+
+function firstDifference(a: unknown, b: unknown, path: string): string {
+  if (Object(a) === a && Object(b) === b && Array.isArray(a) === Array.isArray(b)) {
+    const [x, y] = [a, b] as [{ [key: string]: unknown }, { [key: string]: unknown }];
+    const key = Object.keys({ ...x, ...y }).find((key) => !isSame(x[key], y[key]));
+    if (key !== undefined)
+      return firstDifference(x[key], y[key], Array.isArray(a) ? `${path}[${key}]` : `${path}.${key}`);
+  }
+  const [first, second] = [a, b].map((value) =>
+    value === undefined ? "missing" : show(value).slice(0, MOST_CHARACTERS),
+  );
+  return `${path} is ${first} one time and ${second} the other`;
+}
