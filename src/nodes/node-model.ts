@@ -14,7 +14,7 @@ import { InboxType } from "../schema/types/inbox.ts";
 import type { InternedType } from "../schema/types/interned.ts";
 import { checkedRun } from "./calls/checked-run.ts";
 import { type Delivery, deliveryType, LocalType, MOST_VALUES } from "./calls/values.ts";
-import type { Host } from "./hosts/host.ts";
+import { DUMP_IS_WHOLE, type Host } from "./hosts/host.ts";
 import { boundsOf, checkOptions } from "./node-bounds.ts";
 import type { NodeOptions } from "./node-options.ts";
 import { RunningNodes } from "./running-nodes.ts";
@@ -51,7 +51,11 @@ function nodeSystem(options: NodeOptions, host: Host, bounds: Bounds, budgets: B
   const [locals, inputs] = [new LocalType(), deliveryType()];
   const settings = asJson(options.settings?.(bounds) ?? {}, "settings");
   // A harness that cannot even start a node is the user's mistake, and no step is to blame.
-  checkedRun(host, [{ kind: "start", node: 0, nodes: bounds.nodes!, stored: {}, settings }], bounds.nodes!);
+  const started = checkedRun(
+    host,
+    [{ kind: "start", node: 0, nodes: bounds.nodes!, stored: {}, settings }],
+    bounds.nodes!,
+  );
   const properties = propertiesOf(options, vocabulary as Vocabulary<Draft>, bounds);
   const world = worldOf(options, { bounds, budgets, properties }, inputs);
   const nodes = new RunningNodes({ host, count: bounds.nodes!, settings, locals, inputs }, world);
@@ -60,7 +64,11 @@ function nodeSystem(options: NodeOptions, host: Host, bounds: Bounds, budgets: B
   const faults = Object.entries(actions.faults)
     .filter(([name]) => name === "crash" || name in budgets)
     .map(([name, fault]) => [name, { ...fault, budget: budgets[name] ?? 0 }]);
-  const assumptions = [...(prepared?.assumptions ?? []), ...(options.symmetric ? [SYMMETRIC] : [])];
+  const lacksDump = "digest" in started && started.digest === undefined;
+  const assumptions = [
+    ...(prepared?.assumptions ?? []).filter((one) => !lacksDump || one !== DUMP_IS_WHOLE),
+    ...(options.symmetric ? [SYMMETRIC] : []),
+  ];
   const made = system(fields, () => ({
     init: actions.init,
     actions: actions.actions,
@@ -69,6 +77,7 @@ function nodeSystem(options: NodeOptions, host: Host, bounds: Bounds, budgets: B
     objects: drawObserved,
     // Bodies depend on the state alone if the harness does. `verify` tests that.
     isPure: true,
+    warnings: lacksDump ? [NO_DUMP] : [],
     account: () => ({
       vacuous: [],
       remarks: [...nodes.failureRemarks(), ...assumptions.map((assumption) => `assumed: ${assumption}`)],
@@ -81,6 +90,8 @@ function nodeSystem(options: NodeOptions, host: Host, bounds: Bounds, budgets: B
   return made;
 }
 
+const NO_DUMP =
+  "a node has no dump, so it is known by its inputs so far: that is exact, but makes many more states";
 const SYMMETRIC = "the nodes differ only in their numbers, so the first timer may as well fire at n1";
 
 function worldOf(

@@ -31,6 +31,8 @@ export interface Prepared {
   readonly assumptions: readonly string[];
 }
 
+export const DUMP_IS_WHOLE = "the harness's dump shows the whole state of a node";
+
 /** Nodes are numbered from 0, and requests from 1. */
 export type Input =
   | {

@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { dirname, join, resolve, sep } from "node:path";
 import { cacheFolder } from "../../compiled/compile.ts";
 import { requireOptions } from "../../schema/arguments.ts";
-import { type Host, HostError } from "./host.ts";
+import { DUMP_IS_WHOLE, type Host, HostError } from "./host.ts";
 import { type Built, ProgramHost } from "./process/program-host.ts";
 import { digestOf, filesAt, folderAt, oncePerRun, runTool } from "./process/toolchain.ts";
 
@@ -26,8 +26,6 @@ export function rustProgram(options: RustProgramOptions): Host {
   requireOptions("rustProgram", options, ["folder", "bin", "features", "callSeconds", "assumptions"]);
   return new ProgramHost(() => oncePerRun(["rust", options], () => build(options)), options.callSeconds);
 }
-
-const ASSUMPTION = "the harness's dump shows the whole state of a node";
 
 /** Cargo's `dev` profile, with the least optimisation that makes calls fast, and with panics that can be caught. */
 const SETTINGS = {
@@ -76,7 +74,7 @@ function build({ bin, features = [], assumptions = [], ...options }: RustProgram
   const sources = sourcesOf(executable, folder).filter((file) => !file.startsWith(target + sep));
   const files = [...new Set([workspace, lock, ...manifests, ...sources])].sort();
   const digest = digestOf(folder, files, choice);
-  return { command: [executable], folder, digest, files, assumptions: [ASSUMPTION, ...assumptions] };
+  return { command: [executable], folder, digest, files, assumptions: [DUMP_IS_WHOLE, ...assumptions] };
 }
 
 function artifactsIn(output: string): Artifact[] {

@@ -55,6 +55,8 @@ const NONE: readonly number[] = [];
 export class Cluster {
   /** The current state, which steps change. */
   readonly state: Int32Array;
+  /** Its slots for the local states. */
+  readonly locals: Int32Array;
   readonly nodes: number;
   /** Where the inboxes and the used budgets begin in the state. */
   readonly inboxes: number;
@@ -69,7 +71,6 @@ export class Cluster {
   /** The index of `request` among the budgets, which is also the number of timers. */
   readonly #request: number;
   readonly #observer: ObserverTable;
-  readonly #locals: Int32Array;
   readonly #requested: MemoTable;
   readonly #answered: MemoTable;
   readonly #sent = new MemoTable((local, inbox, message) =>
@@ -88,7 +89,7 @@ export class Cluster {
     this.inboxes = LOCALS + count;
     this.used = this.inboxes + count;
     this.state = new Int32Array(this.used + budgets.length);
-    this.#locals = this.state.subarray(LOCALS, this.inboxes);
+    this.locals = this.state.subarray(LOCALS, this.inboxes);
     this.#observer = new ObserverTable(types.ado, calls.nodes.locals, world);
     this.moves = new Moves(calls, this.#observer, world.isEveryMessageDue);
     this.world = world;
@@ -217,7 +218,7 @@ export class Cluster {
 
   /** The observer after the step that has led to the current local states. */
   observed(sight: number): number {
-    return this.#observer.after(this.state[ADO]!, sight, this.#locals);
+    return this.#observer.after(this.state[ADO]!, sight, this.locals);
   }
 
   /** A node's inbox after a fault has lost or copied one of its {@link arrivals}, or sent it one of the {@link resends}. */

@@ -24,14 +24,15 @@ export class ObserverTable {
   readonly #reaccepts: boolean;
   readonly #sights: Sight[] = [];
   readonly #numbers = new Map<string, number>();
-  readonly #after = new MemoTable((ado, sight) =>
-    numberIn(this.#type, observe(this.#type.decode(ado), this.#sights[sight]!, this.#reaccepts)),
-  );
-  /** Few values of the observer differ in what is committed. This maps each to the first with its committed log. */
-  readonly #firstAlike = new MemoTable((ado) =>
-    entry(this.#byCommitted, JSON.stringify(this.#type.decode(ado).committed), () => ado),
-  );
-  readonly #byCommitted = new Map([["[]", 0]]);
+  /** Twice the next observer, plus 1 if fewer nodes than before may hold what is committed. */
+  readonly #after = new MemoTable((ado, number) => {
+    const [before, sight] = [this.#type.decode(ado), this.#sights[number]!];
+    const after = observe(before, sight, this.#reaccepts);
+    const { committed } = after;
+    const isInDoubt =
+      committed !== before.committed || sight.nodes.some(([, seen]) => !holdsLog(seen, committed));
+    return 2 * numberIn(this.#type, after) + Number(isInDoubt);
+  });
   readonly #holds = new MemoTable((ado, local) =>
     Number(holdsLog(observationOf(this.#locals.decode(local)), this.#type.decode(ado).committed)),
   );
@@ -59,11 +60,13 @@ export class ObserverTable {
 
   /** The observer after a step that has led to these local states. */
   after(before: number, sight: number, locals: Int32Array): number {
-    const ado = this.#after.at(before, sight);
-    const alike = sight === NO_SIGHT ? 0 : this.#firstAlike.at(ado);
-    if (alike === 0) return ado;
+    const found = this.#after.at(before, sight);
+    return found & 1 ? this.#withQuorumChecked(found >> 1, locals) : found >> 1;
+  }
+
+  #withQuorumChecked(ado: number, locals: Int32Array): number {
     let holders = 0;
-    for (let at = 0; at < locals.length; at++) holders += this.#holds.at(alike, locals[at]!);
+    for (let at = 0; at < locals.length; at++) holders += this.#holds.at(ado, locals[at]!);
     if (holders >= this.#quorum) return ado;
     const seen = Array.from(locals, (local) => observationOf(this.#locals.decode(local)));
     return numberIn(this.#type, withQuorumChecked(this.#type.decode(ado), seen, this.#quorum));

@@ -2,22 +2,9 @@
 
 import type { Instance } from "../../model/instance.ts";
 import type { PackedSteps } from "../../model/packed-steps.ts";
-import { ADO, type Cluster, LOCALS, REQUESTS, RESTART } from "./cluster.ts";
+import { type Cluster, RESTART } from "./cluster.ts";
 import { type Field, fieldAt, read, write } from "./fields.ts";
-import { NO_ANSWERS } from "./moves.ts";
-import {
-  ANSWERS,
-  END,
-  HEAD,
-  INBOX,
-  INPUT,
-  IS_CRASH,
-  KIND,
-  LOCAL,
-  SENDS,
-  SIGHT,
-  SiteSteps,
-} from "./site-steps.ts";
+import { SiteSteps } from "./site-steps.ts";
 
 type Take = Parameters<PackedSteps["expand"]>[2];
 
@@ -34,7 +21,12 @@ const UNTOLD: readonly string[] = [];
 
 export class PackedCluster implements PackedSteps {
   readonly cluster: Cluster;
-  /** The place of each slot of the cluster's state. */
+  readonly #ado: Field;
+  readonly #requests: Field;
+  readonly #locals: readonly Field[];
+  readonly #inboxes: readonly Field[];
+  readonly #used: readonly Field[];
+  /** All of these, in the order of the cluster's slots. */
   readonly #fields: readonly Field[];
   /** The transition of each kind of input, from `RESTART` on. */
   readonly #transitions: readonly number[];
@@ -55,10 +47,12 @@ export class PackedCluster implements PackedSteps {
           : [];
       });
     this.cluster = cluster;
-    this.#fields = [
-      ...[fieldAt(instance, "ado"), fieldAt(instance, "requests"), ...cells("nodes"), ...cells("network")],
-      ...budgets.map((name) => fieldAt(instance, "used", name)),
-    ];
+    this.#ado = fieldAt(instance, "ado");
+    this.#requests = fieldAt(instance, "requests");
+    this.#locals = cells("nodes");
+    this.#inboxes = cells("network");
+    this.#used = budgets.map((name) => fieldAt(instance, "used", name));
+    this.#fields = [this.#ado, this.#requests, ...this.#locals, ...this.#inboxes, ...this.#used];
     this.#transitions = ["restart", "receive", ...budgets].map(transitionOf);
     [this.#crash] = faults("crash");
     this.#others = faults("duplicate", "lose", "resend");
@@ -75,7 +69,7 @@ export class PackedCluster implements PackedSteps {
     for (let at = 0; at < cluster.nodes; at++)
       this.#takeListed(
         at,
-        this.#lists.startOf(state[LOCALS + at]!, state[inboxes + at]!, budgets),
+        this.#lists.startOf(cluster.locals[at]!, state[inboxes + at]!, budgets),
         after,
         take,
       );
@@ -86,34 +80,27 @@ export class PackedCluster implements PackedSteps {
   /** Does what {@link Cluster.give} does, for each step of a list, and writes straight into the packed state. */
   #takeListed(at: number, start: number, after: Int32Array, take: Take): void {
     const { cluster } = this;
-    const { state, inboxes } = cluster;
-    const fields = this.#fields;
+    const { state, locals } = cluster;
     const list = this.#lists.numbers;
-    const local = state[LOCALS + at]!;
-    for (let step = start, end = start; list[step + KIND] !== END; step = end) {
-      const kind = list[step + KIND]!;
-      end = step + HEAD + 2 * list[step + SENDS]!;
-      if (kind >= 0) write(after, fields[cluster.used + kind]!, state[cluster.used + kind]! + 1);
-      write(after, fields[LOCALS + at]!, list[step + LOCAL]!);
-      write(after, fields[inboxes + at]!, list[step + INBOX]!);
-      for (let send = step + HEAD; send < end; send += 2) {
-        const inbox = fields[inboxes + list[send]!]!;
-        write(
-          after,
-          inbox,
-          cluster.inboxWith(state[LOCALS + list[send]!]!, read(after, inbox), list[send + 1]!),
-        );
+    const local = locals[at]!;
+    let next = start;
+    for (let steps = list[next++]!; steps > 0; steps--) {
+      const kind = list[next++]!;
+      if (kind >= 0) write(after, this.#used[kind]!, state[cluster.used + kind]! + 1);
+      locals[at] = list[next++]!;
+      write(after, this.#locals[at]!, locals[at]);
+      write(after, this.#inboxes[at]!, list[next++]!);
+      for (let sends = list[next++]!; sends > 0; sends--) {
+        const to = list[next++]!;
+        const inbox = this.#inboxes[to]!;
+        write(after, inbox, cluster.inboxWith(locals[to]!, read(after, inbox), list[next++]!));
       }
-      state[LOCALS + at] = list[step + LOCAL]!;
-      let ado = cluster.observed(list[step + SIGHT]!);
-      state[LOCALS + at] = local;
-      if (kind >= 0 || list[step + ANSWERS] !== NO_ANSWERS) {
-        const requests = cluster.requestsAfter(kind, list[step + INPUT]!, list[step + ANSWERS]!);
-        if (requests < 0) ado = cluster.withStrayAnswer(ado, at);
-        else write(after, fields[REQUESTS]!, requests);
-      }
-      write(after, fields[ADO]!, ado);
-      if (list[step + IS_CRASH] === 0) take(this.#transitions[kind - RESTART]!, UNTOLD);
+      const ado = cluster.observed(list[next++]!);
+      const requests = cluster.requestsAfter(kind, list[next++]!, list[next++]!);
+      locals[at] = local;
+      write(after, this.#ado, requests < 0 ? cluster.withStrayAnswer(ado, at) : ado);
+      if (requests >= 0) write(after, this.#requests, requests);
+      if (list[next++] === 0) take(this.#transitions[kind - RESTART]!, UNTOLD);
       else takeFault(this.#crash!, after, take);
     }
   }
@@ -124,7 +111,7 @@ export class PackedCluster implements PackedSteps {
     const fault = this.#others[index]!;
     for (let at = 0; at < cluster.nodes; at++) {
       for (const message of fault.name === "resend" ? cluster.resends(at) : cluster.arrivals(at)) {
-        write(after, this.#fields[cluster.inboxes + at]!, cluster.disturbed(fault.name, at, message));
+        write(after, this.#inboxes[at]!, cluster.disturbed(fault.name, at, message));
         takeFault(fault, after, take);
       }
     }

@@ -7,15 +7,12 @@ import { type Cluster, LOCALS, RESTART } from "./cluster.ts";
 import { MemoTable } from "./memo-table.ts";
 import type { Move } from "./moves.ts";
 
-/**
- * The numbers of a listed step, up to its `HEAD`. `LOCAL` and `INBOX` are the node's own afterwards. `SENDS` pairs of another node
- * and a message follow. A list ends where `KIND` is `END`.
- */
-export const [KIND, IS_CRASH, INPUT, LOCAL, INBOX, SIGHT, ANSWERS, SENDS, HEAD] = [0, 1, 2, 3, 4, 5, 6, 7, 8];
-export const END = RESTART - 1;
-
 export class SiteSteps {
-  /** All lists, one after another. */
+  /**
+   * All lists, one after another. A list is the number of its steps, and then for each: the kind of its input; the node's next local
+   * state and inbox; the number of sends to other nodes, each a receiver and a message; the sight; the input; the answers; and 1 if
+   * it is a crash, else 0.
+   */
   numbers = new Int32Array(1024);
   length = 0;
   readonly #starts: MemoTable;
@@ -49,12 +46,13 @@ export class SiteSteps {
 /** Each input of a node, a crash within each call, and a crash between calls. */
 function listOf(cluster: Cluster, at: number, canCrash: boolean): number[] {
   const [local, inbox] = [cluster.state[LOCALS + at]!, cluster.state[cluster.inboxes + at]!];
-  const numbers: number[] = [];
+  const numbers = [0];
   const add = (kind: number, isCrash: boolean, input: number, move: Move): void => {
-    const left = cluster.inboxAfter(at, inbox, { kind, input, move });
-    const head = numbers.push(kind, Number(isCrash), input, move.local, left, move.sight, move.answers, 0);
+    numbers[0]!++;
+    const sends = numbers.push(kind, move.local, cluster.inboxAfter(at, inbox, { kind, input, move }), 0) - 1;
     for (const { to, message } of move.sends) if (to !== at) numbers.push(to, message);
-    numbers[head - 1] = (numbers.length - head) / 2;
+    numbers[sends] = (numbers.length - 1 - sends) / 2;
+    numbers.push(move.sight, input, move.answers, Number(isCrash));
   };
   for (let kind = RESTART; kind < cluster.world.budgets.length; kind++) {
     for (const input of cluster.offers(at, kind)) {
@@ -68,6 +66,5 @@ function listOf(cluster: Cluster, at: number, canCrash: boolean): number[] {
   }
   const between = canCrash ? cluster.crashFor(at) : undefined;
   if (between !== undefined) add(RESTART, true, 0, between);
-  numbers.push(END);
   return numbers;
 }

@@ -184,6 +184,7 @@ test("a node without a dump is known by its inputs", async () => {
     [{}, { dump: () => undefined }].map((node) => check(relay(() => false, { node }))),
   );
   expect([byDump!.states, byInputs!.states]).toEqual([2, 11]);
+  expect(byInputs!.warnings).toEqual([expect.stringContaining("has no dump")]);
 });
 
 test.for<[object, RegExp]>([

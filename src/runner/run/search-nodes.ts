@@ -32,7 +32,8 @@ function* showing(verification: Interruptible<boolean>, context: RunContext): In
   for (let tests = 0; ; tests++) {
     const { done, value } = verification.next();
     if (done) return value;
-    if (tests % TESTS_BETWEEN_LINES === 0) context.resources.line.showCount(tests, "test", context.seconds);
+    if (tests % TESTS_BETWEEN_LINES === 0)
+      context.resources.line.showCount(tests, "verified call", context.seconds);
     yield;
   }
 }

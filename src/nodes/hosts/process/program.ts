@@ -4,7 +4,7 @@ import { existsSync, statSync } from "node:fs";
 import { basename, isAbsolute, resolve } from "node:path";
 import { sourceAt } from "../../../compiled/compile.ts";
 import { requireOptions } from "../../../schema/arguments.ts";
-import { type Host, HostError } from "../host.ts";
+import { DUMP_IS_WHOLE, type Host, HostError } from "../host.ts";
 import { type Built, ProgramHost } from "./program-host.ts";
 import { digestOf, filesAt, folderAt, oncePerRun, runTool } from "./toolchain.ts";
 
@@ -23,7 +23,7 @@ export interface ProgramOptions {
   readonly files?: readonly (string | URL)[];
 }
 
-const ASSUMPTIONS = ["the harness's dump shows the whole state of a node"];
+const ASSUMPTIONS = [DUMP_IS_WHOLE];
 
 /** The host for a program that speaks the protocol of `docs/harness-programs.md`. Each thread runs its own copy. */
 export function program(options: ProgramOptions): Host {
