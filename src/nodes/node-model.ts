@@ -6,13 +6,15 @@ import { type Model, type System, system, type Vocabulary, vocabulary } from "..
 import { packedSteps } from "../model/packed-steps.ts";
 import { isOfRuns, type Property } from "../model/property.ts";
 import type { Observation } from "../refine/observation.ts";
+import { majorityOf } from "../refine/observed-commits.ts";
 import { drawObserved, observerProperties, observerType, unlessObjected } from "../refine/observer-parts.ts";
 import { entry } from "../schema/plain/entry.ts";
 import { asJson } from "../schema/plain/json.ts";
 import { InboxType } from "../schema/types/inbox.ts";
+import type { InternedType } from "../schema/types/interned.ts";
 import { checkedRun } from "./calls/checked-run.ts";
-import { deliveryType, LocalType, MOST_VALUES } from "./calls/values.ts";
-import type { Host } from "./hosts/host.ts";
+import { type Delivery, deliveryType, LocalType, MOST_VALUES } from "./calls/values.ts";
+import { DUMP_IS_WHOLE, type Host } from "./hosts/host.ts";
 import { boundsOf, checkOptions } from "./node-bounds.ts";
 import type { NodeOptions } from "./node-options.ts";
 import { RunningNodes } from "./running-nodes.ts";
@@ -20,6 +22,7 @@ import type { World } from "./steps/cluster.ts";
 import { areLinearizable, requestsType } from "./steps/requests.ts";
 import type { Draft } from "./steps/state.ts";
 
+type Properties = { readonly [name: string]: Property<Draft> };
 type Bounds = { readonly [name: string]: number };
 
 /**
@@ -48,26 +51,24 @@ function nodeSystem(options: NodeOptions, host: Host, bounds: Bounds, budgets: B
   const [locals, inputs] = [new LocalType(), deliveryType()];
   const settings = asJson(options.settings?.(bounds) ?? {}, "settings");
   // A harness that cannot even start a node is the user's mistake, and no step is to blame.
-  checkedRun(host, [{ kind: "start", node: 0, nodes: bounds.nodes!, stored: {}, settings }], bounds.nodes!);
+  const started = checkedRun(
+    host,
+    [{ kind: "start", node: 0, nodes: bounds.nodes!, stored: {}, settings }],
+    bounds.nodes!,
+  );
   const properties = propertiesOf(options, vocabulary as Vocabulary<Draft>, bounds);
-  const isAboutProgress = Object.values(properties).some(
-    (one) => one?.kind === "atEnd" || (one && isOfRuns(one)),
-  );
-  const world = {
-    ...worldOf(options, bounds, inputs),
-    needsEveryCut: isAboutProgress || options.network === "channels",
-  };
-  const nodes = new RunningNodes(
-    { host, count: bounds.nodes!, settings, locals, inputs },
-    world,
-    (budgets.crash ?? 0) > 0,
-  );
+  const world = worldOf(options, { bounds, budgets, properties }, inputs);
+  const nodes = new RunningNodes({ host, count: bounds.nodes!, settings, locals, inputs }, world);
   const { actions, fields } = nodes;
   // A fault that neither the harness nor the run names would only lengthen every report.
   const faults = Object.entries(actions.faults)
     .filter(([name]) => name === "crash" || name in budgets)
     .map(([name, fault]) => [name, { ...fault, budget: budgets[name] ?? 0 }]);
-  const assumptions = [...(prepared?.assumptions ?? []), ...(options.symmetric ? [SYMMETRIC] : [])];
+  const lacksDump = "digest" in started && started.digest === undefined;
+  const assumptions = [
+    ...(prepared?.assumptions ?? []).filter((one) => !lacksDump || one !== DUMP_IS_WHOLE),
+    ...(options.symmetric ? [SYMMETRIC] : []),
+  ];
   const made = system(fields, () => ({
     init: actions.init,
     actions: actions.actions,
@@ -76,6 +77,7 @@ function nodeSystem(options: NodeOptions, host: Host, bounds: Bounds, budgets: B
     objects: drawObserved,
     // Bodies depend on the state alone if the harness does. `verify` tests that.
     isPure: true,
+    warnings: lacksDump ? [NO_DUMP] : [],
     account: () => ({
       vacuous: [],
       remarks: [...nodes.failureRemarks(), ...assumptions.map((assumption) => `assumed: ${assumption}`)],
@@ -88,13 +90,19 @@ function nodeSystem(options: NodeOptions, host: Host, bounds: Bounds, budgets: B
   return made;
 }
 
+const NO_DUMP =
+  "a node has no dump, so it is known by its inputs so far: that is exact, but makes many more states";
 const SYMMETRIC = "the nodes differ only in their numbers, so the first timer may as well fire at n1";
 
 function worldOf(
   options: NodeOptions,
-  bounds: Bounds,
-  inputs: ReturnType<typeof deliveryType>,
-): Omit<World, "needsEveryCut"> {
+  run: { readonly bounds: Bounds; readonly budgets: Bounds; readonly properties: Properties },
+  inputs: InternedType<Delivery>,
+): World {
+  const { bounds, properties } = run;
+  const isAboutProgress = Object.values(properties).some(
+    (one) => one && (one.kind === "atEnd" || isOfRuns(one)),
+  );
   const { network = "bags", timers = {}, requests = (id) => [`r${id}`] } = options;
   const budgets = [...Object.keys(timers), "request"].map((name) => [name, bounds[name] ?? 0] as const);
   return {
@@ -106,7 +114,10 @@ function worldOf(
         throw new TypeError("requests must return a list of what a client may ask");
       return choices;
     }),
-    quorum: options.quorum?.(bounds.nodes!) ?? Math.floor(bounds.nodes! / 2) + 1,
+    canCrash: (run.budgets.crash ?? 0) > 0,
+    isEveryMessageDue: isAboutProgress || network === "channels",
+    quorum: (options.quorum ?? majorityOf)(bounds.nodes!),
+    reaccepts: options.reaccepts === true,
     isSymmetric: options.symmetric === true,
     types: {
       inbox: new InboxType(inputs, { capacity: MOST_VALUES, isSet: network === "messages" }),
@@ -116,11 +127,7 @@ function worldOf(
   };
 }
 
-function propertiesOf(
-  options: NodeOptions,
-  words: Vocabulary<Draft>,
-  bounds: Bounds,
-): { [name: string]: Property<Draft> } {
+function propertiesOf(options: NodeOptions, words: Vocabulary<Draft>, bounds: Bounds): Properties {
   const { object, without = [] } = options;
   const hasRequests = (bounds.request ?? 0) > 0;
   const builtIn = {

@@ -7,8 +7,9 @@ import { inputsText } from "../../report/exports/export-inputs.ts";
 import { documentTrace } from "../../trace/document-trace.ts";
 import { replay } from "../../trace/replay.ts";
 import { findingsOf } from "../../verdict/run.ts";
-import { type Effect, type Host, type Input, type NodeOptions, nodeModel } from "../nodes.ts";
-import { type PlainNode, plainHost } from "./fixtures/plain-host.ts";
+import type { Effect, Host, Input, NodeOptions } from "../nodes.ts";
+import { plainHost } from "./fixtures/plain-host.ts";
+import { never, relay } from "./fixtures/relay.ts";
 import { type Mistake, raftNode, smallRaft } from "./fixtures/small-raft.ts";
 
 const whyOf = ({ properties }: CheckResult, name: string) => properties.find((one) => one.name === name)?.why;
@@ -86,38 +87,6 @@ describe("a small Raft as a black box", () => {
   });
 });
 
-/** Two nodes; a tick sends `first` and then `second` to the second node, which records what it accepts. */
-function relay(
-  accepts: (got: string[], message: string) => boolean,
-  more: Partial<NodeOptions> & { node?: Partial<PlainNode<string[]>> } = {},
-) {
-  const { node, ...options } = more;
-  const host = plainHost<string[]>({
-    start: () => [],
-    step(got, input, effects) {
-      if (input.kind === "timer")
-        effects.push(...["first", "second"].map((message) => ({ kind: "send", to: 1, message }) as const));
-      else if (input.kind === "message" && accepts(got, String(input.message)))
-        got.push(String(input.message));
-    },
-    observe: (got) => ({ got: got.join() }) as object,
-    ...node,
-  });
-  return nodeModel({
-    name: "relay",
-    about: "",
-    host,
-    nodes: 2,
-    timers: { tick: 1 },
-    without: ["refines-ado"],
-    ...options,
-  });
-}
-
-const never = (got: string): Pick<NodeOptions, "properties"> => ({
-  properties: ({ always }) => ({ never: always((s) => (s.nodes.get(1) as { got?: string }).got !== got) }),
-});
-
 describe("the network", () => {
   const upToThree = (got: string[]): boolean => got.length < 3;
 
@@ -179,6 +148,16 @@ describe("a wrong harness ends the run with a failure", () => {
     ]);
   });
 
+  test("if a message has an id from a counter of all nodes, which it names", async () => {
+    let id = 0;
+    const step = (_: string[], input: Input, effects: Effect[]): void => {
+      if (input.kind === "timer") effects.push({ kind: "send", to: 1, message: { id: id++ } });
+    };
+    expect(await failureOf(relay(() => true, { node: { step } }))).toMatch(
+      /effects\[0\].message.id is \d+ one time and \d+ the other/,
+    );
+  });
+
   test("if a node does not do the same twice", async () => {
     let calls = 0;
     expect(await failureOf(relay(() => true, { node: { dump: () => String(calls++) } }))).toMatch(
@@ -205,6 +184,7 @@ test("a node without a dump is known by its inputs", async () => {
     [{}, { dump: () => undefined }].map((node) => check(relay(() => false, { node }))),
   );
   expect([byDump!.states, byInputs!.states]).toEqual([2, 11]);
+  expect(byInputs!.warnings).toEqual([expect.stringContaining("has no dump")]);
 });
 
 test.for<[object, RegExp]>([
@@ -214,6 +194,8 @@ test.for<[object, RegExp]>([
   [{ timers: { crash: 1 } }, /the name of the timer crash is taken/],
   [{ timers: { tick: true } }, /tick is true: write a whole number/],
   [{ faults: { crashes: 1 } }, /crashes is not a field of faults/],
+  [{ requests: 1 }, /requests must be a function.*the number of requests is `request`/],
+  [{ requests: () => [1] }, /no client makes a request/],
   [{ network: "tcp" }, /network is "tcp"/],
   [{ without: ["refines"] }, /refines is not a field of the built-in properties/],
 ])("the options %j are refused", ([options, message]) => {
