@@ -1,5 +1,6 @@
 /** Writes into README.md beside this file how fast black-box nodes are searched, beside an ordinary model. It needs Go. */
 
+import { execFileSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import etcdRaft from "../models/libraries/etcd-raft.ts";
 import twoPhaseCommit from "../models/protocols/two-phase-commit.ts";
@@ -15,7 +16,7 @@ const ROUNDS = 5;
 /** A complete search with one worker and all properties. */
 function search(instance: Instance): { states: number; steps: number; rate: number } {
   const secondsSoFar = startCpuClock();
-  const { states, transitions, ending } = explore(instance);
+  const { states, transitions, ending } = explore(instance, { maxBytes: 2 ** 29 });
   if (ending !== "complete") throw new Error(`${instance.model.name}: ${ending}`);
   return { states, steps: transitions, rate: transitions / secondsSoFar() };
 }
@@ -29,11 +30,16 @@ function remembered(instance: Instance): Instance {
   return instance;
 }
 
+// In a process of its own, as `check` would run it: V8 slows down action bodies that have seen a second instance.
+if (process.argv[2] === "reference") {
+  console.log(JSON.stringify(search(instantiate(twoPhaseCommit, { participants: 8 }))));
+  process.exit();
+}
+const reference = (): ReturnType<typeof search> =>
+  JSON.parse(execFileSync(process.execPath, [process.argv[1]!, "reference"], { encoding: "utf8" }));
+
 const library = remembered(instantiate(etcdRaft));
-const rounds = Array.from({ length: ROUNDS }, () => [
-  search(instantiate(twoPhaseCommit, { participants: 8 })),
-  search(library),
-]);
+const rounds = Array.from({ length: ROUNDS }, () => [reference(), search(library)]);
 const median = (values: number[]): number => values.sort((a, b) => a - b)[values.length >> 1]!;
 const whole = (value: number): string => Math.round(value).toLocaleString("en");
 const rows = ["two-phase-commit, 8 participants", "etcd-raft, calls remembered"].map((name, i) => {

@@ -5,7 +5,8 @@ import { tmpdir } from "node:os";
 import { basename, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { getEnvironmentData, isMainThread, setEnvironmentData } from "node:worker_threads";
-import { type Host, HostError, type Input, type Outcome } from "../host.ts";
+import { requireOptions } from "../../../schema/arguments.ts";
+import { DUMP_IS_WHOLE, type Host, HostError, type Input, type Outcome } from "../host.ts";
 import { type Built, ProgramHost } from "../process/program-host.ts";
 import { runTool } from "../process/toolchain.ts";
 import { type Building, HIDDEN, type Setup } from "./setup.ts";
@@ -31,7 +32,8 @@ const UNSHARED = "nodes change no module-level or global object";
  * The host for the harness that a JavaScript or TypeScript file exports as `node`.
  * @param file usually `import.meta.url`
  */
-export function javascript(file: string | URL, { callSeconds = 5, random }: JavaScriptOptions = {}): Host {
+export function javascript(file: string | URL, options: JavaScriptOptions = {}): Host {
+  const { callSeconds = 5, random } = requireOptions("javascript", options, ["callSeconds", "random"]);
   if (typeof file !== "string" && !(file instanceof URL))
     throw new TypeError("javascript takes the file that exports `node`, such as `import.meta.url`");
   if (!(callSeconds > 0)) throw new RangeError(`callSeconds is ${callSeconds}, and must be above 0`);
@@ -120,7 +122,7 @@ function build(setup: Setup): BuiltHarness {
     digest,
     files,
     assumptions: [
-      hasDump ? `the harness's dump shows the whole state of a node, and ${UNSHARED}` : UNSHARED,
+      hasDump ? `${DUMP_IS_WHOLE}, and ${UNSHARED}` : UNSHARED,
       "other random numbers and clock readings than the host's lead to no other behaviour",
       "immediates and timers without a delay run before a node's next input",
     ],

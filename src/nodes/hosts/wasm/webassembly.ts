@@ -1,6 +1,7 @@
 /** The host for C, C++, Rust and whatever else compiles to WebAssembly. A node's state is its memory without the stack. */
 
 import { Trap } from "../../../compiled/trap.ts";
+import { requireOptions } from "../../../schema/arguments.ts";
 import { type Host, HostError, type Input, type Outcome, type Prepared } from "../host.ts";
 import { KnownStates } from "./known-states.ts";
 import { type Code, loadCode } from "./load-code.ts";
@@ -23,7 +24,8 @@ const MOST_ROUNDS = 2 ** 31 - 1;
 const CACHE_BYTES = 64 * 2 ** 20;
 
 /** @throws HostError if `callSeconds` is not positive */
-export function webassembly({ code, callSeconds = 5 }: WebAssemblyOptions): Host {
+export function webassembly(options: WebAssemblyOptions): Host {
+  const { code, callSeconds = 5 } = requireOptions("webassembly", options, ["code", "callSeconds"]);
   if (!(callSeconds > 0)) throw new HostError(`callSeconds is ${callSeconds}, and must be a positive number`);
   const known = new KnownStates(CACHE_BYTES);
   let loaded: { readonly node: WasmNode; readonly prepared: Prepared } | undefined;
