@@ -11,7 +11,7 @@ import { root } from "./contenders.ts";
 import { startCpuClock } from "./cpu-clock.ts";
 import { insert, machine } from "./report.ts";
 
-const ROUNDS = 5;
+const ROUNDS = 9;
 
 /** A complete search with one worker and all properties. */
 function search(instance: Instance): { states: number; steps: number; rate: number } {

@@ -19,10 +19,12 @@ describe("each node has its own variable, which its dump shows,", () => {
     "harness.js": harnessOf(
       `import { next } from "./plain.js";
 import common from "./common.cjs";
+import bare from "./bare.cjs";
 import wrapped from "wrapped";
 const made = ((count) => () => ++count)(0);`,
       `"without an initializer": next,
 "in a CommonJS file": () => common.next(),
+"in a CommonJS file that exports a function": bare,
 "in a closure that a module has made": made,
 "in a package's wrapper": () => wrapped.next(),
 "in an ES module that a call loads": async () => (await import("./late.js")).next(),
@@ -32,6 +34,7 @@ const made = ((count) => () => ++count)(0);`,
     "plain.js": COUNTER,
     "late.js": COUNTER,
     "common.cjs": COMMON_COUNTER,
+    "bare.cjs": "let count = 0; module.exports = () => ++count;",
     "late.cjs": COMMON_COUNTER,
     "node_modules/late/index.js": COMMON_COUNTER,
     "node_modules/wrapped/index.js": `(function () { ${COMMON_COUNTER} })();`,
@@ -40,6 +43,7 @@ const made = ((count) => () => ++count)(0);`,
   test.for([
     "without an initializer",
     "in a CommonJS file",
+    "in a CommonJS file that exports a function",
     "in a closure that a module has made",
     "in a package's wrapper",
     "in an ES module that a call loads",

@@ -8,7 +8,15 @@ import { type Accessor, capturedBy, privateFields, readSafely, siteIn } from "./
 /** A value, and the last variable on the way to it. */
 export type Held<Value = unknown> = readonly [variable: string, value: Value];
 
-const CONTAINERS = new Set([null, Object.prototype, Array.prototype, Map.prototype, Set.prototype]);
+/** The bundler imports `module.exports = function` through an object with the prototype of functions. */
+const CONTAINERS = new Set([
+  null,
+  Object.prototype,
+  Function.prototype,
+  Array.prototype,
+  Map.prototype,
+  Set.prototype,
+]);
 
 /** Its lists have the same order in every process. No code of the modules runs. */
 export class ModuleWalk {
