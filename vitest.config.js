@@ -15,7 +15,7 @@ const isSlow = (file) => file.endsWith(".slow.test.js");
  */
 const STARTING = {
   "fast with commands": ["src/cli", "src/runner"],
-  "fast with processes": ["bench", "models/test/implementations", "src/compiled", "src/embed"],
+  "fast with processes": ["bench", "models/test/implementations", "src/compiled", "src/embed", "src/nodes"],
 };
 const isBelow = (folders, file) => folders.some((folder) => file.startsWith(`dist/${folder}/`));
 
@@ -33,6 +33,11 @@ const shared = {
   setupFiles: "dist/src/test/fixtures/seed.js",
   // Far more than any takes alone: a busy machine is no defect.
   hookTimeout: 300_000,
+};
+
+const freeing = {
+  execArgv: [...shared.execArgv, "--expose-gc"],
+  setupFiles: [shared.setupFiles, "dist/src/cli/test/fixtures/free-memory.js"],
 };
 
 // The files of a project share their processes, which load and compile the engine once.
@@ -64,13 +69,13 @@ export default defineConfig({
           ...fast,
           name,
           include: tests.filter((file) => !isSlow(file) && isBelow(folders, file)),
-          execArgv: [...shared.execArgv, "--expose-gc"],
-          setupFiles: [shared.setupFiles, "dist/src/cli/test/fixtures/free-memory.js"],
+          ...freeing,
         },
       })),
       {
         test: {
           ...shared,
+          ...freeing,
           name: "slow",
           include: tests.filter(isSlow),
           testTimeout: 1_800_000,

@@ -129,7 +129,7 @@ describe.concurrent("wrong usage of traces ends with 64 and one line", () => {
     [
       "no such format",
       ["show", "t.trace", "--export", "pdf"],
-      '--export: "pdf" is none of itf, mermaid, svg',
+      '--export: "pdf" is none of itf, mermaid, svg, inputs',
     ],
     [
       "a choice that means nothing",
