@@ -5,7 +5,6 @@ import { javascript, nodeModel } from "../../src/nodes/nodes.ts";
 export default nodeModel({
   name: "liferaft",
   about: "@markwylde/liferaft 1.4.0, a Raft library in JavaScript",
-  expected: "violated",
   // The library draws only its timeouts at random.
   host: javascript(new URL("./liferaft/node.js", import.meta.url), { random: 0.5 }),
   timers: { election: 2, heartbeat: 0 },

@@ -11,7 +11,7 @@ test("liferaft commits two values at one index", async () => {
     },
   );
   expect(stdout).toContain("agreement: two values are committed at index 1");
-  expect(exitCode).toBe(0);
+  expect(exitCode).toBe(1);
 });
 
 test("liferaft does so without Muchado, on LevelDB: an empty log claims the current term for its last entry", async () => {
