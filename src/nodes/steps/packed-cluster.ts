@@ -4,7 +4,8 @@ import type { Instance } from "../../model/instance.ts";
 import type { PackedSteps } from "../../model/packed-steps.ts";
 import { type Cluster, RESTART } from "./cluster.ts";
 import { type Field, fieldAt, read, write } from "./fields.ts";
-import { SiteSteps } from "./site-steps.ts";
+import { NO_SIGHT } from "./observer-table.ts";
+import { NO_STEPS, SiteSteps } from "./site-steps.ts";
 
 type Take = Parameters<PackedSteps["expand"]>[2];
 
@@ -32,6 +33,8 @@ export class PackedCluster implements PackedSteps {
   readonly #transitions: readonly number[];
   readonly #crash: Fault | undefined;
   readonly #others: readonly (Fault & { readonly name: "duplicate" | "lose" | "resend" })[];
+  /** Where the list of each node begins. */
+  readonly #starts: Int32Array;
   #lists: SiteSteps;
 
   constructor(instance: Instance, cluster: Cluster) {
@@ -56,34 +59,38 @@ export class PackedCluster implements PackedSteps {
     this.#transitions = ["restart", "receive", ...budgets].map(transitionOf);
     [this.#crash] = faults("crash");
     this.#others = faults("duplicate", "lose", "resend");
+    this.#starts = new Int32Array(cluster.nodes);
     this.#lists = new SiteSteps(cluster);
   }
 
   expand(before: Int32Array, after: Int32Array, take: Take): void {
     const { cluster } = this;
     const { state, inboxes } = cluster;
+    const starts = this.#starts;
     if (this.#lists.length > MOST_LISTED) this.#lists = new SiteSteps(cluster);
     for (let slot = 0; slot < state.length; slot++) state[slot] = read(before, this.#fields[slot]!);
     const budgets =
       2 * cluster.budgetsLeft() + Number(this.#crash !== undefined && isLeft(this.#crash, before));
+    // All lists are looked up first, so that their cache misses overlap.
     for (let at = 0; at < cluster.nodes; at++)
-      this.#takeListed(
-        at,
-        this.#lists.startOf(cluster.locals[at]!, state[inboxes + at]!, budgets),
-        after,
-        take,
-      );
+      starts[at] = this.#lists.startOf(cluster.locals[at]!, state[inboxes + at]!, budgets);
+    const unseen = cluster.observed(NO_SIGHT);
+    for (let at = 0; at < cluster.nodes; at++)
+      if (starts[at] !== NO_STEPS) this.#takeListed(at, unseen, after, take);
     for (let i = 0; i < this.#others.length; i++)
       if (isLeft(this.#others[i]!, before)) this.#disturb(i, after, take);
   }
 
-  /** Does what {@link Cluster.give} does, for each step of a list, and writes straight into the packed state. */
-  #takeListed(at: number, start: number, after: Int32Array, take: Take): void {
+  /**
+   * Does what {@link Cluster.give} does, for each step of a node's list, and writes straight into the packed state.
+   * @param unseen the observer after a step that shows it nothing
+   */
+  #takeListed(at: number, unseen: number, after: Int32Array, take: Take): void {
     const { cluster } = this;
     const { state, locals } = cluster;
     const list = this.#lists.numbers;
     const local = locals[at]!;
-    let next = start;
+    let next = this.#starts[at]!;
     for (let steps = list[next++]!; steps > 0; steps--) {
       const kind = list[next++]!;
       if (kind >= 0) write(after, this.#used[kind]!, state[cluster.used + kind]! + 1);
@@ -95,7 +102,8 @@ export class PackedCluster implements PackedSteps {
         const inbox = this.#inboxes[to]!;
         write(after, inbox, cluster.inboxWith(locals[to]!, read(after, inbox), list[next++]!));
       }
-      const ado = cluster.observed(list[next++]!);
+      const sight = list[next++]!;
+      const ado = sight === NO_SIGHT ? unseen : cluster.observed(sight);
       const requests = cluster.requestsAfter(kind, list[next++]!, list[next++]!);
       locals[at] = local;
       write(after, this.#ado, requests < 0 ? cluster.withStrayAnswer(ado, at) : ado);

@@ -7,6 +7,9 @@ import { type Cluster, LOCALS, RESTART } from "./cluster.ts";
 import { MemoTable } from "./memo-table.ts";
 import type { Move } from "./moves.ts";
 
+/** The start of the empty list. */
+export const NO_STEPS = 0;
+
 export class SiteSteps {
   /**
    * All lists, one after another. A list is the number of its steps, and then for each: the kind of its input; the node's next local
@@ -14,7 +17,7 @@ export class SiteSteps {
    * it is a crash, else 0.
    */
   numbers = new Int32Array(1024);
-  length = 0;
+  length = 1;
   readonly #starts: MemoTable;
 
   constructor(cluster: Cluster) {
@@ -31,6 +34,7 @@ export class SiteSteps {
   }
 
   #append(numbers: readonly number[]): number {
+    if (numbers[0] === 0) return NO_STEPS;
     const start = this.length;
     this.length += numbers.length;
     if (this.length > this.numbers.length) {
