@@ -3,7 +3,9 @@
 import { Disagreement } from "../explore/paths/find-paths.ts";
 import type { BlackBox, NodeInput } from "../model/black-box.ts";
 import type { Instance } from "../model/instance.ts";
+import type { PackedSteps } from "../model/packed-steps.ts";
 import { draftOf, initialStates, type PlainStep, type StepLabel, stepsOf } from "../model/plain.ts";
+import { entry } from "../schema/plain/entry.ts";
 import { isSame } from "../schema/plain/same.ts";
 import { RecordPlace } from "../schema/types/record.ts";
 import { Calls, type Nodes } from "./calls/calls.ts";
@@ -12,7 +14,8 @@ import { verifyDrops, verifyDumps } from "./calls/verify.ts";
 import { Actions } from "./steps/actions.ts";
 import { Cluster, type World } from "./steps/cluster.ts";
 import { downAfter, type Move } from "./steps/moves.ts";
-import { PackedCluster } from "./steps/packed-cluster.ts";
+import { generateSteps } from "./steps/packed-steps.ts";
+import { SiteSteps } from "./steps/site-steps.ts";
 import { type Draft, fieldsOf } from "./steps/state.ts";
 
 type Path = Parameters<BlackBox["disagreementOn"]>[0];
@@ -27,7 +30,7 @@ export class RunningNodes implements BlackBox {
   #probes = new Map<string, boolean>();
   /** The cluster that drops what the journal allows, and the one that drops nothing. They are made on first use. */
   #clusters: { searched?: Cluster; whole?: Cluster } = {};
-  #packed: PackedCluster | undefined;
+  readonly #lists = new WeakMap<Cluster, SiteSteps>();
   #isWhole = false;
 
   constructor(nodes: Nodes, world: World) {
@@ -56,9 +59,13 @@ export class RunningNodes implements BlackBox {
     return this.#clusters[which];
   }
 
-  packedSteps(instance: Instance): PackedCluster {
-    if (this.#packed?.cluster !== this.cluster) this.#packed = new PackedCluster(instance, this.cluster);
-    return this.#packed;
+  packedSteps(instance: Instance): PackedSteps {
+    const { cluster } = this;
+    return generateSteps(
+      instance,
+      cluster,
+      entry(this.#lists, cluster, () => new SiteSteps(cluster)),
+    );
   }
 
   dropIgnored(): void {

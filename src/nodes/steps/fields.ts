@@ -1,4 +1,4 @@
-/** Reads and writes the numbers in a packed state. */
+/** Finds the numbers in a packed state. */
 
 import type { Instance } from "../../model/instance.ts";
 import type { Position } from "../../schema/drafts/layout.ts";
@@ -6,16 +6,11 @@ import type { Scalar } from "../../schema/drafts/type.ts";
 import type { CellsPlace } from "../../schema/types/array.ts";
 import { part, type RecordPlace } from "../../schema/types/record.ts";
 
-/** Where a number lies. */
-export interface Field extends Position {
+/** Where a number lies. In generated code, `word` may be an expression. */
+export interface Field {
+  readonly word: number | string;
+  readonly shift: number;
   readonly mask: number;
-}
-
-export const read = (words: Int32Array, { word, shift, mask }: Field): number =>
-  (words[word]! >>> shift) & mask;
-
-export function write(words: Int32Array, { word, shift, mask }: Field, number: number): void {
-  words[word] = (words[word]! & ~(mask << shift)) | (number << shift);
 }
 
 /** A field of the state; or, with `inner`, an element of that array or a field of that record. */

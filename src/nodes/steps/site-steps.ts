@@ -7,8 +7,8 @@ import { type Cluster, LOCALS, RESTART } from "./cluster.ts";
 import { MemoTable } from "./memo-table.ts";
 import type { Move } from "./moves.ts";
 
-/** The start of the empty list. */
-export const NO_STEPS = 0;
+/** When the lists have this many numbers, they are dropped. */
+const MOST_NUMBERS = 2 ** 25;
 
 export class SiteSteps {
   /**
@@ -17,28 +17,32 @@ export class SiteSteps {
    * it is a crash, else 0.
    */
   numbers = new Int32Array(1024);
-  length = 1;
-  readonly #starts: MemoTable;
+  #length = 0;
+  readonly #cluster: Cluster;
+  #starts = this.#noStarts();
 
   constructor(cluster: Cluster) {
-    this.#starts = new MemoTable((local, _inbox, budgets) => {
-      return this.#append(
-        listOf(cluster, cluster.calls.nodes.locals.decode(local)._host.node, budgets % 2 === 1),
-      );
-    });
+    this.#cluster = cluster;
   }
 
   /** Where the list of a node in the cluster's state begins.  @param budgets twice {@link Cluster.budgetsLeft}, plus 1 if a node can crash */
   startOf(local: number, inbox: number, budgets: number): number {
+    if (this.#length > MOST_NUMBERS) [this.#length, this.#starts] = [0, this.#noStarts()];
     return this.#starts.at(local, inbox, budgets);
   }
 
+  #noStarts(): MemoTable {
+    return new MemoTable((local, _inbox, budgets) => {
+      const { node } = this.#cluster.calls.nodes.locals.decode(local)._host;
+      return this.#append(listOf(this.#cluster, node, budgets % 2 === 1));
+    });
+  }
+
   #append(numbers: readonly number[]): number {
-    if (numbers[0] === 0) return NO_STEPS;
-    const start = this.length;
-    this.length += numbers.length;
-    if (this.length > this.numbers.length) {
-      const larger = new Int32Array(2 * this.length);
+    const start = this.#length;
+    this.#length += numbers.length;
+    if (this.#length > this.numbers.length) {
+      const larger = new Int32Array(2 * this.#length);
       larger.set(this.numbers);
       this.numbers = larger;
     }

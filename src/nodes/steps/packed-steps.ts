@@ -1,0 +1,130 @@
+/**
+ * Takes all steps of a packed state for the search, without a draft. It does what `Cluster.give` does for each step in the lists of
+ * `site-steps.ts`; `actions.ts` has the same steps as bodies. The code is generated, so the places of all numbers are constants.
+ */
+
+import type { Instance } from "../../model/instance.ts";
+import type { PackedSteps } from "../../model/packed-steps.ts";
+import { ADO, type Cluster, REQUESTS, RESTART } from "./cluster.ts";
+import { type Field, fieldAt } from "./fields.ts";
+import { NO_ANSWERS } from "./moves.ts";
+import { NO_SIGHT } from "./observer-table.ts";
+import type { SiteSteps } from "./site-steps.ts";
+
+const NETWORK_FAULTS = ["duplicate", "lose", "resend"];
+
+export function generateSteps(instance: Instance, cluster: Cluster, lists: SiteSteps): PackedSteps {
+  const source = new StepsSource(instance, cluster).all();
+  const { state, locals } = cluster;
+  return {
+    expand: new Function("cluster", "lists", "state", "locals", source)(cluster, lists, state, locals),
+  };
+}
+
+class StepsSource {
+  readonly #instance: Instance;
+  readonly #cluster: Cluster;
+  readonly #nodes: readonly number[];
+  readonly #budgets: readonly string[];
+
+  constructor(instance: Instance, cluster: Cluster) {
+    this.#instance = instance;
+    this.#cluster = cluster;
+    this.#nodes = Array.from({ length: cluster.nodes }, (_, at) => at);
+    this.#budgets = cluster.world.budgets.map(([name]) => name);
+  }
+
+  all(): string {
+    const cells = (name: string): Field[] => this.#nodes.map((at) => this.#field(name, at));
+    const slots = [
+      this.#field("ado"),
+      this.#field("requests"),
+      ...cells("nodes"),
+      ...cells("network"),
+      ...this.#budgets.map((name) => this.#field("used", name)),
+    ];
+    return `const untold = [], transitions = [${["restart", "receive", ...this.#budgets].map((name) => this.#transitionOf(name))}];
+      ${this.#takeListed()}
+      return (before, after, take) => {
+        ${slots.map((field, slot) => `state[${slot}] = ${read("before", field)};`).join("\n")}
+        const budgets = 2 * cluster.budgetsLeft() + (${this.#isLeft("crash")} ? 1 : 0), unseen = cluster.observed(${NO_SIGHT});
+        for (let at = 0; at < ${this.#nodes.length}; at++)
+          takeListed(at, lists.startOf(locals[at], state[${this.#cluster.inboxes} + at], budgets), unseen, after, take);
+        ${NETWORK_FAULTS.map((fault) => this.#disturb(fault)).join("\n")}
+      };`;
+  }
+
+  #takeListed(): string {
+    const spend = this.#budgets.map(
+      (name, kind) => `if (kind === ${kind}) ${increment(this.#field("used", name))}`,
+    );
+    const inbox = this.#cell("network", "to");
+    return `function takeListed(at, next, unseen, after, take) {
+      const list = lists.numbers, local = locals[at];
+      for (let steps = list[next++]; steps > 0; steps--) {
+        const kind = list[next++];
+        ${spend.join("\n")}
+        ${write(this.#cell("nodes", "at"), "locals[at] = list[next++]")}
+        ${write(this.#cell("network", "at"), "list[next++]")}
+        for (let sends = list[next++]; sends > 0; sends--) {
+          const to = list[next++];
+          ${write(inbox, `cluster.inboxWith(locals[to], ${read("after", inbox)}, list[next++])`)}
+        }
+        const sight = list[next++], input = list[next++], answers = list[next++];
+        let ado = sight === ${NO_SIGHT} ? unseen : cluster.observed(sight);
+        locals[at] = local;
+        if (kind >= 0 || answers !== ${NO_ANSWERS}) {
+          let requests = cluster.requestsAfter(kind, input, answers);
+          if (requests < 0) [ado, requests] = [cluster.withStrayAnswer(ado, at), state[${REQUESTS}]];
+          ${write(this.#field("requests"), "requests")}
+        }
+        if (ado !== state[${ADO}]) ${write(this.#field("ado"), "ado")}
+        const isCrash = list[next++] === 1;
+        if (isCrash) { ${this.#spend("crash")} }
+        take(isCrash ? ${this.#transitionOf("crash")} : transitions[kind + ${-RESTART}], untold);
+      }
+    }`;
+  }
+
+  #disturb(fault: string): string {
+    if (!this.#instance.budgets[fault]) return "";
+    return `for (let at = 0; at < ${this.#nodes.length} && ${this.#isLeft(fault)}; at++) {
+      for (const message of cluster.${fault === "resend" ? "resends" : "arrivals"}(at)) {
+        ${write(this.#cell("network", "at"), `cluster.disturbed("${fault}", at, message)`)}
+        ${this.#spend(fault)}
+        take(${this.#transitionOf(fault)}, untold);
+      }
+    }`;
+  }
+
+  #isLeft(fault: string): string {
+    const budget = this.#instance.budgets[fault];
+    return budget ? `${read("before", this.#field("spent", fault))} < ${budget}` : "false";
+  }
+
+  #spend(fault: string): string {
+    return this.#instance.budgets[fault] ? increment(this.#field("spent", fault)) : "";
+  }
+
+  #transitionOf(name: string): number {
+    return this.#instance.transitions.findIndex((one) => one.name === name);
+  }
+
+  #field(name: string, inner?: number | string): Field {
+    return fieldAt(this.#instance, name, inner);
+  }
+
+  /** The element of an array at the index in a variable. Each number is so large that it has a word to itself. */
+  #cell(name: string, index: string): Field {
+    const first = this.#field(name, 0);
+    return { ...first, word: `${first.word} + ${index}` };
+  }
+}
+
+const read = (words: string, { word, shift, mask }: Field): string =>
+  `((${words}[${word}] >>> ${shift}) & ${mask})`;
+
+const write = ({ word, shift, mask }: Field, number: string): string =>
+  `after[${word}] = (after[${word}] & ${~(mask << shift)}) | ((${number}) << ${shift});`;
+
+const increment = ({ word, shift }: Field): string => `after[${word}] += ${2 ** shift};`;
