@@ -1,7 +1,8 @@
 /** Writes into README.md beside this file how fast black-box nodes are searched, beside an ordinary model. It needs Go. */
 
-import { execFileSync } from "node:child_process";
+import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
+import { parentPort, Worker } from "node:worker_threads";
 import etcdRaft from "../models/libraries/etcd-raft.ts";
 import twoPhaseCommit from "../models/protocols/two-phase-commit.ts";
 import { finish } from "../src/explore/paths/interruptible.ts";
@@ -30,16 +31,21 @@ function remembered(instance: Instance): Instance {
   return instance;
 }
 
-// In a process of its own, as `check` would run it: V8 slows down action bodies that have seen a second instance.
-if (process.argv[2] === "reference") {
-  console.log(JSON.stringify(search(instantiate(twoPhaseCommit, { participants: 8 }))));
+// On a new thread, as `check` runs it: V8 slows down action bodies that have seen a second instance.
+if (parentPort !== null) {
+  parentPort.postMessage(search(instantiate(twoPhaseCommit, { participants: 8 })));
   process.exit();
 }
-const reference = (): ReturnType<typeof search> =>
-  JSON.parse(execFileSync(process.execPath, [process.argv[1]!, "reference"], { encoding: "utf8" }));
+
+async function reference(): Promise<ReturnType<typeof search>> {
+  const thread = new Worker(new URL(import.meta.url));
+  const [[found]] = await Promise.all([once(thread, "message"), once(thread, "exit")]);
+  return found;
+}
 
 const library = remembered(instantiate(etcdRaft));
-const rounds = Array.from({ length: ROUNDS }, () => [reference(), search(library)]);
+const rounds: ReturnType<typeof search>[][] = [];
+while (rounds.length < ROUNDS) rounds.push([await reference(), search(library)]);
 const median = (values: number[]): number => values.sort((a, b) => a - b)[values.length >> 1]!;
 const whole = (value: number): string => Math.round(value).toLocaleString("en");
 const rows = ["two-phase-commit, 8 participants", "etcd-raft, calls remembered"].map((name, i) => {

@@ -73,9 +73,7 @@ export class Cluster {
   readonly #observer: ObserverTable;
   readonly #requested: MemoTable;
   readonly #answered: MemoTable;
-  readonly #sent = new MemoTable((local, inbox, message) =>
-    this.#isDropped(local, message) ? inbox : this.#network.with(inbox, message),
-  );
+  readonly #dropped = new MemoTable((local, message) => Number(this.#isDropped(local, message)));
   readonly #pruned = new MemoTable((local, inbox) =>
     this.#network.filter(inbox, (message) => !this.#isDropped(local, message)),
   );
@@ -198,7 +196,7 @@ export class Cluster {
 
   /** The inbox of a node in a local state, after a message is sent to it. */
   inboxWith(local: number, inbox: number, message: number): number {
-    return this.#sent.at(local, inbox, message);
+    return this.#drops && this.#dropped.at(local, message) === 1 ? inbox : this.#network.with(inbox, message);
   }
 
   /** The requests after an input and some answers; −1 if one of these is for no request. */
