@@ -11,6 +11,7 @@ import { blackBoxOf } from "../src/model/black-box.ts";
 import { root } from "./contenders.ts";
 import { startCpuClock } from "./cpu-clock.ts";
 import { insert, machine } from "./report.ts";
+import { median } from "./rounds.ts";
 
 const ROUNDS = 9;
 
@@ -46,7 +47,6 @@ async function reference(): Promise<ReturnType<typeof search>> {
 const library = remembered(instantiate(etcdRaft));
 const rounds: ReturnType<typeof search>[][] = [];
 while (rounds.length < ROUNDS) rounds.push([await reference(), search(library)]);
-const median = (values: number[]): number => values.sort((a, b) => a - b)[values.length >> 1]!;
 const whole = (value: number): string => Math.round(value).toLocaleString("en");
 const rows = ["two-phase-commit, 8 participants", "etcd-raft, calls remembered"].map((name, i) => {
   const { states, steps } = rounds[0]![i]!;

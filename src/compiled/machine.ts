@@ -10,14 +10,12 @@ import { type Host, importsOf, textAt } from "./host.ts";
 import { allocatorOf, Heap, NeedsRoom, PAGE } from "./memory/heap.ts";
 import { HiddenState } from "./memory/hidden-state.ts";
 import { toldStructs } from "./struct-layouts.ts";
-import { ImpureCode, Trap, trapOf } from "./trap.ts";
+import { ImpureCode, TRACED_FRAMES, Trap, trapOf } from "./trap.ts";
 import { EXPORTED, installHook, instrument } from "./wasm/instrument.ts";
 import { outlineOf } from "./wasm/outline.ts";
 
 /** Rounds that all loops of one call may go together. */
 const MOST_ROUNDS = 10_000_000;
-/** The stack of a trap tells its line, and a panic of Rust is a dozen calls away from that. */
-const TRACED_FRAMES = 40;
 /** What unset memory holds in each of the two runs of a call. */
 const FILLINGS = [0x00, 0xa5];
 

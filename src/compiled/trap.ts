@@ -2,6 +2,9 @@
 
 import type { DebugInfo } from "./debug/debug-info.ts";
 
+/** The stack of a trap tells its line, and a panic of Rust is a dozen calls away from that. */
+export const TRACED_FRAMES = 40;
+
 /** The code did what it must not. The message says what and where. */
 export class Trap extends Error {
   override readonly name = "Trap";

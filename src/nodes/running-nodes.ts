@@ -1,6 +1,6 @@
 /** The nodes of one instance on one thread: their remembered calls, their steps, and what a run asks of them. */
 
-import { Disagreement } from "../explore/paths/find-paths.ts";
+import { Disagreement, type Path } from "../explore/paths/find-paths.ts";
 import type { BlackBox, NodeInput } from "../model/black-box.ts";
 import type { Instance } from "../model/instance.ts";
 import type { PackedSteps } from "../model/packed-steps.ts";
@@ -17,8 +17,6 @@ import { downAfter, type Move } from "./steps/moves.ts";
 import { generateSteps } from "./steps/packed-steps.ts";
 import { SiteSteps } from "./steps/site-steps.ts";
 import { type Draft, fieldsOf } from "./steps/state.ts";
-
-type Path = Parameters<BlackBox["disagreementOn"]>[0];
 
 export class RunningNodes implements BlackBox {
   readonly fields: ReturnType<typeof fieldsOf>;

@@ -39,7 +39,7 @@ export class LocalType extends InternedType<Local> {
 }
 
 /** An append-only list of texts that all threads share. Equal texts count once. */
-export class Journal extends InternedType<null> {
+class Journal extends InternedType<null> {
   /** How often a checkpoint has replaced its contents, and with them the numbers of all values. */
   generation = 0;
 

@@ -1,6 +1,6 @@
 /**
- * The steps of a system of black-box nodes, on a state of numbers. The search and the bodies of the actions both load a state
- * into a `Cluster`, let it take one step, and read the result.
+ * The steps of a system of black-box nodes, on a state of numbers. The body of an action loads a state into a `Cluster`, lets it
+ * `give` one input, and reads the result. The search calls the parts of `give` itself; see `packed-steps.ts`.
  */
 
 import { showOwner } from "../../ado/ado-r.ts";

@@ -42,7 +42,6 @@ export class Moves {
   readonly #options: Options[] = [];
   readonly #index = new MemoTable((local, input) => this.#options.push(this.#optionsOf(local, input)) - 1);
   readonly #crashes = new Map<number, Move>();
-  readonly #isUp: (boolean | undefined)[] = [];
 
   constructor(calls: Calls, observer: ObserverTable, cutsEverywhere: boolean) {
     this.#calls = calls;
@@ -51,9 +50,7 @@ export class Moves {
   }
 
   isUp(local: number): boolean {
-    while (this.#isUp.length <= local) this.#isUp.push(undefined);
-    this.#isUp[local] ??= this.#calls.nodes.locals.decode(local)._host.identity !== undefined;
-    return this.#isUp[local];
+    return this.#calls.nodes.locals.decode(local)._host.identity !== undefined;
   }
 
   of(local: number, input: number): Options {
@@ -75,7 +72,7 @@ export class Moves {
 
   /** The move in which a node that is up crashes between two calls. */
   crash(local: number): Move {
-    return this.#crashes.get(local) ?? entry(this.#crashes, local, () => this.#crashAfter(local, undefined));
+    return entry(this.#crashes, local, () => this.#crashAfter(local, undefined));
   }
 
   /**

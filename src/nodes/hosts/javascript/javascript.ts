@@ -4,11 +4,10 @@ import { existsSync, mkdtempSync, realpathSync, rmSync, writeSync } from "node:f
 import { tmpdir } from "node:os";
 import { basename, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
-import { getEnvironmentData, isMainThread, setEnvironmentData } from "node:worker_threads";
 import { requireOptions } from "../../../schema/arguments.ts";
 import { DUMP_IS_WHOLE, type Host, HostError, type Input, type Outcome } from "../host.ts";
 import { type Built, ProgramHost } from "../process/program-host.ts";
-import { runTool } from "../process/toolchain.ts";
+import { oncePerRun, runTool } from "../process/toolchain.ts";
 import { type Building, HIDDEN, type Setup } from "./setup.ts";
 
 export interface JavaScriptOptions {
@@ -42,13 +41,9 @@ export function javascript(file: string | URL, options: JavaScriptOptions = {}):
   let built: BuiltHarness;
   const host = new ProgramHost(
     () => {
-      const key = `muchado:javascript:${JSON.stringify([file, callSeconds, random])}`;
-      if (isMainThread || getEnvironmentData(key) === undefined)
-        setEnvironmentData(
-          key,
-          build({ harness: harnessAt(file), folder: temporaryFolder(), callSeconds, random }),
-        );
-      built = getEnvironmentData(key) as BuiltHarness;
+      built = oncePerRun(["javascript", file, callSeconds, random], () =>
+        build({ harness: harnessAt(file), folder: temporaryFolder(), callSeconds, random }),
+      );
       return built;
     },
     2 * callSeconds + SPARE_SECONDS,

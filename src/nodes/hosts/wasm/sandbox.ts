@@ -3,7 +3,7 @@
 import { codeStart, type DebugInfo, debugInfoOf } from "../../../compiled/debug/debug-info.ts";
 import { PAGE } from "../../../compiled/memory/heap.ts";
 import { stackOf } from "../../../compiled/memory/stack.ts";
-import { trapOf, withLinesOfChecks } from "../../../compiled/trap.ts";
+import { TRACED_FRAMES, trapOf, withLinesOfChecks } from "../../../compiled/trap.ts";
 import {
   EVENT,
   EXPORTED,
@@ -37,8 +37,6 @@ interface Instance {
 /** Beyond 256 MB, `memory.grow` fails. */
 const MOST_PAGES = 4096;
 const MOST_INSTANCES = 8;
-/** The stack of a trap tells its line, and a panic of Rust is a dozen calls away from that. */
-const TRACED_FRAMES = 40;
 
 export class Sandbox {
   /** The module before any of its code has run. */
