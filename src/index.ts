@@ -17,6 +17,8 @@ export { smrSpecification } from "./ado/smr.ts";
 export { replaySorted } from "./ado/sorted.ts";
 export { type CheckFileOptions, type CheckOptions, check } from "./embed/check.ts";
 export type { CheckResult, Counterexample } from "./embed/check-result.ts";
+export { findDeadValues, NoDeadValues } from "./explore/dead/find-dead-values.ts";
+export type { DeadValues } from "./explore/dead/rules.ts";
 export {
   type Exploration,
   type ExploreHereOptions,
@@ -28,6 +30,7 @@ export {
 } from "./explore/explore.ts";
 export type { Finding } from "./explore/properties/finding.ts";
 export { findSymmetry, NoSymmetry } from "./explore/reduce/interchangeable.ts";
+export { findRoles } from "./explore/reduce/roles.ts";
 export type { IdGroup } from "./explore/reduce/symmetry.ts";
 export {
   type Budget,

@@ -47,7 +47,7 @@ export interface CostEstimate {
 export interface EstimateOptions {
   readonly properties: readonly string[];
   /** The reductions to apply at given bounds. */
-  readonly reductionAt?: (instance: Instance) => Pick<ExploreOptions, "groups" | "order">;
+  readonly reductionAt?: (instance: Instance) => Pick<ExploreOptions, "groups" | "dead" | "order">;
   /** When to stop measuring. */
   readonly maxSeconds: number;
 }

@@ -7,6 +7,8 @@ import { type Instance, internedTypes } from "../model/instance.ts";
 import type { ModelReference } from "../model/load.ts";
 import { type Snapshot, type SnapshotOptions, takeSnapshot } from "./checkpoints/snapshot.ts";
 import { SnapshotSchedule } from "./checkpoints/snapshot-schedule.ts";
+import { type DeadValues, revised } from "./dead/rules.ts";
+import { stateMapOf } from "./dead/state-map.ts";
 import type { DiskOptions } from "./kernel/disk.ts";
 import {
   BLOCK,
@@ -44,6 +46,8 @@ export interface ExploreOptions extends Partial<Limits> {
   readonly properties?: readonly string[];
   /** Interchangeable ids for symmetry reduction, as `findSymmetry` returns them; none unless given. */
   readonly groups?: readonly IdGroup[];
+  /** The rules for dead-value reduction, as `findDeadValues` returns them. */
+  readonly dead?: DeadValues | undefined;
   /** The dependence between steps for partial-order reduction, as `findIndependence` returns it. */
   readonly order?: Independence | undefined;
   /** A file for the states; memory then holds only the latest of them. */
@@ -147,6 +151,8 @@ export interface Exploration {
   readonly snapshot: Snapshot | undefined;
   /** The ids that were treated as interchangeable. */
   readonly groups: readonly IdGroup[];
+  /** The rules by which dead values were reset, if that reduction was on. They were proved in every expanded state. */
+  readonly dead?: DeadValues | undefined;
   /** The dependence between steps that partial-order reduction used, if it was on. */
   readonly order: Independence | undefined;
 }
@@ -166,14 +172,13 @@ const MOST_LOADING_SECONDS = 120;
  * @throws RangeError if there is no memory, or `order` was observed for other groups
  */
 export function explore(instance: Instance, options: ExploreHereOptions = {}): Exploration {
-  let { order } = options;
   const { until = Infinity, auditWork } = options;
-  for (;;) {
-    const setting = prepare(instance, { ...options, order }, 1);
+  for (let attempt = options; ; ) {
+    const setting = prepare(instance, attempt, 1);
     const search = new Search(instance, { ...setting, worker: 0, until, auditWork });
     const found = unite(instance, [search.run()]);
     if (!mustRestart(setting)) return summarize(instance, setting, found);
-    order = found.order;
+    attempt = { ...options, ...learnt(instance, setting, found) };
   }
 }
 
@@ -188,7 +193,7 @@ export async function exploreParallel(instance: Instance, options: ParallelOptio
     Object.assign(instance.accessPatterns, explored.accessPatterns);
     // The states of a snapshot rest on a false assumption, and the search may have overwritten the snapshot since.
     const { resume: _, ...anew } = options;
-    attempt = { ...anew, order: explored.order };
+    attempt = { ...anew, order: explored.order, dead: explored.dead };
   }
 }
 
@@ -196,7 +201,7 @@ export async function exploreParallel(instance: Instance, options: ParallelOptio
 export async function exploreOnce(
   instance: Instance,
   options: ParallelOptions,
-): Promise<Exploration | SearchReport> {
+): Promise<Exploration | (SearchReport & Learnt)> {
   const { workers, others, signal, onProgress, snapshots, partition, stepSeconds = STEP_SECONDS } = options;
   if (options.order !== undefined && (snapshots ?? options.resume) !== undefined)
     throw new RangeError(
@@ -228,14 +233,14 @@ export async function exploreOnce(
   const schedule =
     snapshots &&
     new SnapshotSchedule(snapshots, workerGroup, LOOKS_PER_SECOND, (found) =>
-      mustRestart(setting) ? undefined : takeSnapshot(instance, memory, all(found)),
+      mustRestart(setting) ? undefined : takeSnapshot(instance, setting, all(found)),
     );
   partition?.onStart({
     memory,
     snapshot: () =>
       new Promise((resolve) =>
         workerGroup.pause((found) => {
-          if (control[Control.stop] === Stop.none) resolve(takeSnapshot(instance, memory, all(found)));
+          if (control[Control.stop] === Stop.none) resolve(takeSnapshot(instance, setting, all(found)));
         }),
       ),
   });
@@ -271,13 +276,13 @@ export async function exploreOnce(
       return summarize(instance, setting, { ...all([]), fault: ended.fault });
     }
     const found = all(ended);
-    if (mustRestart(setting)) return found;
+    if (mustRestart(setting)) return { ...found, ...learnt(instance, setting, found) };
     const isCut = !FINISHED.includes(endingOf(control));
     return summarize(
       instance,
       setting,
       found,
-      isCut && snapshots ? takeSnapshot(instance, memory, found) : undefined,
+      isCut && snapshots ? takeSnapshot(instance, setting, found) : undefined,
     );
   } finally {
     clearInterval(watch);
@@ -308,11 +313,26 @@ function progressOf(
 }
 
 /** What all workers of a run have in common. */
-type Setting = Pick<SearchOptions, "limits" | "properties" | "memory" | "groups" | "order">;
+type Setting = Pick<SearchOptions, "limits" | "properties" | "memory" | "groups" | "dead" | "order">;
 
 /** Whether the search must start again with what it has learnt. */
 function mustRestart({ memory }: Setting): boolean {
-  return memory.control[Control.stop] === Stop.restart;
+  return memory.control[Control.stop] === Stop.restart || memory.control[Control.refuted] === 1;
+}
+
+type Learnt = Pick<Setting, "order" | "dead">;
+
+/** What the reductions know for the next attempt. */
+function learnt(
+  instance: Instance,
+  { dead, memory }: Setting,
+  { order, refutations = [] }: SearchReport,
+): Learnt {
+  if (dead === undefined || refutations.length === 0) return { order, dead };
+  return {
+    order,
+    dead: revised(dead, refutations, countStates(memory), (rule) => stateMapOf(instance).familyOf(rule)),
+  };
 }
 
 function prepare(instance: Instance, options: ExploreOptions, workers: number): Setting {
@@ -323,27 +343,33 @@ function prepare(instance: Instance, options: ExploreOptions, workers: number): 
     pastViolations = false,
   } = options;
   const properties = options.properties ?? instance.defaultProperties;
-  const { groups = [], order, disk } = options;
+  const { groups = [], dead, order, disk } = options;
   const onDisk = disk && { ...disk, hasInterned: internedTypes(instance).length > 0 };
   if (order !== undefined && JSON.stringify(order.groups) !== JSON.stringify(groups))
     throw new RangeError("`order` was observed for other interchangeable ids than those of `groups`");
+  if (order !== undefined && dead !== undefined)
+    throw new RangeError("`order` and `dead` cannot be combined");
   return {
     limits: { maxStates, maxDepth, maxBytes, pastViolations },
     properties,
     memory: reserve(instance, maxBytes, workers, onDisk),
     groups,
+    dead,
     order,
   };
 }
 
 function summarize(
   instance: Instance,
-  { memory, properties, groups, order }: Setting,
+  { memory, properties, groups, dead, order }: Setting,
   found: SearchReport,
   snapshot?: Snapshot,
 ): Exploration {
   const { control } = memory;
-  const { fired, fault, findings } = found;
+  const { fault, findings } = found;
+  // An action may occur only for dead messages, which the search does not keep.
+  const known = control[Control.stop] === Stop.complete ? dead?.receivers : undefined;
+  const fired = found.fired.map((count, action) => (count === 0 && known?.includes(action) ? 1 : count));
   return {
     ending: endingOf(control),
     workers: control[Control.awake]!,
@@ -358,6 +384,7 @@ function summarize(
     memory,
     snapshot,
     groups,
+    dead,
     order,
   };
 }

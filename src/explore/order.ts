@@ -5,14 +5,13 @@
  */
 
 import { blackBoxOf } from "../model/black-box.ts";
-import { type Instance, internedTypes, pack, propertiesNamed } from "../model/instance.ts";
-import { initialStates } from "../model/plain.ts";
+import { type Instance, internedTypes, propertiesNamed } from "../model/instance.ts";
 import { type Always, isWitness, type Property } from "../model/property.ts";
 import { explore } from "./explore.ts";
 import { type Independence, StubbornSteps } from "./reduce/stubborn.ts";
 import type { IdGroup } from "./reduce/symmetry.ts";
 import { EnabledSteps } from "./steps/enabled-steps.ts";
-import { sample, stepsOf } from "./steps/sample.ts";
+import { firstStates, sample, stepsOf } from "./steps/sample.ts";
 import { View } from "./steps/view.ts";
 
 /** How many states are sampled. */
@@ -47,6 +46,7 @@ export function findIndependence(
   instance: Instance,
   properties: readonly string[] = instance.defaultProperties,
   groups: readonly IdGroup[] = [],
+  statesTried = STATES_TRIED,
 ): Independence {
   const checked = propertiesNamed(instance, properties);
   const refusal = `${instance.model.name}: --reduce order is not possible`;
@@ -59,7 +59,10 @@ export function findIndependence(
   }
   const steps = new EnabledSteps(instance);
   const first = firstStates(instance);
-  const states = [...first.filter((state) => stepsOf(steps, state)), ...sample(steps, first, SAMPLES)];
+  const states = [
+    ...first.filter((state) => stepsOf(steps, state)),
+    ...sample(steps, first, Math.min(SAMPLES, statesTried)),
+  ];
   const stubborn = new StubbornSteps(instance, { groups });
   for (const state of states) {
     stubborn.moves.before.set(state);
@@ -80,18 +83,9 @@ export function findIndependence(
   // What the first levels reveal should not restart a long search.
   const { order } = explore(instance, {
     ...{ properties, groups, order: stubborn.order, auditWork: 0 },
-    ...{ maxStates: STATES_TRIED, maxBytes: BYTES_TRIED, until: performance.now() + MOST_MILLISECONDS },
+    ...{ maxStates: statesTried, maxBytes: BYTES_TRIED, until: performance.now() + MOST_MILLISECONDS },
   });
   return order!;
-}
-
-/** The initial states; none if generating them throws, which the search will report. */
-function firstStates(instance: Instance): Int32Array[] {
-  try {
-    return initialStates(instance).map((state) => pack(instance, state));
-  } catch {
-    return [];
-  }
 }
 
 function stepsIn({ moves: { before, count, found, after } }: StubbornSteps): string {

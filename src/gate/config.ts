@@ -1,6 +1,6 @@
 /** The configuration of `muchado ci`: the runs, their expected results, and the reporters. */
 
-import type { Reduction } from "../verdict/run.ts";
+import type { ReductionText } from "../verdict/run.ts";
 
 /** The content of `muchado.config.ts`, `.js` or `.json`. It is validated against `config.schema.json`. */
 export interface Config {
@@ -38,7 +38,7 @@ export interface ConfiguredRun {
   /** The names of the properties to check; by default the model's default properties. */
   readonly properties?: readonly string[];
   /** As with `--reduce`; by default `"none"`. */
-  readonly reduce?: "none" | Reduction | "symmetry,order";
+  readonly reduce?: ReductionText;
   /** The expected verdict; by default the one that the model declares. */
   readonly expected?: "holds" | "violated";
   /** Figures that a complete run has to have. */

@@ -23,7 +23,7 @@ export interface CutOff {
 /** How many states are scanned between two chances to interrupt the scan. */
 const STATES_AT_ONCE = 4096;
 
-type Searched = Pick<Exploration, "ending" | "memory" | "groups" | "order">;
+type Searched = Pick<Exploration, "ending" | "memory" | "groups" | "dead" | "order">;
 
 /**
  * Finds a fair run that violates a property, and replays it on plain data; `undefined` if there is none. The result
@@ -36,8 +36,8 @@ export function* findViolatingRun(
   searched: Searched,
   property: RunProperty<unknown>,
 ): Interruptible<Lasso | CutOff | undefined> {
-  const { ending, groups, order } = searched;
-  if (ending !== "complete" || groups.length > 0 || order !== undefined)
+  const { ending, groups, dead, order } = searched;
+  if (ending !== "complete" || groups.length > 0 || (order ?? dead) !== undefined)
     throw new RangeError("runs are judged after a search that is complete and was not reduced");
   const run = yield* searchRuns(instance, searched, property);
   if (run === undefined) return undefined;

@@ -27,7 +27,7 @@ export interface PinnedRun {
   readonly bounds?: { readonly [name: string]: number };
   readonly faults?: { readonly [name: string]: number };
   /** The default reduction, for a search that would otherwise take long. */
-  readonly reduce?: "symmetry";
+  readonly reduce?: "symmetry" | "roles" | "all";
 }
 
 /** A variation of a model with one defect: it shows whether the checker would notice, and at which bounds. */

@@ -65,6 +65,7 @@ export interface Instance {
   readonly warnings: readonly string[];
   readonly account: System<unknown>["account"];
   readonly cost: System<unknown>["cost"];
+  readonly dead?: System<unknown>["dead"];
 }
 
 /** The system that the transitions of an instance came from. A copy of an instance with other transitions has none. */
@@ -82,7 +83,7 @@ const MOST_WORDS = 2 ** 16;
 const MOST_FAIR_CHOICES = 1024;
 
 /** The name of the field of the state that counts faults. */
-const SPENT = "spent";
+export const SPENT = "spent";
 /** The largest fault budget. */
 const MOST_BUDGET = 255;
 
@@ -184,6 +185,7 @@ function build(
     habits: accessPatterns,
     account: system.account,
     cost: system.cost,
+    dead: system.dead,
     isPure: system.isPure === true,
     warnings: [...(system.warnings ?? []), ...foreignWarningsIn(root)],
   };

@@ -88,6 +88,8 @@ export interface System<D, _Choices = unknown> {
   readonly properties?: { readonly [name: string]: Property<D> };
   /** Properties that are checked only when they are asked for by name. */
   readonly extraProperties?: { readonly [name: string]: Property<D> };
+  /** When a field or message is dead, for `--reduce dead`, by its path: `"nodes[*].votes"`. The search proves each claim. */
+  readonly dead?: { readonly [path: string]: IsDead<D> };
   /** The abstract objects in a state, for drawings, where it has some. */
   objects?(state: D): readonly DrawnObject[];
   /** Breaks ties between states for a report: the least cost wins. By default, all states cost the same. */
@@ -99,6 +101,16 @@ export interface System<D, _Choices = unknown> {
   /** Summarizes a complete run from the counts of its notes; see {@link Action.tells}. */
   account?(told: { readonly [what: string]: number }): Account;
 }
+
+/**
+ * Whether nothing will read a value before it is overwritten. After the state it gets one index for each `[*]` of the
+ * path, and then the message, if the path names a set of messages.
+ */
+export type IsDead<D> = {
+  // A method, so that systems of different states stay assignable, as they are with actions and properties.
+  // biome-ignore lint/suspicious/noExplicitAny: what follows the state depends on the path, which is only a text
+  test(state: D, ...place: any[]): boolean;
+}["test"];
 
 /** The parts of a system other than its state, built with the typed vocabulary. */
 export type Parts<D> = Omit<System<D>, "state">;
@@ -269,6 +281,8 @@ export interface Model<B extends string = string, Choices = unknown> {
   readonly asymmetry?: string | undefined;
   /** The full model, if this one omits unobservable steps. Files from earlier versions may contain those steps. */
   readonly whole?: () => Model;
+  /** The model as earlier versions had it, if it had fewer states at some bounds. Their checkpoints and certificates are of that. */
+  readonly former?: () => Model;
   readonly bounds: { readonly [K in B]: Bound };
   /** Builds foreign code that its systems run. Unlike `system`, it may take long.  @throws Error that says what is missing */
   prepare?(): void;

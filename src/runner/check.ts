@@ -24,7 +24,7 @@ export function checkTargets(
 ): Promise<Results> {
   const { queue } = settings;
   const planJobs = async (): Promise<Job[]> => {
-    const plans = await planRuns(settings, loadCatalog);
+    const plans = await planRuns({ ...settings, hasMachines: queue !== undefined }, loadCatalog);
     return queue === undefined ? localJobs(plans, settings) : queueJobs(plans, settings, queue);
   };
   return runJobs(planJobs, settings, listener);

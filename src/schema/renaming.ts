@@ -59,23 +59,6 @@ export function rename(type: Scalar<unknown>, value: unknown, sort: Sort, image:
   return value;
 }
 
-/** A table from each code of a type to its code after renaming. It is cached, because workers need it again. */
-export function imageOf(type: Scalar<unknown>, sort: Sort, image: readonly number[]): Int32Array {
-  const key = `${sort.name}: ${image}`;
-  const images = knownImages.get(type) ?? new Map<string, Int32Array>();
-  knownImages.set(type, images);
-  let codes = images.get(key);
-  if (codes === undefined) {
-    codes = Int32Array.from({ length: type.size }, (_, code) =>
-      type.encode(rename(type, type.decode(code), sort, image), ""),
-    );
-    images.set(key, codes);
-  }
-  return codes;
-}
-
-const knownImages = new WeakMap<Scalar<unknown>, Map<string, Int32Array>>();
-
 /** The renaming that exchanges two ids. */
 export function exchanging({ size }: Sort, a: number, b: number): number[] {
   return Array.from({ length: size }, (_, code) => (code === a ? b : code === b ? a : code));

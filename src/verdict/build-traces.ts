@@ -120,8 +120,10 @@ function* labelsTo(
   { state, depth }: Fault,
 ): Interruptible<Failure["way"]> {
   if (depth < 0) return null;
+  // A property may have failed on the result of a step, before that was merged with other states.
+  const stored = exploration.dead ? new Paths(instance, exploration, []).stored(state) : state;
   for (const at of [depth, depth + 1]) {
-    const goal = { depth: at, state, step: undefined };
+    const goal = { depth: at, state: stored, step: undefined };
     try {
       const { steps } = yield* new Paths(instance, exploration, [goal]).to(goal);
       return steps.map(({ label }) => label.text);

@@ -2,7 +2,6 @@
 
 import type { Exploration } from "../explore/explore.ts";
 import { finish, type Interruptible } from "../explore/paths/interruptible.ts";
-import { namesOf } from "../explore/reduce/symmetry.ts";
 import { growingFields } from "../explore/search/growing.ts";
 import { type Instance, propertiesNamed } from "../model/instance.ts";
 import { witnessesOf } from "../model/property.ts";
@@ -12,7 +11,8 @@ import { checkLiveness } from "./check-liveness.ts";
 import { cover } from "./coverage.ts";
 import { idsAskedAsTruth } from "./ids-as-truth.ts";
 import type { Answers, FinishedSearch } from "./judge-properties.ts";
-import type { PropertyResult, Reduction, Run, Verdict } from "./run.ts";
+import { describeReductions } from "./reductions.ts";
+import type { PropertyResult, Run, Verdict } from "./run.ts";
 import { findVacuity } from "./vacuity.ts";
 
 /**
@@ -41,7 +41,7 @@ export function verdictOn(
   { liveness, traces }: { readonly liveness: Answers; readonly traces: Answers },
   circumstances: Circumstances,
 ): Run {
-  const { ending, events, states, transitions, bytes, memory, groups } = exploration;
+  const { ending, events, states, transitions, bytes, memory } = exploration;
   const isComplete = ending === "complete";
   const coverage = cover(instance, exploration);
   const failure = traces.failure ?? liveness.failure;
@@ -53,8 +53,7 @@ export function verdictOn(
   const isCut = !isComplete && ending !== "violation" && ending !== "fault";
   return {
     ...blankRun(instance, circumstances),
-    reductions: reductionsOf(exploration),
-    interchangeable: groups.map((group) => namesOf(instance, group)),
+    ...describeReductions(instance, exploration),
     verdict,
     limit: isCut ? ending : verdict === "holds" ? null : (liveness.limit ?? traces.limit),
     ...(growing.length > 0 && { growing }),
@@ -110,8 +109,4 @@ function overall(results: readonly PropertyResult[], isComplete: boolean): Verdi
   if (results.some(({ verdict }) => verdict === "violated")) return "violated";
   const isDecided = results.every(({ verdict }) => verdict !== "inconclusive");
   return isComplete && isDecided ? "holds" : "inconclusive";
-}
-
-function reductionsOf({ groups, order }: Exploration): Reduction[] {
-  return [...(groups.length > 0 ? (["symmetry"] as const) : []), ...(order ? (["order"] as const) : [])];
 }

@@ -6,9 +6,11 @@ import type { Finding } from "../trace/document-trace.ts";
 import type { Trace } from "../trace/trace.ts";
 import { FAULT, gravest, INCONCLUSIVE, VACUOUS, VIOLATED } from "./exit-codes.ts";
 
-/** State-space reductions: symmetry of interchangeable ids, and partial order. */
-export const REDUCTIONS = ["symmetry", "order"] as const;
+/** State-space reductions: symmetry of interchangeable ids, symmetry of one role, dead values, and partial order. */
+export const REDUCTIONS = ["symmetry", "roles", "dead", "order"] as const;
 export type Reduction = (typeof REDUCTIONS)[number];
+/** How options and configurations ask for reductions. `all` stands for those that suit the run. */
+export type ReductionText = "none" | "all" | Reduction | `${"symmetry" | "roles"},${"dead" | "order"}`;
 
 /** The property holds within the bounds, is violated, or was still undecided when the run stopped. */
 export type Verdict = "holds" | "violated" | "inconclusive";
@@ -129,6 +131,12 @@ export interface Run {
   readonly reductions: readonly Reduction[];
   /** The groups of ids that were treated as interchangeable. */
   readonly interchangeable: readonly (readonly string[])[];
+  /** The ids that were treated as interchangeable in some fields only, if any were. */
+  readonly roles?: readonly { readonly ids: readonly string[]; readonly in: readonly string[] }[];
+  /** Under dead-value reduction, the fields and messages that were reset where they are dead. */
+  readonly dead?: readonly string[];
+  /** Says that `--reduce all` may help a run that was long or inconclusive, or that it has found nothing. */
+  readonly reductionAdvice?: string;
   /** Whether whole states were compared; if not, the probability of a collision. */
   readonly exact: boolean;
   readonly collisionProbability: number;

@@ -45,7 +45,8 @@ function queueOf(url: string, typed: Typed, options: CheckOptions): Queue {
     throw new UsageError("--queue needs a target; `muchado ci --shard` splits a suite");
   if (options.limits.disk !== undefined)
     throw new UsageError("--queue keeps the states in the memory of several machines: leave out --disk");
-  if (options.reductions.includes("order"))
-    throw new UsageError("--reduce order needs all states on one machine: leave out --queue");
+  const local = options.reductions.find((reduction) => reduction === "order" || reduction === "dead");
+  if (local !== undefined)
+    throw new UsageError(`--reduce ${local} needs all states on one machine: leave out --queue`);
   return { url, machines };
 }

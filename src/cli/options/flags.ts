@@ -101,7 +101,7 @@ export const commands = {
       ...bounds,
       reduce: text(
         "HOW",
-        "symmetry, order (partial-order reduction), symmetry,order, or none; auto uses symmetry for a program with three or more clients",
+        "all (whatever suits the run), none, or some of symmetry, roles, dead (values) and order (partial order); auto uses symmetry for a program with three or more clients",
         "auto",
       ),
       watch: flag("keep running, and check again whenever a model file is saved"),
@@ -273,7 +273,7 @@ export const commands = {
     options: {
       ...bounds,
       property: text("NAME", "estimate a check of this property only (repeatable)"),
-      reduce: text("HOW", "estimate a check with these reductions: symmetry, order", "none"),
+      reduce: text("HOW", "estimate a check with these reductions, as `check` takes them", "none"),
       "max-seconds": text("N", `how many seconds to measure for; by default ${ESTIMATE_SECONDS}`),
       "step-seconds": search["step-seconds"],
       quiet: search.quiet,

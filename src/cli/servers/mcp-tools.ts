@@ -61,7 +61,7 @@ export const TOOLS: readonly Tool[] = [
         bounds: numbers("bounds of the model by name, such as nodes: 3; smaller ones are quicker"),
         faults: numbers("how often each fault can happen, by name"),
         properties: { type: "array", items: { type: "string" }, description: "check these only" },
-        reduce: { enum: ["none", "symmetry", "order", "symmetry,order"], description: "search less" },
+        reduce: { enum: ["none", "all", "symmetry", "order", "symmetry,order"], description: "search less" },
         all: { type: "boolean", description: "go on after a violation, until every property is decided" },
         maxSeconds: { type: "number", exclusiveMinimum: 0, description: "stop then; 60 unless given" },
       },

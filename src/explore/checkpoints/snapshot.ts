@@ -6,6 +6,7 @@
 import { type Instance, internedTypes } from "../../model/instance.ts";
 import { type AccessPatterns, noAccessPatterns } from "../../schema/drafts/replaced.ts";
 import type { Dictionary } from "../../schema/types/interned.ts";
+import type { DeadValues } from "../dead/rules.ts";
 import { DiskControl } from "../kernel/disk.ts";
 import { indexStates } from "../kernel/index-states.ts";
 import { BLOCK, bytesUsed, Control, currentLevel, type Memory } from "../kernel/memory.ts";
@@ -38,6 +39,8 @@ export interface SnapshotHeader {
   readonly tuples?: readonly number[];
   /** The access patterns that the search was compiled for, under their stored key. Missing in the first release. */
   readonly habits?: AccessPatterns;
+  /** The rules by which dead values were reset. A resumed search keeps them. */
+  readonly dead?: DeadValues;
   /** Texts and their characters, for each dictionary of interned values. */
   readonly dictionaries: readonly (readonly [texts: number, characters: number])[];
 }
@@ -79,7 +82,11 @@ export class NoRoom extends Error {
  * Takes a snapshot while all workers are paused, or after the search. `report` covers everything since the initial
  * states.
  */
-export function takeSnapshot(instance: Instance, memory: Memory, report: SearchReport): Snapshot {
+export function takeSnapshot(
+  instance: Instance,
+  { memory, dead }: { readonly memory: Memory; readonly dead?: DeadValues | undefined },
+  report: SearchReport,
+): Snapshot {
   const { control, fill, words } = memory;
   const { findings, settled } = report;
   const blocks = control[Control.blocks]!;
@@ -97,6 +104,7 @@ export function takeSnapshot(instance: Instance, memory: Memory, report: SearchR
     witnesses: findings.witnesses.map(saved),
     tuples: memory.tuples.map(countTuples),
     habits: { ...instance.accessPatterns },
+    ...(dead && { dead }),
     dictionaries: dictionaries.map(({ size, length }) => [size, length]),
   };
   const [small, large] = partsOf(header, memory, dictionaries);
@@ -174,9 +182,7 @@ export function restore(
     disk.control[DiskControl.forgotten] = header.blocks;
   }
   if (!hasTuples) throw new NoRoom(bytesUsed(memory));
-  // Versions differ only in how they order ids by interned values; other models are spared the pass.
-  const mayDiffer = groups.length > 0 && header.dictionaries.length > 0;
-  const representatives = mayDiffer ? new Representatives(instance, groups) : undefined;
+  const representatives = groups.length > 0 ? new Representatives(instance, groups) : undefined;
   representatives?.replaceStates(memory, statesOf(memory, header.blocks), roomMaker(memory, maxBytes));
   if (!(disk || indexStates(memory, maxBytes))) throw new NoRoom(bytesUsed(memory));
   const { fired, unsettled } = header;

@@ -7,8 +7,9 @@ import { sourceOf } from "../../model/audit/probes.ts";
 import type { Instance } from "../../model/instance.ts";
 import { type PackedSteps, packedStepsOf } from "../../model/packed-steps.ts";
 import type { Unit } from "../../schema/drafts/unit.ts";
+import type { DeadProof } from "../dead/proof.ts";
+import { watchedCall } from "../dead/watched-call.ts";
 import type { StubbornSteps } from "../reduce/stubborn.ts";
-import { Canonicalizer, type IdGroup } from "../reduce/symmetry.ts";
 import { bodyCall, PlainReruns } from "../steps/body-call.ts";
 import { choiceLoops } from "../steps/choice-loops.ts";
 import { answerSource } from "../steps/contract.ts";
@@ -40,8 +41,10 @@ interface Names {
   readonly stateMask: string;
   readonly listener: string;
   readonly edges: Edges;
-  /** Code that replaces the state in `w` with its representative; empty without symmetry reduction. */
+  /** Code that replaces the state in `w` with its representative; empty if no states are merged. */
   readonly canonicalize: string;
+  /** It watches every call of a body. */
+  readonly proof?: DeadProof | undefined;
   /** Generates code that records the action and choice of a step that changes the state. It runs before `emit`. */
   readonly note?: (action: number, choice: string) => string;
 }
@@ -125,15 +128,23 @@ export class KernelSource {
     return { functions, calls: "takeChosen();" };
   }
 
+  /** Generates a statement that lets the proof of dead values run actions on the messages that it has dropped. */
+  ghosts(): string {
+    return this.#names.proof?.ghosts.source(this.#reruns, this.s) ?? "";
+  }
+
   /** Generates nested loops over a transition's parameters around a call of its body; index −1 is `init`. */
   loops(transition: Instance["init"], index: number, isAudited: boolean): string {
-    const { listener, note } = this.#names;
+    const { listener, note, proof } = this.#names;
     return choiceLoops(this.#unit, this.#instance, transition, this.s, (choice) => {
       const tell =
         transition.tells && listener !== ""
           ? `${listener}.told(${this.#unit.bind(transition, "transition")}.tells(${choice}));`
           : "";
-      const call = bodyCall(this.#reruns, transition, choice, this.s);
+      const call =
+        proof && index >= 0
+          ? watchedCall(this.#reruns, proof, { action: index, choice, before: this.s })
+          : bodyCall(this.#reruns, transition, choice, this.s);
       return this.#step(index, call, isAudited, { tell, note: note?.(index, choice) });
     });
   }
@@ -223,8 +234,7 @@ export class KernelSource {
       ${identify}
       ${sendSource(memory, sent, "piece[0] === 1")}
     }`;
-    // With symmetry or partitions, the cache of recent states is consulted first, so it holds states before their ids
-    // are exchanged.
+    // With merging or partitions, the cache of recent states is consulted first, so it holds states as steps left them.
     return `${recent.declare}
     function emit() {
       ${between === "" ? first : `{ ${recent.pass} } ${between} ${identify}`}
@@ -309,15 +319,4 @@ export class KernelSource {
         : each(this.#words, (i) => `${this.s}[${i}] = w[${i}] = ${words}[base + ${i}];`);
     return `${leave} const base = ${at}; ${copy}`;
   }
-}
-
-/** Generates a call that replaces the state in `words` with its representative; empty without interchangeable ids. */
-export function canonicalizeSource(
-  unit: Unit,
-  instance: Instance,
-  words: Int32Array,
-  groups: readonly IdGroup[],
-): string {
-  if (groups.length === 0) return "";
-  return `${unit.bind(new Canonicalizer(instance, words, groups).canonicalize, "canonicalize")}();`;
 }

@@ -7,7 +7,7 @@
  *     load     kernel-source.ts  copies the state from the arena into `before` and `w`; folding.ts unfolds a wide one
  *     expand   kernel-source.ts  calls each body with each choice; the body changes `w` through its draft
  *       edge   the listener      asks the properties of steps, if a bit changed that they read
- *       emit   kernel-source.ts  drops a recent successor, applies symmetry, folds, and hashes it to a tag
+ *       emit   kernel-source.ts  drops a recent successor, resets dead values, applies symmetry, folds, and hashes it to a tag
  *       send   mail-source.ts    puts it into the parcel for the worker that owns the tag; then `w` is restored
  *     lookUp   visited-table-source.ts  probes the owner's share for each state of a full parcel
  *       append kernel-source.ts  adds a new state to the arena, where the next level finds it
@@ -19,14 +19,15 @@
 
 import { type Instance, pack } from "../../model/instance.ts";
 import { Unit } from "../../schema/drafts/unit.ts";
+import type { DeadProof } from "../dead/proof.ts";
 import type { StubbornSteps } from "../reduce/stubborn.ts";
-import type { IdGroup } from "../reduce/symmetry.ts";
 import { each } from "../steps/word-source.ts";
 import { offHeap } from "../steps/words.ts";
 import { fold } from "./folding.ts";
-import { canonicalizeSource, type Edges, KernelSource } from "./kernel-source.ts";
+import { type Edges, KernelSource } from "./kernel-source.ts";
 import { mailSource } from "./mail-source.ts";
 import { BATCH, BLOCK, type Memory } from "./memory.ts";
+import { canonicalizeSource, type Merging } from "./merging.ts";
 import type { PartitionRouter } from "./partition-router.ts";
 import { RECENT } from "./recent-source.ts";
 import { lookUpSource } from "./visited-table-source.ts";
@@ -87,7 +88,7 @@ export interface Kernel {
   endLevel(isWide: boolean): void;
 }
 
-export interface KernelOptions {
+export interface KernelOptions extends Merging {
   readonly memory: Memory;
   readonly listener: Listener;
   readonly edges: Edges;
@@ -95,8 +96,8 @@ export interface KernelOptions {
   readonly worker: number;
   /** Look-ups end once the reason to stop is at least this `Stop`. */
   readonly dropsFrom: number;
-  /** Interchangeable ids. */
-  readonly groups: readonly IdGroup[];
+  /** Proves the rules for dead values. The kernel works on its words. */
+  readonly proof?: DeadProof | undefined;
   /** Chooses the steps to take under partial-order reduction. */
   readonly stubborn: StubbornSteps | undefined;
   /** Sends away the states of other machines, in a distributed search. */
@@ -112,15 +113,15 @@ export function edgesFor(properties: Instance["properties"]): Edges {
 
 export function compileKernel(
   instance: Instance,
-  { memory, listener, edges, worker, dropsFrom, groups, stubborn, router }: KernelOptions,
+  { memory, listener, edges, worker, dropsFrom, groups, dead, proof, stubborn, router }: KernelOptions,
 ): Kernel {
   const { words, transitions } = instance;
   const makeRoom = (): boolean => listener.makeRoom();
-  const after = offHeap(words);
-  const unit = new Unit(after, undefined, instance.accessPatterns, true);
+  const after = proof?.after ?? offHeap(words);
+  const unit = new Unit(after, proof?.accesses, instance.accessPatterns, true);
   const draft = instance.root.accessor(unit);
   const address = unit.bind(instance.address as object, "address");
-  const before = offHeap(words);
+  const before = proof?.before ?? offHeap(words);
   const fired = new Float64Array(new ArrayBuffer(8 * transitions.length));
   const edgeMask = offHeap(words);
   const stateMask = offHeap(words);
@@ -133,7 +134,8 @@ export function compileKernel(
     stateMask: unit.bind(stateMask, "stateMask"),
     listener: listening,
     edges,
-    canonicalize: canonicalizeSource(unit, instance, after, groups),
+    canonicalize: canonicalizeSource(unit, instance, after, { groups, dead }),
+    proof,
   });
   const constants = {
     control: unit.bind(memory.control, "control"),
@@ -174,6 +176,7 @@ export function compileKernel(
     ${source.append(worker, memory)}
     ${actions.functions}
     ${audited.functions}
+    ${source.ghosts()}
     function load(index) { ${source.load(memory, "index")} }
     function expand() {
       checks.names = false;

@@ -84,6 +84,8 @@ export const Control = {
   /** How many workers take part: all, or only the first, which then also serves the shares of the others. */
   awake: 14,
   tableHalf: 15,
+  /** Set once a rule for dead values has failed; the level is still finished, so that every run learns the same. */
+  refuted: 16,
   /** States found; in a search on disk, with the pending ones. */
   states: LINE,
   /** Blocks handed out for new states. */

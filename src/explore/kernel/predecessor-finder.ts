@@ -2,11 +2,11 @@
 
 import type { Instance } from "../../model/instance.ts";
 import { Unit } from "../../schema/drafts/unit.ts";
-import type { IdGroup } from "../reduce/symmetry.ts";
 import { every } from "../steps/word-source.ts";
 import { offHeap } from "../steps/words.ts";
-import { canonicalizeSource, KernelSource } from "./kernel-source.ts";
+import { KernelSource } from "./kernel-source.ts";
 import type { Memory } from "./memory.ts";
+import { canonicalizeSource, type Merging } from "./merging.ts";
 
 /**
  * Tells which target states are successors of a stored state. Paths are rebuilt backwards with it, level by level, so
@@ -21,9 +21,9 @@ export class PredecessorFinder {
   readonly #look: (index: number, targets: Int32Array, hits: Uint8Array) => boolean;
 
   /** Compiles the steps once for all queries. */
-  constructor(instance: Instance, memory: Memory, groups: readonly IdGroup[]) {
+  constructor(instance: Instance, memory: Memory, merging: Merging) {
     this.#words = instance.words;
-    this.#look = compile(instance, memory, groups);
+    this.#look = compile(instance, memory, merging);
   }
 
   /** Sets the packed target states. */
@@ -47,7 +47,7 @@ const NONE: readonly number[] = [];
 function compile(
   instance: Instance,
   memory: Memory,
-  groups: readonly IdGroup[],
+  merging: Merging,
 ): (index: number, targets: Int32Array, hits: Uint8Array) => boolean {
   const { words, transitions } = instance;
   const after = offHeap(words);
@@ -70,7 +70,7 @@ function compile(
     let targets, hits, isHit = false;
     ${source.folding(memory)}
     function emit() {
-      ${canonicalizeSource(unit, instance, after, groups)}
+      ${canonicalizeSource(unit, instance, after, merging)}
       for (let at = 0, i = 0; at < targets.length; at += ${words}, i++) {
         if (${every(words, (i) => `w[${i}] === targets[at + ${i}]`)}) {
           hits[i] = 1;

@@ -4,9 +4,10 @@
  */
 
 import { Breach } from "../../model/audit/breach.ts";
-import type { Instance } from "../../model/instance.ts";
+import { type Instance, pack } from "../../model/instance.ts";
 import { isSameState, type PlainStep, steps, stepsOf } from "../../model/plain.ts";
 import type { Memory } from "../kernel/memory.ts";
+import { type Merging, resetOf } from "../kernel/merging.ts";
 import { shortestExchanges } from "../reduce/shortest-exchanges.ts";
 import { Canonicalizer, type IdGroup } from "../reduce/symmetry.ts";
 import { EnabledSteps } from "../steps/enabled-steps.ts";
@@ -32,9 +33,8 @@ export interface Goal {
 }
 
 /** What path reconstruction needs from a search. */
-interface Searched {
+interface Searched extends Merging {
   readonly memory: Memory;
-  readonly groups: readonly IdGroup[];
 }
 
 /**
@@ -46,9 +46,9 @@ export function retrace(instance: Instance, searched: Searched, goal: Goal): Pat
   return finish(new Paths(instance, searched, [goal]).to(goal));
 }
 
-/** The state that the replayed run has at a node. Under symmetry, the node's own state is only its representative. */
+/** The state that the replayed run has at a node. Where states are merged, the node's own state is only its representative. */
 interface Visit {
-  /** The exchanges of ids that turn the node's state into the run's. */
+  /** The exchanges of ids that turn the node's state into the run's, but for dead values. */
   readonly exchanges: readonly number[];
   readonly state: object;
   /** The step that led here; missing in an initial state. */
@@ -63,6 +63,7 @@ export class Paths {
   readonly #waysBack: PathsBack;
   readonly #visits = new Map<PathNode, Visit>();
   readonly #words: Int32Array;
+  readonly #reset: (() => void) | undefined;
   #canonicalizer: Canonicalizer | undefined;
   #steps: EnabledSteps | undefined;
 
@@ -70,6 +71,7 @@ export class Paths {
     this.#instance = instance;
     this.#groups = searched.groups;
     this.#words = new Int32Array(instance.words);
+    this.#reset = resetOf(instance, this.#words, searched);
     this.#nodes = new Map(
       goals.map((goal) => [goal, { state: goal.state, depth: goal.depth, before: undefined }]),
     );
@@ -95,7 +97,7 @@ export class Paths {
     const { step } = goal;
     if (step !== undefined) {
       // The step was found from the representative, so its result needs the same exchanges.
-      const after = this.#plain(this.#exchanged(step.after, visit.exchanges));
+      const after = this.#twinsOf(this.#exchanged(step.after, visit.exchanges));
       taken.push(followStep(this.#instance, visit.state, after, step.action));
     }
     return { first: this.#visits.get(first!)!.state, steps: taken };
@@ -104,7 +106,7 @@ export class Paths {
   *#begin(node: PathNode): Interruptible<Visit> {
     const known = this.#visits.get(node);
     if (known !== undefined) return known;
-    const state = yield* firstState(this.#instance, this.#plain(node.state));
+    const state = yield* firstState(this.#instance, this.#twinsOf(node.state));
     const visit = { exchanges: [], state, step: undefined };
     this.#visits.set(node, visit);
     return visit;
@@ -115,7 +117,7 @@ export class Paths {
     const known = this.#visits.get(node);
     if (known !== undefined) return known;
     const { action, after } = this.#stepTo(node);
-    const next = this.#plain(this.#exchanged(after, exchanges));
+    const next = this.#twinsOf(this.#exchanged(after, exchanges));
     this.#representativeOf(after);
     const trail = this.#canonicalizer!.trail!.toReversed();
     const step = followStep(this.#instance, state, next, action);
@@ -148,9 +150,15 @@ export class Paths {
     );
   }
 
+  /** The state that the search has stored for this one. */
+  stored(state: Int32Array): Int32Array {
+    return this.#representativeOf(state).slice();
+  }
+
   #representativeOf(state: Int32Array): Int32Array {
     this.#canonicalizer ??= new Canonicalizer(this.#instance, this.#words, this.#groups);
     this.#words.set(state);
+    this.#reset?.();
     this.#canonicalizer.trail = [];
     this.#canonicalizer.canonicalize();
     return this.#words;
@@ -162,10 +170,27 @@ export class Paths {
     return this.#words;
   }
 
-  #plain(words: Int32Array): object {
-    return this.#instance.root.load(words, this.#instance.address);
+  /** Tests whether a plain state is this one, but for dead values. The run keeps those as the model has written them. */
+  #twinsOf(state: Int32Array): IsSought {
+    const { root, address } = this.#instance;
+    const reset = this.#reset;
+    if (reset === undefined) return sameAs(root.load(state, address));
+    const resetText = (words: Int32Array): string => {
+      this.#words.set(words);
+      reset();
+      return this.#words.join();
+    };
+    const sought = resetText(state);
+    return (other) => resetText(pack(this.#instance, other)) === sought;
   }
 }
+
+type IsSought = (state: object) => boolean;
+
+const sameAs =
+  (state: object): IsSought =>
+  (other) =>
+    isSameState(other, state);
 
 /**
  * Replays a sequence of plain states on the plain implementation. Between two states it takes the first step, by the
@@ -187,31 +212,31 @@ export function* following(
   actions: readonly (string | undefined)[] = [],
 ): Interruptible<Path> {
   const taken: PlainStep[] = [];
-  const start = yield* firstState(instance, first!);
+  const start = yield* firstState(instance, sameAs(first!));
   let state = start;
   for (const [i, next] of rest.entries()) {
     yield;
     const action = instance.transitions.findIndex(({ name }) => name === actions[i]);
-    const step = followStep(instance, state, next, action);
+    const step = followStep(instance, state, sameAs(next), action);
     taken.push(step);
     state = step.after;
   }
   return { first: start, steps: taken };
 }
 
-/** The initial state of the plain implementation that equals `state`. */
-function* firstState(instance: Instance, state: object): Interruptible<object> {
+/** The initial state of the plain implementation that is sought. */
+function* firstState(instance: Instance, isSought: IsSought): Interruptible<object> {
   for (const { after } of stepsOf(instance, instance.init, instance.root.initial)) {
-    if (isSameState(after, state)) return after;
+    if (isSought(after)) return after;
     yield;
   }
   throw new Disagreement("the plain implementation does not start in the trace's first state");
 }
 
-/** The first step between two states, by an action if one is given; −1 means any. */
-function followStep(instance: Instance, from: object, to: object, action: number): PlainStep {
+/** The first step to a state that is sought, by an action if one is given; −1 means any. */
+function followStep(instance: Instance, from: object, isSought: IsSought, action: number): PlainStep {
   const named = instance.transitions[action];
   const enabled = named === undefined ? steps(instance, from) : stepsOf(instance, named, from);
-  for (const step of enabled) if (isSameState(step.after, to)) return step;
+  for (const step of enabled) if (isSought(step.after)) return step;
   throw new Disagreement("the plain implementation has no step where the packed one took one");
 }

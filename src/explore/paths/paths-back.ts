@@ -2,9 +2,9 @@
 
 import { compareStates, type Instance } from "../../model/instance.ts";
 import { BLOCK, type Memory } from "../kernel/memory.ts";
+import type { Merging } from "../kernel/merging.ts";
 import { PredecessorFinder } from "../kernel/predecessor-finder.ts";
 import { readState } from "../kernel/read-state.ts";
-import type { IdGroup } from "../reduce/symmetry.ts";
 import type { Interruptible } from "./interruptible.ts";
 
 /** A visited state with its depth and its predecessor. Paths to several states share nodes. */
@@ -31,19 +31,19 @@ const AS_WELL = 2;
 export class PathsBack {
   readonly #instance: Instance;
   readonly #memory: Memory;
-  readonly #groups: readonly IdGroup[];
+  readonly #merging: Merging;
   /** Nodes whose paths are not known yet. */
   readonly #open: Set<PathNode>;
   #finder: PredecessorFinder | undefined;
 
   constructor(
     instance: Instance,
-    { memory, groups }: { readonly memory: Memory; readonly groups: readonly IdGroup[] },
+    { memory, groups, dead }: Merging & { readonly memory: Memory },
     nodes: readonly PathNode[],
   ) {
     this.#instance = instance;
     this.#memory = memory;
-    this.#groups = groups;
+    this.#merging = { groups, dead };
     this.#open = new Set(nodes);
   }
 
@@ -85,7 +85,7 @@ export class PathsBack {
     // The level is empty if time was up before it was fetched from other machines.
     yield;
     const { fill, levels } = this.#memory;
-    this.#finder ??= new PredecessorFinder(this.#instance, this.#memory, this.#groups);
+    this.#finder ??= new PredecessorFinder(this.#instance, this.#memory, this.#merging);
     this.#finder.aim(targets);
     const least = new Map<number, Stored>();
     for (let block = levels[level]!; block < levels[level + 1]!; block++) {

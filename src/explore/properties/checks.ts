@@ -18,6 +18,7 @@ import {
 import { entry } from "../../schema/plain/entry.ts";
 import type { Activity } from "../steps/activity.ts";
 import { type Ask, type PropertyCall, PropertyCalls } from "../steps/property-calls.ts";
+import { type View, viewsOf } from "../steps/view.ts";
 import { endsOf, type Finding, type Findings, type Found, keep, type Seen, toldAs } from "./finding.ts";
 import { PairMemo, StateMemo } from "./memo.ts";
 import type { EdgeCheck, StateCheck } from "./property-check.ts";
@@ -30,6 +31,8 @@ interface Masks {
   readonly edgeMask: Int32Array;
   /** For partial-order reduction: the bits that properties read, except for stable invariants. */
   readonly visible?: Int32Array;
+  /** For dead-value reduction: learns what each call of a property has read, and may count further bits as read. */
+  readonly onRead?: ((view: View) => void) | undefined;
 }
 
 /** How often an event was seen. */
@@ -54,7 +57,14 @@ export class Checks {
     this.#propertyCalls = new PropertyCalls(activity);
     if (instance.account !== undefined) this.#tally(toldAs(""));
     for (const [index, [name, property]] of instance.properties.entries()) {
-      if (names.includes(name)) this.#add(instance, name, property, this.#propertyCalls.to(name, index));
+      if (!names.includes(name)) continue;
+      const ask = this.#propertyCalls.to(name, index);
+      this.#add(
+        instance,
+        name,
+        property,
+        masks.onRead ? reporting(instance, property, ask, masks.onRead) : ask,
+      );
     }
   }
 
@@ -188,6 +198,24 @@ export class Checks {
         property satisfies never;
     }
   }
+}
+
+/** Reports the views after each call of a property, even one that throws. */
+function reporting(
+  instance: Instance,
+  { kind }: Property<unknown>,
+  ask: Ask,
+  onRead: (view: View) => void,
+): Ask {
+  const views = kind === "step" ? [viewsOf(instance).one, viewsOf(instance).other] : [viewsOf(instance).one];
+  const reported = <R>(answer: () => R): R => {
+    try {
+      return answer();
+    } finally {
+      for (const view of views) onRead(view);
+    }
+  };
+  return (answer, before, after) => ask(() => reported(answer), before, after);
 }
 
 function always(

@@ -7,9 +7,9 @@ import type { Instance } from "../../model/instance.ts";
 import { type Refines, type Specification, STUTTER } from "../../model/property.ts";
 import { checkFirstView, checkViewStep } from "../../model/violation.ts";
 import { asJson } from "../../schema/plain/json.ts";
+import { Interner } from "../steps/interner.ts";
 import type { Ask } from "../steps/property-calls.ts";
 import type { Finding, Found, Seen } from "./finding.ts";
-import { Interner } from "./interner.ts";
 import { MOST_BYTES, StateMemo } from "./memo.ts";
 import type { EdgeCheck } from "./property-check.ts";
 

@@ -47,15 +47,7 @@ export function findSymmetry(
   instance: Instance,
   properties: readonly string[] = instance.defaultProperties,
 ): readonly IdGroup[] {
-  const ofRuns = propertiesNamed(instance, properties).find(([, property]) => isOfRuns(property));
-  if (ofRuns !== undefined)
-    throw new NoSymmetry(
-      `${instance.model.name}: --reduce symmetry is not possible with ${ofRuns[0]}, a liveness property, which tells ids apart; ${OTHER_PROPERTIES}`,
-    );
-  if (blackBoxOf(instance) !== undefined)
-    throw new NoSymmetry(
-      `${instance.model.name}: --reduce symmetry is not possible: Muchado cannot rename the ids inside black-box nodes; the option \`symmetric\` of the harness does part of that`,
-    );
+  requireRenamable(instance, properties, "symmetry");
   const { groups, refused } = unbroken(instance, () => findInterchangeable(instance, properties));
   const usable = affordable(groups.map((group) => sortable(instance, group)));
   if (usable.length > 0) return usable;
@@ -66,8 +58,31 @@ export function findSymmetry(
   throw new NoSymmetry(`${instance.model.name}: --reduce symmetry is not possible: ${reason}`);
 }
 
+/** @throws NoSymmetry, which names the `reduction`, if the properties or the kind of model rule out exchanging ids */
+export function requireRenamable(instance: Instance, properties: readonly string[], reduction: string): void {
+  const refusal = `${instance.model.name}: --reduce ${reduction} is not possible`;
+  const ofRuns = propertiesNamed(instance, properties).find(([, property]) => isOfRuns(property));
+  if (ofRuns !== undefined)
+    throw new NoSymmetry(
+      `${refusal} with ${ofRuns[0]}, a liveness property, which tells ids apart; ${OTHER_PROPERTIES}`,
+    );
+  if (blackBoxOf(instance) !== undefined)
+    throw new NoSymmetry(
+      `${refusal}: Muchado cannot rename the ids inside black-box nodes; the option \`symmetric\` of the harness does part of that`,
+    );
+}
+
+/** Whether all ids of a group pass the test. */
+export function isInterchangeable(
+  instance: Instance,
+  properties: readonly string[],
+  group: IdGroup,
+): boolean {
+  return findInterchangeable(instance, properties, [group]).refused.length === 0;
+}
+
 /** Runs `find`.  @throws NoSymmetry if it meets a value whose ids the model fails to rename */
-function unbroken<T>({ model }: Instance, find: () => T): T {
+export function unbroken<T>({ model }: Instance, find: () => T): T {
   try {
     return find();
   } catch (error) {
@@ -85,9 +100,12 @@ function advised(reason: string | undefined, advice: string): string | undefined
   return reason && `${reason}; ${advice}`;
 }
 
-/** Tests all ids that the schema says are interchangeable. */
-function findInterchangeable(instance: Instance, properties: readonly string[]): Interchangeable {
-  const groups = allGroups(instance);
+/** Tests the ids of some groups, by default all that the schema says are interchangeable. */
+function findInterchangeable(
+  instance: Instance,
+  properties: readonly string[],
+  groups = allGroups(instance),
+): Interchangeable {
   // Its type check has decided this already.
   if (isProgram(instance)) return { groups, refused: [] };
   const test = new SymmetryTest(instance, groups, properties);
@@ -103,7 +121,7 @@ function findInterchangeable(instance: Instance, properties: readonly string[]):
   for (const [i, state] of [...starts, ...states].entries()) {
     const isAsked = i < starts.length || i % interval === 0;
     for (const exchange of reasons.keys()) {
-      if (isAsked) reasons[exchange] ??= advised(test.answers(exchange, state), OTHER_PROPERTIES);
+      if (isAsked) reasons[exchange] ??= advised(test.answers([exchange], state), OTHER_PROPERTIES);
       if (i % test.count === exchange) reasons[exchange] ??= advised(test.steps([exchange], state), WITHOUT);
     }
   }
@@ -147,6 +165,10 @@ export class SymmetryTest {
   readonly #properties: Instance["properties"];
   readonly #before: View;
   readonly #after: View;
+  readonly #lastAsked = new Map<
+    Property<unknown>,
+    { readonly before: Read; readonly after: Read; readonly result: string }
+  >();
 
   constructor(instance: Instance, groups: readonly IdGroup[], properties: readonly string[]) {
     this.#instance = instance;
@@ -161,6 +183,10 @@ export class SymmetryTest {
   /** How many exchanges of neighbours there are. */
   get count(): number {
     return this.#canonicalizer.exchanges.length;
+  }
+
+  get #all(): number[] {
+    return [...this.#canonicalizer.exchanges.keys()];
   }
 
   /**
@@ -186,16 +212,16 @@ export class SymmetryTest {
 
   /** Tests steps and properties under each single exchange. */
   all(state: Int32Array): string | undefined {
-    for (let exchange = 0; exchange < this.count; exchange++) {
-      const reason = this.steps([exchange], state) ?? this.answers(exchange, state);
+    for (const exchange of this.#all) {
+      const reason = this.steps([exchange], state);
       if (reason !== undefined) return reason;
     }
-    return undefined;
+    return this.answers(this.#all, state);
   }
 
   /** Tests the steps under a sequence of exchanges that `seed` selects. */
   some(seed: number, state: Int32Array): string | undefined {
-    const exchanges = Array.from({ length: this.count }, (_, exchange) => exchange);
+    const exchanges = this.#all;
     const chosen = exchanges.filter((exchange) => Math.imul(seed * 31 + exchange + 1, 0x9e3779b1) < 0);
     return this.steps(chosen.length > 0 ? chosen : exchanges, state);
   }
@@ -211,34 +237,42 @@ export class SymmetryTest {
 
   /** Tests the properties under each single exchange, in the state only and not on its steps. */
   answersAt(state: Int32Array): string | undefined {
-    for (let exchange = 0; exchange < this.count; exchange++) {
-      const reason = this.answers(exchange, state, []);
-      if (reason !== undefined) return reason;
-    }
-    return undefined;
+    return this.answers(this.#all, state, []);
   }
 
-  /** Tests the properties under one exchange, in a state and on its steps. */
+  /** Tests the properties under each of some exchanges, in a state and on its steps. */
   answers(
-    exchange: number,
+    exchanges: readonly number[],
     state: Int32Array,
     steps: readonly { readonly after: Int32Array }[] = this.#steps.of(state),
   ): string | undefined {
-    const mirror = (words: Int32Array): Int32Array => this.#exchanged([exchange], words);
-    const wrong = this.#properties.find(([, property]) => {
-      const ask = (before: Int32Array, after: Int32Array): string => {
-        this.#before.words.set(before);
-        this.#after.words.set(after);
-        try {
-          return answer(property, this.#before.draft, this.#after.draft);
-        } catch {
-          return "throws";
-        }
-      };
-      const differs = (after: Int32Array): boolean => ask(state, after) !== ask(mirror(state), mirror(after));
-      return differs(state) || steps.some(({ after }) => differs(after));
-    });
+    const distinct = new Map(
+      [state, ...steps.map(({ after }) => after)].map((after) => [after.join(), after]),
+    );
+    const mirrors = exchanges.map((exchange) => (words: Int32Array) => this.#exchanged([exchange], words));
+    const wrong = this.#properties.find(([, property]) =>
+      [...distinct.values()].some((after) => {
+        const own = this.#ask(property, state, after);
+        return mirrors.some((mirror) => this.#ask(property, mirror(state), mirror(after)) !== own);
+      }),
+    );
     return wrong && `property ${wrong[0]} tells them apart`;
+  }
+
+  #ask(property: Property<unknown>, before: Int32Array, after: Int32Array): string {
+    const [earlier, later] = [this.#before, this.#after];
+    earlier.show(before);
+    later.show(after);
+    // The result is a function of the bits that the property reads, and exchanges often leave those as they are.
+    const last = this.#lastAsked.get(property);
+    if (last && agree(last.before, before) && agree(last.after, after)) return last.result;
+    let result = "throws";
+    try {
+      result = answer(property, earlier.draft, later.draft);
+    } catch {}
+    const readIn = ({ words, touched }: View): Read => ({ words: words.slice(), touched: touched.slice() });
+    this.#lastAsked.set(property, { before: readIn(earlier), after: readIn(later), result });
+    return result;
   }
 
   #exchanged(exchanges: readonly number[], state: Int32Array): Int32Array {
@@ -273,6 +307,12 @@ function answer(property: Property<unknown>, before: unknown, after: unknown): s
       return "";
   }
 }
+
+/** A state, and the bits that a property has read in it. */
+type Read = Pick<View, "words" | "touched">;
+
+const agree = ({ words, touched }: Read, state: Int32Array): boolean =>
+  touched.every((bits, i) => ((words[i]! ^ state[i]!) & bits) === 0);
 
 function show(action: number, words: Int32Array): string {
   return `${action} ${words.join()}`;

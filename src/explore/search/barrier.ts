@@ -217,6 +217,10 @@ export class Barrier {
     const start = control[Control.levelEnd]!;
     const end = control[Control.blocks]!;
     control[Control.taken] = 0;
+    if (control[Control.refuted] === 1) {
+      stop(memory, Stop.restart);
+      return;
+    }
     const isDecided = control[Control.violated] === 1 && !limits.pastViolations;
     if (router === undefined && (isDecided || end === start)) {
       stop(memory, isDecided ? Stop.violation : Stop.complete);

@@ -3,6 +3,7 @@
 import { type Instance, propertiesNamed } from "../../model/instance.ts";
 import { eventName } from "../../model/property.ts";
 import type { AccessPatterns } from "../../schema/drafts/replaced.ts";
+import type { Refutation } from "../dead/rules.ts";
 import { endsOf, type Findings, leastFindings, toldAs } from "../properties/finding.ts";
 import { type Independence, uniteIndependence } from "../reduce/stubborn.ts";
 import type { Fault } from "../steps/fault.ts";
@@ -17,6 +18,8 @@ export interface SearchReport {
   readonly fault: Fault | undefined;
   /** Under partial-order reduction, the dependence observed so far. */
   readonly order: Independence | undefined;
+  /** Under dead-value reduction, where rules have failed. */
+  readonly refutations?: readonly Refutation[] | undefined;
   /** The access patterns that bodies and properties have shown. */
   readonly accessPatterns: AccessPatterns;
   /** The counts from which a resumed search starts. */
@@ -48,6 +51,7 @@ export function unite(instance: Instance, reports: readonly SearchReport[]): Sea
     },
     fault: faults.sort((a, b) => a.depth - b.depth)[0],
     order: uniteIndependence(reports.flatMap(({ order }) => order ?? [])),
+    refutations: reports.flatMap(({ refutations = [] }) => refutations),
     accessPatterns: uniteAccessPatterns(reports),
     settled: {
       fired: addCounts(

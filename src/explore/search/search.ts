@@ -6,6 +6,7 @@ import { initialStates, steps } from "../../model/plain.ts";
 import { type AccessPatterns, areProvidedFor, Unforeseen } from "../../schema/drafts/replaced.ts";
 import { evictIfFull } from "../../schema/plain/hash-consing.ts";
 import { DictionaryFull, type InternedType } from "../../schema/types/interned.ts";
+import { DeadProof } from "../dead/proof.ts";
 import { BlockQueue } from "../kernel/block-queue.ts";
 import { compileKernel, edgesFor, type Kernel, type Listener } from "../kernel/kernel.ts";
 import {
@@ -20,10 +21,10 @@ import {
   stop,
   takeBlock,
 } from "../kernel/memory.ts";
+import type { Merging } from "../kernel/merging.ts";
 import type { PartitionRouter } from "../kernel/partition-router.ts";
 import { Checks } from "../properties/checks.ts";
 import { type Independence, StubbornSteps } from "../reduce/stubborn.ts";
-import type { IdGroup } from "../reduce/symmetry.ts";
 import { SymmetryWatch } from "../reduce/symmetry-watch.ts";
 import { Activity } from "../steps/activity.ts";
 import { breach } from "../steps/contract.ts";
@@ -31,11 +32,12 @@ import { type Fault, faultOf } from "../steps/fault.ts";
 import { Barrier } from "./barrier.ts";
 import { HeapWatch } from "./heap.ts";
 import type { Limits } from "./limits.ts";
+import { shouldRecompile } from "./recompile.ts";
 import type { SearchReport } from "./report.ts";
 import { ResumePoint } from "./resume-point.ts";
 import { SearchAudit } from "./search-audit.ts";
 
-export interface SearchOptions {
+export interface SearchOptions extends Merging {
   readonly memory: Memory;
   readonly limits: Limits;
   /** Names of the properties to check. */
@@ -48,8 +50,6 @@ export interface SearchOptions {
   readonly unsettled?: readonly number[];
   /** Called when the search pauses for a snapshot. Without it, the search cannot pause. */
   readonly onPause?: (report: SearchReport) => void;
-  /** Interchangeable ids, for symmetry reduction. */
-  readonly groups: readonly IdGroup[];
   /** The observed dependence between steps, for partial-order reduction. */
   readonly order: Independence | undefined;
   /** All states are audited if that takes at most this much work; see `model/audit/audit.ts`. */
@@ -60,11 +60,6 @@ export interface SearchOptions {
 
 /** How many early states, over all workers, have their steps run twice to check that bodies are deterministic. */
 const AUDITED_STATES = 4096;
-/**
- * A restart for speed pays only in between: a smaller search may end before the kernel is recompiled, a larger one
- * loses too much.
- */
-const [FEW_STATES, MANY_STATES] = [4096, 65_536];
 /** A level is wide if it has this many blocks for each block that it may leave partly empty. */
 const WIDTH = 8;
 
@@ -87,6 +82,7 @@ export class Search implements Listener {
   readonly #resumePoint: ResumePoint;
   readonly #symmetry: SymmetryWatch | undefined;
   readonly #stubborn: StubbornSteps | undefined;
+  readonly #proof: DeadProof | undefined;
   /** Bits that properties have read, except for stable invariants. */
   readonly #visible: Int32Array;
   /** The access patterns that the kernel was compiled for. */
@@ -98,11 +94,13 @@ export class Search implements Listener {
   #newDepth = 0;
 
   constructor(instance: Instance, options: SearchOptions) {
-    const { memory, limits, until = Infinity, properties, worker, groups, order } = options;
+    const { memory, limits, until = Infinity, properties, worker, groups, dead, order } = options;
     const { unsettled = [], onPause, router } = options;
     this.#instance = instance;
-    // All elements of an open array count as read, which would weaken partial-order reduction.
-    if (order !== undefined) instance.accessPatterns.readsElements = false;
+    const proof = dead?.rules.length ? new DeadProof(instance, { dead, groups, properties }) : undefined;
+    this.#proof = proof;
+    // All elements of an open array count as read, which would weaken these reductions.
+    if (order ?? proof) instance.accessPatterns.readsElements = false;
     this.#accessPatterns = { ...instance.accessPatterns };
     this.#memory = memory;
     this.#limits = limits;
@@ -120,7 +118,7 @@ export class Search implements Listener {
       router,
       worker,
       dropsFrom,
-      groups,
+      ...{ groups, dead, proof },
       stubborn: this.#stubborn,
     });
     if (groups.length > 0)
@@ -136,7 +134,7 @@ export class Search implements Listener {
     this.#checks = new Checks(
       instance,
       properties,
-      { ...this.#kernel, visible: this.#visible },
+      { ...this.#kernel, visible: this.#visible, onRead: proof && ((view) => proof.afterProperty(view)) },
       this.#activity,
     );
     this.#interned = internedTypes(instance);
@@ -182,6 +180,7 @@ export class Search implements Listener {
     do {
       this.#guard(() => this.#level(), onPlain);
       this.#shareStateMask();
+      if (this.#proof?.isRefuted) control[Control.refuted] = 1;
       if (this.#barrier.wait(false)) this.#resumePoint.settle();
       if (control[Control.paused] === 1) {
         this.#guard(() => this.#kernel.audit(), onPlain);
@@ -194,7 +193,10 @@ export class Search implements Listener {
       }
     } while (Atomics.load(control, Control.finished) === 0);
     this.#guard(() => this.#kernel.audit(), onPlain);
-    if (!areProvidedFor(this.#instance.accessPatterns, this.#accessPatterns)) {
+    if (
+      !areProvidedFor(this.#instance.accessPatterns, this.#accessPatterns) ||
+      control[Control.refuted] === 1
+    ) {
       Atomics.store(control, Control.stop, Stop.restart);
     } else if (control[Control.stop] !== Stop.fault && control[Control.stop] !== Stop.restart) {
       this.#guard(() => this.#audit.finish(now() - begun), onPlain);
@@ -213,6 +215,7 @@ export class Search implements Listener {
       findings,
       fault: this.#fault,
       order,
+      refutations: this.#proof?.refutations,
       settled: this.#resumePoint.report,
     };
   }
@@ -243,28 +246,16 @@ export class Search implements Listener {
     let steps = 0;
     for (const count of this.#kernel.fired) steps += count;
     transitions[countOf(this.#worker)] = steps;
+    const patterns = { seen: this.#instance.accessPatterns, provided: this.#accessPatterns };
+    const tracksReads = (this.#stubborn ?? this.#proof) !== undefined;
     if (countStates(this.#memory) > this.#limits.maxStates) this.#stop(Stop.states);
-    else if (this.#shouldRecompile()) this.#stop(Stop.restart);
+    else if (shouldRecompile(patterns, this.#memory.control[Control.states]!, tracksReads))
+      this.#stop(Stop.restart);
     if (now() > this.#until) this.#stop(Stop.time);
     // A search in memory checks this limit when it allocates a block.
     if (disk && bytesUsed(this.#memory, this.#interned) > this.#limits.maxBytes) this.#stop(Stop.memory);
     if (this.#barrier.isDue) this.#barrier.wait(true);
     this.#barrier.admitOthers();
-  }
-
-  /**
-   * Whether the kernel should be recompiled for a new access pattern. That is necessary if bodies replace records. If
-   * bodies or properties index arrays, it is only faster, and is done while little work would be repeated.
-   */
-  #shouldRecompile(): boolean {
-    const { indexesArrays, readsElements, replacesRecords } = this.#instance.accessPatterns;
-    if (replacesRecords && !this.#accessPatterns.replacesRecords) return true;
-    const isFaster =
-      (indexesArrays && !this.#accessPatterns.indexesArrays) ||
-      (readsElements && !this.#accessPatterns.readsElements && this.#stubborn === undefined);
-    if (!isFaster) return false;
-    const states = this.#memory.control[Control.states]!;
-    return states > FEW_STATES && states < MANY_STATES;
   }
 
   makeRoom(): boolean {
@@ -331,8 +322,9 @@ export class Search implements Listener {
         this.#kernel.load(index);
         if (asks) this.#checks.source(this.#kernel.before);
         const isEarly = this.#expanded++ < AUDITED_STATES / this.#memory.workers;
-        if (isEarly && !this.#instance.isPure) this.#expandTwice();
-        else this.#kernel.expand();
+        const expand = isEarly && !this.#instance.isPure ? this.#expandTwice : this.#kernel.expand;
+        if (this.#proof === undefined) expand();
+        else if (!this.#proof.holdsDuring(expand)) continue;
         if (asks) this.#afterSteps();
         this.#audit.afterSteps(this.#kernel.before, this.#newDepth - 1);
         this.#symmetry?.afterSteps(index, isEarly, this.#kernel.before);
@@ -342,10 +334,10 @@ export class Search implements Listener {
     }
   }
 
-  #expandTwice(): void {
+  readonly #expandTwice = (): void => {
     this.#audit.determinism?.begin(this.#kernel.before, this.#newDepth - 1);
     this.#kernel.expandAudited();
-  }
+  };
 
   /** Called when all steps of the state in `before` have been reported. */
   #afterSteps(): void {

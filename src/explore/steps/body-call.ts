@@ -20,7 +20,7 @@ export function bodyCall(runs: PlainReruns, transition: Transition, choice: stri
       try { given = ${call}, ${close} given; } catch (error) { if (!replaced.isInterrupted) throw error; }
       if (replaced.isInterrupted) {
         given = ${unit.bind(runs, "second")}.run(w, ${unit.bind(transition, "transition")}, ${choice}, ${before});
-        ${everything(unit.touch)} ${unit.writes({ note: everything, write: "" })}
+        ${unit.watcher ? `watcher.lookAtAll(); ${unit.markWrite}` : everything(unit.touch) + unit.writes({ note: everything, write: "" })}
       }
       if (replaced.isPending) replaced.settle();
       return given;`;

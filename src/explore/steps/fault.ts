@@ -18,6 +18,9 @@ export interface Fault {
   readonly depth: number;
 }
 
+/** A step or a property refutes what the model declares. For a property, the message lacks its subject. */
+export class WrongClaim extends Breach {}
+
 interface Circumstances {
   /** The call of a property that threw, if one did. */
   readonly call: PropertyCall | undefined;
@@ -40,7 +43,8 @@ export function faultOf(
   if (call !== undefined) {
     const { property, before, after } = call;
     const step = after === undefined ? null : stepBetween(instance, before, after);
-    return { message: `property ${property} threw ${thrown}`, step, state: before.slice(), depth };
+    const what = error instanceof WrongClaim ? error.message : `threw ${thrown}`;
+    return { message: `property ${property} ${what}`, step, state: before.slice(), depth };
   }
   const common = { state: state.slice(), depth };
   if (error instanceof Breach || error instanceof PropertyMisread)

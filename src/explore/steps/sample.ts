@@ -1,5 +1,7 @@
 /** Samples the states of a model by random walks, for the tests that precede a reduced search. */
 
+import { type Instance, pack } from "../../model/instance.ts";
+import { initialStates } from "../../model/plain.ts";
 import type { EnabledSteps, Successor } from "./enabled-steps.ts";
 
 /** Steps of a random walk. */
@@ -26,11 +28,7 @@ export function sample(steps: EnabledSteps, first: readonly Int32Array[], count:
     seen.set(key, { state, next: keptSteps <= MOST_KEPT_STEPS ? next : [] });
     return next;
   };
-  let seed = 1;
-  const random = (below: number): number => {
-    seed = (Math.imul(seed, 0x41c64e6d) + 12345) & 0x7fffffff;
-    return Math.floor((seed / 2 ** 31) * below);
-  };
+  const random = randomBelow();
   for (let walk = 0; walk < count && seen.size < count; walk++) {
     let state = first[random(first.length)];
     for (let step = 0; step < WALK && state !== undefined; step++) {
@@ -39,6 +37,24 @@ export function sample(steps: EnabledSteps, first: readonly Int32Array[], count:
     }
   }
   return [...seen.values()].map(({ state }) => state);
+}
+
+/** Returns a function that draws whole numbers below its argument, the same ones in every run. */
+export function randomBelow(): (below: number) => number {
+  let seed = 1;
+  return (below) => {
+    seed = (Math.imul(seed, 0x41c64e6d) + 12345) & 0x7fffffff;
+    return Math.floor((seed / 2 ** 31) * below);
+  };
+}
+
+/** The initial states, or the first `most`; none if generating them throws, which the search will report. */
+export function firstStates(instance: Instance, most?: number): Int32Array[] {
+  try {
+    return initialStates(instance, most).map((state) => pack(instance, state));
+  } catch {
+    return [];
+  }
 }
 
 /** The steps of a state; `undefined` where an action throws. */

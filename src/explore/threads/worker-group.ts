@@ -3,9 +3,9 @@
 import { setTimeout as wait } from "node:timers/promises";
 import { MessageChannel, type MessagePort } from "node:worker_threads";
 import { buffersOf, Control, type Memory, type MemoryBuffers } from "../kernel/memory.ts";
+import type { Merging } from "../kernel/merging.ts";
 import type { RouterTask } from "../kernel/partition-router.ts";
 import type { Independence } from "../reduce/stubborn.ts";
-import type { IdGroup } from "../reduce/symmetry.ts";
 import type { Limits } from "../search/limits.ts";
 import type { SearchReport } from "../search/report.ts";
 import type { ModelTask } from "./model-task.ts";
@@ -13,27 +13,24 @@ import type { Lease } from "./spare-threads.ts";
 import type { PoolOptions } from "./worker-pool.ts";
 
 /** What a worker is sent. */
-export interface WorkerTask extends ModelTask {
+export interface WorkerTask extends ModelTask, Merging {
   readonly memory: MemoryBuffers;
   readonly limits: Limits;
   readonly properties: readonly string[];
   readonly worker: number;
   /** Blocks to expand first. */
   readonly unsettled: readonly number[];
-  /** Interchangeable ids. */
-  readonly groups: readonly IdGroup[];
   readonly order: Independence | undefined;
   /** Where the worker reports when it pauses. Without a port, it never pauses. */
   readonly port: MessagePort | undefined;
   readonly router: RouterTask | undefined;
 }
 
-export interface WorkerGroupOptions {
+export interface WorkerGroupOptions extends Merging {
   readonly memory: Memory;
   readonly limits: Limits;
   readonly properties: readonly string[];
   readonly unsettled: readonly number[];
-  readonly groups: readonly IdGroup[];
   readonly order: Independence | undefined;
   /** The heap limit of each worker, besides the shared memory. */
   readonly heapBytes: number;
@@ -76,7 +73,18 @@ export class WorkerGroup {
   private constructor(
     threads: Lease,
     model: ModelTask,
-    { others, canPause, unsettled, memory, groups, order, limits, properties, routers }: WorkerGroupOptions,
+    {
+      others,
+      canPause,
+      unsettled,
+      memory,
+      groups,
+      dead,
+      order,
+      limits,
+      properties,
+      routers,
+    }: WorkerGroupOptions,
   ) {
     const { workers } = memory;
     this.#memory = memory;
@@ -92,6 +100,7 @@ export class WorkerGroup {
     this.#tasks = Array.from({ length: workers }, (_, worker) => ({
       ...model,
       groups,
+      dead,
       order,
       limits,
       properties,

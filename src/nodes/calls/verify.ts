@@ -1,5 +1,6 @@
 /** Checks, after a complete search, what it has assumed: that dropped messages stay ignored, and that dumps tell all. */
 
+import { withAncestors } from "../../schema/plain/ancestors.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import { type Call, type Calls, isIgnored } from "./calls.ts";
 
@@ -34,8 +35,7 @@ export function* verifyDrops(
         }
     }
     if (needing.size === 0) continue;
-    for (const local of needing) for (const earlier of before.get(local) ?? []) needing.add(earlier);
-    calls.keep(message, [...needing]);
+    calls.keep(message, [...withAncestors(needing, before)]);
     isSound = false;
   }
   return isSound;

@@ -19,6 +19,7 @@ import { printable, printableLines } from "../text/printable.ts";
 import { shellWord } from "../text/shell-word.ts";
 import { wrap } from "../text/wrap.ts";
 import { traceLines } from "../traces/trace-text.ts";
+import { reductionLines } from "./reduction-lines.ts";
 
 export interface TextOptions {
   /** The terminal width; `undefined` disables wrapping. */
@@ -69,12 +70,9 @@ export function runText(run: Run, options: TextOptions): string {
           "  as certified: neither the model nor Muchado has changed since, so nothing was searched (--fresh does it again)",
         ]
       : []),
-    ...run.interchangeable.map(
-      (names) => `  reduced by symmetry: ${printable(names.join(", "))} are interchangeable`,
+    ...reductionLines(run).flatMap((line) =>
+      wrap(printable(line), (options.width ?? Infinity) - 2, 2).map((part) => `  ${part}`),
     ),
-    ...(run.reductions.includes("order")
-      ? ["  reduced by partial order: steps that commute are not searched in every order"]
-      : []),
     ...violations(run.properties, run.limit, options),
     ...(run.simulation ? simulationLines(run.simulation, run).map((line) => `  ${line}`) : []),
     ...(options.hasCoverage ? coverageLines(run.coverage) : []),

@@ -4,6 +4,7 @@ import { existsSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import type { ConvertStates } from "../../explore/checkpoints/snapshot.ts";
 import { NoRoom, partsToFill, restore, type Snapshot } from "../../explore/checkpoints/snapshot.ts";
+import type { DeadValues } from "../../explore/dead/rules.ts";
 import type { Exploration, ParallelOptions } from "../../explore/explore.ts";
 import type { IdGroup } from "../../explore/reduce/symmetry.ts";
 import { printable } from "../../report/text/printable.ts";
@@ -21,7 +22,7 @@ import type { PlannedRun } from "../plan/plan.ts";
 import type { CheckpointSettings } from "../plan/settings.ts";
 import { remark } from "../process/notices.ts";
 import { UsageError } from "../process/usage-error.ts";
-import { identityOf, refuseOther } from "./identity.ts";
+import { identityOf, layoutDigest, refuseOther } from "./identity.ts";
 import { inputsWarning } from "./model-inputs.ts";
 
 /** The checkpoint that a run resumes. */
@@ -31,6 +32,8 @@ interface Source extends OpenedCheckpoint {
   readonly groups: readonly IdGroup[];
   /** A warning if the model may have changed unnoticed. */
   readonly warning: string | undefined;
+  /** Whether its states are those of the model's former version. */
+  readonly isFormer: boolean;
 }
 
 /** The checkpoints of one run. */
@@ -39,7 +42,7 @@ export class RunCheckpoints {
   readonly #to: string | undefined;
   readonly #everySeconds: number;
   readonly #from: Source | undefined;
-  /** Whether the resumed search had steps or locals that its model leaves out now. */
+  /** Whether the resumed search had other steps or states than its model has now. */
   readonly #isEarlier: boolean = false;
   #hasWritten = false;
 
@@ -52,7 +55,11 @@ export class RunCheckpoints {
     this.#to = to;
     this.#everySeconds = everySeconds;
     if (from === undefined) return;
-    refuseOther(from.path, from.identity, identity);
+    refuseOther(
+      from.path,
+      from.identity,
+      from.isFormer ? { ...identity, layout: from.identity.layout } : identity,
+    );
     if (from.doubt !== undefined) {
       remark(printable(`${from.path}: ${from.doubt}, so ${identity.model} begins anew`));
       return;
@@ -62,7 +69,7 @@ export class RunCheckpoints {
     // If the inputs of the resumed states are unknown, later checkpoints must not record any either.
     const { inputs: _, ...unknowing } = identity;
     if (inputs === undefined) this.#identity = unknowing;
-    if (keepsDeadLocals || (identity.leavesOut && !leavesOut)) {
+    if (from.isFormer || keepsDeadLocals || (identity.leavesOut && !leavesOut)) {
       this.#identity = from.identity;
       this.#isEarlier = true;
     }
@@ -71,6 +78,11 @@ export class RunCheckpoints {
   /** The plan that fits the checkpoint: a search that an earlier version began goes on under that version's rules. */
   planToResume(plan: PlannedRun): PlannedRun {
     return (this.#isEarlier ? oldFormatsOf(plan).earlierPlan() : undefined) ?? plan;
+  }
+
+  /** The rules for dead values with which the resumed search has begun. */
+  get dead(): DeadValues | undefined {
+    return this.#from?.reader.snapshot.dead;
   }
 
   /** The options that make a search write and resume checkpoints. */
@@ -180,7 +192,13 @@ async function openSource(path: string, plan: PlannedRun, now: Identity): Promis
   const reader = new CheckpointReader(path);
   const recognized = await oldFormatsOf(plan).checkpoint(path, reader, now);
   const warning = await inputsWarning(plan, reader.identity.inputs);
-  return { ...recognized, path, reader, groups: plan.groups, warning };
+  const former = plan.instance.model.former && oldFormatsOf(plan).earlierPlan();
+  const isFormer = former !== undefined && layoutDigest(former.instance) === reader.identity.layout;
+  if (isFormer)
+    remark(
+      printable(`${path}: an earlier version began this search, so it goes on with that version's model`),
+    );
+  return { ...recognized, path, reader, groups: plan.groups, warning, isFormer };
 }
 
 /** The path of a run's checkpoint. Tries a write, to find a full disk or a read-only folder before the search. */

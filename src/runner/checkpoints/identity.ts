@@ -23,9 +23,10 @@ export function refuseOther(path: string, then: Identity, now: Identity): void {
 
 /** The identity of a run's search, or of one `partition` of it. */
 export async function identityOf(plan: PlannedRun, partition?: PartitionId): Promise<Identity> {
-  const { instance, origin, properties, groups } = plan;
+  const { instance, origin, properties, groups, dead } = plan;
   const inputs = await inputsOf(plan);
   const { model, bounds, budgets: faults } = instance;
+  const sites = groups.flatMap((group) => group.sites ?? []);
   return {
     version: readTool().version,
     model: model.name,
@@ -34,13 +35,15 @@ export async function identityOf(plan: PlannedRun, partition?: PartitionId): Pro
     layout: layoutDigest(instance),
     ...{ bounds, faults, properties },
     interchangeable: groups.map((group) => namesOf(instance, group)),
+    ...(sites.length > 0 && { sites }),
+    ...(dead && { resetsDead: true }),
     ...(model.whole && { leavesOut: true }),
     ...(partition && { partition: `${partition.index + 1} of ${partition.count}` }),
   };
 }
 
 /** A digest of where each part of a state lies in its packed words. */
-function layoutDigest({ address, words, isTiny }: Instance): string {
+export function layoutDigest({ address, words, isTiny }: Instance): string {
   return createHash("sha256")
     .update(JSON.stringify([address, words, isTiny]))
     .digest("hex");
@@ -76,6 +79,10 @@ function compare(then: Identity, now: Identity): string[] {
       now.interchangeable,
       (groups) => groups.map((names) => names.join(", ")).join("; ") || "none",
     ),
+    ...differ("ids are exchanged", then.sites, now.sites, (sites) =>
+      sites ? `in ${sites.join(", ")}` : "everywhere",
+    ),
+    ...differ("dead values are", then.resetsDead, now.resetsDead, (are) => (are ? "reset" : "kept")),
     ...differ("properties are", then.properties, now.properties, (names) => names.join(", ") || "none"),
   ];
 }

@@ -29,6 +29,10 @@ export interface Identity {
   readonly properties: readonly string[];
   /** Names of the ids that were treated as interchangeable, by group. */
   readonly interchangeable: readonly (readonly string[])[];
+  /** The sites at which they were exchanged, if that was not everywhere. */
+  readonly sites?: readonly string[];
+  /** Whether dead values were reset. The snapshot has the rules. */
+  readonly resetsDead?: true;
   /** Whether the search omits steps that no client can observe; see `Model.whole`. */
   readonly leavesOut?: true;
   /** Whether the search began in the first release, which kept locals of this program that are forgotten now. */

@@ -11,6 +11,7 @@ import { changeSinceCertificate, isReleasedCertificate } from "./certificate-1.t
 import type { Recognized } from "./checkpoint-3.ts";
 import { recognize } from "./checkpoint-3.ts";
 import { foldStates } from "./checkpoint-3-states.ts";
+import { formerPlan } from "./former-model.ts";
 import { releasedPlan } from "./release-1-plan.ts";
 
 export interface OldFormats {
@@ -20,7 +21,7 @@ export interface OldFormats {
   ownsCertificate(certificate: Certificate): Promise<boolean>;
   /** Why this version's figures may differ from those of a certificate. */
   changeSince(certificate: Certificate): string | undefined;
-  /** The run as the first release searched it, if that search had more steps or states. */
+  /** The run as an earlier version searched it, if that search had other steps or states. */
   earlierPlan(): PlannedRun | undefined;
 }
 
@@ -38,6 +39,6 @@ export function oldFormatsOf(plan: PlannedRun): OldFormats {
         : { identity },
     ownsCertificate: (certificate) => isReleasedCertificate(plan, certificate),
     changeSince: (certificate) => changeSinceCertificate(plan, certificate),
-    earlierPlan: () => releasedPlan(plan),
+    earlierPlan: () => releasedPlan(plan) ?? formerPlan(plan),
   };
 }

@@ -1,5 +1,6 @@
 /** Plans the run of one model: builds it at its bounds, chooses its properties, and prepares the reductions that were asked for. */
 
+import { NoDeadValues } from "../../explore/dead/find-dead-values.ts";
 import { chosenProperties, unknownPropertyError } from "../../model/chosen-properties.ts";
 import type { Instance } from "../../model/instance.ts";
 import { instantiate } from "../../model/instance.ts";
@@ -8,11 +9,13 @@ import { BoundsError } from "../../model/model.ts";
 import { locate } from "../../model/stack.ts";
 import { thrownText } from "../../model/thrown.ts";
 import { HostError } from "../../nodes/hosts/host.ts";
+import { reductionsOf } from "../../verdict/reductions.ts";
 import type { Reduction } from "../../verdict/run.ts";
 import { REDUCTIONS } from "../../verdict/run.ts";
 import { ProgramError, UsageError } from "../process/usage-error.ts";
 import type { Target } from "../targets/targets.ts";
-import type { Reducers } from "./reductions.ts";
+import { payingReducers, type Surroundings } from "./paying-reductions.ts";
+import type { Reducers, RunAnalysis } from "./reductions.ts";
 import { ANALYSES, NO_REDUCERS } from "./reductions.ts";
 import type { CheckSettings } from "./settings.ts";
 
@@ -29,6 +32,8 @@ export interface Plan extends Reducers {
   readonly properties: readonly string[];
   /** The reductions that were asked for and that the model allows. */
   readonly reductions: readonly Reduction[];
+  /** Whether Muchado has chosen them, so that the run goes on without a symmetry that turns out false. */
+  readonly isChosen?: boolean;
   /** Whether to add symmetry unasked: the catalog says so, or there are enough clients for it to pay. */
   readonly canReduce: boolean;
   /** The command or the call that repeats the run. */
@@ -39,7 +44,8 @@ type Subject = Pick<Target, "name" | "model" | "pinned">;
 
 export interface ModelOptions
   extends Pick<CheckSettings, "bounds" | "faults" | "properties" | "reductions">,
-    Partial<Pick<CheckSettings, "mayReduce">> {}
+    Partial<Pick<CheckSettings, "mayReduce">>,
+    Surroundings {}
 
 /** Runs model code that may never return. `lack` says what has not happened then; an analysis `isLong` even if it does return. */
 export type Guard = <T>(task: { readonly lack: string; readonly isLong: boolean }, code: () => T) => T;
@@ -63,13 +69,23 @@ export function planModel(subject: Subject, options: ModelOptions, guard: Guard)
     throw new UsageError(message, { cause: new RangeError(message) });
   }
   const properties = chosenProperties(instance, options.properties);
-  let reducers = NO_REDUCERS;
-  for (const reduction of REDUCTIONS.filter((known) => options.reductions.includes(known))) {
+  const run: RunAnalysis = (goal, analysis) => {
+    try {
+      return guard({ lack: `the search for ${goal} did not end`, isLong: true }, analysis);
+    } catch (cause) {
+      throw cause instanceof NoDeadValues && cause.isMistake
+        ? new UsageError(renamed(subject, cause), { cause })
+        : cause;
+    }
+  };
+  let reducers = options.reductions.includes("all")
+    ? payingReducers(instance, properties, { ...options, run })
+    : NO_REDUCERS;
+  const named = REDUCTIONS.filter((known) => options.reductions.includes(known));
+  for (const reduction of named) {
     const { goal, refusal, find } = ANALYSES[reduction];
     try {
-      const task = { lack: `the search for ${goal} did not end`, isLong: true };
-      const found = guard(task, () => find(instance, properties, reducers));
-      reducers = { ...reducers, ...found };
+      reducers = { ...reducers, ...run(goal, () => find(instance, properties, reducers)) };
     } catch (error) {
       throw error instanceof refusal
         ? new ReductionRefused(reduction, renamed(subject, error), error)
@@ -78,7 +94,8 @@ export function planModel(subject: Subject, options: ModelOptions, guard: Guard)
   }
   const pays = subject.pinned?.reduce === "symmetry" || hasManyClients(instance);
   return {
-    ...{ target: subject.name, instance, properties, reductions: options.reductions },
+    ...{ target: subject.name, instance, properties, reductions: reductionsOf(reducers) },
+    isChosen: options.reductions.includes("all"),
     ...reducers,
     canReduce: (options.mayReduce ?? false) && pays,
   };

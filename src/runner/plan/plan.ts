@@ -30,21 +30,25 @@ export interface PlannedRun extends Plan {
 
 /** @throws UsageError for an unknown target, bound, fault or property. */
 export async function planRuns(
-  options: CheckSettings,
+  options: CheckSettings & Pick<ModelOptions, "hasMachines">,
   loadCatalog: LoadCatalog,
   command: Command = "check",
 ): Promise<PlannedRun[]> {
   const { targets, bounds, faults, properties, reductions, stepSeconds } = options;
+  const hasCheckpoints = (options.checkpoint ?? options.resume) !== undefined;
   const planAll = async (found: readonly Target[]): Promise<PlannedRun[]> => {
     const plans: PlannedRun[] = [];
     const refusals: ReductionRefused[] = [];
     for (const target of found) {
       await deliverSignals();
-      plans.push(planReduced(target, options, command, refusals));
+      const pinned = targets.length === 0 && command === "check" ? target.pinned?.reduce : undefined;
+      const own = pinned === undefined ? reductions : [pinned];
+      plans.push(planReduced(target, { ...options, hasCheckpoints, reductions: own }, command, refusals));
     }
     for (const refusal of refusals) {
       // A target that refuses a reduction is searched without it. It is an error only if all targets refuse it.
-      if (!plans.some((plan) => plan.reductions.includes(refusal.reduction))) throw refusal;
+      if (refusals.filter(({ reduction }) => reduction === refusal.reduction).length === plans.length)
+        throw refusal;
       remark(printable(refusal.message.replace("check it without", "it is searched without")));
     }
     return plans;

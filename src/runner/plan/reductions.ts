@@ -1,7 +1,10 @@
 /** The reductions that a user can ask for, and the analysis of the model that each needs before a search. */
 
+import { findDeadValues, NoDeadValues } from "../../explore/dead/find-dead-values.ts";
+import type { DeadValues } from "../../explore/dead/rules.ts";
 import { findIndependence, NoOrder } from "../../explore/order.ts";
 import { findSymmetry, NoSymmetry } from "../../explore/reduce/interchangeable.ts";
+import { findRoles } from "../../explore/reduce/roles.ts";
 import type { Independence } from "../../explore/reduce/stubborn.ts";
 import type { IdGroup } from "../../explore/reduce/symmetry.ts";
 import type { Instance } from "../../model/instance.ts";
@@ -13,6 +16,8 @@ import { UsageError } from "../process/usage-error.ts";
 export interface Reducers {
   /** The groups of interchangeable ids, for symmetry reduction. */
   readonly groups: readonly IdGroup[];
+  /** Which values are dead, and when. */
+  readonly dead?: DeadValues | undefined;
   /** Which steps are independent, for partial-order reduction. */
   readonly order: Independence | undefined;
 }
@@ -36,6 +41,16 @@ export const ANALYSES: { readonly [R in Reduction]: Analysis } = {
     refusal: NoSymmetry,
     find: (instance, properties) => ({ groups: findSymmetry(instance, properties) }),
   },
+  roles: {
+    goal: "the symmetry of its roles",
+    refusal: NoSymmetry,
+    find: (instance, properties) => ({ groups: findRoles(instance, properties) }),
+  },
+  dead: {
+    goal: "its dead values",
+    refusal: NoDeadValues,
+    find: (instance, properties, { groups }) => ({ dead: findDeadValues(instance, properties, groups) }),
+  },
   order: {
     goal: "how its steps depend on each other",
     refusal: NoOrder,
@@ -43,34 +58,52 @@ export const ANALYSES: { readonly [R in Reduction]: Analysis } = {
   },
 };
 
+/** A reduction that can be asked for. `all` stands for those that suit the run. */
+export type AskedReduction = Reduction | "all";
+
+/** Runs an analysis; see `Guard`. */
+export type RunAnalysis = <T>(goal: string, analysis: () => T) => T;
+
 /** Adds to `earlier` those of `reductions` that the model allows, and skips the others silently. */
 export function allowedReducers(
   instance: Instance,
   properties: readonly string[],
   reductions: readonly Reduction[],
-  earlier = NO_REDUCERS,
+  {
+    earlier = NO_REDUCERS,
+    run = (_, analysis) => analysis(),
+  }: { earlier?: Reducers; run?: RunAnalysis } = {},
 ): Reducers {
   let reducers = earlier;
   for (const reduction of REDUCTIONS.filter((known) => reductions.includes(known))) {
-    const { find, refusal } = ANALYSES[reduction];
+    const { goal, find, refusal } = ANALYSES[reduction];
     try {
-      reducers = { ...reducers, ...find(instance, properties, reducers) };
+      reducers = { ...reducers, ...run(goal, () => find(instance, properties, reducers)) };
     } catch (error) {
-      if (!(error instanceof refusal)) throw error;
+      if (!(error instanceof refusal) || (error instanceof NoDeadValues && error.isMistake)) throw error;
     }
   }
   return reducers;
 }
 
+const ASKED: readonly AskedReduction[] = [...REDUCTIONS, "all"];
+
 /** Reads a list such as `symmetry,order`. `none` and `auto` ask for no reduction.  @throws UsageError */
-export function reductionsNamed(text: string): readonly Reduction[] {
+export function reductionsNamed(text: string): readonly AskedReduction[] {
   if (text === "none" || text === "auto") return [];
-  return [...new Set(text.split(","))].map((name) => {
-    const known = REDUCTIONS.find((reduction) => reduction === name);
-    if (known !== undefined) return known;
-    const wrong = `${JSON.stringify(name)} is no reduction`;
-    const cause = new RangeError(`${wrong}; there are ${REDUCTIONS.join(" and ")}`);
-    const choices = `${REDUCTIONS.join(", ")}, ${REDUCTIONS.join()}, none or auto`;
-    throw new UsageError(`--reduce: ${wrong}; choose ${choices}`, { cause });
-  });
+  const refuse = (wrong: string, advice: string): never => {
+    throw new UsageError(`--reduce: ${wrong}; ${advice}`, { cause: new RangeError(`${wrong}; ${advice}`) });
+  };
+  const asked = [...new Set(text.split(",").map((name) => name.trim()))].map(
+    (name) =>
+      ASKED.find((reduction) => reduction === name) ??
+      refuse(
+        `${JSON.stringify(name)} is no reduction`,
+        `choose all, none, auto, or some of ${REDUCTIONS.join(", ")}`,
+      ),
+  );
+  if (asked.includes("all")) return ["all"];
+  if (asked.includes("dead") && asked.includes("order"))
+    refuse("dead and order cannot be combined", "choose one of them, or all");
+  return asked.includes("roles") ? asked.filter((reduction) => reduction !== "symmetry") : asked;
 }

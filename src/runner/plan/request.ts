@@ -1,7 +1,7 @@
 /** The options of `check()` and of the MCP server, and their translation into settings. */
 
 import { STEP_SECONDS } from "../../explore/threads/watchdog.ts";
-import type { Reduction } from "../../verdict/run.ts";
+import type { ReductionText } from "../../verdict/run.ts";
 import { CHECKPOINT_SECONDS, MOST_SECONDS } from "./defaults.ts";
 import { reductionsNamed } from "./reductions.ts";
 import type { CheckSettings } from "./settings.ts";
@@ -16,7 +16,7 @@ export interface CheckOptions<B extends string = string> {
   /** Names of the properties to check, in place of the model's default ones. */
   readonly properties?: readonly string[];
   /** Reductions of the state space. For a model in hand, the default is `"none"`. */
-  readonly reduce?: "none" | Reduction | "symmetry,order";
+  readonly reduce?: ReductionText;
   /** Whether to go on after a violation, until every property is decided. */
   readonly all?: boolean;
   /** Where to stop; a run that was stopped is inconclusive. */

@@ -4,10 +4,10 @@ import { availableParallelism } from "node:os";
 import type { Assignments } from "../../model/assignments.ts";
 import type { StrategyName } from "../../simulate/strategy.ts";
 import type { TraceEncoding } from "../../trace/trace-bytes.ts";
-import type { Reduction } from "../../verdict/run.ts";
 import type { DiskLimits } from "../files/disk-file.ts";
 import { remark } from "../process/notices.ts";
 import { MEMORY_PERCENT } from "./defaults.ts";
+import type { AskedReduction } from "./reductions.ts";
 
 export interface CheckSettings extends CheckpointSettings {
   /** Names in the catalog, or model files; the pinned suite if there are none. */
@@ -17,7 +17,7 @@ export interface CheckSettings extends CheckpointSettings {
   /** Names of the properties to check; the model's default ones if there are none. */
   readonly properties: readonly string[];
   /** The reductions that the user asked for. */
-  readonly reductions: readonly Reduction[];
+  readonly reductions: readonly AskedReduction[];
   /** Whether the search may add reductions that are known to pay. */
   readonly mayReduce: boolean;
   readonly workers: number;

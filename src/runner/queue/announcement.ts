@@ -165,7 +165,12 @@ const isWhole = ajv.compile<Announcement>({
       items: {
         type: "object",
         required: ["sort", "first", "size"],
-        properties: { sort: { type: "string" }, first: { type: "integer" }, size: { type: "integer" } },
+        properties: {
+          sort: { type: "string" },
+          first: { type: "integer" },
+          size: { type: "integer" },
+          sites: { type: "array", items: { type: "string" } },
+        },
       },
     },
     habits: { type: "object", additionalProperties: { type: "boolean" } },

@@ -1,5 +1,6 @@
 /** Carries out one planned run, stage by stage. Every entry point reaches its verdicts through this file. */
 
+import { obstacleIn } from "../../explore/dead/find-dead-values.ts";
 import { auditBeforeSearch } from "../../explore/explore-briefly.ts";
 import { withTheorem } from "../../verdict/blank-run.ts";
 import { brokenRun, unbegunRun } from "../../verdict/broken-run.ts";
@@ -12,7 +13,7 @@ import type { Limit, Run } from "../../verdict/run.ts";
 import { bareFailure } from "../../verdict/run.ts";
 import type { Plan } from "../plan/plan-model.ts";
 import type { Reducers } from "../plan/reductions.ts";
-import { allowedReducers } from "../plan/reductions.ts";
+import { allowedReducers, NO_REDUCERS } from "../plan/reductions.ts";
 import { UsageError } from "../process/usage-error.ts";
 import { Overdue } from "./overdue.ts";
 import type { Resources, RunSettings } from "./run-context.ts";
@@ -25,7 +26,23 @@ export async function carryOut(plan: Plan, settings: RunSettings, resources: Res
   const run = await runStages(context)
     .catch((error) => brokenBy(error, context))
     .finally(() => context.close());
-  return withPlace(withTheorem(run, plan.instance, plan.properties), plan);
+  return withPlace(withTheorem(withAdvice(run, plan), plan.instance, plan.properties), plan);
+}
+
+/** A search that takes longer is worth reducing. */
+const LONG_SECONDS = 20;
+
+/** Names `--reduce all` where it may help, and says so if it was asked for in vain. */
+function withAdvice(run: Run, { instance, properties, isChosen, dead, order }: Plan): Run {
+  if (isChosen)
+    return run.reductions.length > 0 || run.failure
+      ? run
+      : { ...run, reductionAdvice: "not reduced: no reduction suits this run" };
+  const isLong =
+    run.seconds > LONG_SECONDS ||
+    (run.verdict === "inconclusive" && ![null, "interrupted"].includes(run.limit));
+  const mayHelp = isLong && (dead ?? order) === undefined && obstacleIn(instance, properties) === undefined;
+  return mayHelp ? { ...run, reductionAdvice: "--reduce all may make this search much smaller" } : run;
 }
 
 async function runStages(context: RunContext): Promise<Run> {
@@ -47,10 +64,13 @@ function audit({ plan, hasTimeForBriefSearch }: RunContext): FinishedSearch | un
 
 /** The reductions to search with, best first: symmetry is added where it pays, unless checkpoints fix the states. */
 function chooseReductions({ plan, settings }: RunContext): Reducers[] {
-  const { instance, properties, groups, order, canReduce } = plan;
-  const asked = { groups, order };
-  if (!canReduce || settings.checkpoints !== undefined) return [asked];
-  const reduced = allowedReducers(instance, properties, ["symmetry"], asked);
+  const { instance, properties, groups, order, canReduce, isChosen } = plan;
+  const { checkpoints } = settings;
+  const asked = { groups, order, dead: checkpoints?.dead ?? plan.dead };
+  if (checkpoints !== undefined) return [asked];
+  if (isChosen && groups.length > 0) return [asked, { ...NO_REDUCERS, dead: plan.dead }];
+  if (!canReduce || isChosen) return [asked];
+  const reduced = allowedReducers(instance, properties, ["symmetry"], { earlier: asked });
   return reduced.groups.length > 0 ? [reduced, asked] : [asked];
 }
 

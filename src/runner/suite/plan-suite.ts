@@ -7,10 +7,10 @@ import type { CatalogEntry, LoadCatalog, PinnedRun } from "../../model/catalog.t
 import { type Instance, propertiesNamed } from "../../model/instance.ts";
 import { witnessesOf } from "../../model/property.ts";
 import { didYouMean } from "../../schema/plain/suggestion.ts";
-import { REDUCTIONS } from "../../verdict/run.ts";
 import { type PlannedLog, planConfiguredLog } from "../logs/planned-logs.ts";
 import { type PlannedRun, planRun, type RunOptions } from "../plan/plan.ts";
 import { chosenMutants, type PlannedMutant, planMutantRuns } from "../plan/planned-mutants.ts";
+import { reductionsNamed } from "../plan/reductions.ts";
 import { UsageError } from "../process/usage-error.ts";
 import { findTargets, modelFileOf, pinnedSuite, targetOf } from "../targets/targets.ts";
 import { bytesOf } from "./budget.ts";
@@ -56,6 +56,8 @@ export async function planSuite(file: ConfigFile, loadCatalog: LoadCatalog): Pro
   }
   if (config.runs === undefined && config.logs === undefined) {
     for (const target of await pinnedSuite(loadCatalog)) {
+      // Stored budgets, certificates and shards know only the runs that the first releases had.
+      if (target.pinned?.reduce !== undefined) continue;
       const demands: GateRequirements = { ...(config.coverage !== undefined && { floor: config.coverage }) };
       const budget = config.runBudget ?? {};
       runs.push({ plan: planRun(target, optionsOf({}, budget)), demands, budget, certifiedAs: target.name });
@@ -174,8 +176,7 @@ function optionsOf(
     ...(seconds === undefined ? [] : [`--max-seconds ${seconds}`]),
     ...(memory === undefined ? [] : [`--max-memory ${memory}`]),
   ];
-  const reductions = REDUCTIONS.filter((name) => reduce.split(",").includes(name));
-  return { bounds, faults, properties, reductions, limits: { typed } };
+  return { bounds, faults, properties, reductions: reductionsNamed(reduce), limits: { typed } };
 }
 
 async function locating<T>(place: string, plan: () => T | Promise<T>): Promise<T> {

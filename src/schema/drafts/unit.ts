@@ -6,6 +6,7 @@
  * Generated code may use these names:
  * - `w`: the words of the current state
  * - `read`, `wrote`, `added`: the bits accessed so far, if the unit tracks accesses
+ * - `watcher`, `watchedReads`, `watchedWrites`: the unit's watcher and its masks, if it has one
  * - `checks`: the checks that are switched on; `replaced`: the parts that were assigned whole
  * - `bitCount(mask)`; `join(path, field)`, which names a field; `hide` and `seal`, which complete drafts
  * - functions that throw: `refuse(type, value, path)`, `overflow(path, capacity)`, `missing(path, type, value)`,
@@ -19,6 +20,7 @@ import { GuardedArrays } from "./guarded-arrays.ts";
 import { bitCount } from "./layout.ts";
 import { OpenArrays } from "./open-arrays.ts";
 import { type AccessPatterns, noAccessPatterns, Replaced } from "./replaced.ts";
+import type { Watcher } from "./watcher.ts";
 
 /** Bit masks in which accessors record their accesses. The owner may clear them at any time. */
 export interface Notes {
@@ -50,8 +52,11 @@ interface Write {
   /** Records the bits that are written. */
   readonly note: (note: Note) => string;
   readonly write: string;
-  /** `added` if it only puts something into a set. */
-  readonly kind?: "wrote" | "added";
+  /**
+   * By default the bits are overwritten. `added` sets the bit of an element, `inserted` and `removed` change a sorted
+   * set by one, and `updated` depends on the old value in any other way.
+   */
+  readonly kind?: "wrote" | "added" | "inserted" | "removed" | "updated";
 }
 
 /** Up to this many words, comparing two states is as cheap as marking writes. */
@@ -64,6 +69,7 @@ export class Unit {
   readonly replaced: Replaced;
   readonly #length: number;
   readonly #notes: Notes | undefined;
+  readonly watcher: Watcher | undefined;
   /** Whether bodies get arrays of values as ordinary arrays, so that they can be indexed fast. */
   readonly opensArrays: boolean;
   /** The open arrays. The code that takes steps must close them after each body. */
@@ -84,15 +90,20 @@ export class Unit {
    */
   constructor(
     words: Int32Array,
-    notes?: Notes,
+    tracking?: Notes | Watcher,
     accessPatterns: AccessPatterns = noAccessPatterns(),
     canOpen = false,
   ) {
+    const [notes, watcher] = tracking && "setAt" in tracking ? [undefined, tracking] : [tracking, undefined];
+    this.watcher = watcher;
     this.#length = words.length;
     this.#notes = notes;
     this.#accessPatterns = accessPatterns;
     this.replaced = new Replaced(accessPatterns);
-    this.opensArrays = canOpen && accessPatterns[notes === undefined ? "indexesArrays" : "readsElements"];
+    this.opensArrays =
+      canOpen &&
+      watcher === undefined &&
+      accessPatterns[notes === undefined ? "indexesArrays" : "readsElements"];
     this.marksWrites = notes === undefined && words.length > MOST_NARROW_WORDS;
     this.#constants
       .set(words, "w")
@@ -100,6 +111,11 @@ export class Unit {
       .set(this.checks, "checks")
       .set(this.replaced, "replaced")
       .set(this.opened, "opened");
+    if (watcher)
+      this.#constants
+        .set(watcher, "watcher")
+        .set(watcher.reads, "watchedReads")
+        .set(watcher.writes, "watchedWrites");
     if (notes) this.#constants.set(notes.read, "read");
     if (notes?.look) this.#constants.set(notes.look, "look");
     if (notes?.written) this.#constants.set(notes.written.wrote, "wrote").set(notes.written.added, "added");
@@ -146,6 +162,7 @@ export class Unit {
 
   /** Source that records a read of the bits `mask` of word `word`, if reads are tracked. */
   readonly touch: Note = (word, mask) => {
+    if (this.watcher) return watching("watchedReads", "look")(word, mask);
     if (this.#notes?.look) return `look(${word}, ${mask});`;
     return this.#notes ? `read[${word}] |= ${mask};` : "";
   };
@@ -155,9 +172,20 @@ export class Unit {
    * need, and `note` is emitted only if writes are tracked.
    */
   writes({ prepare = "", note, write, kind = "wrote" }: Write): string {
+    if (this.watcher) {
+      const overwrite = watching("watchedWrites", "overwrite");
+      // A body asks for an element before it removes it.
+      const others = {
+        inserted: watching("watchedWrites", "insert"),
+        removed: () => "",
+        updated: this.touch,
+      };
+      return `${prepare} ${note({ wrote: overwrite, added: overwrite, ...others }[kind])} ${this.markWrite} ${write}`;
+    }
     if (this.#notes === undefined) return `${prepare} ${this.markWrite} ${write}`;
     if (this.onlyLooks) return "readonly();";
-    return `${prepare} ${note((word, mask) => `${kind}[${word}] |= ${mask};`)} ${write}`;
+    const notes = kind === "added" ? kind : "wrote";
+    return `${prepare} ${note((word, mask) => `${notes}[${word}] |= ${mask};`)} ${write}`;
   }
 
   /** Whether accessors refuse writes. */
@@ -232,6 +260,11 @@ export class Unit {
     return new Function(...this.#constants.values(), source)(...this.#constants.keys()) as T;
   }
 }
+
+const watching =
+  (masks: string, method: keyof Watcher): Note =>
+  (word, mask) =>
+    `if ((${masks}[${word}] & (${mask})) !== 0) watcher.${method}(${word}, ${mask});`;
 
 /** Gives the elements of `array` setters that interrupt the body. */
 function noticing(array: unknown[], replaced: Replaced): readonly unknown[] {

@@ -78,11 +78,11 @@ export class ListPlace<V, D> extends Place<readonly V[], D> {
     }
   }
 
-  /** Source that writes the list at `from` in `words` to `to` in `w`, with `image[code]` for each code. */
-  replaceSource(words: string, from: Address, to: Address, image: string): string {
+  /** Source that writes the list at `from` in `words` to `to` in `w`, with the `image` of each code. */
+  replaceSource(words: string, from: Address, to: Address, image: (code: string) => string): string {
     const [old, fresh] = [from, to] as { length: Position; items: Position }[];
     const place = ({ word, shift }: Position): [string, string] => [String(word), String(shift)];
-    const code = `i < length ? ${image}[${this.#items.readSource(words, ...place(old!.items), "i")}] : 0`;
+    const code = `i < length ? ${image(this.#items.readSource(words, ...place(old!.items), "i"))} : 0`;
     return `{
       const length = ${this.#length.readSource(words, ...place(old!.length), "0")};
       ${this.#length.writeSource(...place(fresh!.length), "0", "length")}
@@ -93,11 +93,12 @@ export class ListPlace<V, D> extends Place<readonly V[], D> {
     }`;
   }
 
-  /** Source that hashes the table's entry for each item into `sum`. The result depends on their order. */
-  sumSource(words: string, { length, items }: { length: Position; items: Position }, table: string): string {
+  /** Source that mixes the `hash` of each item into `sum`. The result depends on their order. */
+  sumSource(words: string, address: Address, hash: (code: string) => string): string {
+    const { length, items } = address as { length: Position; items: Position };
     const code = this.#items.readSource(words, String(items.word), String(items.shift), "i");
     return `for (let i = 0, n = ${this.#length.readSource(words, String(length.word), String(length.shift), "0")}; i < n; i++)
-      sum = (Math.imul(sum, 31) + ${table}[${code}]) | 0;`;
+      sum = (Math.imul(sum, 31) + ${hash(code)}) | 0;`;
   }
 
   mark(mask: Int32Array, address: Address): void {
@@ -126,17 +127,23 @@ export class ListPlace<V, D> extends Place<readonly V[], D> {
     const resize = (n: string): string => this.#length.writeSource("this.lo", "this.lb", "0", n);
     const touchLength = this.#length.noteSource(unit.touch, "this.lo", "this.lb", "0");
     const touchItem = this.#items.noteSource(unit.touch, "this.o", "this.b", "i");
-    const writes = (write: string): string =>
+    const writes = (write: string, kind: "updated" | "wrote" = "updated"): string =>
       unit.writes({
         note: (note) =>
           this.#length.noteSource(note, "this.lo", "this.lb", "0") +
           this.#items.noteAllSource(note, "this.o", "this.b"),
         write,
+        kind,
       });
     const type = unit.bind(this, "list");
     const isInside = "(i | 0) === i && i >= 0 && i < this.length";
     const check = `if (!(${isInside})) ${type}.outside(this.$path, i, this.length);`;
     const encode = unit.encode(item, "code", "value", 'this.$path + ".item"');
+    const truncate = `${type}.checkLength(this.$path, length);
+      const n = ${length};
+      if (length >= n) return;
+      for (let i = length; i < n; i++) { ${write("i", "0")} }
+      ${resize("length")}`;
     return unit.define(
       this,
       "list",
@@ -182,11 +189,7 @@ export class ListPlace<V, D> extends Place<readonly V[], D> {
           return first;`)}
         }
         truncate(length) {
-          ${writes(`${type}.checkLength(this.$path, length);
-          const n = ${length};
-          if (length >= n) return;
-          for (let i = length; i < n; i++) { ${write("i", "0")} }
-          ${resize("length")}`)}
+          if (length === 0) { ${writes(truncate, "wrote")} } else { ${writes(truncate)} }
         }
       }
       Object.setPrototypeOf(${name}$Class.prototype, ${unit.bind(listPrototype, "listPrototype")});

@@ -9,6 +9,7 @@ import { SpareDrafts } from "../drafts/replaced.ts";
 import { type AnyType, Place, Scalar, type Slot, targetSource, valueFrom } from "../drafts/type.ts";
 import type { Note, Unit } from "../drafts/unit.ts";
 import { recordPrototype } from "../drafts/unknown-names.ts";
+import { entry } from "../plain/entry.ts";
 import { RecordValueType } from "./record-values.ts";
 import { asScalar, type NodeType, Volatile } from "./values.ts";
 import { stored, WideType } from "./wide.ts";
@@ -287,8 +288,23 @@ function copySource(
     : unit.beside(`${place}.store(w, ${address}, ${given}, "");`);
   return {
     read: `const ${given} = ${place}.from(${value}, join(${owner}.$path, "${field}"));`,
-    write: unit.writes({ note: () => `${place}.mark(wrote, ${address});`, write }),
+    write: unit.writes({
+      note: (note) =>
+        `for (const { word, mask } of ${unit.bind(bitsOf, "bitsOf")}(${place}, ${address}, w.length)) { ${note("word", "mask")} }`,
+      write,
+    }),
   };
+}
+
+const knownBits = new WeakMap<object, readonly { readonly word: number; readonly mask: number }[]>();
+
+/** The bits that a place occupies, word by word. */
+function bitsOf(type: AnyType, address: Address, words: number): Iterable<object> {
+  return entry(knownBits, address, () => {
+    const masks = new Int32Array(words);
+    type.mark(masks, address);
+    return Array.from(masks, (mask, word) => ({ word, mask })).filter(({ mask }) => mask !== 0);
+  });
 }
 
 /** Source that replaces a part by `value`, and retires its draft; see `replaced.ts`. */

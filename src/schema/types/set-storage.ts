@@ -26,7 +26,10 @@ export interface Storage {
   has(unit: Unit): string;
   add: string;
   delete: string;
+  clear: string;
 }
+
+const clearing: Note = (word, mask) => `w[${word}] &= ~(${mask});`;
 
 /** A set over `universe` codes, one bit each. */
 export class Bits implements Storage {
@@ -143,6 +146,10 @@ export class Bits implements Storage {
       : "w[this.o + (code >>> 5)] &= ~(1 << code);";
   }
 
+  get clear(): string {
+    return this.noteAll(clearing);
+  }
+
   get #mask(): number {
     return 2 ** this.#universe - 1;
   }
@@ -196,31 +203,58 @@ export class SortedCodes implements Storage {
     this.#codes.mark(mask, codes);
   }
 
-  /** Source that writes the set at `from` in `words` to `to` in `w`, with `image[code]` for each code. */
-  replaceSource(words: string, from: Address, to: Address, image: string): string {
+  /** Source that writes the set at `from` in `words` to `to` in `w`, with the `image` of each code. */
+  replaceSource(words: string, from: Address, to: Address, image: (code: string) => string): string {
     const [old, fresh] = [from, to] as { count: Position; codes: Position }[];
     const place = ({ word, shift }: Position): [string, string] => [String(word), String(shift)];
     const read = (i: string): string => this.#codes.readSource("w", ...place(fresh!.codes), i);
     const write = (i: string, code: string): string =>
       this.#codes.writeSource(...place(fresh!.codes), i, code);
+    // In place, the codes before the first one that changes stay where they are, and so does the length.
+    const [keep, end] =
+      from === to
+        ? [`if (code === own && isSame) continue; isSame = false;`, ""]
+        : [
+            "",
+            `${this.#count.writeSource(...place(fresh!.count), "0", "length")} for (let i = length; i < ${this.capacity}; i++) ${write("i", "0")}`,
+          ];
     return `{
       const length = ${this.#count.readSource(words, ...place(old!.count), "0")};
-      ${this.#count.writeSource(...place(fresh!.count), "0", "length")}
-      for (let i = 0; i < length; i++) {
-        const code = ${image}[${this.#codes.readSource(words, ...place(old!.codes), "i")}];
+      for (let i = 0, isSame = true; i < length; i++) {
+        const own = ${this.#codes.readSource(words, ...place(old!.codes), "i")}, code = ${image("own")};
+        ${keep}
         let j = i;
         for (; j > 0 && ${read("(j - 1)")} > code; j--) { const other = ${read("(j - 1)")}; ${write("j", "other")} }
         ${write("j", "code")}
       }
-      for (let i = length; i < ${this.capacity}; i++) ${write("i", "0")}
+      ${end}
     }`;
   }
 
-  /** Source that adds the table's entry for each code to `sum`. The result does not depend on their order. */
-  sumSource(words: string, { count, codes }: { count: Position; codes: Position }, table: string): string {
+  /** Source that removes from the set in `w` each code that fails a test. */
+  filterSource(address: Address, keeps: (code: string) => string): string {
+    const { count, codes } = address as { count: Position; codes: Position };
+    const [o, b] = [String(codes.word), String(codes.shift)];
+    return `{
+      const length = ${this.#count.readSource("w", String(count.word), String(count.shift), "0")};
+      let kept = 0;
+      for (let i = 0; i < length; i++) {
+        const code = ${this.#codes.readSource("w", o, b, "i")};
+        if (!(${keeps("code")})) continue;
+        if (kept < i) ${this.#codes.writeSource(o, b, "kept", "code")}
+        kept++;
+      }
+      for (let i = kept; i < length; i++) ${this.#codes.writeSource(o, b, "i", "0")}
+      ${this.#count.writeSource(String(count.word), String(count.shift), "0", "kept")}
+    }`;
+  }
+
+  /** Source that adds the `hash` of each code to `sum`. The result does not depend on their order. */
+  sumSource(words: string, address: Address, hash: (code: string) => string): string {
+    const { count, codes } = address as { count: Position; codes: Position };
     const code = this.#codes.readSource(words, String(codes.word), String(codes.shift), "i");
     return `for (let i = 0, n = ${this.#count.readSource(words, String(count.word), String(count.shift), "0")}; i < n; i++)
-      sum = (sum + ${table}[${code}]) | 0;`;
+      sum = (sum + ${hash(code)}) | 0;`;
   }
 
   each(words: string, o: string, b: string, body: (code: string) => string): string {
@@ -289,6 +323,10 @@ export class SortedCodes implements Storage {
       ${write("i", "0")}
       const shorter = n - 1;
       ${this.#count.writeSource("this.o.count", "this.b.count", "0", "shorter")}`;
+  }
+
+  get clear(): string {
+    return this.noteAll(clearing);
   }
 
   #length(words: string, o: string, b: string): string {

@@ -19,7 +19,7 @@ import { LongList, partitionPoint, spliced } from "../plain/long-list.ts";
 import { RecordValueType } from "./record-values.ts";
 import type { Elements } from "./set-drafts.ts";
 import { Bits, SortedCodes, type Storage } from "./set-storage.ts";
-import { stored, WideType } from "./wide.ts";
+import { stored, unwrapped, WideType } from "./wide.ts";
 
 export interface SetOptions {
   /** The most elements the set ever holds; needed where the domain is large. Exceeding it is an error, not a loss. */
@@ -124,7 +124,12 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
     const encode = unit.encode(this.item, "code", "value", "this.$path");
     const each = (body: (code: string) => string): string =>
       `${storage.noteAll(unit.touch)} ${storage.each("w", "this.o", "this.b", body)}`;
-    const isAsked = `if (typeof test !== "function") ${unit.bind(asked, "asked")}(test, this.$path);`;
+    const isWatched = unit.watcher !== undefined && unwrapped(this.item) instanceof RecordValueType;
+    const watch = (statement: string): string => (isWatched ? statement : "");
+    const all = watch("this.$watcher.match({});");
+    const isAsked = (sought = true): string =>
+      `if (typeof test !== "function") ${unit.bind(asked, "asked")}(test, this.$path);
+      ${watch(`this.$watcher.test(test, ${sought});`)}`;
     return unit.define(
       this,
       "set",
@@ -134,17 +139,18 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
           hide(this, "$path", path);
           hide(this, "o", word === undefined ? { count: count.word, codes: codes.word } : word);
           hide(this, "b", word === undefined ? { count: count.shift, codes: codes.shift } : shift);
+          ${watch(`hide(this, "$watcher", watcher.setAt(path));`)}
           seal(this);
         }
-        get size() { ${storage.noteAll(unit.touch)} ${storage.size} }
-        has(value) { ${oneElementSource(unit, "has")} ${encode} ${storage.has(unit)} }
-        some(test) { ${isAsked} ${each((code) => `if (test(${decode(code)})) return true;`)} return false; }
-        every(test) { ${isAsked} ${each((code) => `if (!test(${decode(code)})) return false;`)} return true; }
-        find(test) { ${isAsked} ${each((code) => `{ const value = ${decode(code)}; if (test(value)) return value; }`)} return undefined; }
-        count(test) { ${isAsked} let count = 0; ${each((code) => `if (test(${decode(code)})) count++;`)} return count; }
-        match(fields) { ${oneElementSource(unit, "match")} ${this.#matchSource(unit)} }
+        get size() { ${all} ${storage.noteAll(unit.touch)} ${storage.size} }
+        has(value) { ${oneElementSource(unit, "has")} ${encode} ${watch("if (this.$watcher.has(code)) return true;")} ${storage.has(unit)} }
+        some(test) { ${isAsked()} ${each((code) => `if (test(${decode(code)})) return true;`)} return false; }
+        every(test) { ${isAsked(false)} ${each((code) => `if (!test(${decode(code)})) return false;`)} return true; }
+        find(test) { ${isAsked()} ${each((code) => `{ const value = ${decode(code)}; if (test(value)) return value; }`)} return undefined; }
+        count(test) { ${isAsked()} let count = 0; ${each((code) => `if (test(${decode(code)})) count++;`)} return count; }
+        match(fields) { ${oneElementSource(unit, "match")} ${watch("this.$watcher.match(fields);")} ${this.#matchSource(unit)} }
         $checkNames(fields) { ${this.#checkNamesSource(unit)} }
-        values() { const values = []; ${each((code) => `values.push(${decode(code)});`)} return values; }
+        values() { ${all} const values = []; ${each((code) => `values.push(${decode(code)});`)} return values; }
         ${this.#changesSource(unit, encode)}
       }
       Object.setPrototypeOf(${name}$Class.prototype, ${unit.bind(this.#prototype, "kind")});
@@ -160,9 +166,14 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
   #changesSource(unit: Unit, encode: string): string {
     const storage = this.#storage;
     const note = (note: Note): string => storage.noteCode(note);
-    const kind = storage instanceof Bits ? "added" : "wrote";
+    const isDense = storage instanceof Bits;
     const one = (method: string): string => oneElementSource(unit, method);
-    const add = unit.writes({ prepare: encode, note, write: storage.add, kind });
+    const add = unit.writes({
+      prepare: encode,
+      note,
+      write: storage.add,
+      kind: isDense ? "added" : "inserted",
+    });
     const refuse = unit.onlyLooks ? "readonly();" : "";
     const own = this.isBag
       ? `take(value) {
@@ -174,8 +185,8 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
         delete(value) { ${one("delete")} ${refuse} const was = this.has(value); this.$remove(value); return was; }`;
     return `${own}
       send(value) { ${one("send")} ${add} }
-      $remove(value) { ${unit.writes({ prepare: encode, note, write: storage.delete })} }
-      clear() { ${unit.writes({ note: () => "", write: "for (const value of this.values()) this.$remove(value);" })} }`;
+      $remove(value) { ${unit.writes({ prepare: encode, note, write: storage.delete, kind: isDense ? "wrote" : "removed" })} }
+      clear() { ${unit.writes({ note: (note) => storage.noteAll(note), write: storage.clear })} }`;
   }
 
   retargetSource(_unit: Unit, draft: string, address?: string): string {

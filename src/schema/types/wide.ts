@@ -5,6 +5,7 @@
 
 import { OutOfRange } from "../drafts/errors.ts";
 import { type AnyType, MOST_CODES, type Scalar } from "../drafts/type.ts";
+import type { Unit } from "../drafts/unit.ts";
 import { hashCons } from "../plain/hash-consing.ts";
 import { DictionaryFull, InternedType } from "./interned.ts";
 import { RecordValueType, VariantType } from "./record-values.ts";
@@ -13,6 +14,8 @@ import { OptionType, SequenceType } from "./values.ts";
 
 /** The most distinct values of one such type in a run. */
 const MOST_VALUES = 2 ** 22;
+/** Generated code remembers so many numbers. */
+const MOST_KNOWN = 2 ** 18;
 
 /** Numbers those values of a large type that appear in a run. */
 export class WideType<V> extends InternedType<V> {
@@ -53,6 +56,20 @@ export class WideType<V> extends InternedType<V> {
     }
   }
 
+  /** Where the mixed-radix code of a value is still an exact number, it finds the value's number faster than its text does. */
+  override encoderSource(unit: Unit): string {
+    if (this.of.size > Number.MAX_SAFE_INTEGER || hasInterned(this.of)) return super.encoderSource(unit);
+    const [known, type] = [unit.bind(new Map<number, number>(), "numbers"), unit.bind(this, "type")];
+    return `const code = ${unit.encoder(this.of)}(value);
+      if (code < 0) return -1;
+      let number = ${known}.get(code);
+      if (number === undefined) {
+        if (${known}.size === ${MOST_KNOWN}) ${known}.clear();
+        ${known}.set(code, number = ${type}.numberOf(value));
+      }
+      return number;`;
+  }
+
   protected override plain(value: V): V {
     return this.of === undefined ? value : plainIn(this.of, value);
   }
@@ -77,6 +94,9 @@ export class WideType<V> extends InternedType<V> {
     return pattern.every(([name, sought]) => value[name as keyof V] === sought);
   }
 }
+
+const hasInterned = (type: Scalar<unknown>): boolean =>
+  type instanceof InternedType || type.inner.some(hasInterned);
 
 const wide = new WeakMap<Scalar<unknown>, WideType<unknown>>();
 

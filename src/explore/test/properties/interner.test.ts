@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { Interner } from "../../properties/interner.ts";
+import { Interner } from "../../steps/interner.ts";
 
 const widths = fc.integer({ min: 1, max: 3 });
 const word = fc.oneof(fc.nat({ max: 3 }), fc.integer());

@@ -126,7 +126,7 @@ theorem t: always C n == 0 given clients = 1, each get(), times = 1;\n`;
     ],
     [
       ["lamp", "--reduce", "size"],
-      /^--reduce: "size" is no reduction; choose symmetry, order, symmetry,order, none or auto$/,
+      /^--reduce: "size" is no reduction; choose all, none, auto, or some of symmetry, roles, dead, order$/,
     ],
     [["lamp", "--property", "list"], /^lamp has no property "list"; did you mean `lit`\?$/],
     [["lamp", "--faults", "crash=1"], /^lamp has no fault "crash"; its faults: burnOut$/],

@@ -1,0 +1,67 @@
+/**
+ * Prepares dead-value reduction before a search: takes the model's declarations, and guesses further rules from random
+ * walks. The search proves the rules, and begins again with better ones if that fails.
+ */
+
+import { blackBoxOf } from "../../model/black-box.ts";
+import { type Instance, propertiesNamed } from "../../model/instance.ts";
+import { isProgram } from "../../model/packed-steps.ts";
+import { isOfRuns } from "../../model/property.ts";
+import type { IdGroup } from "../reduce/symmetry.ts";
+import { withoutImages } from "./applied-rules.ts";
+import { declaredRules, WrongDeclaration } from "./declared-rules.ts";
+import { guessRules } from "./guess-rules.ts";
+import type { DeadValues } from "./rules.ts";
+import { stateMapOf } from "./state-map.ts";
+import { gatherEvidence } from "./walks.ts";
+
+/** The analysis takes time in proportion to the words of a state, and more. */
+const MOST_WORDS = 1024;
+
+/** Dead-value reduction is not possible: the message says why. */
+export class NoDeadValues extends Error {
+  override readonly name = "NoDeadValues";
+  /** Whether the model has a mistake, so that the run must not go on without the reduction. */
+  readonly isMistake: boolean;
+
+  constructor(message: string, isMistake = false) {
+    super(message);
+    this.isMistake = isMistake;
+  }
+}
+
+/**
+ * The rules for a search with these properties and interchangeable ids.
+ * @throws NoDeadValues for liveness properties, programs and black-box nodes, and for a declaration that is no rule
+ */
+export function findDeadValues(
+  instance: Instance,
+  properties: readonly string[] = instance.defaultProperties,
+  groups: readonly IdGroup[] = [],
+  sampledStates?: number,
+): DeadValues {
+  const { name } = instance.model;
+  const obstacle = obstacleIn(instance, properties);
+  if (obstacle !== undefined) throw new NoDeadValues(`${name}: --reduce dead is not possible${obstacle}`);
+  const map = stateMapOf(instance);
+  try {
+    const declared = declaredRules(map);
+    const evidence = gatherEvidence(map, properties, sampledStates);
+    const guessed = guessRules(map, evidence, declared).slice(declared.length);
+    const receivers = map.draws.flatMap(({ action }) => (evidence.hasFired[action] ? action : []));
+    return { rules: [...declared, ...withoutImages(map, guessed, groups)], receivers, restarts: 0 };
+  } catch (error) {
+    throw error instanceof WrongDeclaration ? new NoDeadValues(`${name}: ${error.message}`, true) : error;
+  }
+}
+
+/** What rules the reduction out, as the end of a sentence. */
+export function obstacleIn(instance: Instance, properties: readonly string[]): string | undefined {
+  const ofRuns = propertiesNamed(instance, properties).find(([, property]) => isOfRuns(property));
+  if (ofRuns !== undefined)
+    return ` with ${ofRuns[0]}, a liveness property; choose other properties with --property`;
+  if (blackBoxOf(instance) !== undefined)
+    return ": black-box nodes drop their ignored messages in every search";
+  if (isProgram(instance)) return ": a program forgets its dead variables in every search";
+  return instance.words > MOST_WORDS ? `: a state has more than ${MOST_WORDS} words` : undefined;
+}

@@ -1,0 +1,171 @@
+/**
+ * Guesses the rule for one part. It sees the sampled states through a few of the cells that steps read together with the
+ * part. The part is dead in each valuation from which no observed steps lead to a need for it, unless they overwrite it.
+ */
+
+import { type Bits, bitsOf } from "../../schema/leaves.ts";
+import { entry } from "../../schema/plain/entry.ts";
+import { type Cell, codesOf, countValuations, setCode, valuationIn } from "./cells.ts";
+import { concerns, type Needs, needsOf } from "./needs.ts";
+import { type Part, type Rule, revived } from "./rules.ts";
+import { addBits, differ, isWithin, type StateMap } from "./state-map.ts";
+import type { Evidence } from "./walks.ts";
+
+export interface Guessed {
+  readonly rule: Rule;
+  /** How many values it resets in the sample. */
+  readonly gain: number;
+}
+
+/** A rule has at most so many guards and valuations. */
+const [MOST_GUARDS, MOST_VALUATIONS] = [3, 256];
+/** A finer rule must gain this much more than a coarser one, since it more easily fits the sample by chance. */
+export const BETTER = 1.1;
+/** The guards of a rule are tested on at least so many made-up states. */
+const TRIALS = 16;
+/** Where the tests decide each valuation, it gets so many more. */
+const TRIALS_OF_EACH = 4;
+
+/** The sample as some cells show it. */
+interface Projection {
+  readonly live: ReadonlySet<number>;
+  readonly edges: Rule["edges"];
+  /** How many values of the part the states with each valuation have. */
+  readonly held: ReadonlyMap<number, number>;
+}
+
+interface Candidate extends Guessed {
+  readonly guards: readonly Cell[];
+  /** The dead valuations in which the sample has values to reset. */
+  readonly gainful: ReadonlySet<number>;
+}
+
+/**
+ * @param held how many values of the part each sampled state has, other than the one that it would be reset to
+ * @param given its guards, if they are known. Tests then correct the rule, and do not reject it.
+ */
+export function guessRule(
+  map: StateMap,
+  evidence: Evidence,
+  part: Part,
+  held: readonly number[],
+  given?: readonly Cell[],
+): Guessed | undefined {
+  const needs = needsOf(map, evidence, part);
+  const [needed, cells] = [needs.needed, given ?? needs.cells];
+  if (held.every((count, state) => count === 0 || needed.has(state))) return undefined;
+  if (given && countValuations(given) > MOST_VALUATIONS) return undefined;
+  const whole = project(evidence, cells, { needed, held, bits: map.bitsOf(part) });
+  const nodes = new Set([...whole.live, ...whole.held.keys(), ...whole.edges.flat()]);
+  const codes = [...nodes].map((valuation) => [valuation, codesOf(valuation, cells)] as const);
+  const candidates = (given ? [[...cells.keys()]] : subsets([...cells.keys()], MOST_GUARDS)).flatMap(
+    (chosen): Candidate[] => {
+      const guards = chosen.map((i) => cells[i]!);
+      if (countValuations(guards) > MOST_VALUATIONS) return [];
+      const coarsen = (all: readonly number[]): number =>
+        chosen.reduce((sum, i) => sum * cells[i]!.size + all[i]!, 0);
+      const coarse = new Map(codes.map(([fine, all]) => [fine, coarsen(all)]));
+      const { dead, edges, gain, gainful } = deadUnder(whole, coarse, countValuations(guards));
+      const rule = { part, guards: guards.map((cell) => map.cells.indexOf(cell)), dead, edges };
+      return gain > 0 ? [{ rule, gain, guards, gainful }] : [];
+    },
+  );
+  const worth = ({ guards, gain }: Candidate): number => gain / BETTER ** guards.length;
+  for (const candidate of candidates.sort((a, b) => worth(b) - worth(a))) {
+    const rule = tested(map, evidence, given ? { ...candidate, gainful: new Set() } : candidate, needs);
+    if (rule !== undefined) return { rule, gain: candidate.gain };
+  }
+  return undefined;
+}
+
+/**
+ * Tests that the guards are the cause of a part's death, and do not just go with it in the sample. States whose steps need
+ * the part get dead valuations of the guards, and must then need it no more. That also decides valuations that the
+ * sample lacks.
+ */
+function tested(
+  map: StateMap,
+  { states, neededIn }: Evidence,
+  { rule, guards, gainful }: Candidate,
+  { inSteps }: Needs,
+): Rule | undefined {
+  const repeated = gainful.size > 0 ? [...gainful] : rule.dead;
+  const times = gainful.size > 0 ? Math.ceil(TRIALS / gainful.size) : TRIALS_OF_EACH;
+  const valuations = [
+    ...Array.from({ length: times }, () => repeated).flat(),
+    ...rule.dead.filter((one) => !gainful.has(one)),
+  ];
+  const live: number[] = [];
+  const relatives = map.cells.filter(({ leaf }) =>
+    guards.some((guard) => guard.leaf.pattern === leaf.pattern),
+  );
+  for (const [trial, valuation] of inSteps.length > 0 ? valuations.entries() : []) {
+    if (live.includes(valuation)) continue;
+    const state = states[inSteps[(trial * 7919) % inSteps.length]!]!.slice();
+    // The same fields of other nodes may be guards too, which their first values show best.
+    if (trial % 3 === 0) for (const cell of relatives) setCode(state, cell, 0);
+    for (const [i, code] of codesOf(valuation, guards).entries()) setCode(state, guards[i]!, code);
+    if (!neededIn(state, rule.part.leaf).some((part) => concerns(part, rule.part))) continue;
+    if (gainful.has(valuation)) return undefined;
+    live.push(valuation);
+  }
+  const corrected = revived(rule, live);
+  return [...gainful].every((valuation) => corrected.dead.includes(valuation)) ? corrected : undefined;
+}
+
+function project(
+  { states, steps }: Evidence,
+  cells: readonly Cell[],
+  part: { readonly needed: ReadonlySet<number>; readonly held: readonly number[]; readonly bits: Bits },
+): Projection {
+  const live = new Set<number>();
+  const held = new Map<number, number>();
+  const next = new Map<number, Set<number>>();
+  const masks = new Int32Array(states[0]!.length);
+  addBits(masks, cells);
+  const bits = bitsOf(masks);
+  for (let i = 0; i < states.length; i++) {
+    const state = states[i]!;
+    const from = valuationIn(state, cells);
+    if (part.needed.has(i)) live.add(from);
+    if (part.held[i]! > 0) held.set(from, (held.get(from) ?? 0) + part.held[i]!);
+    for (const { after, overwritten } of steps[i]!)
+      if (differ(bits, state, after) && !isWithin(part.bits, overwritten))
+        entry(next, from, () => new Set()).add(valuationIn(after, cells));
+  }
+  return { live, held, edges: [...next].flatMap(([from, all]) => [...all].map((to) => [from, to] as const)) };
+}
+
+/** The dead valuations of some of a projection's cells. `coarse` maps its valuations to theirs, of which there are `count`. */
+function deadUnder(
+  { live, edges, held }: Projection,
+  coarse: ReadonlyMap<number, number>,
+  count: number,
+): Pick<Rule, "dead" | "edges"> & Pick<Candidate, "gain" | "gainful"> {
+  const needed = new Set([...live].map((fine) => coarse.get(fine)!));
+  const pairs = new Set<number>();
+  if ([...held.keys()].some((fine) => !needed.has(coarse.get(fine)!)))
+    for (const [from, to] of edges) pairs.add(coarse.get(from)! * count + coarse.get(to)!);
+  const all = {
+    dead: Array.from({ length: count }, (_, valuation) => valuation),
+    edges: [...pairs]
+      .map((pair) => [Math.floor(pair / count), pair % count] as const)
+      .filter(([from, to]) => from !== to),
+  };
+  const rule = revived(all, needed);
+  const isDead = new Set(rule.dead);
+  const gains = [...held].filter(([fine]) => isDead.has(coarse.get(fine)!));
+  return {
+    ...rule,
+    gain: gains.reduce((sum, [, values]) => sum + values, 0),
+    gainful: new Set(gains.map(([fine]) => coarse.get(fine)!)),
+  };
+}
+
+/** The subsets of at most `most` items, the smaller ones first. */
+export function subsets<T>(items: readonly T[], most: number): T[][] {
+  const all: T[][] = [[]];
+  for (const item of items)
+    all.push(...all.filter(({ length }) => length < most).map((some) => [...some, item]));
+  return all.sort((a, b) => a.length - b.length);
+}

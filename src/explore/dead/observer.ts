@@ -1,0 +1,334 @@
+/** Takes the steps of real states, and records which parts they need: the evidence from which rules are guessed. */
+
+import { muted, unswallowed } from "../../schema/drafts/alarm.ts";
+import { bitCount } from "../../schema/drafts/layout.ts";
+import { Unforeseen } from "../../schema/drafts/replaced.ts";
+import { Unit } from "../../schema/drafts/unit.ts";
+import type { SetWatcher, Watcher } from "../../schema/drafts/watcher.ts";
+import { valuesIn } from "../../schema/leaves.ts";
+import { entry } from "../../schema/plain/entry.ts";
+import { PlainReruns } from "../steps/body-call.ts";
+import { choiceLoops } from "../steps/choice-loops.ts";
+import { offHeap } from "../steps/words.ts";
+import { type Codes, codeIn, setCode } from "./cells.ts";
+import type { Fields, Part } from "./rules.ts";
+import { addBits, meets, type StateMap } from "./state-map.ts";
+import {
+  type BodyCall,
+  type CallWatcher,
+  isHarmless,
+  MOST_LOOKS,
+  MOST_TESTED,
+  watchedCall,
+} from "./watched-call.ts";
+
+/** The evidence that a part is live. */
+export interface Need {
+  readonly part: Part;
+  /** The numbers of the states in which a step depends on it. */
+  readonly states: number[];
+  /** How often those steps have read each cell, early reads counting more. Its guards are among them. */
+  readonly beside: Map<number, number>;
+}
+
+/** A step that changes a state. */
+export interface ObservedStep {
+  readonly action: number;
+  readonly after: Int32Array;
+  readonly overwritten: Int32Array;
+}
+
+/** The last so many cells that were read before a body may be what a `where` has asked about its choice. */
+const FILTER_CELLS = 4;
+/** A query of a set that reads more bits is no guard. */
+const MOST_GUARD_BITS = 3;
+
+export class Observer implements Watcher, CallWatcher {
+  readonly reads: Int32Array;
+  readonly writes: Int32Array;
+  readonly isAlert = true;
+  /** Whether each action has occurred. */
+  readonly hasFired: boolean[] = [];
+  /** How many reads there were: a measure of work that does not depend on the machine. */
+  looks = 0;
+  readonly #map: StateMap;
+  readonly #before: Int32Array;
+  readonly #after: Int32Array;
+  readonly #overwritten: Int32Array;
+  readonly #result: Int32Array;
+  readonly #expand: () => void;
+  readonly #needs = new Map<string, Need>();
+  readonly #ofLeaves: readonly {
+    readonly value: Need;
+    readonly content?: Need;
+    readonly codes: Codes | undefined;
+  }[];
+  #state = 0;
+  /** Set while a made-up state is asked about one leaf. */
+  #trial: { readonly leaf: number; readonly parts: Part[] } | undefined;
+  #firstLook = 0;
+  #steps: ObservedStep[] = [];
+  /** What the current call has read, and the cells that the functions before it have read. */
+  #leaves: number[] = [];
+  #cells: number[] = [];
+  #asked: Need[] = [];
+  #filterCells: number[] = [];
+  #received: unknown;
+  /** While a body runs on other values, the count of reads at which it is stopped. */
+  #lastLook = Infinity;
+
+  constructor(map: StateMap) {
+    const { instance } = map;
+    const masks = (): Int32Array => offHeap(instance.words);
+    [this.reads, this.writes] = [masks().fill(-1), masks().fill(-1)];
+    [this.#before, this.#after, this.#overwritten, this.#result] = [masks(), masks(), masks(), masks()];
+    this.#map = map;
+    this.#ofLeaves = map.leaves.map((_, leaf) => ({
+      value: this.#needOf({ kind: "value", leaf }),
+      ...(map.anyContentOf(leaf) && { content: this.#needOf({ kind: "content", leaf }) }),
+      codes: map.fewCodesOf(leaf),
+    }));
+    const unit = new Unit(this.#after, this, instance.accessPatterns);
+    const draft = `${instance.root.accessor(unit)}("", ${unit.bind(instance.address as object, "address")})`;
+    const [runs, before] = [new PlainReruns(unit, instance), unit.bind(this.#before, "before")];
+    const loops = instance.transitions.map((transition, action) =>
+      choiceLoops(
+        unit,
+        instance,
+        transition,
+        before,
+        (choice) => `{ let given; ${watchedCall(runs, this, { action, choice, before })}; }`,
+      ),
+    );
+    this.#expand = unit.evaluate(`(() => {
+      const draft = ${draft};
+      ${loops.map((loop, i) => `function take${i}() { ${loop} }`).join("\n")}
+      return () => { ${loops.map((_, i) => `take${i}();`).join(" ")} ${unit.bind(unit.checkGuarded, "checkGuarded")}(); };
+    })()`);
+  }
+
+  get needs(): Need[] {
+    return [...this.#needs.values()];
+  }
+
+  /**
+   * The steps of a state, which gets this `number`. If an action throws, those before it; the search will report that.
+   * @throws Unforeseen
+   */
+  stepsOf(state: Int32Array, number: number): ObservedStep[] {
+    this.#before.set(state);
+    this.#after.set(state);
+    this.#state = number;
+    this.#firstLook = this.looks;
+    this.#steps = [];
+    this.#filterCells = [];
+    try {
+      muted(() => unswallowed(this.#expand));
+    } catch (error) {
+      if (error instanceof Unforeseen) throw error;
+    }
+    this.#lastLook = Infinity;
+    this.beforeBody(undefined);
+    return this.#steps;
+  }
+
+  /** The parts of a leaf that the steps of a state need. The state may be unreachable, so nothing is recorded. */
+  neededIn(state: Int32Array, leaf: number): Part[] {
+    const parts: Part[] = [];
+    this.#trial = { leaf, parts };
+    this.stepsOf(state, -1);
+    this.#trial = undefined;
+    return parts;
+  }
+
+  look(word: number, mask: number): void {
+    if (++this.looks > this.#lastLook || (this.#trial && this.looks > this.#firstLook + MOST_LOOKS))
+      throw new RangeError("a body does not end");
+    if (this.#lastLook !== Infinity) return;
+    const { leafAt, cellAt, cells } = this.#map;
+    const isNarrow = bitCount(mask) <= MOST_GUARD_BITS;
+    for (let bits = mask & ~this.#overwritten[word]!; bits !== 0; ) {
+      const at = 32 * word + 31 - Math.clz32(bits & -bits);
+      const [leaf, cell] = [leafAt[at]!, cellAt[at]!];
+      if (leaf >= 0 && !this.#leaves.includes(leaf)) this.#leaves.push(leaf);
+      const isCell = cell >= 0 && (isNarrow || cells[cell]!.mask === mask);
+      if (isCell) this.#cells.push(cell);
+      bits &= isCell ? ~cells[cell]!.mask : bits - 1;
+    }
+  }
+
+  overwrite(word: number, mask: number): void {
+    if (this.#lastLook === Infinity) this.#overwritten[word]! |= mask;
+  }
+
+  insert(): void {}
+
+  lookAtAll(): void {
+    if (this.#lastLook !== Infinity) throw new RangeError("a body has read anything");
+    for (const [leaf, { value, content }] of this.#ofLeaves.entries())
+      this.#asked.push(
+        content ?? value,
+        this.#map.recordsIn(leaf) ? this.#needOf({ kind: "messages", leaf, fields: {} }) : value,
+      );
+  }
+
+  setAt(path: string): SetWatcher {
+    const leaf = this.#map.leaves.findIndex((one) => one.path === path);
+    const needOf = this.#messageNeeds(leaf);
+    const match = (fields: object): void => {
+      if (this.#lastLook === Infinity) this.#asked.push(needOf(Object(fields)));
+    };
+    return {
+      match,
+      has: (code) => {
+        const element = valuesIn(this.#map.leaves[leaf]!).decode(code) as Fields;
+        if (element !== this.#received) match(element);
+        return false;
+      },
+      test: (test, sought) => {
+        const type = this.#map.messagesOf(leaf, MOST_TESTED);
+        if (this.#lastLook !== Infinity) return;
+        if (type === undefined || !isHarmless(test)) return match({});
+        this.looks += type.size;
+        try {
+          for (const message of muted(() =>
+            type.values().filter((one) => Boolean(test(one as never)) === sought),
+          ))
+            match(message);
+        } catch {
+          match({});
+        }
+      },
+    };
+  }
+
+  /** Returns a function that finds the need for the messages with some fields. */
+  #messageNeeds(leaf: number): (fields: Fields) => Need {
+    const keys = this.#map.keysOf(leaf);
+    const known = new Map<string, Need>();
+    return (given) =>
+      entry(known, keys.map((name) => String(given[name])).join(), () => {
+        const fields = Object.fromEntries(
+          keys.flatMap((name) => (name in given ? [[name, given[name]]] : [])),
+        );
+        return this.#needOf({ kind: "messages", leaf, fields });
+      });
+  }
+
+  #needOf(part: Part): Need {
+    return entry(this.#needs, JSON.stringify(part), () => ({ part, states: [], beside: new Map() }));
+  }
+
+  /** What the functions that choose parameters have read is needed. */
+  beforeBody(call: BodyCall | undefined): void {
+    if (this.#cells.length > 0) this.#filterCells = this.#cells.slice(-FILTER_CELLS);
+    for (const leaf of this.#leaves) {
+      const { value, content } = this.#ofLeaves[leaf]!;
+      this.#asked.push(value, content ?? value);
+    }
+    this.#endCall();
+    const draw = this.#map.draws.find(({ action }) => action === call?.action);
+    this.#received = draw && call!.choice[draw.parameter];
+  }
+
+  afterBody(call: BodyCall, answer: unknown, draft: unknown): unknown {
+    const [before, after, result] = [this.#before, this.#after, this.#result];
+    result.set(after);
+    if (this.#map.instance.transitions[call.action]!.parameters.some(([, domain]) => domain.isComputed))
+      this.#cells.push(...this.#filterCells);
+    for (const leaf of this.#leaves) this.#tryOtherValues(leaf, call, answer, draft);
+    if (answer !== false) {
+      this.hasFired[call.action] ||= this.#trial === undefined;
+      if (result.some((word, i) => word !== before[i])) {
+        this.#steps.push({
+          action: call.action,
+          after: result.slice(),
+          overwritten: this.#overwritten.slice(),
+        });
+        this.#noteReceipt(call);
+      }
+    }
+    after.set(before);
+    this.#endCall();
+    return answer;
+  }
+
+  /**
+   * A leaf that a body has read is needed, unless the body does the same for each of its values. A step that only happens
+   * to do so would make a poor rule, so this is asked only if the action is disabled, or may write the value back.
+   */
+  #tryOtherValues(leaf: number, call: BodyCall, answer: unknown, draft: unknown): void {
+    const { value, content, codes } = this.#ofLeaves[leaf]!;
+    if (this.#trial && this.#trial.leaf !== leaf) return;
+    if (codes === undefined || (answer !== false && (this.#overwritten[codes.word]! & codes.mask) === 0))
+      this.#asked.push(value);
+    if (codes === undefined) return;
+    const stored = codeIn(this.#before, codes);
+    const isOpen = (need: Need): boolean => need.states.at(-1) !== this.#state && !this.#asked.includes(need);
+    const triesContent = stored > 0 && content?.states.length === 0;
+    for (let code = 0; code < codes.size && (triesContent || isOpen(value)); code++) {
+      if (code === stored || (code === 0 && !isOpen(value))) continue;
+      if (this.#doesTheSame(codes, code, call, answer, draft)) continue;
+      this.#asked.push(value);
+      if (triesContent && code > 0) this.#asked.push(content);
+    }
+  }
+
+  #doesTheSame(codes: Codes, code: number, call: BodyCall, answer: unknown, draft: unknown): boolean {
+    const [before, after, result] = [this.#before, this.#after, this.#result];
+    const stored = codeIn(before, codes);
+    setCode(before, codes, code);
+    after.set(before);
+    this.#lastLook = this.looks + MOST_LOOKS;
+    try {
+      const other = muted(() => call.again(draft));
+      if (other === false || answer === false) return other === answer;
+      if (codeIn(after, codes) === code && codeIn(result, codes) === stored) {
+        // The value stays, even if the body has written it back.
+        setCode(after, codes, stored);
+        this.#overwritten[codes.word]! &= ~codes.mask;
+      }
+      return after.every((word, i) => word === result[i]);
+    } catch (error) {
+      if (error instanceof Unforeseen) throw error;
+      return false;
+    } finally {
+      setCode(before, codes, stored);
+      this.#lastLook = Infinity;
+    }
+  }
+
+  /** A message is needed where receiving it does more than take it off the network, or spend a fault. */
+  #noteReceipt({ action }: BodyCall): void {
+    const { draws, leaves, bits, spent } = this.#map;
+    const leaf = draws.find((draw) => draw.action === action)?.leaf;
+    if (leaf === undefined) return;
+    const [before, result, message] = [this.#before, this.#result, this.#received as Fields];
+    const changed = result.map((word, i) => (word ^ before[i]!) & ~spent[i]!);
+    const own = new Int32Array(changed.length);
+    addBits(own, bits[leaf]!);
+    const { type, address } = leaves[leaf]!;
+    const othersIn = (state: Int32Array): string =>
+      JSON.stringify((type.load(state, address) as Fields[]).filter((one) => one !== message));
+    const isUsed =
+      changed.some((word, i) => (word & ~own[i]!) !== 0) ||
+      (meets(bits[leaf]!, changed) && othersIn(before) !== othersIn(result));
+    if (isUsed) this.#asked.push(entry(this.#receipts, leaf, () => this.#messageNeeds(leaf))(message));
+  }
+
+  readonly #receipts = new Map<number, (fields: Fields) => Need>();
+
+  #endCall(): void {
+    for (const { part, states, beside } of this.#asked) {
+      this.#trial?.parts.push(part);
+      const isKnown = states.at(-1) === this.#state;
+      // Of the steps that ask for a message, each may be another node's, and have other guards.
+      if (this.#trial || (isKnown && part.kind !== "messages")) continue;
+      if (!isKnown) states.push(this.#state);
+      for (const [order, cell] of [...new Set(this.#cells)].entries())
+        beside.set(cell, (beside.get(cell) ?? 0) + 1 + 1 / (1 + order));
+    }
+    this.#leaves.length = this.#cells.length = this.#asked.length = 0;
+    for (let i = 0; i < this.#overwritten.length; i++) this.#overwritten[i] = 0;
+  }
+}

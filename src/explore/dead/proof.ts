@@ -1,0 +1,283 @@
+/**
+ * Proves the rules of dead-value reduction during the search, in every state that it expands. A state with its dead parts
+ * reset stands for its *twins*, which have any values there. It behaves like all of them if:
+ *
+ * 1. No step and no property reads a dead part. A step may read a small field, if it does the same for each of its values.
+ * 2. No step makes a dead part live without overwriting it.
+ * 3. No step does anything with a dead message that it could receive; see `ghosts.ts`.
+ *
+ * `docs/design.md` has the argument.
+ */
+
+import { type Instance, propertiesNamed } from "../../model/instance.ts";
+import { labelOf } from "../../model/plain.ts";
+import { takeError } from "../../schema/drafts/alarm.ts";
+import { Unforeseen } from "../../schema/drafts/replaced.ts";
+import { type Bits, bitsOf } from "../../schema/leaves.ts";
+import type { IdGroup } from "../reduce/symmetry.ts";
+import { WrongClaim } from "../steps/fault.ts";
+import type { View } from "../steps/view.ts";
+import { offHeap } from "../steps/words.ts";
+import { type AppliedRule, appliedRules } from "./applied-rules.ts";
+import { setCode, valuationIn } from "./cells.ts";
+import { DeadAccesses, type Guess } from "./dead-accesses.ts";
+import { type GhostOptions, Ghosts } from "./ghosts.ts";
+import { compileReset, type Reset } from "./reset.ts";
+import type { DeadValues, Refutation } from "./rules.ts";
+import { addBits, differ, isWithin, meets, type StateMap, stateMapOf } from "./state-map.ts";
+import type { BodyCall, CallWatcher } from "./watched-call.ts";
+
+type Step = Pick<BodyCall, "action" | "choice">;
+
+/** A call is repeated with at most so many combinations of dead values. */
+const MOST_TRIALS = 256;
+
+/** Ends the expansion of a state in which the proof has failed. */
+const REFUTED = new Error("a value is not dead");
+
+export class DeadProof implements CallWatcher {
+  /** The words of the state whose steps are taken, and of the state that bodies change. */
+  readonly before: Int32Array;
+  readonly after: Int32Array;
+  readonly accesses: DeadAccesses;
+  readonly ghosts: Ghosts;
+  readonly #map: StateMap;
+  readonly #dead: DeadValues;
+  readonly #rules: readonly AppliedRule[];
+  readonly #reset: Reset;
+  readonly #refutations = new Map<string, Refutation>();
+  readonly #guards: Bits;
+  /** For each rule, whether its part is dead before the step, and in some other state. */
+  readonly #wasDead: Int32Array;
+  readonly #isDead: Int32Array;
+  /** The result of a call that read dead values: as it is, and reset. */
+  readonly #result: Int32Array;
+  readonly #expected: Int32Array;
+  readonly #scratch: readonly [Int32Array, Int32Array];
+  /** Whether a property tells terminal states from others, or sees steps that change nothing. */
+  readonly #seesEnds: boolean;
+  readonly #seesStutters: boolean;
+
+  constructor(
+    instance: Instance,
+    {
+      dead,
+      groups,
+      properties,
+    }: { dead: DeadValues; groups: readonly IdGroup[]; properties: readonly string[] },
+  ) {
+    const masks = (): Int32Array => offHeap(instance.words);
+    const map = stateMapOf(instance);
+    const [before, after, guards] = [masks(), masks(), masks()];
+    const kinds = propertiesNamed(instance, properties).map(([, { kind }]) => kind);
+    [this.before, this.after, this.#result, this.#expected] = [before, after, masks(), masks()];
+    this.#scratch = [masks(), masks()];
+    this.#map = map;
+    this.#dead = dead;
+    this.#rules = appliedRules(map, dead.rules, groups);
+    for (const rule of this.#rules) addBits(guards, rule.guards);
+    this.#guards = bitsOf(guards);
+    this.#reset = compileReset(map, this.#rules, after);
+    [this.#wasDead, this.#isDead] = [offHeap(this.#rules.length), offHeap(this.#rules.length)];
+    this.#seesEnds = kinds.includes("atEnd");
+    this.#seesStutters = this.#seesEnds || kinds.includes("step");
+    const accesses = new DeadAccesses(map, this.#rules, [before, after]);
+    this.accesses = accesses;
+    this.ghosts = new Ghosts({ map, accesses, before, after, guards, judge: this.#judgeGhost });
+  }
+
+  get refutations(): Refutation[] {
+    return [...this.#refutations.values()];
+  }
+
+  get isRefuted(): boolean {
+    return this.#refutations.size > 0;
+  }
+
+  get isAlert(): boolean {
+    return this.accesses.isTouched;
+  }
+
+  /**
+   * Proves the rules in the state `before`, while `expand` takes its steps. If they fail, some steps are left out.
+   * @throws WrongClaim if a declared rule fails; what `expand` throws for other reasons
+   */
+  holdsDuring(expand: () => void): boolean {
+    const { accesses } = this;
+    this.#reset.classify(this.before, this.#wasDead);
+    accesses.begin(this.#wasDead);
+    try {
+      expand();
+      this.beforeBody(undefined);
+      for (const rule of accesses.dead) this.ghosts.try(rule);
+      return true;
+    } catch (error) {
+      this.#excuse(error);
+      return false;
+    }
+  }
+
+  /** An error in a call that has read something dead is the fault of the rule. */
+  #excuse(error: unknown): void {
+    const { accesses, ghosts } = this;
+    const suspect = accesses.broken ?? accesses.guesses.at(-1)?.rule ?? ghosts.rule;
+    for (const { codes, stored } of accesses.guesses) setCode(this.before, codes, stored);
+    ghosts.rule = undefined;
+    accesses.endCall();
+    if (error instanceof Unforeseen || error instanceof WrongClaim || (error !== REFUTED && !suspect))
+      throw error;
+    takeError();
+    if (error !== REFUTED) this.#note(suspect!, this.before, `a step depends on ${this.#nameOf(suspect!)}`);
+  }
+
+  /** Between bodies, only the functions that choose parameters run. */
+  beforeBody(_: BodyCall | undefined): void {
+    const rule = this.accesses.broken ?? this.accesses.guesses[0]?.rule;
+    if (rule !== undefined) this.#refute(rule, undefined, "reads %");
+  }
+
+  afterBody(call: BodyCall, answer: unknown, draft: unknown): unknown {
+    this.#judge(call, answer);
+    if (!this.accesses.isTouched) return answer;
+    if (this.accesses.guesses.length > 0) this.#tryOtherValues(call, answer, draft);
+    this.accesses.endCall();
+    return answer;
+  }
+
+  /** Checks the obligations for one run of a body, whose result is in `after`. */
+  #judge(step: Step, answer: unknown): void {
+    const { accesses, before, after } = this;
+    if (accesses.broken !== undefined) this.#refute(accesses.broken, step, "reads %");
+    if (answer === false) return;
+    if (this.#seesEnds) this.#requireSameEnd(step);
+    if (!differ(this.#guards, before, after)) return;
+    this.#reset.classify(after, this.#isDead);
+    for (let i = 0; i < this.#rules.length; i++) {
+      if (this.#wasDead[i] === 0 || this.#isDead[i] === 1) continue;
+      const rule = this.#rules[i]!;
+      // A guessed value is known in this run, and the results of all runs are compared.
+      if (!accesses.isOverwritten(rule) && !isWithin(rule.bits, accesses.guessed))
+        this.#refute(rule, step, "makes % live without overwriting it");
+    }
+  }
+
+  /** A step that writes only to dead parts changes some twins and not others, so only some would be terminal. */
+  #requireSameEnd(step: Step): void {
+    const { accesses, before } = this;
+    const rule = accesses.dead.find((dead) => accesses.isWritten(dead));
+    if (rule === undefined || this.#map.instance.transitions[step.action]!.budget !== undefined) return;
+    if (this.#isTwinOf(before)) this.#refute(rule, step, "changes nothing but %");
+  }
+
+  /** Whether the state in `after` differs from another only in dead parts, and in the bits of `ignored`. */
+  #isTwinOf(other: Int32Array, ignored?: Int32Array): boolean {
+    const { after } = this;
+    const [own, reset] = this.#scratch;
+    copy(after, own);
+    this.#reset.reset();
+    copy(after, reset);
+    copy(other, after);
+    this.#reset.reset();
+    const isTwin = after.every((word, i) => ((word ^ reset[i]!) & ~(ignored?.[i] ?? 0)) === 0);
+    copy(own, after);
+    return isTwin;
+  }
+
+  /** Runs the body again for each combination of the dead values that it reads. */
+  #tryOtherValues(call: BodyCall, answer: unknown, draft: unknown): void {
+    const { accesses, before, after } = this;
+    copy(after, this.#result);
+    if (answer !== false) this.#reset.reset();
+    copy(after, this.#expected);
+    for (let trials = 0, guess = this.#nextGuess(); guess !== undefined; guess = this.#nextGuess()) {
+      copy(before, after);
+      accesses.beginTrial();
+      const other = call.again(draft);
+      this.#judge(call, other);
+      let differs = (other === false) !== (answer === false) || ++trials > MOST_TRIALS;
+      if (other !== false) {
+        this.#reset.reset();
+        for (let i = 0; i < after.length; i++) differs ||= after[i] !== this.#expected[i];
+      }
+      if (differs) this.#refute(guess.rule, call, "reads %");
+    }
+    copy(this.#result, after);
+  }
+
+  /** Puts the next combination of values into `before`, like an odometer. After the last, `before` is as it was. */
+  #nextGuess(): Guess | undefined {
+    const { guesses, guessed } = this.accesses;
+    for (let guess = guesses.at(-1); guess !== undefined; guess = guesses.at(-1)) {
+      const { codes, stored } = guess;
+      guess.tried += guess.tried + 1 === stored ? 2 : 1;
+      setCode(this.before, codes, guess.tried < codes.size ? guess.tried : stored);
+      if (guess.tried < codes.size) return guess;
+      guessed[codes.word]! &= ~codes.mask;
+      guesses.pop();
+    }
+    return undefined;
+  }
+
+  /** A ghost may be taken off the network, even by a fault: a state that has spent fewer faults can do no less. */
+  readonly #judgeGhost: GhostOptions["judge"] = (rule, step, state) => {
+    const { accesses } = this;
+    const named = step.action < 0 ? undefined : step;
+    if (accesses.broken !== undefined) this.#refute(accesses.broken, named, "reads %");
+    if (step.answer === false) return;
+    // The search never takes this step. Unless the action is known to occur, it would seem that it cannot.
+    const isKnown = this.#dead.receivers.includes(step.action) || this.#dead.rules[rule.rule]!.isDeclared;
+    if (this.#seesStutters || !isKnown) this.#refute(rule, named, "receives %");
+    if (!this.#isTwinOf(state, this.#map.spent)) this.#refute(rule, named, "receives %");
+  };
+
+  /**
+   * Checks what a property has read in a view. Where it has read a part that can be dead, the guards count as read too, so
+   * the property is asked again when they change.
+   * @throws WrongClaim
+   */
+  afterProperty({ words, touched }: View): void {
+    const readsFaults = touched.some((bits, i) => (bits & this.#map.spent[i]!) !== 0);
+    const read = this.#rules.filter(
+      ({ part, bits }) => meets(bits, touched) || (readsFaults && part.kind === "messages"),
+    );
+    for (const rule of read) {
+      addBits(touched, rule.guards);
+      if (rule.table[valuationIn(words, rule.guards)] === 1)
+        this.#note(rule, words, `reads ${this.#nameOf(rule)}`);
+    }
+  }
+
+  /** @param deed what the step does, with `%` for the part */
+  #refute(rule: AppliedRule, step: Step | undefined, deed: string): never {
+    const { transitions } = this.#map.instance;
+    const who = step
+      ? labelOf(transitions[step.action]!, step.choice).text
+      : "a function that chooses parameters";
+    this.#note(rule, this.before, `${who} ${deed.replace("%", () => this.#nameOf(rule))}`);
+    throw REFUTED;
+  }
+
+  #note(applied: AppliedRule, state: Int32Array, what: string): void {
+    const { rule, part, guards, origins } = applied;
+    if (this.#dead.rules[rule]!.isDeclared) {
+      const { pattern } = this.#map.leaves[part.leaf]!;
+      throw new WrongClaim(`${what}, so it is not dead here: correct the declaration for ${pattern}`);
+    }
+    const refutation = [rule, origins[valuationIn(state, guards)]!] as const;
+    this.#refutations.set(refutation.join(), refutation);
+  }
+
+  #nameOf({ part }: AppliedRule): string {
+    const { path } = this.#map.leaves[part.leaf]!;
+    if (part.kind !== "messages") return path;
+    const { fields } = this.#map.recordsIn(part.leaf)!;
+    const given = fields.flatMap(([name, type]) =>
+      name in part.fields ? `${name}: ${type.print(part.fields[name])}` : [],
+    );
+    return `${path}{${given.join(", ")}}`;
+  }
+}
+
+function copy(from: Int32Array, to: Int32Array): void {
+  for (let i = 0; i < from.length; i++) to[i] = from[i]!;
+}

@@ -1,0 +1,79 @@
+/**
+ * The rules of dead-value reduction, as plain data for workers and checkpoints. A rule says that a part of the state is
+ * dead while a few other fields, its *guards*, have certain values. Rules are guesses: `proof.ts` checks them.
+ */
+
+import { withAncestors } from "../../schema/plain/ancestors.ts";
+import { entry } from "../../schema/plain/entry.ts";
+
+/** What a rule resets, in the leaf with this number. */
+export type Part =
+  /** The whole value. */
+  | { readonly kind: "value"; readonly leaf: number }
+  /** Which value an option holds. Whether it holds one stays. */
+  | { readonly kind: "content"; readonly leaf: number }
+  /** The elements of a set that have these fields. */
+  | { readonly kind: "messages"; readonly leaf: number; readonly fields: Fields };
+
+export type Fields = { readonly [name: string]: unknown };
+
+export interface Rule {
+  readonly part: Part;
+  /** The numbers of cells. Their codes are the digits of a *valuation*, the first one leading. */
+  readonly guards: readonly number[];
+  /** The valuations in which the part is dead. */
+  readonly dead: readonly number[];
+  /** The observed steps between such valuations that leave the part as it is. */
+  readonly edges: readonly (readonly [from: number, to: number])[];
+  /** Set if the model declares the rule, which then must not fail. */
+  readonly isDeclared?: true;
+}
+
+export interface DeadValues {
+  readonly rules: readonly Rule[];
+  /** Actions that receive messages, and are known to occur. Only they may take steps for a dead message. */
+  readonly receivers: readonly number[];
+  /** How often the proof has failed. */
+  readonly restarts: number;
+}
+
+/** A valuation in which a rule has failed. */
+export type Refutation = readonly [rule: number, valuation: number];
+
+/** So many restarts only correct a rule, if each wastes at most so many states. */
+const [MOST_CORRECTIONS, CHEAP_STATES] = [12, 100_000];
+
+/**
+ * The rules for the next search, after one with so many `states` has failed. Where another failure would cost much, the
+ * failed rule goes, together with its relatives.
+ * @param familyOf names what a rule's relatives share
+ */
+export function revised(
+  { rules, receivers, restarts }: DeadValues,
+  refutations: readonly Refutation[],
+  states: number,
+  familyOf: (rule: Rule) => string,
+): DeadValues {
+  const isCheap = restarts < MOST_CORRECTIONS && states <= CHEAP_STATES;
+  const dropped = new Set(isCheap ? [] : refutations.map(([rule]) => familyOf(rules[rule]!)));
+  const kept = rules.flatMap((rule, i) => {
+    if (rule.isDeclared) return rule;
+    const live = refutations.flatMap(([failed, valuation]) => (failed === i ? valuation : []));
+    if (dropped.has(familyOf(rule)) || (live.length > 0 && rule.part.kind === "content")) return [];
+    const corrected = revived(rule, live);
+    return corrected.dead.length > 0 ? corrected : [];
+  });
+  return { rules: kept, receivers, restarts: restarts + 1 };
+}
+
+/** A rule whose part is live in these valuations too, and in all that lead there. */
+export function revived<R extends Pick<Rule, "dead" | "edges">>(rule: R, valuations: Iterable<number>): R {
+  const before = new Map<number, number[]>();
+  for (const [from, to] of rule.edges) entry(before, to, () => []).push(from);
+  const live = withAncestors(new Set(valuations), before);
+  return {
+    ...rule,
+    dead: rule.dead.filter((valuation) => !live.has(valuation)),
+    edges: rule.edges.filter(([from]) => !live.has(from)),
+  };
+}

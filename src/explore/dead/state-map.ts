@@ -1,0 +1,200 @@
+/** A map of an instance's states for dead-value reduction: its leaves and cells, their bits, and who draws from them. */
+
+import { type Instance, SPENT } from "../../model/instance.ts";
+import type { Position } from "../../schema/drafts/layout.ts";
+import { type AnyType, Scalar } from "../../schema/drafts/type.ts";
+import { type Bits, bitsOf, type Leaf, maskOf } from "../../schema/leaves.ts";
+import { internedIn, typesIn } from "../../schema/parts.ts";
+import { entry } from "../../schema/plain/entry.ts";
+import { sortOf } from "../../schema/renaming.ts";
+import { RecordValueType } from "../../schema/types/record-values.ts";
+import { SetPlace } from "../../schema/types/set.ts";
+import { OptionType } from "../../schema/types/values.ts";
+import { unwrapped } from "../../schema/types/wide.ts";
+import { leavesIn } from "../reduce/symmetry.ts";
+import { type Cell, type Codes, cellsOf, codesAt } from "./cells.ts";
+import type { Fields, Part, Rule } from "./rules.ts";
+
+/** A parameter of an action that is drawn from a set of messages. */
+export interface Draw {
+  readonly action: number;
+  readonly parameter: string;
+  readonly leaf: number;
+}
+
+/** A step may read a dead field with at most so many values, since the proof repeats it for each. */
+const MOST_VALUES = 16;
+/** The proof lets an action receive each message of a type that has at most so many. */
+const MOST_RECEIVED = 2 ** 14;
+
+const maps = new WeakMap<Instance, StateMap>();
+
+export const stateMapOf = (instance: Instance): StateMap =>
+  entry(maps, instance, () => new StateMap(instance));
+
+export class StateMap {
+  readonly instance: Instance;
+  readonly leaves: readonly Leaf[];
+  readonly cells: readonly Cell[];
+  /** The bits of each leaf. */
+  readonly bits: readonly Bits[];
+  readonly draws: readonly Draw[];
+  /** The bits that count faults. */
+  readonly spent: Int32Array;
+  /** For each bit of a state, the number of its leaf and of its cell; −1 without one. */
+  readonly leafAt: Int32Array;
+  readonly cellAt: Int32Array;
+  /** The leaves that are never reset: they count faults, or steps are drawn from them in a way that the proof cannot follow. */
+  readonly #kept = new Set<number>();
+
+  constructor(instance: Instance) {
+    const { words } = instance;
+    this.instance = instance;
+    this.leaves = leavesIn(instance);
+    this.cells = this.leaves.flatMap(cellsOf);
+    this.bits = this.leaves.map((leaf) => bitsOf(maskOf(leaf, words)));
+    this.leafAt = ownersOf(this.bits, words);
+    this.cellAt = ownersOf(
+      this.cells.map((cell) => [cell]),
+      words,
+    );
+    this.spent = new Int32Array(words);
+    for (const [i, { keys, type, address }] of this.leaves.entries()) {
+      if (keys[0] === SPENT) type.mark(this.spent, address);
+      if (keys[0] === SPENT || this.bits[i]!.length === 0) this.#kept.add(i);
+    }
+    this.draws = instance.transitions.flatMap((_, action) => this.#drawsOf(action));
+  }
+
+  #drawsOf(action: number): Draw[] {
+    const draws = this.instance.transitions[action]!.parameters.flatMap(([parameter, { within }]) => {
+      const types = within === undefined ? [] : typesIn(within);
+      return this.leaves.flatMap(({ type }, leaf) =>
+        !(type instanceof Scalar) && types.includes(type) ? { action, parameter, leaf } : [],
+      );
+    });
+    const [only] = draws;
+    if (draws.length === 1 && this.recordsIn(only!.leaf) && this.messagesOf(only!.leaf, MOST_RECEIVED))
+      return draws;
+    for (const { leaf } of draws) this.#kept.add(leaf);
+    return [];
+  }
+
+  canBeDead(leaf: number): boolean {
+    return !this.#kept.has(leaf);
+  }
+
+  /** The type of the elements, if the leaf is a set of records or messages. */
+  recordsIn(leaf: number): RecordValueType<Fields> | undefined {
+    const { type } = this.leaves[leaf]!;
+    const item = type instanceof SetPlace ? unwrapped(type.item) : undefined;
+    return item instanceof RecordValueType ? item : undefined;
+  }
+
+  /** The type of a set's elements, if it can list all its values, and they are at most so many. */
+  messagesOf(leaf: number, most: number): Scalar<Fields> | undefined {
+    const { item } = this.leaves[leaf]!.type as SetPlace<Fields, never>;
+    return item.size <= most && internedIn(item).length === 0 ? item : undefined;
+  }
+
+  /** The fields by which rules tell the messages of a set apart. */
+  keysOf(leaf: number): string[] {
+    const isSimple = (type: Scalar<unknown>): boolean =>
+      type.size <= MOST_VALUES &&
+      internedIn(type).length === 0 &&
+      type.values().every((one) => Object(one) !== one);
+    return this.recordsIn(leaf)!.fields.flatMap(([name, type]) => (isSimple(type) ? name : []));
+  }
+
+  /** Where a leaf has its code, if it has so few values that each can be tried. */
+  fewCodesOf(leaf: number): Codes | undefined {
+    const { type, address } = this.leaves[leaf]!;
+    const isDense = type instanceof SetPlace && type.sparse === undefined && !this.recordsIn(leaf);
+    const size = type instanceof Scalar ? type.size : isDense ? 2 ** type.item.size : Infinity;
+    return size <= MOST_VALUES && internedIn(type).length === 0
+      ? codesAt(address as Position, size)
+      : undefined;
+  }
+
+  /**
+   * The code that stands for every content of an option; `undefined` for other leaves. A node's field that holds a node
+   * gets its own id, which symmetry preserves.
+   */
+  anyContentOf(leaf: number): number | undefined {
+    const { type, indices } = this.leaves[leaf]!;
+    if (!(type instanceof OptionType) || type.size < 3 || !this.fewCodesOf(leaf)) return undefined;
+    const nameOf = (of: AnyType): string | undefined => sortOf(of)?.name;
+    const own = indices.find((index) => nameOf(index.type) && nameOf(index.type) === nameOf(type.some));
+    return 1 + (own?.code ?? 0);
+  }
+
+  /** The bits that hold a part. In a sorted set, a message can be in any. */
+  bitsOf(part: Part): Bits {
+    const { type, address } = this.leaves[part.leaf]!;
+    if (
+      part.kind !== "messages" ||
+      !(type instanceof SetPlace) ||
+      type.sparse ||
+      !this.messagesOf(part.leaf, Infinity)
+    )
+      return this.bits[part.leaf]!;
+    const mask = new Int32Array(this.instance.words);
+    type.store(mask, address, this.messagesIn(part), "");
+    return bitsOf(mask);
+  }
+
+  /** All messages that a part stands for. Their type must be one that {@link messagesOf} accepts. */
+  messagesIn({ leaf, fields }: { readonly leaf: number; readonly fields: Fields }): Fields[] {
+    return this.messagesOf(leaf, Infinity)!
+      .values()
+      .filter((message) => overlap(fields, message));
+  }
+
+  /** What a rule shares with its relatives: the rules for the same field of other nodes, or for other messages of a set. */
+  familyOf({ part, guards }: Rule): string {
+    return [
+      this.nameOf(part),
+      ...new Set(guards.map((cell) => this.cells[cell]!.leaf.pattern).sort()),
+    ].join();
+  }
+
+  /** The name that a report gives to a part and its relatives. */
+  nameOf({ kind, leaf }: Part): string {
+    const { pattern } = this.leaves[leaf]!;
+    return kind === "content" ? `which value ${pattern} holds` : pattern;
+  }
+}
+
+/** Whether a message can have both these fields and those. */
+export function overlap(these: Fields, those: Fields): boolean {
+  for (const name in these) if (name in those && these[name] !== those[name]) return false;
+  return true;
+}
+
+export function meets(bits: Bits, masks: Int32Array): boolean {
+  for (const { word, mask } of bits) if ((masks[word]! & mask) !== 0) return true;
+  return false;
+}
+
+export function isWithin(bits: Bits, masks: Int32Array): boolean {
+  for (const { word, mask } of bits) if ((~masks[word]! & mask) !== 0) return false;
+  return true;
+}
+
+export function addBits(masks: Int32Array, bits: Bits): void {
+  for (const { word, mask } of bits) masks[word]! |= mask;
+}
+
+function ownersOf(all: readonly Bits[], words: number): Int32Array {
+  const owners = new Int32Array(32 * words).fill(-1);
+  for (const [owner, bits] of all.entries())
+    for (const { word, mask } of bits)
+      for (let bit = 0; bit < 32; bit++) if ((mask >>> bit) & 1) owners[32 * word + bit] = owner;
+  return owners;
+}
+
+/** Whether two states differ in some of these bits. */
+export function differ(bits: Bits, a: Int32Array, b: Int32Array): boolean {
+  for (const { word, mask } of bits) if (((a[word]! ^ b[word]!) & mask) !== 0) return true;
+  return false;
+}

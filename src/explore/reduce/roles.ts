@@ -1,0 +1,118 @@
+/**
+ * Finds the symmetry of one role. In Paxos, ballots belong to nodes, so the nodes are not interchangeable. But what a node
+ * does as an acceptor does not depend on its ballots: the ids can be exchanged in the fields of that role alone.
+ */
+
+import type { Instance } from "../../model/instance.ts";
+import { sitesOf } from "../../schema/moved-ids.ts";
+import { sortsOf } from "../../schema/renaming.ts";
+import { EnabledSteps, type Successor } from "../steps/enabled-steps.ts";
+import { firstStates, sample, stepsOf } from "../steps/sample.ts";
+import {
+  findSymmetry,
+  isInterchangeable,
+  NoSymmetry,
+  requireRenamable,
+  unbroken,
+} from "./interchangeable.ts";
+import { affordable, Canonicalizer, type IdGroup, leavesIn, sortable } from "./symmetry.ts";
+
+/** All subsets of a sort's sites are tried, if it has at most so many. */
+const MOST_SITES = 13;
+/** A subset is first tried on the steps of so many states. At most so many of those that pass get the whole test. */
+const [SAMPLES, MOST_TESTED] = [60, 8];
+
+/**
+ * Like `findSymmetry`. Where not all ids of a sort are interchangeable, it looks for the most sites at which they are.
+ * @throws NoSymmetry if nothing is interchangeable
+ */
+export function findRoles(
+  instance: Instance,
+  properties: readonly string[] = instance.defaultProperties,
+): readonly IdGroup[] {
+  requireRenamable(instance, properties, "roles");
+  let [groups, refusal]: [readonly IdGroup[], unknown] = [[], undefined];
+  try {
+    groups = findSymmetry(instance, properties);
+  } catch (error) {
+    if (!(error instanceof NoSymmetry)) throw error;
+    refusal = new NoSymmetry(error.message.replace("--reduce symmetry", "--reduce roles"));
+  }
+  for (const { name: sort, size } of instance.model.asymmetry === undefined ? sortsOf(instance.root) : []) {
+    const whole = sortable(instance, { sort, first: 0, size });
+    if (groups.some((group) => group.sort === sort && group.size === whole.size)) continue;
+    const role = unbroken(instance, () => roleOf(instance, properties, whole));
+    if (role !== undefined) groups = affordable([...groups.filter((group) => group.sort !== sort), role]);
+  }
+  if (groups.length === 0) throw refusal;
+  return groups;
+}
+
+function roleOf(instance: Instance, properties: readonly string[], group: IdGroup): IdGroup | undefined {
+  const all = sitesOf(leavesIn(instance), sortsOf(instance.root).find(({ name }) => name === group.sort)!);
+  if (all.length > MOST_SITES) return undefined;
+  const trial = new Trial(instance, group, all);
+  const subsets = Array.from({ length: 2 ** all.length - 2 }, (_, i) =>
+    all.filter((_, site) => ((i + 1) >>> site) & 1),
+  );
+  let tested = 0;
+  for (const sites of subsets.sort((a, b) => b.length - a.length)) {
+    if (!trial.passes(sites)) continue;
+    const role = sortable(instance, { ...group, sites });
+    if (isInterchangeable(instance, properties, role)) return role;
+    if (++tested === MOST_TESTED) break;
+  }
+  return undefined;
+}
+
+/** A quick test of many subsets of sites. Exchanges at different sites commute, so each site is compiled once. */
+class Trial {
+  readonly #words: Int32Array;
+  readonly #steps: EnabledSteps;
+  readonly #exchanges: ReadonlyMap<string, readonly (() => void)[]>;
+  /** The sample that refuted the last subset comes first, since it is likely to refute the next. */
+  readonly #samples: {
+    readonly state: Int32Array;
+    readonly steps: readonly Successor[];
+    readonly exchange: number;
+  }[];
+
+  constructor(instance: Instance, group: IdGroup, sites: readonly string[]) {
+    const [words, steps] = [new Int32Array(instance.words), new EnabledSteps(instance)];
+    this.#words = words;
+    this.#steps = steps;
+    this.#exchanges = new Map(
+      sites.map((site) => [
+        site,
+        new Canonicalizer(instance, words, [{ ...group, sites: [site] }]).exchanges,
+      ]),
+    );
+    this.#samples = sample(steps, firstStates(instance), SAMPLES).flatMap((state) =>
+      Array.from({ length: group.size - 1 }, (_, exchange) => ({ state, steps: steps.of(state), exchange })),
+    );
+  }
+
+  /** Whether exchanging ids at these sites changes some sampled state, and preserves the steps of all. */
+  passes(sites: readonly string[]): boolean {
+    const textOf = (steps: readonly Successor[]): string =>
+      steps
+        .map(({ action, after }) => `${action} ${after}`)
+        .sort()
+        .join();
+    let changes = false;
+    const failed = this.#samples.findIndex(({ state, steps, exchange }) => {
+      const mirror = (words: Int32Array): Int32Array => {
+        this.#words.set(words);
+        for (const site of sites) this.#exchanges.get(site)![exchange]!();
+        return this.#words.slice();
+      };
+      const mirrored = mirror(state);
+      changes ||= mirrored.some((word, i) => word !== state[i]);
+      const found = stepsOf(this.#steps, mirrored);
+      if (found?.length !== steps.length) return true;
+      return textOf(found) !== textOf(steps.map(({ action, after }) => ({ action, after: mirror(after) })));
+    });
+    if (failed > 0) this.#samples.unshift(...this.#samples.splice(failed, 1));
+    return failed < 0 && changes;
+  }
+}

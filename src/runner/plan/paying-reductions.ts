@@ -1,0 +1,56 @@
+/** Chooses the reductions of `--reduce all`: those that the model allows, and that save more than they cost. */
+
+import { explore } from "../../explore/explore.ts";
+import { findIndependence, NoOrder } from "../../explore/order.ts";
+import { type Instance, propertiesNamed } from "../../model/instance.ts";
+import { allowedReducers, type Reducers, type RunAnalysis } from "./reductions.ts";
+
+/** What else the run does, which some reductions rule out. */
+export interface Surroundings {
+  readonly hasCheckpoints?: boolean | undefined;
+  readonly hasMachines?: boolean | undefined;
+}
+
+/** Partial order is tried on the levels that have so many states without it. */
+const [STATES_TRIED, BYTES_TRIED] = [5000, 2 ** 26];
+/** Before that, it observes the steps of so many states. */
+const FIRST_OBSERVED = 200;
+/** It must leave out this many times as many states as it keeps there. Each state costs more, but the saving grows with the depth. */
+const LEAST_SAVING = 3;
+
+/** @throws NoDeadValues for a mistake in the model's declarations */
+export function payingReducers(
+  instance: Instance,
+  properties: readonly string[],
+  { hasCheckpoints, hasMachines, run }: Surroundings & { readonly run?: RunAnalysis } = {},
+): Reducers {
+  const running = run && { run };
+  const found = allowedReducers(instance, properties, hasMachines ? ["roles"] : ["roles", "dead"], running);
+  const merging = found.dead?.rules.length ? found : { ...found, dead: undefined };
+  // Every step that refines a specification changes what its view reads, so partial order saves next to nothing.
+  const refines = propertiesNamed(instance, properties).some(([, { kind }]) => kind === "refines");
+  if (hasCheckpoints || hasMachines || refines || instance.dead !== undefined) return merging;
+  const choose = (): Reducers =>
+    orderPays(instance, properties, merging)
+      ? { groups: merging.groups, order: findIndependence(instance, properties, merging.groups) }
+      : merging;
+  return run ? run("what partial order saves", choose) : choose();
+}
+
+/** Compares the first levels of two searches: with partial order, and with dead values in its place. */
+function orderPays(instance: Instance, properties: readonly string[], merging: Reducers): boolean {
+  const { groups } = merging;
+  const trial = { properties, groups, auditWork: 0, maxBytes: BYTES_TRIED, maxStates: STATES_TRIED };
+  const { ending, depth } = explore(instance, { ...trial, ...merging });
+  if (ending !== "states") return false;
+  // The last level is incomplete, and its size depends on when the search has stopped.
+  const statesWith = (reducers: Reducers): number =>
+    explore(instance, { ...trial, ...reducers, maxDepth: depth - 1 }).states;
+  try {
+    const order = findIndependence(instance, properties, groups, FIRST_OBSERVED);
+    return statesWith({ groups, order }) * LEAST_SAVING <= statesWith(merging);
+  } catch (error) {
+    if (error instanceof NoOrder) return false;
+    throw error;
+  }
+}
