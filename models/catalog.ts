@@ -82,7 +82,12 @@ export const catalog: readonly CatalogEntry[] = [
     "protocol",
     multiPaxos,
     "protocols/multi-paxos",
-    [{}, { bounds: { inherited: 1 }, faults: { crash: 0 } }],
+    [
+      {},
+      { bounds: { inherited: 1 }, faults: { crash: 0 } },
+      { bounds: { ballots: 3, entries: 2 }, reduce: "all" },
+      { bounds: { nodes: 5 }, reduce: "roles" },
+    ],
     overBy(overMultiPaxos, "overMultiPaxos"),
   ),
   entry("protocol", casPaxos, "protocols/cas-paxos", [{}], overBy(overCasPaxos, "overCasPaxos")),
@@ -102,7 +107,13 @@ export const catalog: readonly CatalogEntry[] = [
       "a round is an epoch, which the master begins and whose head takes the updates of all clients, so a client cannot become its owner by pulling; it refines a replicated log (refines-smr) that clients share",
     ),
   ),
-  entry("protocol", raft, "protocols/raft", [], overBy(overRaft, "overRaft", "raft")),
+  entry(
+    "protocol",
+    raft,
+    "protocols/raft",
+    [{ bounds: { terms: 3 }, reduce: "symmetry" }],
+    overBy(overRaft, "overRaft", "raft"),
+  ),
   entry(
     "protocol",
     raftReconfiguration,

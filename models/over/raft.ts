@@ -15,7 +15,13 @@ import {
 } from "../../src/index.ts";
 import { methodName } from "../protocols/past-rounds.ts";
 import { raft } from "../protocols/raft.ts";
-import { LONGEST, namesIn, type RaftBounds, type RaftState, raftBounds } from "../protocols/raft-core.ts";
+import {
+  FORMER_LONGEST,
+  namesIn,
+  type RaftBounds,
+  type RaftState,
+  raftBounds,
+} from "../protocols/raft-core.ts";
 
 /** Raft: a pull is an election, a push is what a leader does until a majority has its entries. */
 export const overRaft: AdoImplementation = {
@@ -36,7 +42,7 @@ export const overRaft: AdoImplementation = {
 };
 
 function raftCluster(bounds: RaftBounds, clients: number): Cluster<RaftState> {
-  const { state, actions, properties } = raft("raft", "Raft").system({ ...bounds });
+  const { state, actions, properties } = raft("raft", "Raft").former!().system({ ...bounds });
   const { startElection, electionTimesOut, becomeLeader, invoke, ...network } = actions as {
     readonly [name: string]: Action<RaftState>;
   };
@@ -65,7 +71,7 @@ function raftCluster(bounds: RaftBounds, clients: number): Cluster<RaftState> {
         round: term,
         log: namesIn(log),
         appended: invoked,
-        most: Math.min(bounds.entries, invoked + LONGEST - log.length),
+        most: Math.min(bounds.entries, invoked + FORMER_LONGEST - log.length),
         committed,
         nameOf: (index) => methodName(term, index),
       };

@@ -15,7 +15,9 @@ const changes: readonly { readonly name: string; apply(value: number | null): nu
   { name: "set 3", apply: () => 3 },
 ];
 
-export const isRead = (ballot: number): boolean => changes[ballot - 1]!.name === "read";
+const changeOf = (ballot: number): string => changes[(ballot - 1) % changes.length]!.name;
+
+export const isRead = (ballot: number): boolean => changeOf(ballot) === "read";
 
 /** CASPaxos by the rules that `vary` makes of the proper ones. */
 export function casPaxos(
@@ -30,14 +32,18 @@ export function casPaxos(
     composes: "protocol",
     bounds: {
       ...paxosBounds,
-      ballots: { default: 3, min: 1, max: changes.length, about: "ballots: add 1, read, cas 1 → 2, set 3" },
+      ballots: {
+        ...paxosBounds.ballots,
+        default: 3,
+        about: "ballots, in turn: add 1, read, cas 1 → 2, set 3",
+      },
     },
     system({ nodes, ballots }) {
       const bounds = { nodes, ballots, entries: 1 };
       return paxosSystem(
         {
           data: option(range(1, changes.length)),
-          method: (ballot) => changes[ballot - 1]!.name,
+          method: changeOf,
           update: (value, change) => apply(change as string, value as number | null),
           result: (value) => value,
           invokesAtOnce: true,

@@ -1,6 +1,6 @@
 /** Multi-Paxos: a leader appends methods to a log it adopted whole; acceptors store the log. There are no gaps. */
 
-import { BoundsError, isBoundless, type Model, model, oneOf, sequence } from "../../src/index.ts";
+import { isBoundless, type Model, model, oneOf, sequence } from "../../src/index.ts";
 import { methodName } from "./past-rounds.ts";
 import {
   type Data,
@@ -10,8 +10,6 @@ import {
   paxosSystem,
 } from "./paxos-core.ts";
 import { paxosBounds, paxosRules } from "./paxos-rules.ts";
-
-const LONGEST = 6;
 
 /** Multi-Paxos by the rules that `vary` makes of the proper ones. */
 export function multiPaxos(
@@ -36,7 +34,7 @@ export function multiPaxos(
     },
     system({ inherited, ...bounds }) {
       return paxosSystem(
-        { ...replicatedLog(name, bounds), proposesInherited: inherited === 1 },
+        { ...replicatedLog(bounds), proposesInherited: inherited === 1 },
         bounds,
         vary(paxosRules(bounds), bounds),
       );
@@ -44,19 +42,13 @@ export function multiPaxos(
   });
 }
 
-/** A log of at most `ballots` × `entries` methods.  @throws BoundsError if that is more than a state can hold. */
-export function replicatedLog(
-  model: string,
-  { ballots, entries }: Omit<PaxosBounds, "nodes">,
-): PaxosInstance {
-  if (ballots * entries > LONGEST && !isBoundless()) {
-    throw new BoundsError(
-      `${model}: ballots × entries = ${ballots * entries}; a log has ${LONGEST} methods at most`,
-    );
-  }
+/** A log of at most `ballots` × `entries` methods. */
+export function replicatedLog({ ballots, entries }: Omit<PaxosBounds, "nodes">): PaxosInstance {
+  // A type without limits takes any name, and a real system has too many to list.
+  const most = isBoundless() ? 6 : Infinity;
   const names = [];
   for (let ballot = 1; ballot <= ballots; ballot++) {
-    for (let index = 1; index <= entries && names.length < LONGEST; index++)
+    for (let index = 1; index <= entries && names.length < most; index++)
       names.push(methodName(ballot, index));
   }
   return {

@@ -9,7 +9,7 @@ import type { PaxosBounds, PaxosRules, PaxosState, Stamped } from "./paxos-core.
 /** The bounds that every instance has, as a model declares them. */
 export const paxosBounds = {
   nodes: { default: 3, min: 1, max: 7, about: "nodes, each acceptor and proposer" },
-  ballots: { default: 2, min: 1, max: 4, about: "ballots, dealt out to the nodes in turn" },
+  ballots: { default: 2, min: 1, max: 8, about: "ballots, dealt out to the nodes in turn" },
 } satisfies { readonly [name: string]: Bound };
 
 /** The proper rules, with majorities as quorums. */

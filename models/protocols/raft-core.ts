@@ -17,6 +17,7 @@ import {
   forget,
   isBoundless,
   type Method,
+  type Model,
   messages,
   node,
   oneOf,
@@ -40,6 +41,8 @@ export interface RaftBounds {
   readonly terms: number;
   /** Entries that the leader of one term appends. */
   readonly entries: number;
+  /** The most entries in a log that is searched, if that is less than the leaders could append. */
+  readonly longest?: number;
 }
 
 /** The bounds as a model declares them. */
@@ -93,14 +96,21 @@ interface RaftOptions {
   method?(s: RaftState, term: number, index: number): Method;
 }
 
-/** Logs that are searched are no longer than that, whatever the leaders could append. */
-export const LONGEST = 6;
+/** The first releases searched no longer logs, and stored results count on that. */
+export const FORMER_LONGEST = 6;
 
-export function raftFields({ servers, terms, entries }: RaftBounds) {
+/** A model whose logs are as long as its leaders make them. */
+export const withLongLogs = (upTo: (longest: number) => Model): Model => ({
+  ...upTo(Infinity),
+  former: () => upTo(FORMER_LONGEST),
+});
+
+export function raftFields({ servers, terms, entries, longest = Infinity }: RaftBounds) {
   const server = node(servers);
   const term = range(1, terms);
   const known = range(0, terms);
-  const length = Math.min(LONGEST, terms * entries);
+  // Types without limits take longer logs than they declare.
+  const length = Math.min(isBoundless() ? FORMER_LONGEST : longest, terms * entries);
   return {
     servers: array(
       server,
@@ -134,9 +144,9 @@ export const namesIn = (log: Log): string[] =>
   log.map((term, i) => methodName(term, positionOf(log.slice(0, i + 1)).index));
 
 /** What a leader does with its log. */
-export function leaderSteps({ servers, entries }: RaftBounds, rules: RaftRules) {
+export function leaderSteps({ servers, entries, longest = Infinity }: RaftBounds, rules: RaftRules) {
   const all = node(servers).values();
-  const longest = isBoundless() ? Infinity : LONGEST;
+  const most = isBoundless() ? Infinity : longest;
 
   function send(s: RaftState, from: number, before: number): void {
     const { term, log } = s.servers[from]!;
@@ -169,7 +179,7 @@ export function leaderSteps({ servers, entries }: RaftBounds, rules: RaftRules) 
     },
     canAppend(s: RaftState, at: number): boolean {
       const { role, term, log } = s.servers[at]!;
-      return role === "leader" && log.length < longest && s.rounds[term]!.invoked < entries;
+      return role === "leader" && log.length < most && s.rounds[term]!.invoked < entries;
     },
     append(s: RaftState, at: number): void {
       const self = s.servers[at]!;

@@ -8,6 +8,7 @@ import {
   raftFields,
   raftParts,
   raftRules,
+  withLongLogs,
 } from "./raft-core.ts";
 
 /** Raft by the rules that `vary` makes of the proper ones. */
@@ -16,18 +17,21 @@ export function raft(
   about: string,
   vary = (rules: RaftRules, _: RaftBounds): RaftRules => rules,
 ): Model {
-  return model({
-    name,
-    about,
-    theorem: "Raft refines the atomic distributed object",
-    composes: "protocol",
-    bounds: raftBounds,
-    system(bounds) {
-      const fields = raftFields(bounds);
-      const rules = vary(raftRules(bounds), bounds);
-      return system(fields, (words) => raftParts(words, fields, { bounds, rules }));
-    },
-  });
+  return withLongLogs((longest) =>
+    model({
+      name,
+      about,
+      theorem: "Raft refines the atomic distributed object",
+      composes: "protocol",
+      bounds: raftBounds,
+      system(given) {
+        const bounds = { ...given, longest };
+        const fields = raftFields(bounds);
+        const rules = vary(raftRules(bounds), bounds);
+        return system(fields, (words) => raftParts(words, fields, { bounds, rules }));
+      },
+    }),
+  );
 }
 
 export default raft("raft", "Raft: a replicated log with elected leaders, under crashes");

@@ -42,7 +42,7 @@ export function verticalPaxos(
     system({ variant, configurations, ballots, entries }) {
       const bounds = { nodes: 3, ballots, entries };
       const events = variant === 1 ? ["LatePull", "LatePush"] : ["LatePush"];
-      const instance = { ...replicatedLog(name, bounds), proposesInherited: true, events };
+      const instance = { ...replicatedLog(bounds), proposesInherited: true, events };
       const all = Array.from({ length: ballots }, (_, i) => i + 1);
       const members = (ballot: number) => [0, 1].map((i) => (i + ((ballot - 1) % configurations)) % 3);
       const proper = paxosRules(bounds);

@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { BoundsError, instantiate } from "../../../src/index.ts";
+import { explore, instantiate } from "../../../src/index.ts";
+import { pack } from "../../../src/model/instance.ts";
 import multiPaxos from "../../protocols/multi-paxos.ts";
 import singlePaxos from "../../protocols/single-paxos.ts";
 import verticalPaxos from "../../protocols/vertical-paxos.ts";
@@ -23,17 +24,20 @@ test.each([singlePaxos, multiPaxos, verticalPaxos])("every kind of ADO event occ
 });
 
 describe("bounds", () => {
-  test("of a log that is too long are refused in one line", () => {
-    const bounds = { ballots: 4, entries: 2 };
-    for (const model of [multiPaxos, verticalPaxos]) {
-      expect(() => instantiate(model, bounds)).toThrow(BoundsError);
-      expect(() => instantiate(model, bounds)).toThrow(
-        `${model.name}: ballots × entries = 8; a log has 6 methods`,
-      );
-    }
+  test("allow logs of more than six methods, and more than four ballots", () => {
+    const instance = instantiate(multiPaxos, { nodes: 1, ballots: 5, entries: 2 }, { crash: 0 });
+    const { ending, depth } = explore(instance, { maxDepth: 8, auditWork: 0 });
+    expect({ ending, depth }).toEqual({ ending: "depth", depth: 8 });
+    const log = [1, 2, 3, 4, 5].flatMap((ballot) => [`m${ballot}.1`, `m${ballot}.2`]);
+    const { root, address } = instance;
+    const state = {
+      ...root.initial,
+      nodes: [{ ...(root.initial as { nodes: object[] }).nodes[0], held: log }],
+    };
+    expect(root.load(pack(instance, state), address)).toEqual(state);
   });
 
   test("of one ballot are too few for Vertical Paxos, which would have nothing to read", () => {
-    expect(() => instantiate(verticalPaxos, { ballots: 1 })).toThrow("ballots=1 is not an integer in 2..4");
+    expect(() => instantiate(verticalPaxos, { ballots: 1 })).toThrow("ballots=1 is not an integer in 2..8");
   });
 });

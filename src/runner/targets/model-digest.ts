@@ -14,7 +14,8 @@ import type { Instance } from "../../model/instance.ts";
 import type { ModelReference } from "../../model/load.ts";
 import { isEngineFile } from "../../model/stack.ts";
 import { entry } from "../../schema/plain/entry.ts";
-import { STABLE_DIGESTS } from "./stable-digests.ts";
+import { MUTANT_DIGESTS } from "./mutant-digests.ts";
+import { KEPT_CATALOG, STABLE_DIGESTS } from "./stable-digests.ts";
 
 /** A module with what it imports. */
 interface Code {
@@ -71,7 +72,12 @@ export async function moduleDigest(
     hash.update(`${part.length}:${part}`);
   }
   const digest = hash.digest("hex");
-  return STABLE_DIGESTS.get(digest) ?? digest;
+  const isKeptMutant =
+    name === "mutantModel" && createHash("sha256").update(text).digest("hex") === KEPT_CATALOG;
+  return (
+    (isKeptMutant ? MUTANT_DIGESTS[(argument as { name: string }).name] : STABLE_DIGESTS.get(digest)) ??
+    digest
+  );
 }
 
 /** What a model can read that its digest does not cover. */

@@ -10,38 +10,23 @@
 export const STABLE_DIGESTS: ReadonlyMap<string, string> = new Map([
   // single-paxos
   [
-    "983d0e995ccf42cc8cd2f705cf0a4bd1df67f0c84a364760e827702a9b55e2d0",
+    "5762614ae09c15af376d1c46714872f9b74400f0fac018294ca3e0b4a2f9ecf7",
     "bf0a277d0ff45f01efedc818db18c8e44cd6e067548a56044c41a3d15ed3fe08",
   ],
   // multi-paxos
   [
-    "8e5a5895efe7e61544ac42dbad38bbc84a2139ab77859cdbc238f4318dc31007",
+    "2c1858a7c215d2134f0982cffe8facb495cc443524534dffe760a7b2f5a21b37",
     "3401cb4f14d383152d64d708b32ee3107481fef1448e82f95973f060a02897ce",
-  ],
-  // over multi-paxos
-  [
-    "98d5c0c0ae792299d4afa45a83e9e7faed8b135f3cc984c2cc1abc1b48271a34",
-    "e9835abd016419023c92ff431ab3a705caad1a07f72d8e01c4de0c663054d160",
   ],
   // cas-paxos
   [
-    "acea1bd8f5f4da256db35a8e336910bbff090f6af2684ba7186bff75f53e2643",
+    "73291e8a9fc5adf7201564eaa2b07cd7f782774abdfa9cdc6d45391788808a2f",
     "0fedf9632ef8a52029683714be6b92f1b58784fd73efcbf44d7b139c1fa946ab",
-  ],
-  // over cas-paxos
-  [
-    "c01b12d0dd502be656edfaa0c92f46d6787d5560360da3fa4c297915281e45c8",
-    "3f3db5a65e4da1bc2d56a55d1f5f8292de4f5b082a13c2347daf98f425b7dc31",
   ],
   // vertical-paxos
   [
-    "dec864c128db4cbd32dfd2220be5319f032b901f6f4dc204f4f9b174a0c6b422",
+    "47c9c3e662bac205fd71239d6f38a974162092cae2b3467514971a838945ac12",
     "0520c9410af4f8c7f2511f2549507a194e1d693aa361f6c818b205500db8007c",
-  ],
-  // over vertical-paxos
-  [
-    "f090331328f148d88abd9cec8994761d01513f2869c10cc493f9223a0bf30a1b",
-    "e7fe3274479195c052c1951ecc44a34956d9e9488078d2c4a374be9c595103e2",
   ],
   // chain-replication
   [
@@ -53,4 +38,57 @@ export const STABLE_DIGESTS: ReadonlyMap<string, string> = new Map([
     "0026b28f062220577df9c5e3ee17431ea533d9f46fa289c6a92771896a30c411",
     "55b3982fafd1a26efb04f1e76e04effa1bb9debce41b023b4403ef53307dd333",
   ],
+  // raft
+  [
+    "9788598d0d16461bfa0336b308a62294d403399a5e05350bd8e15e8acbcd42b2",
+    "a6a22cc4789ab336c4576dfa7c46b90cbfb8baee34e75d0578d41fbba39bc4b1",
+  ],
+  // raft-reconfiguration
+  [
+    "b84fdae48f683d6553e57702c9f4ef64959ddc713ee7e5160fe2f1569e552c7f",
+    "712eab3d1a0a2e60c063963623cbd69dbb79b8f496be16e3f44ee83a3e44ce3b",
+  ],
+  // over multi-paxos
+  [
+    "f345ac24f2b0de76ec55532aed50c11c7e34004af3311c873eee8fcb367bb32a",
+    "e9835abd016419023c92ff431ab3a705caad1a07f72d8e01c4de0c663054d160",
+  ],
+  // over cas-paxos
+  [
+    "75b748ab5c096456821bb198674b2f2d569aeb98379b44375c1ecc89f6839b01",
+    "3f3db5a65e4da1bc2d56a55d1f5f8292de4f5b082a13c2347daf98f425b7dc31",
+  ],
+  // over vertical-paxos
+  [
+    "081684694c2ab3d801d9d8fb270b61928756f6607f08b55ec5a4602842c12693",
+    "e7fe3274479195c052c1951ecc44a34956d9e9488078d2c4a374be9c595103e2",
+  ],
+  // over raft
+  [
+    "1b4777a7112880e37d552b1dadce2364cdd952ab9535dd35aeb341339c1b887c",
+    "5d50203f4ce9c697f821f1f50a9909be2190220e9a368bb822bbb21161864655",
+  ],
+  // the file with the mutants of single-paxos
+  [
+    "5a5d05886241dc53350f450c34a7e9fedfeb93798def0ebd1787b91d30d17d65",
+    "d2d53bcd9c30567df1424a23f3f69ea5887e974e903cd32c331b539073059863",
+  ],
+  // the file with the mutants of multi-paxos
+  [
+    "1c68f297f13d6004e7c1807e2a701defb07c81dca51146398338ad16ecbbc42c",
+    "5fc7daabdf9fb18fe33e5aa94f2a3118dd11b19b2aac3491503f83c928206a83",
+  ],
+  // the file with the mutants of cas-paxos
+  [
+    "1700f1365572f6133ab4945ab3275300fff2cf07a62a862efc29bd901799728c",
+    "3d9310bcc177b65eccae8e85a2ebcd9c73cb7b9d9054c96d46497432a0365cea",
+  ],
+  // the file with the mutants of vertical-paxos
+  [
+    "ba43267fd3a1faf8c7cc5463d699924cf85c7e965a50f8e1c86dd557a9208c21",
+    "fa64f2713725d0333be414d78ace9b95d89f587384c6e4e355fffa2c94b10349",
+  ],
 ]);
+
+/** The SHA-256 of today's code of the whole catalog. While it is this, the mutants keep `MUTANT_DIGESTS`. */
+export const KEPT_CATALOG = "93c8c16de15b81693753c6bb715cda393f698b08ddbabbb51cc5637977824162";

@@ -74,3 +74,18 @@ test("every built-in target keeps its digest", async () => {
   for (const { model, reference } of await loadCatalog()) now[model.name] = await moduleDigest(reference);
   expect(now).toMatchObject(digests);
 });
+
+test("what was stored of Raft with logs of at most six entries stands, and a new search goes further", async () => {
+  const inRaft = (line: string) => muchado(line.split(" "), { cwd: join(cwd, "raft") });
+  const check = "check raft --bound servers=2 --bound terms=4 --bound entries=2 --faults crash=0 --quiet";
+  expect(await inRaft("ci --quiet")).toMatchObject({ exitCode: 0 });
+  const resumed = await inRaft(`${check} --resume raft.checkpoint`);
+  expect(resumed.stdout).toContain("4,991 states, 15,700 steps");
+  expect(resumed.stderr).toContain("it goes on with that version's model");
+  expect((await inRaft(check)).stdout).toContain("5,073 states, 16,314 steps");
+});
+
+test("a checkpoint under symmetry resumes, though ids are now sorted by finer keys", async () => {
+  const { stdout } = await run("check raft --reduce symmetry --resume raft/raft-symmetry.checkpoint");
+  expect(stdout).toContain("1,401 states, 5,209 steps");
+});
