@@ -1,4 +1,4 @@
-/** Writes what the reductions save into README.md beside this file: states and seconds without, with each, with both. */
+/** Writes what the reductions save into README.md beside this file: states and seconds without, with each, with all that pay. */
 
 import { spawnSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
@@ -39,10 +39,13 @@ function run(target: string, reduce: string): string {
 }
 
 const rows = targets.map((target) => {
-  const cells = ["none", "symmetry", "order", "symmetry,order"].map((reduce) => run(target, reduce));
+  const cells = ["none", "symmetry", "roles", "dead", "order", "all"].map((reduce) => run(target, reduce));
   return `| ${[target.replace(/^models.applications./, "").replaceAll("--bound ", ""), ...cells].join(" | ")} |`;
 });
-const head = ["| model | no reduction | symmetry | order | both |", "| --- | ---: | ---: | ---: | ---: |"];
+const head = [
+  "| model | no reduction | symmetry | roles | dead | order | all |",
+  `| --- |${" ---: |".repeat(6)}`,
+];
 const file = `${root}bench/README.md`;
 const figures = `${machine(1)}\n\n${[...head, ...rows].join("\n")}`;
 writeFileSync(file, insert(readFileSync(file, "utf8"), figures, "reductions"));

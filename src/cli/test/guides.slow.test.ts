@@ -3,10 +3,16 @@ import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { replayed } from "./fixtures/guide.ts";
 
-test.each(["applications", "faults", "histories", "limits", "liveness", "modelling", "validation"])(
-  "docs/%s.md shows what its commands print; `vitest -u` has it show what they print now",
-  async (name) => {
-    const path = fileURLToPath(new URL(`../../../../docs/${name}.md`, import.meta.url));
-    await expect(await replayed(readFileSync(path, "utf8"))).toMatchFileSnapshot(path);
-  },
-);
+test.each([
+  "applications",
+  "faults",
+  "histories",
+  "limits",
+  "liveness",
+  "modelling",
+  "reductions",
+  "validation",
+])("docs/%s.md shows what its commands print; `vitest -u` has it show what they print now", async (name) => {
+  const path = fileURLToPath(new URL(`../../../../docs/${name}.md`, import.meta.url));
+  await expect(await replayed(readFileSync(path, "utf8"))).toMatchFileSnapshot(path);
+});

@@ -41,7 +41,11 @@ function withAdvice(run: Run, { instance, properties, isChosen, dead, order }: P
   const isLong =
     run.seconds > LONG_SECONDS ||
     (run.verdict === "inconclusive" && ![null, "interrupted"].includes(run.limit));
-  const mayHelp = isLong && (dead ?? order) === undefined && obstacleIn(instance, properties) === undefined;
+  const mayHelp =
+    isLong &&
+    run.growing === undefined &&
+    (dead ?? order) === undefined &&
+    obstacleIn(instance, properties) === undefined;
   return mayHelp ? { ...run, reductionAdvice: "--reduce all may make this search much smaller" } : run;
 }
 
