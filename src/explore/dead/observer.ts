@@ -6,11 +6,11 @@ import { Unforeseen } from "../../schema/drafts/replaced.ts";
 import { Unit } from "../../schema/drafts/unit.ts";
 import type { SetWatcher, Watcher } from "../../schema/drafts/watcher.ts";
 import { valuesIn } from "../../schema/leaves.ts";
-import { entry } from "../../schema/plain/entry.ts";
 import { PlainReruns } from "../steps/body-call.ts";
 import { choiceLoops } from "../steps/choice-loops.ts";
 import { offHeap } from "../steps/words.ts";
 import { type Codes, codeIn, setCode } from "./cells.ts";
+import { NeedLog } from "./need-log.ts";
 import type { Fields, Part } from "./rules.ts";
 import { addBits, meets, type StateMap } from "./state-map.ts";
 import {
@@ -21,15 +21,6 @@ import {
   MOST_TESTED,
   watchedCall,
 } from "./watched-call.ts";
-
-/** The evidence that a part is live. */
-export interface Need {
-  readonly part: Part;
-  /** The numbers of the states in which a step depends on it. */
-  readonly states: number[];
-  /** How often those steps have read each cell, early reads counting more. Its guards are among them. */
-  readonly beside: Map<number, number>;
-}
 
 /** A step that changes a state. */
 export interface ObservedStep {
@@ -51,28 +42,22 @@ export class Observer implements Watcher, CallWatcher {
   readonly hasFired: boolean[] = [];
   /** How many reads there were: a measure of work that does not depend on the machine. */
   looks = 0;
+  readonly log: NeedLog;
   readonly #map: StateMap;
   readonly #before: Int32Array;
   readonly #after: Int32Array;
   readonly #overwritten: Int32Array;
   readonly #result: Int32Array;
   readonly #expand: () => void;
-  readonly #needs = new Map<string, Need>();
-  readonly #ofLeaves: readonly {
-    readonly value: Need;
-    readonly content?: Need;
-    readonly codes: Codes | undefined;
-  }[];
-  #state = 0;
-  /** Set while a made-up state is asked about one leaf. */
-  #trial: { readonly leaf: number; readonly parts: Part[] } | undefined;
-  #firstLook = 0;
+  readonly #codes: readonly (Codes | undefined)[];
+  /** While a made-up state is asked about one leaf: that leaf, and the count of reads at which its steps are stopped. */
+  #trial: { readonly leaf: number; readonly lastLook: number } | undefined;
   #steps: ObservedStep[] = [];
   /** What the current call has read, and the cells that the functions before it have read. */
   #leaves: number[] = [];
   #cells: number[] = [];
-  #asked: Need[] = [];
   #filterCells: number[] = [];
+  /** The message that the current call receives. */
   #received: unknown;
   /** While a body runs on other values, the count of reads at which it is stopped. */
   #lastLook = Infinity;
@@ -83,11 +68,8 @@ export class Observer implements Watcher, CallWatcher {
     [this.reads, this.writes] = [masks().fill(-1), masks().fill(-1)];
     [this.#before, this.#after, this.#overwritten, this.#result] = [masks(), masks(), masks(), masks()];
     this.#map = map;
-    this.#ofLeaves = map.leaves.map((_, leaf) => ({
-      value: this.#needOf({ kind: "value", leaf }),
-      ...(map.anyContentOf(leaf) && { content: this.#needOf({ kind: "content", leaf }) }),
-      codes: map.fewCodesOf(leaf),
-    }));
+    this.log = new NeedLog(map);
+    this.#codes = map.leaves.map((_, leaf) => map.fewCodesOf(leaf));
     const unit = new Unit(this.#after, this, instance.accessPatterns);
     const draft = `${instance.root.accessor(unit)}("", ${unit.bind(instance.address as object, "address")})`;
     const [runs, before] = [new PlainReruns(unit, instance), unit.bind(this.#before, "before")];
@@ -107,10 +89,6 @@ export class Observer implements Watcher, CallWatcher {
     })()`);
   }
 
-  get needs(): Need[] {
-    return [...this.#needs.values()];
-  }
-
   /**
    * The steps of a state, which gets this `number`. If an action throws, those before it; the search will report that.
    * @throws Unforeseen
@@ -118,8 +96,7 @@ export class Observer implements Watcher, CallWatcher {
   stepsOf(state: Int32Array, number: number): ObservedStep[] {
     this.#before.set(state);
     this.#after.set(state);
-    this.#state = number;
-    this.#firstLook = this.looks;
+    this.log.state = number;
     this.#steps = [];
     this.#filterCells = [];
     try {
@@ -135,16 +112,21 @@ export class Observer implements Watcher, CallWatcher {
   /** The parts of a leaf that the steps of a state need. The state may be unreachable, so nothing is recorded. */
   neededIn(state: Int32Array, leaf: number): Part[] {
     const parts: Part[] = [];
-    this.#trial = { leaf, parts };
+    this.#trial = { leaf, lastLook: this.looks + MOST_LOOKS };
+    this.log.unrecorded = parts;
     this.stepsOf(state, -1);
-    this.#trial = undefined;
+    this.#trial = this.log.unrecorded = undefined;
     return parts;
   }
 
+  get #isRepeating(): boolean {
+    return this.#lastLook !== Infinity;
+  }
+
   look(word: number, mask: number): void {
-    if (++this.looks > this.#lastLook || (this.#trial && this.looks > this.#firstLook + MOST_LOOKS))
+    if (++this.looks > Math.min(this.#lastLook, this.#trial?.lastLook ?? Infinity))
       throw new RangeError("a body does not end");
-    if (this.#lastLook !== Infinity) return;
+    if (this.#isRepeating) return;
     const { leafAt, cellAt, cells } = this.#map;
     const isNarrow = bitCount(mask) <= MOST_GUARD_BITS;
     for (let bits = mask & ~this.#overwritten[word]!; bits !== 0; ) {
@@ -158,25 +140,23 @@ export class Observer implements Watcher, CallWatcher {
   }
 
   overwrite(word: number, mask: number): void {
-    if (this.#lastLook === Infinity) this.#overwritten[word]! |= mask;
+    if (!this.#isRepeating) this.#overwritten[word]! |= mask;
   }
 
   insert(): void {}
 
   lookAtAll(): void {
-    if (this.#lastLook !== Infinity) throw new RangeError("a body has read anything");
-    for (const [leaf, { value, content }] of this.#ofLeaves.entries())
-      this.#asked.push(
-        content ?? value,
-        this.#map.recordsIn(leaf) ? this.#needOf({ kind: "messages", leaf, fields: {} }) : value,
-      );
+    if (this.#isRepeating) throw new RangeError("a body has read anything");
+    for (const leaf of this.#map.leaves.keys()) {
+      if (this.#map.recordsIn(leaf)) this.log.askForMessages(leaf, {});
+      else this.log.askForAll(leaf);
+    }
   }
 
   setAt(path: string): SetWatcher {
     const leaf = this.#map.leaves.findIndex((one) => one.path === path);
-    const needOf = this.#messageNeeds(leaf);
     const match = (fields: object): void => {
-      if (this.#lastLook === Infinity) this.#asked.push(needOf(Object(fields)));
+      if (!this.#isRepeating) this.log.askForMessages(leaf, Object(fields));
     };
     return {
       match,
@@ -186,46 +166,27 @@ export class Observer implements Watcher, CallWatcher {
         return false;
       },
       test: (test, sought) => {
-        const type = this.#map.messagesOf(leaf, MOST_TESTED);
-        if (this.#lastLook !== Infinity) return;
-        if (type === undefined || !isHarmless(test)) return match({});
-        this.looks += type.size;
-        try {
-          for (const message of muted(() =>
-            type.values().filter((one) => Boolean(test(one as never)) === sought),
-          ))
-            match(message);
-        } catch {
-          match({});
-        }
+        if (!this.#isRepeating) for (const fields of this.#passing(leaf, test, sought)) match(fields);
       },
     };
   }
 
-  /** Returns a function that finds the need for the messages with some fields. */
-  #messageNeeds(leaf: number): (fields: Fields) => Need {
-    const keys = this.#map.keysOf(leaf);
-    const known = new Map<string, Need>();
-    return (given) =>
-      entry(known, keys.map((name) => String(given[name])).join(), () => {
-        const fields = Object.fromEntries(
-          keys.flatMap((name) => (name in given ? [[name, given[name]]] : [])),
-        );
-        return this.#needOf({ kind: "messages", leaf, fields });
-      });
-  }
-
-  #needOf(part: Part): Need {
-    return entry(this.#needs, JSON.stringify(part), () => ({ part, states: [], beside: new Map() }));
+  /** The messages for which a test has the result `sought`. If that cannot be told, no fields, which all messages have. */
+  #passing(leaf: number, test: (element: never) => unknown, sought: boolean): readonly Fields[] {
+    const type = this.#map.messagesOf(leaf, MOST_TESTED);
+    if (type === undefined || !isHarmless(test)) return [{}];
+    this.looks += type.size;
+    try {
+      return muted(() => type.values().filter((one) => Boolean(test(one as never)) === sought));
+    } catch {
+      return [{}];
+    }
   }
 
   /** What the functions that choose parameters have read is needed. */
   beforeBody(call: BodyCall | undefined): void {
     if (this.#cells.length > 0) this.#filterCells = this.#cells.slice(-FILTER_CELLS);
-    for (const leaf of this.#leaves) {
-      const { value, content } = this.#ofLeaves[leaf]!;
-      this.#asked.push(value, content ?? value);
-    }
+    for (const leaf of this.#leaves) this.log.askForAll(leaf);
     this.#endCall();
     const draw = this.#map.draws.find(({ action }) => action === call?.action);
     this.#received = draw && call!.choice[draw.parameter];
@@ -258,19 +219,19 @@ export class Observer implements Watcher, CallWatcher {
    * to do so would make a poor rule, so this is asked only if the action is disabled, or may write the value back.
    */
   #tryOtherValues(leaf: number, call: BodyCall, answer: unknown, draft: unknown): void {
-    const { value, content, codes } = this.#ofLeaves[leaf]!;
+    const { log } = this;
+    const [{ value, content }, codes] = [log.ofLeaves[leaf]!, this.#codes[leaf]];
     if (this.#trial && this.#trial.leaf !== leaf) return;
     if (codes === undefined || (answer !== false && (this.#overwritten[codes.word]! & codes.mask) === 0))
-      this.#asked.push(value);
+      log.ask(value);
     if (codes === undefined) return;
     const stored = codeIn(this.#before, codes);
-    const isOpen = (need: Need): boolean => need.states.at(-1) !== this.#state && !this.#asked.includes(need);
     const triesContent = stored > 0 && content?.states.length === 0;
-    for (let code = 0; code < codes.size && (triesContent || isOpen(value)); code++) {
-      if (code === stored || (code === 0 && !isOpen(value))) continue;
+    for (let code = 0; code < codes.size && (triesContent || log.isOpen(value)); code++) {
+      if (code === stored || (code === 0 && !log.isOpen(value))) continue;
       if (this.#doesTheSame(codes, code, call, answer, draft)) continue;
-      this.#asked.push(value);
-      if (triesContent && code > 0) this.#asked.push(content);
+      log.ask(value);
+      if (triesContent && code > 0) log.ask(content);
     }
   }
 
@@ -313,22 +274,13 @@ export class Observer implements Watcher, CallWatcher {
     const isUsed =
       changed.some((word, i) => (word & ~own[i]!) !== 0) ||
       (meets(bits[leaf]!, changed) && othersIn(before) !== othersIn(result));
-    if (isUsed) this.#asked.push(entry(this.#receipts, leaf, () => this.#messageNeeds(leaf))(message));
+    if (isUsed) this.log.askForMessages(leaf, message);
   }
 
-  readonly #receipts = new Map<number, (fields: Fields) => Need>();
-
   #endCall(): void {
-    for (const { part, states, beside } of this.#asked) {
-      this.#trial?.parts.push(part);
-      const isKnown = states.at(-1) === this.#state;
-      // Of the steps that ask for a message, each may be another node's, and have other guards.
-      if (this.#trial || (isKnown && part.kind !== "messages")) continue;
-      if (!isKnown) states.push(this.#state);
-      for (const [order, cell] of [...new Set(this.#cells)].entries())
-        beside.set(cell, (beside.get(cell) ?? 0) + 1 + 1 / (1 + order));
-    }
-    this.#leaves.length = this.#cells.length = this.#asked.length = 0;
+    this.log.endCall(this.#cells);
+    if (this.#leaves.length > 0) this.#leaves = [];
+    if (this.#cells.length > 0) this.#cells = [];
     for (let i = 0; i < this.#overwritten.length; i++) this.#overwritten[i] = 0;
   }
 }

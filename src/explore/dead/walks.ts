@@ -9,7 +9,8 @@ import { Interner } from "../steps/interner.ts";
 import { firstStates, randomBelow } from "../steps/sample.ts";
 import { View } from "../steps/view.ts";
 import { codeIn } from "./cells.ts";
-import { type Need, type ObservedStep, Observer } from "./observer.ts";
+import type { Need } from "./need-log.ts";
+import { type ObservedStep, Observer } from "./observer.ts";
 import type { Part } from "./rules.ts";
 import type { StateMap } from "./state-map.ts";
 
@@ -84,7 +85,7 @@ class Walks {
     return {
       states,
       steps: this.#steps,
-      needs: observer.needs,
+      needs: observer.log.needs,
       looks: this.#looks,
       hasFired: observer.hasFired,
       neededIn: (state, leaf) => observer.neededIn(state, leaf),
