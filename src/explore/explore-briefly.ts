@@ -64,7 +64,9 @@ export function exploreBriefly(
       const exploration = explore(own, { ...options, maxBytes, maxStates, until });
       Object.assign(instance.accessPatterns, own.accessPatterns);
       const isDone = exploration.ending === "complete" || exploration.ending === "violation";
-      return isDone ? { instance: own, exploration } : undefined;
+      // A limit may have cut off the level in which a rule failed, and workers would learn other rules from the whole.
+      const hasLearnt = exploration.dead?.restarts !== options.dead?.restarts;
+      return isDone && !hasLearnt ? { instance: own, exploration } : undefined;
     });
   } catch {
     // The workers will meet the same error and report it.

@@ -108,6 +108,8 @@ export interface Progress {
   readonly bytes: number;
   /** The field that seems to make the state space grow without end, if there is one. */
   readonly growing?: string;
+  /** How often the search has begun again because a value was not dead. */
+  readonly restarts?: number | undefined;
 }
 
 /** Why a search ended: it saw everything, or the reason it did not. */
@@ -261,7 +263,10 @@ export async function exploreOnce(
   let looks = 0;
   const notLoaded = new Promise<never>((_, reject) => {
     watch = setInterval(() => {
-      onProgress?.(progressOf(instance, memory, earlier, growth.look()));
+      onProgress?.({
+        ...progressOf(instance, memory, earlier, growth.look()),
+        restarts: setting.dead?.restarts,
+      });
       schedule?.look();
       if (!workerGroup.hasLoaded && ++looks > MOST_LOADING_SECONDS * LOOKS_PER_SECOND)
         reject(new Error(`some thread did not load the model within ${MOST_LOADING_SECONDS} s`));

@@ -19,7 +19,7 @@ export interface ValueIds {
   rename(value: unknown, image: Image): unknown;
 }
 
-/** The sites of a sort, in declaration order: `nodes[*].promised`, `sent.promise.from`, `ids in leader`. */
+/** The sites of a sort, in declaration order: `nodes[*].promised`, `sent.promise.from`, `leader (value)`. */
 export function sitesOf(leaves: readonly Leaf[], sort: Sort): string[] {
   const sites = leaves.flatMap((leaf) => [
     ...leaf.indices.flatMap(({ type }, i) => (sortOf(type)?.name === sort.name ? indexSite(leaf, i) : [])),
@@ -29,17 +29,19 @@ export function sitesOf(leaves: readonly Leaf[], sort: Sort): string[] {
 }
 
 /** The pattern up to the field that follows an index, since a nested record belongs to one role. */
-function indexSite({ pattern }: Leaf, index: number): string {
+export function indexSite({ pattern }: Leaf, index: number): string {
   const parts = pattern.split("[*]");
   const [field] = /^(\.\w+)?/.exec(parts[index + 1]!)!;
   return `${parts.slice(0, index + 1).join("[*]")}[*]${field}`;
 }
 
+/** The site of the ids in a leaf that holds no record. */
+export const valueSite = ({ pattern }: Leaf): string => `${pattern} (value)`;
+
 /** A record has one site for each of its fields that holds ids. */
 function valueSites(leaf: Leaf, sort: Sort): { readonly site: string; readonly field?: string }[] {
   const type = unwrapped(valuesIn(leaf));
-  if (!(type instanceof RecordValueType))
-    return mentions(type, sort) ? [{ site: `ids in ${leaf.pattern}` }] : [];
+  if (!(type instanceof RecordValueType)) return mentions(type, sort) ? [{ site: valueSite(leaf) }] : [];
   return type.fields.flatMap(([field, inner]) =>
     mentions(inner, sort) ? [{ site: `${leaf.pattern}.${field}`, field }] : [],
   );

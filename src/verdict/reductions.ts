@@ -22,7 +22,7 @@ export function reductionsOf({ groups, dead, order }: Reduced): Reduction[] {
 export function describeReductions(
   instance: Instance,
   reduced: Reduced,
-): Pick<Run, "reductions" | "interchangeable" | "roles" | "dead"> {
+): Pick<Run, "reductions" | "interchangeable" | "roles" | "dead" | "restarts"> {
   const { groups, dead } = reduced;
   const roles = groups.flatMap((group) =>
     group.sites ? { ids: namesOf(instance, group), in: group.sites } : [],
@@ -31,6 +31,7 @@ export function describeReductions(
     reductions: reductionsOf(reduced),
     interchangeable: groups.flatMap((group) => (group.sites ? [] : [namesOf(instance, group)])),
     ...(roles.length > 0 && { roles }),
+    ...(dead?.restarts && { restarts: dead.restarts }),
     ...(dead && { dead: [...new Set(dead.rules.map(({ part }) => stateMapOf(instance).nameOf(part)))] }),
   };
 }

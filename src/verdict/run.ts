@@ -135,6 +135,8 @@ export interface Run {
   readonly roles?: readonly { readonly ids: readonly string[]; readonly in: readonly string[] }[];
   /** Under dead-value reduction, the fields and messages that were reset where they are dead. */
   readonly dead?: readonly string[];
+  /** How often the search began again, because a value that seemed dead was not. The figures are those of the last search. */
+  readonly restarts?: number;
   /** Says that `--reduce all` may help a run that was long or inconclusive, or that it has found nothing. */
   readonly reductionAdvice?: string;
   /** Whether whole states were compared; if not, the probability of a collision. */

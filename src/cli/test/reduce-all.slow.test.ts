@@ -90,7 +90,7 @@ describe("--reduce all", () => {
       figuresOf(alone),
     );
     const other = ["check", "multi-paxos", "--bound", "ballots=3", "--reduce", "roles", "--resume", "early"];
-    await expectRefused(other, /dead values are reset there and kept here/, { cwd });
+    await expectRefused(other, /dead values are reset .* there and kept here/, { cwd });
   });
 
   test("takes partial order only where it pays", async () => {

@@ -182,7 +182,9 @@ export function restore(
     disk.control[DiskControl.forgotten] = header.blocks;
   }
   if (!hasTuples) throw new NoRoom(bytesUsed(memory));
-  const representatives = groups.length > 0 ? new Representatives(instance, groups) : undefined;
+  // No earlier version has reset dead values.
+  const representatives =
+    groups.length > 0 && header.dead === undefined ? new Representatives(instance, groups) : undefined;
   representatives?.replaceStates(memory, statesOf(memory, header.blocks), roomMaker(memory, maxBytes));
   if (!(disk || indexStates(memory, maxBytes))) throw new NoRoom(bytesUsed(memory));
   const { fired, unsettled } = header;

@@ -67,6 +67,8 @@ class Declaration {
   readonly #isDead: IsDead<unknown>;
   /** The fields of a message that the declaration has asked for. */
   readonly #asked = new Set<string>();
+  #error: unknown;
+  #hasAnswered = false;
 
   constructor(
     map: StateMap,
@@ -80,8 +82,15 @@ class Declaration {
     this.#isDead = isDead;
   }
 
-  /** One rule for a field. A set has one for each value of the fields that the declaration asks its messages for. */
+  /** @throws WrongDeclaration */
   rules(): Rule[] {
+    const rules = this.#allRules();
+    if (!this.#hasAnswered) refuse(this.#path, `it threw ${thrownText(this.#error)}`);
+    return rules;
+  }
+
+  /** One rule for a field. A set has one for each value of the fields that the declaration asks its messages for. */
+  #allRules(): Rule[] {
     const [map, leaf] = [this.#map, this.#leaf];
     const record = map.recordsIn(leaf);
     if (record === undefined) return this.#ruleFor({ kind: "value", leaf });
@@ -98,7 +107,7 @@ class Declaration {
         this.#path,
         `it asks a message for ${other}; it can ask for ${map.keysOf(leaf).join(", ") || "no field"}`,
       );
-    return this.#asked.size > keys.length ? this.rules() : rules;
+    return this.#asked.size > keys.length ? this.#allRules() : rules;
   }
 
   /** Begins without guards, and begins again whenever the declaration reads another cell. */
@@ -114,7 +123,7 @@ class Declaration {
     const dead: number[] = [];
     for (let valuation = 0; valuation < count; valuation++) {
       for (const [i, code] of codesOf(valuation, guards).entries()) setCode(state, guards[i]!, code);
-      if (this.#answer(state, part, valuation === 0)) dead.push(valuation);
+      if (this.#answer(state, part)) dead.push(valuation);
       const unknown = this.#view.touched;
       for (const { word, mask } of guards) unknown[word]! &= ~mask;
       if (unknown.every((word) => word === 0)) continue;
@@ -132,8 +141,8 @@ class Declaration {
       : [{ part, guards: guards.map((cell) => cells.indexOf(cell)), dead, edges: [], isDeclared: true }];
   }
 
-  /** Where the declaration throws, the values of its guards may be impossible, so the part counts as live. */
-  #answer(state: Int32Array, part: Part, isFirst: boolean): boolean {
+  /** Where the declaration throws, the message or the values of its guards may be impossible, so the part counts as live. */
+  #answer(state: Int32Array, part: Part): boolean {
     const { indices } = this.#map.leaves[this.#leaf]!;
     const place: unknown[] = indices
       .slice(0, this.#path.split("[*]").length - 1)
@@ -144,9 +153,10 @@ class Declaration {
     try {
       answer = muted(() => this.#isDead(this.#view.draft, ...place));
     } catch (error) {
-      if (isFirst) refuse(this.#path, `it threw ${thrownText(error)}`);
+      this.#error ??= error;
       return false;
     }
+    this.#hasAnswered = true;
     if (typeof answer !== "boolean")
       refuse(this.#path, `it answered ${String(answer)}: it must answer true or false`);
     return answer;

@@ -21,10 +21,18 @@ export interface Guessed {
 const [MOST_GUARDS, MOST_VALUATIONS] = [3, 256];
 /** A finer rule must gain this much more than a coarser one, since it more easily fits the sample by chance. */
 export const BETTER = 1.1;
+const FAR_BETTER = 3;
 /** The guards of a rule are tested on at least so many made-up states. */
 const TRIALS = 16;
 /** Where the tests decide each valuation, it gets so many more. */
 const TRIALS_OF_EACH = 4;
+
+interface GuessOptions {
+  /** The guards, if they are known. Tests then correct the rule, and do not reject it. */
+  readonly given?: readonly Cell[];
+  /** The patterns of fields that could be dead themselves, which they cannot be as guards. */
+  readonly mortal?: ReadonlySet<string>;
+}
 
 /** The sample as some cells show it. */
 interface Projection {
@@ -42,14 +50,13 @@ interface Candidate extends Guessed {
 
 /**
  * @param held how many values of the part each sampled state has, other than the one that it would be reset to
- * @param given its guards, if they are known. Tests then correct the rule, and do not reject it.
  */
 export function guessRule(
   map: StateMap,
   evidence: Evidence,
   part: Part,
   held: readonly number[],
-  given?: readonly Cell[],
+  { given, mortal }: GuessOptions = {},
 ): Guessed | undefined {
   const needs = needsOf(map, evidence, part);
   const [needed, cells] = [needs.needed, given ?? needs.cells];
@@ -70,7 +77,8 @@ export function guessRule(
       return gain > 0 ? [{ rule, gain, guards, gainful }] : [];
     },
   );
-  const worth = ({ guards, gain }: Candidate): number => gain / BETTER ** guards.length;
+  const worth = ({ guards, gain }: Candidate): number =>
+    guards.reduce((rest, { leaf }) => rest / (mortal?.has(leaf.pattern) ? FAR_BETTER : BETTER), gain);
   for (const candidate of candidates.sort((a, b) => worth(b) - worth(a))) {
     const rule = tested(map, evidence, given ? { ...candidate, gainful: new Set() } : candidate, needs);
     if (rule !== undefined) return { rule, gain: candidate.gain };

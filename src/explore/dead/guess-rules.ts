@@ -16,12 +16,16 @@ const LEAST_GAIN = 0.02;
 
 /** The `declared` rules and the guessed ones that fit in with them. No rule resets what another has as a guard. */
 export function guessRules(map: StateMap, evidence: Evidence, declared: readonly Rule[]): Rule[] {
+  const leaves = [...map.leaves.keys()].filter((leaf) => map.canBeDead(leaf));
+  const ofFields = leaves.flatMap((leaf) => (map.recordsIn(leaf) ? [] : ofField(map, evidence, leaf)));
+  const mortal = new Set(
+    [...declared, ...ofFields.map(({ rule }) => rule)].map(({ part }) => map.leaves[part.leaf]!.pattern),
+  );
+  const ofSets = leaves.flatMap((leaf) =>
+    map.recordsIn(leaf) ? ofMessages(map, evidence, leaf, mortal) : [],
+  );
   const families = new Map<string, Guessed[]>();
-  for (const leaf of map.leaves.keys()) {
-    if (!map.canBeDead(leaf)) continue;
-    const guessed = map.recordsIn(leaf) ? ofMessages(map, evidence, leaf) : ofField(map, evidence, leaf);
-    for (const one of guessed) entry(families, map.nameOf(one.rule.part), () => []).push(one);
-  }
+  for (const one of [...ofFields, ...ofSets]) entry(families, map.nameOf(one.rule.part), () => []).push(one);
   const rules = [...declared];
   const patternOf = ({ part }: Rule): string => map.leaves[part.leaf]!.pattern;
   const worthwhile = [...families.values()].filter((family) => isWorthwhile(family, evidence));
@@ -53,17 +57,17 @@ function ofField(map: StateMap, evidence: Evidence, leaf: number): Guessed[] {
 
 /** The rule for an option of which steps only ask whether it holds a value. */
 function ofContent(map: StateMap, evidence: Evidence, leaf: number): Guessed | undefined {
-  const [any, part] = [map.anyContentOf(leaf), { kind: "content", leaf } as const];
-  if (any === undefined || needsOf(map, evidence, part).needed.size > 0) return undefined;
+  const part = { kind: "content", leaf } as const;
+  if (!map.hasContent(leaf) || needsOf(map, evidence, part).needed.size > 0) return undefined;
   const guard = map.cells.findIndex((cell) => cell.leaf === map.leaves[leaf]);
   const cell = map.cells[guard]!;
-  const gain = evidence.states.filter((state) => ![0, any].includes(codeIn(state, cell))).length;
+  const gain = evidence.states.filter((state) => codeIn(state, cell) > 1).length;
   const dead = Array.from({ length: cell.size - 1 }, (_, i) => i + 1);
   return gain > 0 ? { rule: { part, guards: [guard], dead, edges: [] }, gain } : undefined;
 }
 
 /** Tries ways to sort a set's messages into classes, such as by ballot, with one rule for each class. */
-function ofMessages(map: StateMap, evidence: Evidence, leaf: number): Guessed[] {
+function ofMessages(map: StateMap, evidence: Evidence, leaf: number, mortal: ReadonlySet<string>): Guessed[] {
   const { type, address } = map.leaves[leaf]!;
   const statesOf = new Map<Fields, number[]>();
   for (const [i, state] of evidence.states.entries())
@@ -80,7 +84,8 @@ function ofMessages(map: StateMap, evidence: Evidence, leaf: number): Guessed[] 
       for (const state of states) held[state]!++;
     }
     const guessed = [...classes.values()].flatMap(
-      ({ fields, held }) => guessRule(map, evidence, { kind: "messages", leaf, fields }, held) ?? [],
+      ({ fields, held }) =>
+        guessRule(map, evidence, { kind: "messages", leaf, fields }, held, { mortal }) ?? [],
     );
     if (gainOf(guessed) > gainOf(best) * (keys.length > bestKeys ? BETTER : 1))
       [best, bestKeys] = [guessed, keys.length];
@@ -92,7 +97,7 @@ function ofMessages(map: StateMap, evidence: Evidence, leaf: number): Guessed[] 
 
 /**
  * A class can die in a second way: a vote is dead once its proposal is committed, and also once no node can accept it.
- * Walks seldom show that, so the guards are given: one field of every node, which steps have read with the class.
+ * Walks seldom show that, so the guards are given: one field of every node, which steps of several nodes have read with it.
  */
 function secondRule(map: StateMap, evidence: Evidence, { part, guards, dead }: Rule): Guessed | undefined {
   const [first, isDead] = [guards.map((cell) => map.cells[cell]!), new Set(dead)];
@@ -100,14 +105,12 @@ function secondRule(map: StateMap, evidence: Evidence, { part, guards, dead }: R
   const patternOf = ({ leaf }: Cell): string => leaf.pattern;
   const ofNodes = (cell: Cell): boolean =>
     !first.map(patternOf).includes(patternOf(cell)) && cell.leaf.indices.some(({ type }) => sortOf(type));
-  const field = cells.find(ofNodes);
+  const field = cells.find(
+    (cell) => ofNodes(cell) && cells.some((other) => other !== cell && patternOf(other) === patternOf(cell)),
+  );
   if (field === undefined) return undefined;
   const left = evidence.states.map((state) => (isDead.has(valuationIn(state, first)) ? 0 : 1));
-  return guessRule(
-    map,
-    evidence,
-    part,
-    left,
-    map.cells.filter((cell) => patternOf(cell) === patternOf(field)),
-  );
+  return guessRule(map, evidence, part, left, {
+    given: map.cells.filter((cell) => patternOf(cell) === patternOf(field)),
+  });
 }

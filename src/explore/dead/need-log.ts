@@ -30,9 +30,7 @@ export class NeedLog {
     this.#map = map;
     this.ofLeaves = map.leaves.map((_, leaf) => ({
       value: this.#needOf(`${leaf}`, () => ({ kind: "value", leaf })),
-      content: map.anyContentOf(leaf)
-        ? this.#needOf(`${leaf}?`, () => ({ kind: "content", leaf }))
-        : undefined,
+      content: map.hasContent(leaf) ? this.#needOf(`${leaf}?`, () => ({ kind: "content", leaf })) : undefined,
     }));
   }
 

@@ -36,8 +36,7 @@ export function compileReset(map: StateMap, rules: readonly AppliedRule[], words
       entry(bySet, part.leaf, () => []).push(rule);
       return [];
     }
-    const code =
-      part.kind === "content" ? map.anyContentOf(part.leaf)! << map.fewCodesOf(part.leaf)!.shift : 0;
+    const code = part.kind === "content" ? 1 << map.fewCodesOf(part.leaf)!.shift : 0;
     const writes = bits.map(({ word, mask }) => `w[${word}] = (w[${word}] & ${~mask}) | ${code};`);
     return `if (${testIn("w", rule)} === 1) { ${writes.join(" ")} }`;
   });

@@ -33,37 +33,42 @@ export interface DeadValues {
   readonly rules: readonly Rule[];
   /** Actions that receive messages, and are known to occur. Only they may take steps for a dead message. */
   readonly receivers: readonly number[];
-  /** How often the proof has failed. */
+  /** How often the proof has failed, and what that has cost for each family of rules. */
   readonly restarts: number;
+  readonly failures?: { readonly [family: string]: number };
 }
 
 /** A valuation in which a rule has failed. */
 export type Refutation = readonly [rule: number, valuation: number];
 
-/** So many restarts only correct a rule, if each wastes at most so many states. */
-const [MOST_CORRECTIONS, CHEAP_STATES] = [12, 100_000];
+/** A failure after more states counts twice. */
+const CHEAP_STATES = 20_000;
+/** Up to these counts of failures, a family's failed rules are corrected; are dropped. After that, the family goes. */
+const [CORRECTED, DROPPED] = [2, 4];
 
 /**
- * The rules for the next search, after one with so many `states` has failed. Where another failure would cost much, the
- * failed rule goes, together with its relatives.
- * @param familyOf names what a rule's relatives share
+ * The rules for the next search, after one with so many `states` has failed. The more a family of related rules has cost,
+ * the less is kept of it.
  */
 export function revised(
-  { rules, receivers, restarts }: DeadValues,
+  { rules, receivers, restarts, failures: earlier }: DeadValues,
   refutations: readonly Refutation[],
   states: number,
   familyOf: (rule: Rule) => string,
 ): DeadValues {
-  const isCheap = restarts < MOST_CORRECTIONS && states <= CHEAP_STATES;
-  const dropped = new Set(isCheap ? [] : refutations.map(([rule]) => familyOf(rules[rule]!)));
+  const failures = { ...earlier };
+  for (const family of new Set(refutations.map(([rule]) => familyOf(rules[rule]!))))
+    failures[family] = (failures[family] ?? 0) + (states <= CHEAP_STATES ? 1 : CORRECTED);
   const kept = rules.flatMap((rule, i) => {
     if (rule.isDeclared) return rule;
+    const count = failures[familyOf(rule)] ?? 0;
     const live = refutations.flatMap(([failed, valuation]) => (failed === i ? valuation : []));
-    if (dropped.has(familyOf(rule)) || (live.length > 0 && rule.part.kind === "content")) return [];
+    if (count > DROPPED || (live.length > 0 && (count > CORRECTED || rule.part.kind === "content")))
+      return [];
     const corrected = revived(rule, live);
     return corrected.dead.length > 0 ? corrected : [];
   });
-  return { rules: kept, receivers, restarts: restarts + 1 };
+  return { rules: kept, receivers, restarts: restarts + 1, failures };
 }
 
 /** A rule whose part is live in these valuations too, and in all that lead there. */

@@ -2,11 +2,10 @@
 
 import { type Instance, SPENT } from "../../model/instance.ts";
 import type { Position } from "../../schema/drafts/layout.ts";
-import { type AnyType, Scalar } from "../../schema/drafts/type.ts";
+import { Scalar } from "../../schema/drafts/type.ts";
 import { type Bits, bitsOf, type Leaf, maskOf } from "../../schema/leaves.ts";
 import { internedIn, typesIn } from "../../schema/parts.ts";
 import { entry } from "../../schema/plain/entry.ts";
-import { sortOf } from "../../schema/renaming.ts";
 import { RecordValueType } from "../../schema/types/record-values.ts";
 import { SetPlace } from "../../schema/types/set.ts";
 import { OptionType } from "../../schema/types/values.ts";
@@ -116,16 +115,10 @@ export class StateMap {
       : undefined;
   }
 
-  /**
-   * The code that stands for every content of an option; `undefined` for other leaves. A node's field that holds a node
-   * gets its own id, which symmetry preserves.
-   */
-  anyContentOf(leaf: number): number | undefined {
-    const { type, indices } = this.leaves[leaf]!;
-    if (!(type instanceof OptionType) || type.size < 3 || !this.fewCodesOf(leaf)) return undefined;
-    const nameOf = (of: AnyType): string | undefined => sortOf(of)?.name;
-    const own = indices.find((index) => nameOf(index.type) && nameOf(index.type) === nameOf(type.some));
-    return 1 + (own?.code ?? 0);
+  /** Whether a leaf is an option whose few values could all stand for each other. The first then stands for all. */
+  hasContent(leaf: number): boolean {
+    const { type } = this.leaves[leaf]!;
+    return type instanceof OptionType && type.size > 2 && this.fewCodesOf(leaf) !== undefined;
   }
 
   /** The bits that hold a part. In a sorted set, a message can be in any. */
@@ -161,7 +154,7 @@ export class StateMap {
   /** The name that a report gives to a part and its relatives. */
   nameOf({ kind, leaf }: Part): string {
     const { pattern } = this.leaves[leaf]!;
-    return kind === "content" ? `which value ${pattern} holds` : pattern;
+    return kind === "content" ? `${pattern} (unless null)` : pattern;
   }
 }
 

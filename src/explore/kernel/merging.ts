@@ -2,11 +2,12 @@
 
 import type { Instance } from "../../model/instance.ts";
 import type { Unit } from "../../schema/drafts/unit.ts";
+import { sitesOf, valueSite } from "../../schema/moved-ids.ts";
 import { appliedRules } from "../dead/applied-rules.ts";
 import { compileReset } from "../dead/reset.ts";
 import type { DeadValues } from "../dead/rules.ts";
 import { stateMapOf } from "../dead/state-map.ts";
-import { Canonicalizer, type IdGroup } from "../reduce/symmetry.ts";
+import { Canonicalizer, type IdGroup, idsOf, leavesIn } from "../reduce/symmetry.ts";
 
 export interface Merging {
   /** Interchangeable ids, for symmetry reduction. */
@@ -26,6 +27,27 @@ export function resetOf(
   return compileReset(map, appliedRules(map, dead.rules, groups), words).reset;
 }
 
+/** The content of an option that is always reset names no id, so exchanges leave it as it is. */
+export function canonicalizerOf(
+  instance: Instance,
+  words: Int32Array,
+  { groups, dead }: Merging,
+): Canonicalizer {
+  const leaves = leavesIn(instance);
+  const rules = dead?.rules.filter(({ part }) => part.kind === "content") ?? [];
+  const applied = rules.length > 0 ? appliedRules(stateMapOf(instance), rules, groups) : [];
+  const reset = applied.map(({ part }) => leaves[part.leaf]!);
+  // A site is all leaves of a pattern, and rules may cover only some of them.
+  const fixed = reset
+    .filter(({ pattern }) => leaves.every((leaf) => leaf.pattern !== pattern || reset.includes(leaf)))
+    .map(valueSite);
+  const withoutFixed = (group: IdGroup): IdGroup => {
+    const sites = group.sites ?? sitesOf(leaves, idsOf(instance, group).sort);
+    return { ...group, sites: sites.filter((site) => !fixed.includes(site)) };
+  };
+  return new Canonicalizer(instance, words, fixed.length > 0 ? groups.map(withoutFixed) : groups);
+}
+
 /** Generates calls that replace the state in `words` with its representative; empty if no states are merged. */
 export function canonicalizeSource(
   unit: Unit,
@@ -34,8 +56,7 @@ export function canonicalizeSource(
   merging: Merging,
 ): string {
   const { groups } = merging;
-  const canonicalize =
-    groups.length > 0 ? new Canonicalizer(instance, words, groups).canonicalize : undefined;
+  const canonicalize = groups.length > 0 ? canonicalizerOf(instance, words, merging).canonicalize : undefined;
   return [resetOf(instance, words, merging), canonicalize]
     .map((call) => (call === undefined ? "" : `${unit.bind(call, "canonicalize")}();`))
     .join("");

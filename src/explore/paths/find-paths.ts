@@ -7,9 +7,9 @@ import { Breach } from "../../model/audit/breach.ts";
 import { type Instance, pack } from "../../model/instance.ts";
 import { isSameState, type PlainStep, steps, stepsOf } from "../../model/plain.ts";
 import type { Memory } from "../kernel/memory.ts";
-import { type Merging, resetOf } from "../kernel/merging.ts";
+import { canonicalizerOf, type Merging, resetOf } from "../kernel/merging.ts";
 import { shortestExchanges } from "../reduce/shortest-exchanges.ts";
-import { Canonicalizer, type IdGroup } from "../reduce/symmetry.ts";
+import type { Canonicalizer } from "../reduce/symmetry.ts";
 import { EnabledSteps } from "../steps/enabled-steps.ts";
 import { finish, type Interruptible } from "./interruptible.ts";
 import { type PathNode, PathsBack } from "./paths-back.ts";
@@ -58,7 +58,7 @@ interface Visit {
 /** The paths to several goals. Each is rebuilt on demand, together with those that cost little more. */
 export class Paths {
   readonly #instance: Instance;
-  readonly #groups: readonly IdGroup[];
+  readonly #merging: Merging;
   readonly #nodes: ReadonlyMap<Goal, PathNode>;
   readonly #waysBack: PathsBack;
   readonly #visits = new Map<PathNode, Visit>();
@@ -69,7 +69,7 @@ export class Paths {
 
   constructor(instance: Instance, searched: Searched, goals: readonly Goal[]) {
     this.#instance = instance;
-    this.#groups = searched.groups;
+    this.#merging = searched;
     this.#words = new Int32Array(instance.words);
     this.#reset = resetOf(instance, this.#words, searched);
     this.#nodes = new Map(
@@ -122,7 +122,7 @@ export class Paths {
     const trail = this.#canonicalizer!.trail!.toReversed();
     const step = followStep(this.#instance, state, next, action);
     const visit = {
-      exchanges: shortestExchanges([...trail, ...exchanges], this.#groups),
+      exchanges: shortestExchanges([...trail, ...exchanges], this.#merging.groups),
       state: step.after,
       step,
     };
@@ -156,7 +156,7 @@ export class Paths {
   }
 
   #representativeOf(state: Int32Array): Int32Array {
-    this.#canonicalizer ??= new Canonicalizer(this.#instance, this.#words, this.#groups);
+    this.#canonicalizer ??= canonicalizerOf(this.#instance, this.#words, this.#merging);
     this.#words.set(state);
     this.#reset?.();
     this.#canonicalizer.trail = [];

@@ -4,7 +4,9 @@
  */
 
 import type { Instance } from "../../model/instance.ts";
-import { sitesOf } from "../../schema/moved-ids.ts";
+import { bitsOf, maskOf } from "../../schema/leaves.ts";
+import { indexSite, type MovedIds, sitesOf } from "../../schema/moved-ids.ts";
+import { entry } from "../../schema/plain/entry.ts";
 import { sortsOf } from "../../schema/renaming.ts";
 import { EnabledSteps, type Successor } from "../steps/enabled-steps.ts";
 import { firstStates, sample, stepsOf } from "../steps/sample.ts";
@@ -15,12 +17,12 @@ import {
   requireRenamable,
   unbroken,
 } from "./interchangeable.ts";
-import { affordable, Canonicalizer, type IdGroup, leavesIn, sortable } from "./symmetry.ts";
+import { affordable, Canonicalizer, type IdGroup, idsOf, sortable } from "./symmetry.ts";
 
-/** All subsets of a sort's sites are tried, if it has at most so many. */
-const MOST_SITES = 13;
+/** All subsets of a sort's bundles of sites are tried, if it has at most so many. */
+const MOST_BUNDLES = 13;
 /** A subset is first tried on the steps of so many states. At most so many of those that pass get the whole test. */
-const [SAMPLES, MOST_TESTED] = [60, 8];
+const [SAMPLES, MOST_TESTED] = [100, 8];
 
 /**
  * Like `findSymmetry`. Where not all ids of a sort are interchangeable, it looks for the most sites at which they are.
@@ -36,7 +38,12 @@ export function findRoles(
     groups = findSymmetry(instance, properties);
   } catch (error) {
     if (!(error instanceof NoSymmetry)) throw error;
-    refusal = new NoSymmetry(error.message.replace("--reduce symmetry", "--reduce roles"));
+    refusal = new NoSymmetry(
+      error.message.replace(
+        "symmetry is not possible:",
+        "roles has found no role in which all ids are alike, and",
+      ),
+    );
   }
   for (const { name: sort, size } of instance.model.asymmetry === undefined ? sortsOf(instance.root) : []) {
     const whole = sortable(instance, { sort, first: 0, size });
@@ -49,12 +56,20 @@ export function findRoles(
 }
 
 function roleOf(instance: Instance, properties: readonly string[], group: IdGroup): IdGroup | undefined {
-  const all = sitesOf(leavesIn(instance), sortsOf(instance.root).find(({ name }) => name === group.sort)!);
-  if (all.length > MOST_SITES) return undefined;
-  const trial = new Trial(instance, group, all);
-  const subsets = Array.from({ length: 2 ** all.length - 2 }, (_, i) =>
-    all.filter((_, site) => ((i + 1) >>> site) & 1),
-  );
+  const ids = idsOf(instance, group);
+  const all = sitesOf(ids.leaves, ids.sort);
+  const steps = new EnabledSteps(instance);
+  const samples = sample(steps, firstStates(instance), SAMPLES).map((state) => ({
+    state,
+    steps: steps.of(state),
+  }));
+  const bundles = bundlesOf(ids, samples);
+  if (bundles.length > MOST_BUNDLES) return undefined;
+  const trial = new Trial(instance, group, all, samples);
+  const subsets = Array.from({ length: 2 ** bundles.length - 2 }, (_, i) => {
+    const chosen = bundles.filter((_, bundle) => ((i + 1) >>> bundle) & 1).flat();
+    return all.filter((site) => chosen.includes(site));
+  });
   let tested = 0;
   for (const sites of subsets.sort((a, b) => b.length - a.length)) {
     if (!trial.passes(sites)) continue;
@@ -65,19 +80,50 @@ function roleOf(instance: Instance, properties: readonly string[], group: IdGrou
   return undefined;
 }
 
+/** A state and its steps. */
+interface Sample {
+  readonly state: Int32Array;
+  readonly steps: readonly Successor[];
+}
+
+/** Bundles the fields that seem to belong to one role: whenever some action changes two of them, it does so in the same row. */
+function bundlesOf(ids: MovedIds, samples: readonly Sample[]): string[][] {
+  const inRows = ids.leaves.flatMap((leaf) =>
+    ids.indicesOf(leaf).map((i) => ({
+      site: indexSite(leaf, i),
+      id: leaf.indices[i]!.code,
+      bits: bitsOf(maskOf(leaf, samples[0]?.state.length ?? 0)),
+    })),
+  );
+  const isTogether = new Map<string, { readonly sites: readonly string[]; is: boolean }>();
+  for (const { state, steps } of samples)
+    for (const { action, after } of steps) {
+      const changed = inRows.filter(({ bits }) =>
+        bits.some(({ word, mask }) => ((state[word]! ^ after[word]!) & mask) !== 0),
+      );
+      for (const one of changed)
+        for (const other of changed) {
+          const sites = [one.site, other.site];
+          entry(isTogether, `${action} ${sites}`, () => ({ sites, is: true })).is &&= one.id === other.id;
+        }
+    }
+  let bundles = sitesOf(ids.leaves, ids.sort).map((site) => [site]);
+  for (const { sites } of [...isTogether.values()].filter(({ is }) => is)) {
+    const isJoined = (bundle: readonly string[]): boolean => bundle.some((site) => sites.includes(site));
+    bundles = [bundles.filter(isJoined).flat(), ...bundles.filter((bundle) => !isJoined(bundle))];
+  }
+  return bundles;
+}
+
 /** A quick test of many subsets of sites. Exchanges at different sites commute, so each site is compiled once. */
 class Trial {
   readonly #words: Int32Array;
   readonly #steps: EnabledSteps;
   readonly #exchanges: ReadonlyMap<string, readonly (() => void)[]>;
   /** The sample that refuted the last subset comes first, since it is likely to refute the next. */
-  readonly #samples: {
-    readonly state: Int32Array;
-    readonly steps: readonly Successor[];
-    readonly exchange: number;
-  }[];
+  readonly #samples: (Sample & { readonly exchange: number })[];
 
-  constructor(instance: Instance, group: IdGroup, sites: readonly string[]) {
+  constructor(instance: Instance, group: IdGroup, sites: readonly string[], samples: readonly Sample[]) {
     const [words, steps] = [new Int32Array(instance.words), new EnabledSteps(instance)];
     this.#words = words;
     this.#steps = steps;
@@ -87,8 +133,8 @@ class Trial {
         new Canonicalizer(instance, words, [{ ...group, sites: [site] }]).exchanges,
       ]),
     );
-    this.#samples = sample(steps, firstStates(instance), SAMPLES).flatMap((state) =>
-      Array.from({ length: group.size - 1 }, (_, exchange) => ({ state, steps: steps.of(state), exchange })),
+    this.#samples = samples.flatMap((one) =>
+      Array.from({ length: group.size - 1 }, (_, exchange) => ({ ...one, exchange })),
     );
   }
 

@@ -22,6 +22,8 @@ export class Pace {
   #latest: Progress | undefined;
 
   add(progress: Progress, seconds: number): void {
+    // The search has begun again.
+    if (progress.states < (this.#latest?.states ?? 0)) this.#samples = [];
     if (this.#latest === undefined || progress.depth !== this.#depth) {
       // Levels that pass between two reports leave no widths to compare.
       this.#known = progress.depth === this.#depth + 1 ? [...this.#known.slice(-2), progress.states] : [];

@@ -17,6 +17,7 @@ export function progressLine(title: string, progress: Progress, pace: Pace, widt
     [1, `${rounded(progress.frontier)} to go in it`],
     [4, bytes(progress.bytes)],
     [3, left === undefined ? "" : `${roughly(left)} left`],
+    [4.5, progress.restarts ? plural(progress.restarts, "restart") : ""],
     [0, progress.growing === undefined ? "" : stillGrowing(progress.growing)],
   ];
   const shown = parts.filter(([, text]) => text !== "");
@@ -41,6 +42,7 @@ export function progressSentence(title: string, progress: Progress, pace: Pace):
     `${count(progress.frontier)} to go in it`,
     bytes(progress.bytes),
     ...(left === undefined ? [] : [`${roughly(left)} left`]),
+    ...(progress.restarts ? [`after ${plural(progress.restarts, "restart")}`] : []),
     ...(progress.growing === undefined ? [] : [stillGrowing(progress.growing)]),
   ].join(", ");
 }

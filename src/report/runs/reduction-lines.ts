@@ -1,23 +1,26 @@
 /** Says which reductions a run has applied, or might profit from. */
 
 import type { Run } from "../../verdict/run.ts";
+import { plural } from "../text/figures.ts";
 
-export function reductionLines({
-  interchangeable,
-  roles = [],
-  dead,
-  reductions,
-  reductionAdvice,
-}: Run): string[] {
+export function reductionLines(run: Run): string[] {
+  const { interchangeable, roles = [], reductions, reductionAdvice } = run;
   return [
     ...interchangeable.map((ids) => `reduced by symmetry: ${ids.join(", ")} are interchangeable`),
     ...roles.map(
       (role) => `reduced by roles: ${role.ids.join(", ")} are interchangeable in ${role.in.join(", ")}`,
     ),
-    ...(dead === undefined ? [] : [`reduced by dead values: ${dead.join(", ") || "none were found"}`]),
+    ...deadLines(run),
     ...(reductions.includes("order")
       ? ["reduced by partial order: steps that commute are not searched in every order"]
       : []),
     ...(reductionAdvice === undefined ? [] : [reductionAdvice]),
   ];
+}
+
+/** A run that has failed may have refuted a declaration, so it does not list what is dead. */
+function deadLines({ dead, restarts, failure }: Run): string[] {
+  if (dead === undefined || failure !== null) return [];
+  const again = restarts === undefined ? "" : `; wrong guesses cost ${plural(restarts, "restart")}`;
+  return [`reduced by dead values: ${dead.join(", ") || "none were found"}${again}`];
 }

@@ -82,7 +82,9 @@ function compare(then: Identity, now: Identity): string[] {
     ...differ("ids are exchanged", then.sites, now.sites, (sites) =>
       sites ? `in ${sites.join(", ")}` : "everywhere",
     ),
-    ...differ("dead values are", then.resetsDead, now.resetsDead, (are) => (are ? "reset" : "kept")),
+    ...differ("dead values are", then.resetsDead, now.resetsDead, (are) =>
+      are ? "reset (--reduce dead or all)" : "kept",
+    ),
     ...differ("properties are", then.properties, now.properties, (names) => names.join(", ") || "none"),
   ];
 }

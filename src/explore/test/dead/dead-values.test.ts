@@ -5,11 +5,12 @@ import raft from "../../../../models/protocols/raft.ts";
 import { type Instance, instantiate } from "../../../model/instance.ts";
 import { model, type Parts, type State, system } from "../../../model/model.ts";
 import { received } from "../../../schema/received.ts";
-import { array, bags, node, oneOf, range, record, set } from "../../../schema/schema.ts";
+import { array, bags, node, oneOf, option, range, record, set } from "../../../schema/schema.ts";
 import type { Run } from "../../../verdict/run.ts";
 import { findDeadValues, NoDeadValues } from "../../dead/find-dead-values.ts";
 import { isHarmless } from "../../dead/watched-call.ts";
 import { explore } from "../../explore.ts";
+import { findSymmetry } from "../../reduce/interchangeable.ts";
 import { compareOnRandomModels, essence, runOf } from "../fixtures/dead.ts";
 
 const server = node(3);
@@ -78,7 +79,7 @@ describe("without a declaration, the reduction", () => {
   test.each([
     { model: multiPaxos, dead: "sent.promise", states: 2437 },
     { model: paxos, dead: "sent.promise", states: 1240 },
-    { model: raft, dead: "which value servers[*].votedFor holds", states: 6678 },
+    { model: raft, dead: "servers[*].votedFor (unless null)", states: 6678 },
   ])("finds $dead in $model.name", ({ model, dead, states }) => {
     const run = reduced(instantiate(model));
     expect(run.dead).toContain(dead);
@@ -113,6 +114,32 @@ describe("without a declaration, the reduction", () => {
     expect(violated!.trace!.steps).toHaveLength(expected!.trace!.steps.length);
     const changes = JSON.stringify(violated!.trace!.steps.slice(0, 5));
     expect(changes.match(/\.votes/g)).toHaveLength(2);
+  });
+
+  test("merges by symmetry where only some options of an array are asked for their ids", () => {
+    const client = node(3, "c");
+    const parts = system(
+      { locks: array(2, option(client)), turns: array(client, range(0, 1)) },
+      ({ action }) => ({
+        actions: {
+          take: action({ lock: range(0, 1), by: client }, (s, { lock, by }) => {
+            if (s.locks.get(lock) !== null) return false;
+            s.locks.set(lock, by);
+          }),
+          use: action({}, (s) => {
+            const holder = s.locks.get(0);
+            if (holder === null) return false;
+            s.turns.set(holder, 1);
+          }),
+        },
+      }),
+    );
+    const instance = instantiate(model({ name: "locks", about: "", bounds: {}, system: () => parts }));
+    const groups = findSymmetry(instance);
+    const { states, dead } = explore(instance, { groups, dead: findDeadValues(instance, undefined, groups) });
+    expect(dead!.rules).toHaveLength(1);
+    // The first lock is free, held or used; the second is free or held.
+    expect(states).toBe(3 * 2);
   });
 
   test("decides a few random models as the full search does", () => {
@@ -152,6 +179,7 @@ describe("a declaration", () => {
   test.each([
     [{ "nodes[*].vote": () => true }, "did you mean `nodes[*].votes`?"],
     [{ "nodes[*].votes": () => 1 }, "it must answer true or false"],
+    [{ "nodes[*].votes": (s: Election) => s.nodes[7]!.role === "leader" }, "it threw TypeError"],
     [{ "nodes[*].votes": true }, "it must be a function"],
     [
       { "nodes[*].votes": (s: Election) => s.post.vote.size === 0 },

@@ -53,7 +53,7 @@ describe("the symmetry of one role", () => {
   test("tells the fields of a message apart, and a row's index from the ids in it", () => {
     const instance = poll(false);
     const groups = findRoles(instance);
-    expect(groups[0]!.sites).toEqual(["ids in nodes[*].heard", "nodes[*].hasAnswered", "sent.answer.from"]);
+    expect(groups[0]!.sites).toEqual(["nodes[*].heard (value)", "nodes[*].hasAnswered", "sent.answer.from"]);
     expect(compare(instance, explore(instance), groups).violations).toHaveLength(1);
   });
 
