@@ -84,9 +84,9 @@ export const catalog: readonly CatalogEntry[] = [
     "protocols/multi-paxos",
     [
       {},
+      // The longest run begins early, so that the others end beside it.
+      { bounds: { ballots: 3, entries: 2 }, reduce: "all", isOnlyChecked: true },
       { bounds: { inherited: 1 }, faults: { crash: 0 } },
-      { bounds: { ballots: 3, entries: 2 }, reduce: "all" },
-      { bounds: { nodes: 5 }, reduce: "roles" },
     ],
     overBy(overMultiPaxos, "overMultiPaxos"),
   ),
@@ -102,18 +102,12 @@ export const catalog: readonly CatalogEntry[] = [
     "protocol",
     chainReplication,
     "protocols/chain-replication",
-    [{}],
+    [{}, { bounds: { servers: 5, epochs: 2 }, isOnlyChecked: true }],
     refused(
       "a round is an epoch, which the master begins and whose head takes the updates of all clients, so a client cannot become its owner by pulling; it refines a replicated log (refines-smr) that clients share",
     ),
   ),
-  entry(
-    "protocol",
-    raft,
-    "protocols/raft",
-    [{ bounds: { terms: 3 }, reduce: "symmetry" }],
-    overBy(overRaft, "overRaft", "raft"),
-  ),
+  entry("protocol", raft, "protocols/raft", [{ isOnlyChecked: true }], overBy(overRaft, "overRaft", "raft")),
   entry(
     "protocol",
     raftReconfiguration,

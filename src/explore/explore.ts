@@ -11,12 +11,10 @@ import { type DeadValues, revised } from "./dead/rules.ts";
 import { stateMapOf } from "./dead/state-map.ts";
 import type { DiskOptions } from "./kernel/disk.ts";
 import {
-  BLOCK,
   bytesUsed,
   Control,
   countOf,
   countStates,
-  currentLevel,
   hasNextLevel,
   type Memory,
   reserve,
@@ -30,6 +28,7 @@ import type { Independence } from "./reduce/stubborn.ts";
 import type { IdGroup } from "./reduce/symmetry.ts";
 import { GrowthWatch } from "./search/growing.ts";
 import type { Limits } from "./search/limits.ts";
+import { type Progress, progressOf } from "./search/progress.ts";
 import { type SearchReport, unite, withOutcomes } from "./search/report.ts";
 import { Search, type SearchOptions } from "./search/search.ts";
 import { Activity } from "./steps/activity.ts";
@@ -39,6 +38,8 @@ import { modelTask } from "./threads/model-task.ts";
 import { newThreads, type SpareThreads } from "./threads/spare-threads.ts";
 import { STEP_SECONDS } from "./threads/watchdog.ts";
 import { WorkerGroup } from "./threads/worker-group.ts";
+
+export type { Progress };
 
 /** What to search, and how. */
 export interface ExploreOptions extends Partial<Limits> {
@@ -96,20 +97,6 @@ export interface RunningSearch {
   readonly memory: Memory;
   /** Pauses the workers for a snapshot. It never resolves if the search ends instead. */
   snapshot(): Promise<Snapshot>;
-}
-
-/** How far a search has come. */
-export interface Progress {
-  readonly states: number;
-  readonly transitions: number;
-  readonly depth: number;
-  /** States of the current level that are not expanded yet. */
-  readonly frontier: number;
-  readonly bytes: number;
-  /** The field that seems to make the state space grow without end, if there is one. */
-  readonly growing?: string;
-  /** How often the search has begun again because a value was not dead. */
-  readonly restarts?: number | undefined;
 }
 
 /** Why a search ended: it saw everything, or the reason it did not. */
@@ -296,25 +283,6 @@ export async function exploreOnce(
     await workerGroup.end(bytesUsed(memory, internedTypes(instance)));
     await schedule?.done();
   }
-}
-
-/** The progress of the search in `memory`, including what was found `earlier`. */
-function progressOf(
-  instance: Instance,
-  memory: Memory,
-  earlier: SearchReport | undefined,
-  growing: string | undefined,
-): Progress {
-  const { control, transitions } = memory;
-  const [start, end] = currentLevel(memory);
-  return {
-    states: control[Control.states]!,
-    transitions: [...transitions, ...(earlier?.fired ?? [])].reduce((sum, count) => sum + count, 0),
-    depth: Math.max(0, control[Control.depth]!),
-    frontier: Math.max(0, end - start - control[Control.taken]!) * BLOCK,
-    bytes: bytesUsed(memory, internedTypes(instance)),
-    ...(growing !== undefined && { growing }),
-  };
 }
 
 /** What all workers of a run have in common. */

@@ -27,7 +27,9 @@ export interface PinnedRun {
   readonly bounds?: { readonly [name: string]: number };
   readonly faults?: { readonly [name: string]: number };
   /** The default reduction, for a search that would otherwise take long. */
-  readonly reduce?: "symmetry" | "roles" | "all";
+  readonly reduce?: "symmetry" | "all";
+  /** Whether the default suite of `ci` leaves it out: stored budgets, certificates and shards know only the released runs. */
+  readonly isOnlyChecked?: true;
 }
 
 /** A variation of a model with one defect: it shows whether the checker would notice, and at which bounds. */

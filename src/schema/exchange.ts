@@ -82,7 +82,20 @@ export function exchangeOf(ids: MovedIds, a: number, b: number): Exchange {
 function mapOf(values: ValueIds, image: Image): CodeMap {
   const { type } = values;
   if (type instanceof InternedType && !(type instanceof WideType)) return type.renaming(image);
-  return codeMap(type, (code) => renamedCode(values, code, image));
+  return isTabular(type) ? tableOf(values, image) : codeMap(type, (code) => renamedCode(values, code, image));
+}
+
+const tables = new WeakMap<ValueIds, Map<string, Int32Array>>();
+
+/** The code of each value of a tabular type after a permutation. */
+export function tableOf(values: ValueIds, image: Image): Int32Array {
+  const compute = (): Int32Array =>
+    Int32Array.from({ length: values.type.size }, (_, code) => renamedCode(values, code, image));
+  return entry(
+    entry(tables, values, () => new Map()),
+    image.join(),
+    compute,
+  );
 }
 
 function rewriteOf(

@@ -9,9 +9,9 @@
 import type { Position } from "./drafts/layout.ts";
 import { Scalar } from "./drafts/type.ts";
 import type { Unit } from "./drafts/unit.ts";
-import { type CodeMap, codeMap, isTabular, mapSource } from "./exchange.ts";
+import { type CodeMap, codeMap, isTabular, mapSource, tableOf } from "./exchange.ts";
 import { type Leaf, maskOf } from "./leaves.ts";
-import { type MovedIds, renamedCode, type ValueIds } from "./moved-ids.ts";
+import type { MovedIds, ValueIds } from "./moved-ids.ts";
 import { internedIn } from "./parts.ts";
 import { entry } from "./plain/entry.ts";
 import { hashText } from "./plain/hash-text.ts";
@@ -65,7 +65,6 @@ class KeyBuilder {
   readonly #relations: Relation[] = [];
   /** Hashes of interned values come last, and only decide between ids whose signs are equal. */
   readonly #hashes: ((id: number) => Digest)[] = [];
-  readonly #roles = new Map<ValueIds, Roles>();
   #areExact = true;
   #signs = 0;
 
@@ -192,7 +191,7 @@ class KeyBuilder {
   }
 
   #rolesIn(values: ValueIds): Roles {
-    return entry(this.#roles, values, () => rolesIn(values, this.#ids));
+    return entry(knownRoles, values, () => rolesIn(values, this.#ids));
   }
 
   /** Hashes a value as one id sees it: it knows itself, and does not tell the others apart. */
@@ -212,6 +211,8 @@ interface Roles {
   readonly orbits: readonly Int32Array[];
 }
 
+const knownRoles = new WeakMap<ValueIds, Roles>();
+
 /** Numbers the orbits of (id, code) pairs: two pairs get the same number if a permutation maps one to the other. */
 function rolesIn(values: ValueIds, { sort }: MovedIds): Roles {
   const { size } = values.type;
@@ -222,7 +223,7 @@ function rolesIn(values: ValueIds, { sort }: MovedIds): Roles {
   };
   const images = Array.from({ length: sort.size - 1 }, (_, a) => {
     const image = exchanging(sort, a, a + 1);
-    const codes = Int32Array.from({ length: size }, (_, code) => renamedCode(values, code, image));
+    const codes = tableOf(values, image);
     for (let pair = 0; pair < root.length; pair++) {
       const [one, other] = [find(pair), find(image[Math.floor(pair / size)]! * size + codes[pair % size]!)];
       root[Math.max(one, other)] = Math.min(one, other);

@@ -72,8 +72,10 @@ function ofMessages(map: StateMap, evidence: Evidence, leaf: number, mortal: Rea
   const statesOf = new Map<Fields, number[]>();
   for (const [i, state] of evidence.states.entries())
     for (const message of type.load(state, address) as Fields[]) entry(statesOf, message, () => []).push(i);
-  let [best, bestKeys]: [Guessed[], number] = [[], 0];
+  let [best, bestKeys]: [Guessed[], readonly string[]] = [[], []];
   for (const keys of subsets(map.keysOf(leaf).slice(0, FIRST_KEYS), MOST_KEYS)) {
+    // Once a field has paid, further fields only refine its classes.
+    if (keys.length > bestKeys.length && !bestKeys.every((name) => keys.includes(name))) continue;
     const classes = new Map<string, { readonly fields: Fields; readonly held: number[] }>();
     for (const [message, states] of statesOf) {
       const fields = Object.fromEntries(keys.map((name) => [name, message[name]]));
@@ -87,8 +89,8 @@ function ofMessages(map: StateMap, evidence: Evidence, leaf: number, mortal: Rea
       ({ fields, held }) =>
         guessRule(map, evidence, { kind: "messages", leaf, fields }, held, { mortal }) ?? [],
     );
-    if (gainOf(guessed) > gainOf(best) * (keys.length > bestKeys ? BETTER : 1))
-      [best, bestKeys] = [guessed, keys.length];
+    if (gainOf(guessed) > gainOf(best) * (keys.length > bestKeys.length ? BETTER : 1))
+      [best, bestKeys] = [guessed, keys];
   }
   // A second rule's gain is a guess, and must not count.
   const second = best.flatMap(({ rule }) => secondRule(map, evidence, rule) ?? []);

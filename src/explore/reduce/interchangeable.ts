@@ -247,7 +247,7 @@ export class SymmetryTest {
     steps: readonly { readonly after: Int32Array }[] = this.#steps.of(state),
   ): string | undefined {
     const distinct = new Map(
-      [state, ...steps.map(({ after }) => after)].map((after) => [after.join(), after]),
+      [state, ...steps.map(({ after }) => after)].map((after) => [show(0, after), after]),
     );
     const mirrors = exchanges.map((exchange) => (words: Int32Array) => this.#exchanged([exchange], words));
     const wrong = this.#properties.find(([, property]) =>
@@ -315,7 +315,8 @@ const agree = ({ words, touched }: Read, state: Int32Array): boolean =>
   touched.every((bits, i) => ((words[i]! ^ state[i]!) & bits) === 0);
 
 function show(action: number, words: Int32Array): string {
-  return `${action} ${words.join()}`;
+  // Two characters for each word are several times quicker than its digits.
+  return `${action} ${Buffer.from(words.buffer, words.byteOffset, words.byteLength).toString("utf16le")}`;
 }
 
 /** An element of one sorted list that the other does not have. */

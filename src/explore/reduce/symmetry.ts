@@ -48,9 +48,16 @@ const leaves = new WeakMap<Instance, readonly Leaf[]>();
 export const leavesIn = (instance: Instance): readonly Leaf[] =>
   entry(leaves, instance, () => leavesOf(instance.root, instance.address));
 
-/** How permutations of a group's ids change a state. */
+const knownIds = new WeakMap<Instance, Map<string, MovedIds>>();
+
+/** How permutations of a group's ids change a state. It is always the same object, so that its tables are computed once. */
 export function idsOf(instance: Instance, { sort, sites }: IdGroup): MovedIds {
-  return new MovedIds(leavesIn(instance), sortNamed(instance, sort), sites);
+  const known = entry(knownIds, instance, () => new Map<string, MovedIds>());
+  return entry(
+    known,
+    `${sort} ${sites}`,
+    () => new MovedIds(leavesIn(instance), sortNamed(instance, sort), sites),
+  );
 }
 
 /** Truncates a group whose ids cannot be sorted, so that trying all its permutations stays affordable. */

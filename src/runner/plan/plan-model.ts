@@ -34,6 +34,8 @@ export interface Plan extends Reducers {
   readonly reductions: readonly Reduction[];
   /** Whether Muchado has chosen them, so that the run goes on without a symmetry that turns out false. */
   readonly isChosen?: boolean;
+  /** Whether it has yet to, when the run begins. */
+  readonly choosesLater?: boolean;
   /** Whether to add symmetry unasked: the catalog says so, or there are enough clients for it to pay. */
   readonly canReduce: boolean;
   /** The command or the call that repeats the run. */
@@ -78,9 +80,11 @@ export function planModel(subject: Subject, options: ModelOptions, guard: Guard)
         : cause;
     }
   };
-  let reducers = options.reductions.includes("all")
-    ? payingReducers(instance, properties, { ...options, run })
-    : NO_REDUCERS;
+  const isChosen = options.reductions.includes("all");
+  // The pinned suite cannot be wrong, so its analyses need not keep the first searches waiting.
+  const choosesLater = isChosen && subject.pinned?.reduce === "all" && !options.hasCheckpoints;
+  let reducers =
+    isChosen && !choosesLater ? payingReducers(instance, properties, { ...options, run }) : NO_REDUCERS;
   const named = REDUCTIONS.filter((known) => options.reductions.includes(known));
   for (const reduction of named) {
     const { goal, refusal, find } = ANALYSES[reduction];
@@ -95,7 +99,7 @@ export function planModel(subject: Subject, options: ModelOptions, guard: Guard)
   const pays = subject.pinned?.reduce === "symmetry" || hasManyClients(instance);
   return {
     ...{ target: subject.name, instance, properties, reductions: reductionsOf(reducers) },
-    isChosen: options.reductions.includes("all"),
+    ...{ isChosen, choosesLater },
     ...reducers,
     canReduce: (options.mayReduce ?? false) && pays,
   };

@@ -11,6 +11,7 @@ import { verdictOn } from "../../verdict/judge.ts";
 import type { FinishedSearch } from "../../verdict/judge-properties.ts";
 import type { Limit, Run } from "../../verdict/run.ts";
 import { bareFailure } from "../../verdict/run.ts";
+import { payingReducers } from "../plan/paying-reductions.ts";
 import type { Plan } from "../plan/plan-model.ts";
 import type { Reducers } from "../plan/reductions.ts";
 import { allowedReducers, NO_REDUCERS } from "../plan/reductions.ts";
@@ -68,11 +69,12 @@ function audit({ plan, hasTimeForBriefSearch }: RunContext): FinishedSearch | un
 
 /** The reductions to search with, best first: symmetry is added where it pays, unless checkpoints fix the states. */
 function chooseReductions({ plan, settings }: RunContext): Reducers[] {
-  const { instance, properties, groups, order, canReduce, isChosen } = plan;
+  const { instance, properties, canReduce, isChosen } = plan;
+  const { groups, dead, order } = plan.choosesLater ? payingReducers(instance, properties) : plan;
   const { checkpoints } = settings;
-  const asked = { groups, order, dead: checkpoints?.dead ?? plan.dead };
+  const asked = { groups, order, dead: checkpoints?.dead ?? dead };
   if (checkpoints !== undefined) return [asked];
-  if (isChosen && groups.length > 0) return [asked, { ...NO_REDUCERS, dead: plan.dead }];
+  if (isChosen && groups.length > 0) return [asked, { ...NO_REDUCERS, dead }];
   if (!canReduce || isChosen) return [asked];
   const reduced = allowedReducers(instance, properties, ["symmetry"], { earlier: asked });
   return reduced.groups.length > 0 ? [reduced, asked] : [asked];

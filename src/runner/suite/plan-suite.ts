@@ -56,8 +56,7 @@ export async function planSuite(file: ConfigFile, loadCatalog: LoadCatalog): Pro
   }
   if (config.runs === undefined && config.logs === undefined) {
     for (const target of await pinnedSuite(loadCatalog)) {
-      // Stored budgets, certificates and shards know only the runs that the first releases had.
-      if (target.pinned?.reduce !== undefined) continue;
+      if (target.pinned?.isOnlyChecked) continue;
       const demands: GateRequirements = { ...(config.coverage !== undefined && { floor: config.coverage }) };
       const budget = config.runBudget ?? {};
       runs.push({ plan: planRun(target, optionsOf({}, budget)), demands, budget, certifiedAs: target.name });

@@ -91,4 +91,4 @@ export const STABLE_DIGESTS: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** The SHA-256 of today's code of the whole catalog. While it is this, the mutants keep `MUTANT_DIGESTS`. */
-export const KEPT_CATALOG = "93c8c16de15b81693753c6bb715cda393f698b08ddbabbb51cc5637977824162";
+export const KEPT_CATALOG = "f36e047f5b35067510248c5d6517510f6aa053eff05623f2c6164405a1e5d227";

@@ -129,7 +129,7 @@ describe("without a declaration, the reduction", () => {
           use: action({}, (s) => {
             const holder = s.locks.get(0);
             if (holder === null) return false;
-            s.turns.set(holder, 1);
+            s.turns.set(holder, 1 - s.turns.get(holder));
           }),
         },
       }),
@@ -137,9 +137,9 @@ describe("without a declaration, the reduction", () => {
     const instance = instantiate(model({ name: "locks", about: "", bounds: {}, system: () => parts }));
     const groups = findSymmetry(instance);
     const { states, dead } = explore(instance, { groups, dead: findDeadValues(instance, undefined, groups) });
-    expect(dead!.rules).toHaveLength(1);
-    // The first lock is free, held or used; the second is free or held.
-    expect(states).toBe(3 * 2);
+    expect(dead!.rules.filter(({ part }) => part.kind === "content")).toHaveLength(1);
+    // The first lock is free, held or used. If the second is held, it names c1, who holds the first or does not.
+    expect(states).toBe(3 + 5);
   });
 
   test("decides a few random models as the full search does", () => {
