@@ -325,7 +325,7 @@ function prepare(instance: Instance, options: ExploreOptions, workers: number): 
   return {
     limits: { maxStates, maxDepth, maxBytes, pastViolations },
     properties,
-    memory: reserve(instance, maxBytes, workers, onDisk),
+    memory: reserve({ ...instance, resetsDead: dead !== undefined }, maxBytes, workers, onDisk),
     groups,
     dead,
     order,

@@ -50,6 +50,8 @@ const HELD_PART = { alone: 3 / 4, besideDictionaries: 1 / 8 };
 /** Bytes of the table for each held state, just after it has grown; and the most states that are held. */
 const HELD_TABLE_BYTES = 7.5;
 const MOST_HELD = 2 ** 28;
+/** A search that resets dead values runs out of time long before memory, so it keeps longer states whole. */
+const MOST_WHOLE_REDUCED = 12;
 /** The most levels of a search: more than there is time for. */
 export const MAX_DEPTH = 1 << 26;
 
@@ -163,12 +165,12 @@ export interface Memory extends SlotLayout {
  * @throws RangeError if not even a small part of it is available.
  */
 export function reserve(
-  { words, isTiny }: StateLayout,
+  { words, isTiny, resetsDead }: StateLayout & { readonly resetsDead?: boolean },
   bytes: number,
   workers: number,
   onDisk?: DiskOptions & { readonly hasInterned: boolean },
 ): Memory {
-  const areFolded = !isTiny && (words <= 2 || words > MOST_WHOLE);
+  const areFolded = !isTiny && (words <= 2 || words > (resetsDead ? MOST_WHOLE_REDUCED : MOST_WHOLE));
   const kept = areFolded ? 2 : words;
   const slotWords = areFolded || onDisk ? 1 : 2;
   const perState = bytesOfBlock(kept) / BLOCK + 8 * slotWords;

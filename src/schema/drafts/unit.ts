@@ -200,6 +200,8 @@ export class Unit {
 
   /** Source that runs where an element of an array of values is read or written by its index. */
   get noteIndexing(): string {
+    // A watched unit opens no arrays, so compiling it again would gain nothing.
+    if (this.watcher) return "";
     const pattern = this.#notes ? "readsElements" : "indexesArrays";
     return `${this.bind(this.#accessPatterns, "accessPatterns")}.${pattern} = true;`;
   }
