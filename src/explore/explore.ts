@@ -235,7 +235,14 @@ export async function exploreOnce(
   });
   const growth = new GrowthWatch(instance, memory, LOOKS_PER_SECOND * SECONDS_BETWEEN_GROWTH);
   const { activity, words } = memory;
-  const stateAt = (index: number): Int32Array => readState(memory, index);
+  const stateAt = (index: number): Int32Array => {
+    try {
+      return readState(memory, index);
+    } catch {
+      // The file of states cannot be read. The worker will report that; a timer that throws would end the process.
+      return new Int32Array(words);
+    }
+  };
   const endless = new EndlessWatch(instance, task, {
     seconds: stepSeconds,
     looks: stepSeconds * LOOKS_PER_SECOND,
