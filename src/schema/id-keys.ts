@@ -6,11 +6,12 @@
  * ids by key yields the canonical representative of all symmetric states.
  */
 
+import { maskOf } from "./drafts/bits.ts";
 import type { Position } from "./drafts/layout.ts";
 import { Scalar } from "./drafts/type.ts";
 import type { Unit } from "./drafts/unit.ts";
 import { type CodeMap, codeMap, isTabular, mapSource, tableOf } from "./exchange.ts";
-import { type Leaf, maskOf } from "./leaves.ts";
+import type { Leaf } from "./leaves.ts";
 import type { MovedIds, ValueIds } from "./moved-ids.ts";
 import { internedIn } from "./parts.ts";
 import { entry } from "./plain/entry.ts";

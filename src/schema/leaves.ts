@@ -65,19 +65,3 @@ function leavesAt(type: AnyType, address: Address, way: Way): Leaf[] {
 
 /** The type of a leaf's value, or of its elements. */
 export const valuesIn = ({ type }: Leaf): Scalar<unknown> => (type instanceof Scalar ? type : type.item);
-
-/** Some bits of a state, word by word. */
-export type Bits = readonly { readonly word: number; readonly mask: number }[];
-
-export const bitsOf = (masks: Int32Array): Bits =>
-  Array.from(masks, (mask, word) => ({ word, mask })).filter(({ mask }) => mask !== 0);
-
-/** The bits that a leaf occupies in a state of `words` words. */
-export function maskOf(
-  { type, address }: Pick<Leaf, "address"> & { readonly type: AnyType },
-  words: number,
-): Int32Array {
-  const mask = new Int32Array(words);
-  type.mark(mask, address);
-  return mask;
-}

@@ -3,7 +3,7 @@
  * could count as live in the representative of its state.
  */
 
-import type { Bits } from "../../schema/leaves.ts";
+import type { Bits } from "../../schema/drafts/bits.ts";
 import { type Image, type MovedIds, renamedCode } from "../../schema/moved-ids.ts";
 import { exchanging } from "../../schema/renaming.ts";
 import { type IdGroup, idsOf } from "../reduce/symmetry.ts";

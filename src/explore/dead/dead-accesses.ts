@@ -1,10 +1,11 @@
 /** Watches one call of a body for accesses to the parts that are dead in its state. */
 
 import { muted } from "../../schema/drafts/alarm.ts";
+import { type Bits, differ } from "../../schema/drafts/bits.ts";
 import type { Scalar } from "../../schema/drafts/type.ts";
 import type { SetWatcher, Watcher } from "../../schema/drafts/watcher.ts";
 import { codeMap } from "../../schema/exchange.ts";
-import { type Bits, valuesIn } from "../../schema/leaves.ts";
+import { valuesIn } from "../../schema/leaves.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import { offHeap } from "../steps/words.ts";
 import type { AppliedRule } from "./applied-rules.ts";
@@ -225,10 +226,7 @@ export class DeadAccesses implements Watcher {
 
   /** Whether the call has written to a rule's part. */
   isWritten({ bits }: AppliedRule): boolean {
-    return (
-      meets(bits, this.overwritten) ||
-      bits.some(({ word, mask }) => ((this.#before[word]! ^ this.#after[word]!) & mask) !== 0)
-    );
+    return meets(bits, this.overwritten) || differ(bits, this.#before, this.#after);
   }
 }
 

@@ -3,7 +3,7 @@
  * each of them is put back as a *ghost*, and no action may do anything with it.
  */
 
-import { type Bits, bitsOf } from "../../schema/leaves.ts";
+import { type Bits, bitsOf } from "../../schema/drafts/bits.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import { partAt } from "../../schema/received.ts";
 import type { SetPlace } from "../../schema/types/set.ts";

@@ -3,12 +3,12 @@
  * part. The part is dead in each valuation from which no observed steps lead to a need for it, unless they overwrite it.
  */
 
-import { type Bits, bitsOf } from "../../schema/leaves.ts";
+import { type Bits, bitsOf, differ } from "../../schema/drafts/bits.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import { type Cell, codesOf, countValuations, setCode, valuationIn } from "./cells.ts";
 import { concerns, type Needs, needsOf } from "./needs.ts";
 import { type Part, type Rule, revived } from "./rules.ts";
-import { addBits, differ, isWithin, type StateMap } from "./state-map.ts";
+import { addBits, isWithin, type StateMap } from "./state-map.ts";
 import type { Evidence } from "./walks.ts";
 
 export interface Guessed {

@@ -12,19 +12,19 @@
 import { type Instance, propertiesNamed } from "../../model/instance.ts";
 import { labelOf } from "../../model/plain.ts";
 import { takeError } from "../../schema/drafts/alarm.ts";
+import { type Bits, bitsOf, differ } from "../../schema/drafts/bits.ts";
 import { Unforeseen } from "../../schema/drafts/replaced.ts";
-import { type Bits, bitsOf } from "../../schema/leaves.ts";
 import type { IdGroup } from "../reduce/symmetry.ts";
 import { WrongClaim } from "../steps/fault.ts";
 import type { View } from "../steps/view.ts";
-import { offHeap } from "../steps/words.ts";
+import { copy, offHeap } from "../steps/words.ts";
 import { type AppliedRule, appliedRules } from "./applied-rules.ts";
 import { setCode, valuationIn } from "./cells.ts";
 import { DeadAccesses, type Guess } from "./dead-accesses.ts";
 import { type GhostOptions, Ghosts } from "./ghosts.ts";
 import { compileReset, type Reset } from "./reset.ts";
 import type { DeadValues, Refutation } from "./rules.ts";
-import { addBits, differ, isWithin, meets, type StateMap, stateMapOf } from "./state-map.ts";
+import { addBits, isWithin, meets, type StateMap, stateMapOf } from "./state-map.ts";
 import type { BodyCall, CallWatcher } from "./watched-call.ts";
 
 type Step = Pick<BodyCall, "action" | "choice">;
@@ -276,8 +276,4 @@ export class DeadProof implements CallWatcher {
     );
     return `${path}{${given.join(", ")}}`;
   }
-}
-
-function copy(from: Int32Array, to: Int32Array): void {
-  for (let i = 0; i < from.length; i++) to[i] = from[i]!;
 }

@@ -1,9 +1,10 @@
 /** A map of an instance's states for dead-value reduction: its leaves and cells, their bits, and who draws from them. */
 
 import { type Instance, SPENT } from "../../model/instance.ts";
+import { type Bits, bitsOf, maskOf } from "../../schema/drafts/bits.ts";
 import type { Position } from "../../schema/drafts/layout.ts";
 import { Scalar } from "../../schema/drafts/type.ts";
-import { type Bits, bitsOf, type Leaf, maskOf } from "../../schema/leaves.ts";
+import type { Leaf } from "../../schema/leaves.ts";
 import { internedIn, typesIn } from "../../schema/parts.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import { RecordValueType } from "../../schema/types/record-values.ts";
@@ -184,10 +185,4 @@ function ownersOf(all: readonly Bits[], words: number): Int32Array {
     for (const { word, mask } of bits)
       for (let bit = 0; bit < 32; bit++) if ((mask >>> bit) & 1) owners[32 * word + bit] = owner;
   return owners;
-}
-
-/** Whether two states differ in some of these bits. */
-export function differ(bits: Bits, a: Int32Array, b: Int32Array): boolean {
-  for (const { word, mask } of bits) if (((a[word]! ^ b[word]!) & mask) !== 0) return true;
-  return false;
 }

@@ -4,7 +4,7 @@
  */
 
 import type { Instance } from "../../model/instance.ts";
-import { bitsOf, maskOf } from "../../schema/leaves.ts";
+import { bitsOf, differ, maskOf } from "../../schema/drafts/bits.ts";
 import { indexSite, type MovedIds, sitesOf } from "../../schema/moved-ids.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import { sortsOf } from "../../schema/renaming.ts";
@@ -98,9 +98,7 @@ function bundlesOf(ids: MovedIds, samples: readonly Sample[]): string[][] {
   const isTogether = new Map<string, { readonly sites: readonly string[]; is: boolean }>();
   for (const { state, steps } of samples)
     for (const { action, after } of steps) {
-      const changed = inRows.filter(({ bits }) =>
-        bits.some(({ word, mask }) => ((state[word]! ^ after[word]!) & mask) !== 0),
-      );
+      const changed = inRows.filter(({ bits }) => differ(bits, state, after));
       for (const one of changed)
         for (const other of changed) {
           const sites = [one.site, other.site];

@@ -15,6 +15,7 @@ import { MovedIds } from "../../schema/moved-ids.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import { type Sort, sortsOf } from "../../schema/renaming.ts";
 import { InternedType } from "../../schema/types/interned.ts";
+import { copy } from "../steps/words.ts";
 import { Sorter } from "./sorter.ts";
 
 /** Ids of one sort that are interchangeable with each other: `size` of them from `first` on. */
@@ -232,10 +233,6 @@ function sortNamed(instance: Instance, name: string): Sort {
 
 function factorial(n: number): number {
   return n <= 1 ? 1 : n * factorial(n - 1);
-}
-
-function copy(from: Int32Array, to: Int32Array): void {
-  for (let i = 0; i < from.length; i++) to[i] = from[i]!;
 }
 
 function areEqual(a: Int32Array, b: Int32Array): boolean {

@@ -1,4 +1,4 @@
-/** Allocates the arrays of words that generated code and worker threads use. */
+/** Allocates and copies the arrays of words that generated code and worker threads use. */
 
 /**
  * Allocates words at a fixed address, which V8 can embed in optimized code. A short array made without a buffer has
@@ -26,3 +26,8 @@ export function shared(words: number): Int32Array {
  * bytes, and some processors fetch two at once.
  */
 export const LINE = 32;
+
+/** Copies a state. */
+export function copy(from: Int32Array, to: Int32Array): void {
+  for (let i = 0; i < from.length; i++) to[i] = from[i]!;
+}

@@ -1,6 +1,7 @@
 /** Records: named fields, as a place (`s.leader.ballot = 2`) or, where another type holds them, as a value. */
 
 import { noted } from "../drafts/alarm.ts";
+import { type Bits, bitsOf, maskOf } from "../drafts/bits.ts";
 import { hide } from "../drafts/collection.ts";
 import { join, noField, requireAtMost, show, strayField } from "../drafts/errors.ts";
 import type { Address, Allocator } from "../drafts/layout.ts";
@@ -290,21 +291,17 @@ function copySource(
     read: `const ${given} = ${place}.from(${value}, join(${owner}.$path, "${field}"));`,
     write: unit.writes({
       note: (note) =>
-        `for (const { word, mask } of ${unit.bind(bitsOf, "bitsOf")}(${place}, ${address}, w.length)) { ${note("word", "mask")} }`,
+        `for (const { word, mask } of ${unit.bind(bitsAt, "bitsAt")}(${place}, ${address}, w.length)) { ${note("word", "mask")} }`,
       write,
     }),
   };
 }
 
-const knownBits = new WeakMap<object, readonly { readonly word: number; readonly mask: number }[]>();
+const knownBits = new WeakMap<object, Bits>();
 
 /** The bits that a place occupies, word by word. */
-function bitsOf(type: AnyType, address: Address, words: number): Iterable<object> {
-  return entry(knownBits, address, () => {
-    const masks = new Int32Array(words);
-    type.mark(masks, address);
-    return Array.from(masks, (mask, word) => ({ word, mask })).filter(({ mask }) => mask !== 0);
-  });
+function bitsAt(type: AnyType, address: Address, words: number): Bits {
+  return entry(knownBits, address, () => bitsOf(maskOf({ type, address }, words)));
 }
 
 /** Source that replaces a part by `value`, and retires its draft; see `replaced.ts`. */

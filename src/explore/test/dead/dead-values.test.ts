@@ -11,7 +11,8 @@ import { findDeadValues, NoDeadValues } from "../../dead/find-dead-values.ts";
 import { isHarmless } from "../../dead/watched-call.ts";
 import { explore } from "../../explore.ts";
 import { findSymmetry } from "../../reduce/interchangeable.ts";
-import { compareOnRandomModels, essence, runOf } from "../fixtures/dead.ts";
+import { compareOnRandomModels, essence } from "../fixtures/dead.ts";
+import { runOf } from "../fixtures/symmetry.ts";
 
 const server = node(3);
 const state = {

@@ -5,7 +5,8 @@ import { payingReducers } from "../../../runner/plan/paying-reductions.ts";
 import { allowedReducers } from "../../../runner/plan/reductions.ts";
 import { sliceOf } from "../../../test/fixtures/length.ts";
 import { explore } from "../../explore.ts";
-import { essence, runOf } from "../fixtures/dead.ts";
+import { essence } from "../fixtures/dead.ts";
+import { runOf } from "../fixtures/symmetry.ts";
 
 const mutants = (await loadCatalog()).filter(({ mutant, needsCompiler }) => mutant && !needsCompiler);
 // A dead promise comes back to life there.
