@@ -146,7 +146,7 @@ export class RecordValueType<V extends object> extends Scalar<V> {
     for (const _ in value) names++;
     return (
       names ===
-      this.fields.length + Number(this.tag !== undefined && (value as { type?: unknown }).type === this.tag)
+      this.fields.length + Number(this.tag !== undefined && "type" in value && value.type === this.tag)
     );
   }
 
