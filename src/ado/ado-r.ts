@@ -72,8 +72,9 @@ export function exists(rounds: AdoR, { round, index }: Position): boolean {
 /** The positions of the methods from the root to `position`, in order.  @throws RangeError for one that is not there. */
 export function branchPositions(rounds: AdoR, position: Position): Position[] {
   const path: Position[] = [];
-  for (let at = position; at.round > 0; ) {
-    if (!exists(rounds, at)) throw new RangeError(`${showPosition(at)} is not in the tree`);
+  for (let at = position, left = rounds.length; at.round > 0; left--) {
+    // Parents that form a circle never reach the root.
+    if (!exists(rounds, at) || left === 0) throw new RangeError(`${showPosition(at)} is not in the tree`);
     for (let index = at.index; index >= 1; index--) path.push({ round: at.round, index });
     at = roundAt(rounds, at.round)!.parent;
   }
