@@ -4,7 +4,7 @@
  */
 
 import { type Model, model, option, range } from "../../src/index.ts";
-import { type Data, type PaxosBounds, type PaxosRules, paxosSystem } from "./paxos-core.ts";
+import { type PaxosBounds, type PaxosInstance, type PaxosRules, paxosSystem } from "./paxos-core.ts";
 import { paxosBounds, paxosRules } from "./paxos-rules.ts";
 
 /** What the ballots apply, in turn; the register holds nothing at first. */
@@ -40,22 +40,27 @@ export function casPaxos(
     },
     system({ nodes, ballots }) {
       const bounds = { nodes, ballots, entries: 1 };
-      return paxosSystem(
-        {
-          data: option(range(1, changes.length)),
-          method: changeOf,
-          update: (value, change) => apply(change as string, value as number | null),
-          result: (value) => value,
-          invokesAtOnce: true,
-        },
-        bounds,
-        vary(paxosRules(bounds), bounds),
-      );
+      return paxosSystem(changingRegister(bounds), bounds, vary(paxosRules(bounds), bounds));
     },
   });
 }
 
-function apply(change: string, value: number | null): Data {
+export function changingRegister({ ballots }: Pick<PaxosBounds, "ballots">): PaxosInstance {
+  // No run gets past 3 and one for each later addition. The limit spares a proof that argument.
+  const most = Math.max(4, 3 + Math.floor((ballots - 1) / changes.length));
+  return {
+    data: option(range(1, most)),
+    method: changeOf,
+    update(value, change) {
+      const next = apply(change as string, value as number | null);
+      return next === null ? null : Math.min(next, most);
+    },
+    result: (value) => value,
+    invokesAtOnce: true,
+  };
+}
+
+function apply(change: string, value: number | null): number | null {
   return changes.find(({ name }) => name === change)!.apply(value);
 }
 

@@ -44,12 +44,13 @@ export function multiPaxos(
 
 /** A log of at most `ballots` × `entries` methods. */
 export function replicatedLog({ ballots, entries }: Omit<PaxosBounds, "nodes">): PaxosInstance {
-  // A type without limits takes any name, and a real system has too many to list.
-  const most = isBoundless() ? 6 : Infinity;
   const names = [];
   for (let ballot = 1; ballot <= ballots; ballot++) {
-    for (let index = 1; index <= entries && names.length < most; index++)
+    for (let index = 1; index <= entries; index++) {
+      // A type without limits takes any name, and a real system has too many to list.
+      if (isBoundless() && names.length === 6) break;
       names.push(methodName(ballot, index));
+    }
   }
   return {
     data: sequence(oneOf(...names), names.length),

@@ -17,6 +17,7 @@ import {
   forget,
   isBoundless,
   type Method,
+  matchesBranch,
   messages,
   node,
   oneOf,
@@ -34,7 +35,7 @@ import {
   type Vocabulary,
   volatile,
 } from "../../src/index.ts";
-import { consequences, historyFields, matchesHistory, roundOf as roundOfHistory } from "./past-rounds.ts";
+import { consequences, historyFields, roundOf as roundOfHistory } from "./past-rounds.ts";
 
 export interface PaxosBounds {
   readonly nodes: number;
@@ -235,7 +236,9 @@ export function paxosParts(
         s.sent.accepted.send({ ballot, index, from: at });
         const round = s.rounds[ballot]!;
         for (let least = index; least > round.committed; least--) {
-          if (rules.commits(ballot, (from) => hasAccepted(s, ballot, least, from))) round.committed = least;
+          if (!rules.commits(ballot, (from) => hasAccepted(s, ballot, least, from))) continue;
+          round.committed = least;
+          break;
         }
       }),
       answer: action({ ballot }, (s, { ballot }) => {
@@ -279,18 +282,23 @@ export function paxosParts(
   }
 
   function view(s: PaxosState): AdoView {
-    const rounds: Round[] = [];
     const answers = [];
     for (let ballot = 1; ballot <= ballots; ballot++) {
       if (!s.rounds[ballot]!.isElected) continue;
-      rounds.push(roundOf(s, ballot));
       const index = rules.learned(s, ballot);
       if (index < 1) continue;
       const at = { round: ballot, index };
       const proposal = instance.result && s.sent.accept.match({ ballot, index });
       answers.push(proposal ? { at, result: instance.result!(proposal.data) } : { at });
     }
-    return { rounds, answers };
+    return { rounds: roundsOf(s), answers };
+  }
+
+  function roundsOf(s: PaxosState): Round[] {
+    const rounds: Round[] = [];
+    for (let ballot = 1; ballot <= ballots; ballot++)
+      if (s.rounds[ballot]!.isElected) rounds.push(roundOf(s, ballot));
+    return rounds;
   }
 
   function roundOf(s: PaxosState, round: number): Round {
@@ -306,7 +314,7 @@ export function paxosParts(
   /** Whether data is what replaying the methods up to its position gives. */
   function matches(s: PaxosState, where: string, held: Stamped): true | string {
     const at = positionOf(s, held);
-    return matchesHistory((round) => roundOf(s, round), { where, at, content: held.data }, replay);
+    return matchesBranch(roundsOf(s), { where, at, content: held.data }, replay);
   }
 
   function replay(methods: readonly Method[]): Data {

@@ -19,6 +19,26 @@ import {
   system,
 } from "../../src/index.ts";
 
+function synodTypes({ acceptors, ballots, values }: { acceptors: number; ballots: number; values: number }) {
+  const acceptor = node(acceptors, "a");
+  const ballot = range(1, ballots);
+  const value = interchangeable(...Array.from({ length: values }, (_, i) => `v${i + 1}`));
+  const vote = record({ ballot, value });
+  const sent = messages({
+    prepare: { ballot },
+    promise: { ballot, from: acceptor, accepted: option(vote) },
+    accept: { ballot, value },
+    accepted: { ballot, from: acceptor, value },
+  });
+  const state = {
+    acceptors: array(acceptor, record({ promised: range(0, ballots), accepted: option(vote) })),
+    sent,
+  };
+  return { acceptor, ballot, value, sent, state };
+}
+
+export type SynodState = State<ReturnType<typeof synodTypes>["state"]>;
+
 export default model({
   name: "paxos",
   about: "single-decree Paxos with a monotone set of messages (the TLA+ specification Paxos)",
@@ -28,25 +48,12 @@ export default model({
     ballots: { default: 2, min: 1, max: 5, about: "ballots" },
     values: { default: 2, min: 1, max: 3, about: "values that can be proposed" },
   },
-  system({ acceptors, ballots, values }) {
-    const acceptor = node(acceptors, "a");
-    const ballot = range(1, ballots);
-    const value = interchangeable(...["v1", "v2", "v3"].slice(0, values));
-    const vote = record({ ballot, value });
-    const sent = messages({
-      prepare: { ballot },
-      promise: { ballot, from: acceptor, accepted: option(vote) },
-      accept: { ballot, value },
-      accepted: { ballot, from: acceptor, value },
-    });
-    const state = {
-      acceptors: array(acceptor, record({ promised: range(0, ballots), accepted: option(vote) })),
-      sent,
-    };
+  system(bounds) {
+    const { acceptors } = bounds;
+    const { acceptor, ballot, value, sent, state } = synodTypes(bounds);
 
     /** Whether nothing is proposed in a ballot yet. */
-    const isFree = (s: State<typeof state>, ballot: number): boolean =>
-      s.sent.accept.match({ ballot }) === undefined;
+    const isFree = (s: SynodState, ballot: number): boolean => s.sent.accept.match({ ballot }) === undefined;
 
     return system(state, ({ action, always, where }) => ({
       actions: {

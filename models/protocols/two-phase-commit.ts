@@ -1,6 +1,17 @@
 /** Two-phase commit, as the TLA+ specification TwoPhase has it (Gray & Lamport, "Consensus on transaction commit", 2006). */
 
-import { array, messages, model, node, oneOf, received, set, system } from "../../src/index.ts";
+import { array, messages, model, node, oneOf, received, type State, set, system } from "../../src/index.ts";
+
+function twoPhaseFields(rm: ReturnType<typeof node>) {
+  return {
+    participants: array(rm, oneOf("working", "prepared", "committed", "aborted")),
+    manager: oneOf("init", "committed", "aborted"),
+    prepared: set(rm),
+    sent: messages({ prepared: { from: rm }, commit: {}, abort: {} }),
+  };
+}
+
+export type TwoPhaseState = State<ReturnType<typeof twoPhaseFields>>;
 
 export default model({
   name: "two-phase-commit",
@@ -9,14 +20,8 @@ export default model({
   bounds: { participants: { default: 3, min: 1, max: 15, about: "resource managers" } },
   system({ participants }) {
     const rm = node(participants, "rm");
-    const sent = messages({ prepared: { from: rm }, commit: {}, abort: {} });
-
-    const state = {
-      participants: array(rm, oneOf("working", "prepared", "committed", "aborted")),
-      manager: oneOf("init", "committed", "aborted"),
-      prepared: set(rm),
-      sent,
-    };
+    const state = twoPhaseFields(rm);
+    const { sent } = state;
 
     // A participant hears in the end what was decided.
     const fairToEach = { fair: "weak", per: ["at"] } as const;

@@ -9,7 +9,7 @@ import { replicatedLog } from "./multi-paxos.ts";
 import { type PaxosBounds, type PaxosRules, paxosFields, paxosParts } from "./paxos-core.ts";
 import { lastVote, paxosBounds, paxosRules } from "./paxos-rules.ts";
 
-type VerticalState = State<ReturnType<typeof verticalFields>>;
+export type VerticalState = State<ReturnType<typeof verticalFields>>;
 
 export interface VerticalRules extends PaxosRules {
   /** The ballots whose configurations the owner of a ballot reads. */
@@ -43,7 +43,7 @@ export function verticalPaxos(
       const bounds = { nodes: 3, ballots, entries };
       const events = variant === 1 ? ["LatePull", "LatePush"] : ["LatePush"];
       const instance = { ...replicatedLog(bounds), proposesInherited: true, events };
-      const all = Array.from({ length: ballots }, (_, i) => i + 1);
+      const all = range(1, ballots).values();
       const members = (ballot: number) => [0, 1].map((i) => (i + ((ballot - 1) % configurations)) % 3);
       const proper = paxosRules(bounds);
       const rules = vary(

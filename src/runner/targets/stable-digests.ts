@@ -10,22 +10,22 @@
 export const STABLE_DIGESTS: ReadonlyMap<string, string> = new Map([
   // single-paxos
   [
-    "5762614ae09c15af376d1c46714872f9b74400f0fac018294ca3e0b4a2f9ecf7",
+    "3bd1b7ee6e286f77aa992995b93c34a9484f9dbf5af1234285ae682ad9251461",
     "bf0a277d0ff45f01efedc818db18c8e44cd6e067548a56044c41a3d15ed3fe08",
   ],
   // multi-paxos
   [
-    "2c1858a7c215d2134f0982cffe8facb495cc443524534dffe760a7b2f5a21b37",
+    "42c207a4577cc4f38677663d8b32f9e3166920e5bae0f3cdef830f776c92fb74",
     "3401cb4f14d383152d64d708b32ee3107481fef1448e82f95973f060a02897ce",
   ],
   // cas-paxos
   [
-    "73291e8a9fc5adf7201564eaa2b07cd7f782774abdfa9cdc6d45391788808a2f",
+    "bdf07bdde3ec36353c4b3910e09e1242bbb5e4773973ef54140bc9c979cce6c4",
     "0fedf9632ef8a52029683714be6b92f1b58784fd73efcbf44d7b139c1fa946ab",
   ],
   // vertical-paxos
   [
-    "47c9c3e662bac205fd71239d6f38a974162092cae2b3467514971a838945ac12",
+    "83dab5033d1faa32dd610c624f74e7645464bec33f1e17a72008192a4187a15f",
     "0520c9410af4f8c7f2511f2549507a194e1d693aa361f6c818b205500db8007c",
   ],
   // chain-replication
@@ -35,8 +35,13 @@ export const STABLE_DIGESTS: ReadonlyMap<string, string> = new Map([
   ],
   // two-phase-commit
   [
-    "0026b28f062220577df9c5e3ee17431ea533d9f46fa289c6a92771896a30c411",
+    "f144a70054f1dc7ee44e68f915e6f8919caa94e40d7d41358aa5af236cdae131",
     "55b3982fafd1a26efb04f1e76e04effa1bb9debce41b023b4403ef53307dd333",
+  ],
+  // paxos
+  [
+    "b9d2497247b686da4e5441c28d218ff2bbda22544317c3aec4b3be4e4fd49089",
+    "4b1611897e5c64d222550dea872810b2588e7c613e7cf21accfba3afe4860040",
   ],
   // raft
   [
@@ -50,17 +55,17 @@ export const STABLE_DIGESTS: ReadonlyMap<string, string> = new Map([
   ],
   // over multi-paxos
   [
-    "f345ac24f2b0de76ec55532aed50c11c7e34004af3311c873eee8fcb367bb32a",
+    "ff9675be84b0b4d7b3dfbad499a66c4a2af0b0b95e953b63423e98f20c96e21f",
     "e9835abd016419023c92ff431ab3a705caad1a07f72d8e01c4de0c663054d160",
   ],
   // over cas-paxos
   [
-    "75b748ab5c096456821bb198674b2f2d569aeb98379b44375c1ecc89f6839b01",
+    "b20dcf8893ff2c56c6e882531fd2e3deedc5e57a39c0ef1813e7b6d6c1ed1af7",
     "3f3db5a65e4da1bc2d56a55d1f5f8292de4f5b082a13c2347daf98f425b7dc31",
   ],
   // over vertical-paxos
   [
-    "081684694c2ab3d801d9d8fb270b61928756f6607f08b55ec5a4602842c12693",
+    "2c2673e897fc3486359294920e444c09613d4fc0d8a97c2d87faa468a6e01c8b",
     "e7fe3274479195c052c1951ecc44a34956d9e9488078d2c4a374be9c595103e2",
   ],
   // over raft
@@ -70,25 +75,25 @@ export const STABLE_DIGESTS: ReadonlyMap<string, string> = new Map([
   ],
   // the file with the mutants of single-paxos
   [
-    "5a5d05886241dc53350f450c34a7e9fedfeb93798def0ebd1787b91d30d17d65",
+    "4d186dcfdbcb4cfe237c6c7b3211e7542074e075770aa024c009a675808b8412",
     "d2d53bcd9c30567df1424a23f3f69ea5887e974e903cd32c331b539073059863",
   ],
   // the file with the mutants of multi-paxos
   [
-    "1c68f297f13d6004e7c1807e2a701defb07c81dca51146398338ad16ecbbc42c",
+    "728e30d26c15340103cb152f66afb7d9b289da7fc63b327a62958197e8adb15f",
     "5fc7daabdf9fb18fe33e5aa94f2a3118dd11b19b2aac3491503f83c928206a83",
   ],
   // the file with the mutants of cas-paxos
   [
-    "1700f1365572f6133ab4945ab3275300fff2cf07a62a862efc29bd901799728c",
+    "946930f3b8d67a098408321989151902207c6fc12b1a9b3b853e7e6e11407a9d",
     "3d9310bcc177b65eccae8e85a2ebcd9c73cb7b9d9054c96d46497432a0365cea",
   ],
   // the file with the mutants of vertical-paxos
   [
-    "ba43267fd3a1faf8c7cc5463d699924cf85c7e965a50f8e1c86dd557a9208c21",
+    "0033901538834cb8e810f62107f81aae29d4472b5043135e3e7bb0edf106e69d",
     "fa64f2713725d0333be414d78ace9b95d89f587384c6e4e355fffa2c94b10349",
   ],
 ]);
 
 /** The SHA-256 of today's code of the whole catalog. While it is this, the mutants keep `MUTANT_DIGESTS`. */
-export const KEPT_CATALOG = "f36e047f5b35067510248c5d6517510f6aa053eff05623f2c6164405a1e5d227";
+export const KEPT_CATALOG = "20b4e979ec1c4b4a70280b800eccee2f60850e198ea6a304d282afd2eb5c2573";
