@@ -3,7 +3,8 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { catalog } from "../models/catalog.ts";
 import { implementations } from "../models/implementations.ts";
-import { type CatalogEntry, exploreParallel, instantiate } from "../src/index.ts";
+import { withInvariant } from "../properties/proofs.ts";
+import { type CatalogEntry, exploreParallel, instantiate, prove } from "../src/index.ts";
 import { startCpuClock } from "./cpu-clock.ts";
 
 const root = new URL("../../", import.meta.url);
@@ -74,8 +75,29 @@ async function codeRow(entry: CatalogEntry): Promise<string> {
   return `| ${cells.join(" | ")} |`;
 }
 
+/** The file with each invariant, and the lines of Coq that prove the same. */
+const invariants = [
+  ["two-phase-commit", "two-phase-commit", "–"],
+  ["paxos", "paxos", "–"],
+  ["single-paxos", "paxos-family", "5K, shared"],
+  ["multi-paxos", "paxos-family", "5K, shared"],
+  ["cas-paxos", "paxos-family", "5K, shared"],
+  ["vertical-paxos", "vertical-paxos", "5K, shared"],
+] as const;
+
+async function proofRow([name, file, coq]: (typeof invariants)[number]): Promise<string> {
+  const secondsSoFar = startCpuClock();
+  const result = await prove(withInvariant(name), { fresh: true });
+  if (!result.isProved) throw new Error(`${result}`);
+  const { free, conjuncts, obligations } = result;
+  const lines = `[${linesOf(`properties/invariants/${file}.ts`)}](../properties/invariants/${file}.ts)`;
+  return `| ${[name, free.join(", "), lines, coq, conjuncts.length, obligations, `${secondsSoFar().toFixed(0)} s`].join(" | ")} |`;
+}
+
 const rows: string[] = [];
 for (const entry of catalog) if (entry.model.name in proofs) rows.push(await row(entry));
+const proofRows: string[] = [];
+for (const invariant of invariants) proofRows.push(await proofRow(invariant));
 
 writeFileSync(
   new URL("docs/effort.md", root),
@@ -94,5 +116,21 @@ The authors verify 2,600 lines of C with 43,900 lines of proof. Muchado checks a
 | code | lines of C | lines of the model | mutants | bounds and faults | states | steps | time to verdict |
 |---|---|---|---|---|---|---|---|
 ${await codeRow(implementations[0]!)}
+
+## Proofs for all sizes
+
+[\`muchado prove\`](proofs.md) needs only an invariant beside the model. Single-, Multi- and CASPaxos share one. The Coq proofs take
+about 5,000 lines (5K) for the Paxos family, and about 2,000 (2K) for Chain Replication. Coq's kernel is a much smaller thing to trust.
+Times are CPU times of all threads, with the package \`z3-solver\` and \`--fresh\`.
+
+| protocol | free bounds | lines of the invariant | lines of Coq | conjuncts | obligations | time to proof |
+|---|---|---|---|---|---|---|
+${proofRows.join("\n")}
+| chain-replication | | not proved | 2K | | | |
+| raft | | not proved | – | | | |
+
+\`prove\` refuses the last two at a line: Chain Replication reads positions out of the names of updates, and Raft walks up its tree
+in a loop of unknown length. \`npm run proofs\` repeats each proof ten times; with \`-- drop\` it leaves out each conjunct, and with
+\`-- mutants\` it tries the mutants.
 `,
 );

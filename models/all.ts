@@ -3,9 +3,19 @@
 import type { CatalogEntry } from "../src/index.ts";
 import { loadCatalog as loadModels } from "./catalog.ts";
 
+/** The protocols for which `properties/proofs.ts` has an invariant. */
+const PROVED = ["two-phase-commit", "paxos", "single-paxos", "multi-paxos", "cas-paxos", "vertical-paxos"];
+
+function withProof(entry: CatalogEntry): CatalogEntry {
+  const { model, mutant } = entry;
+  if (!PROVED.includes(mutant?.of ?? model.name)) return entry;
+  const module = new URL("../properties/proofs.js", import.meta.url).href;
+  return { ...entry, proof: { module, export: "withInvariant", argument: model.name } };
+}
+
 /** Entries among which `name` is; all of them without one, or if there is none. Harnesses load only where that is needed. */
 export async function loadCatalog(name?: string, only?: "pinned"): Promise<readonly CatalogEntry[]> {
-  const models = await loadModels(name, only);
+  const models = (await loadModels(name, only)).map(withProof);
   if (only === "pinned" || models.some(({ model }) => model.name === name)) return models;
   const { libraries } = await import("./libraries.ts");
   return [...models, ...libraries];

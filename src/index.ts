@@ -16,7 +16,8 @@ export {
 export { smrSpecification } from "./ado/smr.ts";
 export { replaySorted } from "./ado/sorted.ts";
 export { type CheckFileOptions, type CheckOptions, check } from "./embed/check.ts";
-export type { CheckResult, Counterexample } from "./embed/check-result.ts";
+export type { CheckResult, Counterexample, ProofResult } from "./embed/check-result.ts";
+export { type ProveOptions, prove } from "./embed/prove.ts";
 export { findDeadValues, NoDeadValues } from "./explore/dead/find-dead-values.ts";
 export type { DeadValues } from "./explore/dead/rules.ts";
 export {
@@ -72,6 +73,7 @@ export {
   BoundsError,
   type Fairness,
   type Fault,
+  type Invariant,
   type Model,
   model,
   type Parameters,

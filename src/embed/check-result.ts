@@ -1,6 +1,7 @@
-/** The result of `check()`: plain data that prints itself as `muchado check` does. */
+/** The results of `check()` and `prove()`: plain data that prints itself as the commands do. */
 
 import { inspect } from "node:util";
+import { type ProofReport, proofReport } from "../report/runs/proof-document.ts";
 import { runText } from "../report/runs/run-text.ts";
 import { painter } from "../report/text/paint.ts";
 import type { Trace } from "../trace/trace.ts";
@@ -22,14 +23,28 @@ export interface Counterexample extends PropertyResult {
   readonly trace: Trace | null;
 }
 
+export interface ProofResult extends ProofReport {
+  /** Whether every obligation is proved, and every action can happen. */
+  readonly isProved: boolean;
+  /** The text that `muchado prove` prints. */
+  toString(): string;
+}
+
+export const checkResult = (run: Run): CheckResult =>
+  printing(
+    run,
+    { ...run },
+    { holds: holdsFully(run), counterexample: run.properties.find(({ verdict }) => verdict === "violated") },
+  ) as CheckResult;
+
+export const proofResult = (run: Run): ProofResult =>
+  printing(run, proofReport(run), { isProved: holdsFully(run) }) as ProofResult;
+
 /** The added members are not enumerable, so comparisons, copies and JSON see only the data. */
-export function checkResult(run: Run): CheckResult {
+function printing(run: Run, data: object, members: object): object {
   const text = (): string => runText(run, { width: undefined, paint: painter(false), hasCoverage: false });
-  const hidden = (value: unknown): PropertyDescriptor => ({ value, enumerable: false });
-  return Object.defineProperties({ ...run } as CheckResult, {
-    holds: hidden(holdsFully(run)),
-    counterexample: hidden(run.properties.find(({ verdict }) => verdict === "violated")),
-    toString: hidden(text),
-    [inspect.custom]: hidden(text),
-  });
+  const all = { ...members, toString: text, [inspect.custom]: text };
+  for (const name of Reflect.ownKeys(all))
+    Object.defineProperty(data, name, { value: Reflect.get(all, name) });
+  return data;
 }

@@ -3,10 +3,10 @@
 import { fileURLToPath } from "node:url";
 import type { Model } from "../model/model.ts";
 import { nearest } from "../model/stack.ts";
-import type { CheckFileOptions, CheckOptions } from "../runner/plan/request.ts";
+import type { CheckFileOptions, CheckOptions, Proving } from "../runner/plan/request.ts";
 import type { Run } from "../verdict/run.ts";
 import type { CheckResult } from "./check-result.ts";
-import { requireOptions } from "./require-options.ts";
+import { isNamed, requireOptions } from "./require-options.ts";
 
 export type { CheckFileOptions, CheckOptions };
 
@@ -26,18 +26,18 @@ export async function check(
   model: Model | URL | string,
   options: CheckFileOptions = {},
 ): Promise<CheckResult> {
-  const isNamed = typeof model === "string" || model instanceof URL;
-  requireOptions(options, isNamed);
+  requireOptions("check", options, model);
   // Every model imports this file, so it loads the runner only when it is called.
   const { checkResult } = await import("./check-result.ts");
-  if (isNamed) return checkResult(await checkNamed(model, options));
-  if (typeof Object(model).system !== "function")
-    throw new TypeError("check takes a model, as model({ … }) makes it, or the URL of a model file");
-  const { checkInHand } = await import("../runner/check-in-hand.ts");
-  return checkResult(await checkInHand(model, options));
+  return checkResult(await runOf(model, options));
 }
 
-async function checkNamed(model: URL | string, { signal, ...options }: CheckFileOptions): Promise<Run> {
+/** Checks or proves one model: on this thread if it is in hand, and otherwise in a child process. */
+export async function runOf(
+  model: Model | URL | string,
+  { signal, ...options }: CheckFileOptions & Proving,
+): Promise<Run> {
+  if (!isNamed(model)) return (await import("../runner/check-in-hand.ts")).checkInHand(model, options);
   const { checkInChild } = await import("../runner/check-in-child.ts");
   const target = typeof model === "string" ? model : targetOf(model);
   const reply = await checkInChild({ ...options, target }, signal);

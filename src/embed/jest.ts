@@ -1,16 +1,16 @@
 /**
- * Adds the matchers for results of `check` to jest's `expect`. Import `muchado/jest`, or list it in
+ * Adds the matchers for results of `check` and `prove` to jest's `expect`. Import `muchado/jest`, or list it in
  * `setupFilesAfterEnv`.
  */
 
-import { toHold, toViolate } from "./matchers.ts";
+import { toBeProved, toHold, toViolate } from "./matchers.ts";
 
 const { expect } = globalThis as { expect?: { extend?(matchers: object): void } };
 if (expect?.extend === undefined)
   throw new Error(
     "muchado/jest: there is no global `expect`: import it in a test, or name it in setupFilesAfterEnv",
   );
-expect.extend({ toHold, toViolate });
+expect.extend({ toBeProved, toHold, toViolate });
 
 declare global {
   namespace jest {
@@ -20,6 +20,8 @@ declare global {
       toHold(): R;
       /** Something is violated, or the property of that name. With `.not`, it holds. */
       toViolate(property?: string): R;
+      /** The model is proved for all sizes. With `.not`, there is a counterexample. */
+      toBeProved(): R;
     }
   }
 }

@@ -1,8 +1,8 @@
-/** The matchers `toHold` and `toViolate`, for `expect.extend` of vitest and jest. */
+/** The matchers `toHold`, `toViolate` and `toBeProved`, for `expect.extend` of vitest and jest. */
 
 import type { Run } from "../verdict/run.ts";
 import { holdsFully } from "../verdict/run.ts";
-import type { CheckResult } from "./check-result.ts";
+import type { CheckResult, ProofResult } from "./check-result.ts";
 
 interface Outcome {
   readonly pass: boolean;
@@ -48,6 +48,17 @@ export function toViolate(this: Situation, result: CheckResult, property?: strin
   return { pass, message: () => `${expected}\n\n${result}` };
 }
 
+/** Passes if the model is proved. With `.not` it passes only for a violation or a counterexample to induction. */
+export function toBeProved(this: Situation, result: ProofResult): Outcome {
+  if (typeof result?.isProved !== "boolean")
+    throw new TypeError("toBeProved: write expect(await prove(…)).toBeProved()");
+  const isRefuted = result.verdict === "violated" || result.verdict === "not inductive";
+  return {
+    pass: this.isNot === true ? !isRefuted : result.isProved,
+    message: () => (this.isNot === true ? `expected a counterexample\n\n${result}` : `${result}`),
+  };
+}
+
 function isViolated({ verdict, failure }: Run): boolean {
   return verdict === "violated" && failure === null;
 }
@@ -55,6 +66,8 @@ function isViolated({ verdict, failure }: Run): boolean {
 /** @throws TypeError unless `value` is a result; the usual mistake is a promise that was not awaited */
 function requireResult(matcher: string, value: unknown): void {
   if (value instanceof Promise) throw new TypeError(`${matcher}: write expect(await check(…)).${matcher}()`);
+  if ("isProved" in Object(value))
+    throw new TypeError(`${matcher} takes what check(…) gives: write toBeProved()`);
   if (!Array.isArray((value as Partial<Run> | null | undefined)?.properties))
     throw new TypeError(`${matcher} takes what check(…) gives`);
 }

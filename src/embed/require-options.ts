@@ -1,10 +1,10 @@
 /**
- * Validates the options of `check` at run time. Not every caller has types, and an ignored option would change the
+ * Validates the options of `check` and `prove` at run time. Not every caller has types, and an ignored option would change the
  * answer.
  */
 
 import { inspect } from "node:util";
-import type { CheckFileOptions } from "../runner/plan/request.ts";
+import type { CheckFileOptions, ProveOptions } from "../runner/plan/request.ts";
 import { didYouMean } from "../schema/plain/suggestion.ts";
 
 type Rule = readonly [wanted: string, accepts: (value: unknown) => boolean];
@@ -18,34 +18,47 @@ const byName: Rule = [
   (value) => typeof value === "object" && value !== null && !(Symbol.iterator in value),
 ];
 
-const RULES: { readonly [name in keyof Required<CheckFileOptions>]: Rule } = {
+const text: Rule = ["a text", (value) => typeof value === "string"];
+const flag: Rule = ["true or false", (value) => typeof value === "boolean"];
+
+const COMMON = {
   bounds: byName,
   faults: byName,
   properties: ["a list of names", Array.isArray],
-  reduce: ["a text", (value) => typeof value === "string"],
-  all: ["true or false", (value) => typeof value === "boolean"],
   maxStates: whole(1),
-  maxDepth: whole(0),
   maxSeconds: ["a number above 0", (value) => typeof value === "number" && value > 0],
-  maxBytes: whole(1),
   workers: whole(1),
   signal: ["an AbortSignal", (value) => "aborted" in Object(value)],
+} satisfies { readonly [name: string]: Rule };
+
+type Rules<Options> = { readonly [name in keyof Required<Options>]: Rule };
+
+const RULES: { readonly check: Rules<CheckFileOptions>; readonly prove: Rules<ProveOptions> } = {
+  check: { ...COMMON, reduce: text, all: flag, maxDepth: whole(0), maxBytes: whole(1) },
+  prove: { ...COMMON, solver: text, fresh: flag },
 };
 
-/** @param isNamed whether another process searches the model.  @throws TypeError */
-export function requireOptions(options: CheckFileOptions, isNamed: boolean): void {
-  const known = Object.keys(RULES);
+/** Whether another process searches the model. */
+export const isNamed = (model: unknown): model is URL | string =>
+  typeof model === "string" || model instanceof URL;
+
+/** @throws TypeError */
+export function requireOptions(call: keyof typeof RULES, options: object, model: unknown): void {
+  const rules: { readonly [name: string]: Rule } = RULES[call];
+  const known = Object.keys(rules);
   for (const [name, value] of Object.entries(options)) {
     if (!known.includes(name)) {
       const suggestion = didYouMean(name, known) ?? `known are ${known.join(", ")}`;
-      throw new TypeError(`check has no option ${JSON.stringify(name)}; ${suggestion}`);
+      throw new TypeError(`${call} has no option ${JSON.stringify(name)}; ${suggestion}`);
     }
     if (value === undefined) continue;
-    const [wanted, accepts] = RULES[name as keyof CheckFileOptions];
-    if (!accepts(value)) throw new TypeError(`check: ${name} takes ${wanted}, not ${inspect(value)}`);
-    if (!isNamed && (name === "workers" || name === "signal"))
+    const [wanted, accepts] = rules[name]!;
+    if (!accepts(value)) throw new TypeError(`${call}: ${name} takes ${wanted}, not ${inspect(value)}`);
+    if (!isNamed(model) && (name === "signal" || (name === "workers" && call === "check")))
       throw new TypeError(
-        `check: ${name} needs the URL of a model file; the calling thread searches a model in hand`,
+        `${call}: ${name} needs the URL of a model file; the calling thread searches a model in hand`,
       );
   }
+  if (!isNamed(model) && typeof Object(model).system !== "function")
+    throw new TypeError(`${call} takes a model, as model({ … }) makes it, or the URL of a model file`);
 }

@@ -1,9 +1,9 @@
-/** Adds the matchers for results of `check` to vitest's `expect`. Import `muchado/vitest`. */
+/** Adds the matchers for results of `check` and `prove` to vitest's `expect`. Import `muchado/vitest`. */
 
 import { expect } from "vitest";
-import { toHold, toViolate } from "./matchers.ts";
+import { toBeProved, toHold, toViolate } from "./matchers.ts";
 
-expect.extend({ toHold, toViolate });
+expect.extend({ toBeProved, toHold, toViolate });
 
 declare global {
   // vitest's `Assertion` extends this one. Its own type parameters differ between versions, and this one has none.
@@ -13,6 +13,8 @@ declare global {
       toHold(): void;
       /** Something is violated, or the property of that name. With `.not`, it holds. */
       toViolate(property?: string): void;
+      /** The model is proved for all sizes. With `.not`, there is a counterexample. */
+      toBeProved(): void;
     }
   }
 }

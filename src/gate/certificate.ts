@@ -3,6 +3,7 @@
  * no other.
  */
 
+import type { Proof, ProofScope } from "../verdict/proof.ts";
 import type { Coverage, Run } from "../verdict/run.ts";
 
 export const CERTIFICATE_FORMAT = "muchado-certificate";
@@ -18,6 +19,8 @@ export interface CertifiedRun {
   readonly properties: readonly string[];
   /** The reductions that the search used. */
   readonly reductions: readonly string[];
+  /** Set for a proof. Then `bounds` has only the fixed ones, and a fault that may happen any number of times has 1. */
+  readonly proof?: Pick<Proof, "free">;
 }
 
 export interface Certificate extends CertifiedRun {
@@ -36,6 +39,8 @@ export interface Certificate extends CertifiedRun {
   readonly coverage: Coverage;
   readonly workers: number;
   readonly seconds: number;
+  /** A proof has no states, so its other figures are 0. */
+  readonly proof?: Pick<Proof, "free" | "conjuncts" | "unlimited" | "obligations" | "solver">;
   /** A hash of the fields above and of the Muchado build that searched. While it matches, the search need not be repeated. */
   readonly seal?: string;
 }
@@ -70,7 +75,27 @@ export function certify(run: Run, { target, digest, tool }: Provenance): Certifi
     coverage,
     workers,
     seconds: Math.round(seconds * 100) / 100,
+    ...(run.proof && ofProof(run.proof, faults)),
   };
+}
+
+function ofProof(proof: Proof, faults: Run["faults"]): Partial<Certificate> {
+  const { free, conjuncts, unlimited, obligations, solver } = proof;
+  return {
+    ...certifiedProof(proof, faults),
+    ...{ states: 0, transitions: 0, depth: 0, exact: true, collisionProbability: 0 },
+    coverage: { actions: {}, faults: {}, events: {} },
+    proof: { free, conjuncts, unlimited, obligations, solver },
+  };
+}
+
+/** The settings that identify a proof. */
+export function certifiedProof(
+  { free, fixed, faults, properties }: ProofScope,
+  budgets: Run["faults"],
+): Omit<CertifiedRun, "target"> {
+  const possible = Object.keys(budgets).map((name) => [name, Number(faults.includes(name))] as const);
+  return { bounds: fixed, faults: Object.fromEntries(possible), properties, reductions: [], proof: { free } };
 }
 
 /** Whether two certificates are for the same run. */
@@ -78,7 +103,7 @@ export function isSameRun(a: CertifiedRun, b: CertifiedRun): boolean {
   return keyOf(a) === keyOf(b);
 }
 
-function keyOf({ target, bounds, faults, properties, reductions }: CertifiedRun): string {
+function keyOf({ target, bounds, faults, properties, reductions, proof }: CertifiedRun): string {
   const sorted = (values: { readonly [name: string]: number }) => Object.entries(values).sort();
   return JSON.stringify([
     target,
@@ -86,6 +111,7 @@ function keyOf({ target, bounds, faults, properties, reductions }: CertifiedRun)
     sorted(faults),
     [...properties].sort(),
     [...reductions].sort(),
+    proof?.free,
   ]);
 }
 

@@ -1,5 +1,6 @@
 /** Flattens the outcome of `muchado ci` into a list of complaints, for annotations, SARIF and Markdown. */
 
+import { shortfallOf } from "../verdict/proof.ts";
 import { endAt } from "../verdict/run.ts";
 import type { Gate } from "./gates.ts";
 import { mutantResultOf } from "./mutants.ts";
@@ -16,7 +17,7 @@ export const RULES: { readonly [R in Rule]: string } = {
   counts: "The figures of a run are not those that are pinned.",
   certificate: "A certificate is missing, or belongs to another model.",
   mutants: "A known defect did not end as it should.",
-  inconclusive: "A run was cut short.",
+  inconclusive: "A run was cut short, or a proof is not complete.",
 };
 
 /** The severity that a pipeline gives to a rule. */
@@ -41,12 +42,18 @@ export function complaintsOf({ runs, mutants, failures }: Outcome): Complaint[] 
     property: null,
     message,
   }));
-  for (const [i, { failure, verdict, expected, limit, properties }] of runs.entries()) {
+  for (const [i, { failure, verdict, expected, limit, properties, proof }] of runs.entries()) {
     const add = (rule: Rule, message: string, property: string | null = null): void => {
       complaints.push({ rule, run: i, property, message });
     };
     if (failure !== null) {
       add("failure", failure.step === null ? failure.message : `${failure.message} (at ${failure.step})`);
+    } else if (verdict === "inconclusive" && proof !== undefined && limit === null) {
+      add(
+        proof.verdict === "refused" ? "failure" : "inconclusive",
+        shortfallOf(proof),
+        proof.counterexample?.name,
+      );
     } else if (verdict === "inconclusive") {
       add("inconclusive", endAt(limit));
     }

@@ -6,8 +6,10 @@ import type { ReductionText } from "../verdict/run.ts";
 export interface Config {
   /** The JSON schema, for editors. Muchado ignores it. */
   readonly $schema?: string;
-  /** The runs to check, in order. Without `runs` and `logs`, the pinned suite is checked. */
+  /** The runs to check, in order. Without `runs`, `proofs` and `logs`, the pinned suite is checked. */
   readonly runs?: readonly ConfiguredRun[];
+  /** The models to prove for all sizes, after the runs. */
+  readonly proofs?: readonly ConfiguredProof[];
   /** Logs of real systems, each with the model that must explain it. */
   readonly logs?: readonly ConfiguredLog[];
   /**
@@ -48,6 +50,12 @@ export interface ConfiguredRun {
   /** Actions, faults, events and witnesses that cannot occur at these bounds, so that the run is not vacuous without them. */
   readonly absent?: readonly string[];
   readonly budget?: Budget;
+}
+
+/** A model to prove, as with `muchado prove`: a bound that is given is fixed, and a fault with 0 is left out. */
+export interface ConfiguredProof
+  extends Pick<ConfiguredRun, "target" | "bounds" | "faults" | "properties" | "absent"> {
+  readonly budget?: Pick<Budget, "seconds">;
 }
 
 /** A log that a model must explain, as with `muchado validate`. Its files are relative to the configuration. */

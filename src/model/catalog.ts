@@ -17,6 +17,8 @@ export interface CatalogEntry {
   readonly mutant?: Mutant;
   /** The implementation for programs that run over the protocol, or why there is none. */
   readonly over?: Over;
+  /** The same model with an invariant, for `muchado prove`. */
+  readonly proof?: ModelReference;
 }
 
 /** Loads catalog entries on demand: all of them, at least the one called `name`, or those of the pinned suite. */

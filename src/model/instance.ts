@@ -14,9 +14,10 @@ import { RangeType } from "../schema/types/values.ts";
 import type { Assignments } from "./assignments.ts";
 import { checkDeclarations } from "./audit/declarations.ts";
 import { choiceMaker, type MakeChoice } from "./choice.ts";
+import { chooseBounds, chooseBudgets, MOST_BUDGET } from "./chosen-bounds.ts";
 import { declarationOf } from "./declared.ts";
 import { foreignWarningsIn } from "./foreign-code.ts";
-import { type Action, BoundsError, type Fairness, type Fault, type Model, type System } from "./model.ts";
+import { type Action, BoundsError, type Fairness, type Model, type System, vocabulary } from "./model.ts";
 import type { DrawnObject, Property } from "./property.ts";
 
 /** An action with its ordered parameters. A fault also counts its occurrences in the state. */
@@ -55,6 +56,8 @@ export interface Instance {
   readonly properties: readonly (readonly [string, Property<unknown>])[];
   /** Names of the properties that are checked unless others are asked for. */
   readonly defaultProperties: readonly string[];
+  /** Names of the properties that are the conjuncts of its invariant. */
+  readonly conjuncts: readonly string[];
   /** The abstract objects in a state, for drawings; empty if the model declares none. */
   drawObjects(state: unknown): readonly DrawnObject[];
   /** The observed access patterns of bodies, which drafts must support. */
@@ -84,8 +87,6 @@ const MOST_FAIR_CHOICES = 1024;
 
 /** The name of the field of the state that counts faults. */
 export const SPENT = "spent";
-/** The largest fault budget. */
-const MOST_BUDGET = 255;
 
 /**
  * Builds a model at `bounds` and `faults`. Omitted values take their defaults.
@@ -141,6 +142,17 @@ export function isPlainOnly(
   return Object.entries(bounds).some(isLarge) || Object.values(faults).some((budget) => budget > MOST_BUDGET);
 }
 
+/** The same model at other bounds, which may lie beyond those of a search.  @throws as {@link instantiate} does */
+export function instanceAt(instance: Instance, bounds: Assignments): Instance {
+  const { model, budgets } = instance;
+  if (Object.entries(bounds).every(([name, value]) => instance.bounds[name] === value)) return instance;
+  return (isPlainOnly(model, { bounds, faults: {} }) ? instantiatePlainly : instantiate)(
+    model,
+    bounds,
+    budgets,
+  );
+}
+
 interface Chosen {
   readonly chosen: { readonly [name: string]: number };
   readonly system: System<unknown>;
@@ -169,6 +181,9 @@ function build(
   const init = transition("init", system.init ?? { parameters: {}, body: () => {} }, all);
   const domains = [init, ...transitions].flatMap(({ parameters }) => parameters.map(([, domain]) => domain));
   shareOrders([root, ...domains.flatMap(({ type, within }) => (within === undefined && type) || [])]);
+  const conjuncts = Object.entries(system.invariant ?? {}).map(
+    ([name, test]) => [name, vocabulary.always(test)] as const,
+  );
   const accessPatterns = noAccessPatterns();
   const instance: Instance = {
     model,
@@ -178,7 +193,12 @@ function build(
     ...layOut(root),
     init,
     transitions,
-    properties: Object.entries({ ...system.properties, ...system.extraProperties }),
+    properties: Object.entries({
+      ...system.properties,
+      ...system.extraProperties,
+      ...Object.fromEntries(conjuncts),
+    }),
+    conjuncts: conjuncts.map(([name]) => name),
     defaultProperties: Object.keys(system.properties ?? {}),
     drawObjects: (state) => system.objects?.(state) ?? [],
     accessPatterns,
@@ -321,51 +341,4 @@ function withBudget({ body, ...rest }: Transition, budget: number): Transition {
       return answer;
     },
   };
-}
-
-/** @param most the maximum of a bound whose declared maximum is smaller */
-function chooseBounds(
-  model: Model,
-  bounds: { readonly [name: string]: number },
-  most = 0,
-): { [name: string]: number } {
-  for (const [name, value] of Object.entries(bounds)) {
-    const bound = Object.hasOwn(model.bounds, name) ? model.bounds[name] : undefined;
-    if (bound === undefined) {
-      const known = Object.keys(model.bounds).join(", ") || "none";
-      throw new BoundsError(`${model.name} has no bound "${name}"; its bounds: ${known}`);
-    }
-    if (!Number.isInteger(value) || value < bound.min || value > Math.max(bound.max, most)) {
-      const elsewhere = bound.givenBy === undefined ? "" : `: change it in ${bound.givenBy}`;
-      const wrong =
-        bound.min === bound.max
-          ? `${name} can only be ${bound.min}, not ${value}${elsewhere}`
-          : `${name}=${value} is not an integer in ${bound.min}..${bound.max}`;
-      throw new BoundsError(`${model.name}: ${wrong}`);
-    }
-  }
-  return {
-    ...Object.fromEntries(Object.entries(model.bounds).map(([name, bound]) => [name, bound.default])),
-    ...bounds,
-  };
-}
-
-function chooseBudgets(
-  model: Model,
-  known: { readonly [name: string]: Fault<never> },
-  faults: { readonly [name: string]: number },
-  most = MOST_BUDGET,
-): { [name: string]: number } {
-  const unknown = Object.keys(faults).find((name) => !Object.hasOwn(known, name));
-  if (unknown !== undefined) {
-    throw new BoundsError(
-      `${model.name} has no fault "${unknown}"; its faults: ${Object.keys(known).join(", ") || "none"}`,
-    );
-  }
-  const budgets = Object.entries(known).map(([name, { budget }]) => [name, faults[name] ?? budget] as const);
-  for (const [name, budget] of budgets) {
-    if (!Number.isInteger(budget) || budget < 0 || budget > most)
-      throw new BoundsError(`${model.name}: fault ${name}=${budget} is not an integer in 0..${most}`);
-  }
-  return Object.fromEntries(budgets);
 }

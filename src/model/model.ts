@@ -88,6 +88,11 @@ export interface System<D, _Choices = unknown> {
   readonly properties?: { readonly [name: string]: Property<D> };
   /** Properties that are checked only when they are asked for by name. */
   readonly extraProperties?: { readonly [name: string]: Property<D> };
+  /**
+   * The conjuncts of an inductive invariant, for `muchado prove`: tests that all reachable states pass. A search checks one
+   * only if it is asked for by name.
+   */
+  readonly invariant?: Invariant<D>;
   /** When a field or message is dead, for `--reduce dead`, by its path: `"nodes[*].votes"`. The search proves each claim. */
   readonly dead?: { readonly [path: string]: IsDead<D> };
   /** The abstract objects in a state, for drawings, where it has some. */
@@ -111,6 +116,9 @@ export type IsDead<D> = {
   // biome-ignore lint/suspicious/noExplicitAny: what follows the state depends on the path, which is only a text
   test(state: D, ...place: any[]): boolean;
 }["test"];
+
+/** Named conjuncts, each a test like that of `always`. They are methods for the reason that {@link IsDead} is one. */
+export type Invariant<D> = { readonly [conjunct: string]: { test(state: D): Answer }["test"] };
 
 /** The parts of a system other than its state, built with the typed vocabulary. */
 export type Parts<D> = Omit<System<D>, "state">;
@@ -264,6 +272,11 @@ export interface Bound {
    * this is true if a larger value changes neither the first state nor the nodes.
    */
   readonly runsOut?: boolean;
+  /**
+   * Whether `muchado prove` covers all its values from `min` on. By default it does if the types of the state or of a parameter
+   * grow with it, or if `system` throws for some of its values. Any other bound selects a variant, and stays fixed.
+   */
+  readonly isFree?: boolean;
 }
 
 /** A family of systems, one for each choice of bounds. */

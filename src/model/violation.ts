@@ -84,9 +84,12 @@ function stagesOf(instance: Instance): Stages {
   return known;
 }
 
+/** The message of a test that answers just `false`. */
+export const NO_REASON = "the property does not hold";
+
 function inWords(answer: Answer): string | undefined {
   if (isFine(answer)) return undefined;
-  return typeof answer === "string" && answer !== "" ? answer : "the property does not hold";
+  return typeof answer === "string" && answer !== "" ? answer : NO_REASON;
 }
 
 /** The message for a violation in a terminal state. */

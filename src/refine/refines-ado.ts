@@ -64,7 +64,7 @@ export function adoSpecification(options: RefinesAdoOptions = {}): Specification
     print: printView,
     tree: ({ rounds, answers }) => drawTree(rounds, answers.map(showAnswer)),
   };
-  adoSpecifications.add(specification);
+  adoSpecifications.set(specification, options);
   return specification;
 }
 
@@ -72,7 +72,11 @@ export function adoSpecification(options: RefinesAdoOptions = {}): Specification
 const EVENTS = ["PullOk", "InvokeOk", "PushOk"];
 const LATE_EVENTS = ["LatePull", "LatePush"];
 
-const adoSpecifications = new WeakSet<object>();
+const adoSpecifications = new WeakMap<object, RefinesAdoOptions>();
+
+/** The options with which {@link adoSpecification} created it; `undefined` for any other object. */
+export const adoOptionsOf = (specification: object): RefinesAdoOptions | undefined =>
+  adoSpecifications.get(specification);
 
 /** Whether {@link adoSpecification} created it. No other specification proves refinement of the ADO, whatever its name. */
 export function isAdoSpecification(specification: object): boolean {

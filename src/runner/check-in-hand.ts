@@ -1,12 +1,11 @@
 /** Checks a model in hand: an object of the caller's, which has no file that other threads could load. */
 
 import { inspect } from "node:util";
-import type { Instance } from "../model/instance.ts";
 import type { Model } from "../model/model.ts";
 import type { Run } from "../verdict/run.ts";
-import type { Guard } from "./plan/plan-model.ts";
+import type { Guard, Plan } from "./plan/plan-model.ts";
 import { planModel } from "./plan/plan-model.ts";
-import type { CheckOptions } from "./plan/request.ts";
+import type { CheckOptions, Proving } from "./plan/request.ts";
 import { settingsOf } from "./plan/request.ts";
 import { UsageError } from "./process/usage-error.ts";
 import { carryOut } from "./run/carry-out.ts";
@@ -18,13 +17,19 @@ import { wholeMachine } from "./run/run-context.ts";
 const DEFAULT_BYTES = 4 * 2 ** 30;
 
 /** @throws BoundsError, RangeError, NoSymmetry or NoOrder for options that the model cannot have */
-export async function checkInHand(model: Model, options: CheckOptions): Promise<Run> {
+export async function checkInHand(model: Model, options: CheckOptions & Proving): Promise<Run> {
   try {
     const { reduce = "none", maxBytes = DEFAULT_BYTES } = options;
-    const settings = settingsOf({ ...options, target: model.name, reduce, maxBytes, workers: 1 });
+    const settings = settingsOf({
+      ...options,
+      target: model.name,
+      reduce,
+      maxBytes,
+      ...(!options.proving && { workers: 1 }),
+    });
     const guard: Guard = (_, code) => unlessOverdue(settings.limits, 0, code);
     const planned = planModel({ name: model.name, model }, settings, guard);
-    const plan = { ...planned, repeat: repeatCall(planned.instance, options) };
+    const plan = { ...planned, repeat: repeatCall(planned, options) };
     return await carryOut(plan, settings, wholeMachine(new AbortController().signal, NO_PROGRESS.begin("")));
   } catch (error) {
     throw error instanceof UsageError ? (error.cause ?? error) : error;
@@ -33,11 +38,14 @@ export async function checkInHand(model: Model, options: CheckOptions): Promise<
 
 /** The call that repeats the run. It spells out bounds and budgets, so that it means the same when the defaults change. */
 function repeatCall(
-  { bounds, budgets }: Instance,
-  { bounds: _, faults: __, ...others }: CheckOptions,
+  { instance, proof }: Omit<Plan, "repeat">,
+  { bounds: _, faults, proving, isFresh: __, ...others }: CheckOptions & Proving,
 ): string {
-  const all = Object.entries({ bounds, faults: budgets, ...others });
+  const spelt = proof
+    ? { bounds: proof.scope.fixed, faults, ...proving }
+    : { bounds: instance.bounds, faults: instance.budgets };
+  const all = Object.entries({ ...spelt, ...others });
   const given = all.filter(([, value]) => value !== undefined && inspect(value) !== "{}");
   const text = inspect(Object.fromEntries(given), { breakLength: Infinity, depth: Infinity });
-  return `check(model, ${text})`;
+  return `${proof ? "prove" : "check"}(model, ${text})`;
 }

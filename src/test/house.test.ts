@@ -51,7 +51,7 @@ const ROOMS = [
   ["estimate"],
   ["trace"],
   ["verdict"],
-  ["validate"],
+  ["validate", "prove"],
   ["gate"],
   ["report"],
   ["page", "testing"],
@@ -91,6 +91,7 @@ const FOLDERS: { readonly [room: string]: readonly string[] } = {
     "histories",
     "suite",
   ],
+  prove: ["logic", "values", "loops", "code", "state", "ado", "system", "solver", "stages"],
   cli: ["options", "output", "servers", "commands"],
 };
 /** What models and properties may import of the engine: the files that the package exports as modules. */
@@ -269,6 +270,7 @@ describe("the house", () => {
       "src/runner/histories/history-worker.ts",
       "src/runner/process/main-thread-watchdog-worker.ts",
       "src/simulate/worker.ts",
+      "src/prove/solver/z3-worker.ts",
       "src/page/client/trace-page.ts",
       "src/page/client/explorer-page.ts",
     ];

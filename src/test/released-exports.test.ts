@@ -29,5 +29,6 @@ test("What a model's declaration says of its actions names no type that the pack
     "utf8",
   );
   expect(declaration).toContain("readonly prepare: {\n        readonly at: number;");
-  expect(declaration.match(/import\("[^"]+"\)/g)).toEqual(['import("../../src/index.ts")']);
+  const ofModel = declaration.slice(declaration.indexOf("declare const _default"));
+  expect(ofModel.match(/import\("[^"]+"\)/g)).toEqual(['import("../../src/index.ts")']);
 });

@@ -4,7 +4,7 @@ import { reasonOf } from "../liveness/describe-run.ts";
 import { Constraints } from "../liveness/fairness.ts";
 import { checkLasso } from "../liveness/lasso.ts";
 import { auditStates, guarded } from "../model/audit/audit.ts";
-import { type Instance, type Transition, wholeOf } from "../model/instance.ts";
+import { type Instance, propertiesNamed, type Transition, wholeOf } from "../model/instance.ts";
 import type { Model } from "../model/model.ts";
 import {
   type Attempt,
@@ -15,7 +15,7 @@ import {
   openChoices,
   type PlainStep,
 } from "../model/plain.ts";
-import { eventIn, isOfRuns, isWitness, type Property } from "../model/property.ts";
+import { type Always, eventIn, isOfRuns, isWitness, type Property } from "../model/property.ts";
 import { violationAt } from "../model/violation.ts";
 import { fieldLine, type PrintedField, printedFields } from "../schema/fields.ts";
 import { without } from "../schema/plain/without.ts";
@@ -111,17 +111,19 @@ function follow(instance: Instance, document: TraceDocument): Replay {
   if (property === undefined) throw new RangeError(`the model has no property ${document.property.name}`);
   const question = { instance, document, property };
   const recorded = new RecordedStates(instance, property);
-  const starts = initialStates(instance);
+  const starts = first.isAssumed ? assumedStates(instance, first.state) : initialStates(instance);
   // If there is only one first state, use it even if it differs from the recorded one.
   const start =
     starts.find((state) => isSameState(state, first.state)) ?? (starts.length === 1 ? starts[0] : undefined);
   if (start === undefined) {
-    const difference = { step: 0, fields: recorded.differences(first.fields, starts[0] ?? {}) };
+    const difference = first.isAssumed
+      ? null
+      : { step: 0, fields: recorded.differences(first.fields, starts[0] ?? {}) };
     return { ...UNANSWERED, outcome: "diverges", step: 0, refusal: { kind: "first state" }, difference };
   }
   let difference = recorded.compare(0, first, start);
   let state = start;
-  const wrong = shownAt(question, 0, undefined, start);
+  const wrong = first.isAssumed ? undefined : shownAt(question, 0, undefined, start);
   if (wrong !== undefined) return { ...UNANSWERED, outcome: "fails", step: 0, why: wrong, difference };
   const taken: PlainStep[] = [];
   for (const [i, step] of steps.entries()) {
@@ -146,6 +148,19 @@ function follow(instance: Instance, document: TraceDocument): Replay {
     return { ...UNANSWERED, outcome: "fails", step: steps.length, why, difference };
   }
   return { ...UNANSWERED, outcome: "holds", difference };
+}
+
+/** The state in which a counterexample to induction begins, unless the model's types or conjuncts exclude it by now. */
+function assumedStates(instance: Instance, recorded: object): object[] {
+  try {
+    const after = instance.root.from(recorded, "");
+    const conjuncts = propertiesNamed(instance, instance.conjuncts).map(
+      ([, test]) => test as Always<unknown>,
+    );
+    return conjuncts.some((test) => violationAt(instance, test, { before: undefined, after })) ? [] : [after];
+  } catch {
+    return [];
+  }
 }
 
 const UNANSWERED = { step: null, why: null, refusal: null, difference: null } as const;

@@ -27,7 +27,12 @@ export interface TraceState {
 export interface FirstState extends TraceState {
   /** The fields that differ from their defaults or between first states, each as `path: value`. */
   readonly chosen?: readonly string[];
+  /** Set in a counterexample to induction, which begins in a state that may be unreachable. */
+  readonly isAssumed?: true;
 }
+
+export const firstLabel = ({ isAssumed }: Pick<FirstState, "isAssumed">): string =>
+  isAssumed ? "assumed state" : "first state";
 
 export interface TraceStep extends TraceState {
   readonly action: string;

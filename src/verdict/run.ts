@@ -4,7 +4,8 @@ import type { Growing } from "../explore/search/growing.ts";
 import type { Property } from "../model/property.ts";
 import type { Finding } from "../trace/document-trace.ts";
 import type { Trace } from "../trace/trace.ts";
-import { FAULT, gravest, INCONCLUSIVE, VACUOUS, VIOLATED } from "./exit-codes.ts";
+import { FAULT, gravest, INCONCLUSIVE, USAGE, VACUOUS, VIOLATED } from "./exit-codes.ts";
+import type { Proof } from "./proof.ts";
 
 /** State-space reductions: symmetry of interchangeable ids, symmetry of one role, dead values, and partial order. */
 export const REDUCTIONS = ["symmetry", "roles", "dead", "order"] as const;
@@ -52,6 +53,17 @@ export function findingsOf(results: readonly PropertyResult[]): Finding[] {
   return results.flatMap(({ trace, verdict, ...result }) =>
     trace !== null && (verdict === "violated" || verdict === "holds") ? [{ ...result, verdict, trace }] : [],
   );
+}
+
+/** The traces of a run, and the bounds that they are of. A counterexample to induction has bounds of its own. */
+export function tracesOf({ properties, proof, bounds }: Run): {
+  readonly findings: readonly Finding[];
+  readonly bounds: Run["bounds"];
+} {
+  const counterexample = proof?.counterexample;
+  return counterexample
+    ? { findings: [counterexample], bounds: counterexample.bounds }
+    : { findings: findingsOf(properties), bounds };
 }
 
 /** The properties left undecided when a search stopped at a violation. Omits the events of refinements. */
@@ -176,6 +188,8 @@ export interface Run {
   readonly log?: LogFigures;
   /** Present only for a simulation. */
   readonly simulation?: SimulationFigures;
+  /** Present only for a proof. The figures above are then those of its search, and `holds` means proved. */
+  readonly proof?: Proof;
   /** The command that repeats the run. */
   readonly repeat: string;
 }
@@ -187,6 +201,7 @@ export function exitCodeOf(
 ): number {
   return gravest([
     ...(runs.some(({ failure }) => failure !== null) ? [FAULT] : []),
+    ...(runs.some(({ proof }) => proof?.verdict === "refused") ? [USAGE] : []),
     ...(runs.some(isViolation) ? [VIOLATED] : []),
     ...(runs.some(({ vacuous }) => vacuous.length > 0) ? [VACUOUS] : []),
     ...(runs.some(({ verdict }) => verdict === "inconclusive") && inconclusive === "fail"

@@ -20,15 +20,7 @@ export async function check(typed: Typed, loadCatalog: LoadCatalog): Promise<num
     wholeNumber("seed", seed, { min: 0, max: MOST_SEED });
     remark("--seed changes nothing: an exhaustive search makes no random choices");
   }
-  if (typed.has("watch")) {
-    const other = ["json", "out", "html", "checkpoint", "resume", "queue"].find(
-      (option) => typed.has(option) || typed.value(option) !== undefined,
-    );
-    if (other !== undefined)
-      throw new UsageError(`--watch prints one answer after another: leave out --${other}`);
-    const { watch } = await import("./watch.ts");
-    return watch(options, loadCatalog);
-  }
+  if (typed.has("watch")) return (await import("./watch.ts")).watch(options, typed, loadCatalog);
   const url = typed.value("queue");
   const settings =
     url === undefined ? options : { ...options, isSequential: true, queue: queueOf(url, typed, options) };

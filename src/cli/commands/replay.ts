@@ -11,7 +11,7 @@ import { build } from "../../runner/plan/plan.ts";
 import { noAnswer } from "../../runner/process/notices.ts";
 import { readTool } from "../../runner/process/tool.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
-import { findTargets, modelFileOf } from "../../runner/targets/targets.ts";
+import { findTargets, modelFileOf, withInvariant } from "../../runner/targets/targets.ts";
 import { Misread } from "../../schema/drafts/errors.ts";
 import { jsonText } from "../../schema/plain/json-text.ts";
 import { propertyNamed } from "../../trace/document-trace.ts";
@@ -65,7 +65,10 @@ function targetOf({ target }: TraceDocument): string {
 }
 
 async function open(name: string, document: TraceDocument, loadCatalog: LoadCatalog): Promise<Instance> {
-  const [target, ...more] = await findTargets(name, loadCatalog);
+  const found = await findTargets(name, loadCatalog);
+  const [target, ...more] = document.repeat.startsWith("muchado prove")
+    ? await Promise.all(found.map(withInvariant))
+    : found;
   if (more.length > 0) {
     throw new UsageError(
       `${name}: it has several models; say which with --target, for instance ${target!.name}`,
@@ -75,7 +78,7 @@ async function open(name: string, document: TraceDocument, loadCatalog: LoadCata
   const bounds = boundsOn(target!.model, document);
   const isOfLog = isPlainOnly(target!.model, document);
   const instance = isOfLog
-    ? instantiatePlainly(target!.model, bounds)
+    ? instantiatePlainly(target!.model, bounds, document.trace.first.isAssumed && document.faults)
     : build(target!, { bounds, faults: faultsOn(build(target!, { bounds, faults: {} }), document) });
   if (propertyNamed(instance, property.name) === undefined) {
     const known = instance.properties.map(([known]) => known).join(", ") || "none";

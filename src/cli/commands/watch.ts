@@ -1,4 +1,4 @@
-/** `muchado check FILE --watch`: checks a model again whenever its files are saved, at the smallest bounds first. */
+/** `--watch` of `muchado check` and `muchado prove`: checks a model again whenever its files are saved, at the smallest bounds first. */
 
 import { resolve } from "node:path";
 import { setTimeout as wait } from "node:timers/promises";
@@ -20,6 +20,7 @@ import { findTargets, modelFileOf, type Target } from "../../runner/targets/targ
 import { INTERRUPTED } from "../../verdict/exit-codes.ts";
 import type { Run } from "../../verdict/run.ts";
 import type { CheckOptions } from "../options/check-options.ts";
+import type { Typed } from "../options/command-line.ts";
 import { terminalStyle, textOfRun } from "../output/print-runs.ts";
 import { print } from "../output/streams.ts";
 import { TerminalProgress } from "../output/terminal-progress.ts";
@@ -29,7 +30,12 @@ const SAVING_MILLISECONDS = 5;
 const CLEAR = "\x1b[2J\x1b[3J\x1b[H";
 
 /** Checks until it is interrupted.  @returns the exit code.  @throws UsageError if there is nothing to watch */
-export async function watch(options: CheckOptions, loadCatalog: LoadCatalog): Promise<number> {
+export async function watch(options: CheckOptions, typed: Typed, loadCatalog: LoadCatalog): Promise<number> {
+  const other = ["json", "out", "html", "checkpoint", "resume", "queue"].find(
+    (option) => typed.has(option) || typed.value(option) !== undefined,
+  );
+  if (other !== undefined)
+    throw new UsageError(`--watch prints one answer after another: leave out --${other}`);
   const files = new Map(options.targets.map((target) => [target, modelFileOf(target)]));
   const [named] = [...files].find(([, file]) => file === undefined) ?? [];
   if (named !== undefined || files.size === 0)
@@ -109,7 +115,11 @@ const violatedIn = ({ properties }: Run): string =>
 function leastPlan(target: Target, options: CheckOptions): PlannedRun | undefined {
   const { bounds } = target.model;
   const least = Object.fromEntries(Object.entries(bounds).map(([name, { min }]) => [name, min]));
-  if (Object.keys(options.bounds).length > 0 || Object.values(bounds).every((one) => one.min === one.default))
+  if (
+    options.proving ||
+    Object.keys(options.bounds).length > 0 ||
+    Object.values(bounds).every((one) => one.min === one.default)
+  )
     return undefined;
   try {
     return planRun(target, { ...options, bounds: least });

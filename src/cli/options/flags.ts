@@ -9,6 +9,7 @@ import {
   ESTIMATE_SECONDS,
   MACHINES,
   MEMORY_PERCENT,
+  PROOF_STATES,
   STANDARD_PARTS,
 } from "../../runner/plan/defaults.ts";
 import { STRATEGIES } from "../../simulate/strategy.ts";
@@ -122,6 +123,35 @@ export const commands = {
       ),
       machines: text("N", `how many processes share the states, including this one; by default ${MACHINES}`),
       ...runs,
+      ...output,
+    },
+  },
+  prove: {
+    about: "prove models for all sizes by induction; without a target, the bundled protocols",
+    operand: targets("a name from `muchado list`, or a model file (.ts, .js, .mjs), optionally with :export"),
+    options: {
+      bound: text("NAME=N", "fix a bound, which is otherwise free (repeatable)"),
+      faults: text("NAME=N,…", "0 leaves a fault out; any other may happen any number of times (repeatable)"),
+      property: text("NAME", "prove this property only, with all conjuncts (repeatable)"),
+      watch: flag("keep running, and prove again whenever a model file is saved"),
+      solver: text("PROGRAM", "the Z3 to run; by default the package z3-solver, or else z3 on the PATH"),
+      fresh: flag("ask the solver again, even about obligations that have not changed"),
+      workers: search.workers,
+      "max-states": text(
+        "N",
+        `search this many states before the induction; by default ${count(PROOF_STATES)}`,
+      ),
+      "max-seconds": search["max-seconds"],
+      "step-seconds": search["step-seconds"],
+      quiet: search.quiet,
+      inconclusive: text("HOW", "warn or fail: how not inductive and unknown affect the exit code", "fail"),
+      out: text(
+        "FOLDER",
+        "write the result as JSON, the obligations as SMT-LIB, and each trace to this folder",
+      ),
+      html: runs.html,
+      "trace-format": runs["trace-format"],
+      "no-types": runs["no-types"],
       ...output,
     },
   },

@@ -1,5 +1,6 @@
 /** Shows the runs of a check or a simulation, as text or as one JSON document. */
 
+import { proofDocument } from "../../report/runs/proof-document.ts";
 import { runLine } from "../../report/runs/run-line.ts";
 import { runText, summaryText } from "../../report/runs/run-text.ts";
 import type { Painter } from "../../report/text/paint.ts";
@@ -37,7 +38,7 @@ export async function printRuns(
     },
   });
   const { document, unwritten } = results;
-  if (options.isJson) printPieces(jsonPieces(documentToJson(document)));
+  if (options.isJson) printPieces(jsonPieces((options.proving ? proofDocument : documentToJson)(document)));
   else print(textOfSummary(results, terminalStyle(options)));
   return unwritten === undefined ? document.exitCode : noAnswer(FAULT, unwritten);
 }

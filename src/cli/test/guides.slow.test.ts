@@ -10,6 +10,7 @@ test.each([
   "limits",
   "liveness",
   "modelling",
+  "proofs",
   "reductions",
   "validation",
 ])("docs/%s.md shows what its commands print; `vitest -u` has it show what they print now", async (name) => {

@@ -37,6 +37,16 @@ const full = defineConfig({
   budget: { memory: 2 ** 30 },
   runBudget: {},
   coverage: 1,
+  proofs: [
+    {
+      target: "lease.ts",
+      bounds: { uses: 2 },
+      faults: { crash: 0 },
+      properties: ["safe"],
+      absent: ["use"],
+      budget: { seconds: 5 },
+    },
+  ],
   certificates: "certificates",
   reporters: ["text", "junit=report.xml"],
   workers: 4,

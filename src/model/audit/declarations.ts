@@ -16,7 +16,7 @@ type Names<T> = readonly (keyof T & string)[];
 
 const FAULT: Names<Fault<unknown>> = ["parameters", "body", "mayBeAbsent", "tells", "budget"];
 const ACTION: Names<Action<unknown>> = ["parameters", "body", "mayBeAbsent", "tells", "fair", "per"];
-const BOUND: Names<Bound> = ["default", "min", "max", "about", "simulated", "givenBy", "runsOut"];
+const BOUND: Names<Bound> = ["default", "min", "max", "about", "simulated", "givenBy", "runsOut", "isFree"];
 const SYSTEM: Names<System<unknown>> = [
   "state",
   "init",
@@ -24,6 +24,7 @@ const SYSTEM: Names<System<unknown>> = [
   "faults",
   "properties",
   "extraProperties",
+  "invariant",
   "dead",
   "objects",
   "account",
@@ -85,6 +86,14 @@ function checkAll(declared: Model, system: System<unknown> | undefined): void {
       `${twice} is under both properties and extraProperties: rename one of them`,
       extraProperties[twice],
     );
+  for (const [name, test] of Object.entries(
+    requireNamed(`${model}: its invariant`, system.invariant ?? {}),
+  )) {
+    if (typeof test !== "function")
+      refuse(model, `conjunct ${name} is ${kindOf(test)}: write ${name}: (s) => …, without always`);
+    if (Object.hasOwn({ ...properties, ...extraProperties }, name))
+      refuse(model, `${name} is both a property and a conjunct: rename one of them`);
+  }
   const check = (name: string, word: "action" | "fault", declaration: Partial<Action<unknown>>): void => {
     const { parameters, body } = declaration;
     if (word === "action" && "budget" in declaration)

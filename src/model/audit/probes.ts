@@ -120,8 +120,17 @@ const isRow = (thing: object): thing is { readonly $path: string } =>
 /** Prefixes inserted code with a comment that gives its length, so that {@link sourceOf} can remove it. */
 export const marked = (text: string): string => `/*$${text.length}*/${text}`;
 
-/** The source of a function as its author wrote it. */
-export function sourceOf(code: (...given: never[]) => unknown): string {
+/** The source of a function as its author wrote it.  @param filler gives what stands for a probe of some length */
+export function sourceOf(code: (...given: never[]) => unknown, filler = (_length: number) => ""): string {
   const [first, ...rest] = Function.prototype.toString.call(code).split(/\/\*\$(\d+)\*\//);
-  return first + rest.map((piece, i) => (i % 2 === 0 ? "" : piece.slice(Number(rest[i - 1])))).join("");
+  return (
+    first +
+    rest
+      .map((piece, i) =>
+        i % 2 === 0
+          ? filler(marked("").length - 1 + piece.length + Number(piece))
+          : piece.slice(Number(rest[i - 1])),
+      )
+      .join("")
+  );
 }

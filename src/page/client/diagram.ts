@@ -207,7 +207,7 @@ export class Diagram {
         h(
           "span",
           { class: "action" },
-          h("b", {}, step?.action ?? "first state"),
+          h("b", {}, step?.action ?? story.firstLabel),
           ...(step?.isFault === true ? [h("span", { class: "tag fault" }, "fault")] : []),
           ...(step?.events ?? []).map((event) => h("span", { class: "tag good" }, event)),
           ...(mark === null

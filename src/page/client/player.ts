@@ -61,7 +61,7 @@ export class Player {
     this.#slider.value = String(at);
     this.#slider.setAttribute(
       "aria-valuetext",
-      `${at} of ${story.length}: ${story.stepAt(at)?.label ?? "first state"}`,
+      `${at} of ${story.length}: ${story.stepAt(at)?.label ?? story.firstLabel}`,
     );
     this.#count.textContent = `${at} / ${story.length}`;
     // A button that is disabled would lose the focus.

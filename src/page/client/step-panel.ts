@@ -40,7 +40,7 @@ export class StepPanel {
         h(
           "span",
           { class: "label" },
-          step?.label.replace(/^\w+\(move: (c\d+: .*)\)$/, "$1") ?? "first state",
+          step?.label.replace(/^\w+\(move: (c\d+: .*)\)$/, "$1") ?? story.firstLabel,
         ),
       ),
       h(
@@ -63,7 +63,7 @@ export class StepPanel {
         : h("p", { class: "nothing" }, at === 0 ? "Nothing has happened yet." : "The step changes nothing."),
     );
     this.#speak(
-      `Step ${at} of ${story.length}: ${step?.label ?? "first state"}. ${mark?.tone === "bad" ? `Violated: ${mark.text}. ` : ""}${step?.events.join(", ") ?? ""}`,
+      `Step ${at} of ${story.length}: ${step?.label ?? story.firstLabel}. ${mark?.tone === "bad" ? `Violated: ${mark.text}. ` : ""}${step?.events.join(", ") ?? ""}`,
     );
   }
 }

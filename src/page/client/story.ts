@@ -2,12 +2,12 @@
 
 import type { PrintedField } from "../../schema/fields.ts";
 import { returnTo } from "../../trace/describe-loop.ts";
-import type { DocumentedState, DocumentedStep } from "../../trace/trace.ts";
+import { type DocumentedState, type DocumentedStep, type FirstState, firstLabel } from "../../trace/trace.ts";
 import type { TraceDocument } from "../../trace/trace-document.ts";
 import type { Mark } from "../page-data.ts";
 
 export class Story {
-  readonly first: DocumentedState;
+  readonly first: DocumentedState & Pick<FirstState, "isAssumed">;
   readonly steps: readonly DocumentedStep[];
   /** The nodes that the state knows of. */
   readonly nodes: readonly string[];
@@ -43,6 +43,10 @@ export class Story {
   /** How many steps there are. */
   get length(): number {
     return this.steps.length;
+  }
+
+  get firstLabel(): string {
+    return firstLabel(this.first);
   }
 
   stepAt(at: number): DocumentedStep | undefined {

@@ -34,7 +34,8 @@ function show(trace: StoredTrace, step: number | undefined): void {
   const { target, bounds, faults, seed, property, repeat, tool } = trace;
   const isBad = property.verdict === "violated";
   const isExpected = property.isExpected === true;
-  const standing = isExpected ? "refuted, as it should be" : isBad ? "violated" : "witness";
+  const violated = trace.trace.first.isAssumed ? "not inductive" : "violated";
+  const standing = isExpected ? "refuted, as it should be" : isBad ? violated : "witness";
   const facts = [
     ...Object.entries({ ...bounds, ...faults }).map(([name, value]) => `${name} = ${value}`),
     ...(seed === null ? [] : [`seed = ${seed}`]),

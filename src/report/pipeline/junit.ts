@@ -5,6 +5,7 @@
 
 import type { GateFailure } from "../../gate/gates.ts";
 import { mutantResultOf, type TriedMutant, unexpectedResults } from "../../gate/mutants.ts";
+import { shortfallOf } from "../../verdict/proof.ts";
 import { endAt, type PropertyResult, type Run } from "../../verdict/run.ts";
 import { configuration, runText } from "../runs/run-text.ts";
 import { painter } from "../text/paint.ts";
@@ -97,7 +98,7 @@ function suiteOfRun(run: Run, failures: readonly GateFailure[]): Suite {
     name,
     cases: [
       {
-        name: "the search was not cut short",
+        name: run.proof ? "the proof is complete" : "the search was not cut short",
         classname,
         seconds: run.seconds,
         end: endOfSearch(run),
@@ -124,12 +125,14 @@ function prefixed(prefix: string, values: { readonly [name: string]: number }): 
 }
 
 /** The result of the search itself. A search that stops at a counterexample passes. */
-function endOfSearch({ failure, verdict, limit }: Run): End | undefined {
+function endOfSearch({ failure, verdict, limit, proof }: Run): End | undefined {
   if (failure !== null) {
     const text = failure.step === null ? failure.message : `${failure.message}\nat the step ${failure.step}`;
     return { kind: "error", type: "failure", text };
   }
   if (verdict !== "inconclusive") return undefined;
+  if (proof !== undefined && limit === null)
+    return { kind: "failure", type: proof.verdict, text: shortfallOf(proof) };
   return { kind: "skipped", type: "inconclusive", text: `inconclusive: ${endAt(limit)}` };
 }
 

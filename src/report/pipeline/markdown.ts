@@ -2,7 +2,7 @@
 
 import { type Complaint, complaintsOf } from "../../gate/complaints.ts";
 import type { TraceDocument } from "../../trace/trace-document.ts";
-import type { Run } from "../../verdict/run.ts";
+import { type Run, tracesOf } from "../../verdict/run.ts";
 import { mermaidText } from "../exports/export-mermaid.ts";
 import { statusOf, undecidedLines } from "../runs/run-text.ts";
 import { count, duration, plural } from "../text/figures.ts";
@@ -64,7 +64,7 @@ function section(complaint: Complaint, { outcome, sources }: PipelineReport): st
   const source = index === null ? undefined : sources[index];
   const run = index === null ? undefined : outcome.runs[index];
   const title = [rule, ...(run ? [code(runTitle(run))] : []), ...(property === null ? [] : [code(property)])];
-  const trace = run?.properties.find(({ name }) => name === property)?.trace;
+  const trace = run && tracesOf(run).findings.find(({ name }) => name === property)?.trace;
   const steps = trace ? traceLines(trace, { width: undefined, paint: painter(false) }) : [];
   const parts = [
     `### ${title.join(" ")}`,

@@ -40,7 +40,10 @@ export function replayText(
   } else {
     lines.push(
       `${paint.doubtful("diverges")}: ${where}, at step ${step} of ${all}`,
-      ...refusalLines(refusal!).map((line) => `  ${line}`),
+      ...(trace.first.isAssumed && step === 0
+        ? ["the model's conjuncts or types now exclude the assumed state"]
+        : refusalLines(refusal!)
+      ).map((line) => `  ${line}`),
     );
   }
   if (difference !== null) {

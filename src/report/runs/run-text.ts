@@ -4,6 +4,7 @@ import type { Growing } from "../../explore/search/growing.ts";
 import { assignmentsText } from "../../model/assignments.ts";
 import type { Composed } from "../../verdict/compose.ts";
 import type { Document } from "../../verdict/document.ts";
+import type { ProofVerdict } from "../../verdict/proof.ts";
 import {
   type Coverage,
   endAt,
@@ -19,6 +20,7 @@ import { printable, printableLines } from "../text/printable.ts";
 import { shellWord } from "../text/shell-word.ts";
 import { wrap } from "../text/wrap.ts";
 import { traceLines } from "../traces/trace-text.ts";
+import { proofFigures, proofLines, scopeText } from "./proof-text.ts";
 import { reductionLines } from "./reduction-lines.ts";
 
 export interface TextOptions {
@@ -34,17 +36,22 @@ export interface TextOptions {
 /**
  * The word that heads a run's report. It refines the verdict: `failed` if an error left no verdict, `vacuous` if the run
  * holds only vacuously, `refuted` if a counterexample was expected, and `false` if all its properties are `sometimes` and
- * none has a witness.
+ * none has a witness. A proof has verdicts of its own.
  */
-type RunStatus = "holds" | "refuted" | "vacuous" | "false" | "violated" | "inconclusive" | "failed";
+type RunStatus = SearchStatus | ProofVerdict;
+type SearchStatus = "holds" | "refuted" | "vacuous" | "false" | "violated" | "inconclusive" | "failed";
 
 export const STATUS_COLOURS: { readonly [S in RunStatus]: "good" | "bad" | "doubtful" } = {
   holds: "good",
+  proved: "good",
   refuted: "good",
   vacuous: "doubtful",
   false: "bad",
   violated: "bad",
   inconclusive: "doubtful",
+  "not inductive": "doubtful",
+  unknown: "doubtful",
+  refused: "bad",
   failed: "bad",
 };
 
@@ -63,11 +70,17 @@ export function runText(run: Run, options: TextOptions): string {
       `${status} ${target}`,
       () => `${paint[STATUS_COLOURS[status]](status)} ${paint.strong(target)}`,
     ),
-    ...statusLines(run, status, options).map((line) => `  ${line}`),
+    ...(run.proof && isInduction(run)
+      ? [
+          ...proofLines(run, run.proof, options),
+          ...fileLines(options.traceFiles?.get(run.proof.counterexample?.name ?? ""), paint),
+        ]
+      : statusLines(run, status as SearchStatus, options)
+    ).map((line) => `  ${line}`),
     ...(run.warnings ?? []).map((warning) => `  warning: ${printable(warning)}`),
     ...(run.isRecalled
       ? [
-          "  as certified: neither the model nor Muchado has changed since, so nothing was searched (--fresh does it again)",
+          `  as certified: neither the model nor Muchado has changed since, so nothing was ${run.proof ? "proved anew" : "searched"} (--fresh does it again)`,
         ]
       : []),
     ...reductionLines(run).flatMap((line) =>
@@ -130,8 +143,14 @@ function composedLines(composed: readonly Composed[]): string[] {
   ];
 }
 
-export function statusOf({ verdict, expected, vacuous, failure, properties }: Run): RunStatus {
+/** Whether the verdict is that of a proof, and not that of its search. */
+const isInduction = ({ proof, verdict, failure }: Partial<Run>): boolean =>
+  proof !== undefined && verdict !== "violated" && failure === null;
+
+export function statusOf(run: Run): RunStatus {
+  const { verdict, expected, vacuous, failure, properties, proof } = run;
   if (failure !== null) return "failed";
+  if (isInduction(run)) return vacuous.length === 0 ? proof!.verdict : "vacuous";
   if (verdict === "violated" && expected === "violated") return "refuted";
   if (verdict !== "holds" || vacuous.length === 0) return verdict;
   // The missing witnesses must be the only vacuity: no action may be missing, for instance.
@@ -145,7 +164,10 @@ export function statusOf({ verdict, expected, vacuous, failure, properties }: Ru
 const LEAST_STATES_FOR_RATE = 10_000;
 
 /** ` (nodes=3, ballots=2; faults: crash=1)` */
-export function configuration({ bounds, faults }: Pick<Run, "bounds" | "faults">): string {
+export function configuration(run: Pick<Run, "bounds" | "faults"> & Partial<Run>): string {
+  const { bounds, faults, proof } = run;
+  const scope = isInduction(run) ? scopeText(proof!, faults) : undefined;
+  if (scope !== undefined) return scope && ` (${printable(scope)})`;
   const struck = assignmentsText(faults);
   const parts = [assignmentsText(bounds), struck && `faults: ${struck}`].filter((part) => part !== "");
   return parts.length === 0 ? "" : ` (${printable(parts.join("; "))})`;
@@ -171,6 +193,7 @@ function figures(run: Run): string {
     ].join(", ");
   }
   if (log !== undefined) return logFigures(log, seconds);
+  if (isInduction(run)) return proofFigures(run.proof!, seconds);
   return [
     plural(states, "state"),
     plural(transitions, "step"),
@@ -181,7 +204,7 @@ function figures(run: Run): string {
   ].join(", ");
 }
 
-function statusLines(run: Run, status: RunStatus, { traceFiles }: TextOptions): string[] {
+function statusLines(run: Run, status: SearchStatus, { traceFiles }: TextOptions): string[] {
   const { failure, theorem, limit, growing = [], vacuous, properties, remarks = [] } = run;
   switch (status) {
     case "failed":
@@ -215,7 +238,7 @@ function statusLines(run: Run, status: RunStatus, { traceFiles }: TextOptions): 
     case "refuted":
       return ["violated, as a counterexample should be:"];
     case "violated":
-      return undecidedLines(run);
+      return run.proof ? [] : undecidedLines(run);
   }
 }
 
@@ -321,14 +344,16 @@ function violations(
         : [
             `  ${cutBy(limit)}: the counterexample has ${plural(missingSteps, "step")}, but was not reconstructed`,
           ]),
-      ...(file === undefined
-        ? []
-        : [
-            paint.faint(`  trace: ${printable(file)}`),
-            paint.faint(`  show: muchado show ${printable(shellWord(file))}`),
-          ]),
+      ...fileLines(file, paint, "  "),
     ];
   });
+}
+
+function fileLines(file: string | undefined, paint: Painter, indent = ""): string[] {
+  if (file === undefined) return [];
+  return [`trace: ${printable(file)}`, `show: muchado show ${printable(shellWord(file))}`].map((line) =>
+    paint.faint(indent + line),
+  );
 }
 
 function coverageLines({ actions, faults, events }: Coverage): string[] {

@@ -17,7 +17,12 @@ export interface ShowOptions extends TraceOptions, Selection {
 export function showText(document: TraceDocument, options: ShowOptions): string {
   const { paint, file } = options;
   const { target, property, seed, repeat, trace } = document;
-  const violated = property.isExpected ? paint.good("refuted") : paint.bad("violated");
+  const { isAssumed } = trace.first;
+  const violated = isAssumed
+    ? paint.doubtful("not inductive")
+    : property.isExpected
+      ? paint.good("refuted")
+      : paint.bad("violated");
   const holds = isJustRun(document) ? "run" : "witness";
   const what = property.verdict === "violated" ? violated : paint.good(holds);
   const length = `after ${plural(trace.steps.length, "step")}`;
@@ -28,6 +33,7 @@ export function showText(document: TraceDocument, options: ShowOptions): string 
     `${what} ${paint.strong(printable(target))}${configuration(document)}, ${length}`,
     `  ${paint[property.verdict === "violated" ? "bad" : "good"](printable(property.name))}: ${why}`,
     ...more.map((line) => `    ${line}`),
+    ...(isAssumed ? ["  state 0 satisfies every conjunct, but no run need reach it"] : []),
     ...(seed === null ? [] : [`  found at random, with seed ${seed}`]),
     ...shownLines(select(document, options), options).map((line) => `  ${line}`),
     ...fairnessOf(trace).map((line) => `  ${printable(line)}`),

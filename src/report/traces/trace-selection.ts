@@ -2,7 +2,7 @@
 
 import { fieldLine } from "../../schema/fields.ts";
 import { returnTo } from "../../trace/describe-loop.ts";
-import type { DocumentedState, DocumentedStep } from "../../trace/trace.ts";
+import { type DocumentedState, type DocumentedStep, firstLabel } from "../../trace/trace.ts";
 import type { TraceDocument } from "../../trace/trace-document.ts";
 import type { Shown } from "./trace-text.ts";
 import { objectLines, treeLines } from "./tree-text.ts";
@@ -29,7 +29,7 @@ export function select({ property, trace }: TraceDocument, { isFull, only, from,
     const changes = (step?.changes ?? first.chosen ?? []).filter(isIn);
     return {
       number,
-      label: step === undefined ? "first state" : stepHeading(step),
+      label: step === undefined ? firstLabel(first) : stepHeading(step),
       fields: [
         ...(isFull ? wholeState(fields, step === undefined ? [] : changes, isIn) : changes.map(withCallOnce)),
         ...returnTo(trace, number),

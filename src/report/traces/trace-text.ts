@@ -1,7 +1,7 @@
 /** Prints a trace: each step with its changes, and the abstract level beside or below it. */
 
 import { fairnessOf, returnTo } from "../../trace/describe-loop.ts";
-import type { Trace } from "../../trace/trace.ts";
+import { firstLabel, type Trace } from "../../trace/trace.ts";
 import type { Painter } from "../text/paint.ts";
 import { printable } from "../text/printable.ts";
 import { wrap } from "../text/wrap.ts";
@@ -57,7 +57,7 @@ export function traceLines(trace: Trace, options: TraceOptions, why?: string): s
   const told = (number: number, fields: readonly string[]) => [...fields, ...returnTo(trace, number)];
   const start: Shown = {
     number: 0,
-    label: "first state",
+    label: firstLabel(first),
     fields: told(0, first.chosen ?? []),
     events: [],
     view: first.view,

@@ -1,17 +1,24 @@
 /** Writes the folder of `--out`: a JSON file for each run and a file for each trace, all atomically. */
 
-import { rmSync, writeFileSync } from "node:fs";
+import { readdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import type { Script } from "../../prove/prove.ts";
+import { proofDocument } from "../../report/runs/proof-document.ts";
+import { printable } from "../../report/text/printable.ts";
 import { jsonText } from "../../schema/plain/json-text.ts";
 import { encodeTrace, type TraceEncoding } from "../../trace/trace-bytes.ts";
 import type { TraceDocument } from "../../trace/trace-document.ts";
 import { type Document, documentToJson } from "../../verdict/document.ts";
+import type { Run } from "../../verdict/run.ts";
 import { UsageError } from "../process/usage-error.ts";
 import { writeAtomically } from "./atomic-write.ts";
 import { makeFolder } from "./make-folder.ts";
 import { safeName, stemOf, UniqueNames } from "./run-name.ts";
 
 const LONGEST_PROPERTY_BYTES = 60;
+
+const stemOfRun = (run: Run): string =>
+  run.proof ? `${stemOf({ ...run, bounds: run.proof.fixed, faults: {} })}-proof` : stemOf(run);
 
 export class OutFolder {
   readonly #path: string;
@@ -32,7 +39,19 @@ export class OutFolder {
 
   /** Writes the document of one run. */
   writeRun(document: Document): void {
-    this.#write(stemOf(document.runs[0]!), ".json", jsonText(documentToJson(document)));
+    const run = document.runs[0]!;
+    this.#write(stemOfRun(run), ".json", jsonText((run.proof ? proofDocument : documentToJson)(document)));
+  }
+
+  /** Writes the queries of a proof to a folder of their own, in place of those of an earlier run. */
+  writeScripts(run: Run, scripts: readonly Script[]): void {
+    const folder = join(this.#path, this.#names.next(stemOfRun(run), ""));
+    makeFolder(folder);
+    for (const old of readdirSync(folder)) if (/^\d+-.*\.smt2$/.test(old)) rmSync(join(folder, old));
+    for (const [i, { name, text }] of scripts.entries()) {
+      const file = `${String(i + 1).padStart(3, "0")}-${safeName(name, 2 * LONGEST_PROPERTY_BYTES)}.smt2`;
+      writeAtomically(join(folder, file), `; ${printable(name)}: it holds if this is unsat\n${text}`);
+    }
   }
 
   /** Writes a trace.  @returns the path of the file. */

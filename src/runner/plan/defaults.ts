@@ -7,6 +7,8 @@ export const DEFAULT_RUNS = 10_000;
 /** The default for black-box nodes, where most steps of a random run cost a real call. */
 export const BLACK_BOX_RUNS = 256;
 export const DEFAULT_STEPS = 100;
+/** The states that a proof searches before it turns to the solver. */
+export const PROOF_STATES = 30_000;
 export const ESTIMATE_SECONDS = 20;
 export const STANDARD_PARTS = "muchado-parts";
 

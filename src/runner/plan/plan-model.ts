@@ -9,6 +9,9 @@ import { BoundsError } from "../../model/model.ts";
 import { locate } from "../../model/stack.ts";
 import { thrownText } from "../../model/thrown.ts";
 import { HostError } from "../../nodes/hosts/host.ts";
+import { type FoundSolver, findSolver, NoSolver } from "../../prove/solver/solver.ts";
+import { scopeOf } from "../../prove/stages/scope.ts";
+import type { ProofScope } from "../../verdict/proof.ts";
 import { reductionsOf } from "../../verdict/reductions.ts";
 import type { Reduction } from "../../verdict/run.ts";
 import { REDUCTIONS } from "../../verdict/run.ts";
@@ -40,13 +43,20 @@ export interface Plan extends Reducers {
   readonly canReduce: boolean;
   /** The command or the call that repeats the run. */
   readonly repeat: string;
+  /** Set if the search is only the first stage of a proof. */
+  readonly proof?: ProofPlan;
+}
+
+export interface ProofPlan {
+  readonly scope: ProofScope;
+  readonly solver: FoundSolver;
 }
 
 type Subject = Pick<Target, "name" | "model" | "pinned">;
 
 export interface ModelOptions
   extends Pick<CheckSettings, "bounds" | "faults" | "properties" | "reductions">,
-    Partial<Pick<CheckSettings, "mayReduce">>,
+    Partial<Pick<CheckSettings, "mayReduce" | "proving">>,
     Surroundings {}
 
 /** Runs model code that may never return. `lack` says what has not happened then; an analysis `isLong` even if it does return. */
@@ -70,6 +80,7 @@ export function planModel(subject: Subject, options: ModelOptions, guard: Guard)
     const message = `${subject.name} ${stray}`;
     throw new UsageError(message, { cause: new RangeError(message) });
   }
+  if (options.proving !== undefined) return planProof(subject.name, instance, options);
   const properties = chosenProperties(instance, options.properties);
   const run: RunAnalysis = (goal, analysis) => {
     try {
@@ -103,6 +114,26 @@ export function planModel(subject: Subject, options: ModelOptions, guard: Guard)
     ...reducers,
     canReduce: (options.mayReduce ?? false) && pays,
   };
+}
+
+function planProof(target: string, built: Instance, options: ModelOptions): Omit<Plan, "repeat"> {
+  // The exit code 0 of a proof means proved, even for a model that expects a violation.
+  const { expected: _, ...model } = built.model;
+  const instance = { ...built, model };
+  const scope = scopeOf(instance, chosenProperties(instance, options.properties), options.bounds);
+  const properties = chosenProperties(instance, [...scope.properties, ...scope.conjuncts]);
+  const stray = options.properties.find((name) => scope.uncovered.includes(name));
+  if (stray !== undefined || scope.properties.length + scope.conjuncts.length === 0) {
+    const wrong = stray === undefined ? `${target} has nothing to prove` : `${stray} cannot be proved`;
+    const message = `${wrong}: a proof covers always, step and refines, and the conjuncts of an invariant`;
+    throw new UsageError(message, { cause: new RangeError(message) });
+  }
+  try {
+    const proof = { scope, solver: findSolver(options.proving?.solver) };
+    return { target, instance, properties, reductions: [], ...NO_REDUCERS, canReduce: false, proof };
+  } catch (cause) {
+    throw cause instanceof NoSolver ? new UsageError(cause.message, { cause }) : cause;
+  }
 }
 
 /** Builds a model at the given bounds and faults, and at the pinned ones otherwise.  @throws UsageError */

@@ -12,13 +12,13 @@ import { deliverSignals, suspendHandlers } from "../process/interrupts.ts";
 import { withWatchdog } from "../process/main-thread-watchdog.ts";
 import { remark } from "../process/notices.ts";
 import { ProgramError, UsageError } from "../process/usage-error.ts";
-import { findTargets, pinnedSuite, type Target } from "../targets/targets.ts";
+import { findTargets, pinnedSuite, provedSuite, type Target, withInvariant } from "../targets/targets.ts";
 import type { Guard, ModelOptions, Plan } from "./plan-model.ts";
 import { buildInstance, planModel, ReductionRefused } from "./plan-model.ts";
 import type { CheckSettings } from "./settings.ts";
 
 /** The command that a run is planned for. The same command repeats the run. */
-type Command = "check" | "simulate";
+type Command = "check" | "simulate" | "prove";
 
 /** The plan for a model that other threads and processes can load. */
 export interface PlannedRun extends Plan {
@@ -32,14 +32,14 @@ export interface PlannedRun extends Plan {
 export async function planRuns(
   options: CheckSettings & Pick<ModelOptions, "hasMachines">,
   loadCatalog: LoadCatalog,
-  command: Command = "check",
+  command: Command = options.proving ? "prove" : "check",
 ): Promise<PlannedRun[]> {
-  const { targets, bounds, faults, properties, reductions, stepSeconds } = options;
+  const { targets, bounds, faults, properties, reductions, stepSeconds, proving } = options;
   const hasCheckpoints = (options.checkpoint ?? options.resume) !== undefined;
   const planAll = async (found: readonly Target[]): Promise<PlannedRun[]> => {
     const plans: PlannedRun[] = [];
     const refusals: ReductionRefused[] = [];
-    for (const target of found) {
+    for (const target of proving ? await Promise.all(found.map(withInvariant)) : found) {
       await deliverSignals();
       const pinned = targets.length === 0 && command === "check" ? target.pinned?.reduce : undefined;
       const own = pinned === undefined ? reductions : [pinned];
@@ -76,7 +76,7 @@ export async function planRuns(
   if (given !== undefined) {
     throw new UsageError(`--${given} needs a target: the runs of the pinned suite have their own settings`);
   }
-  return planAll(await pinnedSuite(loadCatalog));
+  return planAll(await (proving ? provedSuite : pinnedSuite)(loadCatalog));
 }
 
 /** Plans a run with as much of the reductions as its model allows; what it refuses is added to `refusals`. */
@@ -104,12 +104,16 @@ export interface RunOptions
 }
 
 /** @throws UsageError */
-export function planRun(target: Target, options: RunOptions, command: Command = "check"): PlannedRun {
+export function planRun(
+  target: Target,
+  options: RunOptions,
+  command: Command = options.proving ? "prove" : "check",
+): PlannedRun {
   const simulated = command === "simulate" ? simulatedBounds(target.model) : {};
   const bounds = { ...simulated, ...options.bounds };
   const plan = planModel(target, { ...options, bounds }, guardOf(target, options.stepSeconds));
   const { reference, origin, file } = target;
-  const repeat = [`muchado ${command}`, ...words(target.name, plan.instance, options)].join(" ");
+  const repeat = [`muchado ${command}`, ...words(target.name, plan, options)].join(" ");
   return { ...plan, reference, origin, file, repeat };
 }
 
@@ -145,7 +149,9 @@ function guardOf({ file }: Target, seconds = STEP_SECONDS): Guard {
 }
 
 /** Bounds and budgets are spelt out, so that the command means the same when a model's defaults change. */
-function words(target: string, { bounds, budgets }: Instance, options: RunOptions): string[] {
+function words(target: string, { instance, proof }: Omit<Plan, "repeat">, options: RunOptions): string[] {
+  // To name a bound of a proof is to fix it.
+  const [bounds, budgets] = proof ? [proof.scope.fixed, options.faults] : [instance.bounds, instance.budgets];
   return [
     shellWord(target),
     ...Object.entries(bounds).map(([name, value]) => `--bound ${name}=${value}`),
@@ -153,6 +159,7 @@ function words(target: string, { bounds, budgets }: Instance, options: RunOption
     ...[...new Set(options.properties)].map((name) => `--property ${shellWord(name)}`),
     ...(options.reductions.length > 0 ? [`--reduce ${options.reductions.join(",")}`] : []),
     ...options.limits.typed,
+    ...(options.proving?.solver === undefined ? [] : [`--solver ${shellWord(options.proving.solver)}`]),
     ...(options.inconclusive === "warn" ? ["--inconclusive=warn"] : []),
   ];
 }

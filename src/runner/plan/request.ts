@@ -1,4 +1,4 @@
-/** The options of `check()` and of the MCP server, and their translation into settings. */
+/** The options of `check()`, `prove()` and the MCP server, and their translation into settings. */
 
 import { STEP_SECONDS } from "../../explore/threads/watchdog.ts";
 import type { ReductionText } from "../../verdict/run.ts";
@@ -35,8 +35,21 @@ export interface CheckFileOptions extends CheckOptions {
   readonly signal?: AbortSignal;
 }
 
+/** What to prove. The defaults are those of `muchado prove`. A bound that is given is fixed, and a fault with 0 is left out. */
+export interface ProveOptions<B extends string = string>
+  extends Pick<CheckOptions<B>, "bounds" | "faults" | "properties" | "maxStates" | "maxSeconds">,
+    Pick<CheckFileOptions, "workers" | "signal"> {
+  /** The Z3 program to run; by default the package `z3-solver`, or else `z3` on the PATH. */
+  readonly solver?: string;
+  /** Whether to ask the solver again, even about obligations that have not changed. */
+  readonly fresh?: boolean;
+}
+
+/** What turns a check into a proof. */
+export type Proving = Pick<CheckSettings, "proving" | "isFresh">;
+
 /** A check as plain data, which can be sent to another process. */
-export interface CheckRequest extends Omit<CheckFileOptions, "signal"> {
+export interface CheckRequest extends Omit<CheckFileOptions, "signal">, Proving {
   readonly target: string;
   /** The folder for trace files. */
   readonly out?: string;
@@ -69,6 +82,7 @@ export function settingsOf(request: CheckRequest): CheckSettings {
     inconclusive: "fail",
     ...{ out: request.out, html: undefined, traceEncoding: "msgpack" },
     checksTypes: true,
+    ...(request.proving && { proving: request.proving, isFresh: request.isFresh === true }),
   };
 }
 

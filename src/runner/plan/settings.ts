@@ -37,6 +37,10 @@ export interface CheckSettings extends CheckpointSettings {
   readonly traceEncoding: TraceEncoding;
   /** Whether model files are type-checked beside their search. */
   readonly checksTypes: boolean;
+  /** Set for `muchado prove`, with the solver's program if the user names one. */
+  readonly proving?: { readonly solver?: string | undefined } | undefined;
+  /** Whether a proof asks the solver again what it has answered before. */
+  readonly isFresh?: boolean;
 }
 
 export interface CheckLimits {

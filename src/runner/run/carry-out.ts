@@ -2,6 +2,8 @@
 
 import { obstacleIn } from "../../explore/dead/find-dead-values.ts";
 import { auditBeforeSearch } from "../../explore/explore-briefly.ts";
+import { instanceAt, isPlainOnly } from "../../model/instance.ts";
+import { isSame } from "../../schema/plain/same.ts";
 import { withTheorem } from "../../verdict/blank-run.ts";
 import { brokenRun, unbegunRun } from "../../verdict/broken-run.ts";
 import { buildTraces } from "../../verdict/build-traces.ts";
@@ -9,8 +11,10 @@ import { checkLiveness } from "../../verdict/check-liveness.ts";
 import { withPlace } from "../../verdict/failure-place.ts";
 import { verdictOn } from "../../verdict/judge.ts";
 import type { FinishedSearch } from "../../verdict/judge-properties.ts";
+import { blankProof } from "../../verdict/proof.ts";
 import type { Limit, Run } from "../../verdict/run.ts";
 import { bareFailure } from "../../verdict/run.ts";
+import { PROOF_STATES } from "../plan/defaults.ts";
 import { payingReducers } from "../plan/paying-reductions.ts";
 import type { Plan } from "../plan/plan-model.ts";
 import type { Reducers } from "../plan/reductions.ts";
@@ -27,8 +31,13 @@ export async function carryOut(plan: Plan, settings: RunSettings, resources: Res
   const run = await runStages(context)
     .catch((error) => brokenBy(error, context))
     .finally(() => context.close());
-  return withPlace(withTheorem(withAdvice(run, plan), plan.instance, plan.properties), plan);
+  const whole = plan.proof ? asProof(run, plan) : withAdvice(run, plan);
+  return withPlace(withTheorem(whole, plan.instance, plan.properties), plan);
 }
+
+/** The result of a proof has a `proof`, even if it never came to the solver. */
+const asProof = (run: Run, { proof }: Plan): Run =>
+  proof ? { proof: blankProof(proof.scope), ...run } : run;
 
 /** A search that takes longer is worth reducing. */
 const LONG_SECONDS = 20;
@@ -56,7 +65,24 @@ async function runStages(context: RunContext): Promise<Run> {
   const liveness = await context.finish(checkLiveness(found, circumstances), context.ending);
   const traces = await context.finish(buildTraces(found, circumstances), context.grace);
   const verdict = verdictOn(found, { liveness, traces }, circumstances);
-  return settleFiles(context, found, verdict);
+  const { proof } = context.plan;
+  if (proof === undefined) return settleFiles(context, found, verdict);
+  const run = await (await import("./induction.ts")).induce(verdict, proof, context);
+  return (await violationLike(run, context)) ?? run;
+}
+
+/** A counterexample to induction at other bounds than those of the search may be a real defect, so those are searched too. */
+async function violationLike(run: Run, context: RunContext): Promise<Run | undefined> {
+  const { settings, resources, ending } = context;
+  const { proof: _, instance, ...plan } = context.plan;
+  const bounds = run.proof?.counterexample?.bounds ?? run.bounds;
+  if (isSame(bounds, run.bounds) || isPlainOnly(instance.model, { bounds, faults: {} })) return undefined;
+  const limits = { ...settings.limits, maxStates: settings.limits.maxStates ?? PROOF_STATES };
+  const other = { ...plan, instance: instanceAt(instance, bounds) };
+  const found = await carryOut(other, { ...settings, limits }, { ...resources, signal: ending });
+  if (found.verdict !== "violated" || found.failure !== null) return undefined;
+  const proof = { ...run.proof!, verdict: "violated", counterexample: null } as const;
+  return { ...found, seconds: context.seconds, proof };
 }
 
 /**
@@ -94,11 +120,13 @@ async function settleFiles(
 function brokenBy(error: unknown, context: RunContext): Run {
   if (error instanceof UsageError) throw error;
   const cause = error instanceof Error ? error.message : String(error);
-  const message = error instanceof Overdue ? cause : `the search broke off: ${cause}`;
+  const message =
+    error instanceof Overdue ? cause : `the ${context.plan.proof ? "proof" : "search"} broke off: ${cause}`;
   return brokenRun(context.plan.instance, message, context.progress, context.circumstances());
 }
 
 /** The result of a planned run that a limit kept from beginning. */
-export function notBegun({ instance, target, repeat, properties }: Plan, limit: Limit, workers: number): Run {
-  return unbegunRun(instance, limit, { target, repeat, properties, workers, seconds: 0 });
+export function notBegun(plan: Plan, limit: Limit, workers: number): Run {
+  const { instance, target, repeat, properties } = plan;
+  return asProof(unbegunRun(instance, limit, { target, repeat, properties, workers, seconds: 0 }), plan);
 }

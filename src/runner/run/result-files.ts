@@ -1,11 +1,11 @@
 /** Writes the files of `--out` and `--html` as the runs finish. A file that cannot be written does not stop the runs. */
 
 import { unlessInterrupted } from "../../explore/paths/interruptible.ts";
-import type { Instance } from "../../model/instance.ts";
+import { type Instance, instanceAt } from "../../model/instance.ts";
 import { documenting } from "../../trace/document-trace.ts";
 import type { TraceEncoding } from "../../trace/trace-bytes.ts";
 import type { Document } from "../../verdict/document.ts";
-import { findingsOf } from "../../verdict/run.ts";
+import { tracesOf } from "../../verdict/run.ts";
 import { OutFolder } from "../files/out-folder.ts";
 import { PageFile } from "../files/page-file.ts";
 import type { CheckSettings } from "../plan/settings.ts";
@@ -35,12 +35,18 @@ export class ResultFiles {
     const run = document.runs[0]!;
     this.#page?.addRun(run);
     await this.#attempt(() => this.#folder?.writeRun(document));
+    const queries = run.proof && (await import("./induction.ts")).scripts.get(run.proof);
+    if (queries?.length) await this.#attempt(() => this.#folder?.writeScripts(run, queries));
     const { target, repeat, simulation } = run;
     const origin = { tool: document.tool, target, repeat, ...(simulation && { seed: simulation.seed }) };
     const grace = withGrace(interrupt);
     const files: [string, string][] = [];
-    for (const finding of findingsOf(run.properties)) {
-      const trace = await unlessInterrupted(documenting(instance, finding, origin), grace);
+    const { findings, bounds } = tracesOf(run);
+    for (const finding of findings) {
+      const trace = await unlessInterrupted(
+        documenting(instanceAt(instance, bounds), finding, origin),
+        grace,
+      );
       if (trace === undefined) {
         remark(`interrupted before the trace of ${finding.name} was written`);
         continue;

@@ -17,7 +17,7 @@ import { startClock, withGrace } from "./clock.ts";
 import { unlessOverdue } from "./overdue.ts";
 import type { ProgressLine } from "./progress.ts";
 
-export interface RunSettings extends Pick<CheckSettings, "workers" | "limits" | "stepSeconds"> {
+export interface RunSettings extends Pick<CheckSettings, "workers" | "limits" | "stepSeconds" | "isFresh"> {
   /** Whether a very short search may do without workers; by default it may. */
   readonly canBeBrief?: boolean;
   readonly checkpoints?: RunCheckpoints | undefined;

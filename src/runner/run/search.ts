@@ -3,6 +3,7 @@
 import type { ExploreOptions } from "../../explore/explore.ts";
 import { blackBoxOf } from "../../model/black-box.ts";
 import type { FinishedSearch } from "../../verdict/judge-properties.ts";
+import { PROOF_STATES } from "../plan/defaults.ts";
 import type { Reducers } from "../plan/reductions.ts";
 import { searchBriefly } from "./engines/brief.ts";
 import type { Engine, EngineOptions } from "./engines/engine.ts";
@@ -35,10 +36,11 @@ async function searchOnce(context: RunContext, options: EngineOptions): Promise<
 }
 
 function limitsOf({ plan, settings: { limits }, resources }: RunContext): ExploreOptions {
+  const maxStates = limits.maxStates ?? (plan.proof && PROOF_STATES);
   return {
     properties: plan.properties,
     maxBytes: Math.min(limits.maxBytes, resources.maxBytes),
-    ...(limits.maxStates !== undefined && { maxStates: limits.maxStates }),
+    ...(maxStates !== undefined && { maxStates }),
     ...(limits.maxDepth !== undefined && { maxDepth: limits.maxDepth }),
     pastViolations: limits.pastViolations ?? false,
   };

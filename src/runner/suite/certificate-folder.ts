@@ -76,7 +76,7 @@ export class CertificateFolder {
 
   #freshName(run: CertifiedRun): string {
     const names = new UniqueNames(this.#kept.map(({ file }) => file));
-    return names.next([stemOf(run), ...run.reductions].join("-"), ".json");
+    return names.next([stemOf(run), ...run.reductions, ...(run.proof ? ["proof"] : [])].join("-"), ".json");
   }
 }
 

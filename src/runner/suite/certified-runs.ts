@@ -7,13 +7,14 @@ import { createHash } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join, sep } from "node:path";
 import { fileURLToPath } from "node:url";
-import type { Certificate, CertifiedRun } from "../../gate/certificate.ts";
+import { type Certificate, type CertifiedRun, certifiedProof } from "../../gate/certificate.ts";
 import type { GateRequirements } from "../../gate/gates.ts";
 import { engineFiles } from "../../model/bundling/engine-modules.ts";
 import { propertiesNamed } from "../../model/instance.ts";
 import { witnessesOf } from "../../model/property.ts";
 import { jsonText } from "../../schema/plain/json-text.ts";
 import { blankRun, withTheorem } from "../../verdict/blank-run.ts";
+import { blankProof } from "../../verdict/proof.ts";
 import type { Run } from "../../verdict/run.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 
@@ -47,6 +48,9 @@ export function recalled(plan: PlannedRun, certificate: Certificate): Run {
       why: null,
       trace: null,
     })),
+    ...(plan.proof && {
+      proof: { ...blankProof(plan.proof.scope), ...certificate.proof, verdict: "proved" },
+    }),
     isRecalled: true,
   };
   return withTheorem(run, instance, properties);
@@ -54,7 +58,8 @@ export function recalled(plan: PlannedRun, certificate: Certificate): Run {
 
 /** The key by which a run's certificate is looked up before the run. */
 export function certifiedRunOf(plan: PlannedRun, target: string): CertifiedRun {
-  const { instance, reductions } = plan;
+  const { instance, reductions, proof } = plan;
+  if (proof !== undefined) return { target, ...certifiedProof(proof.scope, instance.budgets) };
   const properties = propertiesNamed(instance, plan.properties).flatMap(([name, property]) => [
     ...(property.kind === "sometimes" ? [] : [name]),
     ...witnessesOf(name, property),

@@ -1,18 +1,26 @@
-/** Plans the runs, logs and mutants of a configuration. All are built and validated before the first search starts. */
+/** Plans the runs, proofs, logs and mutants of a configuration. All are built and validated before the first search starts. */
 
 import { posix } from "node:path";
-import type { Budget, ConfiguredMutant, ConfiguredRun } from "../../gate/config.ts";
+import type { Budget, ConfiguredMutant, ConfiguredProof, ConfiguredRun } from "../../gate/config.ts";
 import type { GateRequirements } from "../../gate/gates.ts";
 import type { CatalogEntry, LoadCatalog, PinnedRun } from "../../model/catalog.ts";
 import { type Instance, propertiesNamed } from "../../model/instance.ts";
 import { witnessesOf } from "../../model/property.ts";
 import { didYouMean } from "../../schema/plain/suggestion.ts";
 import { type PlannedLog, planConfiguredLog } from "../logs/planned-logs.ts";
+import { PROOF_STATES } from "../plan/defaults.ts";
 import { type PlannedRun, planRun, type RunOptions } from "../plan/plan.ts";
 import { chosenMutants, type PlannedMutant, planMutantRuns } from "../plan/planned-mutants.ts";
 import { reductionsNamed } from "../plan/reductions.ts";
 import { UsageError } from "../process/usage-error.ts";
-import { findTargets, modelFileOf, pinnedSuite, targetOf } from "../targets/targets.ts";
+import {
+  findTargets,
+  modelFileOf,
+  pinnedSuite,
+  type Target,
+  targetOf,
+  withInvariant,
+} from "../targets/targets.ts";
 import { bytesOf } from "./budget.ts";
 import type { ConfigFile } from "./config-file.ts";
 
@@ -29,6 +37,7 @@ export interface SuiteMutant extends PlannedMutant {
 }
 
 export interface Suite {
+  /** Searches, and then proofs. */
   readonly runs: readonly SuiteRun[];
   readonly mutants: readonly SuiteMutant[];
   /** They are read on the main thread, after all runs. */
@@ -49,12 +58,14 @@ export async function planSuite(file: ConfigFile, loadCatalog: LoadCatalog): Pro
   for (const [i, configured] of (config.runs ?? []).entries()) {
     runs.push(...(await locating(place(["runs", i]), () => planConfigured(configured, file, loadCatalog))));
   }
+  for (const [i, proof] of (config.proofs ?? []).entries())
+    runs.push(...(await locating(place(["proofs", i]), () => planProof(proof, file, loadCatalog))));
   const logs: PlannedLog[] = [];
   for (const [i, log] of (config.logs ?? []).entries()) {
     const surroundings = { folder: file.folder, loadCatalog, runBudget: config.runBudget ?? {} };
     logs.push(await locating(place(["logs", i]), () => planConfiguredLog(log, surroundings)));
   }
-  if (config.runs === undefined && config.logs === undefined) {
+  if ((config.runs ?? config.proofs ?? config.logs) === undefined) {
     for (const target of await pinnedSuite(loadCatalog)) {
       if (target.pinned?.isOnlyChecked) continue;
       const demands: GateRequirements = { ...(config.coverage !== undefined && { floor: config.coverage }) };
@@ -104,9 +115,34 @@ async function planConfigured(
       ...(coverage && { coverage }),
       ...(absent && { absent }),
     };
-    const suffix = targets.length > 1 ? target.name.slice(target.name.lastIndexOf(":")) : "";
-    return { plan, demands, budget, certifiedAs: posix.normalize(name) + suffix };
+    return { plan, demands, budget, certifiedAs: certifiedName(name, target, targets) };
   });
+}
+
+async function planProof(
+  configured: ConfiguredProof,
+  { config, folder }: ConfigFile,
+  loadCatalog: LoadCatalog,
+): Promise<SuiteRun[]> {
+  const { target: name, absent } = configured;
+  const targets = await Promise.all((await findTargets(name, loadCatalog, { folder })).map(withInvariant));
+  const seconds = configured.budget?.seconds ?? config.runBudget?.seconds;
+  const budget: Budget = seconds === undefined ? {} : { seconds };
+  return targets.map((target) => {
+    const plan = planRun(target, { ...optionsOf(configured, budget), proving: {} });
+    checkNames(plan, absent ?? []);
+    return {
+      plan,
+      demands: { ...(absent && { absent }) },
+      budget: { ...budget, states: PROOF_STATES },
+      certifiedAs: certifiedName(name, target, targets),
+    };
+  });
+}
+
+/** The name that the configuration gives to one of the targets in a file. */
+function certifiedName(name: string, target: Target, all: readonly Target[]): string {
+  return posix.normalize(name) + (all.length > 1 ? target.name.slice(target.name.lastIndexOf(":")) : "");
 }
 
 /** Overrides the verdict that the instance's model expects. */

@@ -46,9 +46,17 @@ export async function runPart(
 export function digestsOf(suite: Suite): Promise<string[]> {
   const { version } = readTool();
   return Promise.all(
-    runsIn(suite).map(async ({ plan: { origin, instance, properties, reductions }, budget }) => {
+    runsIn(suite).map(async ({ plan: { origin, instance, properties, reductions, proof }, budget }) => {
       const { bounds, budgets, model } = instance;
-      const search = [version, bounds, budgets, properties, reductions, budget];
+      const search = [
+        version,
+        bounds,
+        budgets,
+        properties,
+        reductions,
+        budget,
+        ...(proof ? [proof.scope] : []),
+      ];
       const how = JSON.stringify([await modelDigest(origin, instance), model.expected ?? "holds", search]);
       return createHash("sha256").update(how).digest("hex");
     }),

@@ -9,12 +9,13 @@ import type { TriedMutant } from "../../gate/mutants.ts";
 import { unexpectedResults } from "../../gate/mutants.ts";
 import type { Outcome } from "../../gate/outcome.ts";
 import { outcomeCode, outcomeVerdict, runsOf } from "../../gate/outcome.ts";
+import { instanceAt } from "../../model/instance.ts";
 import type { RunSource } from "../../report/pipeline/pipeline-report.ts";
 import { documenting } from "../../trace/document-trace.ts";
 import type { TraceDocument } from "../../trace/trace-document.ts";
 import { INTERRUPTED } from "../../verdict/exit-codes.ts";
 import type { Run } from "../../verdict/run.ts";
-import { findingsOf } from "../../verdict/run.ts";
+import { tracesOf } from "../../verdict/run.ts";
 import { runLog } from "../logs/validate-files.ts";
 import { oldFormatsOf } from "../old-formats/old-formats.ts";
 import type { PlannedRun } from "../plan/plan.ts";
@@ -146,12 +147,16 @@ function hasOtherFigures({ failures, certificate }: Gated, { certificates }: Sui
 
 /** The source positions of a run's model and its counterexamples, for reports. */
 async function sourceOf(plan: PlannedRun, run: Run, signal: AbortSignal): Promise<RunSource> {
-  const violations = findingsOf(run.properties).filter(({ verdict }) => verdict === "violated");
+  const { findings, bounds } = tracesOf(run);
+  const violations = findings.filter(({ verdict }) => verdict === "violated");
   const origin = { tool: readTool(), target: run.target, repeat: run.repeat };
   const patience = withGrace(signal);
   const traces: TraceDocument[] = [];
   for (const finding of violations) {
-    const trace = await unlessInterrupted(documenting(plan.instance, finding, origin), patience);
+    const trace = await unlessInterrupted(
+      documenting(instanceAt(plan.instance, bounds), finding, origin),
+      patience,
+    );
     if (trace !== undefined) traces.push(trace);
   }
   return { file: fileOf(plan), actions: violations.length > 0 ? placesOfActions(plan.instance) : {}, traces };

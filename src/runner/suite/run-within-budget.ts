@@ -18,6 +18,8 @@ export interface BudgetOptions {
   readonly workers: number;
   /** The budget of all runs together. */
   readonly budget: Budget;
+  /** Whether proofs ask the solver again what it has answered before. */
+  readonly isFresh?: boolean;
   readonly display: ProgressDisplay;
   /** Aborted by an interrupt. */
   readonly signal: AbortSignal;
@@ -26,7 +28,7 @@ export interface BudgetOptions {
 /** Yields the results in order. A run for which no budget is left does not begin, and is inconclusive. */
 export async function* runWithinBudget(
   runs: readonly BudgetedRun[],
-  { workers, budget: whole, display, signal }: BudgetOptions,
+  { workers, budget: whole, isFresh = false, display, signal }: BudgetOptions,
 ): AsyncGenerator<Run, void, undefined> {
   const tracker = new BudgetTracker(whole);
   const jobs = runs.map(
@@ -35,16 +37,17 @@ export async function* runWithinBudget(
       async carryOut(resources) {
         const { exhausted } = tracker;
         if (exhausted !== undefined) return notBegun(plan, exhausted, workers);
-        const options = { workers, limits: tracker.limits(budget), stepSeconds: callSeconds() };
+        const options = { workers, isFresh, limits: tracker.limits(budget), stepSeconds: callSeconds() };
         const run = await carryOut(plan, options, resources);
         tracker.add(run);
         return run;
       },
     }),
   );
-  // A run's remaining budget is known only after the earlier runs, and parallel runs would slow it down.
+  // A run's remaining budget is known only after the earlier runs, and parallel runs would slow it down. A proof uses all workers.
   const isSequential =
     whole.states !== undefined ||
+    runs.some(({ plan }) => plan.proof !== undefined) ||
     [whole, ...runs.map(({ budget }) => budget)].some(({ seconds }) => seconds !== undefined);
   const { maxBytes } = tracker.limits({});
   let begun = 0;

@@ -33,8 +33,8 @@ export interface SuiteListener {
 
 /** The options for the searches of a suite. */
 export function budgetOptions(
-  { file, workers }: SuiteSettings,
+  { file, workers, isFresh }: SuiteSettings,
   { display, signal }: SuiteListener,
 ): BudgetOptions {
-  return { workers, display, signal, budget: file.config.budget ?? {} };
+  return { workers, isFresh, display, signal, budget: file.config.budget ?? {} };
 }

@@ -3,7 +3,7 @@
 import { existsSync } from "node:fs";
 import { extname, resolve } from "node:path";
 import type { CatalogEntry, LoadCatalog, PinnedRun } from "../../model/catalog.ts";
-import type { ModelReference } from "../../model/load.ts";
+import { loadModel, type ModelReference } from "../../model/load.ts";
 import type { Model } from "../../model/model.ts";
 import { nearest } from "../../model/stack.ts";
 import { didYouMean } from "../../schema/plain/suggestion.ts";
@@ -22,6 +22,8 @@ export interface Target {
   readonly file?: string;
   /** Bounds and faults that come with the target, where it is one run of a suite or a mutant. */
   readonly pinned?: PinnedRun;
+  /** The same model with an invariant, if the catalog has one. */
+  readonly proof?: ModelReference | undefined;
 }
 
 type Opener = (path: string, loadCatalog: LoadCatalog, seconds?: number) => Promise<FoundModel[]>;
@@ -66,8 +68,22 @@ export async function pinnedSuite(loadCatalog: LoadCatalog): Promise<Target[]> {
 }
 
 /** An entry of the catalog as a target. */
-export function targetOf({ model, reference }: CatalogEntry): Target {
-  return { name: model.name, model, reference, origin: reference };
+export function targetOf({ model, reference, proof }: CatalogEntry): Target {
+  return { name: model.name, model, reference, origin: reference, proof };
+}
+
+/** The target with its invariant. A model file has its own. */
+export async function withInvariant(target: Target): Promise<Target> {
+  const { proof } = target;
+  return proof === undefined
+    ? target
+    : { ...target, model: await loadModel(proof), reference: proof, origin: proof };
+}
+
+/** The protocols of the catalog that have an invariant. */
+export async function provedSuite(loadCatalog: LoadCatalog): Promise<Target[]> {
+  const catalog = await loadCatalog(undefined, "pinned");
+  return catalog.filter(({ proof, mutant }) => proof !== undefined && mutant === undefined).map(targetOf);
 }
 
 /**

@@ -62,6 +62,11 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
     return this.#volatile.size > 0 || this.fields.some(([, type]) => type.isVolatile);
   }
 
+  /** Whether a crash loses a whole field. */
+  isVolatileField(name: string): boolean {
+    return this.#volatile.has(name);
+  }
+
   /** A record with more fields after these. */
   with(fields: { readonly [name: string]: AnyType }): RecordPlace<V, D> {
     const marked = this.fields.map(([name, type]) => [

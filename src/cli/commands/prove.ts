@@ -1,0 +1,15 @@
+/** `muchado prove`: has the runner prove the targets for all sizes, and prints the results. */
+
+import type { LoadCatalog } from "../../model/catalog.ts";
+import { checkTargets } from "../../runner/check.ts";
+import { checkOptions } from "../options/check-options.ts";
+import type { Typed } from "../options/command-line.ts";
+import { printRuns } from "../output/print-runs.ts";
+
+/** @returns the exit code.  @throws UsageError */
+export async function prove(typed: Typed, loadCatalog: LoadCatalog): Promise<number> {
+  const proving = { solver: typed.value("solver") };
+  const options = { ...checkOptions(typed), proving, isFresh: typed.has("fresh"), isSequential: true };
+  if (typed.has("watch")) return (await import("./watch.ts")).watch(options, typed, loadCatalog);
+  return printRuns(options, (listener) => checkTargets(options, loadCatalog, listener));
+}

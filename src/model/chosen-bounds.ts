@@ -1,0 +1,53 @@
+/** Validates the bounds and fault budgets of a run, and adds the defaults of those that are not given. */
+
+import { BoundsError, type Fault, type Model } from "./model.ts";
+
+/** The largest fault budget. */
+export const MOST_BUDGET = 255;
+
+/** @param most the maximum of a bound whose declared maximum is smaller */
+export function chooseBounds(
+  model: Model,
+  bounds: { readonly [name: string]: number },
+  most = 0,
+): { [name: string]: number } {
+  for (const [name, value] of Object.entries(bounds)) {
+    const bound = Object.hasOwn(model.bounds, name) ? model.bounds[name] : undefined;
+    if (bound === undefined) {
+      const known = Object.keys(model.bounds).join(", ") || "none";
+      throw new BoundsError(`${model.name} has no bound "${name}"; its bounds: ${known}`);
+    }
+    if (!Number.isInteger(value) || value < bound.min || value > Math.max(bound.max, most)) {
+      const elsewhere = bound.givenBy === undefined ? "" : `: change it in ${bound.givenBy}`;
+      const wrong =
+        bound.min === bound.max
+          ? `${name} can only be ${bound.min}, not ${value}${elsewhere}`
+          : `${name}=${value} is not an integer in ${bound.min}..${bound.max}`;
+      throw new BoundsError(`${model.name}: ${wrong}`);
+    }
+  }
+  return {
+    ...Object.fromEntries(Object.entries(model.bounds).map(([name, bound]) => [name, bound.default])),
+    ...bounds,
+  };
+}
+
+export function chooseBudgets(
+  model: Model,
+  known: { readonly [name: string]: Fault<never> },
+  faults: { readonly [name: string]: number },
+  most = MOST_BUDGET,
+): { [name: string]: number } {
+  const unknown = Object.keys(faults).find((name) => !Object.hasOwn(known, name));
+  if (unknown !== undefined) {
+    throw new BoundsError(
+      `${model.name} has no fault "${unknown}"; its faults: ${Object.keys(known).join(", ") || "none"}`,
+    );
+  }
+  const budgets = Object.entries(known).map(([name, { budget }]) => [name, faults[name] ?? budget] as const);
+  for (const [name, budget] of budgets) {
+    if (!Number.isInteger(budget) || budget < 0 || budget > most)
+      throw new BoundsError(`${model.name}: fault ${name}=${budget} is not an integer in 0..${most}`);
+  }
+  return Object.fromEntries(budgets);
+}

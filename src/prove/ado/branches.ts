@@ -1,0 +1,150 @@
+/** The methods on a branch of the ADO's tree, as a symbolic array. The branch has any length, so it is defined by recursion. */
+
+import { exists } from "../../ado/ado-r.ts";
+import { itemsOf, slice } from "../code/array-methods.ts";
+import { field } from "../code/members.ts";
+import type { Program } from "../code/program.ts";
+import { define } from "../logic/definitions.ts";
+import { allEqual, and, atMost, equals, implies, ite, not } from "../logic/formulas.ts";
+import { forall, substitution } from "../logic/quantifiers.ts";
+import { isIn } from "../logic/sizes.ts";
+import { FALSE, type FunctionSymbol, literal, ONE, type Term, TRUE, variable, ZERO } from "../logic/term.ts";
+import { call } from "../values/callable.ts";
+import { equal } from "../values/equality.ts";
+import { execute, execution, hazard, refuse } from "../values/execution.ts";
+import { List } from "../values/list.ts";
+import { Fields } from "../values/record.ts";
+import { SequenceShape, shapeOf } from "../values/shapes.ts";
+import { concatenated, SOME_TEXT } from "../values/texts.ts";
+import { branch, integer, isNullish, merge, present, truth, type Value } from "../values/value.ts";
+import { isTree, methodAt, previous } from "./rules.ts";
+
+export class Branches {
+  readonly #program: Program;
+
+  constructor(program: Program) {
+    this.#program = program;
+  }
+
+  #run(code: unknown, ...given: readonly Value[]): Value {
+    const { place } = execution;
+    const result = call(this.#program.valueOf(code), ...given);
+    execution.place = place;
+    return result;
+  }
+
+  /** `branch(rounds, at)` */
+  at(rounds: Value, at: Value): List {
+    hazard("throws", not(truth(this.#run(exists, rounds, at))), "this position is not in the tree");
+    hazard(
+      "throws",
+      not(truth(this.#run(isTree, rounds))),
+      "a round continues at a position that is not in the tree",
+    );
+    if (execution.isFinite) return unrolled(itemsOf(rounds), at);
+    const { shape, unfolded } = this.#recursion(rounds);
+    return shape.inflate([unfolded.of(...coordinates(at))]);
+  }
+
+  /** `matchesBranch(rounds, held, replay)` */
+  matches(rounds: Value, held: Value, replay: Value): Value {
+    const at = field(held, "at");
+    const isSame = (): Value => equal(field(held, "content"), call(replay, this.at(rounds, at)));
+    const holds = truth(branch(truth(this.#run(exists, rounds, at)), isSame, () => FALSE));
+    return merge(holds, TRUE, concatenated([literal("the log does not match: "), SOME_TEXT]));
+  }
+
+  /** That the branches of `before` are those of `after`, and the symbol of which that says something. */
+  stay(before: Value, after: Value): { readonly term: Term; readonly about: FunctionSymbol } | undefined {
+    const [was, now] = [before, after].map((rounds) => this.#recursion(rounds).folded);
+    const position = [variable("Int"), variable("Int")];
+    if (was!.symbol === now!.symbol || was!.symbol.range !== now!.symbol.range) return undefined;
+    const isSame = implies(
+      truth(this.#run(exists, before, positionOf(position))),
+      equals(was!.of(...position), now!.of(...position)),
+    );
+    return { term: forall(position, isSame, [[now!.of(...position)]]), about: now!.symbol };
+  }
+
+  /** Two symbols for one function. The solver unfolds the definition only of the first, so it does not go on for ever. */
+  #recursion(rounds: Value) {
+    const position = [variable("Int"), variable("Int")];
+    const { result } = execute(false, () => {
+      const [earlier, method] = [previous, methodAt].map((code) =>
+        this.#run(code, rounds, positionOf(position)),
+      );
+      const methods = itemsOf(rounds).segments.flatMap(
+        ({ item }) => itemsOf(field(item, "methods")).segments,
+      );
+      const item = shapeOf(methods.map((segment) => segment.item));
+      return {
+        item,
+        goesOn: not(isNullish(earlier)),
+        from: coordinates(present(earlier)),
+        method: item.flatten(method),
+      };
+    });
+    const { item, goesOn, from, method } = result;
+    const shape = new SequenceShape(item, { isStored: false });
+    const { theory } = shape;
+    const [unfolded, folded] = define(
+      { name: "branch", terms: [goesOn, ...from, ...method], own: position },
+      (declare, parameters) => {
+        const [outer, inner] = [declare(theory.sort, "Int", "Int"), declare(theory.sort, "Int", "Int")];
+        const [whole, start] = [outer.of(...position), inner.of(...from)];
+        const hasMethod = atMost(ONE, position[1]!);
+        const definition = equals(
+          whole,
+          ite(goesOn, ite(hasMethod, theory.append(start, method), start), theory.empty),
+        );
+        outer.symbol.state(
+          forall([...parameters, ...position], and(equals(whole, inner.of(...position)), definition), [
+            [whole],
+          ]),
+        );
+        // Each item is a method of the tree.
+        const i = variable("Int");
+        const origin = substitution(
+          position,
+          position.map(() => declare("Int", "Int", "Int", "Int").of(...position, i)),
+        );
+        const items = theory.at(whole, i);
+        const isMethod = implies(
+          isIn(i, { low: ZERO, high: theory.length(whole) }),
+          and(origin(and(goesOn, hasMethod)), allEqual(items, method.map(origin))),
+        );
+        if (items.length > 0)
+          outer.symbol.state(
+            forall(
+              [...parameters, ...position, i],
+              isMethod,
+              items.map((term) => [term]),
+            ),
+          );
+        return [outer, inner];
+      },
+    );
+    return { shape, unfolded: unfolded!, folded: folded! };
+  }
+}
+
+export const positionOf = ([round, index]: readonly Term[]): Fields => Fields.of({ round, index });
+
+const coordinates = (position: Value): Term[] =>
+  ["round", "index"].map((name) => integer(field(position, name)));
+
+/** At a small size, the branch is found by going through the rounds from the last. */
+function unrolled(rounds: List, at: Value): List {
+  let [round, index] = coordinates(at) as [Term, Term];
+  const parts = rounds.segments.toReversed().map(({ when, binders, item }) => {
+    if (binders.length > 0) refuse("there are too many rounds to write them out at a small size");
+    const isOnBranch = and(when, equals(round, integer(field(item, "round"))));
+    const methods = slice(itemsOf(field(item, "methods")), ZERO, index).segments;
+    [round, index] = coordinates(merge(isOnBranch, field(item, "parent"), positionOf([round, index]))) as [
+      Term,
+      Term,
+    ];
+    return methods.map((segment) => ({ ...segment, when: and(isOnBranch, segment.when) }));
+  });
+  return new List(parts.toReversed().flat());
+}

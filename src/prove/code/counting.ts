@@ -1,0 +1,113 @@
+/** Recognizes loops like `for (let i = from; i < to; i++)`, which go through an interval. */
+
+import type { Expression, ForStatement } from "acorn";
+import { equals, not } from "../logic/formulas.ts";
+import { shifted } from "../logic/sums.ts";
+import { Term, ZERO } from "../logic/term.ts";
+import { hazard } from "../values/execution.ts";
+import { ANCIENT, Cell } from "../values/journal.ts";
+import { List } from "../values/list.ts";
+import { floor, negated } from "../values/numbers.ts";
+import { denseSpan, interval } from "../values/segment.ts";
+import { integer, type Value } from "../values/value.ts";
+import { evaluate } from "./expressions.ts";
+import { Scope } from "./scope.ts";
+
+/** A loop as the items that it goes through. */
+export interface Counting {
+  readonly items: List;
+  /** The further conjuncts of its test. */
+  readonly conditions: readonly Expression[];
+  /** Runs an iteration in a scope with the counter. */
+  within<T>(item: Value, code: (scope: Scope) => T): T;
+}
+
+/** Loops with constant ends run step by step, up to this length. */
+const MOST_UNROLLED = 256;
+
+const conjunctsIn = (test: Expression): Expression[] =>
+  test.type === "LogicalExpression" && test.operator === "&&"
+    ? [...conjunctsIn(test.left), ...conjunctsIn(test.right)]
+    : [test];
+
+/** @param scope has the variables of the loop's `init`.  @returns `undefined` if the loop is to run step by step */
+export function counting({ init, test, update }: ForStatement, scope: Scope): Counting | undefined {
+  const [first, ...conditions] = test ? conjunctsIn(test) : [];
+  if (
+    init?.type !== "VariableDeclaration" ||
+    init.declarations.length > 1 ||
+    first?.type !== "BinaryExpression"
+  )
+    return undefined;
+  const { id } = init.declarations[0]!;
+  if (id.type !== "Identifier" || first.left.type !== "Identifier" || first.left.name !== id.name)
+    return undefined;
+  const step = stepOf(update, id.name);
+  if (step === undefined || !(step > 0 ? ["<", "<="] : [">", ">="]).includes(first.operator))
+    return undefined;
+
+  /** The first value that fails the test. */
+  const endIn = (inner: Scope): Term => {
+    const limit = evaluate(first.right, inner);
+    const isUp = ["<", ">="].includes(first.operator);
+    return shifted(
+      integer(isUp ? negated(floor(negated(limit))) : floor(limit)),
+      first.operator.length === 2 ? step : 0,
+    );
+  };
+  const limit = evaluate(first.right, scope);
+  if (!(floor(limit) instanceof Term)) return undefined;
+  const [start, end] = [integer(scope.find(id.name).value), endIn(scope)];
+  if (Math.abs((end.literal as number) - (start.literal as number)) <= MOST_UNROLLED) return undefined;
+
+  const enter = <T>(position: Value, code: (scope: Scope) => T): T => {
+    const inner = new Scope(scope);
+    inner.declare(id.name, position, new Cell(position, ANCIENT));
+    hazard(
+      "limit",
+      not(equals(endIn(inner), end)),
+      "a proof needs the end of this loop to stay the same: use break",
+    );
+    return code(inner);
+  };
+  const list =
+    step > 0 && start === ZERO && first.operator === "<" ? sparseListIn(first.right, scope) : undefined;
+  if (list === undefined) {
+    const items =
+      step > 0
+        ? new List(interval({ low: start, high: end }))
+        : new List(interval({ low: shifted(end, 1), high: shifted(start, 1) })).reversed();
+    return { items, conditions, within: enter };
+  }
+  return {
+    items: list.positioned((item, position) => List.of([position, item])),
+    conditions,
+    within(pair, code) {
+      const [position, item] = (pair as List).fixedItems();
+      return list.knowing(position as Term, item, () => enter(position, code));
+    },
+  };
+}
+
+function stepOf(update: Expression | null | undefined, name: string): number | undefined {
+  const isCounter = (node: { type: string; name?: string }): boolean =>
+    node.type === "Identifier" && node.name === name;
+  if (update?.type === "UpdateExpression" && isCounter(update.argument))
+    return update.operator === "++" ? 1 : -1;
+  if (update?.type !== "AssignmentExpression" || !isCounter(update.left) || update.right.type !== "Literal")
+    return undefined;
+  return update.right.value === 1 ? { "+=": 1, "-=": -1 }[update.operator as string] : undefined;
+}
+
+/** The array in `i < array.length`, if its items are simpler than its positions, as with a quorum. */
+function sparseListIn(limit: Expression, scope: Scope): List | undefined {
+  const isLength =
+    limit.type === "MemberExpression" &&
+    limit.property.type === "Identifier" &&
+    limit.property.name === "length";
+  const list =
+    isLength && limit.object.type === "Identifier" ? scope.find(limit.object.name).value : undefined;
+  return list instanceof List && list.segments.some((segment) => denseSpan(segment) === undefined)
+    ? list
+    : undefined;
+}

@@ -1,0 +1,227 @@
+/** Evaluates the expressions of JavaScript on symbolic values. */
+
+import type {
+  AssignmentExpression,
+  CallExpression,
+  Expression,
+  Identifier,
+  MemberExpression,
+  ObjectExpression,
+  Pattern,
+  SpreadElement,
+} from "acorn";
+import { literal, ONE } from "../logic/term.ts";
+import { callWith } from "../values/callable.ts";
+import { refuse } from "../values/execution.ts";
+import { List } from "../values/list.ts";
+import { numberValue } from "../values/numbers.ts";
+import { Fields } from "../values/record.ts";
+import { single } from "../values/segment.ts";
+import { concatenated } from "../values/texts.ts";
+import {
+  branch,
+  distribute,
+  integer,
+  isNullish,
+  kindOf,
+  onPath,
+  present,
+  Thing,
+  truth,
+  type Value,
+} from "../values/value.ts";
+import { itemsOf } from "./array-methods.ts";
+import { construct } from "./globals.ts";
+import { readMember, writeMember } from "./members.ts";
+import { binary, unary } from "./operators.ts";
+import { destructure, keyOf } from "./patterns.ts";
+import type { Scope } from "./scope.ts";
+
+export function evaluate(node: Expression, scope: Scope): Value {
+  scope.visit(node);
+  const part = (inner: Expression): Value => {
+    const value = evaluate(inner, scope);
+    scope.visit(node);
+    return value;
+  };
+  switch (node.type) {
+    case "Literal":
+      if (typeof node.value === "number") return numberValue(node.value);
+      if (typeof node.value === "string" || typeof node.value === "boolean") return literal(node.value);
+      return node.raw === "null" ? null : refuse(`a proof cannot follow ${node.raw}`);
+    case "Identifier":
+      return onPath(scope.find(node.name).value);
+    case "ThisExpression":
+      return scope.find("this").value;
+    case "TemplateLiteral":
+      return concatenated(
+        node.quasis.flatMap(({ value }, i) => [
+          literal(value.cooked!),
+          ...node.expressions.slice(i, i + 1).map(part),
+        ]),
+      );
+    case "ArrayExpression":
+      return listOf(node.elements, scope);
+    case "ObjectExpression":
+      return objectOf(node, scope);
+    case "ArrowFunctionExpression":
+    case "FunctionExpression":
+      return scope.surroundings.close(node, scope);
+    case "UnaryExpression":
+      return unary(node.operator, part(node.argument));
+    case "BinaryExpression":
+      return binary(node.operator, part(node.left as Expression), part(node.right));
+    case "LogicalExpression":
+      return logical(node.operator, part(node.left), () => part(node.right));
+    case "ConditionalExpression":
+      return branch(
+        truth(part(node.test)),
+        () => part(node.consequent),
+        () => part(node.alternate),
+      );
+    case "SequenceExpression":
+      return node.expressions.map(part).at(-1);
+    case "UpdateExpression": {
+      const { get, set } = reference(node.argument as Identifier, scope);
+      const old = integer(get());
+      const next = set(binary(node.operator[0]!, old, ONE));
+      return node.prefix ? next : old;
+    }
+    case "AssignmentExpression":
+      return assign(node, scope);
+    case "ChainExpression":
+      return chain(node.expression, scope, (value) => value);
+    case "MemberExpression":
+    case "CallExpression":
+      return chain(node, scope, (value) => value);
+    case "NewExpression": {
+      const given = listOf(node.arguments, scope).fixedItems();
+      scope.visit(node);
+      return construct(node.callee.type === "Identifier" ? node.callee.name : "…", given);
+    }
+    default:
+      return refuse(`a proof cannot follow this ${inWords(node.type)}`);
+  }
+}
+
+/** `try statement` for `TryStatement`. */
+export const inWords = (type: string): string => type.replaceAll(/\B[A-Z]/g, " $&").toLowerCase();
+
+function logical(operator: string, left: Value, right: () => Value): Value {
+  if (operator === "??") return branch(isNullish(left), right, () => present(left));
+  const isAnd = operator === "&&";
+  const kept = (): Value => distribute(left, (one) => (kindOf(one) === "Bool" ? literal(!isAnd) : one));
+  return isAnd ? branch(truth(left), right, kept) : branch(truth(left), kept, right);
+}
+
+function listOf(elements: readonly (Expression | SpreadElement | null)[], scope: Scope): List {
+  const segments = elements.flatMap((element) => {
+    if (element === null) return refuse("a proof cannot follow an array with holes");
+    return element.type === "SpreadElement"
+      ? itemsOf(evaluate(element.argument, scope)).segments
+      : [single(evaluate(element, scope))];
+  });
+  return new List(segments);
+}
+
+function objectOf({ properties }: ObjectExpression, scope: Scope): Value {
+  let object: Value = new Fields([]);
+  const extended = (old: Value, more: Iterable<readonly [string, Value]>): Value =>
+    distribute(old, (one) => new Fields([...(one as Fields).entries(), ...more]));
+  for (const property of properties) {
+    const old: Value = object;
+    if (property.type === "SpreadElement") {
+      object = distribute(evaluate(property.argument, scope), (one) =>
+        kindOf(one) === "Name"
+          ? refuse("a proof cannot spread a string")
+          : extended(old, one instanceof Thing ? one.entries() : []),
+      );
+    } else if (property.kind === "init") {
+      object = extended(old, [
+        [keyOf(property, (key) => evaluate(key, scope)), evaluate(property.value, scope)],
+      ]);
+    } else {
+      scope.visit(property);
+      refuse("a proof cannot follow a getter or a setter: write a function");
+    }
+  }
+  return object;
+}
+
+/** Evaluates members and calls, and hands the result to `rest`, unless a `?.` on the way skips that. */
+function chain(node: Expression, scope: Scope, rest: (value: Value, self?: Value) => Value): Value {
+  if (node.type !== "MemberExpression" && node.type !== "CallExpression") return rest(evaluate(node, scope));
+  const inner = (node.type === "MemberExpression" ? node.object : node.callee) as Expression;
+  return chain(inner, scope, (value, self) => {
+    const next = (found: Value): Value =>
+      node.type === "MemberExpression"
+        ? rest(readMember(found, keyIn(node, scope)), found)
+        : rest(calling(node, found, self, scope));
+    return node.optional
+      ? branch(
+          isNullish(value),
+          () => undefined,
+          () => next(present(value)),
+        )
+      : next(value);
+  });
+}
+
+function keyIn({ property, computed }: MemberExpression, scope: Scope): Value {
+  const key =
+    property.type === "Identifier" && !computed
+      ? literal(property.name)
+      : evaluate(property as Expression, scope);
+  scope.visit(property);
+  return key;
+}
+
+function calling(node: CallExpression, callee: Value, self: Value, scope: Scope): Value {
+  const given = listOf(node.arguments, scope);
+  scope.visit(node.callee.type === "MemberExpression" ? node.callee.property : node);
+  return callWith(callee, self, given);
+}
+
+/** A variable or a field. Its object and its key are evaluated once. */
+function reference(
+  target: Identifier | MemberExpression,
+  scope: Scope,
+): { get(): Value; set(value: Value): Value } {
+  const [object, key] =
+    target.type === "Identifier" ? [] : [evaluate(target.object as Expression, scope), keyIn(target, scope)];
+  return {
+    get: () => (target.type === "Identifier" ? scope.find(target.name).value : readMember(object, key)),
+    set(value) {
+      scope.visit(target);
+      if (target.type === "Identifier") scope.find(target.name).assign(value);
+      else writeMember(object, key, value);
+      return value;
+    },
+  };
+}
+
+function assign({ operator, left, right }: AssignmentExpression, scope: Scope): Value {
+  if (left.type !== "Identifier" && left.type !== "MemberExpression") {
+    const value = evaluate(right, scope);
+    destructure(left, value, {
+      evaluate: (inner) => evaluate(inner, scope),
+      store: (target, part) => reference(target, scope).set(part),
+    });
+    return value;
+  }
+  const { get, set } = reference(left, scope);
+  const combining = operator.slice(0, -1);
+  if (combining === "") return set(evaluate(right, scope));
+  if (["&&", "||", "??"].includes(combining))
+    return logical(combining, get(), () => set(evaluate(right, scope)));
+  return set(binary(combining, get(), evaluate(right, scope)));
+}
+
+/** Declares the variables of a pattern in `scope`. */
+export function declare(pattern: Pattern, value: Value, scope: Scope): void {
+  scope.visit(pattern);
+  destructure(pattern, value, {
+    evaluate: (inner) => evaluate(inner, scope),
+    store: (target, part) => scope.declare((target as Identifier).name, part),
+  });
+}

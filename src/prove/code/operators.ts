@@ -1,0 +1,120 @@
+/** The unary and binary operators of JavaScript, on symbolic values. */
+
+import { and, ite, not, or } from "../logic/formulas.ts";
+import { quotient } from "../logic/sums.ts";
+import { literal, ONE, Term, ZERO } from "../logic/term.ts";
+import { identical } from "../values/equality.ts";
+import { hazard, refuse } from "../values/execution.ts";
+import { add, divide, isAtMost, multiply, negated, remainder } from "../values/numbers.ts";
+import { Fields } from "../values/record.ts";
+import { concatenated } from "../values/texts.ts";
+import {
+  distribute,
+  fixedText,
+  holdsOf,
+  integer,
+  isNullish,
+  kindOf,
+  nounOf,
+  type Single,
+  truth,
+  type Value,
+} from "../values/value.ts";
+
+export function typeOf(value: Single): string {
+  if (value instanceof Term) return { Bool: "boolean", Int: "number" }[value.sort] ?? "string";
+  if (value === null || value === undefined) return typeof value;
+  return value.type === "infinity" ? "number" : value.type;
+}
+
+export function unary(operator: string, value: Value): Value {
+  switch (operator) {
+    case "!":
+      return not(truth(value));
+    case "-":
+      return negated(value);
+    case "+":
+      return distribute(value, (one) =>
+        kindOf(one) === "Bool" ? ite(one as Term, ONE, ZERO) : integer(one),
+      );
+    case "void":
+      return undefined;
+    case "typeof":
+      return distribute(value, (one) => literal(typeOf(one)));
+    default:
+      return refuse(`a proof cannot follow the operator ${operator}`);
+  }
+}
+
+export function binary(operator: string, a: Value, b: Value): Value {
+  switch (operator) {
+    case "===":
+      return identical(a, b);
+    case "==":
+      return looselyEqual(a, b);
+    case "!==":
+    case "!=":
+      return not(binary(operator.replace("!", "="), a, b) as Term);
+    case "<=":
+      return isAtMost(a, b);
+    case ">=":
+      return isAtMost(b, a);
+    case "<":
+      return not(isAtMost(b, a));
+    case ">":
+      return not(isAtMost(a, b));
+    case "+":
+      return distribute(a, (one) =>
+        distribute(b, (other) =>
+          [one, other].map(typeOf).includes("string") ? concatenated([one, other]) : add(one, other),
+        ),
+      );
+    case "-":
+      return add(a, negated(b));
+    case "*":
+      return multiply(integer(a), integer(b));
+    case "/":
+      return divide(a, b);
+    case "%":
+      return remainder(integer(a), integer(b));
+    case "in":
+      return distribute(b, (one) =>
+        one instanceof Fields
+          ? literal(one.names.includes(fixedText(a)))
+          : refuse(`a proof cannot use "in" on ${nounOf(one)}`),
+      );
+    default:
+      return onConstant(operator, integer(a), integer(b));
+  }
+}
+
+function looselyEqual(a: Value, b: Value): Term {
+  const isMixed = holdsOf(a, (one) => holdsOf(b, (other) => literal(typeOf(one) !== typeOf(other))));
+  hazard(
+    "limit",
+    and(isMixed, not(isNullish(a)), not(isNullish(b))),
+    "a proof cannot follow == between different types: write ===",
+  );
+  return or(and(isNullish(a), isNullish(b)), identical(a, b));
+}
+
+const ON_CONSTANTS: { readonly [operator: string]: (a: number, b: number) => number } = {
+  "**": (a, b) => a ** b,
+  "<<": (a, b) => a << b,
+  ">>": (a, b) => a >> b,
+  "&": (a, b) => a & b,
+  "|": (a, b) => a | b,
+  "^": (a, b) => a ^ b,
+};
+
+/** Powers and operators on bits. Like all arithmetic here, a shift does not overflow. */
+function onConstant(operator: string, a: Term, b: Term): Term {
+  const [left, right] = [a.literal, b.literal] as (number | undefined)[];
+  const result =
+    left === undefined || right === undefined ? undefined : ON_CONSTANTS[operator]?.(left, right);
+  if (Number.isSafeInteger(result)) return literal(result!);
+  if (operator === ">>" && right !== undefined && right >= 0 && right < 31) return quotient(a, 2 ** right);
+  return refuse(
+    `a proof can follow ${operator} only on constants: use a set for bits, and + or * for arithmetic`,
+  );
+}

@@ -1,0 +1,232 @@
+/** Runs the statements of JavaScript on symbolic values. A jump removes its states from the path, until its target is reached. */
+
+import type {
+  DoWhileStatement,
+  Expression,
+  ForOfStatement,
+  ForStatement,
+  IfStatement,
+  Statement,
+  SwitchStatement,
+  WhileStatement,
+} from "acorn";
+import { and, given, not, or } from "../logic/formulas.ts";
+import { FALSE, type Term, TRUE } from "../logic/term.ts";
+import { iterate } from "../loops/iterate.ts";
+import type { Exit } from "../loops/pass.ts";
+import { identical } from "../values/equality.ts";
+import { execution, hazard, refuse, where } from "../values/execution.ts";
+import type { List } from "../values/list.ts";
+import { Fields } from "../values/record.ts";
+import { firstOf, truth, type Value } from "../values/value.ts";
+import { itemsOf } from "./array-methods.ts";
+import { counting } from "./counting.ts";
+import { declare, evaluate, inWords } from "./expressions.ts";
+import { Scope } from "./scope.ts";
+
+/** The paths on which statements have jumped. */
+interface Jumps {
+  readonly returns: Exit[];
+  readonly breaks: Term[];
+  readonly continues: Term[];
+}
+
+const noJumps = (): Jumps => ({ returns: [], breaks: [], continues: [] });
+
+/** Runs the body of a function.  @returns its result */
+export function runBody(statements: readonly Statement[], scope: Scope): Value {
+  const [{ path }, jumps] = [execution, noJumps()];
+  runAll(statements, scope, jumps);
+  const exits = [...jumps.returns, { when: execution.path, value: undefined }].filter(
+    ({ when }) => when !== FALSE,
+  );
+  execution.path = path;
+  return firstOf(exits.map(({ when, value }) => ({ when: given(when, path), value })));
+}
+
+function runAll(statements: readonly Statement[], scope: Scope, jumps: Jumps): void {
+  for (const one of statements)
+    if (one.type === "FunctionDeclaration") scope.declare(one.id.name, scope.surroundings.close(one, scope));
+  for (const one of statements) run(one, scope, jumps);
+}
+
+function jump(paths: Term[]): void {
+  paths.push(execution.path);
+  execution.path = FALSE;
+}
+
+/** Goes on where any of `paths` has arrived, all of which lie within `start`. */
+function rejoin(start: Term, paths: readonly Term[]): void {
+  execution.path = and(start, or(...paths.map((path) => given(path, start))));
+}
+
+function run(node: Statement, scope: Scope, jumps: Jumps): void {
+  if (execution.path === FALSE) return;
+  scope.visit(node);
+  switch (node.type) {
+    case "EmptyStatement":
+    case "FunctionDeclaration":
+      break;
+    case "ExpressionStatement":
+      evaluate(node.expression, scope);
+      break;
+    case "VariableDeclaration":
+      if (node.kind !== "let" && node.kind !== "const")
+        refuse(`a proof cannot follow ${node.kind}: write let or const`);
+      for (const { id, init } of node.declarations)
+        declare(id, init ? evaluate(init, scope) : undefined, scope);
+      break;
+    case "BlockStatement":
+      runAll(node.body, new Scope(scope), jumps);
+      break;
+    case "IfStatement":
+      runIf(node, scope, jumps);
+      break;
+    case "ReturnStatement":
+      jumps.returns.push({
+        value: node.argument ? evaluate(node.argument, scope) : undefined,
+        when: execution.path,
+      });
+      jump([]);
+      break;
+    case "ThrowStatement":
+      hazard("throws", TRUE, "this error is thrown");
+      jump([]);
+      break;
+    case "BreakStatement":
+    case "ContinueStatement":
+      jump(node.type === "BreakStatement" ? jumps.breaks : jumps.continues);
+      break;
+    case "SwitchStatement":
+      runSwitch(node, new Scope(scope), jumps);
+      break;
+    case "ForOfStatement":
+      runForOf(node, scope, jumps);
+      break;
+    case "ForStatement":
+      runFor(node, new Scope(scope), jumps);
+      break;
+    case "WhileStatement":
+    case "DoWhileStatement":
+      unroll(node, new Scope(scope), jumps);
+      break;
+    default:
+      refuse(
+        `a proof cannot follow this ${inWords(node.type)}: write it with if, for … of, and functions that return`,
+      );
+  }
+}
+
+function runIf(node: IfStatement, scope: Scope, jumps: Jumps): void {
+  const { path } = execution;
+  const test = truth(evaluate(node.test, scope));
+  const sides = [[test, node.consequent] as const, [not(test), node.alternate] as const].map(
+    ([condition, side]) => {
+      const start = and(path, condition);
+      execution.path = start;
+      if (side) run(side, scope, jumps);
+      return { start, end: execution.path };
+    },
+  );
+  rejoin(path, sides.every(({ start, end }) => start === end) ? [path] : sides.map(({ end }) => end));
+}
+
+function runSwitch({ discriminant, cases }: SwitchStatement, scope: Scope, jumps: Jumps): void {
+  const [{ path }, value, breaks] = [execution, evaluate(discriminant, scope), [] as Term[]];
+  let isUnmatched = TRUE;
+  const entries = cases.map(({ test }) => {
+    if (!test) return undefined;
+    const matches = and(
+      isUnmatched,
+      where(isUnmatched, () => identical(value, evaluate(test, scope)), FALSE),
+    );
+    isUnmatched = and(isUnmatched, not(matches));
+    return matches;
+  });
+  execution.path = FALSE;
+  for (const [i, { consequent }] of cases.entries()) {
+    rejoin(path, [execution.path, entries[i] ?? isUnmatched]);
+    runAll(consequent, scope, { ...jumps, breaks });
+  }
+  rejoin(path, [execution.path, ...breaks, entries.includes(undefined) ? FALSE : isUnmatched]);
+}
+
+/** Runs a loop over an array. `pass` runs one iteration. */
+function runOver(items: List, jumps: Jumps, pass: (item: Value, inner: Jumps) => void): void {
+  const { when, value } = iterate(items, (item) => {
+    const [{ path }, inner] = [execution, noJumps()];
+    pass(item, inner);
+    execution.path = path;
+    const returns = inner.returns.map(({ when, value }) => ({ when: given(when, path), value }));
+    const isReturn = or(...returns.map(({ when }) => when));
+    const isBreak = or(...inner.breaks.map((one) => given(one, path)));
+    const outcome = Fields.of({ isReturn: isBreak === FALSE ? TRUE : isReturn, result: firstOf(returns) });
+    return { when: or(isReturn, isBreak), value: outcome };
+  });
+  if (!(value instanceof Fields)) return;
+  const returns = and(when, truth(value.get("isReturn")));
+  if (returns !== FALSE)
+    jumps.returns.push({ when: and(execution.path, returns), value: value.get("result") });
+  execution.path = and(execution.path, not(returns));
+}
+
+function runForOf({ left, right, body, await: waits }: ForOfStatement, scope: Scope, jumps: Jumps): void {
+  if (left.type !== "VariableDeclaration" || left.kind === "var" || waits)
+    refuse("a proof needs for (const … of …) here");
+  runOver(itemsOf(evaluate(right, scope)), jumps, (item, inner) => {
+    const own = new Scope(scope);
+    declare(left.declarations[0]!.id, item, own);
+    run(body, own, inner);
+  });
+}
+
+function runFor(node: ForStatement, scope: Scope, jumps: Jumps): void {
+  const { init } = node;
+  if (init?.type === "VariableDeclaration") run(init, scope, jumps);
+  else if (init) evaluate(init, scope);
+  const loop = counting(node, scope);
+  scope.visit(node);
+  if (loop === undefined) unroll(node, scope, jumps);
+  else
+    runOver(loop.items, jumps, (item, inner) =>
+      loop.within(item, (own) => {
+        for (const condition of loop.conditions) leaveUnless(condition, own, inner.breaks);
+        run(node.body, own, inner);
+      }),
+    );
+}
+
+function leaveUnless(test: Expression, scope: Scope, breaks: Term[]): void {
+  if (execution.path === FALSE) return;
+  const holds = truth(evaluate(test, scope));
+  breaks.push(and(execution.path, not(holds)));
+  execution.path = and(execution.path, holds);
+}
+
+/** The most iterations that run one by one: in all, and of those that may or may not happen. */
+const MOST_ITERATIONS = { all: 10_000, uncertain: 24, uncertainIfFinite: 256 };
+
+/** Runs a loop one iteration after another, until no state is left on the path. */
+function unroll(node: ForStatement | WhileStatement | DoWhileStatement, first: Scope, jumps: Jumps): void {
+  const [{ path }, breaks, returned] = [execution, [] as Term[], jumps.returns.length];
+  let [scope, uncertain] = [first, 0];
+  for (let count = 0; execution.path !== FALSE; count++) {
+    const before = execution.path;
+    if (node.test && (count > 0 || node.type !== "DoWhileStatement")) leaveUnless(node.test, scope, breaks);
+    const [start, continues, jumped] = [execution.path, [] as Term[], breaks.length + jumps.returns.length];
+    run(node.body, scope, { returns: jumps.returns, breaks, continues });
+    rejoin(start, jumped === breaks.length + jumps.returns.length ? [start] : [execution.path, ...continues]);
+    if (execution.path !== before) uncertain++;
+    scope = scope.copy();
+    if (node.type === "ForStatement" && node.update && execution.path !== FALSE) evaluate(node.update, scope);
+    scope.visit(node);
+    if (
+      count > MOST_ITERATIONS.all ||
+      uncertain > MOST_ITERATIONS[execution.isFinite ? "uncertainIfFinite" : "uncertain"]
+    )
+      refuse(
+        "a proof cannot tell how often this loop runs: write for (const … of …), or for (let i = …; i < …; i++)",
+      );
+  }
+  execution.path = and(path, ...jumps.returns.slice(returned).map(({ when }) => not(given(when, path))));
+}

@@ -1,0 +1,58 @@
+/** New symbols for things that a formula cannot spell out, such as "the first element that passes this test". */
+
+import { bind } from "./quantifiers.ts";
+import { FunctionSymbol, freeIn, type Sort, type Term } from "./term.ts";
+
+/** What a definition depends on. Definitions with equal subjects share their symbols. */
+export interface Subject {
+  readonly name: string;
+  readonly terms: readonly Term[];
+  /** The variables of `terms` that the definition binds. Its symbols take all others as their first arguments. */
+  readonly own: readonly Term[];
+}
+
+/** Declares a symbol of the definition, given the sorts of its further arguments. */
+export type Declare = (range: Sort, ...domain: readonly Sort[]) => Defined;
+
+/** A symbol, applied to the parameters of its definition. */
+export interface Defined {
+  readonly symbol: FunctionSymbol;
+  of(...operands: readonly Term[]): Term;
+}
+
+const keySymbols = new Map<string, FunctionSymbol>();
+const definitions = new WeakMap<Term, readonly FunctionSymbol[]>();
+/** A key must live as long as its symbols do. */
+const keys = new WeakMap<FunctionSymbol, Term>();
+
+/**
+ * The symbols that define `subject`. `introduce` runs only the first time: it declares the symbols, states their facts for
+ * all `parameters`, and returns those that callers need.
+ */
+export function define(
+  { name, terms, own }: Subject,
+  introduce: (declare: Declare, parameters: readonly Term[]) => readonly Defined[],
+): Defined[] {
+  const parameters = freeIn(terms).filter((one) => !own.includes(one));
+  const sorts = parameters.map(({ sort }) => sort);
+  const applied = (symbol: FunctionSymbol): Defined => ({
+    symbol,
+    of: (...operands) => symbol.of(...parameters, ...operands),
+  });
+  const keyName = `${name} ${own.length}`;
+  const keySymbol = keySymbols.get(keyName) ?? new FunctionSymbol(keyName, [], "Bool");
+  keySymbols.set(keyName, keySymbol);
+  const key = bind([...parameters, ...own], keySymbol.of(...terms));
+  const declare: Declare = (range, ...domain) =>
+    applied(Object.assign(new FunctionSymbol(name, [...sorts, ...domain], range), { isDefined: true }));
+  const symbols = definitions.get(key) ?? introduce(declare, parameters).map(({ symbol }) => symbol);
+  definitions.set(key, symbols);
+  for (const symbol of symbols) keys.set(symbol, key);
+  return symbols.map(applied);
+}
+
+/** A term about which nothing is known. It may differ for different values of `variables`. */
+export function unknown(name: string, sort: Sort, variables: readonly Term[]): Term {
+  const domain = variables.map((one) => one.sort);
+  return new FunctionSymbol(name, domain, sort).of(...variables);
+}

@@ -1,0 +1,104 @@
+/** Finite sequences as terms, for states and messages that hold them. An item is a tuple of terms. */
+
+import { define } from "./definitions.ts";
+import { allEqual, and, atMost, equals, greatest, implies, ite, least, not, or } from "./formulas.ts";
+import { forall } from "./quantifiers.ts";
+import { isIn } from "./sizes.ts";
+import { shifted } from "./sums.ts";
+import { FunctionSymbol, type Sort, type Term, variable, ZERO } from "./term.ts";
+
+const theories = new Map<Sort, Sequences>();
+
+/** The sequences of items with these sorts. */
+export function sequencesOf(sorts: readonly Sort[]): Sequences {
+  const sort = `List<${sorts.join(".")}>`;
+  const theory = theories.get(sort) ?? new Sequences(sort, sorts);
+  theories.set(sort, theory);
+  return theory;
+}
+
+/** The theory that a term of a sequence belongs to. */
+export const theoryOf = ({ sort }: Term): Sequences => theories.get(sort)!;
+
+export class Sequences {
+  readonly sort: Sort;
+  readonly empty: Term;
+  readonly #length: FunctionSymbol;
+  readonly #parts: readonly FunctionSymbol[];
+  readonly #append: FunctionSymbol;
+  readonly #take: FunctionSymbol;
+  readonly #isSame: FunctionSymbol;
+
+  constructor(sort: Sort, sorts: readonly Sort[]) {
+    const empty = new FunctionSymbol("empty", [], sort);
+    this.sort = sort;
+    this.empty = empty.of();
+    this.#length = new FunctionSymbol("length", [sort], "Int");
+    this.#parts = sorts.map((part) => new FunctionSymbol("item", [sort, "Int"], part));
+    this.#append = new FunctionSymbol("append", [sort, ...sorts], sort);
+    this.#take = new FunctionSymbol("take", [sort, "Int"], sort);
+    this.#isSame = new FunctionSymbol("same", [sort, sort], "Bool");
+
+    const [a, b, i, n] = [variable(sort), variable(sort), variable("Int"), variable("Int")];
+    const item = sorts.map(variable);
+    const length = this.length(a);
+    const isEmpty = equals(equals(length, ZERO), equals(a, this.empty));
+    empty.state(equals(this.length(this.empty), ZERO));
+    this.#length.state(forall([a], and(atMost(ZERO, length), isEmpty), [[length]]));
+    const appended = this.#append.of(a, ...item);
+    const itemOfAppended = this.at(a, i).map((part, j) => ite(equals(i, length), item[j]!, part));
+    this.#describe(appended, shifted(length, 1), i, itemOfAppended);
+    this.#describe(this.#take.of(a, n), least(greatest(n, ZERO), length), i, this.at(a, i));
+    const place = new FunctionSymbol("difference", [sort, sort], "Int").of(a, b);
+    const differs = and(
+      isIn(place, { low: ZERO, high: length }),
+      not(allEqual(this.at(a, place), this.at(b, place))),
+    );
+    const extensional = or(equals(a, b), not(equals(length, this.length(b))), differs);
+    const isSame = this.#isSame.of(a, b);
+    this.#isSame.state(forall([a, b], and(equals(isSame, equals(a, b)), extensional), [[isSame]]));
+  }
+
+  length(sequence: Term): Term {
+    return this.#length.of(sequence);
+  }
+
+  /** Unspecified outside the sequence. */
+  at(sequence: Term, position: Term): Term[] {
+    return this.#parts.map((part) => part.of(sequence, position));
+  }
+
+  append(sequence: Term, item: readonly Term[]): Term {
+    return this.#append.of(sequence, ...item);
+  }
+
+  /** The first `count` items. */
+  take(sequence: Term, count: Term): Term {
+    return this.#take.of(sequence, count);
+  }
+
+  /** Equality, with a hint that makes the solver compare the items. */
+  isSame(a: Term, b: Term): Term {
+    return a === b ? equals(a, b) : this.#isSame.of(a, b);
+  }
+
+  /** The sequence that has `item` at each `position`. `length` must never be negative. */
+  tabulate(length: Term, position: Term, item: readonly Term[]): Term {
+    const [made] = define({ name: "sequence", terms: [length, ...item], own: [position] }, (declare) => {
+      const own = declare(this.sort);
+      this.#describe(own.of(), length, position, item);
+      return [own];
+    });
+    return made!.of();
+  }
+
+  /** States the length and the items of the result of a function, which is applied to variables. */
+  #describe(result: Term, length: Term, position: Term, item: readonly Term[]): void {
+    const { symbol } = result.details;
+    const parts = this.at(result, position);
+    const hasItem = implies(isIn(position, { low: ZERO, high: length }), allEqual(parts, item));
+    const triggers = parts.map((part) => [part]);
+    symbol!.state(forall(result.operands, equals(this.length(result), length), [[result]]));
+    symbol!.state(forall([...result.operands, position], hasItem, triggers));
+  }
+}

@@ -1,0 +1,88 @@
+/** One pass through the body of a loop, for an arbitrary item. The pass is undone, and what it did is returned. */
+
+import { and, given, not } from "../logic/formulas.ts";
+import { FALSE, type Term, variable } from "../logic/term.ts";
+import { execution, type Hazard, refuse, where } from "../values/execution.ts";
+import { type Access, type Cell, Journal, type Write } from "../values/journal.ts";
+import type { List } from "../values/list.ts";
+import type { Segment } from "../values/segment.ts";
+import { type Shape, shapeOf } from "../values/shapes.ts";
+import { NEVER, type Value } from "../values/value.ts";
+
+/** Under which condition a loop ends early, and with what. */
+export interface Exit {
+  readonly when: Term;
+  readonly value: Value;
+}
+
+export const NO_EXIT: Exit = { when: FALSE, value: NEVER };
+
+export type Body = (item: Value) => Exit;
+
+/** A variable that one iteration can leave changed for the next. */
+export interface Carried {
+  readonly cell: Cell;
+  readonly shape: Shape;
+  /** Stand for its value before the pass. */
+  readonly variables: readonly Term[];
+}
+
+/** Its conditions hold given the path at the loop and the guard of the item; those of hazards stand alone. */
+export interface Pass {
+  readonly exit: Exit;
+  readonly carried: readonly Carried[];
+  /** The variables that were assigned, with their values after the pass. */
+  readonly cells: ReadonlyMap<Cell, { readonly when: Term; readonly value: Value }>;
+  readonly reads: readonly Access[];
+  readonly writes: readonly Write[];
+  readonly pushes: ReadonlyMap<List, readonly Segment[]>;
+  readonly hazards: readonly Hazard[];
+}
+
+const MOST_PASSES = 8;
+
+/** Repeats the pass until it has a variable for everything that iterations hand on. */
+export function generalPass(segment: Segment, body: Body): Pass {
+  const samples = new Map<Cell, Value[]>();
+  let carried: Carried[] = [];
+  for (let i = 0; i < MOST_PASSES; i++) {
+    const pass = onePass(segment, body, carried);
+    for (const [cell, { when, value }] of pass.cells)
+      if (and(when, not(pass.exit.when)) !== FALSE)
+        samples.set(cell, [...(samples.get(cell) ?? [cell.value]), value]);
+    const wider = [...samples].map(([cell, values]) => {
+      const shape = shapeOf(values);
+      return { cell, shape, variables: shape.sorts.map(variable) };
+    });
+    if (wider.every(({ shape }, j) => shape.key === carried[j]?.shape.key)) return pass;
+    carried = wider;
+  }
+  return refuse("a variable of this loop takes ever new forms: collect its items with push, map or filter");
+}
+
+function onePass({ guard, item }: Segment, body: Body, carried: readonly Carried[]): Pass {
+  const { hazards } = execution;
+  const start = and(execution.path, guard);
+  const before = carried.map(({ cell }) => cell.value);
+  for (const { cell, shape, variables } of carried) cell.value = shape.inflate(variables);
+  execution.hazards = [];
+  const journal = new Journal(start);
+  const exit = journal.record(() => where(guard, () => body(item), NO_EXIT));
+  const inLoop = <T extends { readonly when: Term }>(one: T): T => ({ ...one, when: given(one.when, start) });
+  const pass: Pass = {
+    exit: inLoop(exit),
+    carried,
+    cells: new Map([...journal.cells].map(([cell, { when }]) => [cell, inLoop({ when, value: cell.value })])),
+    reads: journal.reads,
+    writes: journal.writes.map(inLoop),
+    pushes: new Map(
+      [...journal.pushes].map(([list, segments]) => [list as List, (segments as Segment[]).map(inLoop)]),
+    ),
+    hazards: execution.hazards,
+  };
+  for (const [cell, { old }] of journal.cells) cell.value = old;
+  for (const [i, { cell }] of carried.entries()) cell.value = before[i];
+  for (const write of journal.writes.toReversed()) write.undo();
+  execution.hazards = hazards;
+  return pass;
+}

@@ -1,0 +1,100 @@
+/** Discharges obligations: tries strategies until one proves the goal. */
+
+import { not } from "../logic/formulas.ts";
+import { partsOf, skolemized } from "../logic/goals.ts";
+import { theoryFor } from "../logic/smt-lib.ts";
+import type { Lemma, Term } from "../logic/term.ts";
+import type { Obligation } from "../system/obligations.ts";
+import type { Queries, Reply } from "./queries.ts";
+import { FIRST, PLAIN, type Strategy } from "./strategies.ts";
+
+export interface Attempt {
+  readonly isProved: boolean;
+  /** If it is proved, the queries that prove it; otherwise the last that failed. */
+  readonly replies: readonly Reply[];
+}
+
+type Goal = Pick<Obligation, "name" | "claim" | "goal" | "premise" | "hypotheses">;
+
+/** Tries the first strategies on the whole goal, and then all on each of its parts. */
+export async function discharge(
+  obligation: Goal,
+  strategies: readonly Strategy[],
+  queries: Queries,
+): Promise<Attempt> {
+  const goals = partsOf(obligation.goal);
+  const whole = await tryEach(obligation, goals.length > 1 ? FIRST : strategies, queries);
+  if (whole.isProved || goals.length <= 1) return whole;
+  const replies: Reply[] = [];
+  for (const [i, goal] of goals.entries()) {
+    const attempt = await tryEach(
+      { ...obligation, name: `${obligation.name} ${i}`, goal },
+      strategies,
+      queries,
+    );
+    if (!attempt.isProved) return attempt;
+    replies.push(...attempt.replies);
+  }
+  return { isProved: true, replies };
+}
+
+/** The strategy that won last time comes first. That saves time, and changes no verdict. */
+async function tryEach(
+  obligation: Goal,
+  strategies: readonly Strategy[],
+  queries: Queries,
+): Promise<Attempt> {
+  const key = `strategy for ${obligation.name}`;
+  const winner = strategies.filter(({ name }) => name === queries.memory.get(key));
+  let replies: Reply[] = [];
+  for (const strategy of new Set([...winner, ...strategies])) {
+    replies = [await queries.ask(assertionsFor(obligation, strategy), strategy)];
+    if (replies[0]!.outcome !== "unsat") continue;
+    queries.memory.set(key, strategy.name);
+    return { isProved: true, replies };
+  }
+  return { isProved: false, replies };
+}
+
+/** What cannot all hold if the obligation does. */
+export function assertionsFor({ claim, goal, premise, hypotheses }: Goal, { uses }: Strategy): Term[] {
+  const { symbols } = theoryFor([goal], 0);
+  const used = hypotheses
+    .filter(({ about }) => about === undefined || symbols.includes(about))
+    .filter((one) => uses?.(one, claim) ?? !one.isMinor);
+  return [premise, ...used.map(({ term }) => term), not(goal)].map(skolemized);
+}
+
+/** Proves the lemmas that the symbols of some formulas rest on. */
+export class Lemmas {
+  /** The queries that proved them. */
+  readonly replies: Reply[] = [];
+  readonly #queries: Queries;
+  readonly #tried = new Set<Lemma>();
+
+  constructor(queries: Queries) {
+    this.#queries = queries;
+  }
+
+  /** Each lemma that is proved becomes a fact.  @throws Unprovable if one that is required is not */
+  async establish(terms: readonly Term[]): Promise<void> {
+    for (;;) {
+      const { symbols } = theoryFor(terms, Infinity);
+      // A lemma may need those of older symbols.
+      const [symbol] = symbols
+        .filter(({ lemmas }) => lemmas.some((lemma) => !this.#tried.has(lemma)))
+        .toSorted((a, b) => a.id - b.id);
+      if (symbol === undefined) return;
+      const replies = await Promise.all(
+        symbol.lemmas.map(({ goal }) => this.#queries.ask([skolemized(not(goal))], PLAIN)),
+      );
+      for (const [i, lemma] of symbol.lemmas.entries()) {
+        this.#tried.add(lemma);
+        if (replies[i]!.outcome === "unsat") {
+          symbol.state(lemma.fact);
+          this.replies.push(replies[i]!);
+        } else if (lemma.refusal !== undefined) throw lemma.refusal();
+      }
+    }
+  }
+}

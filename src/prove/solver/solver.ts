@@ -1,0 +1,80 @@
+/** Runs SMT-LIB scripts on Z3: the package `z3-solver` in worker threads, or a program. */
+
+import { execFile, spawnSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { createRequire } from "node:module";
+import { dirname, join } from "node:path";
+import { pathToFileURL } from "node:url";
+import type { Piscina } from "piscina";
+import { workerPool } from "../../explore/threads/worker-pool.ts";
+
+export interface Solver {
+  /** With its version. Equal names give equal answers. */
+  readonly name: string;
+  /** @returns what the solver prints.  @throws Error if it breaks, or once `signal` is aborted */
+  run(script: string, signal: AbortSignal): Promise<string>;
+  close(): Promise<void>;
+}
+
+/** A solver that has not started yet. */
+export type FoundSolver = (threads: number) => Solver;
+
+export class NoSolver extends Error {
+  override readonly name = "NoSolver";
+}
+
+const PACKAGE = "z3-solver";
+
+/** The program of that name; without one, the package, or else `z3` on the PATH.  @throws NoSolver */
+export function findSolver(program?: string): FoundSolver {
+  const found = program === undefined ? (findPackage() ?? findProgram("z3")) : findProgram(program);
+  if (found !== undefined) return found;
+  throw new NoSolver(
+    program === undefined
+      ? `a proof needs the solver Z3: run \`npm install --save-dev ${PACKAGE}\`, or put z3 on the PATH`
+      : `${program} cannot be started, or is not Z3`,
+  );
+}
+
+function findPackage(): FoundSolver | undefined {
+  for (const from of [import.meta.url, join(process.cwd(), "package.json")]) {
+    try {
+      const { resolve } = createRequire(from);
+      const manifest = resolve(`${PACKAGE}/package.json`);
+      const { version, main } = JSON.parse(readFileSync(manifest, "utf8")) as {
+        version: string;
+        main: string;
+      };
+      const module = pathToFileURL(join(dirname(manifest), main)).href;
+      return (threads) => inThreads(`${PACKAGE} ${version}`, module, threads);
+    } catch {}
+  }
+  return undefined;
+}
+
+function inThreads(name: string, module: string, threads: number): Solver {
+  let pool: Promise<Piscina> | undefined;
+  return {
+    name,
+    async run(script, signal) {
+      pool ??= workerPool({ module: new URL("./z3-worker.js", import.meta.url), threads });
+      return (await pool).run({ module, script }, { signal });
+    },
+    close: async () => (await pool)?.destroy(),
+  };
+}
+
+function findProgram(program: string): FoundSolver | undefined {
+  const { stdout } = spawnSync(program, ["--version"], { encoding: "utf8", timeout: 10_000 });
+  const [, version] = /^Z3 version (\S+)/.exec(stdout ?? "") ?? [];
+  if (version === undefined) return undefined;
+  const run: Solver["run"] = (script, signal) =>
+    new Promise((resolve, reject) => {
+      // Z3 exits with 1 after any error message, as when it is asked for values and has none.
+      const child = execFile(program, ["-in"], { signal, maxBuffer: Infinity }, (error, printed) =>
+        error === null || error.code === 1 ? resolve(printed) : reject(error),
+      );
+      child.stdin!.on("error", () => {}).end(script);
+    });
+  return () => ({ name: `z3 ${version}`, run, close: async () => {} });
+}

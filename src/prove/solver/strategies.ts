@@ -1,0 +1,65 @@
+/**
+ * The ways to put an obligation to the solver. The formulas lie outside any decidable fragment, so no one way suits all. Each
+ * is sound: it only leaves hypotheses out, or steers the search.
+ */
+
+import { LEVELS } from "../logic/sizes.ts";
+import { subterms } from "../logic/term.ts";
+import type { Hypothesis } from "../system/obligations.ts";
+import type { Effort } from "./queries.ts";
+
+export interface Strategy extends Effort {
+  readonly name: string;
+  /** Whether it uses a hypothesis for a claim; by default all but the minor ones. */
+  uses?(hypothesis: Hypothesis, claim: string): boolean;
+}
+
+/** Instances of quantifiers lead to more instances, often without end. Up to one depth they are made at once, and up to another at last. */
+const depth = (eager: number, lazy = eager) => ({
+  "smt.qi.eager_threshold": eager,
+  "smt.qi.lazy_threshold": lazy,
+});
+
+/** Its steps take three times as long. */
+const OTHER_ARITHMETIC = { "smt.arith.solver": 6 };
+
+const withoutTree = ({ isMinor, isCostly }: Hypothesis): boolean => !isMinor && !isCostly;
+
+/** Conjuncts about quorums count sets or nest quantifiers. They lead from each round to a node, and from there to more rounds. */
+const isAboutQuorums = ({ term }: Hypothesis): boolean =>
+  term.height > 1 || subterms([term]).some(({ sort }) => sort === "Set");
+const withoutQuorums = (hypothesis: Hypothesis, claim: string): boolean =>
+  withoutTree(hypothesis) && (hypothesis.name === claim || !isAboutQuorums(hypothesis));
+const withAll = (): boolean => true;
+
+const [FEW, MANY] = [300_000, 1_500_000];
+
+export const PLAIN: Strategy = { name: "plain", steps: FEW };
+
+/** For a whole goal. The first needs no other conjunct, so its answer outlasts changes to those. */
+export const FIRST: readonly Strategy[] = [
+  { name: "alone", steps: 30_000, uses: ({ name }, claim) => name === claim || name === "" },
+  PLAIN,
+  { name: "no quorums", steps: 3 * FEW, level: LEVELS.counts, options: depth(5), uses: withoutQuorums },
+  { name: "other arithmetic", steps: FEW, options: OTHER_ARITHMETIC },
+];
+
+/** Most obligations need no more. */
+export const QUICK: readonly Strategy[] = [
+  ...FIRST,
+  { name: "marks", steps: 3 * FEW, hasMarks: true, options: depth(7), uses: withoutTree },
+  { name: "no tree", steps: 3 * FEW, options: depth(3), uses: withoutTree },
+  { name: "no quorums, deep", steps: FEW, options: OTHER_ARITHMETIC, uses: withoutQuorums },
+  { name: "counts", steps: FEW, level: LEVELS.counts, options: depth(7) },
+  { name: "models", steps: FEW, level: LEVELS.counts, options: { "smt.mbqi": true } },
+];
+
+export const THOROUGH: readonly Strategy[] = [
+  { name: "weighted", steps: MANY, weight: 3, options: depth(9), uses: withoutTree },
+  { name: "weighted, shallow", steps: MANY, weight: 5, options: depth(12) },
+  { name: "in order", steps: MANY, level: LEVELS.counts, options: { "smt.case_split": 3, ...depth(5, 8) } },
+  { name: "models, shallow", steps: MANY, options: { ...depth(5), "smt.mbqi": true }, uses: withAll },
+  { name: "overlaps", steps: MANY, level: LEVELS.overlaps, options: depth(7) },
+  { name: "pairs", steps: MANY, level: LEVELS.pairs, options: depth(7) },
+  { name: "long", steps: 3 * MANY, level: LEVELS.counts, options: { "smt.random_seed": 1 }, uses: withAll },
+];

@@ -1,0 +1,48 @@
+/** A worker thread that runs SMT-LIB scripts on the WebAssembly build of Z3. */
+
+/** What is used of the package `z3-solver`. */
+interface Z3Package {
+  init(): Promise<{
+    Z3: {
+      mk_config(): number;
+      del_config(config: number): void;
+      mk_context(config: number): number;
+      del_context(context: number): void;
+    };
+    em: {
+      HEAPU8: Uint8Array;
+      _malloc(bytes: number): number;
+      _free(address: number): void;
+      _Z3_eval_smtlib2_string(context: number, script: number): number;
+      UTF8ToString(address: number): string;
+    };
+  }>;
+}
+
+let z3: ReturnType<Z3Package["init"]> | undefined;
+
+/** @param task has the URL of the package */
+export default async function run({
+  module,
+  script,
+}: {
+  readonly module: string;
+  readonly script: string;
+}): Promise<string> {
+  z3 ??= import(module).then((found: { default: Z3Package }) => found.default.init());
+  const { Z3, em } = await z3;
+  // The package's own wrapper starts a thread, and frees the script while that still reads it.
+  const bytes = Buffer.from(`${script}\0`);
+  const address = em._malloc(bytes.length);
+  const config = Z3.mk_config();
+  // A new context makes the answer independent of earlier scripts.
+  const context = Z3.mk_context(config);
+  try {
+    em.HEAPU8.set(bytes, address >>> 0);
+    return em.UTF8ToString(em._Z3_eval_smtlib2_string(context, address));
+  } finally {
+    Z3.del_context(context);
+    Z3.del_config(config);
+    em._free(address);
+  }
+}

@@ -1,0 +1,161 @@
+/** Induction on plain states. What the solver finds is only shown once the plain implementation has confirmed it. */
+
+import { type Instance, propertiesNamed, type Transition } from "../../model/instance.ts";
+import { ActionError, draftOf, initialStates, type PlainStep, stepsOf } from "../../model/plain.ts";
+import type { StepProperty } from "../../model/property.ts";
+import { thrownText } from "../../model/thrown.ts";
+import { violationAt } from "../../model/violation.ts";
+import type { AdoView } from "../../refine/ado-view.ts";
+import { adoOptionsOf } from "../../refine/refines-ado.ts";
+import { fieldLine, printedFields } from "../../schema/fields.ts";
+import { describePath } from "../../trace/describe-path.ts";
+import { ANY_STATE } from "../../trace/document-trace.ts";
+import { watchedDraft } from "../../trace/watched-draft.ts";
+import type { InductionCounterexample, ProofScope } from "../../verdict/proof.ts";
+import { answersAreTrue, isSafe, isTree, isWellFormed } from "../ado/rules.ts";
+import { shrink } from "./shrink.ts";
+
+type Test = readonly [name: string, property: StepProperty<unknown>];
+
+/** A test that fails after a step. There is no step if the body throws, or the state itself is at fault. */
+interface Breach {
+  readonly test: Test;
+  readonly why: string;
+  readonly step?: PlainStep;
+}
+
+export class PlainInduction {
+  readonly #instance: Instance;
+  /** The conjuncts, and then the properties. */
+  readonly #tests: readonly Test[];
+
+  constructor(instance: Instance, { conjuncts, properties }: ProofScope) {
+    this.#instance = instance;
+    this.#tests = [conjuncts, properties].flatMap((names) => propertiesNamed(instance, names) as Test[]);
+  }
+
+  /** Whether a state satisfies the hypotheses, and enables an action. */
+  enables(state: object, action: string): boolean {
+    return this.#isAssumed(state) && !stepsOf(this.#instance, this.#transition(action), state).next().done;
+  }
+
+  /** A first state that fails a test. */
+  atStart(): InductionCounterexample | undefined {
+    for (const after of initialStates(this.#instance)) {
+      const breach = this.#breachAt(undefined, after, this.#tests);
+      if (breach !== undefined)
+        return this.#described(after, breach, `the first states satisfy ${breach.test[0]}`);
+    }
+    return undefined;
+  }
+
+  /** The simplest counterexample that is like `state`; `undefined` if no step of `action` from there is one. */
+  from(state: object, action: string): InductionCounterexample | undefined {
+    const found = this.#isAssumed(state) ? this.#breachBy(action, state, this.#tests) : undefined;
+    if (found === undefined) return undefined;
+    const again = (other: object): Breach | undefined => {
+      const breach = this.#breachBy(action, other, found.step ? [found.test] : []);
+      return breach?.test === found.test ? breach : undefined;
+    };
+    const least = shrink(
+      this.#instance.root,
+      state,
+      (other) => this.#isAssumed(other) && again(other) !== undefined,
+    );
+    const obligation = found.step ? `${action} keeps ${found.test[0]}` : `${action} runs without an error`;
+    const { trace, ...rest } = this.#described(least, again(least)!, obligation);
+    const [own, initial] = [least, this.#instance.root.initial].map((one) =>
+      printedFields(this.#instance.root, one).map(fieldLine),
+    );
+    const chosen = own!.filter((line, i) => line !== initial![i]);
+    return { ...rest, trace: { ...trace, first: { ...trace.first, chosen, isAssumed: true } } };
+  }
+
+  #transition(action: string): Transition {
+    return this.#instance.transitions.find(({ name }) => name === action)!;
+  }
+
+  #isAssumed(state: object): boolean {
+    const ofStates = this.#tests.filter(([, { kind }]) => kind !== "step");
+    return this.#breachAt(state, state, ofStates) === undefined;
+  }
+
+  #breachBy(action: string, before: object, tests: readonly Test[]): Breach | undefined {
+    try {
+      for (const step of [...stepsOf(this.#instance, this.#transition(action), before)]) {
+        const breach = this.#breachAt(before, step.after, tests);
+        if (breach !== undefined) return { ...breach, step };
+      }
+      return undefined;
+    } catch (error) {
+      if (!(error instanceof ActionError)) throw error;
+      return { test: ANY_STATE as Test, why: error.message };
+    }
+  }
+
+  #breachAt(before: object | undefined, after: object, tests: readonly Test[]): Breach | undefined {
+    for (const test of tests) {
+      let why: string | undefined;
+      try {
+        why = violationAt(this.#instance, test[1], { before, after }) ?? this.#beyondSearch(test[1], after);
+      } catch (error) {
+        why = `the test threw ${thrownText(error)}`;
+      }
+      if (why !== undefined) return { test, why };
+    }
+    return undefined;
+  }
+
+  /** What a proof of refinement asks of a state, and a search does not. */
+  #beyondSearch(property: Test[1], state: object): string | undefined {
+    const options = property.kind === "refines" ? adoOptionsOf(property.specification) : undefined;
+    if (property.kind !== "refines" || options === undefined) return undefined;
+    const view: AdoView = property.view(draftOf(this.#instance, { state }));
+    if (![isWellFormed, isTree, isSafe].every((rule) => rule(view.rounds)))
+      return "the rounds are no safe tree";
+    return answersAreTrue(view, options)
+      ? undefined
+      : "a client is answered before its own round has committed";
+  }
+
+  #described(first: object, { test, why, step }: Breach, obligation: string): InductionCounterexample {
+    const [[name, property], instance] = [test, this.#instance];
+    const path = { first, steps: step ? [step] : [] };
+    const refinement = [test, ...this.#tests].find(([, { kind }]) => kind === "refines")?.[1];
+    const described = () => {
+      try {
+        return describePath(instance, path, refinement);
+      } catch {
+        // The view may be what throws.
+        return describePath(instance, path);
+      }
+    };
+    const reads = this.#readBy(property, first, step?.after ?? first);
+    return {
+      obligation,
+      bounds: instance.bounds,
+      name,
+      kind: property.kind,
+      verdict: "violated",
+      why,
+      reads,
+      trace: described(),
+    };
+  }
+
+  /** The fields that a test reads, with `[*]` for each index. */
+  #readBy(property: Test[1], before: object, after: object): string[] {
+    const paths = new Set<string>();
+    const read = (path: string): void => void paths.add(path.replaceAll(/\[[^\]]*\]/g, "[*]"));
+    const [was, now] = [before, after].map((state) => watchedDraft(this.#instance, { state }, { read }));
+    try {
+      if (property.kind === "refines") property.view(now);
+      if (property.kind === "step") property.test(was, now);
+      if (property.kind === "always")
+        for (let part = 0; part < property.parts; part++) property.test(now, part);
+    } catch {
+      // It has read as far as it came.
+    }
+    return [...paths];
+  }
+}

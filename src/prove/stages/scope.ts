@@ -1,0 +1,54 @@
+/** Decides what a proof of a model claims: which bounds are free, and which faults and properties it covers. */
+
+import { inspect } from "node:util";
+import type { Assignments } from "../../model/assignments.ts";
+import { type Instance, instantiatePlainly, propertiesNamed } from "../../model/instance.ts";
+import type { ProofScope } from "../../verdict/proof.ts";
+
+/** @param given the bounds that the user has set */
+export function scopeOf(instance: Instance, properties: readonly string[], given: Assignments): ProofScope {
+  const { model, bounds, budgets, conjuncts } = instance;
+  const free = Object.keys(bounds).filter(
+    (name) => !Object.hasOwn(given, name) && (model.bounds[name]!.isFree ?? isSize(instance, name)),
+  );
+  const asked = propertiesNamed(instance, properties).filter(([name]) => !conjuncts.includes(name));
+  const covered = asked.filter(([, { kind }]) => ["always", "step", "refines"].includes(kind));
+  return {
+    free,
+    fixed: Object.fromEntries(Object.entries(bounds).filter(([name]) => !free.includes(name))),
+    faults: Object.keys(budgets).filter((name) => budgets[name]! > 0),
+    properties: covered.map(([name]) => name),
+    uncovered: asked.filter((one) => !covered.includes(one)).map(([name]) => name),
+    conjuncts,
+  };
+}
+
+/** Larger values than this far above the default are not tried. */
+const REACH = 8;
+
+/**
+ * Whether the types of the state or of a parameter keep growing with a bound, or the model ties it to other bounds. A bound that
+ * selects a variant does neither.
+ */
+function isSize({ model, bounds }: Instance, name: string): boolean {
+  const { min, max } = model.bounds[name]!;
+  const top = Math.min(max, bounds[name]! + REACH);
+  const typesAt = (value: number): string | undefined => {
+    try {
+      return typesOf(instantiatePlainly(model, { ...bounds, [name]: value }));
+    } catch {
+      return undefined;
+    }
+  };
+  const low = Math.max(min, bounds[name]! - REACH);
+  const declared = Array.from({ length: top - low + 1 }, (_, i) => typesAt(low + i));
+  const last = [...declared, typesAt(top + 1), typesAt(top + 2)]
+    .filter((types) => types !== undefined)
+    .slice(-3);
+  return declared.includes(undefined) || new Set(last).size === 3;
+}
+
+function typesOf({ root, init, transitions }: Instance): string {
+  const parameters = [init, ...transitions].flatMap((one) => one.parameters.map(([, { type }]) => type));
+  return inspect([root, parameters], { depth: null, maxArrayLength: null, breakLength: Infinity });
+}

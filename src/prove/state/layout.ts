@@ -1,0 +1,146 @@
+/** Lays out the type of a state as leaves, and gives them the symbols of an arbitrary state of that type. */
+
+import { allEqual, and, atMost, implies, ite, or, precedes } from "../logic/formulas.ts";
+import { forall, substitution } from "../logic/quantifiers.ts";
+import { plus } from "../logic/sums.ts";
+import { FALSE, FunctionSymbol, ONE, Term, TRUE, variable, ZERO } from "../logic/term.ts";
+import { execution } from "../values/execution.ts";
+import { interval } from "../values/segment.ts";
+import { orderOf, symbolsFor, type Tuple } from "./scalars.ts";
+import type { Leaf } from "./store.ts";
+import type { Form, Index, Type } from "./types.ts";
+
+/** A field or an element of the state. */
+export interface Part {
+  readonly type: Type;
+  /** `nodes[*].promised` */
+  readonly path: string;
+  /** Those of the arrays around it, and variables for them. */
+  readonly indices: readonly Index[];
+  readonly keys: Tuple;
+  /** Its fields, or its element as `*`. */
+  readonly children: ReadonlyMap<string, Part>;
+  /** Its contents, unless it has children. */
+  readonly leaf: Leaf;
+  /** Changes when it is replaced whole, which retires its drafts. */
+  readonly generation: Leaf;
+  /** For a set at a small size: terms for all elements that an arbitrary state has, in which `keys` are free. */
+  readonly slots: readonly Tuple[] | undefined;
+}
+
+/** The terms of each leaf in an arbitrary state. */
+const arbitrary = new WeakMap<Leaf, Tuple>();
+
+export const arbitraryTerms = (leaf: Leaf): Tuple => arbitrary.get(leaf) ?? leaf.initial();
+
+/** @param slots at a small size, the most elements of a set with a large domain */
+export function layOut(type: Type, slots: number, path = "", indices: readonly Index[] = []): Part {
+  const { form } = type;
+  const keys = indices.map(() => variable("Int"));
+  const children = new Map<string, Part>();
+  if (form.kind === "record")
+    for (const [name, field] of form.fields)
+      children.set(name, layOut(field, slots, path ? `${path}.${name}` : name, indices));
+  if (form.kind === "array")
+    children.set("*", layOut(form.element, slots, `${path}[*]`, [...indices, form.index]));
+  const part = {
+    type,
+    path,
+    indices,
+    keys,
+    children,
+    generation: { keys, initial: () => [ZERO] },
+    slots: undefined,
+  };
+  if (form.kind === "set") return { ...part, ...layOutSet(part, form, slots) };
+  if (!("scalar" in form)) return { ...part, leaf: { keys, initial: () => [] } };
+  const leaf = { keys, initial: form.scalar.initial };
+  const terms = applied(symbolsFor(form.scalar, nameOf(path), keys.length), keys);
+  stateEverywhere(part, terms, form.scalar.allows(terms));
+  arbitrary.set(leaf, terms);
+  return { ...part, leaf };
+}
+
+type Site = Pick<Part, "path" | "indices" | "keys">;
+
+const nameOf = (path: string): string => path.replaceAll("[*]", "");
+const applied = (symbols: readonly FunctionSymbol[], keys: Tuple): Tuple =>
+  symbols.map((symbol) => symbol.of(...keys));
+
+/** States a fact about `terms` at all indices. Outside the indices, the symbols may as well have the initial values. */
+function stateEverywhere({ indices, keys }: Site, terms: Tuple, fact: Term, more: Tuple = []): void {
+  let all = fact;
+  if (execution.isFinite && indices.every(({ span }) => interval(span)[0]?.binders.length === 0)) {
+    for (const [i, { span }] of indices.entries())
+      all = and(...interval(span).map(({ item }) => substitution([keys[i]!], [item as Term])(all)));
+    all = forall(more, all);
+  } else
+    all = forall(
+      [...keys, ...more],
+      fact,
+      terms.map((term) => [term]),
+    );
+  for (const { details } of terms) details.symbol!.state(all);
+}
+
+/** Sets with at most so many possible elements have a flag for each. */
+const MOST_LISTED = { finite: 32, otherwise: 12 };
+
+/** The possible elements of a set, if they are few. */
+export function listedElements({
+  scalar,
+  isBag,
+  capacity,
+}: Form & { kind: "set" }): readonly Tuple[] | undefined {
+  const most = MOST_LISTED[execution.isFinite ? "finite" : "otherwise"];
+  return !isBag && capacity === undefined && scalar.few !== undefined && scalar.few.length <= most
+    ? scalar.few
+    : undefined;
+}
+
+function layOutSet(site: Site, form: Form & { kind: "set" }, most: number): Pick<Part, "leaf" | "slots"> {
+  const { scalar, isBag, capacity } = form;
+  const element = scalar.shape.sorts.map(variable);
+  const leaf = { keys: [...site.keys, ...element], initial: () => [isBag ? ZERO : FALSE] };
+  if (execution.isFinite && listedElements(form) === undefined) {
+    const count = Math.min(most, capacity instanceof Term ? (capacity.literal as number) : Infinity);
+    const slots = slotsFor(site, form, count);
+    const matches = slots.map(([isUsed, ...terms]) => and(isUsed!, allEqual(terms, element)));
+    arbitrary.set(leaf, [isBag ? plus(...matches.map((one) => ite(one, ONE, ZERO))) : or(...matches)]);
+    return { leaf, slots: slots.map(([, ...terms]) => terms) };
+  }
+  const has = new FunctionSymbol(
+    nameOf(site.path),
+    leaf.keys.map(({ sort }) => sort),
+    isBag ? "Int" : "Bool",
+  ).of(...leaf.keys);
+  const fact = isBag
+    ? and(atMost(ZERO, has), implies(atMost(ONE, has), scalar.allows(element)))
+    : implies(has, scalar.allows(element));
+  if (!execution.isFinite) stateEverywhere(site, [has], fact, element);
+  arbitrary.set(leaf, [has]);
+  return { leaf, slots: undefined };
+}
+
+/** For each slot, whether it is used, and the terms of its element. Used slots come first, in the order of their elements. */
+function slotsFor(site: Site, { scalar, isBag }: Form & { kind: "set" }, count: number): Tuple[] {
+  const name = nameOf(site.path);
+  const slots = Array.from({ length: count }, () => {
+    const isUsed = new FunctionSymbol(
+      name,
+      site.keys.map(() => "Int"),
+      "Bool",
+    );
+    return applied([isUsed, ...symbolsFor(scalar, name, site.keys.length)], site.keys);
+  });
+  const facts = slots.map(([isUsed, ...terms], i) => {
+    const [wasUsed = TRUE, ...earlier] = slots[i - 1] ?? [];
+    const isInOrder = i === 0 ? TRUE : precedes(orderOf(scalar, earlier), orderOf(scalar, terms));
+    return and(
+      scalar.allows(terms),
+      implies(isUsed!, and(wasUsed, or(isInOrder, isBag && i > 0 ? allEqual(earlier, terms) : FALSE))),
+    );
+  });
+  stateEverywhere(site, slots.flat(), and(...facts));
+  return slots;
+}

@@ -1,0 +1,305 @@
+/** The immutable types of a model, with sizes that may be symbolic. Each says which tuples of terms are its values. */
+
+import { includes } from "../code/array-methods.ts";
+import { allEqual, and, atMost, equals, implies, ite, not, or } from "../logic/formulas.ts";
+import { forall } from "../logic/quantifiers.ts";
+import { isIn, type Span } from "../logic/sizes.ts";
+import { literalsFrom } from "../logic/sums.ts";
+import { FALSE, FunctionSymbol, literal, ONE, Term, TRUE, variable, ZERO } from "../logic/term.ts";
+import { execution, hazard, refuse } from "../values/execution.ts";
+import { List } from "../values/list.ts";
+import { type Binder, interval, type Segment, single } from "../values/segment.ts";
+import {
+  blank,
+  ChoiceShape,
+  KindShape,
+  RecordShape,
+  SequenceShape,
+  type Shape,
+  ShortShape,
+  split,
+  TermShape,
+} from "../values/shapes.ts";
+import { contentsOf, firstOf, integer, type Value } from "../values/value.ts";
+
+export type Tuple = readonly Term[];
+
+/** What is known of one term of every value. */
+export interface Column extends Omit<Binder, "variable"> {
+  readonly values?: readonly Term[] | undefined;
+}
+
+export interface Scalar {
+  readonly shape: Shape;
+  readonly columns: readonly Column[];
+  initial(): Tuple;
+  /** Whether a tuple is a value, and in the one form that `shape` gives it. */
+  allows(terms: Tuple): Term;
+  /** Whether a tuple has more items than a sequence in it has room for. */
+  isFull(terms: Tuple): Term;
+  /** Whether the room of a sequence in it grows with the bounds. A proof does not limit those. */
+  readonly isUnlimited: boolean;
+  /** Its values in order, if they are few. */
+  readonly few: readonly Tuple[] | undefined;
+  /** Values come in the lexicographic order of these keys. `undefined` stands for a key that no term gives, and ends them. */
+  keys(terms: Tuple): readonly (Term | undefined)[];
+  /** Its values, if it has a better way than to bind all terms. */
+  items?(): Segment[];
+  /** Whether a crash changes a part of its values. */
+  readonly isVolatile?: boolean;
+}
+
+const MOST_FEW = 128;
+const SIMPLE = { isFull: () => FALSE, isUnlimited: false };
+
+export function rangeScalar(span: Span, isNode: boolean): Scalar {
+  const [low, high] = [span.low.literal, span.high.literal] as (number | undefined)[];
+  const values = low === undefined || high === undefined ? undefined : literalsFrom(low, high - 1);
+  return {
+    ...SIMPLE,
+    shape: new TermShape("Int"),
+    columns: [{ span, isNode, values }],
+    initial: () => [span.low],
+    allows: ([term]) => isIn(term!, span),
+    few: values?.map((value) => [value]),
+    keys: (terms) => terms,
+    items: () => interval(span, isNode),
+  };
+}
+
+export const flagScalar: Scalar = {
+  ...SIMPLE,
+  shape: new TermShape("Bool"),
+  columns: [{ values: [FALSE, TRUE] }],
+  initial: () => [FALSE],
+  allows: () => TRUE,
+  few: [[FALSE], [TRUE]],
+  keys: ([term]) => [ite(term!, ONE, ZERO)],
+};
+
+export function namesScalar(names: List): Scalar {
+  const { segments } = names;
+  const shape = new TermShape("Name");
+  if (segments.some(({ item }) => shape.fits(item) !== TRUE))
+    refuse("a proof needs strings as the names of oneOf");
+  const isFixed = segments.every(({ when, item }) => when === TRUE && (item as Term).literal !== undefined);
+  const values = isFixed ? segments.map(({ item }) => item as Term) : undefined;
+  return {
+    ...SIMPLE,
+    shape,
+    columns: [{ values }],
+    initial: () => shape.flatten(names.at(ZERO)),
+    allows: ([term]) => includes(names, term),
+    few: values?.map((value) => [value]),
+    keys: ([term]) => [
+      values &&
+        integer(firstOf(values.map((value, i) => ({ when: equals(term!, value), value: literal(i) })))),
+    ],
+    items: () => [...segments],
+  };
+}
+
+/** The columns of a part that a value may lack. */
+const optional = ({ shape, columns }: Scalar): Column[] =>
+  columns.map(({ values }, i) => ({ values: values && [...values, blank(shape.sorts[i]!)] }));
+
+const allowsOrLacks = (part: Scalar, { when, terms }: { when: Term; terms: Tuple }): Term =>
+  ite(when, part.allows(terms), allEqual(terms, part.shape.sorts.map(blank)));
+
+/** A value of any one of some types. */
+export function choiceScalar(options: readonly Scalar[]): Scalar {
+  const shape = new ChoiceShape(options.map((one) => one.shape));
+  const chosen = (i: number, terms: Tuple): Tuple => [
+    ...options.slice(1).map((_, j) => literal(i === j + 1)),
+    ...options.flatMap((one, j) => (i === j ? terms : one.shape.sorts.map(blank))),
+  ];
+  return {
+    shape,
+    columns: [...options.slice(1).flatMap(() => flagScalar.columns), ...options.flatMap(optional)],
+    initial: () => chosen(0, options[0]!.initial()),
+    allows: (terms) =>
+      and(
+        ...shape
+          .parts(terms)
+          .map((part, i) =>
+            and(i === 0 ? TRUE : equals(part.flag, part.when), allowsOrLacks(options[i]!, part)),
+          ),
+      ),
+    isFull: (terms) => or(...shape.parts(terms).map((part, i) => options[i]!.isFull(part.terms))),
+    isUnlimited: options.some(({ isUnlimited }) => isUnlimited),
+    few: options.every(({ few }) => few)
+      ? options.flatMap(({ few }, i) => few!.map((terms) => chosen(i, terms)))
+      : undefined,
+    keys(terms) {
+      const parts = shape.parts(terms);
+      const position = integer(
+        firstOf(parts.map(({ flag }, i) => ({ when: flag, value: literal(i) })).toReversed()),
+      );
+      return [position, ...parts.flatMap((part, i) => options[i]!.keys(part.terms))];
+    },
+    isVolatile: options.some(({ isVolatile }) => isVolatile),
+  };
+}
+
+export const nullScalar: Scalar = {
+  ...SIMPLE,
+  shape: new KindShape(null),
+  columns: [],
+  initial: () => [],
+  allows: () => TRUE,
+  few: [[]],
+  keys: () => [],
+};
+
+export function recordScalar(
+  fields: ReadonlyMap<string, Scalar>,
+  { tag, isVolatile }: { tag?: string | undefined; isVolatile: boolean },
+): Scalar {
+  const all = [...fields.values()];
+  const each = <T>(terms: Tuple, code: (field: Scalar, own: Tuple) => T): T[] =>
+    split(
+      terms,
+      all.map(({ shape }) => shape),
+    ).map((own, i) => code(all[i]!, own));
+  const count = all.reduce((product, { few }) => product * (few?.length ?? Infinity), 1);
+  return {
+    shape: new RecordShape(new Map([...fields].map(([name, { shape }]) => [name, shape])), {
+      isStored: true,
+      isDeclared: true,
+      tag,
+    }),
+    columns: all.flatMap(({ columns }) => columns),
+    initial: () => all.flatMap((field) => field.initial()),
+    allows: (terms) => and(...each(terms, (field, own) => field.allows(own))),
+    isFull: (terms) => or(...each(terms, (field, own) => field.isFull(own))),
+    isUnlimited: all.some(({ isUnlimited }) => isUnlimited),
+    few:
+      count > MOST_FEW
+        ? undefined
+        : all.reduce<Tuple[]>(
+            (starts, { few }) => starts.flatMap((start) => few!.map((own) => [...start, ...own])),
+            [[]],
+          ),
+    keys: (terms) => each(terms, (field, own) => field.keys(own)).flat(),
+    isVolatile: tag === undefined && (isVolatile || all.some((field) => field.isVolatile)),
+  };
+}
+
+/** At a small size, no sequence is longer than this. */
+const MOST_ITEMS = 8;
+
+export function sequenceScalar(item: Scalar, most: Value): Scalar {
+  const room = most instanceof Term ? (most.literal as number | undefined) : undefined;
+  const common = {
+    few: undefined,
+    isUnlimited: room === undefined || item.isUnlimited,
+    isVolatile: item.isVolatile === true,
+  };
+  if (execution.isFinite) {
+    const length = Math.min(room ?? Infinity, MOST_ITEMS);
+    const shape = new ShortShape(item.shape, length);
+    return {
+      ...common,
+      shape,
+      columns: [{ values: literalsFrom(0, length) }, ...Array.from({ length }, () => optional(item)).flat()],
+      initial: () => shape.sorts.map(blank),
+      allows: (terms) =>
+        and(
+          isIn(terms[0]!, { low: ZERO, high: literal(length + 1) }),
+          ...shape.parts(terms).map((part) => allowsOrLacks(item, part)),
+        ),
+      isFull: (terms) =>
+        or(
+          not(atMost(terms[0]!, literal(length))),
+          ...shape.parts(terms).map((part) => item.isFull(part.terms)),
+        ),
+      keys: (terms) => [terms[0], ...shape.parts(terms).flatMap((part) => item.keys(part.terms))],
+    };
+  }
+  const shape = new SequenceShape(item.shape, { isStored: true });
+  const { theory } = shape;
+  const fits = (sequence: Term): Term =>
+    room === undefined ? TRUE : atMost(theory.length(sequence), literal(room));
+  const allItems = (sequence: Term, test: (terms: Tuple) => Term): Term => {
+    const i = variable("Int");
+    return forall(
+      [i],
+      implies(isIn(i, { low: ZERO, high: theory.length(sequence) }), test(theory.at(sequence, i))),
+    );
+  };
+  return {
+    ...common,
+    shape,
+    columns: [{}],
+    initial: () => [theory.empty],
+    allows: ([sequence]) => and(fits(sequence!), allItems(sequence!, item.allows)),
+    isFull: ([sequence]) =>
+      not(
+        and(
+          fits(sequence!),
+          allItems(sequence!, (terms) => not(item.isFull(terms))),
+        ),
+      ),
+    keys: () => [undefined],
+  };
+}
+
+/** The terms of a value that goes into the state. It is a hazard if the type does not have it. */
+export function taken(scalar: Scalar, given: Value, path: string): Tuple {
+  const value = contentsOf(given);
+  const terms = scalar.shape.flatten(value);
+  const isFull = scalar.isFull(terms);
+  hazard("room", isFull, `${path} has no room for another item`);
+  hazard(
+    "throws",
+    not(and(scalar.shape.fits(value), or(isFull, scalar.allows(terms)))),
+    `${path} gets a value outside its type`,
+  );
+  return terms;
+}
+
+/** The order of a type's values, in terms that differ for any two. */
+export function orderOf(scalar: Scalar, terms: Tuple): Term[] {
+  const keys = scalar.keys(terms);
+  if (!keys.includes(undefined)) return keys as Term[];
+  const position = positions.get(scalar) ?? new FunctionSymbol("position", scalar.shape.sorts, "Int");
+  positions.set(scalar, position);
+  return [...(keys.slice(0, keys.indexOf(undefined)) as Term[]), position.of(...terms)];
+}
+
+const positions = new WeakMap<Scalar, FunctionSymbol>();
+
+/** The family of the values of a type whose terms pass a test. The test must allow only values of the type. */
+export function familyOf(scalar: Scalar, test: (terms: Tuple) => Term): Segment {
+  const terms = scalar.shape.sorts.map(variable);
+  return {
+    when: TRUE,
+    binders: terms.map((own, i) => ({
+      variable: own,
+      span: scalar.columns[i]!.span,
+      isNode: scalar.columns[i]!.isNode,
+    })),
+    guard: test(terms),
+    item: scalar.shape.inflate(terms),
+    order: orderOf(scalar, terms),
+  };
+}
+
+/** `type.values()` */
+export function allValues(scalar: Scalar): List {
+  if (scalar.isUnlimited)
+    refuse("a proof cannot list all sequences of a type: go through those in the state");
+  return new List(
+    scalar.items?.() ??
+      scalar.few?.map((terms) => single(scalar.shape.inflate(terms))) ?? [familyOf(scalar, scalar.allows)],
+  );
+}
+
+/** Symbols for the terms of any value of a type, each a function of `domain` many integers. */
+export function symbolsFor(scalar: Scalar, name: string, domain: number): FunctionSymbol[] {
+  return scalar.shape.sorts.map((sort, i) => {
+    const symbol = new FunctionSymbol(name, Array<string>(domain).fill("Int"), sort);
+    symbol.values = scalar.columns[i]!.values;
+    return symbol;
+  });
+}

@@ -1,0 +1,174 @@
+/** Sets, sets of messages and bags in a symbolic state. A set is a relation, and a bag a function that counts copies. */
+
+import { itemsOf, readArray } from "../code/array-methods.ts";
+import { allEqual, and, atMost, below, equals, ite, not } from "../logic/formulas.ts";
+import { substitution } from "../logic/quantifiers.ts";
+import { isIn } from "../logic/sizes.ts";
+import { plus, shifted } from "../logic/sums.ts";
+import { FALSE, literal, ONE, Term, TRUE, variable, ZERO } from "../logic/term.ts";
+import { iterate } from "../loops/iterate.ts";
+import { NO_EXIT } from "../loops/pass.ts";
+import { call, native } from "../values/callable.ts";
+import { hazard, refuse } from "../values/execution.ts";
+import { Journal } from "../values/journal.ts";
+import { List } from "../values/list.ts";
+import { Fields } from "../values/record.ts";
+import { narrowed, type Segment, single } from "../values/segment.ts";
+import { contentsOf, distribute, is, type Value } from "../values/value.ts";
+import { Draft } from "./draft.ts";
+import { listedElements } from "./layout.ts";
+import { familyOf, type Tuple, taken } from "./scalars.ts";
+import type { Form } from "./types.ts";
+
+export class SetDraft extends Draft {
+  get #form(): Form & { kind: "set" } {
+    return this.position.part.type.form as Form & { kind: "set" };
+  }
+
+  #has(element: Tuple): Term {
+    const [held] = this.terms(element);
+    return this.#form.isBag ? atMost(ONE, held!) : held!;
+  }
+
+  #taken(value: Value): Tuple {
+    return taken(this.#form.scalar, value, this.noun);
+  }
+
+  /** The elements whose terms pass a test. */
+  #elements(test: (element: Tuple) => Term = () => TRUE): List {
+    const { scalar, isBag } = this.#form;
+    const { part, store, keys } = this.position;
+    const slots = part.slots?.map((slot) => slot.map(substitution(part.keys, keys)));
+    const candidates = slots ? [...slots, ...(store.added.get(part.leaf) ?? [])] : listedElements(this.#form);
+    if (candidates === undefined) {
+      const all = familyOf(scalar, (element) => and(this.#has(element), test(element)));
+      return new List([narrowed(isBag ? this.#withCopies(all) : all)]);
+    }
+    const segments = candidates.map((element, i) => {
+      const repeats = slots ? candidates.slice(0, i).map((other) => allEqual(other, element)) : [];
+      const isThere = isBag
+        ? below(plus(...repeats.map((one) => ite(one, ONE, ZERO))), this.terms(element)[0]!)
+        : and(this.#has(element), ...repeats.map(not));
+      return single(scalar.shape.inflate(element), and(isThere, test(element)));
+    });
+    return new List(segments);
+  }
+
+  #withCopies(all: Segment): Segment {
+    const copy = variable("Int");
+    const [copies] = this.terms(all.binders.map((binder) => binder.variable));
+    const guard = and(all.guard, isIn(copy, { low: ZERO, high: copies! }));
+    return { ...all, binders: [...all.binders, { variable: copy }], guard, order: [...all.order, copy] };
+  }
+
+  override contents(): List {
+    return this.#elements();
+  }
+
+  items(): List {
+    const items = this.#elements();
+    items.source = () => this.position.store.terms(this.position.part.leaf);
+    return items;
+  }
+
+  fill(contents: Value): void {
+    this.#clear();
+    iterate(itemsOf(contents), (item) => {
+      this.#add(item);
+      return NO_EXIT;
+    });
+  }
+
+  #write(element: Tuple, value: Term): void {
+    const { part, store, keys } = this.current;
+    store.write(part.leaf, [...keys, ...element], [value]);
+  }
+
+  #clear(): void {
+    this.#write([], this.position.part.leaf.initial()[0]!);
+  }
+
+  #add(value: Value): void {
+    const [{ isBag, capacity }, { part, store }, element] = [this.#form, this.position, this.#taken(value)];
+    this.#write(element, isBag ? shifted(this.terms(element)[0]!, 1) : TRUE);
+    if (part.slots === undefined) return;
+    if (Journal.current !== undefined) refuse("this loop is too long to be written out at a small size");
+    store.added.set(part.leaf, [...(store.added.get(part.leaf) ?? []), element]);
+    if (capacity instanceof Term)
+      hazard(
+        "limit",
+        below(capacity, this.#elements().length),
+        `${this.noun} has no room for another element`,
+      );
+  }
+
+  #remove(value: Value): Value {
+    const element = this.#taken(value);
+    if (this.#form.isBag) {
+      hazard("throws", not(this.#has(element)), `${this.noun} has no copy of this message`);
+      return void this.#write(element, shifted(this.terms(element)[0]!, -1));
+    }
+    const wasThere = this.#has(element);
+    this.#write(element, FALSE);
+    return wasThere;
+  }
+
+  #match(pattern: Value): Value {
+    const { fields, scalar } = this.#form;
+    if (!(pattern instanceof Fields) || fields === undefined)
+      refuse("match takes some fields of a record or a message");
+    const stray = pattern.names.find((name) => name !== "type" && !fields.has(name));
+    hazard("throws", literal(stray !== undefined), `${stray} is not a field of the elements of ${this.noun}`);
+    const sought = [...fields].flatMap(([name, field]): readonly (Term | undefined)[] =>
+      pattern.names.includes(name)
+        ? taken(field, pattern.get(name), `${this.noun}.${name}`)
+        : field.columns.map(() => undefined),
+    );
+    if (pattern.names.includes("type") && !fields.has("type")) {
+      const sample = scalar.shape.inflate(scalar.shape.sorts.map(variable)) as Fields;
+      const tag = sample.get("type");
+      if (tag instanceof Term)
+        hazard("throws", not(is(pattern.get("type"), tag)), `${this.noun} has no messages of this type`);
+    }
+    const fitting = this.#elements((element) =>
+      and(...sought.flatMap((term, i) => (term ? [equals(element[i]!, term)] : []))),
+    );
+    return call(
+      readArray(fitting, literal("find")),
+      native(() => TRUE),
+    );
+  }
+
+  override read(key: Term): Value {
+    const { isBag } = this.#form;
+    switch (key.literal) {
+      case "size":
+        return this.#elements().length;
+      case "values":
+        return native(() => this.#elements());
+      case "has":
+        return native((value) => this.#has(this.#taken(value)));
+      case "some":
+      case "every":
+      case "find":
+        return readArray(this.#elements(), key);
+      case "count":
+        return native((test) => itemsOf(call(readArray(this.#elements(), literal("filter")), test)).length);
+      case "match":
+        return native((pattern) => distribute(contentsOf(pattern), (one) => this.#match(one)));
+      case "clear":
+        return native(() => this.#clear());
+      case "send":
+        return native((value) => this.#add(value));
+      case isBag ? "take" : "delete":
+        return native((value) => this.#remove(value));
+      case isBag ? "send" : "add":
+        return native((value) => {
+          this.#add(value);
+          return this;
+        });
+      default:
+        return super.read(key);
+    }
+  }
+}

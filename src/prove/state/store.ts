@@ -1,0 +1,85 @@
+/** A symbolic state. Each *leaf* of the state's type is a function from indices to terms, and a write changes it at some of them. */
+
+import { allEqual, and, ite } from "../logic/formulas.ts";
+import { type Substitution, substitution } from "../logic/quantifiers.ts";
+import type { Term } from "../logic/term.ts";
+import { execution, refuse } from "../values/execution.ts";
+import { Journal } from "../values/journal.ts";
+import type { Tuple } from "./scalars.ts";
+
+export interface Leaf {
+  /** Variables for the indices of the arrays around it, and for a set also for the terms of an element. */
+  readonly keys: Tuple;
+  /** Its terms in a fresh state. */
+  initial(): Tuple;
+}
+
+export class Store {
+  isWritable = false;
+  readonly #start: (leaf: Leaf) => Tuple;
+  readonly #changed: Map<Leaf, Tuple>;
+  readonly #used = new Set<Leaf>();
+  #generations = 0;
+  /** What was added to each set, anywhere. */
+  readonly added: Map<Leaf, readonly Tuple[]>;
+
+  /** @param start gives the terms of a leaf that was not written */
+  constructor(start: (leaf: Leaf) => Tuple, from?: Store) {
+    this.#start = start;
+    this.#changed = new Map(from ? from.#changed : []);
+    this.added = new Map(from?.added);
+    this.#generations = from ? from.#generations : 0;
+  }
+
+  /** A number that no part of this state has had as its generation. */
+  nextGeneration(): number {
+    return ++this.#generations;
+  }
+
+  copy(): Store {
+    return new Store(this.#start, this);
+  }
+
+  /** The terms of a leaf, in which its keys are free. The array stays the same until the leaf is written. */
+  terms(leaf: Leaf): Tuple {
+    this.#used.add(leaf);
+    if (!this.#changed.has(leaf)) this.#changed.set(leaf, this.#start(leaf));
+    return this.#changed.get(leaf)!;
+  }
+
+  /** Whether `other` has the same terms in all leaves that were used of this state. */
+  agreesWith(other: Store): boolean {
+    return [...this.#used].every((leaf) =>
+      this.terms(leaf).every((term, i) => term === other.terms(leaf)[i]),
+    );
+  }
+
+  /** Rewrites the terms of all leaves that were used. */
+  simplify(rewrite: Substitution): void {
+    for (const [leaf, terms] of this.#changed) this.#changed.set(leaf, terms.map(rewrite));
+  }
+
+  read(leaf: Leaf, keys: Tuple): Tuple {
+    Journal.current?.reads.push({ target: leaf, keys: leaf.keys, at: allEqual(keys, leaf.keys) });
+    return this.terms(leaf).map(substitution(leaf.keys, keys));
+  }
+
+  /** Writes wherever the keys begin with `keys`. */
+  write(leaf: Leaf, keys: Tuple, values: Tuple): void {
+    this.#writeAt(leaf, allEqual(keys, leaf.keys), values);
+  }
+
+  #writeAt(leaf: Leaf, at: Term, values: Tuple): void {
+    if (!this.isWritable) refuse("only the body of an action may change the state");
+    const [old, when] = [this.terms(leaf), execution.path];
+    this.#changed.set(
+      leaf,
+      old.map((term, i) => ite(and(when, at), values[i]!, term)),
+    );
+    Journal.current?.writes.push({
+      ...{ target: leaf, keys: leaf.keys, at, when, values },
+      undo: () => void this.#changed.set(leaf, old),
+      redo: (elsewhere, others) => this.#writeAt(leaf, elsewhere, others),
+    });
+  }
+}

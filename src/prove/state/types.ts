@@ -1,0 +1,105 @@
+import { below } from "../logic/formulas.ts";
+import type { Span } from "../logic/sizes.ts";
+import { minus, shifted } from "../logic/sums.ts";
+import type { Term } from "../logic/term.ts";
+import { native } from "../values/callable.ts";
+import { hazard, refuse } from "../values/execution.ts";
+import { SOME_TEXT } from "../values/texts.ts";
+import { fixed, Thing, type Value } from "../values/value.ts";
+import { allValues, rangeScalar, recordScalar, type Scalar } from "./scalars.ts";
+
+/** The indices of an array. */
+export interface Index {
+  readonly span: Span;
+  readonly isNode: boolean;
+}
+
+export type Form =
+  | { readonly kind: "value"; readonly scalar: Scalar; readonly index?: Index }
+  | {
+      readonly kind: "record";
+      readonly fields: ReadonlyMap<string, Type>;
+      readonly volatile: ReadonlySet<string>;
+    }
+  | { readonly kind: "array"; readonly index: Index; readonly element: Type }
+  | {
+      readonly kind: "set";
+      readonly scalar: Scalar;
+      readonly isBag: boolean;
+      readonly capacity: Value;
+      readonly fields?: ReadonlyMap<string, Scalar> | undefined;
+    }
+  /** Its scalar is a sequence. */
+  | { readonly kind: "list"; readonly scalar: Scalar }
+  | { readonly kind: "volatile"; readonly type: Type };
+
+export class Type extends Thing {
+  readonly noun = "a type";
+  readonly form: Form;
+  #scalar: Scalar | undefined;
+
+  constructor(form: Form) {
+    super();
+    this.form = form;
+  }
+
+  /** The type as that of an immutable value. */
+  get scalar(): Scalar {
+    const { form } = this;
+    if (form.kind === "value") return form.scalar;
+    if (form.kind !== "record")
+      return refuse(
+        `${form.kind === "array" ? "an array" : `a ${form.kind}`} cannot be a value inside another type`,
+      );
+    this.#scalar ??= recordScalar(this.fieldScalars!, { isVolatile: form.volatile.size > 0 });
+    return this.#scalar;
+  }
+
+  get fieldScalars(): ReadonlyMap<string, Scalar> | undefined {
+    return this.form.kind === "record"
+      ? new Map([...this.form.fields].map(([name, { scalar }]) => [name, scalar]))
+      : undefined;
+  }
+
+  override read(key: Term): Value {
+    const span = this.form.kind === "value" ? this.form.index?.span : undefined;
+    switch (key.literal) {
+      case "values":
+        return native(() => allValues(this.scalar));
+      case "initial":
+        return this.scalar.shape.inflate(this.scalar.initial());
+      case "print":
+        return native(() => SOME_TEXT);
+      case "size":
+        return span ? minus(span.high, span.low) : allValues(this.scalar).length;
+      case "low":
+        return span?.low ?? super.read(key);
+      case "high":
+        return span ? shifted(span.high, -1) : super.read(key);
+      default:
+        return super.read(key);
+    }
+  }
+}
+
+export const asType = (value: Value): Type => fixed(value, "a type", (one) => one instanceof Type);
+
+export const valueType = (scalar: Scalar): Type => new Type({ kind: "value", scalar });
+
+/** The integers from `low` to `high`, both included. */
+export function rangeType(low: Term, high: Term, isNode = false): Type {
+  hazard("throws", below(high, low), "a range needs two integers, the lower first");
+  const index = { span: { low, high: shifted(high, 1) }, isNode };
+  return new Type({ kind: "value", scalar: rangeScalar(index.span, isNode), index });
+}
+
+export function recordType(entries: readonly (readonly [string, Value])[]): Type {
+  const marked = entries.map(([name, value]) => [name, asType(value)] as const);
+  return new Type({
+    kind: "record",
+    fields: new Map(
+      marked.map(([name, type]) => [name, type.form.kind === "volatile" ? type.form.type : type]),
+    ),
+    volatile: new Set(marked.flatMap(([name, { form }]) => (form.kind === "volatile" ? [name] : []))),
+  });
+}

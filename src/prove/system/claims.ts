@@ -1,0 +1,238 @@
+/** What a proof has to show of states and of steps: the conjuncts, the properties, and the rules of refinement. */
+
+import { entry } from "../../schema/plain/entry.ts";
+import {
+  answersAreTrue,
+  isOrdered,
+  isSafe,
+  isTree,
+  isWellFormed,
+  keepsHistory,
+  pullsAreAllowed,
+  pushesAreAllowed,
+} from "../ado/rules.ts";
+import { itemsOf, some } from "../code/array-methods.ts";
+import { field } from "../code/members.ts";
+import { and, atMost, not, or, precedes } from "../logic/formulas.ts";
+import { exists } from "../logic/quantifiers.ts";
+import { FALSE, type FunctionSymbol, type Term, TRUE, ZERO } from "../logic/term.ts";
+import type { Store } from "../state/store.ts";
+import { call, callWith } from "../values/callable.ts";
+import { equal } from "../values/equality.ts";
+import { execute, type Hazard, where } from "../values/execution.ts";
+import { List } from "../values/list.ts";
+import { interval, renamed, variablesOf } from "../values/segment.ts";
+import { contentsOf, fixedText, integer, is, isNullish, truth, type Value } from "../values/value.ts";
+import type { Formula, SymbolicSystem } from "./symbolic-system.ts";
+import { AdoSpecification } from "./vocabulary.ts";
+
+export interface Claim {
+  /** The conjunct or property that it belongs to. */
+  readonly owner: string;
+  /** Its name in reports. */
+  readonly name: string;
+}
+
+/** A claim about every reachable state. */
+export interface StateClaim extends Claim {
+  /** A `conjunct` must be inductive. A `property` may instead follow from those. A `theorem` follows from the claims about steps. */
+  readonly kind: "conjunct" | "property" | "theorem";
+  /** Whether each instance of it leads the solver to further ones. */
+  readonly isCostly?: boolean;
+  of(state: Store): Formula;
+}
+
+/** A claim about every step, or about every first state if there is none `before`. */
+export interface StepClaim extends Claim {
+  of(before: Store | undefined, after: Store): Formula | undefined;
+}
+
+export interface Claims {
+  readonly states: readonly StateClaim[];
+  readonly steps: readonly StepClaim[];
+  /** What follows for a step from the claims about it. Each matters only to a query that mentions its symbol. */
+  readonly consequences: readonly ((
+    before: Store,
+    after: Store,
+  ) => { readonly term: Term; readonly about: FunctionSymbol } | undefined)[];
+}
+
+/** @param properties the names of properties of the kinds `always`, `step` and `refines` */
+export function claimsOf(system: SymbolicSystem, properties: readonly string[]): Claims {
+  const conjuncts = system.names("invariant").map((name): StateClaim => {
+    const test = system.find(name, "invariant");
+    return {
+      owner: name,
+      name,
+      kind: "conjunct",
+      of: (state) => system.formula(() => is(call(test, system.draft(state)), TRUE)),
+    };
+  });
+  const all = properties.map((name) => claimsOfProperty(system, name));
+  return {
+    states: [...conjuncts, ...all.flatMap(({ states = [] }) => states)],
+    steps: all.flatMap(({ steps = [] }) => steps),
+    consequences: all.flatMap(({ consequences = [] }) => consequences),
+  };
+}
+
+function claimsOfProperty(system: SymbolicSystem, name: string): Partial<Claims> {
+  const property = system.find(name, "properties", "extraProperties");
+  const passes = (...given: readonly Value[]): Term =>
+    is(callWith(field(property, "test"), property, List.of(given)), TRUE);
+  const own = { owner: name, name };
+  switch (fixedText(field(property, "kind"))) {
+    case "always": {
+      const holds = (state: Store): Term =>
+        not(
+          some(new List(interval({ low: ZERO, high: integer(field(property, "parts")) })), (part) =>
+            not(passes(system.draft(state), part)),
+          ),
+        );
+      return { states: [{ ...own, kind: "property", of: (state) => system.formula(() => holds(state)) }] };
+    }
+    case "step":
+      return {
+        steps: [
+          {
+            ...own,
+            of: (before, after) =>
+              before && system.formula(() => passes(system.draft(before), system.draft(after))),
+          },
+        ],
+      };
+    default: {
+      const specification = field(property, "specification");
+      const views = new Map<Store, { readonly result: Value; readonly hazards: readonly Hazard[] }>();
+      const view = (state: Store) =>
+        entry(views, state, () =>
+          execute(system.isFinite, () => contentsOf(call(field(property, "view"), system.draft(state)))),
+        );
+      const refinement = { system, name, view: (state: Store) => view(state).result };
+      const claims =
+        specification instanceof AdoSpecification
+          ? adoClaims(refinement, specification.options)
+          : specifiedClaims(refinement, specification);
+      const hasView: StepClaim = {
+        owner: name,
+        name: `${name}/view`,
+        of: (_, after) => ({ term: TRUE, hazards: view(after).hazards }),
+      };
+      return { ...claims, steps: [hasView, ...claims.steps] };
+    }
+  }
+}
+
+interface Refinement {
+  readonly system: SymbolicSystem;
+  readonly name: string;
+  view(state: Store): Value;
+}
+
+function adoClaims({ system, name: owner, view }: Refinement, options: Value): Claims {
+  const rounds = (state: Store): Value => field(view(state), "rounds");
+  const holds = (rule: unknown, ...given: readonly (() => Value)[]): Formula =>
+    system.formula(() => truth(system.run(rule, ...given.map((one) => one()))));
+  const theorem = (name: string, rule: unknown): StateClaim => ({
+    owner,
+    name: `${owner}/${name}`,
+    kind: "theorem",
+    of: (state) => holds(rule, () => rounds(state)),
+  });
+  const rule = (name: string, test: unknown): StepClaim => ({
+    owner,
+    name: `${owner}/${name}`,
+    of: (before, after) =>
+      before &&
+      holds(
+        test,
+        () => rounds(before),
+        () => rounds(after),
+        () => options,
+      ),
+  });
+  const isValid = (before: Store | undefined, after: Store): Term =>
+    before === undefined
+      ? not(some(itemsOf(rounds(after)), () => TRUE))
+      : and(isAscending(itemsOf(rounds(after))), truth(system.run(isWellFormed, rounds(after))));
+  return {
+    states: [
+      theorem("form", isWellFormed),
+      theorem("order", isOrdered),
+      { ...theorem("tree", isTree), isCostly: true },
+      { ...theorem("safety", isSafe), isCostly: true },
+      {
+        owner,
+        name: `${owner}/answers`,
+        kind: "property",
+        of: (state) =>
+          holds(
+            answersAreTrue,
+            () => view(state),
+            () => options,
+          ),
+      },
+    ],
+    steps: [
+      { owner, name: `${owner}/rounds`, of: (before, after) => system.formula(() => isValid(before, after)) },
+      rule("history", keepsHistory),
+      rule("pull", pullsAreAllowed),
+      rule("push", pushesAreAllowed),
+    ],
+    consequences: system.isFinite
+      ? []
+      : [(before, after) => execute(false, () => system.branches.stay(rounds(before), rounds(after))).result],
+  };
+}
+
+function isAscending({ segments }: List): Term {
+  const inversions = segments.flatMap((first, i) =>
+    segments.slice(i).map((second, distance) => {
+      const [a, b] = [renamed(first), renamed(second)];
+      const [earlier, later] = [a, b].map(({ item }) => integer(field(item, "round")));
+      const isInverted = and(
+        a.guard,
+        b.guard,
+        distance > 0 ? TRUE : precedes(a.order, b.order),
+        atMost(later!, earlier!),
+      );
+      return and(a.when, b.when, exists([...variablesOf(a), ...variablesOf(b)], isInverted));
+    }),
+  );
+  return not(or(...inversions));
+}
+
+/** The claims of a specification of the user's own. */
+function specifiedClaims({ system, name: owner, view }: Refinement, specification: Value): Claims {
+  const ask = (method: string, ...states: readonly Store[]): Value =>
+    callWith(field(specification, method), specification, List.of(states.map(view)));
+  const accepts = (answer: Value): Term => or(isNullish(answer), is(answer, TRUE));
+  const explains = (before: Store, after: Store): Term => {
+    const isStutter = equal(view(before), view(after));
+    const isExplained = (explanation: Value): Term =>
+      and(isNullish(field(explanation, "why")), not(isNullish(field(explanation, "events"))));
+    return or(
+      isStutter,
+      where(not(isStutter), () => isExplained(ask("explain", before, after)), FALSE),
+    );
+  };
+  const hasInvariant = field(specification, "invariant") !== undefined;
+  const invariant: StateClaim = {
+    owner,
+    name: `${owner}/invariant`,
+    kind: "property",
+    of: (state) => system.formula(() => accepts(ask("invariant", state))),
+  };
+  return {
+    states: hasInvariant ? [invariant] : [],
+    steps: [
+      {
+        owner,
+        name: owner,
+        of: (before, after) =>
+          system.formula(() => (before ? explains(before, after) : accepts(ask("initial", after)))),
+      },
+    ],
+    consequences: [],
+  };
+}

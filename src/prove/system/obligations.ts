@@ -1,0 +1,225 @@
+/**
+ * The obligations of a proof by induction. For each action they form a chain, in which each link assumes the earlier ones:
+ * the body is defined, the step is allowed, the conjuncts hold after it, and so do the properties.
+ */
+
+import { entry } from "../../schema/plain/entry.ts";
+import { positionOf } from "../ado/branches.ts";
+import { THEOREMS } from "../ado/theorems.ts";
+import { and, not, or } from "../logic/formulas.ts";
+import { constant, FALSE, FunctionSymbol, ONE, type Term, TRUE, ZERO } from "../logic/term.ts";
+import type { Store } from "../state/store.ts";
+import type { Hazard } from "../values/execution.ts";
+import { List } from "../values/list.ts";
+import { Fields } from "../values/record.ts";
+import { family } from "../values/segment.ts";
+import { truth } from "../values/value.ts";
+import type { Claim, Claims, StateClaim } from "./claims.ts";
+import type { Formula, Step, SymbolicSystem } from "./symbolic-system.ts";
+
+export interface Hypothesis {
+  readonly name: string;
+  readonly term: Term;
+  /** If set, it is of use only where the goal mentions this symbol. */
+  readonly about?: FunctionSymbol;
+  /** Whether it only says that a claim's code is defined. */
+  readonly isMinor?: boolean;
+  /** See {@link StateClaim.isCostly}. */
+  readonly isCostly?: boolean;
+}
+
+export interface Obligation {
+  /** `accept keeps promised` */
+  readonly name: string;
+  /** The name of the claim. */
+  readonly claim: string;
+  /** `undefined` for the first states, and where there is no step. */
+  readonly action: string | undefined;
+  readonly goal: Term;
+  /** The bounds and the step. */
+  readonly premise: Term;
+  /** The solver may do without any of them. */
+  readonly hypotheses: readonly Hypothesis[];
+  /** The hazards that it excludes, if that is its goal. */
+  readonly hazards: readonly Hazard[];
+}
+
+export const isDefined = (hazards: readonly Hazard[]): Term => not(or(...hazards.map(({ when }) => when)));
+
+type Setting = Pick<Obligation, "action" | "premise" | "hypotheses">;
+
+/** The obligations for a formula to be defined and true. */
+function obligationsFor(
+  name: string,
+  claim: string,
+  { term, hazards }: Formula,
+  setting: Setting,
+): Obligation[] {
+  const defined = isDefined(hazards);
+  const hypotheses = [...setting.hypotheses, { name: claim, term: defined, isMinor: true }];
+  return [
+    { ...setting, name: `${name} without an error`, claim, goal: defined, hazards },
+    { ...setting, name, claim, goal: term, hypotheses, hazards: [] },
+  ].filter(({ goal }) => goal !== TRUE);
+}
+
+const hypothesesOf = ({ name, isCostly = false }: StateClaim, { term, hazards }: Formula): Hypothesis[] => [
+  { name, term, isCostly },
+  { name, term: isDefined(hazards), isMinor: true },
+];
+
+/** The errors of a theorem are those of its view, which has an obligation of its own. */
+const formulaOf = (claim: StateClaim, state: Store): Formula =>
+  claim.kind === "theorem" ? { ...claim.of(state), hazards: [] } : claim.of(state);
+
+export class Obligations {
+  readonly #system: SymbolicSystem;
+  readonly #claims: Claims;
+  /** Each claim has read a copy of the state before a step. */
+  readonly #before: ReadonlyMap<StateClaim, { readonly state: Store; readonly formula: Formula }>;
+  readonly #steps = new Map<string | undefined, Step>();
+
+  constructor(system: SymbolicSystem, claims: Claims) {
+    this.#system = system;
+    this.#claims = claims;
+    this.#before = new Map(
+      claims.states.map((claim) => {
+        const state = system.arbitrary.copy();
+        return [claim, { state, formula: formulaOf(claim, state) }];
+      }),
+    );
+  }
+
+  get properties(): StateClaim[] {
+    return this.#claims.states.filter(({ kind }) => kind === "property");
+  }
+
+  /** What holds before a step, apart from the properties in `implied`. */
+  hypotheses(implied: readonly StateClaim[]): Hypothesis[] {
+    return [...this.#before].flatMap(([claim, { formula }]) =>
+      implied.includes(claim) ? [] : hypothesesOf(claim, formula),
+    );
+  }
+
+  step(action: string | undefined): Step {
+    return entry(this.#steps, action, () => this.#system.step(action));
+  }
+
+  /** That the system is defined at all its bounds. */
+  ofSetup(): Obligation[] {
+    const { term, hazards } = this.#system.setup;
+    return obligationsFor(
+      "the system is built",
+      "",
+      { term: TRUE, hazards },
+      { action: undefined, premise: term, hypotheses: [] },
+    );
+  }
+
+  /** That a property follows from the conjuncts, in any state. */
+  ofImplication(claim: StateClaim): Obligation[] {
+    const setting = {
+      action: undefined,
+      premise: this.#system.setup.term,
+      hypotheses: this.hypotheses(this.properties),
+    };
+    return obligationsFor(
+      `the conjuncts imply ${claim.name}`,
+      claim.name,
+      this.#before.get(claim)!.formula,
+      setting,
+    );
+  }
+
+  /** For an action, or for the first states.  @param implied the properties that follow from the conjuncts */
+  ofStep(action: string | undefined, implied: readonly StateClaim[]): Obligation[] {
+    const { setup, arbitrary } = this.#system;
+    const { term: isEnabled, hazards, after } = this.step(action);
+    const before = action === undefined ? undefined : arbitrary;
+    const hypotheses = before ? this.hypotheses(implied) : [];
+    const body = { action, premise: setup.term, hypotheses: [...hypotheses] };
+    const all = obligationsFor(`${action ?? "init"} runs`, "", { term: TRUE, hazards }, body);
+    if (isEnabled === FALSE) return all;
+    hypotheses.push({ name: "", term: isDefined(hazards), isMinor: true });
+    const demand = (claim: Claim, formula: Formula): void => {
+      const name =
+        action === undefined ? `the first states satisfy ${claim.name}` : `${action} keeps ${claim.name}`;
+      const own = obligationsFor(name, claim.name, formula, {
+        action,
+        premise: and(setup.term, isEnabled),
+        hypotheses: [...hypotheses],
+      });
+      // A step keeps what it does not touch.
+      all.push(...own.filter(({ goal }) => !hypotheses.some(({ term }) => term === goal)));
+    };
+    const assume = (claim: StateClaim, formula: Formula): void =>
+      void hypotheses.push(...hypothesesOf({ ...claim, name: `${claim.name}'` }, formula));
+    const states = (kind: StateClaim["kind"]) =>
+      this.#claims.states.flatMap((claim) =>
+        claim.kind === kind && !implied.includes(claim) ? [[claim, this.#after(claim, after)] as const] : [],
+      );
+
+    for (const claim of this.#claims.steps) {
+      const formula = claim.of(before, after);
+      if (formula !== undefined) demand(claim, formula);
+    }
+    for (const [claim, formula] of states("theorem")) assume(claim, formula);
+    for (const consequence of this.#claims.consequences) {
+      const known = before && consequence(before, after);
+      if (known) hypotheses.push({ name: "", ...known });
+    }
+    const conjuncts = states("conjunct");
+    for (const [claim, formula] of conjuncts) demand(claim, formula);
+    for (const [claim, formula] of conjuncts) assume(claim, formula);
+    for (const [claim, formula] of states("property")) demand(claim, formula);
+    return all;
+  }
+
+  #after(claim: StateClaim, after: Store): Formula {
+    const { state, formula } = this.#before.get(claim)!;
+    return state.agreesWith(after) ? formula : formulaOf(claim, after);
+  }
+
+  /** The theorems of the ADO, if a property is a refinement of it. */
+  ofAdo(): Obligation[] {
+    if (!this.#claims.states.some(({ kind }) => kind === "theorem")) return [];
+    const position = (name: string): Fields => positionOf([constant(name, "Int"), constant(name, "Int")]);
+    const any = Fields.of({
+      before: anyRounds(),
+      after: anyRounds(),
+      at: position("at"),
+      commit: position("commit"),
+    });
+    return Object.entries(THEOREMS).flatMap(([name, theorem]) => {
+      const formula = this.#system.formula(() => truth(this.#system.run(theorem, any)));
+      return obligationsFor(`in the ADO, ${name}`, "", formula, {
+        action: undefined,
+        premise: TRUE,
+        hypotheses: [],
+      });
+    });
+  }
+}
+
+function anyRounds(): List {
+  const of = (name: string, sort: string, ...keys: readonly Term[]): Term =>
+    new FunctionSymbol(
+      name,
+      keys.map(() => "Int"),
+      sort,
+    ).of(...keys);
+  const rounds = family({ low: ONE, high: constant("rounds", "Int") }, (round) =>
+    Fields.of({
+      round,
+      owner: of("owner", "Int", round),
+      parent: positionOf([of("parent.round", "Int", round), of("parent.index", "Int", round)]),
+      methods: new List([
+        family({ low: ZERO, high: of("invoked", "Int", round) }, (i) => of("method", "Name", round, i)),
+      ]),
+      committed: of("committed", "Int", round),
+    }),
+  );
+  return new List([
+    { ...rounds, guard: and(rounds.guard, of("isOwned", "Bool", rounds.binders[0]!.variable)) },
+  ]);
+}

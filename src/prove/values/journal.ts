@@ -1,0 +1,80 @@
+/** Records what one pass through the body of a loop does, so that the pass can be undone and the loop summarized. */
+
+import { or } from "../logic/formulas.ts";
+import { FALSE, type Term } from "../logic/term.ts";
+import { type Birth, birth, execution, pathSince } from "./execution.ts";
+import { merge, type Value } from "./value.ts";
+
+/** A read or a write of something mutable other than a variable. */
+export interface Access {
+  readonly target: object;
+  /** Variables that stand for a position in the target. */
+  readonly keys: readonly Term[];
+  /** Which positions are accessed. */
+  readonly at: Term;
+}
+
+/** A write to the state. */
+export interface Write extends Access {
+  /** The path at the write. */
+  readonly when: Term;
+  readonly values: readonly Term[];
+  undo(): void;
+  /** Writes to the same target. */
+  redo(at: Term, values: readonly Term[]): void;
+}
+
+export class Journal {
+  /** The journal of the innermost loop that is being summarized. */
+  static current: Journal | undefined;
+  /** Its path is that at the start of the pass. */
+  readonly birth: Birth;
+  /** The variables from outside the loop that were assigned: their former values, and the paths of the assignments. */
+  readonly cells = new Map<Cell, { readonly old: Value; readonly when: Term }>();
+  readonly reads: Access[] = [];
+  readonly writes: Write[] = [];
+  /** What is to be appended to arrays from outside the loop. The arrays have not changed yet. */
+  readonly pushes = new Map<object, unknown[]>();
+
+  constructor(path: Term) {
+    this.birth = { ...birth(), path };
+  }
+
+  /** The current journal, if something was made before its loop. */
+  static around({ time }: Birth): Journal | undefined {
+    return Journal.current !== undefined && time < Journal.current.birth.time ? Journal.current : undefined;
+  }
+
+  record<T>(code: () => T): T {
+    const outer = Journal.current;
+    Journal.current = this;
+    try {
+      return code();
+    } finally {
+      Journal.current = outer;
+    }
+  }
+}
+
+/** A variable, or a field of an object of the model's own. */
+export class Cell {
+  value: Value;
+  readonly #birth: Birth;
+
+  constructor(value: Value, made = birth()) {
+    this.value = value;
+    this.#birth = made;
+  }
+
+  assign(value: Value): void {
+    const journal = Journal.around(this.#birth);
+    const { old, when } = journal?.cells.get(this) ?? { old: this.value, when: FALSE };
+    journal?.cells.set(this, { old, when: or(when, execution.path) });
+    // Within a pass, the value need only be right for that iteration.
+    const since = journal === undefined ? this.#birth : { ...this.#birth, path: journal.birth.path };
+    this.value = merge(pathSince(since), value, this.value);
+  }
+}
+
+/** The birth of what the program had before the proof began. */
+export const ANCIENT: Birth = { time: -1, path: FALSE };

@@ -1,0 +1,257 @@
+/** Symbolic arrays, whose length may depend on the state and on the bounds. */
+
+import { and, atMost, below, equals, given, greatest, ite, least, not } from "../logic/formulas.ts";
+import { type Substitution, substitution } from "../logic/quantifiers.ts";
+import { theoryOf } from "../logic/sequences.ts";
+import { isIn, type Span } from "../logic/sizes.ts";
+import { minus, plus, times } from "../logic/sums.ts";
+import { FALSE, type Term, TRUE, ZERO } from "../logic/term.ts";
+import { execution, pathSince, refuse } from "./execution.ts";
+import { Journal } from "./journal.ts";
+import { Compound } from "./record.ts";
+import {
+  countOf,
+  denseSpan,
+  firstIn,
+  narrowed,
+  rankIn,
+  renamed,
+  replacedIn,
+  type Segment,
+  single,
+  variablesOf,
+} from "./segment.ts";
+import { contentsOf, firstOf, merge, NEVER, replaced, type Single, Thing, type Value } from "./value.ts";
+
+/** A thing that `for … of` and spreading can go through. */
+export interface Listed {
+  items(): List;
+}
+
+export const isListed = (value: Single): value is Thing & Listed =>
+  value instanceof Thing && "items" in value;
+
+const guarded = (segments: readonly Segment[], condition: Term): Segment[] =>
+  segments.map((segment) => ({ ...segment, when: and(condition, segment.when) }));
+
+export class List extends Compound implements Listed {
+  readonly noun = "an array";
+  #segments: readonly Segment[];
+  /** The items at the positions that {@link positioned} handed out. */
+  readonly #known = new Map<Term, Value>();
+
+  /** If it shows a part of the state: something that changes when that part does. */
+  source: (() => unknown) | undefined;
+
+  constructor(segments: readonly Segment[], isStored = false) {
+    super(isStored);
+    this.#segments = segments.filter(({ when }) => when !== FALSE);
+  }
+
+  static of(items: readonly Value[]): List {
+    return new List(items.map((item) => single(item)));
+  }
+
+  override get kind(): string {
+    return "array";
+  }
+
+  /** Those that the current path allows. */
+  get segments(): readonly Segment[] {
+    Journal.around(this.birth)?.reads.push({ target: this, keys: [], at: TRUE });
+    return this.#segments
+      .map((segment) => ({ ...segment, when: given(segment.when, execution.path) }))
+      .filter(({ when }) => when !== FALSE);
+  }
+
+  /** Changes whenever its items do. */
+  get version(): unknown {
+    return this.source?.() ?? this.#segments;
+  }
+
+  items(): List {
+    return this;
+  }
+
+  /** Its items, which must be the same number in all states. */
+  fixedItems(): Value[] {
+    const { segments } = this;
+    if (segments.some(({ when, binders }) => when !== TRUE || binders.length > 0))
+      refuse("a proof needs an array here whose length depends on neither state nor bounds");
+    return segments.map(({ item }) => item);
+  }
+
+  append(segments: readonly Segment[]): void {
+    this.requireMutable();
+    const journal = Journal.around(this.birth);
+    const path = pathSince(this.birth);
+    this.#known.clear();
+    if (journal === undefined) this.#segments = [...this.#segments, ...guarded(segments, path)];
+    else
+      journal.pushes.set(this, [...(journal.pushes.get(this) ?? []), ...guarded(segments, execution.path)]);
+  }
+
+  /** Replaces all items. */
+  overwrite(other: List): void {
+    this.requireMutable();
+    if (Journal.around(this.birth))
+      refuse("in a loop, a proof can only add to an array with push: use map or filter");
+    const path = pathSince(this.birth);
+    this.#known.clear();
+    this.#segments = [...guarded(other.segments, path), ...guarded(this.#segments, not(path))];
+  }
+
+  override merged(condition: Term, other: this): List {
+    const isStored = this.isStored && other.isStored;
+    const [ours, theirs] = [this.segments, other.segments];
+    const segments = (isStored && zipped(condition, ours, theirs)) || [
+      ...guarded(ours, condition),
+      ...guarded(theirs, not(condition)),
+    ];
+    return new List(segments, isStored).frozen(this, other);
+  }
+
+  override replaced(replace: Substitution): List {
+    Journal.around(this.birth)?.reads.push({ target: this, keys: [], at: TRUE });
+    const segments = this.#segments.map((segment) => replacedIn(segment, replace));
+    return new List(segments, this.isStored).frozen(this);
+  }
+
+  override contents(): List {
+    return this.isStored
+      ? this
+      : new List(this.segments.map((segment) => ({ ...segment, item: contentsOf(segment.item) })));
+  }
+
+  get length(): Term {
+    return plus(...this.segments.map(countOf));
+  }
+
+  /** Each segment with fresh binders, and the position of its item. */
+  #placed(): { readonly segment: Segment; readonly start: Term; readonly end: Term }[] {
+    let end = ZERO;
+    return this.segments.map((segment) => {
+      const start = end;
+      end = plus(start, countOf(segment));
+      return {
+        segment: renamed(segment),
+        start: execution.isFinite ? start : sumWhere(start, segment.when),
+        end,
+      };
+    });
+  }
+
+  /** An array with `make(item, position)` for each item. `make` only builds a value. */
+  positioned(make: (item: Value, position: Term) => Value): List {
+    return new List(
+      this.#placed().map(({ segment, start }) => ({
+        ...segment,
+        item: make(segment.item, plus(start, rankIn(segment))),
+        whole: undefined,
+      })),
+    );
+  }
+
+  /** Runs `code`, in which `this[position]` is known to be `item`. */
+  knowing<T>(position: Term, item: Value, code: () => T): T {
+    this.#known.set(position, item);
+    try {
+      return code();
+    } finally {
+      this.#known.delete(position);
+    }
+  }
+
+  /** `undefined` outside the array. */
+  at(position: Term): Value {
+    if (this.#known.has(position)) return this.#known.get(position);
+    const choices = this.#placed().map(({ segment, start, end }) => {
+      const { when, item, guard, binders } = segment;
+      const offset = minus(position, start);
+      const span = denseSpan(segment);
+      if (binders.length === 0) return { when: and(when, equals(offset, ZERO)), value: item };
+      if (span !== undefined) {
+        const own = plus(span.low, offset);
+        return {
+          when: and(when, isIn(own, span)),
+          value: replaced(item, substitution(variablesOf(segment), [own])),
+        };
+      }
+      const sought =
+        offset === ZERO ? segment : { ...segment, guard: and(guard, equals(rankIn(segment), offset)) };
+      const first = firstIn(sought);
+      return {
+        when: and(when, offset === ZERO ? first(guard) : isIn(position, { low: start, high: end })),
+        value: replaced(item, first),
+      };
+    });
+    return firstOf([...choices, { when: TRUE, value: undefined }]);
+  }
+
+  /** The items at the positions of a span, which begins at 0 or later. */
+  within({ low, high }: Span): List {
+    const segments = this.#placed().map(({ segment, start }): Segment => {
+      const [binder] = segment.binders;
+      const dense = denseSpan(segment);
+      const isKept = (): Term => isIn(plus(start, rankIn(segment)), { low, high });
+      if (binder === undefined) return { ...segment, when: and(segment.when, isKept()) };
+      if (dense === undefined)
+        return narrowed({ ...segment, guard: and(segment.guard, isKept()), whole: undefined });
+      const [skipped, kept] = [greatest(minus(low, start), ZERO), minus(high, start)];
+      const span = { low: plus(dense.low, skipped), high: least(dense.high, plus(dense.low, kept)) };
+      const whole =
+        segment.whole && skipped === ZERO ? theoryOf(segment.whole).take(segment.whole, kept) : undefined;
+      return { ...segment, binders: [{ ...binder, span }], guard: isIn(binder.variable, span), whole };
+    });
+    return new List(segments);
+  }
+
+  /** The position that `slice` and `at` mean: a negative one counts from the end. */
+  fromEnd(position: Term): Term {
+    return atMost(ZERO, position) === TRUE
+      ? position
+      : ite(below(position, ZERO), plus(this.length, position), position);
+  }
+
+  reversed(): List {
+    return new List(
+      this.segments.toReversed().map((segment) => ({
+        ...segment,
+        order: segment.order.map((term) => times(term, -1)),
+        whole: undefined,
+      })),
+    );
+  }
+}
+
+/** The sum without the parts that vanish where `condition` holds. */
+function sumWhere(total: Term, condition: Term): Term {
+  if (total.operator === "sum")
+    return plus(
+      minus(total, plus(...total.operands)),
+      ...total.operands.map((part) => sumWhere(part, condition)),
+    );
+  if (total.operator !== "ite") return total;
+  const [test, yes, no] = total.operands as [Term, Term, Term];
+  const known = given(test, condition);
+  return known === TRUE ? yes : known === FALSE ? no : total;
+}
+
+/** A choice between two arrays of the state that is no longer than either; `undefined` if they differ in form. */
+function zipped(
+  condition: Term,
+  ours: readonly Segment[],
+  theirs: readonly Segment[],
+): Segment[] | undefined {
+  const [one, other] = [ours, theirs].map(([first, ...more]) =>
+    more.length === 0 && first?.when === TRUE && first.whole ? first : undefined,
+  );
+  // Two sequences stay one term, which the solver compares without looking at items.
+  if (one?.shape !== undefined && one.shape.key === other?.shape?.key)
+    return [one.shape.itemsOf(ite(condition, one.whole!, other.whole!))];
+  if ([...ours, ...theirs].some(({ binders }) => binders.length > 0)) return undefined;
+  return Array.from({ length: Math.max(ours.length, theirs.length) }, (_, i) => {
+    const [yes, no] = [ours, theirs].map((segments) => segments[i] ?? single(NEVER, FALSE));
+    return single(merge(condition, yes!.item, no!.item), ite(condition, yes!.when, no!.when));
+  });
+}

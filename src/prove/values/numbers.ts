@@ -1,0 +1,206 @@
+/** The arithmetic of JavaScript on whole numbers, and on the few others that models need. */
+
+import { define } from "../logic/definitions.ts";
+import { and, atMost, below, equals, implies, ite, not } from "../logic/formulas.ts";
+import { forall, type Substitution } from "../logic/quantifiers.ts";
+import { LEVELS } from "../logic/sizes.ts";
+import {
+  linear,
+  literalsFrom,
+  minus,
+  modulo,
+  plus,
+  quotient,
+  shifted,
+  times,
+  valuesOf,
+} from "../logic/sums.ts";
+import { literal, ONE, Term, variable, ZERO } from "../logic/term.ts";
+import { execution, hazard, refuse } from "./execution.ts";
+import {
+  distribute,
+  expecting,
+  firstOf,
+  integer,
+  kindOf,
+  merge,
+  type Single,
+  Thing,
+  type Value,
+} from "./value.ts";
+
+/** A whole number divided by a constant, as in `votes > nodes / 2`. */
+class Fraction extends Thing {
+  readonly noun = "a fraction";
+  override readonly type = "number";
+  readonly top: Term;
+  readonly bottom: number;
+
+  constructor(top: Term, bottom: number) {
+    super();
+    this.top = top;
+    this.bottom = bottom;
+  }
+
+  override get kind(): string {
+    return `fraction ${this.bottom}`;
+  }
+
+  override merged = (condition: Term, other: this): Fraction =>
+    new Fraction(ite(condition, this.top, other.top), this.bottom);
+  override replaced = (replace: Substitution): Fraction => new Fraction(replace(this.top), this.bottom);
+  override truth = (): Term => not(equals(this.top, ZERO));
+}
+
+class Infinite extends Thing {
+  readonly noun = "an infinite number";
+  override readonly type = "infinity";
+}
+
+export const [INFINITY, MINUS_INFINITY] = [new Infinite(), new Infinite()];
+
+export function numberValue(number: number): Single {
+  if (Math.abs(number) === Infinity) return number > 0 ? INFINITY : MINUS_INFINITY;
+  if (!Number.isSafeInteger(number))
+    refuse(`a proof computes with whole numbers, and ${number} is none: multiply both sides`);
+  return literal(number + 0);
+}
+
+const numeric = (value: Value): Value =>
+  expecting(
+    value,
+    "a number",
+    (one) => kindOf(one) === "Int" || one instanceof Fraction || one instanceof Infinite,
+  );
+
+const both = (a: Value, b: Value, code: (a: Single, b: Single) => Value): Value =>
+  distribute(numeric(a), (one) => distribute(numeric(b), (other) => code(one, other)));
+
+const fractionOf = (value: Single): Fraction =>
+  value instanceof Fraction ? value : new Fraction(integer(value), 1);
+
+/** `a <= b` */
+export function isAtMost(a: Value, b: Value): Term {
+  const result = both(a, b, (one, other) => {
+    if (one instanceof Infinite || other instanceof Infinite)
+      return literal(one === MINUS_INFINITY || other === INFINITY);
+    const [left, right] = [fractionOf(one), fractionOf(other)];
+    return atMost(times(left.top, right.bottom), times(right.top, left.bottom));
+  });
+  return result instanceof Term ? result : literal(false);
+}
+
+export const minimum = (a: Value, b: Value): Value => merge(isAtMost(a, b), numeric(a), numeric(b));
+export const maximum = (a: Value, b: Value): Value => merge(isAtMost(b, a), numeric(a), numeric(b));
+
+export function negated(value: Value): Value {
+  return distribute(numeric(value), (one) => {
+    if (one instanceof Infinite) return one === INFINITY ? MINUS_INFINITY : INFINITY;
+    return one instanceof Fraction ? new Fraction(times(one.top, -1), one.bottom) : times(one as Term, -1);
+  });
+}
+
+export function add(a: Value, b: Value): Value {
+  return both(a, b, (one, other) => {
+    if (one instanceof Fraction)
+      return new Fraction(plus(one.top, times(integer(other), one.bottom)), one.bottom);
+    return other instanceof Fraction ? add(other, one) : plus(integer(one), integer(other));
+  });
+}
+
+export const floor = (value: Value): Value =>
+  distribute(numeric(value), (one) => (one instanceof Fraction ? quotient(one.top, one.bottom) : one));
+
+export function divide(a: Value, b: Value): Value {
+  const divisor = integer(b).literal as number | undefined;
+  if (divisor === undefined || divisor <= 0)
+    refuse("a proof can only divide by a positive constant: multiply the other side instead");
+  const top = integer(a);
+  return modulo(top, divisor) === ZERO ? quotient(top, divisor) : new Fraction(top, divisor);
+}
+
+/** `make(value)` for the value that a term has; `undefined` unless it has few. */
+export function byValue(term: Term, make: (value: Term) => Value): Value | undefined {
+  const values = valuesOf(term);
+  return values && firstOf(values.map((value) => ({ when: equals(term, value), value: make(value) })));
+}
+
+/** A function of two integers, of which only some facts are known. */
+function partlyKnown(
+  name: string,
+  facts: (a: Term, b: Term, result: Term) => Term,
+): (a: Term, b: Term) => Term {
+  const [operation] = define({ name, terms: [], own: [] }, (declare) => {
+    const [own, a, b] = [declare("Int", "Int", "Int"), variable("Int"), variable("Int")];
+    own.symbol.state(forall([a, b], facts(a, b, own.of(a, b)), [[own.of(a, b)]]));
+    return [own];
+  });
+  return operation!.of;
+}
+
+const product = partlyKnown("product", (a, b, result) =>
+  and(
+    implies(and(atMost(ONE, a), atMost(ONE, b)), atMost(shifted(plus(a, b), -1), result)),
+    ...[
+      [a, b],
+      [b, a],
+    ].flatMap(([one, other]) =>
+      [0, 1].map((factor) => implies(equals(one!, literal(factor)), equals(result, times(other!, factor)))),
+    ),
+  ),
+);
+
+export function multiply(a: Term, b: Term): Term {
+  const scaled = (one: Term, other: Term) => byValue(one, (factor) => times(other, factor.literal as number));
+  return (
+    ((b.literal === undefined ? (scaled(a, b) ?? scaled(b, a)) : scaled(b, a)) as Term | undefined) ??
+    product(a, b)
+  );
+}
+
+/** What is simple to say of `a % b`. */
+const remainderFacts = (a: Term, b: Term, result: Term): Term =>
+  implies(
+    and(atMost(ZERO, a), below(ZERO, b)),
+    and(
+      atMost(ZERO, result),
+      below(result, b),
+      implies(below(a, times(b, 2)), equals(result, ite(below(a, b), a, minus(a, b)))),
+    ),
+  );
+
+const unknownRemainder = partlyKnown("remainder", remainderFacts);
+
+const exactRemainder = (a: Term, divisor: number): Term =>
+  ite(atMost(ZERO, a), modulo(a, divisor), times(modulo(times(a, -1), divisor), -1));
+
+/** A remainder as a function of `a` without its constant part. The solver can match such a term, and often needs no more. */
+function namedRemainder(a: Term, divisor: number): Term {
+  const { offset } = linear(a);
+  const [named] = define(
+    { name: "remainder", terms: [literal(divisor), literal(offset)], own: [] },
+    (declare) => {
+      const [own, base] = [declare("Int", "Int"), variable("Int")];
+      const [whole, result] = [shifted(base, offset), own.of(base)];
+      const isSmall = and(below(literal(-divisor), result), below(result, literal(divisor)));
+      own.symbol.values = literalsFrom(1 - divisor, divisor - 1);
+      own.symbol.state(
+        forall([base], and(isSmall, remainderFacts(whole, literal(divisor), result)), [[result]]),
+      );
+      own.symbol.state(
+        forall([base], equals(result, exactRemainder(whole, divisor)), [[result]]),
+        LEVELS.counts,
+      );
+      return [own];
+    },
+  );
+  return named!.of(shifted(a, -offset));
+}
+
+/** `a % b`, which has the sign of `a`. */
+export function remainder(a: Term, b: Term): Term {
+  hazard("limit", atMost(b, ZERO), "a proof needs a positive number after %");
+  const byConstant = execution.isFinite || a.literal !== undefined ? exactRemainder : namedRemainder;
+  const exact = byValue(b, (divisor) => byConstant(a, Math.max(1, divisor.literal as number)));
+  return (exact as Term | undefined) ?? unknownRemainder(a, b);
+}

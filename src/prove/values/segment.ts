@@ -1,0 +1,209 @@
+/** The pieces of a symbolic array: single items that may be absent, and families of any number of items. */
+
+import { define } from "../logic/definitions.ts";
+import { allEqual, and, atMost, below, equals, implies, ite, not, or, precedes } from "../logic/formulas.ts";
+import { exists, forall, type Substitution, solve, substitution } from "../logic/quantifiers.ts";
+import { existsSubset, isIn, lengthOf, type Span, setOf, size } from "../logic/sizes.ts";
+import { hullOf, minus, shifted, times } from "../logic/sums.ts";
+import { FALSE, freeIn, literal, ONE, Term, TRUE, variable, ZERO } from "../logic/term.ts";
+import { execution } from "./execution.ts";
+import { replaced, type Value } from "./value.ts";
+
+export interface Binder {
+  readonly variable: Term;
+  /** Contains all its values. */
+  readonly span?: Span | undefined;
+  readonly isNode?: boolean | undefined;
+}
+
+/** Where `when` holds, one item for each of the finitely many values of the binders that satisfy the guard. */
+export interface Segment {
+  readonly when: Term;
+  /** A single item has none, and its guard is true. */
+  readonly binders: readonly Binder[];
+  readonly guard: Term;
+  readonly item: Value;
+  /** Items come in the lexicographic order of these terms, which differ for any two. */
+  readonly order: readonly Term[];
+  /** The sequence or set whose items these are, if there is one. */
+  readonly whole?: Term | undefined;
+  /** With a sequence as its whole: the shape that has made it. */
+  readonly shape?: { readonly key: string; itemsOf(whole: Term): Segment } | undefined;
+}
+
+export const single = (item: Value, when = TRUE): Segment => ({
+  when,
+  binders: [],
+  guard: TRUE,
+  item,
+  order: [],
+});
+
+export const variablesOf = ({ binders }: Segment): Term[] => binders.map(({ variable }) => variable);
+
+/** The family of `itemAt(i)` for each i in a span. */
+export function family(span: Span, itemAt: (position: Term) => Value, isNode = false): Segment {
+  const own = variable("Int");
+  return {
+    when: TRUE,
+    binders: [{ variable: own, span, isNode }],
+    guard: isIn(own, span),
+    item: itemAt(own),
+    order: [own],
+  };
+}
+
+/** Intervals up to these lengths are written out. */
+const MOST_WRITTEN_OUT = { finite: 64, otherwise: 12 };
+
+/** The integers of a span, in ascending order. */
+export function interval(span: Span, isNode = false): Segment[] {
+  const [low, high] = [hullOf(span.low)?.[0] ?? -Infinity, hullOf(span.high)?.[1] ?? Infinity];
+  if (high - low > MOST_WRITTEN_OUT[execution.isFinite ? "finite" : "otherwise"])
+    return [family(span, (i) => i, isNode)];
+  return Array.from({ length: high - low }, (_, i) => single(literal(low + i), isIn(literal(low + i), span)));
+}
+
+export function replacedIn(segment: Segment, replace: Substitution): Segment {
+  const { when, binders, guard, item, order, whole, shape } = segment;
+  return {
+    shape,
+    when: replace(when),
+    binders: binders.map(({ span, ...rest }) => ({
+      ...rest,
+      span: span && { low: replace(span.low), high: replace(span.high) },
+    })),
+    guard: replace(guard),
+    item: replaced(item, replace),
+    order: order.map(replace),
+    whole: whole && replace(whole),
+  };
+}
+
+/** The same family with fresh binders, which no enclosing loop over it has. */
+export function renamed(segment: Segment): Segment {
+  if (segment.binders.length === 0) return segment;
+  const fresh = segment.binders.map((binder) => variable(binder.variable.sort));
+  const copy = replacedIn(segment, substitution(variablesOf(segment), fresh));
+  return { ...copy, binders: copy.binders.map((binder, i) => ({ ...binder, variable: fresh[i]! })) };
+}
+
+/** The same items, without the binders that the guard determines. */
+export function narrowed(given: Segment): Segment {
+  const segment = aligned(given);
+  const { left, replace } = solve(variablesOf(segment), segment.guard);
+  if (left.length === segment.binders.length && segment.guard !== FALSE) return segment;
+  const { when, binders, guard, item, order } = replacedIn(segment, replace);
+  if (left.length === 0 || guard === FALSE) return single(item, and(when, guard));
+  const kept = binders.filter(({ variable }) => left.includes(variable));
+  return { when, binders: kept, guard, item, order: order.filter((term) => term.mentions(left)) };
+}
+
+/** The same items. If each is the binder plus a constant, the binder becomes the item: solvers cannot match sums. */
+function aligned(segment: Segment): Segment {
+  const {
+    binders: [binder, ...more],
+    item,
+  } = segment;
+  const offset =
+    binder?.span &&
+    more.length === 0 &&
+    item instanceof Term &&
+    item.sort === "Int" &&
+    minus(item, binder.variable).literal;
+  if (!offset || segment.order[0] !== binder.variable) return segment;
+  const { variable: own, span } = binder;
+  const moved = replacedIn(segment, substitution([own], [shifted(own, -offset)]));
+  const [low, high] = [span!.low, span!.high].map((end) => shifted(end, offset as number));
+  return {
+    ...moved,
+    binders: [{ ...binder, span: { low: low!, high: high! } }],
+    order: [own],
+    whole: undefined,
+  };
+}
+
+/** Whether some values of `variables` satisfy a condition. */
+export function existsFor(variables: readonly Term[], condition: Term): Term {
+  const [only, ...more] = variables;
+  return (
+    (only?.sort === "Set" && more.length === 0 && existsSubset(only, condition)) ||
+    exists(variables, condition)
+  );
+}
+
+/** The span of a family that has one item for each integer in it, in ascending order. */
+export function denseSpan({ binders: [binder, ...more], guard, order }: Segment): Span | undefined {
+  const isDense = binder?.span !== undefined && more.length === 0 && order[0] === binder.variable;
+  return isDense && guard === isIn(binder.variable, binder.span!) ? binder.span : undefined;
+}
+
+/** Replaces the binders with the values of the first item. If there is no item, those values fail the guard. */
+export function firstIn(segment: Segment): Substitution {
+  const { guard, order } = segment;
+  const own = variablesOf(segment);
+  if (own.length === 0) return (term) => term;
+  const symbols = define({ name: "first", terms: [guard, ...order], own }, (declare, parameters) => {
+    const made = own.map(({ sort }) => declare(sort));
+    const first = substitution(
+      own,
+      made.map((one) => one.of()),
+    );
+    const fact = forall(own, implies(guard, and(first(guard), not(precedes(order, order.map(first))))));
+    // The solver would not think of the item just before the first.
+    const step =
+      parameters.length === 0 && own.length === 1 && own[0]!.sort === "Int"
+        ? [1, -1].find((sign) => order[0] === times(own[0]!, sign))
+        : undefined;
+    const hint = step
+      ? not(and(first(guard), substitution(own, [shifted(made[0]!.of(), -step)])(guard)))
+      : TRUE;
+    const triggers = made.map((one) => [one.of()]);
+    for (const one of made) one.symbol.state(and(forall(parameters, fact, triggers), hint));
+    return made;
+  });
+  return substitution(
+    own,
+    symbols.map((one) => one.of()),
+  );
+}
+
+/** The number of its items. */
+export function countOf(segment: Segment): Term {
+  const { when, binders, guard } = segment;
+  const span = denseSpan(segment);
+  if (span !== undefined || binders.length === 0) return ite(when, span ? lengthOf(span) : ONE, ZERO);
+  const own = variablesOf(segment);
+  // Quorums are sets of nodes, so nodes are what is counted.
+  const main = binders.find(({ isNode }) => isNode) ?? binders.find(({ span }) => span !== undefined);
+  const element = main?.variable ?? variable("Int");
+  const rest = own.filter((one) => one !== element);
+  const hasItem = main === undefined ? and(equals(element, ZERO), exists(rest, guard)) : exists(rest, guard);
+  const isOwn = freeIn(main?.span ? [main.span.low, main.span.high] : []).some((one) => own.includes(one));
+  const distinct = size(setOf(element, hasItem, isOwn ? undefined : main?.span));
+  return ite(when, rest.length === 0 ? distinct : withRepeats(distinct, guard, own, rest), ZERO);
+}
+
+/** The number of items, given how many different values the main binder has: it is more only if two differ in the `rest` alone. */
+function withRepeats(distinct: Term, guard: Term, own: readonly Term[], rest: readonly Term[]): Term {
+  const [count] = define({ name: "count", terms: [guard, distinct, ...rest], own }, (declare, parameters) => {
+    const made = declare("Int");
+    const one = own.map(({ sort }) => declare(sort).of());
+    const other = own.map((binder, i) => (rest.includes(binder) ? declare(binder.sort).of() : one[i]!));
+    const [first, second] = [one, other].map((values) => substitution(own, values)(guard));
+    const hasRepeat = and(first!, second!, not(allEqual(one, other)), below(ZERO, distinct));
+    const fact = and(atMost(distinct, made.of()), or(equals(distinct, made.of()), hasRepeat));
+    made.symbol.state(forall(parameters, fact, [[made.of()]]));
+    return [made];
+  });
+  return count!.of();
+}
+
+/** How many items of a family come before the one that its binders stand for. */
+export function rankIn(segment: Segment): Term {
+  const own = variablesOf(segment);
+  const span = denseSpan(segment);
+  if (span !== undefined || own.length === 0) return span ? minus(own[0]!, span.low) : ZERO;
+  const other = renamed(segment);
+  return countOf({ ...other, when: TRUE, guard: and(other.guard, precedes(other.order, segment.order)) });
+}

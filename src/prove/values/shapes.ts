@@ -1,0 +1,312 @@
+/** Shapes, which write a value as a tuple of terms and read it back. The state and the variables of loops are such tuples. */
+
+import { and, below, given, ite, not, or } from "../logic/formulas.ts";
+import { type Sequences, sequencesOf, theoryOf } from "../logic/sequences.ts";
+import { setOf } from "../logic/sizes.ts";
+import { FALSE, literal, type Sort, Term, TRUE, variable, ZERO } from "../logic/term.ts";
+import { List } from "./list.ts";
+import { Fields } from "./record.ts";
+import { existsFor, family, type Segment, single, variablesOf } from "./segment.ts";
+import { casesOf, firstOf, holdsOf, is, kindOf, type Single, Thing, termsOf, type Value } from "./value.ts";
+
+export abstract class Shape {
+  abstract readonly sorts: readonly Sort[];
+  /** Equal for shapes that hold the same values. */
+  abstract readonly key: string;
+
+  /** Whether a value has this shape. */
+  fits(value: Value): Term {
+    return holdsOf(value, (one) => this.fitsSingle(one));
+  }
+
+  /** The terms of a value that fits. */
+  flatten(value: Value): readonly Term[] {
+    const fitting = casesOf(value).filter((one) => this.fitsSingle(one.value) !== FALSE);
+    const tuples = fitting.map((one) => this.flattenSingle(one.value));
+    return this.sorts.map((sort, i) =>
+      tuples.length === 0
+        ? blank(sort)
+        : (firstOf(fitting.map(({ when }, j) => ({ when, value: tuples[j]![i] }))) as Term),
+    );
+  }
+
+  abstract inflate(terms: readonly Term[]): Value;
+  protected abstract fitsSingle(value: Single): Term;
+  protected abstract flattenSingle(value: Single): readonly Term[];
+}
+
+/** What stands in the terms that a value does not use, so that equal values have equal terms. */
+export function blank(sort: Sort): Term {
+  if (sort === "Set") return setOf(variable("Int"), FALSE, undefined);
+  return { Bool: FALSE, Int: ZERO, Name: literal("") }[sort] ?? theoryOf(variable(sort)).empty;
+}
+
+/** Cuts a tuple into one for each shape. */
+export function split(terms: readonly Term[], shapes: readonly Shape[]): Term[][] {
+  const rest = [...terms];
+  return shapes.map(({ sorts }) => rest.splice(0, sorts.length));
+}
+
+export class TermShape extends Shape {
+  readonly sorts: readonly Sort[];
+  readonly key: string;
+
+  constructor(sort: Sort) {
+    super();
+    this.sorts = [sort];
+    this.key = sort;
+  }
+
+  inflate = ([term]: readonly Term[]): Value => term;
+  protected fitsSingle = (value: Single): Term => literal(kindOf(value) === this.key);
+  protected flattenSingle = (value: Single): Term[] => [value as Term];
+}
+
+/** Values of the same kind as `sample` that differ only in their terms: `null`, a function, or a part of the state. */
+export class KindShape extends Shape {
+  readonly sorts: readonly Sort[];
+  readonly key: string;
+  readonly #sample: Single;
+
+  constructor(sample: Single) {
+    super();
+    this.sorts = termsOf(sample).map(({ sort }) => sort);
+    this.key = sample instanceof Thing ? sample.noun : String(sample);
+    this.#sample = sample;
+  }
+
+  inflate(terms: readonly Term[]): Value {
+    const rest = [...terms];
+    return this.#sample instanceof Thing ? this.#sample.replaced(() => rest.shift()!) : this.#sample;
+  }
+
+  protected fitsSingle = (value: Single): Term => literal(kindOf(value) === kindOf(this.#sample));
+  protected flattenSingle = termsOf;
+}
+
+/** How a value was made, which it keeps. */
+export interface Origin {
+  readonly isStored: boolean;
+}
+
+interface RecordOrigin extends Origin {
+  /** Whether it is a declared type, where a whole message may stand for a record. */
+  readonly isDeclared?: boolean;
+  /** The name of a message, which its values have as their `type`. */
+  readonly tag?: string | undefined;
+}
+
+export class RecordShape extends Shape {
+  readonly sorts: readonly Sort[];
+  readonly key: string;
+  readonly #fields: ReadonlyMap<string, Shape>;
+  readonly #origin: RecordOrigin;
+
+  constructor(fields: ReadonlyMap<string, Shape>, origin: RecordOrigin) {
+    super();
+    this.sorts = [...fields.values()].flatMap(({ sorts }) => sorts);
+    this.key = `${origin.isStored}{${[...fields].map(([name, { key }]) => `${name}:${key}`)}}`;
+    this.#fields = fields;
+    this.#origin = origin;
+  }
+
+  inflate(terms: readonly Term[]): Fields {
+    const { tag, isStored } = this.#origin;
+    const parts = split(terms, [...this.#fields.values()]);
+    const entries = [...this.#fields].map(([name, shape], i) => [name, shape.inflate(parts[i]!)] as const);
+    return new Fields(tag === undefined ? entries : [["type", literal(tag)], ...entries], isStored).frozen();
+  }
+
+  protected fitsSingle(value: Single): Term {
+    if (!(value instanceof Fields)) return FALSE;
+    const { tag, isDeclared } = this.#origin;
+    const names = value.names.filter((name) => !(isDeclared && name === "type" && !this.#fields.has(name)));
+    if (names.length !== this.#fields.size || names.some((name) => !this.#fields.has(name))) return FALSE;
+    const hasTag =
+      tag === undefined || !value.names.includes("type") ? TRUE : is(value.get("type"), literal(tag));
+    return and(hasTag, ...[...this.#fields].map(([name, shape]) => shape.fits(value.get(name))));
+  }
+
+  protected flattenSingle(value: Single): Term[] {
+    return [...this.#fields].flatMap(([name, shape]) => shape.flatten((value as Fields).get(name)));
+  }
+}
+
+/** One of several shapes: a flag for each but the first, and then the terms of all. */
+export class ChoiceShape extends Shape {
+  readonly sorts: readonly Sort[];
+  readonly key: string;
+  readonly #shapes: readonly Shape[];
+
+  constructor(shapes: readonly Shape[]) {
+    super();
+    this.sorts = [...shapes.slice(1).map(() => "Bool"), ...shapes.flatMap(({ sorts }) => sorts)];
+    this.key = `(${shapes.map(({ key }) => key).join("|")})`;
+    this.#shapes = shapes;
+  }
+
+  /** For each shape, whether it is the one, and its terms. Where several flags are set, the last counts. */
+  parts(terms: readonly Term[]): { readonly when: Term; readonly flag: Term; readonly terms: Term[] }[] {
+    const flags = [TRUE, ...terms.slice(0, Math.max(0, this.#shapes.length - 1))];
+    return split(terms.slice(flags.length - 1), this.#shapes).map((terms, i) => ({
+      when: and(flags[i]!, ...flags.slice(i + 1).map(not)),
+      flag: flags[i]!,
+      terms,
+    }));
+  }
+
+  inflate(terms: readonly Term[]): Value {
+    const choices = this.parts(terms).map(({ flag, terms }, i) => ({
+      when: flag,
+      value: this.#shapes[i]!.inflate(terms),
+    }));
+    return firstOf(choices.toReversed());
+  }
+
+  override flatten(value: Value): Term[] {
+    const fitting = this.#shapes.map((shape) => shape.fits(value));
+    const flags = fitting.map((fits, i) => and(fits, ...fitting.slice(i + 1).map(not)));
+    const parts = this.#shapes.flatMap((shape, i) =>
+      shape.flatten(value).map((term) => ite(flags[i]!, term, blank(term.sort))),
+    );
+    return [...flags.slice(1), ...parts];
+  }
+
+  protected fitsSingle = (value: Single): Term => or(...this.#shapes.map((shape) => shape.fits(value)));
+  protected flattenSingle = (value: Single): Term[] => this.flatten(value);
+}
+
+/** Whether all items of an array pass a test that only builds a formula. */
+export function allItems(list: List, test: (item: Value) => Term): Term {
+  return and(
+    ...list.segments.map((segment) =>
+      not(and(segment.when, existsFor(variablesOf(segment), and(segment.guard, not(test(segment.item)))))),
+    ),
+  );
+}
+
+abstract class ArrayShape extends Shape {
+  protected readonly item: Shape;
+
+  constructor(item: Shape) {
+    super();
+    this.item = item;
+  }
+
+  protected fitsSingle(value: Single): Term {
+    return value instanceof List ? allItems(value, (item) => this.item.fits(item)) : FALSE;
+  }
+}
+
+/** Arrays of any length, as one term. */
+export class SequenceShape extends ArrayShape {
+  readonly sorts: readonly Sort[];
+  readonly key: string;
+  readonly theory: Sequences;
+  readonly #isStored: boolean;
+
+  constructor(item: Shape, { isStored }: Origin) {
+    super(item);
+    this.theory = sequencesOf(item.sorts);
+    this.sorts = [this.theory.sort];
+    this.key = `${isStored}[${item.key}]`;
+    this.#isStored = isStored;
+  }
+
+  inflate([whole]: readonly Term[]): List {
+    return new List([this.itemsOf(whole!)], this.#isStored).frozen();
+  }
+
+  itemsOf(whole: Term): Segment {
+    const { theory } = this;
+    const all = family({ low: ZERO, high: theory.length(whole) }, (i) =>
+      this.item.inflate(theory.at(whole, i)),
+    );
+    return { ...all, whole, shape: this };
+  }
+
+  protected flattenSingle(value: Single): Term[] {
+    const [list, { theory }] = [value as List, this];
+    let [sequence, hasItems] = [theory.empty, FALSE];
+    for (const segment of list.segments) {
+      const { when, binders, item, whole } = segment;
+      const start =
+        sequence.operator === "ite" && given(sequence.operands[0]!, when) === TRUE
+          ? sequence.operands[1]!
+          : sequence;
+      const isWhole = (): boolean =>
+        whole?.sort === theory.sort &&
+        this.item
+          .flatten(item)
+          .every((term, i) => term.details.symbol === theory.at(whole, ZERO)[i]!.details.symbol);
+      if (binders.length === 0) sequence = ite(when, theory.append(start, this.item.flatten(item)), sequence);
+      else if (and(hasItems, when) === FALSE && isWhole()) sequence = ite(when, whole!, sequence);
+      else {
+        const position = variable("Int");
+        return [theory.tabulate(list.length, position, this.item.flatten(list.at(position)))];
+      }
+      hasItems = or(hasItems, when);
+    }
+    return [sequence];
+  }
+}
+
+/** Arrays of at most `most` items, as their length and the terms of that many items. */
+export class ShortShape extends ArrayShape {
+  readonly sorts: readonly Sort[];
+  readonly key: string;
+  readonly #items: readonly Shape[];
+
+  constructor(item: Shape, most: number) {
+    super(item);
+    this.#items = Array.from({ length: most }, () => item);
+    this.sorts = ["Int", ...this.#items.flatMap(({ sorts }) => sorts)];
+    this.key = `${most}[${item.key}]`;
+  }
+
+  /** For each position, whether it has an item, and the item's terms. */
+  parts([length, ...terms]: readonly Term[]): { readonly when: Term; readonly terms: Term[] }[] {
+    return split(terms, this.#items).map((terms, i) => ({ when: below(literal(i), length!), terms }));
+  }
+
+  inflate(terms: readonly Term[]): List {
+    return new List(
+      this.parts(terms).map(({ when, terms }) => single(this.item.inflate(terms), when)),
+      true,
+    );
+  }
+
+  protected flattenSingle(value: Single): Term[] {
+    const list = value as List;
+    const { length } = list;
+    const items = this.#items.flatMap((shape, i) =>
+      shape
+        .flatten(list.at(literal(i)))
+        .map((term) => ite(below(literal(i), length), term, blank(term.sort))),
+    );
+    return [length, ...items];
+  }
+}
+
+/** The least shape that all of `values` fit. */
+export function shapeOf(values: readonly Value[]): Shape {
+  const kinds = new Map<unknown, Single[]>();
+  for (const { value } of values.flatMap(casesOf))
+    kinds.set(kindOf(value), [...(kinds.get(kindOf(value)) ?? []), value]);
+  const shapes = [...kinds.values()].map((alike): Shape => {
+    const [first] = alike;
+    if (first instanceof Term) return new TermShape(first.sort);
+    const isStored = alike.every((one) => (one as Fields | List | undefined)?.isStored);
+    if (first instanceof List)
+      return new SequenceShape(
+        shapeOf((alike as List[]).flatMap(({ segments }) => segments.map(({ item }) => item))),
+        { isStored },
+      );
+    if (!(first instanceof Fields)) return new KindShape(first);
+    const fields = first.names.map(
+      (name) => [name, shapeOf((alike as Fields[]).map((one) => one.get(name)))] as const,
+    );
+    return new RecordShape(new Map(fields), { isStored });
+  });
+  return shapes.length === 1 ? shapes[0]! : new ChoiceShape(shapes);
+}

@@ -1,0 +1,218 @@
+/** Symbolic values: what a JavaScript expression evaluates to, in all states at once. */
+
+import { and, equals, given, ite, not, or } from "../logic/formulas.ts";
+import type { Substitution } from "../logic/quantifiers.ts";
+import { FALSE, literal, Term, TRUE, ZERO } from "../logic/term.ts";
+import { execution, hazard, refuse, where } from "./execution.ts";
+
+/** A term stands for a boolean, an integer or a string. */
+export type Single = undefined | null | Term | Thing;
+export type Value = Single | Union;
+
+/** An object, or a primitive that no term stands for. */
+export abstract class Thing {
+  /** What it is, for messages: "an array". */
+  abstract readonly noun: string;
+  /** The result of `typeof`. */
+  readonly type: string = "object";
+
+  /** Things of one kind merge into one thing. */
+  get kind(): unknown {
+    return this;
+  }
+
+  /** This thing where `condition` holds, and elsewhere `other`, which is of the same kind. */
+  merged(_condition: Term, _other: this): Thing {
+    return this;
+  }
+
+  /** A copy with each of its terms replaced. */
+  replaced(_replace: Substitution): Thing {
+    return this;
+  }
+
+  /** Its current contents, if it is a part of the state. */
+  contents(): Value {
+    return this;
+  }
+
+  truth(): Term {
+    return TRUE;
+  }
+
+  read(key: Term): Value {
+    return refuse(`a proof cannot read ${key.literal ?? "a computed field"} of ${this.noun}`);
+  }
+
+  write(key: Term, _value: Value): void {
+    refuse(`a proof cannot assign ${key.literal ?? "a computed field"} of ${this.noun}`);
+  }
+
+  /** Its own fields. */
+  entries(): (readonly [string, Value])[] {
+    return refuse(`a proof cannot list the fields of ${this.noun}`);
+  }
+}
+
+export interface Case {
+  readonly when: Term;
+  readonly value: Single;
+}
+
+/** Values of different kinds, such as a record or `null`. Exactly one case applies. */
+export class Union {
+  readonly cases: readonly Case[];
+
+  constructor(cases: readonly Case[]) {
+    this.cases = cases;
+  }
+}
+
+/** The result of code that is never reached, or that throws. */
+export const NEVER = new Union([]);
+
+export const casesOf = (value: Value): readonly Case[] =>
+  value instanceof Union ? value.cases : [{ when: TRUE, value }];
+
+export const kindOf = (value: Single): unknown =>
+  value instanceof Term ? value.sort : value instanceof Thing ? value.kind : value;
+
+export function nounOf(value: Single): string {
+  if (value instanceof Term) return { Bool: "a boolean", Int: "a number" }[value.sort] ?? "a string";
+  return value instanceof Thing ? value.noun : String(value);
+}
+
+function union(all: readonly Case[]): Value {
+  const cases = all.filter(({ when }) => when !== FALSE);
+  return cases.length === 1 ? cases[0]!.value : cases.length === 0 ? NEVER : new Union(cases);
+}
+
+/** `yes` where `condition` holds, and `no` elsewhere. */
+export function merge(condition: Term, yes: Value, no: Value): Value {
+  if (condition === TRUE || yes === no) return yes;
+  if (condition === FALSE || yes === NEVER) return no;
+  if (no === NEVER) return yes;
+  const others = new Map(casesOf(no).map((one) => [kindOf(one.value), one]));
+  const cases = casesOf(yes).map(({ when, value }): Case => {
+    const other = others.get(kindOf(value));
+    others.delete(kindOf(value));
+    if (other === undefined) return { when: and(condition, when), value };
+    return { when: ite(condition, when, other.when), value: mergeAlike(condition, value, other.value) };
+  });
+  return union([
+    ...cases,
+    ...[...others.values()].map(({ when, value }) => ({ when: and(not(condition), when), value })),
+  ]);
+}
+
+function mergeAlike(condition: Term, yes: Single, no: Single): Single {
+  if (yes instanceof Term) return ite(condition, yes, no as Term);
+  return yes instanceof Thing && yes !== no ? yes.merged(condition, no as Thing) : yes;
+}
+
+/** The value of the first choice whose condition holds; the last one needs none. */
+export const firstOf = (choices: readonly { readonly when: Term; readonly value: Value }[]): Value =>
+  choices.reduceRight<Value>((rest, { when, value }) => merge(when, value, rest), NEVER);
+
+export function replaced(value: Value, replace: Substitution): Value {
+  if (value instanceof Term) return replace(value);
+  if (!(value instanceof Union)) return value instanceof Thing ? value.replaced(replace) : value;
+  return union(
+    value.cases.map((one) => ({ when: replace(one.when), value: replaced(one.value, replace) as Single })),
+  );
+}
+
+/** All terms of a value. */
+export function termsOf(value: Value): Term[] {
+  const terms: Term[] = [];
+  replaced(value, (term) => {
+    terms.push(term);
+    return term;
+  });
+  return terms;
+}
+
+/** The value without the cases that the path excludes, as after `if (x === null) return`. */
+export function onPath(value: Value): Value {
+  if (!(value instanceof Union)) return value;
+  return union(value.cases.map((one) => ({ ...one, when: given(one.when, execution.path) })));
+}
+
+/** Runs `code` for each case of a value that the path allows, and merges the results. */
+export function distribute(value: Value, code: (single: Single) => Value): Value {
+  if (!(value instanceof Union)) return code(value);
+  const results = value.cases.map(({ when, value }) => ({
+    when,
+    value: where(when, () => code(value), NEVER),
+  }));
+  return firstOf(results);
+}
+
+/** Runs both sides of a conditional expression, and merges their results. */
+export function branch(condition: Term, yes: () => Value, no: () => Value): Value {
+  const test = given(condition, execution.path);
+  return merge(test, where(test, yes, NEVER), where(not(test), no, NEVER));
+}
+
+/** Whether the case that applies passes `test`. */
+export const holdsOf = (value: Value, test: (single: Single) => Term): Term =>
+  or(...casesOf(value).map(({ when, value }) => and(when, test(value))));
+
+/** Whether a value counts as true in a condition. */
+export const truth = (value: Value): Term =>
+  holdsOf(value, (single) => {
+    if (!(single instanceof Term)) return single?.truth() ?? FALSE;
+    return single.sort === "Bool" ? single : not(equals(single, single.sort === "Int" ? ZERO : literal("")));
+  });
+
+export const isNullish = (value: Value): Term =>
+  holdsOf(value, (single) => literal(single === null || single === undefined));
+
+/** Whether a value is exactly `term`. */
+export const is = (value: Value, term: Term): Term =>
+  holdsOf(value, (single) =>
+    single instanceof Term && single.sort === term.sort ? equals(single, term) : FALSE,
+  );
+
+/** The value without what is `null` or `undefined`. */
+export const present = (value: Value): Value =>
+  union(casesOf(value).filter((one) => one.value !== null && one.value !== undefined));
+
+/** The cases of a value that pass `test`; any other is a hazard.  @throws Unprovable if there are only others */
+export function expecting(value: Value, noun: string, test: (single: Single) => boolean): Value {
+  return distribute(value, (single) => {
+    if (test(single)) return single;
+    const message = `a proof needs ${noun} here, and this ${value === single ? "is" : "may be"} ${nounOf(single)}`;
+    if (value === single && value !== null && value !== undefined) refuse(message);
+    hazard("limit", TRUE, message);
+    return NEVER;
+  });
+}
+
+export function integer(value: Value): Term {
+  const found = expecting(value, "a whole number", (single) => kindOf(single) === "Int");
+  return found instanceof Term ? found : ZERO;
+}
+
+/** A value that must be one and the same in all states. */
+export function fixed<T extends Single>(
+  value: Value,
+  noun: string,
+  test: (single: Single) => single is T,
+): T {
+  const found = expecting(value, noun, test);
+  return found instanceof Union
+    ? refuse(`a proof needs ${noun} here that depends on neither state nor bounds`)
+    : (found as T);
+}
+
+export const fixedText = (value: Value): string =>
+  fixed(
+    value,
+    "a constant string",
+    (single): single is Term => single instanceof Term && typeof single.literal === "string",
+  ).literal as string;
+
+/** The value with the current contents of each part of the state in its place. */
+export const contentsOf = (value: Value): Value =>
+  distribute(value, (single) => (single instanceof Thing ? single.contents() : single));

@@ -1,0 +1,82 @@
+/** The lines that describe a proof. */
+
+import { assignmentsText } from "../../model/assignments.ts";
+import { NO_REASON } from "../../model/violation.ts";
+import type { InductionCounterexample, Proof } from "../../verdict/proof.ts";
+import { endAt, type Run } from "../../verdict/run.ts";
+import { count, duration, plural } from "../text/figures.ts";
+import { printable, printableLines } from "../text/printable.ts";
+import { wrap } from "../text/wrap.ts";
+import { type TraceOptions, traceLines } from "../traces/trace-text.ts";
+
+/** `nodes=any, inherited=0; faults: crash=any` */
+export function scopeText({ free, fixed, faults }: Proof, budgets: Run["faults"]): string {
+  const any = (names: readonly string[]): string[] => names.map((name) => `${name}=any`);
+  const struck = Object.keys(budgets)
+    .map((name) => `${name}=${faults.includes(name) ? "any" : 0}`)
+    .join(", ");
+  const bounds = [...any(free), assignmentsText(fixed)].filter(Boolean).join(", ");
+  return [bounds, struck && `faults: ${struck}`].filter(Boolean).join("; ");
+}
+
+export function proofFigures({ conjuncts, obligations, recalled, solver }: Proof, seconds: number): string {
+  const unchanged = recalled === 0 ? "" : ` (${count(recalled)} unchanged)`;
+  return [
+    plural(conjuncts.length, "conjunct"),
+    ...(obligations === 0 ? [] : [plural(obligations, "obligation") + unchanged]),
+    duration(seconds) + (solver === null ? "" : ` with ${solver}`),
+  ].join(", ");
+}
+
+/** The lines below the head of a run, without their indent. */
+export function proofLines({ theorem, limit, vacuous }: Run, proof: Proof, options: TraceOptions): string[] {
+  const { verdict, free, properties, conjuncts, uncovered, unlimited, counterexample, open, refusal } = proof;
+  const wrapped = (lines: readonly string[]): string[] =>
+    lines.flatMap((line) => wrap(printable(line), (options.width ?? Infinity) - 2, 2));
+  const listing = (words: string, names: readonly string[]): string[] =>
+    names.length === 0 ? [] : [`${words}: ${names.join(", ")}`];
+  if (counterexample !== null) return counterexampleLines(counterexample, options, wrapped);
+  if (refusal !== null) return wrapped(printableLines(refusal));
+  if (verdict === "proved")
+    return wrapped([
+      `${free.length === 0 ? "at these bounds" : "at all these sizes"}: ${theorem ?? (properties.length > 0 ? properties : conjuncts).join(", ")}`,
+      ...listing("not covered, so check these", uncovered),
+      ...listing("taken to have no capacity", unlimited),
+      ...vacuous.map((what) => `vacuous: ${what}, in any state that the solver found`),
+    ]);
+  const cause =
+    limit === null
+      ? "the solver could neither prove these obligations nor find a counterexample at a small size:"
+      : `${endAt(limit)}, so nothing is proved${open.length === 0 ? "" : "; still open:"}`;
+  return wrapped([
+    cause,
+    ...open
+      .slice(0, MOST_OPEN)
+      .flatMap(({ name, errors }) => [`- ${name}`, ...errors.map((error) => `    ${error}`)]),
+    ...(open.length > MOST_OPEN ? [`- and ${count(open.length - MOST_OPEN)} more`] : []),
+    ...(open.some(({ errors }) => errors.length > 0) ? listing("taken to have no capacity", unlimited) : []),
+  ]);
+}
+
+const MOST_OPEN = 12;
+
+function counterexampleLines(
+  { obligation, bounds, name, kind, why, reads, trace }: InductionCounterexample,
+  options: TraceOptions,
+  wrapped: (lines: readonly string[]) => string[],
+): string[] {
+  const [reason = "", ...more] = printableLines(why ?? "");
+  const size = assignmentsText(bounds);
+  return [
+    ...wrapped([
+      `cannot show that ${obligation}${size && ` (${size})`}${reason === NO_REASON ? "" : `: ${reason}`}`,
+      ...more,
+    ]).map(options.paint.bad),
+    ...traceLines(trace, options, kind === "refines" ? reason : undefined),
+    ...wrapped([
+      ...(reads.length === 0 ? [] : [`${name} reads ${reads.join(", ")}`]),
+      "State 0 satisfies every conjunct, and its other fields are as at the start.",
+      "If no run reaches it, add a conjunct that excludes it.",
+    ]),
+  ];
+}

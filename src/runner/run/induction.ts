@@ -1,0 +1,85 @@
+/** The stages of a proof that follow its search. */
+
+import { setMaxListeners } from "node:events";
+import { Prover, type Script } from "../../prove/prove.ts";
+import { Queries } from "../../prove/solver/queries.ts";
+import { blankProof, type Proof } from "../../verdict/proof.ts";
+import type { Limit, Run } from "../../verdict/run.ts";
+import { missing } from "../../verdict/vacuity.ts";
+import type { ProofPlan } from "../plan/plan-model.ts";
+import { ProofMemory } from "./proof-memory.ts";
+import type { RunContext } from "./run-context.ts";
+
+const PROGRESS_MILLISECONDS = 250;
+
+/** Turns the result of a search into that of a proof.  @throws Error if the solver breaks */
+export async function induce(
+  search: Run,
+  { scope, solver: start }: ProofPlan,
+  context: RunContext,
+): Promise<Run> {
+  const { plan, settings, resources, ending } = context;
+  const limitOf = (): Limit | null => (ending.aborted ? (ending.reason as Limit) : null);
+  if (search.verdict === "violated")
+    return { ...search, proof: { ...blankProof(scope), verdict: "violated" } };
+  if (search.failure !== null || ending.aborted)
+    return { ...concluded(search, blankProof(scope)), limit: limitOf() };
+
+  const done = new AbortController();
+  const signal = AbortSignal.any([ending, done.signal]);
+  setMaxListeners(0, signal);
+  const [solver, memory] = [
+    start(settings.workers),
+    new ProofMemory(plan.instance.model.name, settings.isFresh === true),
+  ];
+  const queries = new Queries(solver, { threads: settings.workers, memory, signal });
+  const counts = Object.entries({ ...search.coverage.actions, ...search.coverage.faults });
+  const seen = counts.flatMap(([name, count]) => (count > 0 ? [name] : []));
+  const prover = new Prover({ instance: plan.instance, scope, seen, queries, signal });
+  const progress = setInterval(
+    () => resources.line.showCount(prover.proved, "proved obligation", context.seconds),
+    PROGRESS_MILLISECONDS,
+  );
+  try {
+    const proof = { ...(await prover.prove()), solver: solver.name };
+    const run: Run = {
+      ...concluded(search, proof),
+      limit: proof.verdict === "unknown" ? limitOf() : null,
+      vacuous: plan.instance.transitions
+        .filter(({ name, mayBeAbsent }) => prover.neverEnabled.includes(name) && !mayBeAbsent)
+        .map(({ name, budget }) => missing[budget === undefined ? "action" : "fault"](name)),
+      workers: settings.workers,
+      seconds: context.seconds,
+    };
+    scripts.set(proof, prover.scripts);
+    return run;
+  } finally {
+    clearInterval(progress);
+    done.abort();
+    memory.save();
+    await solver.close();
+  }
+}
+
+/** The queries behind each proof, for `--out`. */
+export const scripts = new WeakMap<Proof, readonly Script[]>();
+
+/** A search says nothing of all sizes, so only the proof decides the properties. */
+function concluded({ growing: _, remarks: __, usedUp: ___, ...search }: Run, proof: Proof): Run {
+  const { counterexample, properties } = proof;
+  const verdict = proof.verdict === "proved" ? "holds" : "inconclusive";
+  const results = search.properties
+    .filter(({ name }) => properties.includes(name))
+    .map(({ name, kind }) => ({ name, kind, verdict, why: null, trace: null }) as const);
+  if (proof.verdict !== "violated") return { ...search, verdict, vacuous: [], properties: results, proof };
+  const { name, kind, why, trace, bounds } = counterexample!;
+  return {
+    ...search,
+    ...{ verdict: "violated", bounds, vacuous: [] },
+    properties: [
+      ...results.filter((one) => one.name !== name),
+      { name, kind, verdict: "violated", why, trace },
+    ],
+    proof: { ...proof, counterexample: null },
+  };
+}

@@ -1,0 +1,72 @@
+/** What `muchado prove` adds to the result of a run. */
+
+import type { Assignments } from "../model/assignments.ts";
+import type { Finding } from "../trace/document-trace.ts";
+
+/**
+ * - `proved`: every obligation holds at all sizes.
+ * - `violated`: a reachable state or step breaks a property or a conjunct.
+ * - `not inductive`: a step breaks one from a state that satisfies them all, and that may be unreachable.
+ * - `unknown`: the solver decided neither, or a limit stopped it.
+ * - `refused`: the model has code that a proof cannot follow.
+ */
+export type ProofVerdict = "proved" | "violated" | "not inductive" | "unknown" | "refused";
+
+/** What a proof claims. */
+export interface ProofScope {
+  /** The bounds that stand for every number from their least. */
+  readonly free: readonly string[];
+  readonly fixed: Assignments;
+  /** The faults that may happen any number of times. The others, whose budget is 0, never happen. */
+  readonly faults: readonly string[];
+  readonly properties: readonly string[];
+  /** The properties of kinds that a proof does not cover: witnesses, final states and liveness. */
+  readonly uncovered: readonly string[];
+  readonly conjuncts: readonly string[];
+}
+
+export interface Proof extends ProofScope {
+  readonly verdict: ProofVerdict;
+  /** The parts of the state whose capacities the proof takes as unlimited. */
+  readonly unlimited: readonly string[];
+  /** How many obligations there are at all sizes; 0 if an earlier stage gave the verdict. */
+  readonly obligations: number;
+  /** How many of them needed no solver, because they have not changed since it proved them. */
+  readonly recalled: number;
+  /** Those that are not proved. */
+  readonly open: readonly OpenObligation[];
+  readonly counterexample: InductionCounterexample | null;
+  /** The place of the code that was refused, and what to write instead. */
+  readonly refusal: string | null;
+  /** Its name and version; `null` if none was asked. */
+  readonly solver: string | null;
+}
+
+export interface OpenObligation {
+  /** `accept keeps promised` */
+  readonly name: string;
+  /** The errors that it could not exclude, each with its place. */
+  readonly errors: readonly string[];
+}
+
+/** A state that satisfies all conjuncts and properties, and a step from it that breaks one. A step that throws is missing from the trace. */
+export interface InductionCounterexample extends Finding {
+  readonly obligation: string;
+  readonly bounds: Assignments;
+  /** The fields that the broken test reads. */
+  readonly reads: readonly string[];
+}
+
+/** A proof that has shown nothing yet. */
+export const blankProof = (scope: ProofScope): Proof => ({
+  verdict: "unknown",
+  ...scope,
+  ...{ unlimited: [], obligations: 0, recalled: 0, open: [] },
+  ...{ counterexample: null, refusal: null, solver: null },
+});
+
+/** Why a proof is not complete, in a sentence. */
+export function shortfallOf({ verdict, counterexample, refusal, open }: Proof): string {
+  if (counterexample !== null) return `${verdict}: ${counterexample.obligation}: ${counterexample.why}`;
+  return `${verdict}: ${refusal ?? (open.map(({ name }) => name).join("; ") || "the proof was cut short")}`;
+}
