@@ -33,19 +33,19 @@ const REACH = 8;
 function isSize({ model, bounds }: Instance, name: string): boolean {
   const { min, max } = model.bounds[name]!;
   const top = Math.min(max, bounds[name]! + REACH);
-  const typesAt = (value: number): string | undefined => {
+  const builtAt = (value: number): Instance | undefined => {
     try {
-      return typesOf(instantiatePlainly(model, { ...bounds, [name]: value }));
+      return instantiatePlainly(model, { ...bounds, [name]: value });
     } catch {
       return undefined;
     }
   };
   const low = Math.max(min, bounds[name]! - REACH);
-  const declared = Array.from({ length: top - low + 1 }, (_, i) => typesAt(low + i));
-  const last = [...declared, typesAt(top + 1), typesAt(top + 2)]
-    .filter((types) => types !== undefined)
+  const declared = Array.from({ length: top - low + 1 }, (_, i) => builtAt(low + i));
+  const last = [...declared, builtAt(top + 1), builtAt(top + 2)]
+    .filter((built) => built !== undefined)
     .slice(-3);
-  return declared.includes(undefined) || new Set(last).size === 3;
+  return declared.includes(undefined) || new Set(last.map(typesOf)).size === 3;
 }
 
 function typesOf({ root, init, transitions }: Instance): string {
