@@ -1,5 +1,6 @@
 /** Flattens the outcome of `muchado ci` into a list of complaints, for annotations, SARIF and Markdown. */
 
+import { NO_REASON } from "../model/violation.ts";
 import { shortfallOf } from "../verdict/proof.ts";
 import { endAt } from "../verdict/run.ts";
 import type { Gate } from "./gates.ts";
@@ -59,7 +60,7 @@ export function complaintsOf({ runs, mutants, failures }: Outcome): Complaint[] 
     }
     if (expected === "violated") continue;
     for (const { name, verdict: answer, why } of properties) {
-      if (answer === "violated") add("violated", why ?? "the property does not hold", name);
+      if (answer === "violated") add("violated", why ?? NO_REASON, name);
     }
   }
   for (const { mutant, runs: tries } of mutants) {

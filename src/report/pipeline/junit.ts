@@ -5,6 +5,7 @@
 
 import type { GateFailure } from "../../gate/gates.ts";
 import { mutantResultOf, type TriedMutant, unexpectedResults } from "../../gate/mutants.ts";
+import { NO_REASON } from "../../model/violation.ts";
 import { shortfallOf } from "../../verdict/proof.ts";
 import { endAt, type PropertyResult, type Run } from "../../verdict/run.ts";
 import { configuration, runText } from "../runs/run-text.ts";
@@ -143,7 +144,7 @@ function endOf({ verdict, why, trace }: PropertyResult, { expected }: Run): End 
     case "violated": {
       if (expected === "violated") return undefined;
       const steps = trace?.steps.map(({ label }, i) => `${i + 1}  ${label}`) ?? [];
-      const text = [why ?? "the property does not hold", ...steps].join("\n");
+      const text = [why ?? NO_REASON, ...steps].join("\n");
       return { kind: "failure", type: "violated", text };
     }
     case "inconclusive":
