@@ -49,6 +49,7 @@ export {
 export { HistoryFileError } from "./history/formats/text-cursor.ts";
 export { type Explanation as HistoryExplanation, explain } from "./history/linearizability/explain.ts";
 export { type Linearizability, linearize } from "./history/linearizability/linearize.ts";
+export { type NondeterministicObject, nondeterministic } from "./history/objects/nondeterministic.ts";
 export {
   builtInSpecifications,
   type Specification as HistorySpecification,

@@ -62,7 +62,7 @@ const ROOMS = [
 /** Folders of the large rooms, likewise; what stands in the room itself comes last. */
 const FOLDERS: { readonly [room: string]: readonly string[] } = {
   schema: ["plain", "drafts", "types"],
-  history: ["operations", "formats", "objects", "linearizability", "isolation"],
+  history: ["operations", "formats", "objects", "isolation", "monitors", "linearizability"],
   nodes: ["hosts", "calls", "steps"],
   report: ["text", "traces", "runs", "exports", "histories", "pipeline"],
   explore: [

@@ -1,12 +1,12 @@
 /** Checks a recorded history for linearizability, and returns the result as data. */
 
-import type { RecordedHistory } from "../history/formats/history-file.ts";
+import { isVacuous, type RecordedHistory } from "../history/formats/history-file.ts";
 import { explain } from "../history/linearizability/explain.ts";
 import { type Linearizability, linearize, type Progress } from "../history/linearizability/linearize.ts";
 import type { SearchLimits } from "../history/linearizability/search.ts";
 import { failedSourceOf, initialValueFrom } from "../history/linearizability/suspects.ts";
 import type { Specification } from "../history/objects/specifications.ts";
-import type { Operation } from "../history/operations/history.ts";
+import { resultOf } from "../history/operations/history.ts";
 import type { FailedCall } from "../history/operations/history-recorder.ts";
 import type { Value } from "../history/operations/value.ts";
 
@@ -14,6 +14,8 @@ export interface HistoryJudgement {
   readonly verdict: Linearizability["kind"];
   /** The limit that stopped the search; `null` if it reached a verdict. */
   readonly limit: HistoryLimit | null;
+  /** Whether the verdict is unknown because no call has an answer. */
+  readonly isVacuous: boolean;
   /** How many configurations were explored. */
   readonly configurations: number;
   /** In invocation order. Other fields refer to operations by their index in this list. */
@@ -92,10 +94,11 @@ export interface HistoryAttempt {
 
 /** Checks a history. The same limits apply to the search for an explanation. */
 export function judgeHistory(
-  { history, lines, failed = [] }: RecordedHistory,
+  recorded: RecordedHistory,
   specification: Specification,
   limits: Partial<SearchLimits>,
 ): HistoryJudgement {
+  const { history, lines, failed = [] } = recorded;
   const { object, recording } = specification;
   const calls = specification.callsOf?.(history) ?? history;
   const answer = linearize(calls, object, limits);
@@ -104,8 +107,10 @@ export function judgeHistory(
       .filter(({ returns }) => returns === "nothing")
       .map(({ method }) => method),
   );
+  const isInVain = isVacuous(recorded);
   return {
-    verdict: answer.kind,
+    verdict: isInVain ? "unknown" : answer.kind,
+    isVacuous: isInVain,
     limit: answer.kind === "unknown" ? LIMITS[answer.limit] : null,
     configurations: answer.configurations,
     operations: history.map((operation) => ({
@@ -119,7 +124,7 @@ export function judgeHistory(
       called: operation.invoked,
       ended: (operation.kind === "complete" ? operation.returned : operation.abandoned) ?? null,
     })),
-    linearization: answer.kind === "linearizable" ? answer.linearization : null,
+    linearization: answer.kind === "linearizable" && !isInVain ? answer.linearization : null,
     explanation: answer.kind === "not-linearizable" ? explanationOf(answer) : null,
     progress: answer.kind === "unknown" ? progressOf(answer.progress) : null,
   };
@@ -149,7 +154,3 @@ export function judgeHistory(
 }
 
 const LIMITS = { configurations: "configurations", bytes: "memory", deadline: "time" } as const;
-
-function resultOf(operation: Operation): Value | undefined {
-  return operation.kind === "complete" ? operation.result : undefined;
-}

@@ -1,9 +1,10 @@
 /** Checks the transaction isolation of a recorded history, and returns the result as data. */
 
-import type { RecordedHistory } from "../history/formats/history-file.ts";
+import { isVacuous, type RecordedHistory } from "../history/formats/history-file.ts";
 import {
   type Conflict,
   checkIsolation,
+  type Isolation,
   type IsolationOptions,
 } from "../history/isolation/check-isolation.ts";
 import type { IsolationLevel } from "../history/isolation/isolation-level.ts";
@@ -15,6 +16,8 @@ export interface IsolationJudgement {
   readonly verdict: "satisfied" | "violated" | "unknown";
   /** The limit that stopped the search; `null` if it reached a verdict or the history lacks information. */
   readonly limit: "configurations" | "time" | null;
+  /** Whether the verdict is unknown because no transaction committed for certain. */
+  readonly isVacuous: boolean;
   /** In invocation order. Other fields refer to transactions by their index in this list. */
   readonly transactions: readonly JudgedTransaction[];
   /** All possibly committed transactions, in an order that explains their reads; `null` if no order is known. */
@@ -35,11 +38,15 @@ export interface JudgedTransaction extends Transaction {
 /** @param recorded read with `transactionRecording` */
 export function judgeIsolation(recorded: RecordedHistory, options: IsolationOptions): IsolationJudgement {
   const transactions = transactionsOf(recorded);
-  const answer = checkIsolation(transactions, options);
+  const isInVain = isVacuous(recorded);
+  const answer: Isolation = isInVain
+    ? { kind: "unknown", doubts: [], limit: null }
+    : checkIsolation(transactions, options);
   return {
     level: options.level,
     verdict: answer.kind,
     limit: answer.kind === "unknown" && answer.limit !== null ? LIMITS[answer.limit] : null,
+    isVacuous: isInVain,
     transactions: transactions.map((one) => ({ ...one, line: recorded.lines[one.invoked]! })),
     order: answer.kind === "satisfied" ? answer.order : null,
     anomalies: answer.kind === "violated" ? answer.anomalies : [],

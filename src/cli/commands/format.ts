@@ -1,9 +1,9 @@
 /** `muchado format`: formats `.ado` programs in place, and keeps their comments. */
 
 import { readFileSync } from "node:fs";
-import { extname } from "node:path";
 import { formatProgram } from "../../language/syntax/format.ts";
 import { writeAtomically } from "../../runner/files/atomic-write.ts";
+import { extensionOf } from "../../runner/files/extension.ts";
 import { readText } from "../../runner/files/text-file.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
 import { VIOLATED } from "../../verdict/exit-codes.ts";
@@ -15,7 +15,7 @@ export function format(typed: Typed): number {
   if (typed.targets.length === 0)
     throw new UsageError("format needs a program, such as `muchado format lock.ado`");
   const changed = typed.targets.flatMap((file) => {
-    if (extname(file) !== ".ado") throw new UsageError(`${file}: only programs in .ado are formatted`);
+    if (extensionOf(file) !== ".ado") throw new UsageError(`${file}: only programs in .ado are formatted`);
     const formatted = formatProgram(readText(file));
     if (formatted === undefined)
       throw new UsageError(`${file}: it has invalid characters; \`muchado check ${file}\` names them`);

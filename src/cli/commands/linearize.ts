@@ -48,6 +48,7 @@ export async function linearizeHistory(typed: Typed): Promise<number> {
     comparison,
     initial: typed.value("initial"),
     ...limits,
+    isUnknownAccepted: typed.value("inconclusive") === "warn",
     print: { isJson, width: terminalWidth(), hasColor: hasColor(typed.has("no-color")) },
     tool: readTool(),
     shared,

@@ -60,7 +60,7 @@ export async function validateLog(typed: Typed, loadCatalog: LoadCatalog): Promi
           validation.violations[0],
         );
   if (document !== undefined)
-    writeAtomically(out!, encodeTrace(document, out!.endsWith(".json") ? "json" : "msgpack"));
+    writeAtomically(out!, encodeTrace(document, /\.json$/i.test(out!) ? "json" : "msgpack"));
   const circumstances: ValidationContext = {
     ...{ tool, repeat, log: nameOfLog(plan.files), target: target.name },
     seconds: (performance.now() - start) / 1000,

@@ -230,11 +230,11 @@ export const commands = {
     options: {
       spec: text(
         "SPEC",
-        "the specification: register, kv, lock, set, queue, counter, bank, list-append, FILE.ado:Name, or FILE.ts:export",
+        "the specification: register, kv, lock, set, queue, stack, counter, bank, list-append, FILE.ado:Name, or FILE.ts:export",
       ),
       consistency: text(
         "LEVEL",
-        "linearizable, which is the default, or for transactions strict-serializable, serializable, snapshot or read-committed",
+        "linearizable, which is the default, or for transactions a level by its name in Elle, such as serializable, strong-session-snapshot-isolation or read-committed",
       ),
       initial: text(
         "VALUE",
@@ -247,6 +247,7 @@ export const commands = {
       "max-seconds": search["max-seconds"],
       "max-memory": text("SIZE", "stop when configurations take this much memory; by default 1G"),
       "step-seconds": search["step-seconds"],
+      inconclusive: runs.inconclusive,
       quiet: search.quiet,
       ...output,
     },

@@ -25,6 +25,8 @@ export interface RecordedHistory {
   readonly lines: readonly number[];
   /** What was called and certainly did not take effect; absent where there is nothing of the sort. */
   readonly failed?: readonly FailedCall[];
+  /** Set if the file has records and none is of a client, as when only the nemesis ran. */
+  readonly hasNoClients?: boolean;
 }
 
 /** The history in a file of any format that `readRecords` knows.  @throws HistoryFileError */
@@ -32,16 +34,28 @@ export function parseHistory(text: string, options: HistoryFileOptions): Recorde
   return historyOf(readRecords(text, options.file), options);
 }
 
+/** Whether calls were made, or should have been, and none has an answer. Any object passes such a test. */
+export function isVacuous({ history, failed, hasNoClients = false }: RecordedHistory): boolean {
+  const isEmpty = history.length === 0 && failed === undefined && !hasNoClients;
+  return !isEmpty && history.every(({ kind }) => kind === "pending");
+}
+
 /** What a file says: EDN if its name or its beginning says so, a table or lines of Jepsen's if it has such, else JSON.
  *  @throws HistoryFileError */
-export function readRecords(text: string, file: string): RecordFile {
-  const cursor = new TextCursor(text, file);
-  if (file.endsWith(".edn") || ednBeginning.test(text))
+export function readRecords(written: string, file: string): RecordFile {
+  const cursor = cursorAtStart(written, file);
+  const { text } = cursor;
+  if (/\.edn(\.gz)?$/i.test(file) || ednBeginning.test(text))
     return readWithNested(cursor, { read: readEdnRecords, readValue: readEdnValue });
   if (jsonBeginning.test(text))
     return readWithNested(cursor, { read: readJsonRecords, readValue: readJsonValue });
   if (isLog(text)) return readLogRecords(cursor);
   return readTableRecords(cursor) ?? refuseFormat(text, file);
+}
+
+/** The readers end lines at LF, so one takes the place of each CR that ends a line alone. */
+function cursorAtStart(text: string, file: string): TextCursor {
+  return new TextCursor(text.includes("\r") ? text.replace(/\r(?!\r?\n)/g, "\n") : text, file);
 }
 
 /** Text that says nothing is an empty file of any format. */
@@ -61,12 +75,12 @@ const jsonBeginning = /^\s*[[{]/;
  *  "f": "read", "value": null}`, then `ok`, `fail` or `info`), or whole operations (`{"client": 0,
  *  "method": "read", "args": [], "result": 1, "invoked": 10, "returned": 20}`).  @throws HistoryFileError */
 export function parseJsonLines(text: string, options: HistoryFileOptions): RecordedHistory {
-  return historyOf(readJsonRecords(new TextCursor(text, options.file)), options);
+  return historyOf(readJsonRecords(cursorAtStart(text, options.file)), options);
 }
 
 /** The same records in EDN, such as Jepsen's history.edn.  @throws HistoryFileError */
 export function parseEdn(text: string, options: HistoryFileOptions): RecordedHistory {
-  return historyOf(readEdnRecords(new TextCursor(text, options.file)), options);
+  return historyOf(readEdnRecords(cursorAtStart(text, options.file)), options);
 }
 
 function historyOf(file: RecordFile, options: HistoryFileOptions): RecordedHistory {
@@ -77,5 +91,10 @@ function historyOf(file: RecordFile, options: HistoryFileOptions): RecordedHisto
   const { history, failed, offsets } = areOperations
     ? historyOfOperations(file, options.recording)
     : historyOfEvents(file, options);
-  return { history, lines: linesAt(cursor.text, offsets), ...(failed.length > 0 && { failed }) };
+  return {
+    history,
+    lines: linesAt(cursor.text, offsets),
+    ...(failed.length > 0 && { failed }),
+    ...(records.length > 0 && offsets.length === 0 && { hasNoClients: true }),
+  };
 }

@@ -35,23 +35,50 @@ interface RecordedCalls {
   readonly events: readonly RecordedEvent[];
 }
 
-/** Ends of calls without their beginnings: nothing is known of their order, so all calls are in flight at once. */
-export function callsOfEnds(file: RecordFile): RecordedCalls {
-  const ends = file.records.flatMap((record, i) => eventOf(record, file, String(i)) ?? []);
-  const calls = ends.map((end, i) => {
-    const { client } = end;
-    return { client, call: end, invoked: i, end, ended: ends.length + i };
-  });
-  return { calls, events: [...ends, ...ends] };
+/** Whether a file lacks the invocations of its calls, or the processes that tell which end belongs to which. */
+export function isUnpaired({ records }: RecordFile): boolean {
+  const events = records.map((record) => fieldsOf(record) ?? {});
+  return (
+    events.every(({ type }) => eventTypeOf(type) !== "invoke") ||
+    events.some(({ process = null }) => process === null)
+  );
 }
 
-/** Whether a file has no event that begins a call. */
-export function hasEndsOnly({ records }: RecordFile): boolean {
-  const areEnds = records.every((record) => {
-    const type = eventTypeOf(fieldsOf(record)?.type);
-    return type !== undefined && type !== "invoke";
-  });
-  return areEnds && records.length > 0;
+interface Pairing {
+  /** Whether `end` tells of the same call as `call`. */
+  readonly isEndOf: (call: RecordedEvent, end: RecordedEvent) => boolean;
+  readonly needsProcesses: boolean;
+}
+
+/** The calls of such a file. An end belongs to the latest open invocation that it repeats, or else stands alone. Nothing is
+ *  known of the time of a call, so all are in flight at once.  @throws HistoryFileError */
+export function unpairedCallsOf(file: RecordFile, { isEndOf, needsProcesses }: Pairing): RecordedCalls {
+  const events = file.records.flatMap(
+    (record, i) => eventOf(record, file, needsProcesses ? undefined : String(i)) ?? [],
+  );
+  const calls: RecordedCall[] = [];
+  const open: RecordedCall[] = [];
+  const ended: RecordedCall[] = [];
+  const begin = (call: RecordedEvent): RecordedCall => {
+    calls.push({ client: call.client, call, invoked: calls.length, end: undefined, ended: undefined });
+    return calls.at(-1)!;
+  };
+  for (const event of byIndex(events) ?? byTime(events, file) ?? events) {
+    if (event.type === "invoke") {
+      open.push(begin(event));
+      continue;
+    }
+    if ((event.fields.value ?? null) === null && open.length > 1) {
+      const problem = "an end with neither process nor value, while several calls are in flight";
+      file.cursor.fail(problem, "write one of the two, to say which call ends", event.record.at);
+    }
+    const at = open.findLastIndex(({ call }) => isEndOf(call, event));
+    const call = at < 0 ? begin(event) : open.splice(at, 1)[0]!;
+    call.end = event;
+    ended.push(call);
+  }
+  for (const [i, call] of ended.entries()) call.ended = calls.length + i;
+  return { calls, events: [...calls.map(({ call }) => call), ...ended.map(({ end }) => end!)] };
 }
 
 /** The calls that events tell, each of its beginning and its end.  @throws HistoryFileError */
@@ -112,12 +139,13 @@ function eventOf(
   const { at } = record;
   const fields =
     fieldsOf(record) ?? cursor.fail("this is no event", "write a map with process, type, f and value", at);
-  const { process = otherwise, type: name } = fields;
+  const { type: name } = fields;
+  const process = fields.process ?? otherwise;
   if (process === undefined && name === undefined) {
     const hint = "write process, type, f and value, or client, method, args, result, invoked and returned";
     return cursor.fail("this is neither an event nor a whole operation", hint, at);
   }
-  if (process === undefined || process === null)
+  if (process === undefined)
     return cursor.fail("an event without a process", "write which client it is of", at);
   const client = nameOf(process);
   if (client === "nemesis") return undefined;
@@ -134,7 +162,8 @@ function eventOf(
 }
 
 function eventTypeOf(name: Value | undefined): EventType | undefined {
-  return name === undefined ? undefined : eventTypes.find((candidate) => candidate === nameOf(name));
+  const word = name === undefined ? undefined : nameOf(name).toLowerCase();
+  return eventTypes.find((candidate) => candidate === word);
 }
 
 /** A name that is written as a keyword, a string or a number. */

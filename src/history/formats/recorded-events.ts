@@ -6,12 +6,12 @@ import { nameOfKey, type RecordedMethod, type Recording } from "../operations/re
 import { canonicalText, isList, isSame, type Value } from "../operations/value.ts";
 import type { RecordFile } from "./record-file.ts";
 import {
-  callsOfEnds,
-  hasEndsOnly,
+  isUnpaired,
   nameOf,
   type RecordedCall,
   type RecordedEvent,
   recordedCallsOf,
+  unpairedCallsOf,
 } from "./recorded-calls.ts";
 
 export interface EventReadingOptions {
@@ -21,15 +21,20 @@ export interface EventReadingOptions {
   readonly hasKeyPairs?: boolean;
   /** Whether ends of calls are enough, for nothing has to be known of their order. */
   readonly endsAreEnough?: boolean;
+  /** Whether each event must name its process even so. */
+  readonly needsProcesses?: boolean;
 }
 
 /** The history that events tell, one record each: process, type (invoke, ok, fail or info), f, value and key. What failed did
  *  not happen; what ended in info is pending. Events of Jepsen's nemesis are skipped. @throws HistoryFileError */
 export function historyOfEvents(
   file: RecordFile,
-  { recording, hasKeyPairs, endsAreEnough = false }: EventReadingOptions,
+  { recording, hasKeyPairs, endsAreEnough = false, needsProcesses = false }: EventReadingOptions,
 ): HistoryInText {
-  const { calls, events } = endsAreEnough && hasEndsOnly(file) ? callsOfEnds(file) : recordedCallsOf(file);
+  const { calls, events } =
+    endsAreEnough && isUnpaired(file)
+      ? unpairedCallsOf(file, { needsProcesses, isEndOf: (call, end) => isRepeatedBy(call, end, recording) })
+      : recordedCallsOf(file);
   const reading = new CallReading(file, recording, calls, hasKeyPairs ?? hasPairs(calls, recording));
   const history: Operation[] = [];
   const failed: FailedCall[] = [];
@@ -39,6 +44,20 @@ export function historyOfEvents(
     else history.push(operation);
   }
   return { history, failed, offsets: events.map(({ record }) => record.at) };
+}
+
+/** Whether an end says again what a call was, as far as it says anything. */
+function isRepeatedBy(
+  { fields: call }: RecordedEvent,
+  { fields: end }: RecordedEvent,
+  { methods }: Recording,
+): boolean {
+  const [first] = methods.values();
+  const method = call.f === undefined ? first : methods.get(nameOf(call.f));
+  const args = method?.argsOf(call.value ?? null);
+  const { value = null, key = call.key } = end;
+  if (args === undefined || !isSame(key ?? null, call.key ?? null)) return false;
+  return value === null || method!.isRepeated?.(value, args) !== false;
 }
 
 function failedCall({ client, instance, method, args, invoked }: Operation): FailedCall {

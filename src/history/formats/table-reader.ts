@@ -33,10 +33,13 @@ export function readTableRecords(cursor: TextCursor): RecordFile | undefined {
     const head = headOf(cursor, separator);
     if (head === undefined) continue;
     const names = head.cells.map(({ text }) => text.trim().toLowerCase());
-    const records: RecordedMap[] = [];
-    for (let row = rowAt(cursor, separator); row !== undefined; row = rowAt(cursor, separator)) {
-      if (row.cells.some(({ text }) => text.trim() !== "")) records.push(recordOf(row, names, cursor));
-    }
+    const rows: Row[] = [];
+    for (let row = rowAt(cursor, separator); row !== undefined; row = rowAt(cursor, separator))
+      if (row.cells.some(({ text }) => text.trim() !== "")) rows.push(row);
+    if (rows.length === 0)
+      cursor.fail("no row follows the names of the columns", "was the file cut off?", head.at);
+    const style = styleOf(rows, names);
+    const records = rows.map((row) => recordOf(row, names, style, cursor));
     const placeOf = ({ at }: RecordedMap, field: string): number => {
       cursor.at = at;
       return rowAt(cursor, separator)!.cells[names.indexOf(field)]?.at ?? at;
@@ -50,22 +53,57 @@ export function readTableRecords(cursor: TextCursor): RecordFile | undefined {
 function headOf(cursor: TextCursor, separator: string): Row | undefined {
   cursor.at = 0;
   for (let above = 0; above <= MOST_ROWS_ABOVE; above++) {
-    const row = rowAt(cursor, separator);
-    const names = row?.cells.map(({ text }) => text.trim().toLowerCase());
-    if (names === undefined || NEEDED.some((needed) => needed.every((name) => names.includes(name))))
-      return row;
+    // Lines above the names, and rows with another separator, may have quotes that are no cells.
+    const { text, at } = cursor;
+    const end = text.indexOf("\n", at) + 1 || text.length;
+    const names = text
+      .slice(at, end)
+      .toLowerCase()
+      .split(separator)
+      .map((name) => name.replaceAll('"', "").trim());
+    if (NEEDED.some((needed) => needed.every((name) => names.includes(name))))
+      return rowAt(cursor, separator);
+    cursor.at = end;
   }
   return undefined;
 }
 
-function recordOf({ at, cells }: Row, names: readonly string[], cursor: TextCursor): RecordedMap {
-  if (cells.length > names.length && cells.slice(names.length).some(({ text }) => text !== "")) {
+/** The habits of the program that wrote a table. They say what its quotes and spaces mean. */
+interface Style {
+  /** Whether it quotes even a missing value, so that `""` is null and not the empty text. */
+  readonly quotesNull: boolean;
+  /** Whether it puts spaces around cells. */
+  readonly isPadded: boolean;
+}
+
+/** The column of plain words, which need neither quotes nor spaces, shows the style. */
+function styleOf(rows: readonly Row[], names: readonly string[]): Style {
+  const column = names.indexOf(names.includes("method") ? "method" : "type");
+  const words = rows.flatMap(({ cells }) => cells[column] ?? []);
+  const hasBareNull = ({ cells }: Row): boolean =>
+    cells.some(({ text, isQuoted }) => !isQuoted && isNull(text.trim()));
+  return {
+    quotesNull: words.every(({ isQuoted }) => isQuoted) && !rows.some(hasBareNull),
+    isPadded: words.some(({ text }) => text !== text.trim()),
+  };
+}
+
+/** Databases write NULL or \N for null. */
+const isNull = (text: string): boolean => text === "" || text === "NULL" || text === "\\N";
+
+function recordOf(
+  { at, cells }: Row,
+  names: readonly string[],
+  style: Style,
+  cursor: TextCursor,
+): RecordedMap {
+  if (cells.length > names.length && cells.slice(names.length).some(({ text }) => text.trim() !== "")) {
     const hint = 'write a value with commas in quotes: "[1, 2]"';
     cursor.fail(`${cells.length} cells where there are ${names.length} columns`, hint, at);
   }
   const fields: Record<string, Value> = {};
   for (const [i, name] of names.entries()) {
-    const value = cells[i] === undefined ? null : readCell(cells[i]);
+    const value = cells[i] === undefined ? null : readCell(cells[i], style);
     // An empty cell says that there is no key, no index and no time.
     if (name !== "" && (value !== null || name === "value" || name === "result")) fields[name] = value;
   }
@@ -73,12 +111,12 @@ function recordOf({ at, cells }: Row, names: readonly string[], cursor: TextCurs
   return { at, fields };
 }
 
-/** Spreadsheets write TRUE for true, and databases NULL or \N for null. */
-function readCell({ text, isQuoted }: Cell): Value {
-  const trimmed = text.trim();
-  if (trimmed === "") return isQuoted ? text : null;
+/** Spreadsheets write TRUE for true. */
+function readCell({ text: written, isQuoted }: Cell, { quotesNull, isPadded }: Style): Value {
+  const trimmed = written.trim();
+  const text = isPadded && !isQuoted ? trimmed : written;
+  if (isQuoted ? quotesNull && isNull(text) : isNull(trimmed)) return null;
   if (/^(?:true|false)$/i.test(trimmed)) return trimmed.toLowerCase() === "true";
-  if (!isQuoted && (trimmed === "NULL" || trimmed === "\\N")) return null;
   const cursor = new TextCursor(trimmed, "");
   try {
     const value = readJsonValue(cursor);
@@ -104,8 +142,9 @@ function rowAt(cursor: TextCursor, separator: string): Row | undefined {
 
   function cellAt(cursor: TextCursor): Cell {
     const start = cursor.at;
-    if (cursor.peek() === '"') return quotedAt(cursor, start);
     let end = start;
+    while (text[end] === " ") end++;
+    if (text[end] === '"') return quotedAt(cursor, end);
     while (end < text.length && text[end] !== separator && text[end] !== "\n") end++;
     cursor.at = end;
     return { at: start, text: text.slice(start, end).replace(/\r$/, ""), isQuoted: false };

@@ -58,7 +58,8 @@ const STEPS_TO_SHRINK = 10_000;
 
 /** Whether transactions were kept apart as `level` has it: whether an order of all that committed, and of pending ones as
  *  need be, explains what each of them read (Adya 1999; Crooks et al. 2017). What follows from reads by themselves is
- *  found in linear time (Kingsbury & Alvaro 2020); where they leave the order of writes open, it is searched for. */
+ *  found in linear time (Kingsbury & Alvaro 2020); where they leave the order of writes open, it is searched for.
+ *  @param transactions by invocation */
 export function checkIsolation(transactions: readonly Transaction[], options: IsolationOptions): Isolation {
   const { level, initial = null, maxSteps = defaultSteps, keepGoing = () => true } = options;
   const demands = demandsOf[level];

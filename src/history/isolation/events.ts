@@ -39,7 +39,7 @@ export function momentsOf(transactions: number, isSplit: boolean): Moments {
 export function precedenceOf(
   { transactions, versions }: Part,
   moments: Moments,
-  { hasSnapshots, keepsTime }: Demands,
+  { hasSnapshots, keepsSessions, keepsTime }: Demands,
 ): Precedence {
   const facts = new Facts(moments);
   if (moments.isSplit)
@@ -51,6 +51,7 @@ export function precedenceOf(
       if (sources.length === 1 && sources[0] !== INITIAL) facts.follows(sources[0]!, transaction);
     if (hasSnapshots) addMissed(facts, chain, loose, reads);
   }
+  if (keepsSessions) for (const [first, second] of sessionPairs(transactions)) facts.follows(first, second);
   if (keepsTime) addTime(facts, transactions);
   return new Precedence(facts.events, facts.pairs);
 }
@@ -117,6 +118,16 @@ function addMissed(
   const others = (transaction: number): boolean => transaction !== updater;
   facts.allMiss(ofLast.filter(others), loose);
   facts.allMiss([updater], loose.filter(others));
+}
+
+/** Each transaction behind the last that its client had committed. A pending one may commit later than its successors. */
+export function* sessionPairs(transactions: readonly Transaction[]): Iterable<readonly [number, number]> {
+  const latest = new Map<string, number>();
+  for (const [index, { client, outcome }] of transactions.entries()) {
+    const before = latest.get(client);
+    if (before !== undefined) yield [before, index];
+    if (outcome === "committed") latest.set(client, index);
+  }
 }
 
 /** Who had returned comes before who was called later. */

@@ -1,7 +1,7 @@
 /** Explains an isolation conflict as a dependency cycle, with a reason for each edge. */
 
 import type { Value } from "../operations/value.ts";
-import { type Moments, momentsOf } from "./events.ts";
+import { type Moments, momentsOf, sessionPairs } from "./events.ts";
 import type { Demands } from "./isolation-level.ts";
 import type { Part } from "./restrict.ts";
 import { INITIAL, type Read } from "./versions.ts";
@@ -18,9 +18,11 @@ export interface Link {
     | "missed"
     /** `from` had returned when `to` was called. */
     | "time"
+    /** One client made both, `from` first. */
+    | "session"
     /** Both wrote the key, so one of them saw what the other had written. */
     | "apart";
-  /** `null` where time alone decides. */
+  /** `null` where time or a session alone decides. */
   readonly key: Value;
   /** What was read, if something was. */
   readonly value: Value;
@@ -48,7 +50,7 @@ export function explainOrder(part: Part, demands: Demands): readonly Link[] | un
 function addKnown(
   links: Links,
   { transactions, versions }: Part,
-  { hasSnapshots, keepsTime }: Demands,
+  { hasSnapshots, keepsSessions, keepsTime }: Demands,
 ): void {
   for (const { key, chain, loose, reads } of versions) {
     for (const { transaction, sources, value } of reads)
@@ -67,6 +69,9 @@ function addKnown(
       for (const writer of later) links.misses({ from: transaction, to: writer, kind: "missed", key, value });
     }
   }
+  if (keepsSessions)
+    for (const [from, to] of sessionPairs(transactions))
+      links.follows({ from, to, kind: "session", key: null, value: null });
   if (!keepsTime) return;
   for (const [from, { returned }] of transactions.entries())
     for (const [to, { invoked }] of transactions.entries())

@@ -1,23 +1,75 @@
 /** The isolation levels, and what each one demands of a history. */
 
-/** How strongly transactions are kept apart: what `--consistency` names, from the weakest level to the strongest. */
-export const isolationLevels = ["read-committed", "snapshot", "serializable", "strict-serializable"] as const;
-
-export type IsolationLevel = (typeof isolationLevels)[number];
-
 /** What a level asks for beyond what all of them do. */
 export interface Demands {
   /** Whether a transaction sees each key as it was at one moment, so that it matters what was overwritten when. */
   readonly hasSnapshots: boolean;
   /** Whether a transaction may take effect later than at the moment whose state it sees. */
   readonly isSplit: boolean;
-  /** Whether what returned before another one was called comes before it. */
+  /** Whether what a client has committed comes before its later transactions. */
+  readonly keepsSessions: boolean;
+  /** Whether what returned before another one was called comes before it. That includes the order of sessions. */
   readonly keepsTime: boolean;
 }
 
-export const demandsOf: { readonly [Level in IsolationLevel]: Demands } = {
-  "read-committed": { hasSnapshots: false, isSplit: false, keepsTime: false },
-  snapshot: { hasSnapshots: true, isSplit: true, keepsTime: false },
-  serializable: { hasSnapshots: true, isSplit: false, keepsTime: false },
-  "strict-serializable": { hasSnapshots: true, isSplit: false, keepsTime: true },
-};
+const committed: Demands = { hasSnapshots: false, isSplit: false, keepsSessions: false, keepsTime: false };
+const snapshot: Demands = { ...committed, hasSnapshots: true, isSplit: true };
+const serializable: Demands = { ...committed, hasSnapshots: true };
+
+/** How strongly transactions are kept apart: what `--consistency` names. */
+export const demandsOf = {
+  "read-committed": committed,
+  "strong-session-read-committed": { ...committed, keepsSessions: true },
+  "strong-read-committed": { ...committed, keepsTime: true },
+  snapshot,
+  "strong-session-snapshot-isolation": { ...snapshot, keepsSessions: true },
+  "strong-snapshot-isolation": { ...snapshot, keepsTime: true },
+  /** Adya's PL-2.99 differs from serializability only in reads by predicate, and a history has none. */
+  "repeatable-read": serializable,
+  serializable,
+  "strong-session-serializable": { ...serializable, keepsSessions: true },
+  "strict-serializable": { ...serializable, keepsTime: true },
+} as const satisfies { readonly [level: string]: Demands };
+
+export type IsolationLevel = keyof typeof demandsOf;
+
+export const isolationLevels = Object.keys(demandsOf) as readonly IsolationLevel[];
+
+/** Other names that Elle and Adya have for the levels. */
+const SYNONYMS: ReadonlyMap<string, IsolationLevel> = new Map([
+  ["pl-2", "read-committed"],
+  ["strong-session-pl-2", "strong-session-read-committed"],
+  ["strong-pl-2", "strong-read-committed"],
+  ["snapshot-isolation", "snapshot"],
+  ["pl-si", "snapshot"],
+  ["strong-session-snapshot", "strong-session-snapshot-isolation"],
+  ["strong-snapshot", "strong-snapshot-isolation"],
+  ["pl-2.99", "repeatable-read"],
+  ["conflict-serializable", "serializable"],
+  ["pl-3", "serializable"],
+  ["strong-serializable", "strict-serializable"],
+  ["strict-1sr", "strict-serializable"],
+  ["pl-ss", "strict-serializable"],
+]);
+
+/** The level that a name stands for; `undefined` if it is none of them. */
+export function levelNamed(name: string): IsolationLevel | undefined {
+  return isolationLevels.find((level) => level === name) ?? SYNONYMS.get(name);
+}
+
+/** Levels of Elle that are not checked, each with a level that includes it. */
+export const includedLevels: ReadonlyMap<string, IsolationLevel> = new Map([
+  ["read-uncommitted", "read-committed"],
+  ["strong-session-read-uncommitted", "strong-session-read-committed"],
+  ["strong-read-uncommitted", "strong-read-committed"],
+  ["cursor-stability", "repeatable-read"],
+  ["monotonic-atomic-view", "snapshot"],
+  ["monotonic-view", "snapshot"],
+  ["monotonic-snapshot-read", "snapshot"],
+  ["read-atomic", "snapshot"],
+  ["update-atomic", "snapshot"],
+  ["consistent-view", "snapshot"],
+  ["parallel-snapshot-isolation", "strong-session-snapshot-isolation"],
+  ["forward-consistent-view", "snapshot"],
+  ["update-serializable", "serializable"],
+]);

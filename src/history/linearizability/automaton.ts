@@ -1,7 +1,7 @@
 /** Numbers the states of a sequential object and caches its transitions for the search. */
 
 import { entry } from "../../schema/plain/entry.ts";
-import type { Operation } from "../operations/history.ts";
+import { type Operation, resultOf } from "../operations/history.ts";
 import type { SequentialObject } from "../operations/sequential-object.ts";
 import { distinctText, isSame, type Value } from "../operations/value.ts";
 import { StepTable, UNKNOWN } from "./step-table.ts";
@@ -62,10 +62,10 @@ export class Automaton<State> {
   #computeStep(state: number, operation: number): number {
     const { method, args } = this.#operations[operation]!;
     const before = this.#states[state]!;
-    const [after, result] = this.#object.apply(before, method, args);
-    if (state === Automaton.initial || this.#watched++ < WATCHED_STEPS) this.#requireUnchanged(state, method);
     const operationClass = this.#classOf[operation]!;
     const recorded = this.#results[operationClass];
+    const [after, result] = this.#object.apply(before, method, args, recorded);
+    if (state === Automaton.initial || this.#watched++ < WATCHED_STEPS) this.#requireUnchanged(state, method);
     const isLegal = recorded === undefined || isSame(recorded, result);
     const successor = !isLegal ? ILLEGAL : after === before ? state : this.#number(after);
     this.#steps.add(state, operationClass, successor);
@@ -103,7 +103,7 @@ export class Automaton<State> {
     const classOf = new Int32Array(operations.length);
     for (let i = 0; i < operations.length; i++) {
       const operation = operations[i]!;
-      const result = operation.kind === "complete" ? operation.result : undefined;
+      const result = resultOf(operation);
       const fresh = this.#results.length;
       const isAlone = result !== undefined && classes.size >= MOST_SHARED_CLASSES;
       classOf[i] = isAlone ? fresh : entry(classes, textOf(operation, result), () => fresh);

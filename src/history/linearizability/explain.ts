@@ -1,8 +1,11 @@
 /** Explains a linearizability violation by the shortest prefix of the history that fails. */
 
-import type { History, Operation } from "../operations/history.ts";
+import { monitor } from "../monitors/monitor.ts";
+import { type History, type Operation, resultOf } from "../operations/history.ts";
 import type { SequentialObject } from "../operations/sequential-object.ts";
+import { traitsOf } from "../operations/traits.ts";
 import type { Value } from "../operations/value.ts";
+import { briefly, decideCollection } from "./collections.ts";
 import { defaultLimits, type Linearizability } from "./linearize.ts";
 import { type SearchLimits, type SearchOutcome, search, searchOrder } from "./search.ts";
 
@@ -47,22 +50,49 @@ export function explain<State>(
     const operations = inOrderOfCalls(prefixOf(history, part, verdict.furthest), history);
     return { position: verdict.furthest, returning, isShortest: false, operations, attempts: [] };
   }
-  const { position, isShortest } = shortestBadPrefix(history, part, verdict.furthest, (operations) =>
-    search(operations, object, limits),
+  const { position, isShortest } = shortestBadPrefix(
+    history,
+    part,
+    verdict.furthest,
+    (operations) => decideCollection(operations, object, limits) ?? search(operations, object, limits),
   );
   const prefix = prefixOf(history, part, position);
-  const deadEnds = new FurthestDeadEnds<State>();
-  search(prefix.operations, object, limits, (at, order, state) => deadEnds.note(at, order, state));
-  const stuck = prefix.operations.findIndex((operation) => returnOf(operation) === deadEnds.position);
+  const { orders, stuck } = furthestOrders(prefix.operations, position, object, limits);
   return {
     position,
     isShortest,
     returning: part.find((index) => returnOf(history[index]!) === position)!,
     operations: inOrderOfCalls(prefix, history),
-    attempts: deadEnds
-      .longest(options.maxAttempts ?? 3)
-      .map((order) => attempt(prefix, object, order, stuck)),
+    attempts: orders.slice(0, options.maxAttempts ?? 3).map((order) => attempt(prefix, object, order, stuck)),
   };
+}
+
+/** Partial linearizations of operations that end with a return at `position`, the longest first, and what stops them. */
+function furthestOrders<State>(
+  operations: readonly Operation[],
+  position: number,
+  object: SequentialObject<State>,
+  limits: SearchLimits,
+): { orders: (readonly number[])[]; stuck: number } {
+  const returningAt = (at: number): number => operations.findIndex((operation) => returnOf(operation) === at);
+  const searchWithin = (given: SearchLimits) => {
+    const deadEnds = new FurthestDeadEnds<State>();
+    const { kind } = search(operations, object, given, (at, order, state) => deadEnds.note(at, order, state));
+    return { orders: deadEnds.longestFirst(), stuck: returningAt(deadEnds.position), isCut: kind === "cut" };
+  };
+  const { collection } = traitsOf(object);
+  if (collection === undefined) return searchWithin(limits);
+  const brief = searchWithin(briefly(limits));
+  if (!brief.isCut) return brief;
+  // Where no search gets that far, an order of all that came before the last return shows what goes wrong.
+  const stuck = returningAt(position);
+  const before = monitor(
+    operations.with(stuck, unanswered(operations[stuck]!)),
+    collection,
+    limits.keepGoing,
+  );
+  if (typeof before === "string") return searchWithin(limits);
+  return { orders: [before.includes(stuck) ? before.slice(0, before.indexOf(stuck)) : before], stuck };
 }
 
 /** Binary search among the returns, near the front first: the first one that stopped the search of the whole
@@ -75,7 +105,7 @@ function shortestBadPrefix(
 ): { position: number; isShortest: boolean } {
   const returns = part.map((index) => returnOf(history[index]!)).filter((position) => position !== undefined);
   returns.sort((a, b) => a - b);
-  let good = returns.indexOf(furthest) - 1;
+  let good = returns.findLastIndex((position) => position < furthest);
   let bad = returns.length - 1;
   let isShortest = true;
   for (let stride = 1; good + 1 < bad; ) {
@@ -113,8 +143,10 @@ function inOrderOfCalls({ indices }: Prefix, history: History): number[] {
 
 /** What was known of `operation` at `position`. */
 function asOf(position: number, operation: Operation): Operation {
-  if (operation.kind === "pending" || operation.returned <= position) return operation;
-  const { client, method, args, invoked } = operation;
+  return operation.kind === "pending" || operation.returned <= position ? operation : unanswered(operation);
+}
+
+function unanswered({ client, method, args, invoked }: Operation): Operation {
   return { kind: "pending", client, method, args, invoked };
 }
 
@@ -139,8 +171,8 @@ class FurthestDeadEnds<State> {
     }
   }
 
-  longest(count: number): (readonly number[])[] {
-    return [...this.#orders.values()].sort((a, b) => b.length - a.length).slice(0, count);
+  longestFirst(): (readonly number[])[] {
+    return [...this.#orders.values()].sort((a, b) => b.length - a.length);
   }
 }
 
@@ -151,17 +183,19 @@ function attempt<State>(
   stuck: number,
 ): Attempt {
   let state = object.initial;
+  const take = (index: number) => {
+    const operation = operations[index]!;
+    return object.apply(state, operation.method, operation.args, resultOf(operation));
+  };
   const steps = order.map((index) => {
-    const { method, args } = operations[index]!;
-    const [after, result] = object.apply(state, method, args);
+    const [after, result] = take(index);
     state = after;
     return { operation: indices[index]!, result };
   });
-  const { method, args } = operations[stuck]!;
   return {
     steps,
     state: object.describe?.(state) ?? String(object.key(state)),
     stuck: indices[stuck]!,
-    answer: object.apply(state, method, args)[1],
+    answer: take(stuck)[1],
   };
 }

@@ -3,6 +3,7 @@
 import { endOf, type History, requireWellFormed } from "../operations/history.ts";
 import { firstUnwritten, type Unwritten } from "../operations/origins.ts";
 import type { SequentialObject } from "../operations/sequential-object.ts";
+import { decideCollection } from "./collections.ts";
 import { type Part, partsOf } from "./parts.ts";
 import { refutationOf } from "./replay.ts";
 import { type SearchLimit, type SearchLimits, search, searchAhead } from "./search.ts";
@@ -87,7 +88,11 @@ export function linearize<State>(
     const first = Math.max(CONFIGURATIONS_BEFORE_LOOKING, CONFIGURATIONS_OF_EACH * operations.length);
     const additions = operations.filter((operation) => object.growth?.isAddition(operation)).length;
     const ahead = additions > FEW_ADDITIONS ? searchUpTo(AHEAD_FACTOR * first, searchAhead) : undefined;
-    let outcome = ahead?.kind === "found" ? ahead : searchUpTo(first);
+    let outcome =
+      ahead?.kind === "found"
+        ? ahead
+        : (decideCollection(operations, object, { maxConfigurations: share, maxBytes, keepGoing }) ??
+          searchUpTo(first));
     if (outcome.kind === "cut") {
       const unwritten = firstUnwritten(operations, object);
       if (unwritten !== undefined) {

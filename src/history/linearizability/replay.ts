@@ -1,6 +1,6 @@
 /** Validates a claimed linearization by replaying it on the sequential object. */
 
-import type { History } from "../operations/history.ts";
+import { type History, resultOf } from "../operations/history.ts";
 import type { SequentialObject } from "../operations/sequential-object.ts";
 import { canonicalText, isSame } from "../operations/value.ts";
 import { partName } from "./parts.ts";
@@ -47,7 +47,7 @@ function wrongResult(
     const operation = history[index]!;
     const part = partName(operation, object);
     const state = states.has(part) ? states.get(part) : object.initial;
-    const [after, result] = object.apply(state, operation.method, operation.args);
+    const [after, result] = object.apply(state, operation.method, operation.args, resultOf(operation));
     if (operation.kind === "complete" && !isSame(result, operation.result)) {
       return `operation ${index} returned ${canonicalText(operation.result)}, but would return ${canonicalText(result)}`;
     }

@@ -1,7 +1,7 @@
 /** The sequential specification of a key-value store. */
 
-import { withOrigins } from "../operations/origins.ts";
 import type { SequentialObject } from "../operations/sequential-object.ts";
+import { type Origins, withTraits } from "../operations/traits.ts";
 import { canonicalText, distinctText, isList, isSame, type Value } from "../operations/value.ts";
 
 /** The keys, as canonical text and sorted, with values other than the absent one. */
@@ -63,7 +63,7 @@ export function keyValueStore(absent: Value = null): SequentialObject<Entries> {
       },
     },
   };
-  return withOrigins(object, {
+  const origins: Origins = {
     initial: [absent],
     brings({ method, args }) {
       if (method === "append") return undefined;
@@ -71,7 +71,8 @@ export function keyValueStore(absent: Value = null): SequentialObject<Entries> {
     },
     shows: ({ method, args, result }) =>
       method === "get" ? [result] : method === "cas" && result === true ? [args[1]!] : [],
-  });
+  };
+  return withTraits(object, { origins });
 }
 
 function textOf(entries: Entries, textOfValue: (value: Value) => string): string {

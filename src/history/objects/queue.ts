@@ -1,6 +1,7 @@
 /** The sequential specification of a FIFO queue. */
 
 import type { SequentialObject } from "../operations/sequential-object.ts";
+import { withTraits } from "../operations/traits.ts";
 import { canonicalText, isList, type Value } from "../operations/value.ts";
 import { type InternedMap, InternedMaps, ValueNumbers } from "./interned-maps.ts";
 
@@ -22,7 +23,7 @@ export function queue(initial: Value = []): SequentialObject<Queued> {
     end: end + 1,
   });
   const empty: Queued = { items: InternedMaps.empty, first: 0, end: 0 };
-  return {
+  const object: SequentialObject<Queued> = {
     initial: initial.reduce(enqueued, empty),
     apply(queued, method, args) {
       if (method === "enqueue" && args.length === 1) return [enqueued(queued, args[0]!), null];
@@ -36,4 +37,5 @@ export function queue(initial: Value = []): SequentialObject<Queued> {
     key: ({ items, first, end }) => `${items} ${first} ${end}`,
     describe: ({ items }) => canonicalText(maps.entries(items).map(([, number]) => numbers.valueOf(number))),
   };
+  return withTraits(object, { collection: { kind: "queue", initial } });
 }

@@ -1,7 +1,7 @@
 /** The sequential specification of a compare-and-set register. */
 
-import { withOrigins } from "../operations/origins.ts";
 import type { SequentialObject } from "../operations/sequential-object.ts";
+import { type Origins, withTraits } from "../operations/traits.ts";
 import { canonicalText, isSame, type Value } from "../operations/value.ts";
 
 /** A register: read, write and compare-and-set, which says whether it wrote. */
@@ -22,10 +22,11 @@ export function register(initial: Value = null): SequentialObject<Value> {
     isReadOnly: ({ method, ...operation }) =>
       method === "read" || (method === "cas" && operation.kind === "complete" && operation.result === false),
   };
-  return withOrigins(object, {
+  const origins: Origins = {
     initial: [initial],
     brings: ({ method, args }) => (method === "read" ? [] : [args.at(-1)!]),
     shows: ({ method, args, result }) =>
       method === "read" ? [result] : method === "cas" && result === true ? [args[0]!] : [],
-  });
+  };
+  return withTraits(object, { origins });
 }

@@ -12,6 +12,7 @@ import { listAppend } from "./list-append.ts";
 import { lock } from "./lock.ts";
 import { queue } from "./queue.ts";
 import { register } from "./register.ts";
+import { stack } from "./stack.ts";
 import { valueSet } from "./value-set.ts";
 
 /** An object to compare recorded histories with. */
@@ -92,8 +93,8 @@ export const builtInSpecifications: readonly Specification[] = [
     object: queue(),
     startingAt: queue,
     recording: recordingOf("instance", {
-      enqueue: { shape: shapes.update, names: ["offer", "send"] },
-      dequeue: { shape: shapes.query, names: ["poll", "receive"] },
+      enqueue: { shape: shapes.update, names: ["enq", "offer", "send"] },
+      dequeue: { shape: shapes.query, names: ["deq", "poll", "receive"] },
     }),
   },
   {
@@ -123,5 +124,12 @@ export const builtInSpecifications: readonly Specification[] = [
     object: listAppend(),
     startingAt: listAppend,
     recording: recordingOf("instance", { txn: { shape: transaction } }),
+  },
+  {
+    name: "stack",
+    about: "a last-in, first-out stack with push and pop, at first empty",
+    object: stack(),
+    startingAt: stack,
+    recording: recordingOf("instance", { push: { shape: shapes.update }, pop: { shape: shapes.query } }),
   },
 ];

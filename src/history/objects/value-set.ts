@@ -1,6 +1,7 @@
 /** The sequential specification of a set, and the canonical form of set values. */
 
 import type { SequentialObject } from "../operations/sequential-object.ts";
+import { withTraits } from "../operations/traits.ts";
 import { canonicalText, isList, type Value } from "../operations/value.ts";
 import { type InternedMap, InternedMaps, ValueNumbers } from "./interned-maps.ts";
 
@@ -12,7 +13,7 @@ export function valueSet(initial: Value = []): SequentialObject<InternedMap> {
   const numbers = new ValueNumbers();
   const read = (set: InternedMap): Value =>
     setOf(sets.entries(set).map(([number]) => numbers.valueOf(number)));
-  return {
+  const object: SequentialObject<InternedMap> = {
     initial: members.reduce<InternedMap>(
       (set, member) => sets.with(set, numbers.numberOf(member), 1),
       InternedMaps.empty,
@@ -31,6 +32,7 @@ export function valueSet(initial: Value = []): SequentialObject<InternedMap> {
     describe: (set) => canonicalText(read(set)),
     isReadOnly: ({ method }) => method === "read" || method === "contains",
   };
+  return withTraits(object, { collection: { kind: "set", initial: members } });
 }
 
 /** A set as a value: its members in one order, and as often as they are given. */

@@ -41,6 +41,11 @@ export function endOf(operation: Operation): number {
     : (operation.abandoned ?? Number.POSITIVE_INFINITY);
 }
 
+/** The result of an operation; `undefined` if it is pending. */
+export function resultOf(operation: Operation): Value | undefined {
+  return operation.kind === "complete" ? operation.result : undefined;
+}
+
 /** @throws RangeError if two events share a position, an operation ends before it begins, or a client has two
  *  operations in flight. */
 export function requireWellFormed(history: History): void {

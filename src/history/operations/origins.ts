@@ -1,39 +1,9 @@
 /** Detects results that show a value nobody wrote, without a search. */
 
-import type { CompleteOperation, Operation } from "./history.ts";
+import type { Operation } from "./history.ts";
 import type { SequentialObject } from "./sequential-object.ts";
+import { traitsOf } from "./traits.ts";
 import { canonicalText, type Value } from "./value.ts";
-
-/** Where the values of an object come from, if each that a result shows is one that the object began with or that a call
- *  brought. Then a value that nobody brought is found at once. */
-export interface Origins {
-  /** What the object can show at first. */
-  readonly initial: readonly Value[];
-  /** The values that a call may bring; `undefined` where it makes others of them, so that nothing can be said. */
-  brings(operation: Operation): readonly Value[] | undefined;
-  /** The values that the result of an operation shows. */
-  shows(operation: CompleteOperation): readonly Value[];
-}
-
-const known = new WeakMap<
-  object,
-  { readonly origins: Origins; readonly initial: unknown; readonly apply: unknown }
->();
-
-/** The object, of which it is known where its values come from. That is no field of it: whoever makes another object of a copy
- *  would have to change it too. */
-export function withOrigins<State>(
-  object: SequentialObject<State>,
-  origins: Origins,
-): SequentialObject<State> {
-  known.set(object, { origins, initial: object.initial, apply: object.apply });
-  return object;
-}
-
-function originsOf(object: SequentialObject<unknown>): Origins | undefined {
-  const entry = known.get(object);
-  return entry?.initial === object.initial && entry?.apply === object.apply ? entry.origins : undefined;
-}
 
 /** An answer that no order of the calls can explain, since nothing has brought its value into the object by then. */
 export interface Unwritten {
@@ -48,7 +18,7 @@ export function firstUnwritten(
   operations: readonly Operation[],
   object: SequentialObject<unknown>,
 ): Unwritten | undefined {
-  const origins = originsOf(object);
+  const { origins } = traitsOf(object);
   if (origins === undefined) return undefined;
   /** By value, when the first call that brings it was made. */
   const broughtAt = new Map<string | number, number>();

@@ -8,9 +8,10 @@ import type { Value } from "./value.ts";
 export interface SequentialObject<State> {
   readonly initial: State;
 
-  /** The state after a call and the call's result; `state` itself stays as it was.
+  /** The state after a call and the call's result; `state` itself stays as it was. Only an object whose calls have
+   *  several outcomes needs `recorded`, the result that the history has: see `nondeterministic`.
    *  @throws RangeError if the object has no such method, or not with such arguments */
-  apply(state: State, method: string, args: readonly Value[]): readonly [State, Value];
+  apply(state: State, method: string, args: readonly Value[], recorded?: Value): readonly [State, Value];
 
   /** Equal for two states exactly if no sequence of calls can tell them apart. */
   key(state: State): string | number;

@@ -35,6 +35,7 @@ export async function bundleModule(
     platform: "node",
     format: "esm",
     target: "node20",
+    loader: { ".TS": "ts", ".MTS": "ts", ".JS": "js", ".MJS": "js" },
     sourcemap: "external",
     write: false,
     logLevel: "silent",
@@ -103,12 +104,12 @@ const engine: Plugin = {
 const ownPlaces: Plugin = {
   name: "own-places",
   setup(build) {
-    build.onLoad({ filter: /\.[cm]?[jt]s$/ }, async ({ path }) => {
+    build.onLoad({ filter: /\.[cm]?[jt]s$/i }, async ({ path }) => {
       const text = await readFile(path, "utf8");
       if (!/import\.meta\.|__dirname|__filename/.test(text)) return undefined;
       const [file, folder] = [JSON.stringify(path), JSON.stringify(dirname(path))];
       const transformed = build.esbuild.transform(text, {
-        loader: /\.[cm]?ts$/.test(path) ? "ts" : "js",
+        loader: /\.[cm]?ts$/i.test(path) ? "ts" : "js",
         sourcefile: path,
         sourcemap: "inline",
         define: {

@@ -1,6 +1,7 @@
 /** Formats the calls and values of a history, shortened to fit a line. */
 
-import { canonicalText, type Value } from "../../history/operations/value.ts";
+import { ANY_OF } from "../../history/objects/nondeterministic.ts";
+import { canonicalText, isList, type Value } from "../../history/operations/value.ts";
 import type { JudgedOperation } from "../../verdict/judge-history.ts";
 import { printable } from "../text/printable.ts";
 
@@ -14,6 +15,14 @@ const LONGEST_VALUE = 60;
 /** A value as JSON, shortened if it is long. */
 export function valueText(value: Value): string {
   return shortened(printable(canonicalText(value)), LONGEST_VALUE);
+}
+
+/** What a call would answer; that of a nondeterministic object has several possibilities, or none. */
+export function answerText(answer: Value): string {
+  const several =
+    typeof answer === "object" && answer !== null && !isList(answer) ? answer[ANY_OF] : undefined;
+  if (several === undefined || !isList(several)) return valueText(answer);
+  return shortened(several.map(valueText).join(" or "), LONGEST_VALUE) || "nothing";
 }
 
 export function shortened(text: string, length: number): string {

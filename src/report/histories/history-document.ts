@@ -27,6 +27,7 @@ export function historyDocument(answer: HistoryAnswer): string {
     verdict,
     exitCode,
     limit,
+    isVacuous: judgement.isVacuous,
     history: file,
     specification,
     configurations,

@@ -11,7 +11,7 @@ import { count, duration, plural } from "../text/figures.ts";
 import type { Painter } from "../text/paint.ts";
 import { printable } from "../text/printable.ts";
 import { shellWord } from "../text/shell-word.ts";
-import { callText, shortened, valueText } from "./call-text.ts";
+import { answerText, callText, shortened, valueText } from "./call-text.ts";
 import { diagramLines } from "./history-diagram.ts";
 import type { HistoryAnswer } from "./history-document.ts";
 
@@ -40,10 +40,8 @@ export function historyText(answer: HistoryAnswer, { width, paint }: HistoryText
   const status = judgement.verdict.replace("-", " ");
   const lines = [
     `${paint[STATUS_COLOURS[judgement.verdict]](status)} ${paint.strong(printable(file))} (${printable(specification)}): ${figures(answer)}`,
-    ...(judgement.operations.length === 0
-      ? ["  there was nothing to decide: no call can have taken effect"]
-      : []),
-    ...(judgement.verdict === "unknown" ? [`  ${stopped(answer.limit)}: it may be linearizable or not`] : []),
+    ...(judgement.operations.every(({ isPending }) => isPending) ? [nothingToDecide("call")] : []),
+    ...(answer.limit !== null ? [`  ${stopped(answer.limit)}: it may be linearizable or not`] : []),
     ...(judgement.progress === null ? [] : wrapped(progressText(judgement.progress), room, "  ")),
     ...(judgement.explanation === null
       ? []
@@ -69,10 +67,13 @@ function figures({
     plural(operations.length, "operation"),
     plural(new Set(operations.map(({ client }) => client)).size, "client"),
     ...(pending === 0 ? [] : [`${count(pending)} pending${ofThem}`]),
-    plural(configurations, "configuration"),
+    ...(configurations === 0 ? [] : [plural(configurations, "configuration")]),
     duration(seconds),
   ].join(", ");
 }
+
+export const nothingToDecide = (what: string): string =>
+  `  there was nothing to decide: no ${what} ended in ok`;
 
 /** Says which limit ended a search. */
 export function stopped(limit: HistoryAnswer["limit"]): string {
@@ -159,7 +160,7 @@ function attemptLines(
   const story = order.length === 0 ? "At first" : `${order.join(", ")}; then`;
   const wrong =
     `the state is ${shortened(printable(state), LONGEST_STATE)}, and the next, ${stepText(next)}, ` +
-    `would answer ${valueText(answer)}, not ${valueText(next.result ?? null)}`;
+    `would answer ${answerText(answer)}, not ${valueText(next.result ?? null)}`;
   const [first, ...more] = wrapped(`${story} ${wrong}`, room, "     ");
   return [`  ${number}. ${first!.trimStart()}`, ...more];
 }

@@ -46,6 +46,7 @@ export function isolationDocument(answer: IsolationAnswer): string {
     verdict,
     exitCode,
     limit,
+    isVacuous: judgement.isVacuous,
     history: file,
     seconds,
     committed: transactions.filter(({ outcome }) => outcome === "committed").length,

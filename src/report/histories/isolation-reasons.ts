@@ -70,7 +70,7 @@ function nameOfCycle(cycle: readonly Link[]): string {
   const has = (kind: Link["kind"]): number => cycle.filter((link) => link.kind === kind).length;
   const name =
     has("missed") > 1 ? "G2-item" : has("missed") === 1 ? "G-single" : has("read") > 0 ? "G1c" : "G0";
-  return has("time") > 0 ? `${name}-realtime` : name;
+  return has("time") > 0 ? `${name}-realtime` : has("session") > 0 ? `${name}-process` : name;
 }
 
 function reasonOf(link: Link, named: readonly number[], known: readonly JudgedTransaction[]): Reason {
@@ -91,6 +91,8 @@ function reasonOf(link: Link, named: readonly number[], known: readonly JudgedTr
   switch (link.kind) {
     case "time":
       return say(`${from} had returned when ${to} was called.`);
+    case "session":
+      return say(`their client had committed ${from} when it called ${to}.`);
     case "read":
       return say(`${to} has ${readText(key, value)}, where ${writeOf(link.from)} was written by ${from}.`);
     case "missed":

@@ -6,7 +6,7 @@ import { count, duration, plural } from "../text/figures.ts";
 import { printable } from "../text/printable.ts";
 import { shellWord } from "../text/shell-word.ts";
 import { valueText } from "./call-text.ts";
-import { type HistoryTextOptions, roomIn, stopped, wrapped } from "./history-text.ts";
+import { type HistoryTextOptions, nothingToDecide, roomIn, stopped, wrapped } from "./history-text.ts";
 import type { IsolationAnswer } from "./isolation-document.ts";
 import {
   doubtText,
@@ -38,9 +38,7 @@ export function isolationText(answer: IsolationAnswer, { width, paint }: History
   const untold = anomalies.length + conflicts.length - told.length;
   const lines = [
     `${paint[STATUS_COLOURS[verdict]](status)} ${paint.strong(printable(file))}${about}: ${figures(answer)}`,
-    ...(transactions.some(({ outcome }) => outcome !== "failed")
-      ? []
-      : ["  there was nothing to decide: no transaction can have committed"]),
+    ...(transactions.some(({ outcome }) => outcome === "committed") ? [] : [nothingToDecide("transaction")]),
     ...(limit === null ? [] : [`  ${stopped(limit)}: it may be ${level} or not`]),
     ...doubts
       .slice(0, SHOWN_PROBLEMS)

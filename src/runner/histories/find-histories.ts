@@ -37,7 +37,9 @@ function filesIn(folder: string): string[] {
   // Jepsen links to its latest run from beside it, so links are not followed to folders.
   const folders = entries.filter((entry) => entry.isDirectory() && !entry.name.startsWith("."));
   const files = entries.filter((entry) => !entry.isDirectory() && ENDINGS.test(entry.name));
-  const own = files.some(({ name }) => name === OF_JEPSEN) ? [OF_JEPSEN] : files.map(({ name }) => name);
+  const names = files.map(({ name }) => name);
+  const ofJepsen = names.filter((name) => name.toLowerCase() === OF_JEPSEN);
+  const own = ofJepsen.length > 0 ? ofJepsen : names;
   return [
     ...own.map((name) => join(folder, name)),
     ...folders.flatMap(({ name }) => filesIn(join(folder, name))),

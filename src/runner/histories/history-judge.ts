@@ -84,8 +84,9 @@ async function objectJudge(
 
 function isolationJudge(level: IsolationLevel, initial: Value): HistoryJudge {
   return (written, file, { maxConfigurations: maxSteps, keepGoing }) => {
-    const endsAreEnough = !demandsOf[level].keepsTime;
-    const recorded = parseHistory(written, { file, recording: transactionRecording, endsAreEnough });
+    const { keepsTime, keepsSessions } = demandsOf[level];
+    const needs = { endsAreEnough: !keepsTime, needsProcesses: keepsSessions };
+    const recorded = parseHistory(written, { file, recording: transactionRecording, ...needs });
     const judgement = judgeIsolation(recorded, { level, initial, maxSteps, keepGoing: () => keepGoing(1) });
     return {
       verdict: judgement.verdict,

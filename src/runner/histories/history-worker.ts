@@ -19,6 +19,8 @@ export interface HistoryTask {
   readonly maxConfigurations: number;
   readonly maxBytes: number;
   readonly maxSeconds: number;
+  /** Whether `unknown` exits with 0. */
+  readonly isUnknownAccepted: boolean;
   /** How answers are written. */
   readonly print: {
     readonly isJson: boolean;
@@ -81,7 +83,7 @@ async function work(task: HistoryTask, reply: (reply: HistoryReply) => void): Pr
 function answerTo(
   { file, text, repeat }: HistoryToJudge,
   judge: HistoryJudge,
-  { shared, maxSeconds, print, tool, ...limits }: HistoryTask,
+  { shared, maxSeconds, print, tool, isUnknownAccepted, ...limits }: HistoryTask,
 ): HistoryReply {
   const start = performance.now();
   const isInterrupted = (): boolean => Atomics.load(shared, 0) !== 0;
@@ -92,7 +94,8 @@ function answerTo(
   try {
     const judged = judge(text ?? readText(file), file, { ...limits, keepGoing });
     const wasInterrupted = judged.wasCut && isInterrupted();
-    const exitCode = wasInterrupted ? INTERRUPTED : EXIT_CODES[judged.verdict];
+    const isAccepted = isUnknownAccepted && judged.verdict === "unknown";
+    const exitCode = wasInterrupted ? INTERRUPTED : isAccepted ? 0 : EXIT_CODES[judged.verdict];
     const seconds = (performance.now() - start) / 1000;
     const about = { tool, exitCode, file, seconds, repeat, isInterrupted: wasInterrupted };
     const options = { width: print.width, paint: painter(print.hasColor) };

@@ -1,9 +1,9 @@
 /** Resolves the name of a specification: a built-in one, an ADO of a program, or an export of a module. */
 
 import { existsSync } from "node:fs";
-import { extname } from "node:path";
 import { builtInSpecifications, type Specification } from "../../history/objects/specifications.ts";
 import { didYouMean } from "../../schema/plain/suggestion.ts";
+import { extensionOf } from "../files/extension.ts";
 import { readText } from "../files/text-file.ts";
 import { ProgramError, UsageError } from "../process/usage-error.ts";
 
@@ -29,7 +29,7 @@ export async function findSpecification(name: string | undefined): Promise<Speci
   }
   if (builtInSpecifications.some((known) => known.name === name)) return { kind: "built-in", name };
   const [, path = name, wanted] = /^(.+\.\w+):([\p{L}_$][\p{L}\d_$]*)$/u.exec(name) ?? [];
-  switch (extname(path)) {
+  switch (extensionOf(path)) {
     case ".ado": {
       const text = readText(path);
       const { importedTexts } = await import("../../language/recorded-specification.ts");

@@ -137,7 +137,7 @@ export function build(
 /** Lets an interrupt end the process while model code blocks this thread, and watches the code of a script for endless loops. */
 function guardOf({ file }: Target, seconds = STEP_SECONDS): Guard {
   // The evaluator of programs limits its own steps.
-  const isScript = file !== undefined && !file.endsWith(".ado");
+  const isScript = file !== undefined && !/\.ado$/i.test(file);
   return ({ lack, isLong }, code) => {
     const restoreHandlers = isLong ? suspendHandlers() : undefined;
     try {

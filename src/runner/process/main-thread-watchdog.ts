@@ -80,7 +80,7 @@ export function withWatchdog<T>(task: Task, code: () => T): T {
 
 /** Starts the watchdog early if one of `targets` is a script, so that its first task need not wait. */
 export function expectTargets(targets: readonly string[]): void {
-  if (canInspect && targets.some((target) => /\.[cm]?[jt]s(:|$)/.test(target))) watchdog ??= startThread();
+  if (canInspect && targets.some((target) => /\.[cm]?[jt]s(:|$)/i.test(target))) watchdog ??= startThread();
 }
 
 /** Whether this process has run code of a user's file. */

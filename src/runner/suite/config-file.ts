@@ -1,11 +1,12 @@
 /** Reads and validates the configuration of `muchado ci`. */
 
 import { existsSync } from "node:fs";
-import { dirname, extname } from "node:path";
+import { dirname } from "node:path";
 import type { Config } from "../../gate/config.ts";
 import { findProblem, pathText } from "../../gate/validate.ts";
 import { placeInJson, readJsonValue, skipJsonSpace } from "../../history/formats/json-reader.ts";
 import { HistoryFileError, TextCursor } from "../../history/formats/text-cursor.ts";
+import { extensionOf } from "../files/extension.ts";
 import { readText, requireFile } from "../files/text-file.ts";
 import { UsageError } from "../process/usage-error.ts";
 import { explaining, openExports } from "../targets/model-file.ts";
@@ -57,7 +58,7 @@ function findStandard(): string | undefined {
 }
 
 async function readSource(path: string): Promise<Source> {
-  switch (extname(path)) {
+  switch (extensionOf(path)) {
     case ".json":
       return readJson(path);
     case ".ts":

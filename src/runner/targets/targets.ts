@@ -1,12 +1,13 @@
 /** Resolves the name of a target, which is an entry of the catalog or a file, to its models. */
 
 import { existsSync } from "node:fs";
-import { extname, resolve } from "node:path";
+import { resolve } from "node:path";
 import type { CatalogEntry, LoadCatalog, PinnedRun } from "../../model/catalog.ts";
 import { loadModel, type ModelReference } from "../../model/load.ts";
 import type { Model } from "../../model/model.ts";
 import { nearest } from "../../model/stack.ts";
 import { didYouMean } from "../../schema/plain/suggestion.ts";
+import { extensionOf } from "../files/extension.ts";
 import { readText, requireFile } from "../files/text-file.ts";
 import { ProgramError, UsageError } from "../process/usage-error.ts";
 import { type FoundModel, noteSources, openModule } from "./model-file.ts";
@@ -97,7 +98,7 @@ export async function findTargets(
   { folder = ".", stepSeconds }: { readonly folder?: string; readonly stepSeconds?: number } = {},
 ): Promise<Target[]> {
   const { path, wanted } = partsOf(name);
-  const open = openers[extname(path)];
+  const open = openers[extensionOf(path)];
   if (open !== undefined) {
     const file = folder === "." ? path : nearest(resolve(folder, path));
     return openFile(file, wanted, (found) => open(found, loadCatalog, stepSeconds));
@@ -115,7 +116,7 @@ export async function findTargets(
 /** The file of models that a target names, if it names one. */
 export function modelFileOf(name: string): string | undefined {
   const { path } = partsOf(name);
-  return openers[extname(path)] === undefined ? undefined : path;
+  return openers[extensionOf(path)] === undefined ? undefined : path;
 }
 
 /** `path:wanted`, or a path alone. */

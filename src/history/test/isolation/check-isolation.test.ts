@@ -6,13 +6,15 @@ import { isAllowed } from "../fixtures/definition.ts";
 import { randomTransactions } from "../fixtures/random-transactions.ts";
 import { written } from "../fixtures/written-transactions.ts";
 
+const LADDER = ["read-committed", "snapshot", "serializable", "strict-serializable"] as const;
+
 /** The strongest level that the transactions have; nothing if they have none. */
 function strongest(...texts: readonly string[]): IsolationLevel | undefined {
-  const kinds = isolationLevels.map((level) => checkIsolation(written(...texts), { level }).kind);
+  const kinds = LADDER.map((level) => checkIsolation(written(...texts), { level }).kind);
   const count = kinds.filter((kind) => kind === "satisfied").length;
   // A stronger level allows nothing that a weaker one forbids.
-  expect(kinds).toEqual(isolationLevels.map((_, i) => (i < count ? "satisfied" : "violated")));
-  return isolationLevels[count - 1];
+  expect(kinds).toEqual(LADDER.map((_, i) => (i < count ? "satisfied" : "violated")));
+  return LADDER[count - 1];
 }
 
 test.each<[string, string[], IsolationLevel | undefined]>([
@@ -116,13 +118,15 @@ describe("a conflict is told by a cycle", () => {
 });
 
 describe("of small random histories, the answer is that of the definition", () => {
-  const cases = isolationLevels.flatMap((level) => [
-    { level, isRepeating: false },
-    { level, isRepeating: true },
-  ]);
+  const cases = isolationLevels
+    .filter((level) => level !== "repeatable-read")
+    .flatMap((level) => [
+      { level, isRepeating: false },
+      { level, isRepeating: true },
+    ]);
   test.each(cases)("$level, values of registers repeated: $isRepeating", ({ level, isRepeating }) => {
     const answers = { satisfied: 0, violated: 0, unknown: 0 };
-    const most = level === "snapshot" ? 4 : 5;
+    const most = level.includes("snapshot") ? 4 : 5;
     const property = fc.property(randomTransactions({ most, isRepeating }), (transactions) => {
       const answer = checkIsolation(transactions, { level });
       answers[answer.kind]++;

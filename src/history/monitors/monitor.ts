@@ -1,0 +1,22 @@
+/** Chooses the polynomial algorithm for a history, if its object has one. */
+
+import type { Operation } from "../operations/history.ts";
+import type { Collection } from "../operations/traits.ts";
+import { decideQueue } from "./queue-monitor.ts";
+import { decideSet } from "./set-monitor.ts";
+import { decideStack } from "./stack-monitor.ts";
+import { type Decision, staysOf } from "./stays.ts";
+
+const METHODS = { queue: { put: "enqueue", take: "dequeue" }, stack: { put: "push", take: "pop" } };
+
+/** Decides the operations on one collection. They may come in any order. */
+export function monitor(
+  operations: readonly Operation[],
+  { kind, initial }: Collection,
+  keepGoing: () => boolean,
+): Decision {
+  if (kind === "set") return decideSet(operations, initial, keepGoing);
+  const stays = staysOf(operations, { ...METHODS[kind], initial });
+  if (typeof stays === "string") return stays;
+  return kind === "queue" ? decideQueue(stays) : decideStack(stays, keepGoing);
+}

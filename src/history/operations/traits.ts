@@ -1,0 +1,44 @@
+/** What is known of a built-in object beyond its methods, and lets a history be decided sooner. */
+
+import type { CompleteOperation, Operation } from "./history.ts";
+import type { SequentialObject } from "./sequential-object.ts";
+import type { Value } from "./value.ts";
+
+export interface Traits {
+  readonly origins?: Origins;
+  readonly collection?: Collection;
+}
+
+/** Where the values of an object come from, if each that a result shows is one that the object began with or that a call
+ *  brought. Then a value that nobody brought is found at once. */
+export interface Origins {
+  /** What the object can show at first. */
+  readonly initial: readonly Value[];
+  /** The values that a call may bring; `undefined` where it makes others of them, so that nothing can be said. */
+  brings(operation: Operation): readonly Value[] | undefined;
+  /** The values that the result of an operation shows. */
+  shows(operation: CompleteOperation): readonly Value[];
+}
+
+/** That an object is a queue, a stack or a set, with the methods of the built-in one. */
+export interface Collection {
+  readonly kind: "queue" | "stack" | "set";
+  /** What it holds at first, in the order in which that was put in. */
+  readonly initial: readonly Value[];
+}
+
+const known = new WeakMap<
+  object,
+  { readonly traits: Traits; readonly initial: unknown; readonly apply: unknown }
+>();
+
+/** The object, with its traits. They are no field of it: whoever makes another object of a copy would have to change them too. */
+export function withTraits<State>(object: SequentialObject<State>, traits: Traits): SequentialObject<State> {
+  known.set(object, { traits, initial: object.initial, apply: object.apply });
+  return object;
+}
+
+export function traitsOf(object: SequentialObject<unknown>): Traits {
+  const entry = known.get(object);
+  return entry?.initial === object.initial && entry?.apply === object.apply ? entry.traits : {};
+}
