@@ -1,7 +1,7 @@
-/** Everything that comes with Muchado: the catalog, and the harnesses of libraries. */
+/** Everything that comes with Muchado: the catalog, the model for etcd's traces, and the harnesses of libraries. */
 
 import type { CatalogEntry } from "../src/index.ts";
-import { loadCatalog as loadModels } from "./catalog.ts";
+import { entry, loadCatalog as loadModels } from "./catalog.ts";
 
 /** The protocols for which `properties/proofs.ts` has an invariant. */
 const PROVED = ["two-phase-commit", "paxos", "single-paxos", "multi-paxos", "cas-paxos", "vertical-paxos"];
@@ -17,6 +17,9 @@ function withProof(entry: CatalogEntry): CatalogEntry {
 export async function loadCatalog(name?: string, only?: "pinned"): Promise<readonly CatalogEntry[]> {
   const models = (await loadModels(name, only)).map(withProof);
   if (only === "pinned" || models.some(({ model }) => model.name === name)) return models;
-  const { libraries } = await import("./libraries.ts");
-  return [...models, ...libraries];
+  const [{ libraries }, { default: raftEtcd }] = await Promise.all([
+    import("./libraries.ts"),
+    import("./protocols/raft-etcd.ts"),
+  ]);
+  return [...models, entry("protocol", raftEtcd, "protocols/raft-etcd", []), ...libraries];
 }

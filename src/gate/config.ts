@@ -60,7 +60,7 @@ export interface ConfiguredProof
 
 /** A log that a model must explain, as with `muchado validate`. Its files are relative to the configuration. */
 export interface ConfiguredLog {
-  /** A file of JSON lines, or several that belong together. */
+  /** A file of JSON lines, several that belong together, or a folder of independent logs. */
   readonly log: string | readonly string[];
   readonly target: string;
   /** The file that maps events to the model's actions. */

@@ -111,19 +111,20 @@ function follow(instance: Instance, document: TraceDocument): Replay {
   if (property === undefined) throw new RangeError(`the model has no property ${document.property.name}`);
   const question = { instance, document, property };
   const recorded = new RecordedStates(instance, property);
-  const starts = first.isAssumed ? assumedStates(instance, first.state) : initialStates(instance);
+  const isGiven = first.isAssumed ?? first.isLogged ?? false;
+  const starts = isGiven ? assumedStates(instance, first.state) : initialStates(instance);
   // If there is only one first state, use it even if it differs from the recorded one.
   const start =
     starts.find((state) => isSameState(state, first.state)) ?? (starts.length === 1 ? starts[0] : undefined);
   if (start === undefined) {
-    const difference = first.isAssumed
+    const difference = isGiven
       ? null
       : { step: 0, fields: recorded.differences(first.fields, starts[0] ?? {}) };
     return { ...UNANSWERED, outcome: "diverges", step: 0, refusal: { kind: "first state" }, difference };
   }
   let difference = recorded.compare(0, first, start);
   let state = start;
-  const wrong = first.isAssumed ? undefined : shownAt(question, 0, undefined, start);
+  const wrong = isGiven ? undefined : shownAt(question, 0, undefined, start);
   if (wrong !== undefined) return { ...UNANSWERED, outcome: "fails", step: 0, why: wrong, difference };
   const taken: PlainStep[] = [];
   for (const [i, step] of steps.entries()) {

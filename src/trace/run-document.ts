@@ -12,7 +12,7 @@ import type { TraceDocument } from "./trace-document.ts";
  */
 export function documentRun(
   instance: Instance,
-  run: Path & { readonly forgotten?: number },
+  run: Path & { readonly forgotten?: number; readonly isFirstLogged?: boolean },
   origin: Origin,
   violation?: { readonly property: string; readonly why: string },
 ): TraceDocument {
@@ -22,10 +22,11 @@ export function documentRun(
     properties.find(([, { kind }]) => kind === "refines" && !run.forgotten) ??
     properties.find(([, { kind }]) => kind === "always" || kind === "step") ??
     ANY_STATE;
+  const trace = describePath(instance, run, property);
   const finding = {
     ...{ name, kind: property.kind, why: violation?.why ?? null },
     verdict: violation === undefined ? ("holds" as const) : ("violated" as const),
-    trace: describePath(instance, run, property),
+    trace: run.isFirstLogged ? { ...trace, first: { ...trace.first, isLogged: true as const } } : trace,
   };
   return documentTrace(instance, finding, origin);
 }

@@ -29,6 +29,8 @@ export interface FirstState extends TraceState {
   readonly chosen?: readonly string[];
   /** Set in a counterexample to induction, which begins in a state that may be unreachable. */
   readonly isAssumed?: true;
+  /** Set in the run of a log whose mapping took the first state from the log. */
+  readonly isLogged?: true;
 }
 
 export const firstLabel = ({ isAssumed }: Pick<FirstState, "isAssumed">): string =>

@@ -7,10 +7,11 @@ import { thrownText } from "../model/thrown.ts";
 import { kindOf } from "../schema/drafts/errors.ts";
 import { didYouMean } from "../schema/plain/suggestion.ts";
 import type { LoggedEvent } from "./mapping.ts";
-import { type Known, type Mapping, MappingError } from "./mapping.ts";
+import { type Known, type KnownSequence, type Mapping, MappingError, type Reading } from "./mapping.ts";
 
-const PARTS = ["event", "node", "time", "clock", "bounds", "logged"] satisfies (keyof Mapping)[];
+const PARTS = ["event", "node", "time", "clock", "bounds", "first", "logged"] satisfies (keyof Mapping)[];
 const KNOWN = ["action", "with", "after"] satisfies (keyof Known)[];
+const SEQUENCE = ["steps", "after"] satisfies (keyof KnownSequence)[];
 
 /** @throws MappingError for an unknown part, or a part of the wrong type */
 export function requireMapping(mapping: Mapping): void {
@@ -37,7 +38,8 @@ export function callMapping<T>(event: LoggedEvent, name: string, ask: () => T): 
     const { value } = event;
     const isObject = typeof value === "object" && value !== null && !Array.isArray(value);
     const found = Array.isArray(value) ? "a list" : kindOf(value);
-    const why = isObject ? "" : `; the event is ${found}, and no object`;
+    if (error instanceof MappingError) throw error;
+    const why = isObject ? bigIntegerHint(value) : `; the event is ${found}, and no object`;
     throw mappingError(event, `${name} threw ${thrownText(error)}${why}`);
   }
   if (!(answer instanceof Promise)) return answer;
@@ -46,17 +48,53 @@ export function callMapping<T>(event: LoggedEvent, name: string, ask: () => T): 
   throw mappingError(event, `${name} returned a promise: it cannot be async`);
 }
 
+function bigIntegerHint(value: unknown): string {
+  const [big] = bigIntegersIn(value);
+  return big === undefined
+    ? ""
+    : `; ${big} is beyond 2^53, and so a bigint: Number(…) rounds it, and String(…) keeps it`;
+}
+
+const bigIntegersIn = (value: unknown): bigint[] =>
+  typeof value === "bigint"
+    ? [value]
+    : typeof value === "object" && value !== null
+      ? Object.values(value).flatMap(bigIntegersIn)
+      : [];
+
 /**
  * The steps that the mapping says an event can be, with their callbacks wrapped in the same checks.  @throws
  * MappingError
  */
-export function knownOf(mapping: Mapping, event: LoggedEvent): readonly Known[] | null {
+export function knownOf(mapping: Mapping, event: LoggedEvent): readonly Reading[] | null {
   const answer: unknown = callMapping(event, "event", () => mapping.event(event.value));
   if (answer === null) return null;
-  if (!Array.isArray(answer)) return [knownIn(answer, event)];
+  if (!Array.isArray(answer)) return [readingIn(answer, event)];
   if (answer.length === 0)
     throw mappingError(event, "event returned an empty list: return null to ignore the event");
-  return answer.map((one) => knownIn(one, event));
+  return answer.map((one) => readingIn(one, event));
+}
+
+function readingIn(one: unknown, event: LoggedEvent): Reading {
+  if (!isPlain(one) || !("steps" in one)) return knownIn(one, event);
+  const { steps, ...rest } = one;
+  const stray = Object.keys(rest).find((name) => name !== "after");
+  if (stray !== undefined) throw mappingError(event, `event returned steps with ${noPart(stray, SEQUENCE)}`);
+  const stepsIn = (list: unknown): Known[] => {
+    if (Array.isArray(list)) return list.map((step) => knownIn(step, event));
+    throw mappingError(
+      event,
+      `steps is ${describeValue(list)}: return a list of steps, such as [{ action: "…" }]`,
+    );
+  };
+  const { after } = knownIn(rest, event);
+  return {
+    steps:
+      typeof steps === "function"
+        ? (state) => stepsIn(callMapping(event, "steps", () => steps(state)))
+        : stepsIn(steps),
+    ...(after !== undefined && { after }),
+  };
 }
 
 function knownIn(one: unknown, event: LoggedEvent): Known {
@@ -67,7 +105,7 @@ function knownIn(one: unknown, event: LoggedEvent): Known {
     );
   for (const [name, part] of Object.entries(one)) {
     if (!KNOWN.includes(name as keyof Known))
-      throw mappingError(event, `event returned an object with ${noPart(name, KNOWN)}`);
+      throw mappingError(event, `event returned an object with ${noPart(name, [...KNOWN, "steps"])}`);
     if (part === undefined) throw unknown(event, name);
   }
   const { action, with: given, after } = one as { readonly [K in keyof Known]: unknown };

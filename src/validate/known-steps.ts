@@ -1,12 +1,13 @@
 /** Enumerates the steps of a model that match an event, and the steps that may be filled in between events. */
 
 import type { Instance, Transition } from "../model/instance.ts";
-import { attempts, type PlainStep, Stage, type StepLabel, stepsOf } from "../model/plain.ts";
+import { attempts, isSameState, type PlainStep, Stage, type StepLabel, stepsOf } from "../model/plain.ts";
 import { didYouMean } from "../schema/plain/suggestion.ts";
 import type { ModelEvent } from "./log.ts";
-import { type Known, MappingError } from "./mapping.ts";
+import { isSequence, type Known, type KnownSequence, MappingError, type Reading } from "./mapping.ts";
 import { withRecent } from "./old-messages.ts";
 import { narrow, typedPattern } from "./patterns.ts";
+import { SeenPlaces } from "./seen-places.ts";
 
 /** An action that an event may stand for. */
 export interface Candidate {
@@ -17,6 +18,33 @@ export interface Candidate {
 
 /** Stands for the step of an event that changed nothing. */
 export const NO_STEP: StepLabel = { action: "", choice: {}, text: "" };
+
+/** The label of several steps that together are one event. */
+interface SequenceLabel extends StepLabel {
+  readonly parts: readonly PlainStep[];
+}
+
+/** The steps of the model that a step of the search stands for: none, one or several. */
+export function partsOf(step: PlainStep): readonly PlainStep[] {
+  return step.label === NO_STEP ? [] : ((step.label as Partial<SequenceLabel>).parts ?? [step]);
+}
+
+const MOST_TRAILS = 10_000;
+
+/** Steps in a row, from the last to the first. */
+interface Trail {
+  readonly state: object;
+  readonly last?: { readonly step: PlainStep; readonly before: Trail };
+}
+
+function joined({ state, last }: Trail): PlainStep {
+  const parts: PlainStep[] = [];
+  for (let at = last; at !== undefined; at = at.before.last)
+    if (at.step.label !== NO_STEP) parts.push(at.step);
+  if (parts.length < 2) return parts[0] ?? { label: NO_STEP, after: state };
+  const label: SequenceLabel = { action: "", choice: {}, text: "", parts: parts.reverse() };
+  return { label, after: state };
+}
 
 /** Matches partly known steps against the transitions of an instance. */
 export class KnownSteps {
@@ -36,24 +64,82 @@ export class KnownSteps {
     this.#stage = new Stage(instance, {});
   }
 
+  /** The actions and faults that may be filled in. */
+  get unlogged(): readonly string[] {
+    return this.#unlogged.map(({ name }) => name);
+  }
+
   /** The steps from a state that match an event. */
   *of({ known, place }: ModelEvent, state: object): Generator<PlainStep> {
     for (const one of known) {
-      if (one.action === null) {
-        if (this.answerAfter(one, state) === true) yield { label: NO_STEP, after: state };
-        continue;
-      }
-      for (const { only } of this.candidatesOf(one, place)) {
-        for (const { label, after } of attempts(this.instance, state, only)) {
-          if (after !== undefined && this.answerAfter(one, after) === true) yield { label, after };
-        }
+      if (!isSequence(one)) yield* this.#matching(one, state, place);
+      else {
+        for (const trail of this.through(this.stepsIn(one, state), state, place).trails)
+          if (this.answerAfter(one, trail.state) === true) yield joined(trail);
       }
     }
+  }
+
+  /**
+   * Steps that change the state come first. Where an event does not say whose message arrived, one that is new is more
+   * likely than the same one again.
+   */
+  *#matching(known: Known, state: object, place: string): Generator<PlainStep> {
+    if (known.action === null) {
+      if (this.answerAfter(known, state) === true) yield { label: NO_STEP, after: state };
+      return;
+    }
+    const idle: PlainStep[] = [];
+    for (const { only } of this.candidatesOf(known, place)) {
+      for (const { label, after } of attempts(this.instance, state, only)) {
+        if (after === undefined || this.answerAfter(known, after) !== true) continue;
+        if (isSameState(after, state)) idle.push({ label, after });
+        else yield { label, after };
+      }
+    }
+    yield* idle;
+  }
+
+  stepsIn({ steps }: KnownSequence, state: object): readonly Known[] {
+    return typeof steps === "function" ? steps(this.#stage.show(state)) : steps;
+  }
+
+  /** The ways through some steps in a row, one to each state. If there is none: a state in which a step is refused. */
+  through(
+    steps: readonly Known[],
+    state: object,
+    place: string,
+  ): {
+    readonly trails: readonly Trail[];
+    readonly stuck?: { readonly known: Known; readonly state: object };
+  } {
+    let trails: readonly Trail[] = [{ state }];
+    for (const known of steps) {
+      const longer = trails.flatMap((before) =>
+        Array.from(this.#matching(known, before.state, place), (step) => ({
+          state: step.after,
+          last: { step, before },
+        })),
+      );
+      if (longer.length === 0) return { trails: [], stuck: { known, state: trails[0]!.state } };
+      const seen = longer.length > 1 ? new SeenPlaces() : undefined;
+      trails = longer.filter((trail) => seen?.add({ cut: [], state: trail.state }) ?? true);
+      if (trails.length > MOST_TRAILS)
+        throw new MappingError(
+          `${place}: the mapping's steps can go more than ${MOST_TRAILS} ways: say more of each, in \`with\``,
+        );
+    }
+    return { trails };
   }
 
   /** Repeats a step in another state. Returns the successor, or `undefined` if the step is not enabled there. */
   again(label: StepLabel, state: object): object | undefined {
     if (label === NO_STEP) return state;
+    if ("parts" in label)
+      return (label as SequenceLabel).parts.reduce<object | undefined>(
+        (at, part) => at && this.again(part.label, at),
+        state,
+      );
     const { action, choice } = label;
     const transition = this.instance.transitions.find(({ name }) => name === action)!;
     for (const { after } of attempts(this.instance, state, narrowed(transition, choice)))
@@ -122,7 +208,7 @@ export class KnownSteps {
   }
 
   /** Whether the state after a step agrees with the event: `true`, `false`, or a description of the difference. */
-  answerAfter({ after }: Known, state: object): boolean | string {
+  answerAfter({ after }: Reading, state: object): boolean | string {
     return after === undefined || after(this.#stage.show(state));
   }
 }

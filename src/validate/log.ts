@@ -1,74 +1,21 @@
-/** Reads a log twice: first to count its events and find the bounds, then as one ordered stream of events per node. */
+/** The second reading of a log: one ordered stream of events for each node. */
 
-import type { Interruptible } from "../explore/paths/interruptible.ts";
-import { kindOf } from "../schema/drafts/errors.ts";
-import { AnswerHashes } from "./answer-hashes.ts";
-import { callMapping, describeValue, knownOf, mappingError } from "./call-mapping.ts";
-import { type Known, type LoggedEvent, type Mapping, MappingError } from "./mapping.ts";
+import type { AnswerHashes } from "./answer-hashes.ts";
+import { knownOf } from "./call-mapping.ts";
+import { type LoggedEvent, type Mapping, MappingError, type Reading } from "./mapping.ts";
+import { clockOf, nodeOf, timeOf, type VectorClock } from "./stamps.ts";
+import type { Survey } from "./survey.ts";
 
 /** An event that has to be explained. */
 export interface ModelEvent extends LoggedEvent {
   /** The steps that it may stand for. */
-  readonly known: readonly Known[];
+  readonly known: readonly Reading[];
   /** Index of its node. */
   readonly node: number;
   /** Its position among the events that have to be explained. */
   readonly number: number;
   readonly time: number | undefined;
-  readonly clock: { readonly [node: string]: number } | undefined;
-}
-
-/** The result of the first reading of a log. */
-export interface Survey {
-  /** Events that have to be explained. */
-  readonly events: number;
-  /** Events that the mapping ignores. */
-  readonly others: number;
-  /** How many events each node has. */
-  readonly nodes: ReadonlyMap<string, number>;
-  /** For each bound, the largest value that an event needs. */
-  readonly bounds: { readonly [bound: string]: number };
-  /** Hashes of the mapping's answers: the steps and the node of each event. */
-  readonly answers: AnswerHashes;
-}
-
-/** How many events are read between two progress reports. */
-const MANY = 1000;
-
-/** Reads a log for the first time.  @throws MappingError */
-export function* survey(
-  log: Iterable<LoggedEvent>,
-  mapping: Mapping,
-  onRead?: (events: number) => void,
-): Interruptible<Survey> {
-  const nodes = new Map<string, number>();
-  const bounds: { [bound: string]: number } = {};
-  const answers = new AnswerHashes();
-  let [events, others] = [0, 0];
-  for (const event of log) {
-    if ((events + others) % MANY === 0) {
-      yield;
-      onRead?.(events + others);
-    }
-    const known = knownOf(mapping, event);
-    if (known === null) {
-      answers.add(null);
-      others++;
-      continue;
-    }
-    events++;
-    const node = nodeOf(mapping, event);
-    answers.add([known, node]);
-    nodes.set(node, (nodes.get(node) ?? 0) + 1);
-    const needed = callMapping(event, "bounds", () => mapping.bounds?.(event.value)) ?? {};
-    for (const [name, value] of Object.entries(needed)) {
-      if (value === undefined) continue;
-      if (!Number.isSafeInteger(value))
-        throw mappingError(event, `bounds has ${name}: ${kindOf(value)}, which is not a whole number`);
-      bounds[name] = Math.max(bounds[name] ?? value, value);
-    }
-  }
-  return { events, others, nodes, bounds, answers };
+  readonly clock: VectorClock | undefined;
 }
 
 /** The events of a log, by node. They are read on demand, and kept until {@link forget} drops them. */
@@ -81,12 +28,15 @@ export class Streams {
   /** How many events of each queue were forgotten. */
   readonly #gone: number[];
   readonly #latest: number[];
+  /** The events of each shuffled node, until all of them are read and can be sorted. */
+  readonly #unsorted: ReadonlyMap<string, ModelEvent[]>;
   readonly #answers: AnswerHashes;
   /** How many events were read, including ignored ones. */
   #readEvents = 0;
   #number = 0;
 
-  constructor(log: Iterable<LoggedEvent>, mapping: Mapping, { nodes, answers }: Survey) {
+  constructor(log: Iterable<LoggedEvent>, mapping: Mapping, { nodes, shuffled, answers }: Survey) {
+    this.#unsorted = new Map([...shuffled].map((name) => [name, []]));
     this.#answers = answers;
     this.names = [...nodes.keys()];
     this.#counts = [...nodes.values()];
@@ -135,44 +85,43 @@ export class Streams {
       );
     if (known === null) return;
     const node = this.names.indexOf(name!);
-    this.#queues[node]!.push({
-      ...event,
-      known,
-      node,
-      number: this.#number++,
-      time: this.#timeOf(event, node),
-      clock: clockOf(this.#mapping, event),
-    });
+    const stamps = { time: timeOf(this.#mapping, event), clock: clockOf(this.#mapping, event) };
+    const read: ModelEvent = { ...event, known, node, number: this.#number++, ...stamps };
+    const unsorted = this.#unsorted.get(name!);
+    if (unsorted === undefined) this.#queue(read);
+    else if (unsorted.push(read) === this.#counts[node])
+      for (const sorted of byOwnClock(unsorted.splice(0), name!)) this.#queue(sorted);
   }
 
-  /** The time of an event. If the node's clock went backwards, this is the time of its previous event. */
-  #timeOf(event: LoggedEvent, node: number): number | undefined {
-    if (this.#mapping.time === undefined) return undefined;
-    const time = callMapping(event, "time", () => this.#mapping.time!(event.value));
-    if (typeof time !== "number" || Number.isNaN(time))
-      throw mappingError(
-        event,
-        `time is ${describeValue(time)}: return milliseconds, such as Date.parse(event.time)`,
-      );
-    this.#latest[node] = Math.max(this.#latest[node]!, time);
-    return this.#latest[node];
+  /** Queues an event. If the node's clock went backwards, the event gets the time of its predecessor. */
+  #queue(event: ModelEvent): void {
+    const { node, time } = event;
+    const latest = Math.max(this.#latest[node]!, time ?? -Infinity);
+    this.#latest[node] = latest;
+    this.#queues[node]!.push(time === undefined || time === latest ? event : { ...event, time: latest });
   }
 }
 
-function nodeOf(mapping: Mapping, event: LoggedEvent): string {
-  if (mapping.node === undefined) return event.file ?? "";
-  const node: unknown = callMapping(event, "node", () => mapping.node!(event.value));
-  if (typeof node === "string" || typeof node === "number") return String(node);
-  throw mappingError(event, `node is ${describeValue(node)}: return a name or a number`);
-}
-
-function clockOf(mapping: Mapping, event: LoggedEvent): ModelEvent["clock"] {
-  if (mapping.clock === undefined) return undefined;
-  const clock: unknown = callMapping(event, "clock", () => mapping.clock!(event.value));
-  if (typeof clock !== "object" || clock === null)
-    throw mappingError(event, `clock is ${describeValue(clock)}: return numbers by the names of nodes`);
-  for (const [name, count] of Object.entries(clock))
-    if (typeof count !== "number")
-      throw mappingError(event, `clock has ${name}: ${describeValue(count)}, which is not a number`);
-  return clock as ModelEvent["clock"];
+/** The events of one node, sorted by its own count.  @throws MappingError where the clocks allow no order */
+function byOwnClock(events: readonly ModelEvent[], name: string): ModelEvent[] {
+  const refuse = (place: string, why: string): never => {
+    throw new MappingError(
+      `${place}: the lines of ${name} are not in the order of its vector clock, and ${why}`,
+    );
+  };
+  const lines = events.map((event, line) => {
+    return { event, line, tick: event.clock![name] ?? refuse(event.place, `this clock has no ${name}`) };
+  });
+  lines.sort((a, b) => a.tick - b.tick);
+  for (const [i, { event, line, tick }] of lines.entries()) {
+    const before = lines[i - 1];
+    if (before === undefined) continue;
+    const { place, clock } = before.event;
+    if (tick === before.tick && line !== before.line + 1)
+      refuse(event.place, `${place} has the same count, ${tick}: was the clock reset?`);
+    const forgotten = Object.keys(clock!).find((other) => (event.clock![other] ?? Infinity) < clock![other]!);
+    if (forgotten !== undefined)
+      refuse(event.place, `the earlier ${place} knows more events of ${forgotten}`);
+  }
+  return lines.map(({ event }) => event);
 }

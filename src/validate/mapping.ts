@@ -24,6 +24,22 @@ export interface Known<Action = string | readonly string[] | null, Choice = unkn
   after?(state: any): boolean | string;
 }
 
+/** An event that is several steps in a row, such as a batch of entries. No other step comes between them. */
+export interface KnownSequence<Step = Known> {
+  /** The steps, or a function that lists them for the state before the event. An empty list means that nothing changed. */
+  // biome-ignore lint/suspicious/noExplicitAny: as for `after`
+  readonly steps: readonly Step[] | ((state: any) => readonly Step[]);
+  /** Whether the state after the last step agrees with the event. */
+  after?: NonNullable<Known["after"]>;
+  readonly action?: never;
+  readonly with?: never;
+}
+
+/** One way to read an event. */
+export type Reading = Known | KnownSequence;
+
+export const isSequence = (reading: Reading): reading is KnownSequence => "steps" in reading;
+
 /** A value, a predicate on it, or patterns for some of its fields. */
 type Pattern<V> =
   | V
@@ -41,6 +57,8 @@ type KnownOf<M> =
           | Known<null, { readonly [_ in never]: unknown }>
     : never;
 
+type ReadingOf<M> = KnownOf<M> | KnownSequence<KnownOf<M>>;
+
 type ActionOf<M> =
   M extends Model<infer _, infer Choices> ? (unknown extends Choices ? string : keyof Choices) : never;
 
@@ -54,7 +72,7 @@ type Together<U> = {
   readonly [K in U extends unknown ? keyof U : never]: U extends { readonly [_ in K]: infer V } ? V : never;
 };
 
-/** An event as parsed from a log. */
+/** An event as parsed from a log. An integer beyond 2^53 is a `bigint`. */
 // biome-ignore lint/suspicious/noExplicitAny: who writes a mapping knows what the log has
 export type Logged = any;
 
@@ -76,18 +94,24 @@ export interface Mapping<M extends Model = Model> {
    * The step that an event stands for, or a list of alternatives; `null` to ignore the event. Every other event has to
    * be explained.
    */
-  event(event: Logged): KnownOf<M> | Several<KnownOf<M>> | null;
+  event(event: Logged): ReadingOf<M> | Several<ReadingOf<M>> | null;
   /** The node that logged the event. The events of one node happened in order; by default, each file is one node. */
-  node?(event: Logged): string | number;
+  node?(event: Logged): string | number | bigint;
   /** When it happened, in milliseconds by the clock of its node. */
-  time?(event: Logged): number;
+  time?(event: Logged): number | bigint;
   /** The event's vector clock: how many events of each node it knows of, keyed by the names that `node` returns. */
   clock?(event: Logged): { readonly [node: string]: number };
-  /** The bounds that the model needs for this event, such as its ballot. The maximum over all events is used. */
+  /** The bounds that the model needs for this event, such as its ballot. The maximum over all events, ignored ones included, is used. */
   bounds?(event: Logged): { readonly [K in keyof M["bounds"]]?: number } | undefined;
+  /** Changes each first state of the model to the one in which the log begins. It reads as many events as it needs. */
+  // biome-ignore lint/suspicious/noExplicitAny: as for `after`
+  first?(state: any, events: Iterable<Logged>): void;
   /** Actions that the log always records, so that their steps are never filled in. */
   readonly logged?: readonly ActionOf<M>[];
 }
+
+/** The model's `system` threw `cause`, or declares what cannot be. */
+export class UnbuiltModel extends Error {}
 
 /** A mistake in a mapping, or in its answer for an event. */
 export class MappingError extends TypeError {

@@ -9,7 +9,7 @@ import { InternedType } from "../schema/types/interned.ts";
 import { RecordValueType, VariantType } from "../schema/types/record-values.ts";
 import { SetPlace } from "../schema/types/set.ts";
 import { SubsetType } from "../schema/types/subset.ts";
-import { EnumerationType, NodeType, OptionType, SequenceType } from "../schema/types/values.ts";
+import { EnumerationType, NodeType, OptionType, RangeType, SequenceType } from "../schema/types/values.ts";
 import { MappingError } from "./mapping.ts";
 import { onPlainData } from "./old-messages.ts";
 
@@ -87,6 +87,11 @@ class Typing {
 /** Restricts a domain to the values that match a pattern. */
 export function narrow(domain: Domain<unknown>, pattern: unknown): Domain<unknown> {
   const { within } = domain;
+  // The range of a position is as long as the log.
+  if (domain instanceof RangeType && Number.isInteger(pattern)) {
+    const isIn = domain.low <= (pattern as number) && (pattern as number) <= domain.high;
+    return onPlainData(domain, () => (isIn ? [pattern] : []));
+  }
   return onPlainData(domain, (current, draft) => {
     // A binary search avoids testing every message of a long list.
     const few =

@@ -2,8 +2,9 @@
 
 import type { Instance } from "../model/instance.ts";
 import { propertiesNamed } from "../model/instance.ts";
-import { violationAt } from "../model/violation.ts";
-import { NO_STEP } from "./known-steps.ts";
+import { ActionError } from "../model/plain.ts";
+import { type Arrival, violationAt } from "../model/violation.ts";
+import { partsOf } from "./known-steps.ts";
 import type { ModelEvent } from "./log.ts";
 import { MappingError } from "./mapping.ts";
 import { type Place, wayBack } from "./search.ts";
@@ -34,11 +35,13 @@ const NOTHING: Findings = { violations: [], asked: 0, count: -Infinity, filled: 
 export class PropertyMonitor {
   readonly #instance: Instance;
   readonly #properties: Instance["properties"];
+  readonly #isFirstLogged: boolean;
   /** Keyed by place, so that backtracking discards the findings of an abandoned path. */
   readonly #findings = new WeakMap<Place, Findings>();
 
   /** @throws MappingError if a name is not that of a property which a log can violate */
-  constructor(instance: Instance, named: readonly string[] | undefined) {
+  constructor(instance: Instance, named: readonly string[] | undefined, { isFirstLogged = false } = {}) {
+    this.#isFirstLogged = isFirstLogged;
     for (const name of named ?? []) requireMonitored(instance, name);
     this.#instance = instance;
     this.#properties = propertiesNamed(instance, named ?? instance.defaultProperties);
@@ -74,14 +77,33 @@ export class PropertyMonitor {
     for (const [name, property] of this.#properties) {
       if (violations.some((violation) => violation.property === name)) continue;
       if (!isMonitored(property)) continue;
-      if (property.kind === "step" && place.step?.label === NO_STEP) continue;
-      const why = violationAt(this.#instance, property, { before: place.before?.state, after: place.state });
+      let why: string | undefined;
+      for (const arrival of this.#arrivalsAt(place, property)) {
+        try {
+          why ??= violationAt(this.#instance, property, arrival);
+        } catch (cause) {
+          throw new ActionError(
+            { action: name, choice: {}, text: `the property ${name}` },
+            arrival.after,
+            cause,
+          );
+        }
+      }
       if (why === undefined) continue;
       let event = place.event;
       for (const at of wayBack(place)) event ??= at.event;
       violations.push({ property: name, why, event });
     }
     return { violations, asked: before.asked + 1, count: place.count, filled: place.filled };
+  }
+
+  /** The steps of the model that led to a place. A first state from the log need not be a first one of a specification. */
+  #arrivalsAt({ step, before, state }: Place, { kind }: Property): Arrival[] {
+    const parts = step === undefined ? [] : partsOf(step);
+    if (parts.length > 0)
+      return parts.map(({ after }, i) => ({ before: parts[i - 1]?.after ?? before?.state, after }));
+    if (kind === "step") return [];
+    return [{ before: step === undefined && !this.#isFirstLogged ? undefined : state, after: state }];
   }
 }
 

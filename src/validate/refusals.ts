@@ -5,7 +5,7 @@ import { attempts, openChoices, type PlainStep } from "../model/plain.ts";
 import { type Refusal, readBy } from "../trace/replay.ts";
 import { type Candidate, KnownSteps, NO_STEP } from "./known-steps.ts";
 import type { ModelEvent } from "./log.ts";
-import type { Known } from "./mapping.ts";
+import { isSequence, type Known, type Reading } from "./mapping.ts";
 
 export interface EventRefusal {
   readonly event: ModelEvent;
@@ -33,12 +33,25 @@ export function refusalsOf(
   const steps = new KnownSteps(instance);
   return events.map((event) => ({
     event,
-    refusals: event.known.flatMap((known) =>
-      known.action === null
-        ? otherState(steps, { label: NO_STEP, after: state }, known)
-        : steps.candidatesOf(known, event.place).map((way) => refusalOf(steps, state, way, known)),
-    ),
+    refusals: event.known.flatMap((reading) => refusalsOfReading(steps, state, reading, event.place)),
   }));
+}
+
+/** Of several steps in a row, the first that is refused explains it. */
+function refusalsOfReading(
+  steps: KnownSteps,
+  state: object,
+  reading: Reading,
+  place: string,
+): (Refusal | OtherState)[] {
+  if (isSequence(reading)) {
+    const { trails, stuck } = steps.through(steps.stepsIn(reading, state), state, place);
+    if (stuck !== undefined) return refusalsOfReading(steps, stuck.state, stuck.known, place);
+    return [otherState(steps, trails[0]!.last?.step ?? { label: NO_STEP, after: state }, reading)];
+  }
+  return reading.action === null
+    ? [otherState(steps, { label: NO_STEP, after: state }, reading)]
+    : steps.candidatesOf(reading, place).map((way) => refusalOf(steps, state, way, reading));
 }
 
 function refusalOf(
@@ -65,7 +78,7 @@ function refusalOf(
   return { kind: "no choice", label: transition.name + knownText(known), parameter, choices };
 }
 
-function otherState(steps: KnownSteps, { label, after }: PlainStep, known: Known): OtherState {
+function otherState(steps: KnownSteps, { label, after }: PlainStep, known: Reading): OtherState {
   const answer = steps.answerAfter(known, after);
   const why = typeof answer === "string" && answer !== "" ? answer : undefined;
   return { kind: "other state", label: label.text, ...(why !== undefined && { why }) };

@@ -53,9 +53,9 @@ const SHORT = 20;
 
 /**
  * Why the search cannot go on. `none`: no run exists within the limits. `none here`: this run cannot be extended, and
- * there were too many others to try. `limit`: there were too many places to tell even that.
+ * there were too many others to try. `none near`: none exists that differs only within `back` events. `limit`: there were too many places to tell even that.
  */
-type DeadEnd = "none" | "none here" | "limit";
+export type DeadEnd = "none" | "none near" | "none here" | "limit";
 
 /** The goal and the limits of one local search. */
 interface Region {
@@ -134,7 +134,19 @@ export class Search {
       if (typeof recent === "object") return recent;
     }
     this.#older = undefined;
-    return yield* this.#widely(stuck, { from, usual, isShort: Math.min(back, goal) <= SHORT });
+    const end = yield* this.#widely(stuck, { from, usual, isShort: Math.min(back, goal) <= SHORT });
+    if (isWhole || typeof end === "object") return end;
+    return (yield* this.#anew(stuck, starts)) ?? (end === "none" ? "none near" : end);
+  }
+
+  /** A last, brief try beyond `back`: other choices and orders on all of the path that is kept, with no new step filled in. */
+  *#anew(stuck: Place, starts: readonly Place[]): Interruptible<Place | undefined> {
+    const way = [...wayBack(stuck)];
+    const first = way.at(-1)!;
+    const usual = way.filter(({ event, step }) => event === undefined && step !== undefined);
+    const region = { goal: stuck.count, most: 0, places: Math.ceil(this.#limits.places / 20), usual };
+    const found = yield* this.#from(first.step === undefined ? starts : [first], region);
+    return found === "limit" ? undefined : found;
   }
 
   /**

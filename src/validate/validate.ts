@@ -3,19 +3,21 @@
 import { finish, Interrupted, type Interruptible } from "../explore/paths/interruptible.ts";
 import { auditPath } from "../model/audit/audit.ts";
 import { type Instance, instantiatePlainly } from "../model/instance.ts";
-import type { Model } from "../model/model.ts";
-import { ActionError, initialStates, type PlainStep } from "../model/plain.ts";
+import { BoundsError, type Model } from "../model/model.ts";
+import { ActionError, type PlainStep } from "../model/plain.ts";
 import { withArrays } from "../schema/plain/long-list.ts";
 import { requireMapping } from "./call-mapping.ts";
-import { KnownSteps, NO_STEP } from "./known-steps.ts";
+import { firstStates } from "./first-states.ts";
+import { KnownSteps, partsOf } from "./known-steps.ts";
 import { defaultLimits, type SearchLimits } from "./limits.ts";
-import { type ModelEvent, Streams, survey } from "./log.ts";
+import { type ModelEvent, Streams } from "./log.ts";
 import type { LoggedEvent } from "./mapping.ts";
-import { type Mapping, MappingError } from "./mapping.ts";
+import { type Mapping, MappingError, UnbuiltModel } from "./mapping.ts";
 import { type Network, withoutOld } from "./old-messages.ts";
 import { type LoggedViolation, PropertyMonitor } from "./property-monitor.ts";
 import { type EventRefusal, refusalsOf } from "./refusals.ts";
 import { changesBack, type Place, Search, wayBack } from "./search.ts";
+import { survey } from "./survey.ts";
 
 export interface ValidateOptions extends Partial<SearchLimits> {
   /** Bounds of the model. They default to those that the mapping derives from the log, and then to the model's own. */
@@ -36,8 +38,14 @@ export interface Validation {
   readonly verdict: "explained" | "not explained" | "inconclusive";
   /** The limit that made the verdict inconclusive. */
   readonly limit: "places" | "time" | "interrupted" | null;
-  /** For `not explained`: whether the search tried every alternative for the last events. */
+  /** For `not explained`: whether the search tried every alternative, back to the first event. */
   readonly isExhaustive: boolean;
+  /** For `not explained`: whether it tried every alternative for the last `back` events, but not for earlier ones. */
+  readonly isCutByBack: boolean;
+  /** The actions and faults that the search may fill in. */
+  readonly unlogged: readonly string[];
+  /** The nodes whose events were sorted by their vector clock, since their lines contradict it. */
+  readonly sorted: readonly string[];
   /** Events that had to be explained. */
   readonly events: number;
   /** Events that the mapping ignores. */
@@ -62,6 +70,8 @@ export interface LoggedRun {
   /** How many steps before `first` were dropped. */
   readonly forgotten: number;
   readonly first: object;
+  /** Whether the mapping took the first state from the log. */
+  readonly isFirstLogged: boolean;
   readonly steps: readonly (PlainStep & { readonly event: ModelEvent | undefined })[];
 }
 
@@ -80,12 +90,16 @@ export function validate(
   mapping: Mapping,
   options?: ValidateOptions,
 ): Validation {
-  return finish(validating(model, log, mapping, options));
+  try {
+    return finish(validating(model, log, mapping, options));
+  } catch (error) {
+    throw error instanceof UnbuiltModel ? error.cause : error;
+  }
 }
 
 /**
  * The interruptible form of {@link validate}. It first drops old messages, and starts over with all if that may have
- * mattered.
+ * mattered.  @throws UnbuiltModel too
  */
 export function* validating(
   model: Model,
@@ -124,12 +138,14 @@ function* following(
   const limits = { ...defaultLimits, ...given };
   requireMapping(mapping);
   const found = yield* survey(log, mapping, onRead);
-  const instance = instantiatePlainly(model, { ...found.bounds, ...bounds }, faults);
+  const instance = built(() => instantiatePlainly(model, { ...found.bounds, ...bounds }, faults));
   const streams = new Streams(log, mapping, found);
-  const search = new Search(new KnownSteps(instance, mapping.logged), streams, limits);
-  const monitor = new PropertyMonitor(instance, properties);
+  const known = new KnownSteps(instance, mapping.logged);
+  const search = new Search(known, streams, limits);
+  const isFirstLogged = mapping.first !== undefined;
+  const monitor = new PropertyMonitor(instance, properties, { isFirstLogged });
   const cut = streams.names.map(() => 0);
-  const starts = initialStates(instance).map((state): Place => {
+  const starts = firstStates(instance, mapping, log).map((state): Place => {
     return { cut, state, count: 0, filled: 0, step: undefined, event: undefined, before: undefined };
   });
   if (starts.length === 0) throw new MappingError(`${model.name} has no first state`);
@@ -140,6 +156,9 @@ function* following(
       verdict,
       limit,
       isExhaustive: false,
+      isCutByBack: false,
+      unlogged: known.unlogged,
+      sorted: [...found.shuffled],
       events: found.events,
       others: found.others,
       explained: place.count,
@@ -148,7 +167,7 @@ function* following(
     refusals: isStuck ? refusalsOf(instance, place.state, search.next(place)) : [],
     ...{
       ...monitor.end(place),
-      run: runTo(instance, place, found.events > MOST_STEPS ? LAST_STEPS : Infinity),
+      run: { ...runTo(instance, place, found.events > MOST_STEPS ? LAST_STEPS : Infinity), isFirstLogged },
       instance,
       limits,
     },
@@ -161,9 +180,13 @@ function* following(
       isStuck = next === undefined;
       const beyond = next ?? (yield* search.beyond(place, starts));
       if (isAnyLookedInto(thinned)) return end("inconclusive");
-      if (beyond === "none" || beyond === "none here")
-        return { ...end("not explained"), isExhaustive: beyond === "none" };
       if (beyond === "limit") return end("inconclusive", "places");
+      if (typeof beyond === "string")
+        return {
+          ...end("not explained"),
+          isExhaustive: beyond === "none",
+          isCutByBack: beyond === "none near",
+        };
       place = beyond;
       isStuck = false;
       monitor.look(place);
@@ -188,16 +211,24 @@ function* following(
   return explained;
 }
 
+function built(build: () => Instance): Instance {
+  try {
+    return build();
+  } catch (cause) {
+    throw cause instanceof BoundsError ? cause : new UnbuiltModel("the model cannot be built", { cause });
+  }
+}
+
+/** The steps of the model that led to a place. */
+const stepsTo = ({ step, state }: Place): readonly PlainStep[] =>
+  partsOf({ label: step!.label, after: state });
+
 /** @throws ActionError if the audit finds a mistake in the model's code on the last steps to `place` */
 function auditLastSteps(instance: Instance, place: Place): void {
   const places: Place[] = [];
   for (const at of wayBack(place)) if (places.push(at) > LAST_STEPS) break;
   const [first, ...rest] = places.reverse();
-  auditPath(
-    instance,
-    { first: first!.state, steps: rest.map(({ step, state }) => ({ label: step!.label, after: state })) },
-    [],
-  );
+  auditPath(instance, { first: first!.state, steps: rest.flatMap(stepsTo) }, []);
 }
 
 /** Messages may be dropped after this many events. */
@@ -218,12 +249,12 @@ function forget(place: Place, streams: Streams, back: number): void {
  * The run to a place, at most `most` steps of it. A shortened run keeps only those older messages that its steps
  * receive.
  */
-function runTo(instance: Instance, place: Place, most: number): LoggedRun {
+function runTo(instance: Instance, place: Place, most: number): Omit<LoggedRun, "isFirstLogged"> {
   const places: Place[] = [];
   for (const at of wayBack(place)) if (places.push(at) > most) break;
   const [first, ...rest] = places.reverse() as [Place, ...Place[]];
   const forgotten = first.count + first.filled;
-  const received = new Set(rest.flatMap(({ step }) => Object.values(step!.label.choice)));
+  const received = new Set(rest.flatMap(stepsTo).flatMap(({ label }) => Object.values(label.choice)));
   const known = new WeakMap<object, unknown>();
   const told = (state: object): object =>
     withArrays(
@@ -233,14 +264,14 @@ function runTo(instance: Instance, place: Place, most: number): LoggedRun {
   return {
     forgotten,
     first: told(first.state),
-    steps: rest
-      .filter(({ step }) => step!.label !== NO_STEP)
-      .map(({ step, state, event }) => ({
-        ...{ label: step!.label, event },
+    steps: rest.flatMap((reached) =>
+      stepsTo(reached).map(({ label, after }) => ({
+        ...{ label, event: reached.event },
         // Computed on demand: most runs are never read, and states can be large.
         get after() {
-          return told(state);
+          return told(after);
         },
       })),
+    ),
   };
 }

@@ -76,7 +76,7 @@ async function open(name: string, document: TraceDocument, loadCatalog: LoadCata
   }
   const { property } = document;
   const bounds = boundsOn(target!.model, document);
-  const isOfLog = isPlainOnly(target!.model, document);
+  const isOfLog = document.trace.first.isLogged ?? isPlainOnly(target!.model, document);
   const instance = isOfLog
     ? instantiatePlainly(target!.model, bounds, document.trace.first.isAssumed && document.faults)
     : build(target!, { bounds, faults: faultsOn(build(target!, { bounds, faults: {} }), document) });

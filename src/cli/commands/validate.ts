@@ -3,16 +3,24 @@
 import { Interrupted } from "../../explore/paths/interruptible.ts";
 import type { LoadCatalog } from "../../model/catalog.ts";
 import { ActionError } from "../../model/plain.ts";
-import { type ValidationContext, validationDocument, validationText } from "../../report/runs/validation.ts";
+import { locate } from "../../model/stack.ts";
+import {
+  logsText,
+  type ValidationContext,
+  validationDocument,
+  validationText,
+} from "../../report/runs/validation.ts";
 import { painter } from "../../report/text/paint.ts";
 import { printableLines } from "../../report/text/printable.ts";
 import { writeAtomically } from "../../runner/files/atomic-write.ts";
+import { extensionOf } from "../../runner/files/extension.ts";
+import { isFolder } from "../../runner/files/folder-files.ts";
 import { checkWritable } from "../../runner/files/writable.ts";
-import { type PlannedLog, planLog } from "../../runner/logs/planned-logs.ts";
+import { type PlannedLog, planLogs } from "../../runner/logs/planned-logs.ts";
 import { nameOfLog, validateFiles } from "../../runner/logs/validate-files.ts";
 import { MOST_SECONDS } from "../../runner/plan/defaults.ts";
 import { watchForInterrupts } from "../../runner/process/interrupts.ts";
-import { noAnswer } from "../../runner/process/notices.ts";
+import { noAnswer, remark } from "../../runner/process/notices.ts";
 import { readTool } from "../../runner/process/tool.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
 import { Misread } from "../../schema/drafts/errors.ts";
@@ -21,7 +29,15 @@ import { documentRun } from "../../trace/run-document.ts";
 import { encodeTrace } from "../../trace/trace-bytes.ts";
 import { defaultLimits, type SearchLimits } from "../../validate/limits.ts";
 import type { Validation } from "../../validate/validate.ts";
-import { FAULT, INCONCLUSIVE, INTERRUPTED, VIOLATED } from "../../verdict/exit-codes.ts";
+import {
+  FAULT,
+  gravest,
+  INCONCLUSIVE,
+  INTERRUPTED,
+  USAGE,
+  VACUOUS,
+  VIOLATED,
+} from "../../verdict/exit-codes.ts";
 import type { Typed } from "../options/command-line.ts";
 import { assignments, seconds, wholeNumber } from "../options/option-values.ts";
 import { hasColor, print } from "../output/streams.ts";
@@ -29,61 +45,101 @@ import { TerminalProgress } from "../output/terminal-progress.ts";
 
 /** @returns the exit code.  @throws UsageError */
 export async function validateLog(typed: Typed, loadCatalog: LoadCatalog): Promise<number> {
-  const interrupts = watchForInterrupts();
-  const plan = await planTyped(typed, loadCatalog);
-  const { target, repeat } = plan;
+  const { signal } = watchForInterrupts();
+  const plans = await planTyped(typed, loadCatalog);
   const out = typed.value("out");
+  if (out !== undefined && plans.length > 1)
+    throw new UsageError("--out writes the run of one log; name that file");
   if (out !== undefined) checkWritable(`--out ${out}`, out);
+  if (typed.targets.some(isFolder)) return validateEach(plans, typed, signal);
+  const answer = await answerTo(plans[0]!, typed, signal);
+  if ("message" in answer) return noAnswer(answer.exitCode, answer.message);
+  print(typed.has("json") ? jsonText(answer.document()) : answer.text());
+  return answer.exitCode;
+}
+
+/** A log that cannot be read does not stop the others. */
+async function validateEach(
+  plans: readonly PlannedLog[],
+  typed: Typed,
+  signal: AbortSignal,
+): Promise<number> {
+  const isJson = typed.has("json");
+  const documents: object[] = [];
+  const exitCodes: number[] = [];
+  for (const plan of plans) {
+    const answer = signal.aborted
+      ? { exitCode: INTERRUPTED, message: "interrupted before its turn" }
+      : await answerTo(plan, typed, signal).catch((error: unknown) => {
+          if (error instanceof UsageError) return { exitCode: USAGE, message: error.message };
+          throw error;
+        });
+    exitCodes.push(answer.exitCode);
+    const log = nameOfLog(plan.files);
+    if (isJson) documents.push("message" in answer ? { log, ...answer } : answer.document());
+    else if (!("message" in answer)) print(answer.text());
+    else if (!signal.aborted)
+      remark(answer.message.startsWith(log) ? answer.message : `${log}: ${answer.message}`);
+  }
+  const exitCode = signal.aborted ? INTERRUPTED : gravest(exitCodes);
+  print(isJson ? jsonText({ tool: readTool(), exitCode, logs: documents }) : logsText(exitCodes));
+  return exitCode;
+}
+
+type Answer = { readonly exitCode: number } & (
+  | { readonly message: string }
+  | { readonly text: () => string; readonly document: () => object }
+);
+
+async function answerTo(plan: PlannedLog, typed: Typed, signal: AbortSignal): Promise<Answer> {
   const start = performance.now();
   let validation: Validation;
   try {
     validation = await validateFiles(plan, {
-      signal: interrupts.signal,
+      signal,
       display: new TerminalProgress(process.stderr, typed.has("quiet")),
     });
   } catch (error) {
     if (error instanceof Interrupted)
       return error.limit === "time"
-        ? noAnswer(INCONCLUSIVE, "stopped at the limit of time while the log was read for the first time")
-        : noAnswer(INTERRUPTED, "interrupted before there was an answer");
+        ? {
+            exitCode: INCONCLUSIVE,
+            message: "stopped at the limit of time while the log was read for the first time",
+          }
+        : { exitCode: INTERRUPTED, message: "interrupted before there was an answer" };
     if (!(error instanceof ActionError || error instanceof Misread)) throw error;
-    return noAnswer(FAULT, `the model is at fault: ${printableLines(error.message).join("\n")}`);
+    const place = locate(error.cause);
+    const what = printableLines(place === undefined ? error.message : `${error.message} (${place})`);
+    return { exitCode: FAULT, message: `the model is at fault: ${what.join("\n")}` };
   }
-  const tool = readTool();
-  const document =
-    out === undefined
-      ? undefined
-      : documentRun(
-          validation.instance,
-          validation.run,
-          { tool, target: target.name, repeat },
-          validation.violations[0],
-        );
-  if (document !== undefined)
-    writeAtomically(out!, encodeTrace(document, /\.json$/i.test(out!) ? "json" : "msgpack"));
-  const circumstances: ValidationContext = {
-    ...{ tool, repeat, log: nameOfLog(plan.files), target: target.name },
-    seconds: (performance.now() - start) / 1000,
-    exitCode: exitCodeOf(validation, typed.value("inconclusive") === "warn"),
-    file: document && out,
+  const origin = { tool: readTool(), target: plan.target.name, repeat: plan.repeat };
+  const file = typed.value("out");
+  if (file !== undefined) {
+    const document = documentRun(validation.instance, validation.run, origin, validation.violations[0]);
+    writeAtomically(file, encodeTrace(document, extensionOf(file) === ".json" ? "json" : "msgpack"));
+  }
+  const exitCode = exitCodeOf(validation, typed.value("inconclusive") === "warn");
+  const seconds = (performance.now() - start) / 1000;
+  const context: ValidationContext = { ...origin, log: nameOfLog(plan.files), seconds, exitCode, file };
+  return {
+    exitCode,
+    text: () => validationText(validation, context, painter(hasColor(typed.has("no-color")))),
+    document: () => validationDocument(validation, context),
   };
-  print(
-    typed.has("json")
-      ? jsonText(validationDocument(validation, circumstances))
-      : validationText(validation, circumstances, painter(hasColor(typed.has("no-color")))),
-  );
-  return circumstances.exitCode;
 }
 
-function exitCodeOf({ verdict, limit, violations }: Validation, isWarned: boolean): number {
+function exitCodeOf({ verdict, limit, events, violations }: Validation, isWarned: boolean): number {
   if (limit === "interrupted") return INTERRUPTED;
   if (verdict === "not explained" || violations.length > 0) return VIOLATED;
+  if (verdict === "explained" && events === 0) return VACUOUS;
   return verdict === "inconclusive" && !isWarned ? INCONCLUSIVE : 0;
 }
 
-async function planTyped(typed: Typed, loadCatalog: LoadCatalog): Promise<PlannedLog> {
+async function planTyped(typed: Typed, loadCatalog: LoadCatalog): Promise<PlannedLog[]> {
   if (typed.targets.length === 0)
-    throw new UsageError("say which log is meant: files of JSON lines, or - for standard input");
+    throw new UsageError(
+      "say which log is meant: files of JSON lines, a folder of logs, or - for standard input",
+    );
   const options = {
     ...limitsOf(typed),
     bounds: assignments("bound", typed.values("bound")),
@@ -99,7 +155,7 @@ async function planTyped(typed: Typed, loadCatalog: LoadCatalog): Promise<Planne
       "say how events map to actions of the model: --mapping FILE.ts, as docs/validation.md shows",
     );
   const time = typed.value("max-seconds");
-  return planLog(
+  return planLogs(
     { files: typed.targets, target, mapping },
     {
       options,

@@ -258,7 +258,7 @@ export const commands = {
       name: "log",
       isMany: true,
       about:
-        "a file of JSON lines, one event each, optionally gzipped; several files are read as one log; - is standard input",
+        "a file of JSON lines, one event each, optionally gzipped; several files are read as one log; in a folder, each file is a log of its own; - is standard input",
     },
     options: {
       target: text("TARGET", "the model: a name from `muchado list`, or a file"),

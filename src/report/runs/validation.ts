@@ -2,7 +2,8 @@
 
 import type { EventRefusal, OtherState } from "../../validate/refusals.ts";
 import type { Validation } from "../../validate/validate.ts";
-import { plural } from "../text/figures.ts";
+import { FAULT, INCONCLUSIVE, INTERRUPTED, USAGE, VACUOUS, VIOLATED } from "../../verdict/exit-codes.ts";
+import { count, plural } from "../text/figures.ts";
 import type { Painter } from "../text/paint.ts";
 import { printable } from "../text/printable.ts";
 import { refusalLines } from "./replay-text.ts";
@@ -27,20 +28,26 @@ const MOST_REFUSALS = 8;
 const LONGEST_EVENT = 200;
 const LOGGED_ADVICE =
   "Far fewer steps are tried if the mapping lists the actions that the log always shows, as `logged`.";
+const WITH_ADVICE = "Far fewer steps are tried if the mapping says more of each event, in `with` or `after`.";
 
 export function validationText(
   validation: Validation,
   { log, target, seconds, repeat, file }: ValidationContext,
   paint: Painter,
 ): string {
-  const { verdict, events, others, violations, instance } = validation;
+  const { verdict, events, others, sorted, violations, instance } = validation;
   const violated = violations.length > 0 && verdict === "explained";
-  const head = violated ? paint.bad("explained, and violated") : paint[COLOURS[verdict]](verdict);
+  const passed =
+    events === 0 && verdict === "explained" ? paint.doubtful("vacuous") : paint[COLOURS[verdict]](verdict);
+  const head = violated ? paint.bad("explained, and violated") : passed;
   const where = `${paint.strong(printable(target))}${configuration({ bounds: instance.bounds, faults: {} })}`;
   const lines = [
     `${head} ${printable(log)} by ${where}: ${logFigures(validation, seconds)}`,
     ...(others > 0 ? [`  ${plural(others, "more event")} ignored by the mapping`] : []),
     ...(events === 0 ? ["  there was nothing to explain: does the mapping know the events?"] : []),
+    ...(sorted.length > 0
+      ? [`  the lines of ${plural(sorted.length, "node")} were out of order, and were sorted by vector clock`]
+      : []),
     ...violations.flatMap(({ property, why, event }) => [
       `  ${paint.bad(printable(property))}: ${printable(why)}`,
       `    ${event === undefined ? "in the first state" : `after ${printable(event.place)}`}`,
@@ -52,30 +59,57 @@ export function validationText(
   return `${lines.join("\n")}\n`;
 }
 
+const OUTCOMES = new Map([
+  [0, "passed"],
+  [VIOLATED, "not explained or violated"],
+  [INCONCLUSIVE, "inconclusive"],
+  [VACUOUS, "vacuous"],
+  [USAGE, "unreadable"],
+  [FAULT, "stopped by a fault of the model"],
+  [INTERRUPTED, "interrupted"],
+]);
+
+/** A summary line that counts independent logs by their exit codes. */
+export function logsText(exitCodes: readonly number[]): string {
+  const parts = [...OUTCOMES].flatMap(([code, outcome]) => {
+    const number = exitCodes.filter((other) => other === code).length;
+    return number === 0 ? [] : [`${count(number)} ${outcome}`];
+  });
+  return `${plural(exitCodes.length, "log")}: ${parts.join(", ")}\n`;
+}
+
 /** Why there is no run of the model, or not yet one, in lines. */
 export const refusalText = (validation: Validation): string => endLines(validation).join("\n");
 
 /** Where the run ends, and why it does. */
-function endLines({ verdict, limit, isExhaustive, refusals, explained, limits }: Validation): string[] {
+function endLines(validation: Validation): string[] {
+  const { verdict, limit, isExhaustive, isCutByBack, refusals, explained, unlogged, limits } = validation;
   if (verdict === "explained") return [];
   const ways = `at most ${plural(limits.fill, "more step")} filled in`;
   const back = Math.min(limits.back, Math.max(1, explained));
   const last = back === 1 ? "the last event" : `the last ${plural(back, "event")}`;
-  const searched = isExhaustive
-    ? `No run of the model gets further with ${ways}, or other ways through ${last}.`
-    : `This run gets no further with ${ways}. Of other ways through ${last}, only some were tried: raise --max-states, or lower --fill or --back.`;
+  const earlier = isCutByBack ? " Of earlier choices, only some were revised: raise --back." : "";
+  const searched =
+    isExhaustive || isCutByBack
+      ? `No run of the model gets further with ${ways}, or other ways through ${last}.${earlier}`
+      : `This run gets no further with ${ways}. Of other ways through ${last}, only some were tried: raise --max-states, or lower --fill or --back.`;
   const ending =
     verdict === "not explained"
       ? searched
       : limit === "places"
         ? "There were too many ways to look at all: raise --max-states, or lower --fill or --back."
         : `It was ${limit === "time" ? "stopped at the limit of time" : "interrupted"}.`;
-  const advice = verdict === "inconclusive" && refusals.length > 0 ? [LOGGED_ADVICE] : [];
+  const advice =
+    verdict === "inconclusive" && refusals.length > 0
+      ? [unlogged.length > 0 ? LOGGED_ADVICE : WITH_ADVICE]
+      : [];
   return [...refusals.flatMap(eventLines), ending, ...advice];
 }
 
 function eventLines({ event, refusals }: EventRefusal): string[] {
-  const text = printable(JSON.stringify(event.value));
+  const text = printable(
+    withBigIntegers(event.value, (digits) => `\0${digits}`).replace(/"\\u0000(-?\d+)"/g, "$1"),
+  );
   const shown = text.length > LONGEST_EVENT ? `${text.slice(0, LONGEST_EVENT)}…` : text;
   const left = refusals.length - MOST_REFUSALS;
   return [
@@ -90,6 +124,10 @@ function eventLines({ event, refusals }: EventRefusal): string[] {
     ...(left > 0 ? [`  and ${plural(left, "more action")}`] : []),
   ];
 }
+
+/** An event as JSON, with a string in the place of each integer that a reader of JSON would round. */
+const withBigIntegers = (value: unknown, textOf: (integer: bigint) => string): string =>
+  JSON.stringify(value, (_, part: unknown) => (typeof part === "bigint" ? textOf(part) : part));
 
 function otherStateText({ label, why }: OtherState): string {
   const what =
@@ -106,7 +144,11 @@ export function validationDocument(
     ...{ tool, log, target, bounds: instance.bounds, verdict: answer.verdict, limit },
     ...{ events: answer.events, others: answer.others, explained: answer.explained, filled: answer.filled },
     exhaustive: answer.isExhaustive,
-    end: refusals.map(({ event, refusals }) => ({ place: event.place, event: event.value, refusals })),
+    end: refusals.map(({ event, refusals }) => ({
+      place: event.place,
+      event: event.value === undefined ? null : JSON.parse(withBigIntegers(event.value, String)),
+      refusals,
+    })),
     violations: violations.map(({ property, why, event }) => ({
       property,
       why,

@@ -1,7 +1,4 @@
-/** Finds the histories that the command line names: files, folders, and standard input. */
-
-import { existsSync, readdirSync, statSync } from "node:fs";
-import { join } from "node:path";
+import { filesBelow, isFolder } from "../files/folder-files.ts";
 import { LARGEST_TEXT_BYTES, textOf } from "../files/text-file.ts";
 import { UsageError } from "../process/usage-error.ts";
 
@@ -21,8 +18,8 @@ const OF_JEPSEN = "history.edn";
  */
 export function historyFiles(words: readonly string[]): string[] {
   const files = words.flatMap((word) => {
-    if (word === STANDARD_INPUT || !existsSync(word) || !statSync(word).isDirectory()) return [word];
-    const found = filesIn(word);
+    if (word === STANDARD_INPUT || !isFolder(word)) return [word];
+    const found = filesBelow(word, historiesAmong);
     if (found.length === 0)
       throw new UsageError(
         `${word}: no history is in this folder; they end in .edn, .jsonl, .json, .txt, .log or .csv`,
@@ -32,18 +29,9 @@ export function historyFiles(words: readonly string[]): string[] {
   return [...new Set(files)];
 }
 
-function filesIn(folder: string): string[] {
-  const entries = readdirSync(folder, { withFileTypes: true }).sort((a, b) => (a.name < b.name ? -1 : 1));
-  // Jepsen links to its latest run from beside it, so links are not followed to folders.
-  const folders = entries.filter((entry) => entry.isDirectory() && !entry.name.startsWith("."));
-  const files = entries.filter((entry) => !entry.isDirectory() && ENDINGS.test(entry.name));
-  const names = files.map(({ name }) => name);
+function historiesAmong(names: string[]): string[] {
   const ofJepsen = names.filter((name) => name.toLowerCase() === OF_JEPSEN);
-  const own = ofJepsen.length > 0 ? ofJepsen : names;
-  return [
-    ...own.map((name) => join(folder, name)),
-    ...folders.flatMap(({ name }) => filesIn(join(folder, name))),
-  ];
+  return ofJepsen.length > 0 ? ofJepsen : names.filter((name) => ENDINGS.test(name));
 }
 
 /** Reads standard input; `undefined` after an interrupt.  @throws UsageError if it is not text */

@@ -66,10 +66,14 @@ export class EventLog implements Iterable<LoggedEvent> {
 
   *[Symbol.iterator](): Generator<LoggedEvent> {
     let open = this.#files.map(eventsIn);
-    while (open.length > 0) {
-      const turn = open.map((events) => [events, events.next()] as const);
-      open = turn.flatMap(([events, { done }]) => (done ? [] : [events]));
-      for (const [, { done, value }] of turn) if (!done) yield value;
+    try {
+      while (open.length > 0) {
+        const turn = open.map((events) => [events, events.next()] as const);
+        open = turn.flatMap(([events, { done }]) => (done ? [] : [events]));
+        for (const [, { done, value }] of turn) if (!done) yield value;
+      }
+    } finally {
+      for (const events of open) events.return(undefined);
     }
   }
 
@@ -109,12 +113,15 @@ async function unpack(name: string, path: string, signal: AbortSignal): Promise<
 function* eventsIn({ name, path }: NamedFile): Generator<LoggedEvent> {
   let number = 0;
   for (const line of linesIn(path, name)) {
-    number++;
-    const place = `${name}:${number}`;
-    if (!isUtf8(line)) throw new UsageError(`${place}: it is not UTF-8: save the log as UTF-8`);
-    const text = line.toString("utf8").replace(/^\uFEFF/, "");
-    if (text.trim() === "") continue;
-    yield { value: parsed(text, place), place, file: name };
+    if (!isUtf8(line)) throw new UsageError(`${name}:${number + 1}: it is not UTF-8: save the log as UTF-8`);
+    // A CR alone ends a line too.
+    for (const text of line
+      .toString("utf8")
+      .replace(/^\uFEFF/, "")
+      .split(/\r(?!\r?$)/)) {
+      const place = `${name}:${++number}`;
+      if (text.trim() !== "") yield { value: parsed(text, place), place, file: name };
+    }
   }
   if (number === 0) throw new UsageError(`${name}: the file is empty`);
 }
@@ -125,7 +132,7 @@ function parsed(text: string, place: string): unknown {
       `${place}: it has zero bytes, as UTF-16 and damaged files do: save the log as UTF-8`,
     );
   try {
-    return JSON.parse(text);
+    return parseExactly(text);
   } catch {
     const beginning = text.trim().slice(0, 40);
     const what = /^[{[]$/.test(beginning)
@@ -135,6 +142,17 @@ function parsed(text: string, place: string): unknown {
         : "it is no JSON; a log has one JSON object a line";
     throw new UsageError(`${place}: ${what}: ${beginning}${text.length > 40 ? "…" : ""}`);
   }
+}
+
+/** Like `JSON.parse`, but an integer that a number would round is a bigint. */
+function parseExactly(text: string): unknown {
+  const value: unknown = JSON.parse(text);
+  if (!/(?<![.\d])\d{16}/.test(text)) return value;
+  // The reviver is not told the digits, so each such integer is first wrapped in an object that no log has.
+  const marked = text.replace(/"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g, (token) =>
+    /^-?\d+$/.test(token) && !Number.isSafeInteger(Number(token)) ? `{"\\u0000":"${token}"}` : token,
+  );
+  return JSON.parse(marked, (_, part) => (typeof part?.["\0"] === "string" ? BigInt(part["\0"]) : part));
 }
 
 /** The lines of a file without their ends. */

@@ -8,6 +8,7 @@ import { shellWord } from "../../report/text/shell-word.ts";
 import { defaultLimits } from "../../validate/limits.ts";
 import type { Mapping } from "../../validate/mapping.ts";
 import type { ValidateOptions } from "../../validate/validate.ts";
+import { filesBelow, isFolder } from "../files/folder-files.ts";
 import { requireFile } from "../files/text-file.ts";
 import { UsageError } from "../process/usage-error.ts";
 import { openExports } from "../targets/model-file.ts";
@@ -31,35 +32,50 @@ export interface LogNames {
   readonly mapping: string;
 }
 
+const ENDINGS = /\.(jsonl|ndjson|json|log|txt)(\.gz)?$/i;
+
+/** The files of each log. Files belong together, unless a folder is among them: then each file is a log of its own. */
+function logsIn(paths: readonly string[]): (readonly string[])[] {
+  if (!paths.some(isFolder)) return [paths];
+  const files = paths.flatMap((path) => {
+    if (!isFolder(path)) return [path];
+    const found = filesBelow(path, (names) => names.filter((name) => ENDINGS.test(name)));
+    if (found.length > 0) return found;
+    throw new UsageError(
+      `${path}: no log is in this folder; they end in .jsonl, .ndjson, .json, .log or .txt`,
+    );
+  });
+  return [...new Set(files)].map((file) => [file]);
+}
+
 /** @throws UsageError for a model, a mapping or a file that does not exist */
-export async function planLog(
+export async function planLogs(
   { files, ...names }: LogNames,
   { options, seconds }: Pick<PlannedLog, "options" | "seconds">,
   { folder = ".", loadCatalog }: { readonly folder?: string; readonly loadCatalog: LoadCatalog },
-): Promise<PlannedLog> {
+): Promise<PlannedLog[]> {
   const found = (file: string): string => (folder === "." ? file : nearest(resolve(folder, file)));
   const [target, ...more] = await findTargets(names.target, loadCatalog, { folder });
   if (more.length > 0)
     throw new UsageError(`${names.target}: it has several models; say which, for instance ${target!.name}`);
-  const known = {
-    files: files.map((file) => (file === "-" ? file : found(file))),
-    target: target!,
-    options,
-    seconds,
-  };
-  const mapping = found(names.mapping);
-  return { ...known, mapping: await readMapping(mapping), repeat: repeatOf(known, mapping) };
+  const mappingFile = found(names.mapping);
+  const mapping = await readMapping(mappingFile);
+  return logsIn(files.map((file) => (file === "-" ? file : found(file)))).map((own) => {
+    const known = { files: own, target: target!, options, seconds };
+    return { ...known, mapping, repeat: repeatOf(known, mappingFile) };
+  });
 }
 
-/** Plans a log of a configuration.  @throws UsageError */
-export function planConfiguredLog(
+/** Plans an entry of the `logs` of a configuration.  @throws UsageError */
+export function planConfiguredLogs(
   { log, target, mapping, budget, ...options }: ConfiguredLog,
   surroundings: { readonly folder: string; readonly loadCatalog: LoadCatalog; readonly runBudget: Budget },
-): Promise<PlannedLog> {
+): Promise<PlannedLog[]> {
   const files = typeof log === "string" ? [log] : log;
   const { seconds, states: places } = { ...surroundings.runBudget, ...budget };
-  for (const file of files) requireFile(nearest(resolve(surroundings.folder, file)));
-  return planLog(
+  for (const path of files.map((file) => nearest(resolve(surroundings.folder, file))))
+    if (!isFolder(path)) requireFile(path);
+  return planLogs(
     { files, target, mapping },
     { options: { ...options, ...(places !== undefined && { places }) }, seconds },
     surroundings,

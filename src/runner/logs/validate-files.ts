@@ -5,12 +5,13 @@ import { BoundsError } from "../../model/model.ts";
 import { ActionError } from "../../model/plain.ts";
 import { type LogRunContext, runOfLog, unreadLog } from "../../report/runs/log-run.ts";
 import { Misread } from "../../schema/drafts/errors.ts";
-import { MappingError } from "../../validate/mapping.ts";
+import { MappingError, UnbuiltModel } from "../../validate/mapping.ts";
 import { type Validation, validating } from "../../validate/validate.ts";
 import { bareFailure, type Run } from "../../verdict/run.ts";
 import { UsageError } from "../process/usage-error.ts";
 import { startClock } from "../run/clock.ts";
 import type { ProgressDisplay } from "../run/progress.ts";
+import { mistakeIn } from "../targets/model-file.ts";
 import { EventLog } from "./event-log.ts";
 import type { PlannedLog } from "./planned-logs.ts";
 
@@ -41,7 +42,7 @@ export async function validateFiles(
     return await finishUnless(validating(target.model, log, mapping, { ...options, ...told }), ending);
   } catch (error) {
     if (error instanceof MappingError || error instanceof BoundsError) throw new UsageError(error.message);
-    throw error;
+    throw error instanceof UnbuiltModel ? mistakeIn(target.name, error.cause) : error;
   } finally {
     line.end();
     clock.stop();

@@ -7,7 +7,7 @@ import type { CatalogEntry, LoadCatalog, PinnedRun } from "../../model/catalog.t
 import { type Instance, propertiesNamed } from "../../model/instance.ts";
 import { witnessesOf } from "../../model/property.ts";
 import { didYouMean } from "../../schema/plain/suggestion.ts";
-import { type PlannedLog, planConfiguredLog } from "../logs/planned-logs.ts";
+import { type PlannedLog, planConfiguredLogs } from "../logs/planned-logs.ts";
 import { PROOF_STATES } from "../plan/defaults.ts";
 import { type PlannedRun, planRun, type RunOptions } from "../plan/plan.ts";
 import { chosenMutants, type PlannedMutant, planMutantRuns } from "../plan/planned-mutants.ts";
@@ -63,7 +63,7 @@ export async function planSuite(file: ConfigFile, loadCatalog: LoadCatalog): Pro
   const logs: PlannedLog[] = [];
   for (const [i, log] of (config.logs ?? []).entries()) {
     const surroundings = { folder: file.folder, loadCatalog, runBudget: config.runBudget ?? {} };
-    logs.push(await locating(place(["logs", i]), () => planConfiguredLog(log, surroundings)));
+    logs.push(...(await locating(place(["logs", i]), () => planConfiguredLogs(log, surroundings))));
   }
   if ((config.runs ?? config.proofs ?? config.logs) === undefined) {
     for (const target of await pinnedSuite(loadCatalog)) {

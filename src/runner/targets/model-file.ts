@@ -86,10 +86,15 @@ export async function explaining<T>(path: string, read: () => T | Promise<T>): P
   try {
     return await read();
   } catch (error) {
-    if (error instanceof UsageError) throw error;
-    const what = error instanceof Error ? thrownText(error) : `threw ${thrownText(error)}`;
-    throw new UsageError(`${locate(error) ?? path}: ${what}`);
+    throw mistakeIn(path, error);
   }
+}
+
+/** What code of the file at `path` threw, with its position. */
+export function mistakeIn(path: string, error: unknown): UsageError {
+  if (error instanceof UsageError) return error;
+  const what = error instanceof Error ? thrownText(error) : `threw ${thrownText(error)}`;
+  return new UsageError(`${locate(error) ?? path}: ${what}`);
 }
 
 function isModelLike(value: unknown): boolean {

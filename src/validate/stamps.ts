@@ -1,0 +1,48 @@
+/** What a mapping says of the origin of an event: its node, its time and its vector clock. */
+
+import { callMapping, describeValue, mappingError } from "./call-mapping.ts";
+import type { Logged, LoggedEvent, Mapping } from "./mapping.ts";
+
+export type VectorClock = { readonly [node: string]: number };
+
+export function nodeOf(mapping: Mapping, event: LoggedEvent): string {
+  if (mapping.node === undefined) return event.file ?? "";
+  const node: unknown = callMapping(event, "node", () => mapping.node!(event.value));
+  if (["string", "number", "bigint"].includes(typeof node)) return String(node);
+  throw mappingError(event, `node is ${describeValue(node)}: return a name or a number`);
+}
+
+export function clockOf(mapping: Mapping, event: LoggedEvent): VectorClock | undefined {
+  if (mapping.clock === undefined) return undefined;
+  const clock: unknown = callMapping(event, "clock", () => mapping.clock!(event.value));
+  if (typeof clock !== "object" || clock === null)
+    throw mappingError(event, `clock is ${describeValue(clock)}: return numbers by the names of nodes`);
+  for (const [name, count] of Object.entries(clock))
+    if (typeof count !== "number")
+      throw mappingError(event, `clock has ${name}: ${describeValue(count)}, which is not a number`);
+  return clock as VectorClock;
+}
+
+export function timeOf(mapping: Mapping, event: LoggedEvent): number | undefined {
+  if (mapping.time === undefined) return undefined;
+  const time: unknown = callMapping(event, "time", () => {
+    try {
+      return mapping.time!(event.value);
+    } catch (error) {
+      // Arithmetic on a timestamp in nanoseconds fails on a bigint, and rounding it does no harm.
+      if (error instanceof TypeError) return mapping.time!(rounded(event.value));
+      throw error;
+    }
+  });
+  if (typeof time === "bigint" || (typeof time === "number" && !Number.isNaN(time))) return Number(time);
+  throw mappingError(
+    event,
+    `time is ${describeValue(time)}: return milliseconds, such as Date.parse(event.time)`,
+  );
+}
+
+function rounded(value: Logged): Logged {
+  if (typeof value !== "object" || value === null) return typeof value === "bigint" ? Number(value) : value;
+  if (Array.isArray(value)) return value.map(rounded);
+  return Object.fromEntries(Object.entries(value).map(([name, part]) => [name, rounded(part)]));
+}
