@@ -131,7 +131,13 @@ export { type Arrow, layOut, type SpaceTime } from "./trace/space-time.ts";
 export type { DocumentedStep, Trace, Transfer } from "./trace/trace.ts";
 export { decodeTrace, encodeTrace, type TraceEncoding, UnreadableTrace } from "./trace/trace-bytes.ts";
 export type { TraceDocument } from "./trace/trace-document.ts";
-export { type Known, type LoggedEvent, type Mapping, MappingError } from "./validate/mapping.ts";
+export {
+  type Known,
+  type KnownSequence,
+  type LoggedEvent,
+  type Mapping,
+  MappingError,
+} from "./validate/mapping.ts";
 export { type ValidateOptions, type Validation, validate } from "./validate/validate.ts";
 export type { Circumstances } from "./verdict/blank-run.ts";
 export { judge } from "./verdict/judge.ts";

@@ -155,9 +155,6 @@ function factsOfMessage({ name, nid, state, msg }: TraceEvent, s: EtcdState): Fa
     );
   } else if (type === "MsgVoteResp" && isCurrent && receiver.role === "candidate") {
     facts.push(["the vote", "granted", receiver.votes.has(from) ? "granted" : "not granted"]);
-  } else if (type === "MsgAppResp" && isCurrent && receiver.role === "leader") {
-    const inherited = receiver.log.length - s.rounds[term]!.invoked;
-    facts.push(atMost("the acknowledged index", index, Math.max(inherited, receiver.stored.get(from))));
   }
   return facts;
 }

@@ -37,7 +37,7 @@ export default {
   },
   logged: [
     ...["startElection", "electionTimesOut", "vote", "voteLate", "becomeLeader", "follow", "crash"],
-    ...["invoke", "store", "commit", "learnCommit", "proposeChange", "applyChange"],
+    ...["invoke", "store", "hearAcknowledgement", "commit", "learnCommit", "proposeChange", "applyChange"],
   ],
 } satisfies Mapping;
 
@@ -100,6 +100,19 @@ function stepsOf(event: TraceEvent, s: EtcdState): Known[] {
     }
     case "SendAppendEntriesResponse":
       return isActive ? [] : catchUp(event, s, msg!.reject ? 0 : msg!.index);
+    case "ReceiveAppendEntriesResponse": {
+      const { term, index, reject } = msg!;
+      const from = serverOf(msg!.from);
+      // Entries of earlier terms are not committed by counting.
+      const counts =
+        !reject &&
+        self.role === "leader" &&
+        term === self.term &&
+        index > self.log.length - s.rounds[term]!.invoked;
+      return counts && index > s.acknowledged[at]!.by.get(from)
+        ? step("hearAcknowledgement", { from, length: index })
+        : [];
+    }
     default:
       return [];
   }

@@ -45,6 +45,8 @@ function fieldsOf(bounds: RaftBounds) {
     changes: sequence(change, isBoundless() ? 1 : terms * entries),
     /** How many entries of its log each server knows to be committed. */
     known: array(server, length),
+    /** How many entries each server has acknowledged to a leader, by leader. */
+    acknowledged: array(server, record({ by: array(server, length) })),
     /** Up to which entry a leader has applied the changes. */
     applied: array(server, length),
   };
@@ -103,6 +105,7 @@ export default model({
             if (!isQuorum([votersAt(s, log, known)], votes.values())) return false;
             leader.lead(s, at);
             s.applied.set(at, known);
+            for (const other of server.values()) s.acknowledged[at]!.by.set(other, 0);
           }),
           follow: action({ at: server, term: range(1, bounds.terms) }, (s, { at, term }) => {
             const self = s.servers[at]!;
@@ -120,10 +123,17 @@ export default model({
             if (!hasStood || self.term === 0 || self.votedFor !== null) return false;
             self.votedFor = candidate;
           }),
-          commit: action({ at: server, length }, (s, { at, length }) => {
+          hearAcknowledgement: action({ at: server, from: server, length }, (s, { at, from, length }) => {
             const { role, term, log, stored } = s.servers[at]!;
+            const { by } = s.acknowledged[at]!;
+            if (role !== "leader" || log[length - 1] !== term || length <= by.get(from)) return false;
+            if (from !== at && length > stored.get(from)) return false;
+            by.set(from, length);
+          }),
+          commit: action({ at: server, length }, (s, { at, length }) => {
+            const { role, term, log } = s.servers[at]!;
             if (role !== "leader" || length <= s.known.get(at) || log[length - 1] !== term) return false;
-            const having = server.values().filter((one) => one === at || stored.get(one) >= length);
+            const having = server.values().filter((one) => s.acknowledged[at]!.by.get(one) >= length);
             if (!isQuorum([votersAt(s, log, s.applied.get(at))], having)) return false;
             s.rounds[term]!.committed = positionOf(log.slice(0, length)).index;
             s.known.set(at, length);

@@ -11,8 +11,8 @@ import { isNamed, requireOptions } from "./require-options.ts";
 export type { CheckFileOptions, CheckOptions };
 
 /**
- * Checks every state that a model can reach within its bounds. A model object is searched on the calling thread, which
- * blocks until the search ends. The URL of a model file, or a target of `muchado check`, is searched in the background
+ * Checks every state that a model can reach within its bounds. A model object is searched on the calling thread, in
+ * slices of a tenth of a second. The URL of a model file, or a target of `muchado check`, is searched in the background
  * on all cores. If the file has several models, the URL selects one with `#name`.
  * @throws BoundsError, RangeError or TypeError for options that the model cannot have; Error for a file that cannot be
  * checked
@@ -40,7 +40,7 @@ export async function runOf(
   if (!isNamed(model)) return (await import("../runner/check-in-hand.ts")).checkInHand(model, options);
   const { checkInChild } = await import("../runner/check-in-child.ts");
   const target = typeof model === "string" ? model : targetOf(model);
-  const reply = await checkInChild({ ...options, target }, signal);
+  const reply = await checkInChild({ ...options, target }, { signal });
   if ("error" in reply) throw new Error(reply.error);
   const { runs } = reply.document;
   if (runs.length === 1) return runs[0]!;

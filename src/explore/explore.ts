@@ -3,6 +3,7 @@
  * reached.
  */
 
+import { guarded } from "../model/audit/audit.ts";
 import { type Instance, internedTypes } from "../model/instance.ts";
 import type { ModelReference } from "../model/load.ts";
 import { type Snapshot, type SnapshotOptions, takeSnapshot } from "./checkpoints/snapshot.ts";
@@ -23,6 +24,7 @@ import {
 } from "./kernel/memory.ts";
 import type { RouterTask } from "./kernel/partition-router.ts";
 import { readState } from "./kernel/read-state.ts";
+import { finish, type Interruptible } from "./paths/interruptible.ts";
 import type { Finding } from "./properties/finding.ts";
 import type { Independence } from "./reduce/stubborn.ts";
 import type { IdGroup } from "./reduce/symmetry.ts";
@@ -161,11 +163,16 @@ const MOST_LOADING_SECONDS = 120;
  * @throws RangeError if there is no memory, or `order` was observed for other groups
  */
 export function explore(instance: Instance, options: ExploreHereOptions = {}): Exploration {
+  return guarded(() => finish(exploring(instance, options)));
+}
+
+/** The form of {@link explore} that yields now and then. */
+export function* exploring(instance: Instance, options: ExploreHereOptions): Interruptible<Exploration> {
   const { until = Infinity, auditWork } = options;
   for (let attempt = options; ; ) {
     const setting = prepare(instance, attempt, 1);
     const search = new Search(instance, { ...setting, worker: 0, until, auditWork });
-    const found = unite(instance, [search.run()]);
+    const found = unite(instance, [yield* search.runInSlices()]);
     if (!mustRestart(setting)) return summarize(instance, setting, found);
     attempt = { ...options, ...learnt(instance, setting, found) };
   }

@@ -6,23 +6,32 @@
 import type { Document } from "../verdict/document.ts";
 import { runFromJson } from "../verdict/document.ts";
 import type { CheckRequest } from "./plan/request.ts";
-import { launch } from "./process/launch.ts";
+import { type LaunchOptions, launch } from "./process/launch.ts";
 import type { Results } from "./run/run-jobs.ts";
 
 /** The results, or why there are none. */
 export type Reply = Results | { readonly error: string };
 
+export interface ChildOptions extends LaunchOptions {
+  /** When to interrupt the child, counted from its start. Unlike `maxSeconds`, this covers loading and all runs together. */
+  readonly wholeSeconds?: number | undefined;
+}
+
 /** @returns the reply, and what the child wrote to stderr.  @throws the reason of `signal` once that is aborted */
 export async function checkInChild(
   request: CheckRequest,
-  signal?: AbortSignal,
+  { wholeSeconds, ...options }: ChildOptions = {},
 ): Promise<Reply & { readonly remarks: string }> {
   // JSON turns infinity and NaN into `null`, which would ask for the default. As text, the child refuses them.
   const maxSeconds = request.maxSeconds === Infinity ? undefined : request.maxSeconds;
   const json = JSON.stringify({ ...request, maxSeconds }, (_, value) =>
     typeof value === "number" && !Number.isFinite(value) ? String(value) : value,
   );
-  const { reply, stderr } = await launch("check-child.js", ["check", json], signal);
+  const { reply, stderr } = await launch(
+    "check-child.js",
+    ["check", json, String(wholeSeconds ?? "")],
+    options,
+  );
   return { ...readReply(reply, stderr), remarks: stderr };
 }
 

@@ -9,6 +9,7 @@ import type { CheckOptions, Proving } from "./plan/request.ts";
 import { settingsOf } from "./plan/request.ts";
 import { UsageError } from "./process/usage-error.ts";
 import { carryOut } from "./run/carry-out.ts";
+import { nextTurn } from "./run/in-slices.ts";
 import { unlessOverdue } from "./run/overdue.ts";
 import { NO_PROGRESS } from "./run/progress.ts";
 import { wholeMachine } from "./run/run-context.ts";
@@ -16,8 +17,20 @@ import { wholeMachine } from "./run/run-context.ts";
 /** Less than the command takes: a process that has reserved most of the memory cannot start other processes. */
 const DEFAULT_BYTES = 4 * 2 ** 30;
 
+/** Settles when the latest check has ended. Checks take turns: they would share the thread, and the caches of the engine. */
+let latest: Promise<unknown> = Promise.resolve();
+
 /** @throws BoundsError, RangeError, NoSymmetry or NoOrder for options that the model cannot have */
-export async function checkInHand(model: Model, options: CheckOptions & Proving): Promise<Run> {
+export function checkInHand(model: Model, options: CheckOptions & Proving): Promise<Run> {
+  const run = latest.then(nextTurn).then(() => checkNow(model, options));
+  latest = run.then(
+    () => {},
+    () => {},
+  );
+  return run;
+}
+
+async function checkNow(model: Model, options: CheckOptions & Proving): Promise<Run> {
   try {
     const { reduce = "none", maxBytes = DEFAULT_BYTES } = options;
     const settings = settingsOf({

@@ -2,29 +2,54 @@
 
 import { writeFileSync } from "node:fs";
 import type { LoadCatalog } from "../model/catalog.ts";
+import { plural } from "../report/text/figures.ts";
 import { inPassages, jsonPieces } from "../schema/plain/json-text.ts";
 import { documentToJson } from "../verdict/document.ts";
+import { INTERRUPTED } from "../verdict/exit-codes.ts";
 import { checkTargets } from "./check.ts";
 import type { CheckRequest } from "./plan/request.ts";
 import { settingsOf } from "./plan/request.ts";
 import { end, reportUnexpectedExit } from "./process/exit.ts";
-import { REPLY_PIPE } from "./process/launch.ts";
+import { interrupt } from "./process/interrupts.ts";
+import { PROGRESS_PIPE, REPLY_PIPE } from "./process/launch.ts";
 import { expectTargets } from "./process/main-thread-watchdog.ts";
 import { explain, sendNoticesTo } from "./process/notices.ts";
-import { NO_PROGRESS } from "./run/progress.ts";
+import type { ProgressDisplay } from "./run/progress.ts";
 
-export async function main([, json]: readonly string[], loadCatalog: LoadCatalog): Promise<never> {
+export async function main(
+  [, json, wholeSeconds]: readonly string[],
+  loadCatalog: LoadCatalog,
+): Promise<never> {
   const request = JSON.parse(json!) as CheckRequest;
   reportUnexpectedExit();
   sendNoticesTo({ noAnswer: (_, error) => reply({ error }) });
   expectTargets([request.target]);
+  // An interrupt is lost while the model still loads, so it is repeated.
+  if (wholeSeconds) setInterval(() => process.uptime() > Number(wholeSeconds) && interrupt(), 250);
   end(await answer(request, loadCatalog).catch(explain));
 }
 
 async function answer(request: CheckRequest, loadCatalog: LoadCatalog): Promise<number> {
-  const results = await checkTargets(settingsOf(request), loadCatalog, { display: NO_PROGRESS, onRun() {} });
+  const results = await checkTargets(settingsOf(request), loadCatalog, { display, onRun() {} });
   reply({ ...results, document: documentToJson(results.document) });
   return results.document.exitCode;
+}
+
+const display: ProgressDisplay = {
+  begin: (title) => ({
+    show: ({ states, depth }) => report(`${title}: ${plural(states, "state")}, depth ${depth}`),
+    showCount: (number, noun) => report(`${title}: ${plural(number, noun)}`),
+    end() {},
+  }),
+};
+
+function report(progress: string): void {
+  try {
+    writeFileSync(PROGRESS_PIPE, `${progress}\n`);
+  } catch (error) {
+    // The parent was killed, and nobody waits for the answer.
+    if ((error as NodeJS.ErrnoException).code === "EPIPE") end(INTERRUPTED);
+  }
 }
 
 function reply(value: object): void {

@@ -96,8 +96,22 @@ export function* documenting(
     repeat: origin.repeat,
     nodes: nodesOf(root),
     shape: copy(shapeOf(root)),
+    parameters: copy(parameterShapes(instance, new Set(steps.map(({ action }) => action)))),
     trace: { first, steps, ...(trace.loop && { loop: copy(trace.loop) }) },
   };
+}
+
+function parameterShapes(
+  { transitions }: Instance,
+  actions: ReadonlySet<string>,
+): NonNullable<TraceDocument["parameters"]> {
+  const shapesOf = ({ parameters }: Transition) =>
+    Object.fromEntries(
+      parameters.flatMap(([name, { type }]) => (type === undefined ? [] : [[name, shapeOf(type)]])),
+    );
+  return Object.fromEntries(
+    transitions.filter(({ name }) => actions.has(name)).map((one) => [one.name, shapesOf(one)]),
+  );
 }
 
 /** The placeholder property for a trace whose model has no suitable one. */

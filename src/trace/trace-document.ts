@@ -35,6 +35,8 @@ export interface TraceDocument {
   readonly nodes: readonly string[];
   /** The structure of each `state`. */
   readonly shape: Shape;
+  /** The structure of each `choice`, by action and parameter. Released versions did not write it. */
+  readonly parameters?: { readonly [action: string]: { readonly [parameter: string]: Shape } };
   readonly trace: DocumentedTrace;
 }
 

@@ -10,6 +10,8 @@ import { VIOLATED } from "../../verdict/exit-codes.ts";
 import type { Typed } from "../options/command-line.ts";
 import { print } from "../output/streams.ts";
 
+const BYTE_ORDER_MARK = "\uFEFF";
+
 /** Names each file that it changes, or would change.  @returns the exit code.  @throws UsageError */
 export function format(typed: Typed): number {
   if (typed.targets.length === 0)
@@ -19,7 +21,9 @@ export function format(typed: Typed): number {
     const formatted = formatProgram(readText(file));
     if (formatted === undefined)
       throw new UsageError(`${file}: it has invalid characters; \`muchado check ${file}\` names them`);
-    return formatted === readFileSync(file, "utf8") ? [] : [{ file, formatted }];
+    const old = readFileSync(file, "utf8");
+    const marked = old.startsWith(BYTE_ORDER_MARK) ? BYTE_ORDER_MARK + formatted : formatted;
+    return marked === old ? [] : [{ file, formatted: marked }];
   });
   const isOnlyAsked = typed.has("check");
   if (!isOnlyAsked) for (const { file, formatted } of changed) writeAtomically(file, formatted);

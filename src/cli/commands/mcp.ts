@@ -4,12 +4,16 @@ import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { aborted } from "../../explore/paths/interruptible.ts";
+import { watchForInterrupts } from "../../runner/process/interrupts.ts";
 import { readTool } from "../../runner/process/tool.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
+import { INTERRUPTED } from "../../verdict/exit-codes.ts";
 import { TOOLS, type Tool } from "../servers/mcp-tools.ts";
 
 /** Longer answers are shortened, so that an assistant can read them at once. */
 const MOST_CHARACTERS = 20_000;
+const PROGRESS_MILLISECONDS = 1000;
 
 /** The part of the SDK that is used here: it is an optional dependency, and the project compiles without it. */
 interface Sdk {
@@ -22,8 +26,14 @@ interface Server {
   registerTool(
     name: string,
     about: { readonly description: string; readonly inputSchema: unknown },
-    call: (fields: never, context: { readonly mcpReq: { readonly signal: AbortSignal } }) => Promise<Answer>,
+    call: (fields: never, context: { readonly mcpReq: Request }) => Promise<Answer>,
   ): void;
+}
+
+interface Request {
+  readonly signal: AbortSignal;
+  readonly _meta?: { readonly progressToken?: string | number };
+  notify(notification: { readonly method: string; readonly params: object }): Promise<void>;
 }
 
 interface Answer {
@@ -31,38 +41,53 @@ interface Answer {
   readonly isError: boolean;
 }
 
-/** Serves until the input ends.  @returns the exit code.  @throws UsageError where the SDK is not installed */
+/** Serves until the input ends, or a signal comes.  @returns the exit code.  @throws UsageError where the SDK is not installed */
 export async function mcp(): Promise<number> {
   const { McpServer, fromJsonSchema, serveStdio } = await loadSdk();
   const folder = mkdtempSync(join(tmpdir(), "muchado-mcp-"));
   process.on("exit", () => rmSync(folder, { recursive: true, force: true }));
-  const ended = once(process.stdin, "close");
+  const { signal } = watchForInterrupts();
+  const ended = Promise.race([once(process.stdin, "close"), aborted(signal)]);
+  const calls = new Set<Promise<unknown>>();
   const connection = serveStdio(() => {
     const server = new McpServer(readTool());
     for (const tool of TOOLS) {
       const { name, description } = tool;
       const inputSchema = fromJsonSchema(tool.inputSchema);
-      server.registerTool(name, { description, inputSchema }, (fields, { mcpReq }) =>
-        call(tool, fields, { folder, signal: mcpReq.signal }),
-      );
+      server.registerTool(name, { description, inputSchema }, (fields, { mcpReq }) => {
+        const answer = call(tool, fields, folder, mcpReq);
+        calls.add(answer);
+        return answer.finally(() => calls.delete(answer));
+      });
     }
     return server;
   });
   await ended;
+  // Closing cancels the calls. Their processes must be gone before the folder is removed.
   await connection.close();
-  return 0;
+  await Promise.allSettled(calls);
+  return signal.aborted ? INTERRUPTED : 0;
 }
 
-async function call(
-  tool: Tool,
-  fields: never,
-  { folder, signal }: { readonly folder: string; readonly signal: AbortSignal },
-): Promise<Answer> {
-  const { text, isError } = await tool.call(fields, { folder, signal });
+/** Runs a tool. If the client asks for progress, it hears the seconds so far and the latest figures of the search. */
+async function call(tool: Tool, fields: never, folder: string, request: Request): Promise<Answer> {
+  const { signal, _meta: { progressToken } = {} } = request;
+  let [progress, message] = [0, "starting"];
+  const timer = setInterval(() => {
+    if (progressToken === undefined) return;
+    const params = { progressToken, progress: ++progress, message };
+    request.notify({ method: "notifications/progress", params }).catch(() => {});
+  }, PROGRESS_MILLISECONDS);
+  const onProgress = (line: string): void => {
+    message = line;
+  };
+  const { text, isError, isWhole } = await tool
+    .call(fields, { folder, signal, onProgress })
+    .finally(() => clearInterval(timer));
   const rest = text.length - MOST_CHARACTERS;
   // Keep the end too: it has the path of the trace file and the summary of several runs.
   const told =
-    rest <= 0
+    rest <= 0 || isWhole
       ? text
       : `${text.slice(0, MOST_CHARACTERS / 2)}\n… ${rest} more characters: ask for fewer steps, or for one field\n${text.slice(-MOST_CHARACTERS / 2)}`;
   return { content: [{ type: "text", text: told }], isError };

@@ -49,6 +49,7 @@ export async function show(typed: Typed): Promise<number> {
 
 const EXPORTS = {
   itf: async () => (await import("../../report/exports/export-itf.ts")).itfText,
+  "itf-nested": async () => (await import("../../report/exports/export-itf.ts")).nestedItfText,
   mermaid: async () => (await import("../../report/exports/export-mermaid.ts")).mermaidText,
   svg: async () => (await import("../../report/exports/export-svg.ts")).svgText,
   inputs: async () => (await import("../../report/exports/export-inputs.ts")).inputsText,

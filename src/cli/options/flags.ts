@@ -205,7 +205,10 @@ export const commands = {
       from: text("N", "begin at this step; 0 is the first state"),
       to: text("N", "end at this step"),
       html: text("FILE", "write a page with the trace to this file instead; it opens in any browser"),
-      export: text("FORMAT", "itf, mermaid, svg or inputs: print the trace in that format instead"),
+      export: text(
+        "FORMAT",
+        "itf, itf-nested, mermaid, svg or inputs: print the trace in that format instead",
+      ),
       out: text("FILE", "write the export to this file"),
       ...output,
     },
@@ -342,7 +345,10 @@ export const commands = {
   },
   "language-server": {
     about: "run a Language Server Protocol server for .ado, on standard input and output",
-    options: {},
+    options: {
+      stdio: flag("accepted, since editors pass it; it changes nothing"),
+      clientProcessId: text("PID", "accepted, since editors pass it; the server ends with its input"),
+    },
   },
   completion: {
     about: "print a shell completion script for commands, options and model names",

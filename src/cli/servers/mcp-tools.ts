@@ -1,9 +1,9 @@
 /** The tools that the MCP server offers to assistants. */
 
 import { painter } from "../../report/text/paint.ts";
-import { checkInChild } from "../../runner/check-in-child.ts";
+import { type ChildOptions, checkInChild } from "../../runner/check-in-child.ts";
 import type { CheckRequest } from "../../runner/plan/request.ts";
-import { launch } from "../../runner/process/launch.ts";
+import { type LaunchOptions, launch } from "../../runner/process/launch.ts";
 import { noticeLine } from "../../runner/process/notices.ts";
 import { USAGE } from "../../verdict/exit-codes.ts";
 import { textOfRun, textOfSummary } from "../output/print-runs.ts";
@@ -14,16 +14,18 @@ export interface Tool {
   /** A JSON Schema of the fields. */
   readonly inputSchema: object;
   /** Runs the tool on fields that match the schema. It writes its files to `folder`. */
-  call(
-    fields: never,
-    context: { readonly folder: string; readonly signal: AbortSignal },
-  ): Promise<ToolAnswer>;
+  call(fields: never, context: LaunchOptions & { readonly folder: string }): Promise<ToolAnswer>;
 }
 
 export interface ToolAnswer {
   readonly text: string;
   readonly isError: boolean;
+  /** Set if the text is of no use in part. */
+  readonly isWhole?: boolean;
 }
+
+/** Clients give up on a call after 60 seconds. A search stops well before, and the whole check a little later. */
+const STANDARD_LIMITS = { maxSeconds: 45, wholeSeconds: 50 };
 
 interface TraceFields {
   readonly trace: string;
@@ -63,12 +65,19 @@ export const TOOLS: readonly Tool[] = [
         properties: { type: "array", items: { type: "string" }, description: "check these only" },
         reduce: { enum: ["none", "all", "symmetry", "order", "symmetry,order"], description: "search less" },
         all: { type: "boolean", description: "go on after a violation, until every property is decided" },
-        maxSeconds: { type: "number", exclusiveMinimum: 0, description: "stop then; 60 unless given" },
+        maxSeconds: {
+          type: "number",
+          exclusiveMinimum: 0,
+          description: `stop then; ${STANDARD_LIMITS.maxSeconds} unless given. More needs a longer timeout in the client`,
+        },
       },
       "target",
     ),
-    call: ({ maxSeconds = 60, ...request }: CheckRequest, { folder, signal }) =>
-      check({ ...request, maxSeconds, out: folder }, signal),
+    call(request: CheckRequest, { folder, ...options }) {
+      const { maxSeconds = STANDARD_LIMITS.maxSeconds } = request;
+      const wholeSeconds = request.maxSeconds === undefined ? STANDARD_LIMITS.wholeSeconds : undefined;
+      return check({ ...request, maxSeconds, out: folder }, { ...options, wholeSeconds });
+    },
   },
   {
     name: "explain",
@@ -103,12 +112,15 @@ export const TOOLS: readonly Tool[] = [
     name: "list",
     description: "Lists the models that can be checked by name, with their bounds.",
     inputSchema: fields({}),
-    call: (_, { signal }) => command(signal, ["list"]),
+    async call(_, { signal }) {
+      const answer = await command(signal, ["list"]);
+      return { ...answer, text: answer.text.replace(/ {2,}/g, "  "), isWhole: true };
+    },
   },
 ];
 
-async function check(request: CheckRequest, signal: AbortSignal): Promise<ToolAnswer> {
-  const reply = await checkInChild(request, signal);
+async function check(request: CheckRequest, options: ChildOptions): Promise<ToolAnswer> {
+  const reply = await checkInChild(request, options);
   if ("error" in reply) return { text: noticeLine(reply.error), isError: true };
   const { document, traceFiles, remarks, unwritten } = reply;
   const style = { width: undefined, paint: painter(false), isVerbose: false, hasCoverage: false };
@@ -118,7 +130,7 @@ async function check(request: CheckRequest, signal: AbortSignal): Promise<ToolAn
 }
 
 /** The output of a command that only shows something. */
-async function command(signal: AbortSignal, words: readonly string[]): Promise<ToolAnswer> {
-  const { exitCode, stdout, stderr } = await launch("muchado.js", words, signal);
+async function command(signal: AbortSignal | undefined, words: readonly string[]): Promise<ToolAnswer> {
+  const { exitCode, stdout, stderr } = await launch("muchado.js", words, { signal });
   return { text: stdout + stderr, isError: exitCode === null || exitCode >= USAGE };
 }

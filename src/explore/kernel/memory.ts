@@ -286,6 +286,15 @@ export function currentLevel({ control, levels }: Memory): readonly [start: numb
   return [levels[Math.max(0, control[Control.depth]!)]!, control[Control.levelEnd]!];
 }
 
+/** A level is wide if it has this many blocks for each block that it may leave partly empty. */
+const WIDTH = 8;
+
+/** Whether the blocks that a level can leave partly empty, one for each pair of workers, are few among all its blocks. */
+export function isLevelWide(memory: Memory): boolean {
+  const [start, end] = currentLevel(memory);
+  return end - start > WIDTH * memory.workers ** 2;
+}
+
 /** Whether the current level has led to new states so far. */
 export function hasNextLevel({ control }: Memory): boolean {
   return control[Control.blocks]! > control[Control.levelEnd]!;

@@ -15,7 +15,7 @@ import {
   Control,
   countOf,
   countStates,
-  currentLevel,
+  isLevelWide,
   type Memory,
   Stop,
   stop,
@@ -23,6 +23,7 @@ import {
 } from "../kernel/memory.ts";
 import type { Merging } from "../kernel/merging.ts";
 import type { PartitionRouter } from "../kernel/partition-router.ts";
+import { finish, type Interruptible } from "../paths/interruptible.ts";
 import { Checks } from "../properties/checks.ts";
 import { type Independence, StubbornSteps } from "../reduce/stubborn.ts";
 import { SymmetryWatch } from "../reduce/symmetry-watch.ts";
@@ -36,6 +37,7 @@ import { shouldRecompile } from "./recompile.ts";
 import type { SearchReport } from "./report.ts";
 import { ResumePoint } from "./resume-point.ts";
 import { SearchAudit } from "./search-audit.ts";
+import { Slices } from "./slices.ts";
 
 export interface SearchOptions extends Merging {
   readonly memory: Memory;
@@ -60,8 +62,6 @@ export interface SearchOptions extends Merging {
 
 /** How many early states, over all workers, have their steps run twice to check that bodies are deterministic. */
 const AUDITED_STATES = 4096;
-/** A level is wide if it has this many blocks for each block that it may leave partly empty. */
-const WIDTH = 8;
 
 export class Search implements Listener {
   readonly #instance: Instance;
@@ -87,6 +87,7 @@ export class Search implements Listener {
   readonly #visible: Int32Array;
   /** The access patterns that the kernel was compiled for. */
   readonly #accessPatterns: AccessPatterns;
+  readonly #slices = new Slices();
   #fault: Fault | undefined;
   /** How many states this worker has expanded. */
   #expanded = 0;
@@ -160,10 +161,14 @@ export class Search implements Listener {
 
   /** Takes part in the search until it ends for all workers. */
   run(): SearchReport {
-    return guarded(() => this.#run());
+    return guarded(() => finish(this.#run()));
   }
 
-  #run(): SearchReport {
+  runInSlices(): Interruptible<SearchReport> {
+    return this.#slices.run(this.#run());
+  }
+
+  *#run(): Interruptible<SearchReport> {
     const { control } = this.#memory;
     const { root, address } = this.#instance;
     const begun = now();
@@ -179,6 +184,10 @@ export class Search implements Listener {
     }
     do {
       this.#guard(() => this.#level(), onPlain);
+      while (this.#slices.isOver) {
+        yield;
+        this.#guard(() => this.#continueLevel(), onPlain);
+      }
       this.#shareStateMask();
       if (this.#proof?.isRefuted) control[Control.refuted] = 1;
       if (this.#barrier.wait(false)) this.#resumePoint.settle();
@@ -281,22 +290,19 @@ export class Search implements Listener {
   /** Works on the current level until this worker has nothing left to do for now. */
   #level(): void {
     const depth = this.#memory.control[Control.depth]! + 1;
-    if (depth > this.#newDepth) this.#kernel.endLevel(this.#isWide());
+    if (depth > this.#newDepth) this.#kernel.endLevel(isLevelWide(this.#memory));
     this.#newDepth = depth;
     this.#shareStateMask();
-    this.#takeBlocks();
-    this.#kernel.clear();
-    this.#audit.afterQuestions(depth - 1);
-    this.#router?.flush();
-    this.#restartIfOutdated();
+    this.#continueLevel();
   }
 
-  /**
-   * Whether the blocks that a level can leave partly empty, one for each pair of workers, are few among all its blocks.
-   */
-  #isWide(): boolean {
-    const [start, end] = currentLevel(this.#memory);
-    return end - start > WIDTH * this.#memory.workers ** 2;
+  #continueLevel(): void {
+    this.#takeBlocks();
+    if (this.#slices.isOver) return;
+    this.#kernel.clear();
+    this.#audit.afterQuestions(this.#newDepth - 1);
+    this.#router?.flush();
+    this.#restartIfOutdated();
   }
 
   #takeBlocks(): void {
@@ -310,6 +316,7 @@ export class Search implements Listener {
         this.waitForRoom();
         continue;
       }
+      if (this.#slices.look()) return;
       const block = this.#resumePoint.next() ?? this.#queue.take();
       if (block < 0) return;
       this.#resumePoint.begin(block);

@@ -12,7 +12,8 @@ const APART: ReadonlySet<string> = new Set([":=", "==", "!=", "<=", ">=", "&&", 
 const OPENING: ReadonlySet<string> = new Set(["{", "(", "["]);
 const CLOSING: ReadonlySet<string> = new Set(["}", ")", "]"]);
 
-/** The program in this layout; `undefined` where it has characters that mean nothing. Its tokens are the same. */
+/** The program in this layout; `undefined` where it has characters that mean nothing. Its tokens are the same,
+ *  and its lines end as its first does. */
 export function formatProgram(source: string): string | undefined {
   let isWhole = true;
   const { tokens } = tokenize(source, () => {
@@ -31,7 +32,8 @@ export function formatProgram(source: string): string | undefined {
     if (OPENING.has(token.kind)) open.push(token.kind);
     previous = token;
   }
-  return `${text.trimEnd()}\n`;
+  const lineEnd = /^[^\n]*\r\n/.test(source) ? "\r\n" : "\n";
+  return `${text.trimEnd()}\n`.replace(/\r?\n/g, lineEnd);
 }
 
 /** What stands between two tokens: `gap` as it should be. */

@@ -5,6 +5,7 @@
  */
 
 import type { Shape } from "../../schema/shape.ts";
+import type { DocumentedStep } from "../../trace/trace.ts";
 import type { TraceDocument } from "../../trace/trace-document.ts";
 
 export type ItfExpression =
@@ -14,7 +15,52 @@ export type ItfExpression =
   | readonly ItfExpression[]
   | { readonly [field: string]: ItfExpression };
 
+/**
+ * The trace as Quint writes one for model-based tests: each state has the variables `mbt::actionTaken` and
+ * `mbt::nondetPicks`. Apart from `index`, `#meta` has only strings, since the Rust crate `itf` takes nothing else.
+ */
 export function itfText(document: TraceDocument): string {
+  const { "#meta": meta, vars, states, ...loop } = nestedItf(document);
+  const { steps } = document.trace;
+  const names = [...new Set(steps.flatMap(({ choice }) => Object.keys(choice)))];
+  const taken = ({ action, choice }: Pick<DocumentedStep, "action" | "choice">) => {
+    const pick = (name: string): ItfExpression =>
+      Object.hasOwn(choice, name)
+        ? {
+            tag: "Some",
+            value: expression(document.parameters?.[action]?.[name] ?? { kind: "any" }, choice[name]),
+          }
+        : NONE;
+    return { [ACTION]: action, [PICKS]: Object.fromEntries(names.map((name) => [name, pick(name)])) };
+  };
+  return textOf({
+    "#meta": asStrings(meta),
+    vars: [...vars, ACTION, PICKS],
+    states: states.map((state, index) => ({
+      ...state,
+      "#meta": { ...asStrings(state["#meta"]), index },
+      ...taken(steps[index - 1] ?? { action: "init", choice: {} }),
+    })),
+    ...loop,
+  });
+}
+
+const [ACTION, PICKS] = ["mbt::actionTaken", "mbt::nondetPicks"];
+
+const asStrings = (meta: object): object =>
+  Object.fromEntries(
+    Object.entries(meta).map(([name, value]) => [
+      name,
+      typeof value === "string" ? value : JSON.stringify(value),
+    ]),
+  );
+
+const textOf = (itf: object): string => `${JSON.stringify(itf, null, 1)}\n`;
+
+/** The form of the first releases: only the model's variables, and lists and records in `#meta`. */
+export const nestedItfText = (document: TraceDocument): string => textOf(nestedItf(document));
+
+function nestedItf(document: TraceDocument) {
   const { tool, target, bounds, faults, property, shape, trace } = document;
   const { first, steps } = trace;
   const fields = shape.kind === "record" ? Object.entries(shape.fields) : [];
@@ -29,7 +75,7 @@ export function itfText(document: TraceDocument): string {
       ...variables(state),
     })),
   ];
-  const itf = {
+  return {
     "#meta": {
       format: "ITF",
       "format-description": "https://apalache-mc.org/docs/adr/015adr-trace.html",
@@ -45,7 +91,6 @@ export function itfText(document: TraceDocument): string {
     states,
     ...(trace.loop && { loop: Math.min(trace.loop.from + 1, steps.length) }),
   };
-  return `${JSON.stringify(itf, null, 1)}\n`;
 }
 
 /** Encodes a value of a known shape. Numbers become big integers, which every reader accepts. */

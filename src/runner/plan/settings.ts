@@ -5,6 +5,7 @@ import type { Assignments } from "../../model/assignments.ts";
 import type { StrategyName } from "../../simulate/strategy.ts";
 import type { TraceEncoding } from "../../trace/trace-bytes.ts";
 import type { DiskLimits } from "../files/disk-file.ts";
+import { reservableBytes } from "../process/address-space.ts";
 import { remark } from "../process/notices.ts";
 import { MEMORY_PERCENT } from "./defaults.ts";
 import type { AskedReduction } from "./reductions.ts";
@@ -87,7 +88,7 @@ const MOST_DEFAULT_BYTES = 16 * 2 ** 30;
 /** The memory that a search may take unless a limit is given. */
 export function defaultBytes(): number {
   const share = Math.floor((process.availableMemory() * MEMORY_PERCENT) / 100);
-  return Math.max(LEAST_BYTES, Math.min(MOST_DEFAULT_BYTES, share));
+  return Math.max(LEAST_BYTES, Math.min(MOST_DEFAULT_BYTES, share, reservableBytes()));
 }
 
 /** The number of workers to use: at most one for each core, since more would only wait. */

@@ -1,6 +1,7 @@
 /** Starts a script of `bin` as a child process, and collects its output. */
 
 import { type ChildProcess, spawn } from "node:child_process";
+import { createInterface } from "node:readline";
 import type { Readable } from "node:stream";
 import { text } from "node:stream/consumers";
 import { fileURLToPath } from "node:url";
@@ -10,6 +11,16 @@ const BIN = new URL("../../../../bin/", import.meta.url);
 
 /** The file descriptor on which a child replies. */
 export const REPLY_PIPE = 3;
+/** The one on which it reports its progress, a line at a time. */
+export const PROGRESS_PIPE = 4;
+
+export interface LaunchOptions {
+  readonly signal?: AbortSignal | undefined;
+  readonly onProgress?: ((line: string) => void) | undefined;
+}
+
+/** How long a child may take to end by itself. */
+const PATIENCE_MILLISECONDS = 3000;
 
 export interface Launched {
   readonly exitCode: number | null;
@@ -29,7 +40,7 @@ const endAll = (): void => {
 export async function launch(
   script: string,
   words: readonly string[],
-  signal?: AbortSignal,
+  { signal, onProgress }: LaunchOptions = {},
 ): Promise<Launched> {
   signal?.throwIfAborted();
   const child = await start([fileURLToPath(new URL(script, BIN)), ...words]);
@@ -38,8 +49,10 @@ export async function launch(
     child.on("close", resolve);
     child.on("error", reject);
   });
+  createInterface(child.stdio[PROGRESS_PIPE] as Readable).on("line", (line) => onProgress?.(line));
   const end = (): void => {
     child.kill();
+    setTimeout(() => child.kill("SIGKILL"), PATIENCE_MILLISECONDS).unref();
   };
   if (signal?.aborted) end();
   signal?.addEventListener("abort", end);
@@ -58,7 +71,7 @@ export async function launch(
 
 async function start(words: readonly string[]): Promise<ChildProcess> {
   const attempt = (): ChildProcess =>
-    spawn(process.execPath, words, { stdio: ["ignore", "pipe", "pipe", "pipe"] });
+    spawn(process.execPath, words, { stdio: ["ignore", "pipe", "pipe", "pipe", "pipe"] });
   try {
     return attempt();
   } catch (error) {

@@ -3,7 +3,8 @@
 import { thrownText } from "../../model/thrown.ts";
 import { printable, printableLines } from "../../report/text/printable.ts";
 import { FAULT, USAGE } from "../../verdict/exit-codes.ts";
-import { ProgramError, UsageError } from "./usage-error.ts";
+import { addressSpace } from "./address-space.ts";
+import { ProgramError, ServiceError, UsageError } from "./usage-error.ts";
 
 /** Shows notices. The command line and the child process of a check each have their own. */
 export interface NoticeSink {
@@ -29,9 +30,12 @@ export function remark(text: string): void {
   sink.remark(text);
 }
 
+const WASM_ADVICE = "under ulimit -v, set NODE_OPTIONS=--disable-wasm-trap-handler";
+
 /** Says why there is no answer.  @returns the exit code */
 export function noAnswer(exitCode: number, message: string): number {
-  sink.noAnswer(exitCode, message);
+  const isConfined = message.includes("Cannot allocate Wasm memory") && addressSpace() < Infinity;
+  sink.noAnswer(exitCode, isConfined ? `${message}; ${WASM_ADVICE}` : message);
   return exitCode;
 }
 
@@ -41,6 +45,7 @@ export function explain(error: unknown): number {
     return noAnswer(USAGE, printableLines(error.message).map(shortened).join("\n"));
   if (error instanceof UsageError)
     return noAnswer(USAGE, shortened(printable(error.message.replaceAll(/\s*\n\s*/g, " "))));
+  if (error instanceof ServiceError) return noAnswer(FAULT, printable(error.message));
   const account = error instanceof Error ? (error.stack ?? error.message) : thrownText(error);
   return noAnswer(FAULT, `a defect of the tool, please report it: ${account}`);
 }

@@ -7,3 +7,8 @@ export class UsageError extends Error {
 export class ProgramError extends UsageError {
   override readonly name = "ProgramError";
 }
+
+/** A server that a command needs has failed. Only the message is printed, and the exit code is 70. */
+export class ServiceError extends Error {
+  override readonly name = "ServiceError";
+}

@@ -17,17 +17,12 @@ interface Notice {
 }
 
 export class AnnouncementFeed {
-  readonly #server: Server;
   readonly #notices = new Map<string, Notice>();
   /** Aborted and replaced whenever a new run is announced. */
   #news = new AbortController();
 
-  private constructor(server: Server) {
-    this.#server = server;
-  }
-
   static async of(server: Server): Promise<AnnouncementFeed> {
-    const feed = new AnnouncementFeed(server);
+    const feed = new AnnouncementFeed();
     await server.listen(ANNOUNCEMENTS, (message) => feed.#hear(message));
     setInterval(() => feed.#clear(), POLL_MILLISECONDS).unref();
     return feed;
@@ -75,12 +70,8 @@ export class AnnouncementFeed {
     this.#notices.delete(id);
   }
 
-  /** Ends the runs that are no longer announced, and removes their queues from the server. */
+  /** Ends the runs that are no longer announced. */
   #clear(): void {
-    for (const [id, notice] of this.#notices) {
-      if (++notice.silentPolls <= MOST_SILENT_POLLS) continue;
-      this.#end(id);
-      this.#server.remove(id).catch(() => {});
-    }
+    for (const [id, notice] of this.#notices) if (++notice.silentPolls > MOST_SILENT_POLLS) this.#end(id);
   }
 }

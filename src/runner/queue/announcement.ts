@@ -41,8 +41,9 @@ export interface NamedRun {
 export interface SimulationAnnouncement
   extends NamedRun,
     Pick<SimulationOptions, "seed" | "strategy" | "steps"> {
-  /** The name of its queue. */
   readonly id: string;
+  /** The database that has its batches. All databases of a server share its channels. */
+  readonly database?: number;
 }
 
 /** One attempt at a search. */
@@ -68,6 +69,8 @@ const ANNOUNCEMENT_MILLISECONDS = 1000;
 export const ANNOUNCEMENTS = "simulations";
 /** The channel on which workers say why they refuse a run. */
 export const refusalsOf = (id: string): string => `refusals:${id}`;
+
+export const OTHER_DATABASE = "the worker uses another database of the server: give both the same --queue";
 
 interface Refusal {
   readonly worker: string;
@@ -156,6 +159,7 @@ const isWhole = ajv.compile<Announcement>({
     properties: texts,
     seed: { type: "integer", minimum: 0 },
     strategy: { enum: STRATEGIES },
+    database: { type: "integer" },
     steps: { type: "integer", minimum: 1 },
     stepSeconds: { type: "number", exclusiveMinimum: 0 },
     partitions: { type: "integer", minimum: 1, maximum: MOST_MACHINES },

@@ -1,7 +1,8 @@
 /**
  * One machine's connection to a search at a Redis server. Each partition and the coordinator have a list as their
  * inbox. A subscription shows that a machine is alive, and the key `seats` counts the claims for partitions. A lost
- * connection is never reopened, since that could lose or repeat a message.
+ * connection is never reopened, since that could lose or repeat a message. The keys expire unless the
+ * coordinator renews them.
  */
 
 import { setTimeout as wait } from "node:timers/promises";
@@ -9,7 +10,8 @@ import type { Redis } from "ioredis";
 import { Packr } from "msgpackr";
 import type { CoordinatorLink, Order, PartitionLink, Piece, Reported } from "../../distribute/messages.ts";
 import { UsageError } from "../process/usage-error.ts";
-import { PREFIX, type Server } from "./server.ts";
+import { OTHER_DATABASE } from "./announcement.ts";
+import type { Server } from "./server.ts";
 
 type Role = "coordinator" | "partition";
 
@@ -20,10 +22,18 @@ const PRESENCE_MILLISECONDS = 200;
 /** How long a machine that leaves waits for the server. */
 const LEAVING_MILLISECONDS = 5000;
 
+const LIFE_SECONDS = 600;
+
 const packr = new Packr({ useRecords: false, moreTypes: true, variableMapSize: true });
 
+/** The commands that put a message into an inbox. */
+const pushing = (inbox: string, message: object): unknown[][] => [
+  ["rpush", inbox, packr.pack(message)],
+  ["expire", inbox, LIFE_SECONDS],
+];
+
 export class Exchange {
-  readonly #id: string;
+  readonly #prefix: string;
   readonly #partitions: number;
   readonly #sender: Redis;
   readonly #receiver: Redis;
@@ -32,8 +42,8 @@ export class Exchange {
   /** All pieces for a full inbox share one wait. */
   readonly #waitsForRoom = new Map<number, Promise<void>>();
 
-  constructor(server: Pick<Server, "connectOnce">, id: string, partitions: number) {
-    this.#id = id;
+  constructor(server: Pick<Server, "connectOnce" | "prefix">, id: string, partitions: number) {
+    this.#prefix = `${server.prefix}:search:${id}`;
     this.#partitions = partitions;
     this.#sender = server.connectOnce();
     this.#receiver = server.connectOnce();
@@ -51,7 +61,7 @@ export class Exchange {
 
   async coordinate(): Promise<CoordinatorLink> {
     await this.#presence.subscribe(this.#key("coordinator"));
-    await this.#sender.set(this.#key("seats"), 0);
+    await this.#sender.set(this.#key("seats"), 0, "EX", LIFE_SECONDS);
     let failure: Reported | undefined;
     let hear = (_: Reported): void => {};
     this.#presence.once("message", (_, text: string) => {
@@ -66,7 +76,7 @@ export class Exchange {
           this.#receive<Reported>("reports").then(resolve, reject);
         }),
       order: async (order) => {
-        const pushes = this.#inboxes().map((inbox) => ["rpush", inbox, packr.pack(order)]);
+        const pushes = this.#inboxes().flatMap((inbox) => pushing(inbox, order));
         // A machine that is behind would read the order only after all pieces in its inbox.
         const warning = order.kind === "stop" ? [["publish", this.#key("partition"), "stop"]] : [];
         await this.#together([...pushes, ...warning]);
@@ -81,8 +91,7 @@ export class Exchange {
   async claimPartition(): Promise<{ readonly index: number; readonly link: PartitionLink } | undefined> {
     if ((await this.#sender.exists(this.#key("seats"))) === 0) {
       if ((await this.#count("coordinator")) === 0) return undefined;
-      // All databases of a server share its channels.
-      throw new UsageError("the worker uses another database of the server: give both the same --queue");
+      throw new UsageError(OTHER_DATABASE);
     }
     await this.#presence.subscribe(this.#key("partition"));
     const index = (await this.#sender.incr(this.#key("seats"))) - 1;
@@ -103,10 +112,11 @@ export class Exchange {
         // A server that is full stores nothing, but still publishes.
         if (report.kind === "failed")
           await this.#sender.publish(this.#key("coordinator"), JSON.stringify(reported));
-        else await this.#sender.rpush(this.#key("reports"), packr.pack(reported));
+        else await this.#together(pushing(this.#key("reports"), reported));
       },
       send: async (to, piece) => {
-        if ((await this.#sender.rpush(this.#key(to), packr.pack(piece))) <= LONGEST_INBOX) return;
+        const [length] = await this.#together(pushing(this.#key(to), piece));
+        if (Number(length) <= LONGEST_INBOX) return;
         if (!this.#waitsForRoom.has(to)) this.#waitsForRoom.set(to, this.#waitForRoom(to));
         await this.#waitsForRoom.get(to);
       },
@@ -123,6 +133,7 @@ export class Exchange {
       // The coordinator's own machine has claimed a partition, unless the server has lost its keys.
       if (present < claimed || claimed === 0) return;
       onPoll(this.#partitions - claimed);
+      await this.#together(this.#keys().map((key) => ["expire", key, LIFE_SECONDS]));
     }
   }
 
@@ -135,8 +146,7 @@ export class Exchange {
     const deadline = setTimeout(() => this.#close(), LEAVING_MILLISECONDS);
     try {
       await this.#presence.unsubscribe();
-      if ((await this.#count("coordinator")) === 0)
-        await this.#sender.unlink(...this.#inboxes(), this.#key("reports"), this.#key("seats"));
+      if ((await this.#count("coordinator")) === 0) await this.#sender.unlink(...this.#keys());
     } catch {
       // The server is unreachable.
     }
@@ -167,7 +177,7 @@ export class Exchange {
   }
 
   /** Runs commands as one transaction.  @throws the error of the first one that fails */
-  async #together(commands: unknown[][]): Promise<void> {
+  async #together(commands: unknown[][]): Promise<unknown[]> {
     const answers = await this.#sender
       .multi(commands)
       .exec()
@@ -175,6 +185,7 @@ export class Exchange {
         throw error.previousErrors?.[0] ?? error;
       });
     for (const [error] of answers!) if (error) throw error;
+    return answers!.map(([, answer]) => answer);
   }
 
   async #receive<Message>(inbox: number | "reports"): Promise<Message> {
@@ -182,11 +193,15 @@ export class Exchange {
     return packr.unpack(bytes) as Message;
   }
 
+  #keys(): string[] {
+    return [...this.#inboxes(), this.#key("reports"), this.#key("seats")];
+  }
+
   #inboxes(): string[] {
     return Array.from({ length: this.#partitions }, (_, index) => this.#key(index));
   }
 
   #key(name: number | Role | "reports" | "seats"): string {
-    return `${PREFIX}:search:${this.#id}:${name}`;
+    return `${this.#prefix}:${name}`;
   }
 }

@@ -1,49 +1,46 @@
-/** The job queue of a distributed simulation: enqueues batches of runs, and adds up the results that workers return. */
+/** Hands out the runs of a distributed simulation in batches, and adds up the results that workers return. */
 
-import type { Queue, QueueEvents } from "bullmq";
-import type { RunRange } from "../../simulate/tally.ts";
-import { Tally } from "../../simulate/tally.ts";
-import type { Answer } from "./join-simulation.ts";
-import type { Server } from "./server.ts";
+import { type RunRange, Tally } from "../../simulate/tally.ts";
+import type { BatchList, BatchReport } from "./batch-list.ts";
 
-/** Runs of one job: a fraction of a second, for most models. */
+/** Runs of one batch: a fraction of a second, for most models. */
 const BATCH_RUNS = 256;
-/** The most jobs that are waiting or running at once. */
-const MOST_JOBS = 500;
-/** After so long without an answer, the jobs are put into the queue again. */
-const SILENCE_MILLISECONDS = 10_000;
-/** The server need not keep finished jobs. */
-const REMOVE_WHEN_DONE = { removeOnComplete: true, removeOnFail: true };
+/** The most batches that are waiting or running at once. */
+const MOST_BATCHES = 500;
+/** A batch of which nothing is heard for this many looks goes to another worker. */
+const MOST_SILENT_LOOKS = 10;
+/** After losing this many workers, the batch itself is the likely cause. */
+const MOST_LOSSES = 10;
+
+interface OpenBatch extends RunRange {
+  silentLooks: number;
+  losses: number;
+}
 
 export class Jobs {
   readonly tally: Tally;
-  /** Resolves when the first run that fails is known, or all runs are done; rejects where a job cannot be done. */
-  readonly done: Promise<void>;
-  readonly #queue: Queue<RunRange>;
-  readonly #events: QueueEvents;
+  readonly #list: BatchList;
   readonly #to: number;
-  /** The first run that was not put into the queue yet. */
+  /** The first run that was not handed out yet. */
   #next: number;
-  #heard = performance.now();
+  /** The batches without a result, by their first run. */
+  readonly #open = new Map<number, OpenBatch>();
   readonly #threads = new Map<string, number>();
+  #end: (error?: Error) => void = () => {};
 
-  /** @param id of the queue  @param transitions of the model */
-  constructor(server: Server, id: string, { from, to }: RunRange, transitions: number) {
+  /** @param transitions of the model */
+  constructor(list: BatchList, { from, to }: RunRange, transitions: number) {
     this.tally = new Tally(from, transitions);
-    [this.#next, this.#to] = [from, to];
-    this.#queue = server.queue(id);
-    this.#events = server.events(id);
-    this.done = new Promise((resolve, reject) => {
-      this.#events.on("completed", ({ returnvalue }) => {
-        this.#add(returnvalue as unknown as Answer);
-        if (this.tally.isDecided || this.tally.next >= to) resolve();
-        else this.#fill();
-      });
-      this.#events.on("failed", ({ jobId, failedReason }) =>
-        reject(new Error(`the runs ${jobId.replace("-", " ")} on cannot be done: ${failedReason}`)),
-      );
-    });
+    [this.#list, this.#next, this.#to] = [list, from, to];
+  }
+
+  /** Resolves when the first run that fails is known, or all runs are done; rejects where a batch cannot be done. */
+  async run(): Promise<void> {
+    await this.#list.listen((report) => this.#hear(report));
     this.#fill();
+    return new Promise((resolve, reject) => {
+      this.#end = (error) => (error === undefined ? resolve() : reject(error));
+    });
   }
 
   /** Threads that took part, of all processes. */
@@ -51,54 +48,52 @@ export class Jobs {
     return [...this.#threads.values()].reduce((sum, threads) => sum + threads, 0);
   }
 
-  /**
-   * Call this periodically. After a long silence it enqueues unanswered jobs again, since the server may have lost
-   * them. The server ignores those that it still has.
-   */
-  look(): void {
-    if (performance.now() - this.#heard < SILENCE_MILLISECONDS) return;
-    this.#heard = performance.now();
-    const put = [...this.#batches(this.tally.next, this.#next)];
-    this.#put(put.filter((batch) => !this.tally.has(batch)));
-  }
-
-  async remove(): Promise<void> {
-    await this.#queue.obliterate({ force: true });
-    await Promise.all([this.#queue.close(), this.#events.close()]);
-  }
-
-  #add(answer: Answer): void {
-    this.#heard = performance.now();
-    this.#threads.set(answer.by.name, answer.by.threads);
-    this.tally.add(answer);
-  }
-
-  /** Enqueues as many batches as there is room for. After a failing run, no more are needed. */
-  #fill(): void {
-    if (this.tally.hasFailed) return;
-    const end = Math.min(this.#to, this.tally.next + MOST_JOBS * BATCH_RUNS);
-    const batches = [...this.#batches(this.#next, end)];
-    this.#next = batches.at(-1)?.to ?? this.#next;
-    this.#put(batches);
-  }
-
-  /** The batches that begin in a range of runs. */
-  *#batches(from: number, end: number): Generator<RunRange> {
-    for (let at = from; at < end; ) {
-      const to = Math.min(this.#to, at + BATCH_RUNS);
-      yield { from: at, to };
-      at = to;
+  /** Call this once a second. It hands out again the batches that a dead worker or the server has lost. */
+  async look(): Promise<void> {
+    const waiting = await this.#list.waiting();
+    if (waiting === undefined) return;
+    for (const batch of this.#open.values()) {
+      batch.silentLooks = waiting.has(batch.from) ? 0 : batch.silentLooks + 1;
+      if (batch.silentLooks <= MOST_SILENT_LOOKS) continue;
+      if (++batch.losses > MOST_LOSSES) this.#fail(batch, `it lost a worker ${MOST_LOSSES} times`);
+      else this.#putAgain(batch);
     }
   }
 
-  #put(batches: readonly RunRange[]): void {
-    if (batches.length === 0) return;
-    const jobs = batches.map((data) => ({
-      name: "runs",
-      data,
-      opts: { ...REMOVE_WHEN_DONE, jobId: `from-${data.from}` },
-    }));
-    // A lost server is detected elsewhere.
-    this.#queue.addBulk(jobs).catch(() => {});
+  #hear(report: BatchReport): void {
+    const batch = this.#open.get(report.from);
+    if (batch === undefined) return;
+    if (report.kind === "working") batch.silentLooks = 0;
+    else if (report.kind === "left") this.#putAgain(batch);
+    else if (report.kind === "failed") this.#fail(batch, report.why);
+    else if (report.kind === "done") {
+      this.#open.delete(batch.from);
+      this.#threads.set(report.by.name, report.by.threads);
+      this.tally.add(report);
+      if (this.tally.isDecided || this.tally.next >= this.#to) this.#end();
+      else this.#fill();
+    }
+  }
+
+  #putAgain(batch: OpenBatch): void {
+    batch.silentLooks = 0;
+    this.#list.put([batch], { isOverdue: true });
+  }
+
+  #fail({ from }: RunRange, why: string): void {
+    this.#end(new Error(`the runs from ${from} on cannot be done: ${why}`));
+  }
+
+  /** Hands out as many batches as there is room for. After a failing run, no more are needed. */
+  #fill(): void {
+    if (this.tally.hasFailed) return;
+    const batches: OpenBatch[] = [];
+    while (this.#next < Math.min(this.#to, this.tally.next + MOST_BATCHES * BATCH_RUNS)) {
+      const from = this.#next;
+      this.#next = Math.min(this.#to, from + BATCH_RUNS);
+      batches.push({ from, to: this.#next, silentLooks: 0, losses: 0 });
+      this.#open.set(from, batches.at(-1)!);
+    }
+    this.#list.put(batches);
   }
 }

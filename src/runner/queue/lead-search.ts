@@ -145,9 +145,8 @@ async function attempt(
       failToStop(asked.signal, options.stepSeconds + STOPPING_SECONDS),
     ]);
   } catch (error) {
-    if (String(error).includes("OOM command not allowed"))
-      throw new Error(`${server.name} is full: raise its maxmemory`);
-    throw exchange.isClosed ? new Error(`${server.name} went away`) : error;
+    const explained = server.explained(error);
+    throw explained === error && (exchange.isClosed || server.lost.aborted) ? server.goneError : explained;
   } finally {
     over.abort();
     await own;

@@ -4,7 +4,6 @@
  */
 
 import { randomUUID } from "node:crypto";
-import { setTimeout as wait } from "node:timers/promises";
 import { aborted } from "../../explore/paths/interruptible.ts";
 import { IdleThreads } from "../../simulate/idle-threads.ts";
 import { type SimulationResult, simulateParallel } from "../../simulate/simulate.ts";
@@ -12,13 +11,12 @@ import type { Total } from "../../simulate/tally.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import type { SimulationSettings } from "../plan/settings.ts";
 import { keepAnnouncing, nameRun, type SimulationAnnouncement } from "./announcement.ts";
+import { BatchList } from "./batch-list.ts";
 import { Jobs } from "./jobs.ts";
 import { joinSimulation } from "./join-simulation.ts";
 import type { Server } from "./server.ts";
 
 const POLL_MILLISECONDS = 1000;
-/** The time limit for cleaning up the server. */
-const CLEARING_MILLISECONDS = 2000;
 /** The time for repeating runs after the time limit. Each is quick, but the machine may be busy. */
 const LATE_MILLISECONDS = 10_000;
 
@@ -44,7 +42,8 @@ export async function planToShare(
   server: Server,
 ): Promise<Share> {
   const { seed, strategy, steps, stepSeconds } = options;
-  const announcement = { ...(await nameRun(plan, stepSeconds)), id: randomUUID(), seed, strategy, steps };
+  const named = await nameRun(plan, stepSeconds);
+  const announcement = { ...named, id: randomUUID(), database: server.database, seed, strategy, steps };
   return (sharing) => shareOut(announcement, plan, options, server, sharing);
 }
 
@@ -58,8 +57,9 @@ async function shareOut(
 ): Promise<SharedResult> {
   const idleThreads = new IdleThreads();
   try {
-    const jobs = new Jobs(server, announcement.id, options, plan.instance.transitions.length);
-    await gather(announcement, plan, { jobs, idleThreads, server, threads: options.workers }, sharing);
+    const list = new BatchList(server, announcement.id);
+    const jobs = new Jobs(list, options, plan.instance.transitions.length);
+    await gather(announcement, plan, { list, jobs, idleThreads, server, threads: options.workers }, sharing);
     const again = runAgain(plan, options, idleThreads, sharing.signal);
     return { result: await withPaths(jobs.tally.finish(), again, sharing.signal), workers: jobs.workers };
   } finally {
@@ -68,6 +68,7 @@ async function shareOut(
 }
 
 interface Gathering {
+  readonly list: BatchList;
   readonly jobs: Jobs;
   readonly idleThreads: IdleThreads;
   readonly server: Server;
@@ -78,14 +79,14 @@ interface Gathering {
 async function gather(
   announcement: SimulationAnnouncement,
   plan: PlannedRun,
-  { jobs, idleThreads, server, threads }: Gathering,
+  { list, jobs, idleThreads, server, threads }: Gathering,
   { signal, onProgress }: SharingOptions,
 ): Promise<void> {
   const { id } = announcement;
   const over = new AbortController();
   await keepAnnouncing(server, announcement, over.signal);
   const tell = setInterval(() => {
-    jobs.look();
+    void jobs.look();
     onProgress(jobs.tally.runs, jobs.workers);
   }, POLL_MILLISECONDS);
   const own = joinSimulation(server, announcement, plan, {
@@ -94,15 +95,15 @@ async function gather(
     signal: over.signal,
   });
   try {
-    await Promise.race([jobs.done, aborted(AbortSignal.any([signal, server.lost]))]);
-    server.lost.throwIfAborted();
+    await Promise.race([jobs.run(), aborted(AbortSignal.any([signal, server.lost]))]);
   } finally {
     clearInterval(tell);
     over.abort();
     await own;
-    const removed = jobs.remove().catch(() => {});
-    await Promise.race([removed, wait(CLEARING_MILLISECONDS, undefined, { ref: false })]);
+    await Promise.race([list.remove(), aborted(server.lost)]);
   }
+  // A server that fell silent before the time was up has kept the workers' results back.
+  if (signal.reason !== "interrupted") server.lost.throwIfAborted();
 }
 
 type Again = (run: number) => Promise<SimulationResult>;

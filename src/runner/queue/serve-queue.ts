@@ -8,10 +8,10 @@ import type { PlannedRun } from "../plan/plan.ts";
 import { remark } from "../process/notices.ts";
 import { UsageError } from "../process/usage-error.ts";
 import type { Announcement, SearchAnnouncement, SimulationAnnouncement } from "./announcement.ts";
-import { kindOf, planAnnounced, refusalsOf } from "./announcement.ts";
+import { kindOf, OTHER_DATABASE, planAnnounced, refusalsOf } from "./announcement.ts";
 import { AnnouncementFeed } from "./announcement-feed.ts";
+import type { Participant } from "./batch-list.ts";
 import { joinSearch } from "./join-search.ts";
-import type { Participant } from "./join-simulation.ts";
 import { joinSimulation } from "./join-simulation.ts";
 import type { Server } from "./server.ts";
 
@@ -48,7 +48,8 @@ async function simulate(
   { server, by, ending, tell }: QueueWorker,
   over: AbortSignal,
 ): Promise<void> {
-  const { id, target, seed } = announcement;
+  const { target, seed, database = server.database } = announcement;
+  if (database !== server.database) return refuse(announcement, OTHER_DATABASE, server, by);
   tell(`takes part in the simulation of ${target} with seed ${seed}`);
   const signal = AbortSignal.any([ending, over]);
   const idleThreads = new IdleThreads();
@@ -58,8 +59,6 @@ async function simulate(
   };
   await joinSimulation(server, announcement, plan, { by, idleThreads, signal, onDone });
   await idleThreads.dismiss();
-  // Polling for jobs after the end creates the queue's keys again.
-  if (over.aborted && !server.lost.aborted) await server.remove(id).catch(() => {});
   tell(`did ${plural(done, "run")} of ${target}`);
 }
 
@@ -82,7 +81,9 @@ async function search(
           : `stands by for ${what}`,
       );
     },
-  }).catch((error: Error) => refuse(announcement, error.message, server, by));
+  }).catch((error: Error) => {
+    if (!server.lost.aborted) refuse(announcement, (server.explained(error) as Error).message, server, by);
+  });
   if (hasPartition) tell(`has left ${what}`);
 }
 

@@ -1,92 +1,125 @@
 /** The connection to the Redis-compatible server through which machines share a simulation or a search. */
 
-import type { Queue, QueueEvents, Worker } from "bullmq";
 import type { Redis } from "ioredis";
-import { UsageError } from "../process/usage-error.ts";
+import { aborted } from "../../explore/paths/interruptible.ts";
+import { ServiceError, UsageError } from "../process/usage-error.ts";
+import { type Address, addressOf, ESCAPES } from "./address.ts";
 
-/** Both packages are optional, and are loaded only for `--queue`. */
-interface Packages {
-  readonly bullmq: typeof import("bullmq");
-  readonly ioredis: Pick<typeof import("ioredis"), "Redis">;
-}
-
-/** How long a lost connection is retried, and at which interval. */
-const PATIENCE_MILLISECONDS = 10_000;
+/** How long a server may be unreachable or silent. */
+const PATIENCE_SECONDS = 10;
 const RETRY_MILLISECONDS = 500;
-/** The prefix of all keys and channels on the server. */
-export const PREFIX = "muchado";
-/** A worker must renew the lock of its job within this time, or the job goes to another worker. */
-const LOCK_MILLISECONDS = 10_000;
-/** After losing this many workers, the job itself is the likely cause. */
-const MOST_LOSSES = 10;
 
 const retryStrategy = (times: number): number | null =>
-  times * RETRY_MILLISECONDS > PATIENCE_MILLISECONDS ? null : RETRY_MILLISECONDS;
+  times * RETRY_MILLISECONDS > 1000 * PATIENCE_SECONDS ? null : RETRY_MILLISECONDS;
+
+interface ConnectionOptions {
+  readonly lazyConnect?: boolean;
+  readonly maxRetriesPerRequest?: null;
+  readonly retryStrategy: (times: number) => number | null;
+}
 
 export class Server {
   /** The address, without a password. */
   readonly name: string;
-  readonly #url: string;
-  readonly #packages: Packages;
+  readonly database: number;
+  /** What all keys and channels begin with. */
+  readonly prefix: string;
+  readonly #open: (options: ConnectionOptions) => Redis;
+  readonly #connections = new Set<Redis>();
   readonly #speaker: Redis;
   readonly #listener: Redis;
   readonly #hearers = new Map<string, (message: unknown) => void>();
   readonly #lost = new AbortController();
 
-  private constructor(url: string, name: string, packages: Packages) {
-    this.#url = url;
-    this.name = name;
-    this.#packages = packages;
-    const connection = (): Redis =>
-      new packages.ioredis.Redis(url, { lazyConnect: true, maxRetriesPerRequest: null, retryStrategy });
-    [this.#speaker, this.#listener] = [connection(), connection()];
+  private constructor({ url, name, database, prefix }: Address, Client: typeof Redis) {
+    [this.name, this.database, this.prefix] = [name, database, prefix];
+    // The check for readiness needs INFO, which a server may deny.
+    this.#open = (options) =>
+      new Client(url, { enableReadyCheck: false, disconnectTimeout: 100, ...options });
+    const lasting = { lazyConnect: true, maxRetriesPerRequest: null, retryStrategy };
+    [this.#speaker, this.#listener] = [this.#connection(lasting), this.#connection(lasting)];
     this.#listener.on("message", (channel: string, text: string) => this.#hear(channel, text));
   }
 
   /**
    * @param option the option that gave the address, for messages
-   * @throws UsageError if the address is malformed, or no server answers
+   * @throws UsageError if the address is malformed, or no server takes the connection; ServiceError if it is silent
    */
   static async connect(option: string, url: string): Promise<Server> {
-    const server = new Server(url, nameOf(option, url), await loadPackages(option));
+    const server = new Server(addressOf(option, url), await loadClient(option));
+    server.#watchForSilence();
     for (const connection of [server.#speaker, server.#listener]) {
-      let why = "";
-      connection.on("error", (error: NodeJS.ErrnoException) => {
-        why ||= error.message || (error.code ?? "");
+      let refused: Error | undefined;
+      connection.on("error", (error: Error) => {
+        refused ??= error;
       });
       try {
         await connection.connect();
         await connection.ping();
       } catch (error) {
-        server.#speaker.disconnect();
-        server.#listener.disconnect();
-        throw new UsageError(refusal(option, server.name, why || (error as Error).message));
+        refused ??= error as Error;
       }
-      connection.on("end", () => server.#lost.abort(new Error(`${server.name} went away`)));
+      server.lost.throwIfAborted();
+      if (refused !== undefined) {
+        const error = new UsageError(refusal(option, server.name, refused));
+        server.#giveUp(error);
+        throw error;
+      }
+      connection.on("end", () => server.#giveUp(server.goneError));
     }
     return server;
   }
 
-  /** Aborted, with an error as its reason, when the server has not answered for a while. */
+  /** Aborted, with an error as its reason, when the server has not answered for a while, or refuses what is needed. */
   get lost(): AbortSignal {
     return this.#lost.signal;
   }
 
-  /** Publishes a message on a channel. */
-  say(channel: string, message: object): void {
-    this.#speaker.publish(`${PREFIX}:${channel}`, JSON.stringify(message)).catch(() => {});
+  /** Why a connection has ended. */
+  get goneError(): Error {
+    return this.lost.aborted ? this.lost.reason : new ServiceError(`${this.name} went away`);
   }
 
-  /** Subscribes to a channel. The messages are not validated. */
+  /** The server's own words for a command that it refused; any other error as it is. */
+  explained(error: unknown): unknown {
+    if (!isReply(error)) return error;
+    // A transaction says only that one of its commands failed.
+    const { message } = (error as { previousErrors?: Error[] }).previousErrors?.[0] ?? error;
+    const what = message.startsWith("OOM") ? "is full: raise its maxmemory" : "refuses a command";
+    return new ServiceError(`${this.name} ${what} (${message})`);
+  }
+
+  /** Runs commands. It answers `undefined` once the server is lost, which it is if it refuses them. */
+  async ask<Answer>(
+    commands: (redis: Redis) => Promise<Answer>,
+    redis = this.#speaker,
+  ): Promise<Answer | undefined> {
+    try {
+      return this.lost.aborted ? undefined : await commands(redis);
+    } catch (error) {
+      // A server that has restarted is back soon.
+      if (isReply(error) && !error.message.startsWith("LOADING"))
+        this.#giveUp(this.explained(error) as Error);
+      return undefined;
+    }
+  }
+
+  /** Publishes a message on a channel. */
+  say(channel: string, message: object): Promise<unknown> {
+    return this.ask((redis) => redis.publish(`${this.prefix}:${channel}`, JSON.stringify(message)));
+  }
+
+  /** Subscribes to a channel. The messages are not validated.  @throws ServiceError if the server is lost */
   async listen(channel: string, hear: (message: unknown) => void): Promise<void> {
-    this.#hearers.set(`${PREFIX}:${channel}`, hear);
-    await this.#listener.subscribe(`${PREFIX}:${channel}`);
+    this.#hearers.set(`${this.prefix}:${channel}`, hear);
+    await this.ask((redis) => redis.subscribe(`${this.prefix}:${channel}`), this.#listener);
+    this.lost.throwIfAborted();
   }
 
   /** Unsubscribes from a channel. */
   leave(channel: string): void {
-    this.#hearers.delete(`${PREFIX}:${channel}`);
-    this.#listener.unsubscribe(`${PREFIX}:${channel}`).catch(() => {});
+    this.#hearers.delete(`${this.prefix}:${channel}`);
+    this.#listener.unsubscribe(`${this.prefix}:${channel}`).catch(() => {});
   }
 
   #hear(channel: string, text: string): void {
@@ -108,96 +141,63 @@ export class Server {
 
   /** Opens a connection that does not reconnect. */
   connectOnce(): Redis {
-    return quiet(new this.#packages.ioredis.Redis(this.#url, { retryStrategy: () => null }));
+    return this.#connection({ retryStrategy: () => null });
   }
 
-  /** Opens a job queue. */
-  queue<Job>(name: string): Queue<Job> {
-    return quiet(new this.#packages.bullmq.Queue<Job>(name, { ...this.#options, skipMetasUpdate: true }));
+  #connection(options: ConnectionOptions): Redis {
+    const connection = this.#open(options);
+    // An error without a listener would end the process.
+    connection.on("error", () => {});
+    connection.on("end", () => this.#connections.delete(connection));
+    this.#connections.add(connection);
+    if (this.lost.aborted) connection.disconnect();
+    return connection;
   }
 
-  /** Opens the events of a job queue, from the first one on. */
-  events(name: string): QueueEvents {
-    return quiet(new this.#packages.bullmq.QueueEvents(name, { ...this.#options, lastEventId: "0-0" }));
+  /** Counts the seconds in which a ping stays unanswered. Elapsed time would mislead: this process may have been busy. */
+  #watchForSilence(): void {
+    let [isWaiting, silentSeconds] = [false, 0];
+    const heard = (): void => {
+      [isWaiting, silentSeconds] = [false, 0];
+    };
+    const timer = setInterval(() => {
+      if (!isWaiting) this.#speaker.ping().then(heard, heard);
+      isWaiting = true;
+      if (++silentSeconds < PATIENCE_SECONDS) return;
+      const isConnected = ["connect", "ready"].includes(this.#speaker.status);
+      this.#giveUp(
+        isConnected
+          ? new ServiceError(`${this.name} has not answered for ${PATIENCE_SECONDS} s`)
+          : this.goneError,
+      );
+    }, 1000).unref();
+    void aborted(this.lost).then(() => clearInterval(timer));
   }
 
-  /**
-   * Starts to process jobs, `concurrency` at a time. If `carryOut` returns `undefined`, the job goes back into the
-   * queue.
-   */
-  worker<Job, Result>(
-    name: string,
-    concurrency: number,
-    carryOut: (job: Job) => Promise<Result | undefined>,
-  ): Worker {
-    const { Worker, WaitingError } = this.#packages.bullmq;
-    const worker = quiet(
-      new Worker<Job, Result>(
-        name,
-        async (job, token) => {
-          const result = await carryOut(job.data);
-          if (result !== undefined) return result;
-          await job.moveToWait(token);
-          throw new WaitingError();
-        },
-        {
-          ...this.#options,
-          concurrency,
-          lockDuration: LOCK_MILLISECONDS,
-          stalledInterval: LOCK_MILLISECONDS / 2,
-          maxStalledCount: MOST_LOSSES,
-          runRetryDelay: RETRY_MILLISECONDS,
-          autorun: false,
-        },
-      ),
-    );
-    // If its first connection is reset, a running worker retries without ever yielding to timers or signals.
-    worker
-      .waitUntilReady()
-      .then(() => worker.run())
-      .catch(() => {});
-    return worker;
-  }
-
-  /** Removes a queue with all that is in it. */
-  async remove(name: string): Promise<void> {
-    const queue = this.queue(name);
-    await queue.obliterate({ force: true });
-    await queue.close();
-  }
-
-  get #options() {
-    return { prefix: PREFIX, connection: { url: this.#url, retryStrategy } };
+  /** Closes all connections, so that whatever waits for an answer fails. */
+  #giveUp(reason: Error): void {
+    this.#lost.abort(reason);
+    for (const connection of this.#connections) connection.disconnect();
   }
 }
 
-/** Ignores an emitter's errors, which would otherwise end the process. The two main connections detect a lost server. */
-function quiet<T extends { on(event: "error", hear: () => void): unknown }>(emitter: T): T {
-  emitter.on("error", () => {});
-  return emitter;
-}
+const isReply = (error: unknown): error is Error => error instanceof Error && error.name === "ReplyError";
 
-function nameOf(option: string, url: string): string {
-  const address = URL.canParse(url) ? new URL(url) : undefined;
-  if (address === undefined || !["redis:", "rediss:"].includes(address.protocol) || address.hostname === "")
-    throw new UsageError(
-      `${option}: it takes the address of a Redis server, such as redis://127.0.0.1:6379, and not ${JSON.stringify(url.replace(/\/\/[^/]*@/, "//…@"))}`,
-    );
-  return `${address.protocol}//${address.host}${address.pathname}`;
-}
-
-function refusal(option: string, name: string, why: string): string {
-  if (/NOAUTH|WRONGPASS/.test(why))
-    return `${option}: ${name} wants another password, which is given as redis://:PASSWORD@HOST`;
+function refusal(option: string, name: string, error: NodeJS.ErrnoException): string {
+  const why = error.message || (error.code ?? "");
+  // A server that does not know a command repeats its arguments.
+  if (/NOAUTH|WRONGPASS|\bauth\b/i.test(why))
+    return `${option}: ${name} wants another password, which is given as redis://:PASSWORD@HOST; ${ESCAPES}`;
+  if (isReply(error)) return `${option}: ${name} refuses the connection (${why})`;
   return `${option}: no Redis server answers at ${name} (${why}); \`redis-server\` starts one`;
 }
 
-async function loadPackages(option: string): Promise<Packages> {
+/** The package is optional, and is loaded only for `--queue`. */
+async function loadClient(option: string): Promise<typeof Redis> {
   try {
-    const [bullmq, ioredis] = await Promise.all([import("bullmq"), import("ioredis")]);
-    return { bullmq, ioredis };
+    return (await import("ioredis")).Redis;
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== "ERR_MODULE_NOT_FOUND") throw error;
-    throw new UsageError(`${option} needs packages that are not installed: npm install bullmq ioredis`);
+    throw new UsageError(`${option} needs a package that is not installed: npm install ioredis`);
   }
 }

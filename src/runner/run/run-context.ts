@@ -4,7 +4,7 @@ import type { CoordinatorOptions } from "../../distribute/coordinator.ts";
 import type { Exploration, Progress } from "../../explore/explore.ts";
 import { BRIEF_SECONDS } from "../../explore/explore-briefly.ts";
 import type { Interruptible } from "../../explore/paths/interruptible.ts";
-import { finish, finishUnless } from "../../explore/paths/interruptible.ts";
+import { finishUnless } from "../../explore/paths/interruptible.ts";
 import type { IdGroup } from "../../explore/reduce/symmetry.ts";
 import type { SpareThreads } from "../../explore/threads/spare-threads.ts";
 import type { Circumstances } from "../../verdict/blank-run.ts";
@@ -14,7 +14,7 @@ import type { Plan } from "../plan/plan-model.ts";
 import type { CheckSettings } from "../plan/settings.ts";
 import type { Clock } from "./clock.ts";
 import { startClock, withGrace } from "./clock.ts";
-import { unlessOverdue } from "./overdue.ts";
+import { finishInHand } from "./in-slices.ts";
 import type { ProgressLine } from "./progress.ts";
 
 export interface RunSettings extends Pick<CheckSettings, "workers" | "limits" | "stepSeconds" | "isFresh"> {
@@ -90,11 +90,10 @@ export class RunContext {
     return (this.settings.limits.maxSeconds ?? Infinity) >= BRIEF_SECONDS && !this.ending.aborted;
   }
 
-  /** Does interruptible work, and breaks it off once `signal` is aborted. */
-  finish<T>(work: Interruptible<T>, signal: AbortSignal): T | Promise<T> {
+  /** Does interruptible work, and breaks it off once `signal` is aborted, unless the model is in hand. */
+  finish<T>(work: Interruptible<T>, signal: AbortSignal): Promise<T> {
     if (this.plan.reference !== undefined) return finishUnless(work, signal);
-    // A test that checks a model in hand may have replaced the timers, so this must not wait for one.
-    return unlessOverdue(this.settings.limits, this.seconds, () => finish(work));
+    return finishInHand(work, this.settings.limits, () => this.seconds);
   }
 
   showProgress(progress: Progress): void {

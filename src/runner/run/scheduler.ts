@@ -6,6 +6,7 @@
 import { SpareThreads } from "../../explore/threads/spare-threads.ts";
 import type { Run } from "../../verdict/run.ts";
 import type { PlannedRun } from "../plan/plan.ts";
+import { reservableBytes } from "../process/address-space.ts";
 import { releaseMemory } from "../process/release-memory.ts";
 import type { ProgressDisplay } from "./progress.ts";
 import type { Resources } from "./run-context.ts";
@@ -105,7 +106,7 @@ class Scheduler {
     });
     const share = isAlone
       ? { others: undefined, maxBytes: Infinity }
-      : { others, maxBytes: maxBytes / this.#mostAtOnce };
+      : { others, maxBytes: Math.min(maxBytes, reservableBytes()) / this.#mostAtOnce };
     this.#running.set(i, { admitOthers, ended: this.#carryOut(i, { signal, ...share }) });
   }
 

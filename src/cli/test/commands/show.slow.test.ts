@@ -63,7 +63,7 @@ describe.concurrent("muchado show", () => {
       muchado(["show", "t.trace", "--export", "itf"], { cwd }),
       muchado(["show", "t.trace", "--export", "svg", "--out", "t.svg"], { cwd }),
     ]);
-    expect(JSON.parse(itf.stdout)).toMatchObject({ vars: ["hands"] });
+    expect(JSON.parse(itf.stdout)).toMatchObject({ vars: ["hands", "mbt::actionTaken", "mbt::nondetPicks"] });
     expect([svg.stdout, svg.stderr, svg.exitCode]).toEqual(["", "", 0]);
     expect(xmlProblem(readFileSync(join(cwd, "t.svg"), "utf8"))).toBeUndefined();
   });
@@ -129,7 +129,7 @@ describe.concurrent("wrong usage of traces ends with 64 and one line", () => {
     [
       "no such format",
       ["show", "t.trace", "--export", "pdf"],
-      '--export: "pdf" is none of itf, mermaid, svg, inputs',
+      '--export: "pdf" is none of itf, itf-nested, mermaid, svg, inputs',
     ],
     [
       "a choice that means nothing",

@@ -6,7 +6,10 @@ import { describeWithRedis, startRedis } from "../fixtures/redis.ts";
 describeWithRedis("an exchange", () => {
   test("spares a machine that is behind the pieces before the order to stop", async () => {
     const redis = await startRedis();
-    const server = { connectOnce: () => new Redis(redis.url, { retryStrategy: () => null }) };
+    const server = {
+      prefix: "muchado",
+      connectOnce: () => new Redis(redis.url, { retryStrategy: () => null }),
+    };
     const [leading, joining] = [new Exchange(server, "0", 1), new Exchange(server, "0", 1)];
     const coordinator = await leading.coordinate();
     const { link } = (await joining.claimPartition())!;

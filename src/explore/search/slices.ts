@@ -1,0 +1,28 @@
+/** Cuts a search that is alone on its thread into slices of time. Slicing changes no result. */
+
+import { guarded, now } from "../../model/audit/audit.ts";
+import type { Interruptible } from "../paths/interruptible.ts";
+
+const SLICE_MILLISECONDS = 100;
+
+export class Slices {
+  /** Whether the search has left its loop because the slice is over. */
+  isOver = false;
+  #end = Infinity;
+
+  /** Sets and returns {@link isOver}. */
+  look(): boolean {
+    this.isOver = this.#end < Infinity && now() > this.#end;
+    return this.isOver;
+  }
+
+  /** Runs work that yields when a slice is over. The guards are off between slices, where other code may run. */
+  *run<T>(work: Interruptible<T>): Interruptible<T> {
+    for (;;) {
+      [this.isOver, this.#end] = [false, now() + SLICE_MILLISECONDS];
+      const { done, value } = guarded(() => work.next());
+      if (done) return value;
+      yield;
+    }
+  }
+}
