@@ -10,6 +10,7 @@
  */
 
 import type { Instance } from "../../model/instance.ts";
+import { reservableBytes } from "../../schema/plain/address-space.ts";
 import type { InternedType } from "../../schema/types/interned.ts";
 import { activityWords } from "../steps/activity.ts";
 import { LINE, shared } from "../steps/words.ts";
@@ -161,15 +162,16 @@ export interface Memory extends SlotLayout {
 }
 
 /**
- * Reserves memory for the states of an instance, at most `bytes` for the arena and the table together.
+ * Reserves memory for the states of an instance, at most `wantedBytes` for the arena and the table together.
  * @throws RangeError if not even a small part of it is available.
  */
 export function reserve(
   { words, isTiny, resetsDead }: StateLayout & { readonly resetsDead?: boolean },
-  bytes: number,
+  wantedBytes: number,
   workers: number,
   onDisk?: DiskOptions & { readonly hasInterned: boolean },
 ): Memory {
+  const bytes = Math.min(wantedBytes, reservableBytes());
   const areFolded = !isTiny && (words <= 2 || words > (resetsDead ? MOST_WHOLE_REDUCED : MOST_WHOLE));
   const kept = areFolded ? 2 : words;
   const slotWords = areFolded || onDisk ? 1 : 2;
@@ -183,7 +185,8 @@ export function reserve(
   const inArena = disk ? workers * disk.listRoom : blocks * BLOCK;
   const sharedBits = Math.ceil(Math.log2(workers));
   const firstBits = Math.max(LEAST_SHARE_BITS, FIRST_TABLE_BITS - sharedBits);
-  const wantedBits = Math.ceil(Math.log2((states * SLOTS_PER_STATE) / workers));
+  const slots = Math.min(states * SLOTS_PER_STATE, reservableBytes() / 4);
+  const wantedBits = Math.ceil(Math.log2(slots / workers));
   const tableBits = Math.min(
     MAX_TABLE_BITS - Math.log2(slotWords) - sharedBits,
     Math.max(firstBits, wantedBits),

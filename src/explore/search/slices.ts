@@ -1,9 +1,15 @@
 /** Cuts a search that is alone on its thread into slices of time. Slicing changes no result. */
 
-import { guarded, now } from "../../model/audit/audit.ts";
+import { guarded } from "../../model/audit/audit.ts";
 import type { Interruptible } from "../paths/interruptible.ts";
 
-const SLICE_MILLISECONDS = 100;
+export const SLICE_MILLISECONDS = 100;
+
+// Taken before the guards replace it.
+const { uptime } = process;
+
+/** Milliseconds by a clock that the fake timers of a test do not stop. */
+export const realNow = (): number => 1000 * uptime();
 
 export class Slices {
   /** Whether the search has left its loop because the slice is over. */
@@ -12,14 +18,14 @@ export class Slices {
 
   /** Sets and returns {@link isOver}. */
   look(): boolean {
-    this.isOver = this.#end < Infinity && now() > this.#end;
+    this.isOver = this.#end < Infinity && realNow() > this.#end;
     return this.isOver;
   }
 
   /** Runs work that yields when a slice is over. The guards are off between slices, where other code may run. */
   *run<T>(work: Interruptible<T>): Interruptible<T> {
     for (;;) {
-      [this.isOver, this.#end] = [false, now() + SLICE_MILLISECONDS];
+      [this.isOver, this.#end] = [false, realNow() + SLICE_MILLISECONDS];
       const { done, value } = guarded(() => work.next());
       if (done) return value;
       yield;

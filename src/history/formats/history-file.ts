@@ -34,10 +34,9 @@ export function parseHistory(text: string, options: HistoryFileOptions): Recorde
   return historyOf(readRecords(text, options.file), options);
 }
 
-/** Whether calls were made, or should have been, and none has an answer. Any object passes such a test. */
-export function isVacuous({ history, failed, hasNoClients = false }: RecordedHistory): boolean {
-  const isEmpty = history.length === 0 && failed === undefined && !hasNoClients;
-  return !isEmpty && history.every(({ kind }) => kind === "pending");
+/** Whether any object would pass for lack of answers. An empty list, or calls that all failed, say exactly what happened. */
+export function isVacuous({ history, hasNoClients = false }: RecordedHistory): boolean {
+  return history.length === 0 ? hasNoClients : history.every(({ kind }) => kind === "pending");
 }
 
 /** What a file says: EDN if its name or its beginning says so, a table or lines of Jepsen's if it has such, else JSON.

@@ -9,6 +9,7 @@ const NONE = -1;
 export class EventOrder {
   /** By event, its place. */
   readonly rank: Int32Array;
+  readonly #eventAt: Int32Array;
   readonly #graph: Precedence;
   readonly #successors: Added;
   readonly #predecessors: Added;
@@ -21,6 +22,7 @@ export class EventOrder {
   /** @param order keeps the precedence */
   constructor(graph: Precedence, order: Int32Array) {
     this.#graph = graph;
+    this.#eventAt = order.slice();
     this.rank = new Int32Array(graph.events);
     for (const [place, event] of order.entries()) this.rank[event] = place;
     this.#successors = new Added(graph.events);
@@ -100,10 +102,16 @@ export class EventOrder {
   /** Gives the places that all of them have to the earlier ones first. */
   #move(earlier: number[], later: number[]): void {
     const { rank } = this;
-    const byRank = (a: number, b: number): number => rank[a]! - rank[b]!;
-    const events = [...earlier.sort(byRank), ...later.sort(byRank)];
-    const places = events.map((event) => rank[event]!).sort((a, b) => a - b);
-    for (const [index, event] of events.entries()) rank[event] = places[index]!;
+    const eventAt = this.#eventAt;
+    const places = new Int32Array(earlier.concat(later)).map((event) => rank[event]!);
+    places.subarray(0, earlier.length).sort();
+    places.subarray(earlier.length).sort();
+    const events = places.map((place) => eventAt[place]!);
+    places.sort();
+    for (let i = 0; i < events.length; i++) {
+      rank[events[i]!] = places[i]!;
+      eventAt[places[i]!] = events[i]!;
+    }
   }
 
   #wayTo(last: number): EventPath {

@@ -139,6 +139,11 @@ function versionsOf(
   const isInTurn = writers.every(
     (one, i) => i === 0 || times[writers[i - 1]!]!.returned < times[one]!.invoked,
   );
+  const changedBy = sightings.reduce(
+    (first, { reader, isPresent }) =>
+      isPresent === isInitial ? first : Math.min(first, times[reader]!.returned),
+    Infinity,
+  );
   const reads = sightings.map(({ reader, isPresent }): Read => {
     const { invoked, returned } = times[reader]!;
     const lastDone = times[writers.findLast((one) => times[one]!.returned < invoked) ?? -1];
@@ -148,7 +153,7 @@ function versionsOf(
         times[one]!.invoked < returned &&
         times[one]!.returned > (lastDone?.invoked ?? -Infinity),
     );
-    if (lastDone === undefined && isInitial === isPresent) sources.push(INITIAL);
+    if (lastDone === undefined && isInitial === isPresent && invoked < changedBy) sources.push(INITIAL);
     const after = isInTurn ? writers.indexOf(sources[0]!) + 1 : 0;
     return { transaction: reader, sources, after, value: isPresent };
   });

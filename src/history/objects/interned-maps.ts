@@ -25,6 +25,7 @@ export class ValueNumbers {
 export type InternedMap = number;
 
 const LARGEST_HEIGHT = 26;
+const FIRST_NODES = 256;
 const NODES = 2 ** LARGEST_HEIGHT;
 
 /** Maps from numbers to numbers other than 0, each made from another in time and memory that grow with the logarithm of the
@@ -32,9 +33,11 @@ const NODES = 2 ** LARGEST_HEIGHT;
 export class InternedMaps {
   static readonly empty: InternedMap = 0;
 
-  readonly #left: number[] = [0];
-  readonly #right: number[] = [0];
-  readonly #nodeOf = new Map<number, number>();
+  #left: Int32Array = new Int32Array(FIRST_NODES);
+  #right: Int32Array = new Int32Array(FIRST_NODES);
+  #nodes = 1;
+  /** Nodes by the hash of their halves, or 0: open addressing, at most half full. A `Map` holds only 16 million. */
+  #slots = new Int32Array(2 * FIRST_NODES);
 
   /** The value of `key`; 0 if it has none. */
   get(map: InternedMap, key: number): number {
@@ -86,13 +89,38 @@ export class InternedMaps {
 
   #join(left: number, right: number): number {
     if (left === 0 && right === 0) return 0;
-    const pair = left * NODES + right;
-    const known = this.#nodeOf.get(pair);
-    if (known !== undefined) return known;
-    const node = this.#left.push(left) - 1;
-    this.#right.push(right);
-    if (node >= NODES) throw new RangeError("the history has too many states for its object");
-    this.#nodeOf.set(pair, node);
-    return node;
+    if (this.#nodes === this.#left.length) this.#grow();
+    const slot = this.#slotOf(left, right);
+    if (this.#slots[slot] === 0) {
+      const node = this.#nodes++;
+      this.#left[node] = left;
+      this.#right[node] = right;
+      this.#slots[slot] = node;
+    }
+    return this.#slots[slot]!;
+  }
+
+  /** Where the node with these halves is, or else where it can be put. */
+  #slotOf(left: number, right: number): number {
+    const slots = this.#slots;
+    const hash = Math.imul(Math.imul(left, 0x9e3779b1) ^ right, 0x85ebca6b);
+    for (let slot = hash ^ (hash >>> 15); ; slot++) {
+      slot &= slots.length - 1;
+      const node = slots[slot]!;
+      if (node === 0 || (this.#left[node] === left && this.#right[node] === right)) return slot;
+    }
+  }
+
+  #grow(): void {
+    if (this.#nodes >= NODES) throw new RangeError("the history has too many states for its object");
+    const doubled = (halves: Int32Array): Int32Array => {
+      const longer = new Int32Array(2 * halves.length);
+      longer.set(halves);
+      return longer;
+    };
+    [this.#left, this.#right] = [doubled(this.#left), doubled(this.#right)];
+    this.#slots = new Int32Array(2 * this.#left.length);
+    for (let node = 1; node < this.#nodes; node++)
+      this.#slots[this.#slotOf(this.#left[node]!, this.#right[node]!)] = node;
   }
 }

@@ -2,10 +2,10 @@
 
 import { availableParallelism } from "node:os";
 import type { Assignments } from "../../model/assignments.ts";
+import { mostThreads } from "../../schema/plain/address-space.ts";
 import type { StrategyName } from "../../simulate/strategy.ts";
 import type { TraceEncoding } from "../../trace/trace-bytes.ts";
 import type { DiskLimits } from "../files/disk-file.ts";
-import { reservableBytes } from "../process/address-space.ts";
 import { remark } from "../process/notices.ts";
 import { MEMORY_PERCENT } from "./defaults.ts";
 import type { AskedReduction } from "./reductions.ts";
@@ -88,13 +88,13 @@ const MOST_DEFAULT_BYTES = 16 * 2 ** 30;
 /** The memory that a search may take unless a limit is given. */
 export function defaultBytes(): number {
   const share = Math.floor((process.availableMemory() * MEMORY_PERCENT) / 100);
-  return Math.max(LEAST_BYTES, Math.min(MOST_DEFAULT_BYTES, share, reservableBytes()));
+  return Math.max(LEAST_BYTES, Math.min(MOST_DEFAULT_BYTES, share));
 }
 
-/** The number of workers to use: at most one for each core, since more would only wait. */
+/** The number of workers to use: at most one for each core, since more would only wait, and no more than `ulimit -v` has room for. */
 export function usableWorkers(asked: number | undefined): number {
   const cores = availableParallelism();
   if (asked !== undefined && asked > cores)
     remark(`${asked} workers are asked for and ${cores} cores are available: ${cores} workers are used`);
-  return Math.min(asked ?? cores, cores);
+  return Math.min(asked ?? cores, cores, mostThreads());
 }

@@ -2,8 +2,8 @@
 
 import { thrownText } from "../../model/thrown.ts";
 import { printable, printableLines } from "../../report/text/printable.ts";
+import { addressSpace } from "../../schema/plain/address-space.ts";
 import { FAULT, USAGE } from "../../verdict/exit-codes.ts";
-import { addressSpace } from "./address-space.ts";
 import { ProgramError, ServiceError, UsageError } from "./usage-error.ts";
 
 /** Shows notices. The command line and the child process of a check each have their own. */
@@ -30,7 +30,8 @@ export function remark(text: string): void {
   sink.remark(text);
 }
 
-const WASM_ADVICE = "under ulimit -v, set NODE_OPTIONS=--disable-wasm-trap-handler";
+const WASM_ADVICE =
+  "WebAssembly reserves 10 GiB of address space for each instance, which ulimit -v does not allow";
 
 /** Says why there is no answer.  @returns the exit code */
 export function noAnswer(exitCode: number, message: string): number {

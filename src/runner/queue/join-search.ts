@@ -6,7 +6,6 @@ import { openCheckpoint, resuming, tryToWrite } from "../checkpoints/checkpoints
 import { identityOf } from "../checkpoints/identity.ts";
 import type { Identity } from "../files/checkpoint-format.ts";
 import type { PlannedRun } from "../plan/plan.ts";
-import { reservableBytes } from "../process/address-space.ts";
 import { releaseMemory } from "../process/release-memory.ts";
 import type { SearchAnnouncement } from "./announcement.ts";
 import { Exchange } from "./exchange.ts";
@@ -42,8 +41,7 @@ export async function joinSearch(
     exchange.coordinatorGone().then(end, end);
     Object.assign(instance.accessPatterns, habits);
     await keepPartition(instance, {
-      ...{ partitionId: partitionId, reference, properties, groups, workers, stepSeconds },
-      maxBytes: Math.min(maxBytes, reservableBytes()),
+      ...{ partitionId: partitionId, reference, properties, groups, workers, maxBytes, stepSeconds },
       ...checkpointsOf(announcement, await identityOf({ ...plan, groups }, partitionId), partitionId),
       link: taken.link,
       signal: AbortSignal.any([signal, over.signal]),

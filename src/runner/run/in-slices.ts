@@ -2,13 +2,9 @@
 
 import { MessageChannel } from "node:worker_threads";
 import type { Interruptible } from "../../explore/paths/interruptible.ts";
+import { realNow, SLICE_MILLISECONDS } from "../../explore/search/slices.ts";
 import type { CheckLimits } from "../plan/settings.ts";
 import { unlessOverdue } from "./overdue.ts";
-
-const SLICE_MILLISECONDS = 100;
-
-/** Taken at once, since a test may replace `performance`. */
-const now = performance.now.bind(performance);
 
 /** @throws Overdue */
 export async function finishInHand<T>(
@@ -18,9 +14,9 @@ export async function finishInHand<T>(
 ): Promise<T> {
   for (;;) {
     const { done, value } = unlessOverdue(limits, spentSeconds(), () => {
-      const end = now() + SLICE_MILLISECONDS;
+      const end = realNow() + SLICE_MILLISECONDS;
       let next = work.next();
-      while (!next.done && now() < end) next = work.next();
+      while (!next.done && realNow() < end) next = work.next();
       return next;
     });
     if (done) return value;

@@ -4,9 +4,9 @@
  */
 
 import { SpareThreads } from "../../explore/threads/spare-threads.ts";
+import { addressSpace } from "../../schema/plain/address-space.ts";
 import type { Run } from "../../verdict/run.ts";
 import type { PlannedRun } from "../plan/plan.ts";
-import { reservableBytes } from "../process/address-space.ts";
 import { releaseMemory } from "../process/release-memory.ts";
 import type { ProgressDisplay } from "./progress.ts";
 import type { Resources } from "./run-context.ts";
@@ -57,6 +57,9 @@ interface Running {
   readonly admitOthers: () => void;
 }
 
+/** Whether the address space is limited. A run that has ended then has to give back all that it has reserved, threads included. */
+const isConfined = (): boolean => addressSpace() < Infinity;
+
 class Scheduler {
   readonly spare = new SpareThreads();
   readonly #jobs: readonly Job[];
@@ -72,7 +75,7 @@ class Scheduler {
     this.#jobs = jobs;
     this.#options = options;
     this.#waiting = [...jobs.keys()];
-    this.#mostAtOnce = options.isSequential ? 1 : Math.min(options.workers, jobs.length);
+    this.#mostAtOnce = options.isSequential || isConfined() ? 1 : Math.min(options.workers, jobs.length);
     this.#fill();
   }
 
@@ -106,7 +109,7 @@ class Scheduler {
     });
     const share = isAlone
       ? { others: undefined, maxBytes: Infinity }
-      : { others, maxBytes: Math.min(maxBytes, reservableBytes()) / this.#mostAtOnce };
+      : { others, maxBytes: maxBytes / this.#mostAtOnce };
     this.#running.set(i, { admitOthers, ended: this.#carryOut(i, { signal, ...share }) });
   }
 
@@ -114,7 +117,7 @@ class Scheduler {
     const { plan, carryOut } = this.#jobs[i]!;
     const line = this.#options.display.begin(plan.target);
     try {
-      const run = await carryOut({ ...resources, line, spare: this.spare });
+      const run = await carryOut({ ...resources, line, ...(!isConfined() && { spare: this.spare }) });
       this.#answers.set(i, () => run);
       this.#leftBytes += run.bytes;
       if (run.limit === "memory" && resources.maxBytes < Infinity) {
@@ -129,7 +132,7 @@ class Scheduler {
       });
     }
     line.end();
-    if (this.#waiting.length > 0 && this.#leftBytes > MOST_LEFT_BYTES) {
+    if (this.#waiting.length > 0 && (this.#leftBytes > MOST_LEFT_BYTES || isConfined())) {
       this.#leftBytes = 0;
       await releaseMemory();
     }

@@ -5,7 +5,6 @@ import { blackBoxOf } from "../../model/black-box.ts";
 import type { FinishedSearch } from "../../verdict/judge-properties.ts";
 import { PROOF_STATES } from "../plan/defaults.ts";
 import type { Reducers } from "../plan/reductions.ts";
-import { reservableBytes } from "../process/address-space.ts";
 import { searchBriefly } from "./engines/brief.ts";
 import type { Engine, EngineOptions } from "./engines/engine.ts";
 import { searchInHand } from "./engines/in-hand.ts";
@@ -40,7 +39,7 @@ function limitsOf({ plan, settings: { limits }, resources }: RunContext): Explor
   const maxStates = limits.maxStates ?? (plan.proof && PROOF_STATES);
   return {
     properties: plan.properties,
-    maxBytes: Math.min(limits.maxBytes, resources.maxBytes, reservableBytes()),
+    maxBytes: Math.min(limits.maxBytes, resources.maxBytes),
     ...(maxStates !== undefined && { maxStates }),
     ...(limits.maxDepth !== undefined && { maxDepth: limits.maxDepth }),
     pastViolations: limits.pastViolations ?? false,

@@ -7,6 +7,7 @@ import { noted } from "../drafts/alarm.ts";
 import { OutOfRange } from "../drafts/errors.ts";
 import { Scalar } from "../drafts/type.ts";
 import type { Unit } from "../drafts/unit.ts";
+import { addressSpace } from "../plain/address-space.ts";
 import { entry } from "../plain/entry.ts";
 import { hashConsJson, isHashConsed } from "../plain/hash-consing.ts";
 import { hashText } from "../plain/hash-text.ts";
@@ -14,7 +15,7 @@ import { asJson } from "../plain/json.ts";
 import type { NodeType } from "./values.ts";
 
 /** The total length of JSON text that one dictionary can hold, in characters. */
-const TEXT = 2 ** 28;
+const mostText = (): number => Math.min(2 ** 28, Math.floor(addressSpace() / 512));
 const LOCKED = 0;
 const COUNT = 1;
 const LENGTH = 2;
@@ -55,7 +56,7 @@ export class Dictionary {
   readonly #bytes: Buffer;
 
   /** @param characters the maximum total length of the texts */
-  constructor(capacity: number, buffer?: SharedArrayBuffer, characters: number = TEXT) {
+  constructor(capacity: number, buffer?: SharedArrayBuffer, characters: number = mostText()) {
     const slots = 2 ** Math.ceil(Math.log2(capacity * 2));
     const textStart = (HEADER + 2 * capacity + slots) * 4;
     this.buffer = buffer ?? new SharedArrayBuffer(textStart + characters * 2);

@@ -44,3 +44,25 @@ describe("muchado linearize --consistency", () => {
     await expectRefused(words, message, { cwd: folder({ "late.edn": late }) });
   });
 });
+
+describe("the levels have Elle's names", () => {
+  const cwd = folder({ "own.edn": late.replaceAll(":process 1", ":process 0") });
+
+  test("and a session must see its own writes", async () => {
+    const judged = (level: string) =>
+      muchado(["linearize", "own.edn", "--consistency", level, "--json"], { cwd });
+    const [plain, strong] = await Promise.all([
+      judged(":snapshot-isolation"),
+      judged("strong-session-serializable"),
+    ]);
+    expect(JSON.parse(plain.stdout)).toMatchObject({ consistency: "snapshot", verdict: "satisfied" });
+    const json = JSON.parse(strong.stdout);
+    expect(schemaErrors("linearize", json)).toBeNull();
+    expect(json).toMatchObject({ exitCode: 1, anomalies: [{ name: "G-single-process" }] });
+  });
+
+  test("and one that is not checked is told from a misspelt one", () => {
+    const message = "read-uncommitted is not checked by itself; a history that passes read-committed has it";
+    return expectRefused(["linearize", "own.edn", "--consistency", "READ UNCOMMITTED"], message, { cwd });
+  });
+});

@@ -1,7 +1,8 @@
 import { spawn } from "node:child_process";
+import { readFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
 import { expect, test } from "vitest";
-import { folder, launcher } from "../fixtures/command.ts";
+import { folder, launcher, muchado } from "../fixtures/command.ts";
 
 const source = `ADO Counter {
   shared count : int := 0;
@@ -37,7 +38,11 @@ async function* messagesIn(stream: AsyncIterable<Buffer>): AsyncGenerator<Messag
 test("an editor is told of errors, definitions, theorems to check and the layout, and ends the server", async () => {
   const cwd = folder({ "counter.ado": source, "step.ado": "// How far.\nconst STEP = 1;\n" });
   const uri = pathToFileURL(`${cwd}/counter.ado`).href;
-  const server = spawn(process.execPath, [launcher, "language-server"], { cwd });
+  const server = spawn(
+    process.execPath,
+    [launcher, "language-server", "--stdio", `--clientProcessId=${process.pid}`],
+    { cwd },
+  );
   const messages = messagesIn(server.stdout);
   const send = (message: object): void => {
     const text = JSON.stringify({ jsonrpc: "2.0", ...message });
@@ -122,4 +127,13 @@ test("an editor is told of errors, definitions, theorems to check and the layout
   await ask("shutdown", {});
   send({ method: "exit" });
   expect(await new Promise((resolve) => server.on("close", resolve))).toBe(0);
+});
+
+test("the formatter keeps the line ends and the byte order mark of a file from Windows", async () => {
+  const saved = `\uFEFF// A counter.\n${source}`.replaceAll("\n", "\r\n");
+  const cwd = folder({ "GOOD.ADO": saved, "bad.ado": saved.replace("  shared", "shared") });
+  const asked = await muchado(["format", "--check", "GOOD.ADO", "bad.ado"], { cwd });
+  expect([asked.stdout, asked.exitCode]).toEqual(["bad.ado\n", 1]);
+  await muchado(["format", "bad.ado"], { cwd });
+  expect(readFileSync(`${cwd}/bad.ado`, "utf8")).toBe(saved);
 });

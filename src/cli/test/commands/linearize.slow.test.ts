@@ -10,6 +10,31 @@ describe("muchado linearize", () => {
     expect(exitCode).toBe(0);
   });
 
+  test.each([
+    ["--spec=register", events("0 invoke write 1", "0 info write 1")],
+    ["--spec=register", '{"process": "nemesis", "type": "info", "f": "start"}'],
+    ["--consistency=serializable", "{:process 0, :type :invoke, :f :txn, :value [[:w :a 1]]}"],
+  ])("passes no history without an answer, unless it is told to: %s", async (option, text) => {
+    const cwd = folder({ history: text });
+    const { exitCode, stdout } = await muchado(["linearize", "history", option], { cwd });
+    expect([exitCode, stdout]).toEqual([
+      2,
+      expect.stringMatching(/^unknown .*\n {2}there was nothing to decide: .*\n {2}repeat/),
+    ]);
+    const warned = await muchado(["linearize", "history", option, "--inconclusive", "warn", "--json"], {
+      cwd,
+    });
+    expect(JSON.parse(warned.stdout)).toMatchObject({ verdict: "unknown", isVacuous: true, exitCode: 0 });
+  });
+
+  test("takes extensions in capitals", async () => {
+    const cwd = folder({ "A.JSONL": good, "BOX.ADO": box, "REGISTER.TS": registerInTypeScript });
+    for (const spec of ["BOX.ADO:Box", "REGISTER.TS"])
+      expect((await muchado(["linearize", ".", "--spec", spec], { cwd })).stdout).toMatch(
+        /^linearizable A\.JSONL/,
+      );
+  });
+
   test("compares many histories with an ADO that a program imports", async () => {
     const cwd = folder({ "a.jsonl": good, "b.jsonl": good, "box.ado": box, "all.ado": 'import "box.ado";' });
     const words = ["linearize", "a.jsonl", "b.jsonl", "--spec", "all.ado:Box", "--quiet"];

@@ -1,5 +1,8 @@
-import { expect, test } from "vitest";
-import { counting, folder } from "../fixtures/command.ts";
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test, vi } from "vitest";
+import { checkInChild } from "../../../runner/check-in-child.ts";
+import { counting, folder, muchado } from "../fixtures/command.ts";
 import { connect } from "../fixtures/mcp-client.ts";
 
 test("an assistant checks a model, looks at a state of its counterexample, and is told of its mistakes", async () => {
@@ -26,3 +29,54 @@ test("an assistant checks a model, looks at a state of its counterexample, and i
   expect(long).toMatch(/^answered: violated .* more characters.*^ {2}trace: /ms);
   expect(await close()).toBe(0);
 });
+
+/** Far too large to finish. It writes the id of its process to the file `pid`. */
+const endless = counting({
+  top: 100_000,
+  first:
+    'import { writeFileSync } from "node:fs"; writeFileSync(new URL("pid", import.meta.url), String(process.pid));',
+});
+
+test("an assistant gets the whole list of models, and a default limit below its own timeout", async () => {
+  const cwd = folder();
+  const { ask, call, close } = await connect(cwd);
+  const wordsOf = (text: string): string[] => text.trim().split(/\s+/);
+  const { stdout } = await muchado(["list"], { cwd });
+  expect(wordsOf(await call("list", {}))).toEqual(["answered:", ...wordsOf(stdout)]);
+  const [, seconds] = /stop then; (\d+) unless given/.exec(JSON.stringify(await ask("tools/list", {})))!;
+  expect(Number(seconds)).toBeLessThanOrEqual(45);
+  await close();
+});
+
+test("a check whose whole time is up answers with what it has", async () => {
+  const target = join(folder({ "endless.ts": endless }), "endless.ts");
+  const reply = await checkInChild({ target, workers: 1, maxSeconds: 600 }, { wholeSeconds: 1 });
+  expect(reply).toMatchObject({ document: { runs: [{ verdict: "inconclusive", limit: "interrupted" }] } });
+});
+
+test.each(["SIGTERM", "SIGKILL"] as const)(
+  "a search reports its progress, and ends at %s for the server",
+  async (signal) => {
+    const cwd = folder({ "endless.ts": endless });
+    const { ask, notified, close } = await connect(cwd);
+    const request = {
+      name: "check",
+      arguments: { target: "endless.ts", maxSeconds: 600 },
+      _meta: { progressToken: "p" },
+    };
+    ask("tools/call", request).catch(() => {});
+    const patience = { timeout: 60_000 };
+    const progress = {
+      progressToken: "p",
+      message: expect.stringMatching(/^endless\.ts: [\d,]+ states, depth/),
+    };
+    await vi.waitFor(() => expect(notified.at(-1)).toMatchObject(progress), patience);
+    await close(signal);
+    // A process whose parent is gone may stay as a zombie.
+    const status = `/proc/${readFileSync(join(cwd, "pid"), "utf8")}/status`;
+    await vi.waitFor(
+      () => expect(existsSync(status) ? readFileSync(status, "utf8") : "zombie").toContain("zombie"),
+      patience,
+    );
+  },
+);

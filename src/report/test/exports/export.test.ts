@@ -5,7 +5,7 @@ import type { Shape } from "../../../schema/shape.ts";
 import { sliced } from "../../../test/fixtures/length.ts";
 import { documentsOf, motley, pinging, unreliable } from "../../../trace/test/fixtures/documents.ts";
 import type { TraceDocument } from "../../../trace/trace-document.ts";
-import { expression, itfText } from "../../exports/export-itf.ts";
+import { expression, itfText, nestedItfText } from "../../exports/export-itf.ts";
 import { escaped, mermaidText } from "../../exports/export-mermaid.ts";
 import { svgText } from "../../exports/export-svg.ts";
 import { itfSchema, mermaidProblem, xmlProblem } from "../fixtures/exports.ts";
@@ -49,6 +49,40 @@ describe("a trace in the Informal Trace Format", () => {
       for (const { "#meta": meta, ...variables } of itf.states)
         expect(Object.keys(variables)).toEqual(itf.vars);
     }
+  });
+
+  test("has only strings in #meta, and names each step as Quint does", () => {
+    const picked: unknown[] = [];
+    for (const document of documents) {
+      const { "#meta": meta, states } = JSON.parse(itfText(document));
+      for (const { index: _, ...others } of [
+        meta,
+        ...states.map((state: { "#meta": object }) => state["#meta"]),
+      ])
+        expect(Object.values(others).filter((value) => typeof value !== "string")).toEqual([]);
+      const steps = [{ action: "init", choice: {} }, ...document.trace.steps];
+      for (const [i, { action, choice }] of steps.entries()) {
+        const picks = Object.entries<{ tag: string; value: unknown }>(states[i]["mbt::nondetPicks"]);
+        const made = picks.filter(([, { tag }]) => tag === "Some");
+        expect([states[i]["mbt::actionTaken"], made.map(([name]) => name).sort()]).toEqual([
+          action,
+          Object.keys(choice).sort(),
+        ]);
+        picked.push(...made.map(([, { value }]) => value));
+      }
+    }
+    // A node is picked by the name that it has in the state.
+    expect(picked).toContain("n1");
+  });
+
+  test("is still available with lists and records in #meta", () => {
+    const document = documents.find(({ trace }) => trace.steps.length > 0)!;
+    const { "#meta": meta, vars, states } = JSON.parse(nestedItfText(document));
+    expect([meta.bounds, states[1]["#meta"].nodes]).toEqual([
+      document.bounds,
+      document.trace.steps[0]!.nodes,
+    ]);
+    expect(vars).not.toContain("mbt::actionTaken");
   });
 
   test("tells sets, maps, bags, nodes, messages and what is missing apart", () => {
