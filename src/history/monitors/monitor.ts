@@ -12,6 +12,17 @@ const METHODS = { queue: { put: "enqueue", take: "dequeue" }, stack: { put: "pus
 /** Decides the operations on one collection. They may come in any order. */
 export function monitor(
   operations: readonly Operation[],
+  collection: Collection,
+  keepGoing: () => boolean,
+): Decision {
+  const decision = decide(operations, collection, keepGoing);
+  if (typeof decision === "string") return decision;
+  // Pending calls after the last answer need not have taken effect.
+  return decision.slice(0, decision.findLastIndex((index) => operations[index]!.kind === "complete") + 1);
+}
+
+function decide(
+  operations: readonly Operation[],
   { kind, initial }: Collection,
   keepGoing: () => boolean,
 ): Decision {

@@ -46,8 +46,7 @@ export function decideSet(
     (steps) => steps < STEPS_OF_EACH * operations.length && keepGoing(),
   );
   if (ordering.kind !== "ordered") return ordering.kind === "cut" ? "undecided" : "none";
-  const { order } = ordering;
-  return order.slice(0, order.findLastIndex((index) => operations[index]!.kind === "complete") + 1);
+  return ordering.order;
 }
 
 function transactionOf(operation: Operation): Transaction {

@@ -14,6 +14,7 @@ import {
 
 /** Each round nests all stays anew. Hardly a history needs more than three. */
 const MOST_ROUNDS = 20;
+const MOST_GUESSES = 4;
 
 /**
  * An unseen item that is in the way must leave through a pending pop, and which through which is not known. At first, each
@@ -21,11 +22,25 @@ const MOST_ROUNDS = 20;
  * pops were called, one that can wait is made to, in the next round. That choice is a guess, so later failures prove nothing.
  */
 export function decideStack(all: Stays, keepGoing: () => boolean): Decision {
-  const { stays, unseen, empties, takers, end } = all;
+  const { takers, end } = all;
   const latest = latestPops(all);
   const needed = latest.filter(({ until }) => until < end.to).sort((a, b) => a.until - b.until);
   if (needed.some(({ until }, i) => (takers[i] ?? end).from > until)) return "none";
+  for (let guess = 0; guess < MOST_GUESSES; guess++) {
+    const decision = decideByRounds(all, latest, guess, keepGoing);
+    if (decision !== "undecided") return decision;
+  }
+  return "undecided";
+}
 
+/** @param guess how many of the items that can wait are passed over, from the one that leaves last */
+function decideByRounds(
+  all: Stays,
+  latest: readonly Push[],
+  guess: number,
+  keepGoing: () => boolean,
+): Decision {
+  const { stays, unseen, empties, takers, end } = all;
   const exits = unseen.map(() => takers[0] ?? end);
   for (let round = 0; round < MOST_ROUNDS && keepGoing(); round++) {
     const whole = [...stays, ...unseen.map((entry, i) => stayOf(entry, exits[i]!))];
@@ -40,8 +55,10 @@ export function decideStack(all: Stays, keepGoing: () => boolean): Decision {
       waiting.push(item);
       const taker = takers[taken++] ?? end;
       if (taker.from <= at) continue;
-      const last = waiting.findLastIndex((one) => latest[one]!.until >= taker.from);
-      exits[waiting.splice(last, 1)[0]!] = taker;
+      const patient = waiting.filter((one) => latest[one]!.until >= taker.from);
+      const chosen = patient.at(-1 - (guess % patient.length))!;
+      waiting.splice(waiting.lastIndexOf(chosen), 1);
+      exits[chosen] = taker;
       isLate = true;
     }
     if (!isLate) return order;

@@ -1,6 +1,7 @@
 /** Formats the calls and values of a history, shortened to fit a line. */
 
 import { ANY_OF } from "../../history/objects/nondeterministic.ts";
+import { membersOf } from "../../history/objects/value-set.ts";
 import { canonicalText, isList, type Value } from "../../history/operations/value.ts";
 import type { JudgedOperation } from "../../verdict/judge-history.ts";
 import { printable } from "../text/printable.ts";
@@ -17,8 +18,25 @@ export function valueText(value: Value): string {
   return shortened(printable(canonicalText(value)), LONGEST_VALUE);
 }
 
+/** `would answer 7, not 8`. Of two sets that are too long to compare by eye, it names the members that differ. */
+export function mismatchText(answer: Value, recorded: Value): string {
+  const [due, given] = [answer, recorded].map((value) =>
+    value === null || isList(value) ? undefined : membersOf(value),
+  );
+  const isLong = [answer, recorded].some((value) => canonicalText(value).length > LONGEST_VALUE);
+  if (due === undefined || given === undefined || !isLong)
+    return `would answer ${answerText(answer)}, not ${valueText(recorded)}`;
+  const only = (these: readonly Value[], those: readonly Value[], word: string): string[] => {
+    const others = new Set(those.map(canonicalText));
+    const members = these.filter((member) => !others.has(canonicalText(member)));
+    return members.length === 0 ? [] : [`${word} ${valueText(members)}`];
+  };
+  const differences = [...only(due, given, "with"), ...only(given, due, "without")];
+  return `would answer ${differences.join(" and ") || "each member only once"}`;
+}
+
 /** What a call would answer; that of a nondeterministic object has several possibilities, or none. */
-export function answerText(answer: Value): string {
+function answerText(answer: Value): string {
   const several =
     typeof answer === "object" && answer !== null && !isList(answer) ? answer[ANY_OF] : undefined;
   if (several === undefined || !isList(several)) return valueText(answer);

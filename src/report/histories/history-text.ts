@@ -11,7 +11,7 @@ import { count, duration, plural } from "../text/figures.ts";
 import type { Painter } from "../text/paint.ts";
 import { printable } from "../text/printable.ts";
 import { shellWord } from "../text/shell-word.ts";
-import { answerText, callText, shortened, valueText } from "./call-text.ts";
+import { callText, mismatchText, shortened, valueText } from "./call-text.ts";
 import { diagramLines } from "./history-diagram.ts";
 import type { HistoryAnswer } from "./history-document.ts";
 
@@ -160,7 +160,7 @@ function attemptLines(
   const story = order.length === 0 ? "At first" : `${order.join(", ")}; then`;
   const wrong =
     `the state is ${shortened(printable(state), LONGEST_STATE)}, and the next, ${stepText(next)}, ` +
-    `would answer ${answerText(answer)}, not ${valueText(next.result ?? null)}`;
+    mismatchText(answer, next.result ?? null);
   const [first, ...more] = wrapped(`${story} ${wrong}`, room, "     ");
   return [`  ${number}. ${first!.trimStart()}`, ...more];
 }

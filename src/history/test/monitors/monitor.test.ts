@@ -1,6 +1,8 @@
 import { describe, expect, test } from "vitest";
+import { mismatchText } from "../../../report/histories/call-text.ts";
 import { explain } from "../../linearizability/explain.ts";
 import { linearize } from "../../linearizability/linearize.ts";
+import { setOf } from "../../objects/value-set.ts";
 import type { CompleteOperation } from "../../operations/history.ts";
 import { collectionHistory, compareWithSearch, KINDS, objectOf } from "../fixtures/collections.ts";
 import { choicesOf } from "../fixtures/random-history.ts";
@@ -73,4 +75,11 @@ test("a copy of a queue with other methods is not taken for a queue", () => {
   });
   expect(linearize(renamed, changed).kind).toBe("linearizable");
   expect(linearize(renamed, objectOf("queue")).kind).toBe("not-linearizable");
+});
+
+test("a wrong read of a large set is told by the members that differ", () => {
+  const members = Array.from({ length: 100 }, (_, i) => i);
+  expect(mismatchText(setOf(members), setOf(members.with(7, 500)))).toBe(
+    "would answer with [7] and without [500]",
+  );
 });

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { answerText } from "../../../report/histories/call-text.ts";
+import { mismatchText } from "../../../report/histories/call-text.ts";
 import { explain } from "../../linearizability/explain.ts";
 import { linearize } from "../../linearizability/linearize.ts";
 import { nondeterministic } from "../../objects/nondeterministic.ts";
@@ -48,7 +48,9 @@ test("a wrong answer is told with all that were possible", () => {
   const history = historyOf("put 1", "put 2", "take → 3");
   const verdict = linearize(history, bag);
   if (verdict.kind !== "not-linearizable") throw new Error(verdict.kind);
-  expect(explain(history, bag, verdict).attempts.map(({ answer }) => answerText(answer))).toEqual(["1 or 2"]);
+  expect(explain(history, bag, verdict).attempts.map(({ answer }) => mismatchText(answer, 3))).toEqual([
+    "would answer 1 or 2, not 3",
+  ]);
 });
 
 test("an object with endless outcomes lists only the recorded one, from any of its first states", () => {
