@@ -236,9 +236,13 @@ export function readBy(
   { body }: Transition,
   { label }: Attempt,
 ): string[] {
+  return readsOf(instance, state, (draft) => body(draft, label.choice));
+}
+
+/** The parts of a state that some code reads, each as `path: value`. */
+export function readsOf(instance: Instance, state: object, code: (draft: unknown) => unknown): string[] {
   const read = new Map<string, string>();
-  const draft = watchedDraft(instance, { state }, { read: (path, value) => read.set(path, value) });
-  body(draft, label.choice);
+  code(watchedDraft(instance, { state }, { read: (path, value) => read.set(path, value) }));
   return [...read].map(([path, value]) => `${path}: ${value}`);
 }
 

@@ -111,17 +111,17 @@ export class KnownSteps {
     place: string,
   ): {
     readonly trails: readonly Trail[];
-    readonly stuck?: { readonly known: Known; readonly state: object };
+    readonly stuck?: { readonly index: number; readonly state: object };
   } {
     let trails: readonly Trail[] = [{ state }];
-    for (const known of steps) {
+    for (const [index, known] of steps.entries()) {
       const longer = trails.flatMap((before) =>
         Array.from(this.#matching(known, before.state, place), (step) => ({
           state: step.after,
           last: { step, before },
         })),
       );
-      if (longer.length === 0) return { trails: [], stuck: { known, state: trails[0]!.state } };
+      if (longer.length === 0) return { trails: [], stuck: { index, state: trails[0]!.state } };
       const seen = longer.length > 1 ? new SeenPlaces() : undefined;
       trails = longer.filter((trail) => seen?.add({ cut: [], state: trail.state }) ?? true);
       if (trails.length > MOST_TRAILS)

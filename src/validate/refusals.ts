@@ -2,7 +2,7 @@
 
 import type { Instance } from "../model/instance.ts";
 import { attempts, openChoices, type PlainStep } from "../model/plain.ts";
-import { type Refusal, readBy } from "../trace/replay.ts";
+import { type Refusal, readBy, readsOf } from "../trace/replay.ts";
 import { type Candidate, KnownSteps, NO_STEP } from "./known-steps.ts";
 import type { ModelEvent } from "./log.ts";
 import { isSequence, type Known, type Reading } from "./mapping.ts";
@@ -22,6 +22,8 @@ export interface OtherState {
   readonly label: string;
   /** What the mapping says is wrong with that state. */
   readonly why?: string;
+  /** What `after` read, where it does not say. */
+  readonly read?: readonly string[];
 }
 
 /** Explains for each of the events why it cannot happen in `state`. */
@@ -45,9 +47,14 @@ function refusalsOfReading(
   place: string,
 ): (Refusal | OtherState)[] {
   if (isSequence(reading)) {
-    const { trails, stuck } = steps.through(steps.stepsIn(reading, state), state, place);
-    if (stuck !== undefined) return refusalsOfReading(steps, stuck.state, stuck.known, place);
-    return [otherState(steps, trails[0]!.last?.step ?? { label: NO_STEP, after: state }, reading)];
+    const list = steps.stepsIn(reading, state);
+    const { trails, stuck } = steps.through(list, state, place);
+    if (stuck === undefined)
+      return [otherState(steps, trails[0]!.last?.step ?? { label: NO_STEP, after: state }, reading)];
+    const which = list.length === 1 ? "" : `step ${stuck.index + 1} of ${list.length}: `;
+    return refusalsOfReading(steps, stuck.state, list[stuck.index]!, place).map((refusal) =>
+      "label" in refusal && refusal.label !== "" ? { ...refusal, label: which + refusal.label } : refusal,
+    );
   }
   return reading.action === null
     ? [otherState(steps, { label: NO_STEP, after: state }, reading)]
@@ -80,8 +87,10 @@ function refusalOf(
 
 function otherState(steps: KnownSteps, { label, after }: PlainStep, known: Reading): OtherState {
   const answer = steps.answerAfter(known, after);
-  const why = typeof answer === "string" && answer !== "" ? answer : undefined;
-  return { kind: "other state", label: label.text, ...(why !== undefined && { why }) };
+  if (typeof answer === "string" && answer !== "")
+    return { kind: "other state", label: label.text, why: answer };
+  const read = readsOf(steps.instance, after, (draft) => known.after?.(draft));
+  return { kind: "other state", label: label.text, read };
 }
 
 /** Prints the known parameters of a step: `(to: 2)`. */

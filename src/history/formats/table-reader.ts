@@ -26,8 +26,8 @@ interface Cell {
   readonly isQuoted: boolean;
 }
 
-/** The records of a table (CSV, RFC 4180): the names of fields in one row, a record in each below. Cells are JSON where they
- *  can be, else text; an empty one is null. Nothing if there is no such table. */
+/** The records of a table (CSV, RFC 4180): the names of fields in one row, a record in each below. Cells are JSON or
+ *  Python where they can be, else text; an empty one is null. Nothing if there is no such table. */
 export function readTableRecords(cursor: TextCursor): RecordFile | undefined {
   for (const separator of SEPARATORS) {
     const head = headOf(cursor, separator);
@@ -117,14 +117,37 @@ function readCell({ text: written, isQuoted }: Cell, { quotesNull, isPadded }: S
   const text = isPadded && !isQuoted ? trimmed : written;
   if (isQuoted ? quotesNull && isNull(text) : isNull(trimmed)) return null;
   if (/^(?:true|false)$/i.test(trimmed)) return trimmed.toLowerCase() === "true";
-  const cursor = new TextCursor(trimmed, "");
+  const value = jsonIn(trimmed);
+  if (value !== undefined) return value;
+  return (/^[[{(]/.test(trimmed) ? jsonIn(fromPython(trimmed)) : undefined) ?? text;
+}
+
+function jsonIn(text: string): Value | undefined {
+  const cursor = new TextCursor(text, "");
   try {
     const value = readJsonValue(cursor);
-    return cursor.isAtEnd ? value : text;
+    return cursor.isAtEnd ? value : undefined;
   } catch (error) {
-    if (error instanceof HistoryFileError) return text;
+    if (error instanceof HistoryFileError) return undefined;
     throw error;
   }
+}
+
+const PYTHON_WORDS: { readonly [word: string]: string } = {
+  None: "null",
+  True: "true",
+  False: "false",
+  "(": "[",
+  ")": "]",
+  ",)": "]",
+};
+
+/** Python's `csv` module writes a list, a tuple or a dictionary as Python does: `['a', None]`. */
+function fromPython(text: string): string {
+  return text.replace(/"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|None|True|False|,?\)|\(/g, (token) => {
+    if (!token.startsWith("'")) return PYTHON_WORDS[token] ?? token;
+    return `"${token.slice(1, -1).replace(/\\.|"/g, (part) => (part === "\\'" ? "'" : part === '"' ? '\\"' : part))}"`;
+  });
 }
 
 /** The next row; nothing at the end. */

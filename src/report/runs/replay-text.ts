@@ -99,7 +99,7 @@ function choiceLines({
   ];
 }
 
-function cut(lines: readonly string[]): string[] {
+export function cut(lines: readonly string[]): string[] {
   const shown = lines.slice(0, MOST_LINES).map(printable);
   return lines.length > MOST_LINES ? [...shown, `and ${lines.length - MOST_LINES} more`] : shown;
 }

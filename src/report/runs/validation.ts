@@ -6,7 +6,7 @@ import { FAULT, INCONCLUSIVE, INTERRUPTED, USAGE, VACUOUS, VIOLATED } from "../.
 import { count, plural } from "../text/figures.ts";
 import type { Painter } from "../text/paint.ts";
 import { printable } from "../text/printable.ts";
-import { refusalLines } from "./replay-text.ts";
+import { cut, refusalLines } from "./replay-text.ts";
 import { configuration, logFigures } from "./run-text.ts";
 
 /** What a report needs besides the validation itself. */
@@ -89,15 +89,16 @@ function endLines(validation: Validation): string[] {
   const back = Math.min(limits.back, Math.max(1, explained));
   const last = back === 1 ? "the last event" : `the last ${plural(back, "event")}`;
   const earlier = isCutByBack ? " Of earlier choices, only some were revised: raise --back." : "";
+  const advised = `raise --max-states, or lower ${unlogged.length > 0 ? "--fill or " : ""}--back`;
   const searched =
     isExhaustive || isCutByBack
       ? `No run of the model gets further with ${ways}, or other ways through ${last}.${earlier}`
-      : `This run gets no further with ${ways}. Of other ways through ${last}, only some were tried: raise --max-states, or lower --fill or --back.`;
+      : `This run gets no further with ${ways}. Of other ways through ${last}, only some were tried: ${advised}.`;
   const ending =
     verdict === "not explained"
       ? searched
       : limit === "places"
-        ? "There were too many ways to look at all: raise --max-states, or lower --fill or --back."
+        ? `There were too many ways to look at all: ${advised}.`
         : `It was ${limit === "time" ? "stopped at the limit of time" : "interrupted"}.`;
   const advice =
     verdict === "inconclusive" && refusals.length > 0
@@ -118,7 +119,7 @@ function eventLines({ event, refusals }: EventRefusal): string[] {
       .slice(0, MOST_REFUSALS)
       .flatMap((refusal) =>
         refusal.kind === "other state"
-          ? [`  ${otherStateText(refusal)}`]
+          ? otherStateLines(refusal).map((line) => `  ${line}`)
           : refusalLines(refusal).map((line) => `  ${line}`),
       ),
     ...(left > 0 ? [`  and ${plural(left, "more action")}`] : []),
@@ -129,10 +130,11 @@ function eventLines({ event, refusals }: EventRefusal): string[] {
 const withBigIntegers = (value: unknown, textOf: (integer: bigint) => string): string =>
   JSON.stringify(value, (_, part: unknown) => (typeof part === "bigint" ? textOf(part) : part));
 
-function otherStateText({ label, why }: OtherState): string {
+function otherStateLines({ label, why, read = [] }: OtherState): string[] {
   const what =
     label === "" ? "without a step, the state is another" : `${printable(label)} leads to another state`;
-  return `${what} than the event says${why === undefined ? "" : `: ${printable(why)}`}`;
+  const reason = why !== undefined ? `: ${printable(why)}` : read.length > 0 ? ", which has" : "";
+  return [`${what} than the event says${reason}`, ...cut(read).map((line) => `  ${line}`)];
 }
 
 /** What `muchado validate --json` prints. */

@@ -79,7 +79,14 @@ describe("an event of several steps", () => {
   test("is refused at the step that fails", () => {
     const validation = validated([{ steps: [work, rest, rest, work] }]);
     expect(refusalText(validation)).toMatch(
-      /^log:1 cannot come next.*\n {2}rest\(\) cannot be taken.*\n {4}count: 0\n/,
+      /^log:1 cannot come next.*\n {2}step 3 of 4: rest\(\) cannot be taken.*\n {4}count: 0\n/,
+    );
+  });
+
+  test("is refused with what its test has read", () => {
+    const validation = validated([{ steps: [work, work], after: (s: { count: number }) => s.count === 3 }]);
+    expect(refusalText(validation)).toContain(
+      "work() leads to another state than the event says, which has\n    count: 2\n",
     );
   });
 

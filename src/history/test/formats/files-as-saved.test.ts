@@ -45,6 +45,16 @@ test("quotes and spaces keep their meaning in a table that uses them sparingly",
   expect(history.map(({ args }) => args)).toEqual([[""], [" a "]]);
 });
 
+test.each([
+  ["['a', None]", ["a", null]],
+  [`[('it\\'s', True), {'None': '"'}, (1,)]`, [["it's", true], { None: '"' }, [1]]],
+  ["(no list)", "(no list)"],
+])("a cell may be as Python writes it: %s", (cell, value) => {
+  expect(
+    read(`process,type,f,value\n0,invoke,write,"${cell.replaceAll('"', '""')}"`).history[0]!.args,
+  ).toEqual([value]);
+});
+
 test("a name that ends in .EDN says what the file is", () => {
   const text = '{"process" 0 "type" "invoke" "f" "read"}';
   expect(read(text, { file: "HISTORY.EDN" })).toEqual(read(text, { file: "history.edn" }));
