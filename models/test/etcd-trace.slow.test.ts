@@ -6,6 +6,7 @@ import { type LoggedEvent, validate } from "../../src/index.ts";
 import { packageFolder } from "../../src/model/stack.ts";
 import { folderAt } from "../../src/nodes/hosts/process/toolchain.ts";
 import { lacksGo } from "../../src/nodes/test/process/fixtures/go.ts";
+import { isLong } from "../../src/test/fixtures/length.ts";
 import { folder } from "../libraries/etcd-raft.ts";
 import type { TraceEvent } from "../logs/etcd-events.ts";
 import mapping from "../logs/etcd-trace.ts";
@@ -13,9 +14,9 @@ import raftEtcd from "../protocols/raft-etcd.ts";
 import { check, outcome } from "./fixtures/check.ts";
 
 test("the model for etcd's traces refines the ADO", () => {
-  expect(outcome(check(raftEtcd, { bounds: { servers: 2, entries: 2 }, faults: { crash: 0 } }))).toEqual(
-    expect.any(Array),
-  );
+  expect(
+    outcome(check(raftEtcd, { bounds: { servers: 2, entries: isLong ? 2 : 1 }, faults: { crash: 0 } })),
+  ).toEqual(expect.any(Array));
 });
 
 describe.skipIf(lacksGo)("the state trace of etcd's raft", () => {

@@ -107,6 +107,7 @@ export default { event() {
     const cwd = folder({ "model.ts": counter({}), "mapping.ts": mapping, "a.log": log });
     const words = ["validate", "a.log", "--target", "model.ts", "--mapping", "mapping.ts", "--quiet"];
     const { exitCode, stderr } = await muchado([...words, "--step-seconds", PATIENCE], { cwd });
-    expect([exitCode, stderr]).toEqual([0, ""]);
+    // The mapping ignores every event.
+    expect([exitCode, stderr]).toEqual([3, ""]);
   });
 });

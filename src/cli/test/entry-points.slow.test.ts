@@ -135,7 +135,7 @@ const plain = (text: string): string =>
   text
     .replace(/, [\d.]+ s with .*/, "")
     .replace(/^(refused: failed .*): .*/, "$1")
-    .replace(/ --max-seconds 60/, "")
+    .replace(/ --max-seconds 45/, "")
     .replace(/ steps: .*\.trace\)/, " steps)")
     .replaceAll(/^ *(trace|show|replay): .*\n/gm, "");
 
