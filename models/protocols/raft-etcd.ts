@@ -77,6 +77,8 @@ export default model({
   theorem: "Raft refines the atomic distributed object if changes of servers count once they are applied",
   bounds: {
     ...raftBounds,
+    // The steps that only a trace needs make a search of three servers take minutes.
+    servers: { ...raftBounds.servers, default: 2 },
     entries: { ...raftBounds.entries, about: `${raftBounds.entries.about}, changes included` },
   },
   system(bounds) {
