@@ -47,7 +47,7 @@ export async function mcp(): Promise<number> {
   const folder = mkdtempSync(join(tmpdir(), "muchado-mcp-"));
   process.on("exit", () => rmSync(folder, { recursive: true, force: true }));
   const { signal } = watchForInterrupts();
-  const ended = Promise.race([once(process.stdin, "close"), aborted(signal)]);
+  const ended = Promise.race([once(process.stdin, "end"), once(process.stdin, "close"), aborted(signal)]);
   const calls = new Set<Promise<unknown>>();
   const connection = serveStdio(() => {
     const server = new McpServer(readTool());

@@ -1,8 +1,9 @@
+import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test, vi } from "vitest";
 import { checkInChild } from "../../../runner/check-in-child.ts";
-import { counting, folder, muchado } from "../fixtures/command.ts";
+import { counting, folder, launcher, muchado } from "../fixtures/command.ts";
 import { connect } from "../fixtures/mcp-client.ts";
 
 test("an assistant checks a model, looks at a state of its counterexample, and is told of its mistakes", async () => {
@@ -80,3 +81,11 @@ test.each(["SIGTERM", "SIGKILL"] as const)(
     );
   },
 );
+
+test("a server without input ends quietly", () => {
+  const { status, stderr } = spawnSync(process.execPath, [launcher, "mcp"], {
+    stdio: ["ignore", "pipe", "pipe"],
+    encoding: "utf8",
+  });
+  expect([status, stderr]).toEqual([0, ""]);
+});
