@@ -53,9 +53,10 @@ const SHORT = 20;
 
 /**
  * Why the search cannot go on. `none`: no run exists within the limits. `none here`: this run cannot be extended, and
- * there were too many others to try. `none near`: none exists that differs only within `back` events. `limit`: there were too many places to tell even that.
+ * there were too many others to try. `none near`: none exists that differs only within `back` events.
+ * `limit`: there were too many places to tell even that.
  */
-export type DeadEnd = "none" | "none near" | "none here" | "limit";
+type DeadEnd = "none" | "none near" | "none here" | "limit";
 
 /** The goal and the limits of one local search. */
 interface Region {
@@ -114,7 +115,7 @@ export class Search {
     const way = changesBack(stuck, back);
     const base = way.at(-1)!;
     const isWhole = base.before === undefined && base.count === 0 && base.filled === 0;
-    const usual = way.filter(({ event, step }) => event === undefined && step !== undefined);
+    const usual = way.filter(isFilledIn);
     this.#usual = usual.map(({ step }) => kindOf(step!.label));
     // Most often, a single step is missing right here.
     this.#older = undefined;
@@ -143,7 +144,7 @@ export class Search {
   *#anew(stuck: Place, starts: readonly Place[]): Interruptible<Place | undefined> {
     const way = [...wayBack(stuck)];
     const first = way.at(-1)!;
-    const usual = way.filter(({ event, step }) => event === undefined && step !== undefined);
+    const usual = way.filter(isFilledIn);
     const region = { goal: stuck.count, most: 0, places: Math.ceil(this.#limits.places / 20), usual };
     const found = yield* this.#from(first.step === undefined ? starts : [first], region);
     return found === "limit" ? undefined : found;
@@ -337,6 +338,8 @@ export class Search {
     };
   }
 }
+
+const isFilledIn = ({ event, step }: Place): boolean => event === undefined && step !== undefined;
 
 const isSameStep = (a: StepLabel, b: StepLabel): boolean =>
   a.action === b.action && isSame(a.choice, b.choice);

@@ -171,7 +171,8 @@ export function reserve(
   workers: number,
   onDisk?: DiskOptions & { readonly hasInterned: boolean },
 ): Memory {
-  const bytes = Math.min(wantedBytes, reservableBytes());
+  const reservable = reservableBytes();
+  const bytes = Math.min(wantedBytes, reservable);
   const areFolded = !isTiny && (words <= 2 || words > (resetsDead ? MOST_WHOLE_REDUCED : MOST_WHOLE));
   const kept = areFolded ? 2 : words;
   const slotWords = areFolded || onDisk ? 1 : 2;
@@ -185,7 +186,7 @@ export function reserve(
   const inArena = disk ? workers * disk.listRoom : blocks * BLOCK;
   const sharedBits = Math.ceil(Math.log2(workers));
   const firstBits = Math.max(LEAST_SHARE_BITS, FIRST_TABLE_BITS - sharedBits);
-  const slots = Math.min(states * SLOTS_PER_STATE, reservableBytes() / 4);
+  const slots = Math.min(states * SLOTS_PER_STATE, reservable / 4);
   const wantedBits = Math.ceil(Math.log2(slots / workers));
   const tableBits = Math.min(
     MAX_TABLE_BITS - Math.log2(slotWords) - sharedBits,

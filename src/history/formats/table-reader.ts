@@ -3,7 +3,8 @@
 import type { Value } from "../operations/value.ts";
 import { readJsonValue } from "./json-reader.ts";
 import type { RecordedMap, RecordFile } from "./record-file.ts";
-import { HistoryFileError, TextCursor } from "./text-cursor.ts";
+import type { TextCursor } from "./text-cursor.ts";
+import { wholeValueIn } from "./value-text.ts";
 
 /** What spreadsheets and programs put between cells. */
 const SEPARATORS = [",", ";", "\t", "|"];
@@ -117,20 +118,9 @@ function readCell({ text: written, isQuoted }: Cell, { quotesNull, isPadded }: S
   const text = isPadded && !isQuoted ? trimmed : written;
   if (isQuoted ? quotesNull && isNull(text) : isNull(trimmed)) return null;
   if (/^(?:true|false)$/i.test(trimmed)) return trimmed.toLowerCase() === "true";
-  const value = jsonIn(trimmed);
+  const value = wholeValueIn(trimmed, readJsonValue);
   if (value !== undefined) return value;
-  return (/^[[{(]/.test(trimmed) ? jsonIn(fromPython(trimmed)) : undefined) ?? text;
-}
-
-function jsonIn(text: string): Value | undefined {
-  const cursor = new TextCursor(text, "");
-  try {
-    const value = readJsonValue(cursor);
-    return cursor.isAtEnd ? value : undefined;
-  } catch (error) {
-    if (error instanceof HistoryFileError) return undefined;
-    throw error;
-  }
+  return (/^[[{(]/.test(trimmed) ? wholeValueIn(fromPython(trimmed), readJsonValue) : undefined) ?? text;
 }
 
 const PYTHON_WORDS: { readonly [word: string]: string } = {

@@ -9,15 +9,22 @@ import { HistoryFileError, TextCursor } from "./text-cursor.ts";
  *  @throws RangeError for what begins like a list, a record or a string, and is none */
 export function valueOfWord(word: string): Value {
   for (const read of [readJsonValue, readEdnValue]) {
-    try {
-      const cursor = new TextCursor(word.trim(), "");
-      const value = read(cursor);
-      if (cursor.isAtEnd) return value;
-    } catch (error) {
-      if (!(error instanceof HistoryFileError)) throw error;
-    }
+    const value = wholeValueIn(word.trim(), read);
+    if (value !== undefined) return value;
   }
   if (/^\s*[[{("#]/.test(word))
     throw new RangeError(`${word} is no value; write JSON, such as 0, "a" or [1, 2]`);
   return word;
+}
+
+/** The value that is all of a text; `undefined` if `read` finds none, or something follows it. */
+export function wholeValueIn(text: string, read: (cursor: TextCursor) => Value): Value | undefined {
+  const cursor = new TextCursor(text, "");
+  try {
+    const value = read(cursor);
+    return cursor.isAtEnd ? value : undefined;
+  } catch (error) {
+    if (error instanceof HistoryFileError) return undefined;
+    throw error;
+  }
 }

@@ -8,6 +8,7 @@ import type { ModelReference } from "../../model/load.ts";
 import type { Model } from "../../model/model.ts";
 import { printable } from "../../report/text/printable.ts";
 import { shellWord } from "../../report/text/shell-word.ts";
+import { extensionOf } from "../files/extension.ts";
 import { deliverSignals, suspendHandlers } from "../process/interrupts.ts";
 import { withWatchdog } from "../process/main-thread-watchdog.ts";
 import { remark } from "../process/notices.ts";
@@ -137,7 +138,7 @@ export function build(
 /** Lets an interrupt end the process while model code blocks this thread, and watches the code of a script for endless loops. */
 function guardOf({ file }: Target, seconds = STEP_SECONDS): Guard {
   // The evaluator of programs limits its own steps.
-  const isScript = file !== undefined && !/\.ado$/i.test(file);
+  const isScript = file !== undefined && extensionOf(file) !== ".ado";
   return ({ lack, isLong }, code) => {
     const restoreHandlers = isLong ? suspendHandlers() : undefined;
     try {

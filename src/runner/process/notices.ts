@@ -2,7 +2,7 @@
 
 import { thrownText } from "../../model/thrown.ts";
 import { printable, printableLines } from "../../report/text/printable.ts";
-import { addressSpace } from "../../schema/plain/address-space.ts";
+import { isConfined } from "../../schema/plain/address-space.ts";
 import { FAULT, USAGE } from "../../verdict/exit-codes.ts";
 import { ProgramError, ServiceError, UsageError } from "./usage-error.ts";
 
@@ -35,8 +35,8 @@ const WASM_ADVICE =
 
 /** Says why there is no answer.  @returns the exit code */
 export function noAnswer(exitCode: number, message: string): number {
-  const isConfined = message.includes("Cannot allocate Wasm memory") && addressSpace() < Infinity;
-  sink.noAnswer(exitCode, isConfined ? `${message}; ${WASM_ADVICE}` : message);
+  const lacksRoom = message.includes("Cannot allocate Wasm memory") && isConfined();
+  sink.noAnswer(exitCode, lacksRoom ? `${message}; ${WASM_ADVICE}` : message);
   return exitCode;
 }
 

@@ -4,7 +4,7 @@
  */
 
 import { SpareThreads } from "../../explore/threads/spare-threads.ts";
-import { addressSpace } from "../../schema/plain/address-space.ts";
+import { isConfined } from "../../schema/plain/address-space.ts";
 import type { Run } from "../../verdict/run.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import { releaseMemory } from "../process/release-memory.ts";
@@ -57,9 +57,7 @@ interface Running {
   readonly admitOthers: () => void;
 }
 
-/** Whether the address space is limited. A run that has ended then has to give back all that it has reserved, threads included. */
-const isConfined = (): boolean => addressSpace() < Infinity;
-
+/** Under `ulimit -v`, runs take turns, and each gives back all that it has reserved, threads included. */
 class Scheduler {
   readonly spare = new SpareThreads();
   readonly #jobs: readonly Job[];

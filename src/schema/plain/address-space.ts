@@ -18,9 +18,11 @@ export function addressSpace(): number {
   return limit;
 }
 
+export const isConfined = (): boolean => addressSpace() < Infinity;
+
 /** The most memory for which a search can reserve room now. */
 export function reservableBytes(): number {
-  if (addressSpace() === Infinity) return Infinity;
+  if (!isConfined()) return Infinity;
   const free = addressSpace() - 1024 * (figureIn("status", /^VmSize:\s+(\d+)/m) ?? 0);
   const left = Math.max(
     free / 8,
