@@ -7,9 +7,10 @@ import type { Guard, Plan } from "./plan/plan-model.ts";
 import { planModel } from "./plan/plan-model.ts";
 import type { CheckOptions, Proving } from "./plan/request.ts";
 import { settingsOf } from "./plan/request.ts";
+import { nextTurn } from "./process/next-turn.ts";
+import { releaseReservations } from "./process/release-memory.ts";
 import { UsageError } from "./process/usage-error.ts";
 import { carryOut } from "./run/carry-out.ts";
-import { nextTurn } from "./run/in-slices.ts";
 import { unlessOverdue } from "./run/overdue.ts";
 import { NO_PROGRESS } from "./run/progress.ts";
 import { wholeMachine } from "./run/run-context.ts";
@@ -31,6 +32,8 @@ export function checkInHand(model: Model, options: CheckOptions & Proving): Prom
 }
 
 async function checkNow(model: Model, options: CheckOptions & Proving): Promise<Run> {
+  // Planning a proof starts the solver. A check starts nothing, and a collection would take longer than many checks do.
+  if (options.proving) await releaseReservations();
   try {
     const { reduce = "none", maxBytes = DEFAULT_BYTES } = options;
     const settings = settingsOf({

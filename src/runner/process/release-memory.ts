@@ -1,8 +1,9 @@
 /** Gives the memory of a finished run back before the next one begins. */
 
-import { setImmediate } from "node:timers/promises";
+import { totalmem } from "node:os";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
+import { nextTurn } from "./next-turn.ts";
 
 /** Shared buffers do not count towards the heap, so the collector sees no reason to run until memory is full of them. */
 export async function releaseMemory(): Promise<void> {
@@ -10,6 +11,16 @@ export async function releaseMemory(): Promise<void> {
   const collect = runInNewContext("gc") as () => void;
   // What the first pass finds unreachable is freed in the background.
   collect();
-  await setImmediate();
+  await nextTurn();
   collect();
 }
+
+/**
+ * Releases the memory if finished searches have reserved much, even if they have used little of it. Linux refuses to start a
+ * program, such as a solver, for a process that has reserved more than the machine has.
+ */
+export async function releaseReservations(): Promise<void> {
+  if (process.memoryUsage().arrayBuffers > totalmem() * MOST_RESERVED_PART) await releaseMemory();
+}
+
+const MOST_RESERVED_PART = 1 / 4;

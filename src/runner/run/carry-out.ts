@@ -19,6 +19,7 @@ import { payingReducers } from "../plan/paying-reductions.ts";
 import type { Plan } from "../plan/plan-model.ts";
 import type { Reducers } from "../plan/reductions.ts";
 import { allowedReducers, NO_REDUCERS } from "../plan/reductions.ts";
+import { releaseReservations } from "../process/release-memory.ts";
 import { UsageError } from "../process/usage-error.ts";
 import { Overdue } from "./overdue.ts";
 import type { Resources, RunSettings } from "./run-context.ts";
@@ -60,15 +61,22 @@ function withAdvice(run: Run, { instance, properties, isChosen, dead, order }: P
 }
 
 async function runStages(context: RunContext): Promise<Run> {
+  const searched = await searchAndJudge(context);
+  const { proof } = context.plan;
+  if (proof === undefined) return searched;
+  await releaseReservations();
+  const run = await (await import("./induction.ts")).induce(searched, proof, context);
+  return (await violationLike(run, context)) ?? run;
+}
+
+/** The stages of a check. Its result does not refer to the memory of the search. */
+async function searchAndJudge(context: RunContext): Promise<Run> {
   const found = audit(context) ?? (await search(context, chooseReductions(context)));
   const circumstances = context.circumstances(found.exploration.workers);
   const liveness = await context.finish(checkLiveness(found, circumstances), context.ending);
   const traces = await context.finish(buildTraces(found, circumstances), context.grace);
   const verdict = verdictOn(found, { liveness, traces }, circumstances);
-  const { proof } = context.plan;
-  if (proof === undefined) return settleFiles(context, found, verdict);
-  const run = await (await import("./induction.ts")).induce(verdict, proof, context);
-  return (await violationLike(run, context)) ?? run;
+  return context.plan.proof ? verdict : settleFiles(context, found, verdict);
 }
 
 /** A counterexample to induction at other bounds than those of the search may be a real defect, so those are searched too. */
