@@ -35,6 +35,7 @@ export class Queries {
   readonly #waiting: (() => void)[] = [];
   readonly #asked = new Set<string>();
   #idle: number;
+  #hasLackedMemory = false;
 
   /** @param threads how many queries run at once.  @param signal makes `ask` throw its reason */
   constructor(
@@ -45,6 +46,11 @@ export class Queries {
     this.#solver = solver;
     this.#signal = signal;
     this.#idle = threads;
+  }
+
+  /** Whether some answer was `unknown` because the solver ran out of memory. */
+  get hasLackedMemory(): boolean {
+    return this.#hasLackedMemory;
   }
 
   /** @throws Error if the solver breaks or rejects the script */
@@ -74,28 +80,64 @@ export class Queries {
     this.#asked.add(key);
     // Options last beyond a script, and reading values takes steps too.
     const request = query.request && `(set-option :rlimit 0)\n${query.request}\n`;
-    const printed = await this.#solver.run(script + request, this.#signal);
-    // Ctrl-C reaches a solver's process too, whose answer must not be remembered then.
+    const printed = await this.#solver.run(script + QUESTIONS + request, this.#signal);
+    // Ctrl-C reaches a solver's process too, and this thread may hear of it later.
     await setImmediate();
     this.#signal.throwIfAborted();
-    const [first = "", ...rest] = printed.split(/\r?\n/);
-    const outcome =
-      OUTCOMES.find((one) => one === first) ?? (IS_EXHAUSTED.test(first) ? "unknown" : undefined);
-    if (outcome === undefined) throw new Error(`the solver answered ${first || "nothing"}`);
-    if (outcome !== "sat") this.memory.set(key, outcome);
-    return {
-      outcome,
-      values: outcome === "sat" ? query.read(rest.join("\n")) : [],
-      script,
-      isRecalled: false,
-    };
+    const { outcome, isRepeatable, lacksMemory, rest } = answerIn(printed, steps);
+    this.#hasLackedMemory ||= lacksMemory;
+    if (isRepeatable && outcome !== "sat") this.memory.set(key, outcome);
+    return { outcome, values: outcome === "sat" ? query.read(rest) : [], script, isRecalled: false };
   }
 }
 
-const OUTCOMES = ["sat", "unsat", "unknown"] as const;
+/** Z3 says `unknown` also if it is interrupted or has no memory left. The answers to these tell the cases apart. */
+const QUESTIONS = "(get-info :reason-unknown)\n(get-info :rlimit)\n";
+const REASON = /^\(:reason-unknown (.*)\)$/m;
+const STEPS_TAKEN = /^\(:rlimit (\d+)\)$/m;
 
+const OUTCOMES = ["sat", "unsat", "unknown"] as const;
+const LACKS_MEMORY = /out of memory|max\. memory|memout|bad_alloc/;
 /** The steps can run out while the solver still reads the script. */
-const IS_EXHAUSTED = /^\(error .*(canceled|resource limit|out of memory|max\. memory)/;
+const LACKS_STEPS = /canceled|resource limit/;
+const NO_VALUES = /model is not available/;
+
+interface Answer {
+  readonly outcome: Reply["outcome"];
+  /** Whether it depends on the script alone, and not on the machine or the moment. */
+  readonly isRepeatable: boolean;
+  readonly lacksMemory: boolean;
+  /** The reply to the request for values. */
+  readonly rest: string;
+}
+
+/** Reads what the solver has printed.  @throws Error if it was interrupted, rejects the script, or prints something else */
+function answerIn(printed: string, steps: number): Answer {
+  const lines = printed.split(/\r?\n/);
+  const [first = ""] = lines;
+  const rest = lines.slice(1).filter((line) => !REASON.test(line) && !STEPS_TAKEN.test(line));
+  const reason = REASON.exec(printed)?.[1] ?? "";
+  if (reason.includes("interrupted")) throw new Error("the solver was interrupted");
+
+  // After an error Z3 goes on without that command, so it answers about another script.
+  const said = OUTCOMES.find((one) => one === first);
+  const lacksValues = (line: string): boolean => said !== "sat" && NO_VALUES.test(line);
+  const error = said ? rest.find((line) => isError(line) && !lacksValues(line)) : first;
+  if (error !== undefined && !isExhaustion(error))
+    throw new Error(`the solver answered ${error || "nothing"}`);
+  const outcome = error === undefined ? said! : "unknown";
+  if (outcome !== "unknown")
+    return { outcome, isRepeatable: true, lacksMemory: false, rest: rest.join("\n") };
+
+  const lacksMemory = [reason, ...lines.filter(isError)].some((text) => LACKS_MEMORY.test(text));
+  const hasGivenUp = reason.includes("incomplete") || Number(STEPS_TAKEN.exec(printed)?.[1]) >= steps;
+  return { outcome, isRepeatable: hasGivenUp && !lacksMemory, lacksMemory, rest: "" };
+}
+
+const isError = (line: string): boolean => line.startsWith("(error ");
+
+const isExhaustion = (line: string): boolean =>
+  isError(line) && (LACKS_STEPS.test(line) || LACKS_MEMORY.test(line));
 
 /** Every option that some effort sets, since a thread keeps options from one script to the next. */
 const STANDARD = {

@@ -64,16 +64,22 @@ function inThreads(name: string, module: string, threads: number): Solver {
   };
 }
 
+/** An exit code of Z3. */
+const OUT_OF_MEMORY = 101;
+const ERROR_LINES = /^\(error .*\r?\n/gm;
+
 function findProgram(program: string): FoundSolver | undefined {
   const { stdout } = spawnSync(program, ["--version"], { encoding: "utf8", timeout: 10_000 });
   const [, version] = /^Z3 version (\S+)/.exec(stdout ?? "") ?? [];
   if (version === undefined) return undefined;
   const run: Solver["run"] = (script, signal) =>
     new Promise((resolve, reject) => {
-      // Z3 exits with 1 after any error message, as when it is asked for values and has none.
-      const child = execFile(program, ["-in"], { signal, maxBuffer: Infinity }, (error, printed) =>
-        error === null || error.code === 1 ? resolve(printed) : reject(error),
-      );
+      const child = execFile(program, ["-in"], { signal, maxBuffer: Infinity }, (error, printed, stderr) => {
+        // Z3 exits with 1 after any error message, as when it is asked for values and has none.
+        if (error === null || error.code === 1) resolve((stderr.match(ERROR_LINES) ?? []).join("") + printed);
+        else if (error.code === OUT_OF_MEMORY) resolve('(error "out of memory")\n');
+        else reject(error.signal ? new Error(`the solver was killed by ${error.signal}`) : error);
+      });
       child.stdin!.on("error", () => {}).end(script);
     });
   return () => ({ name: `z3 ${version}`, run, close: async () => {} });

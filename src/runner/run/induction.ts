@@ -48,6 +48,7 @@ export async function induce(
       vacuous: plan.instance.transitions
         .filter(({ name, mayBeAbsent }) => prover.neverEnabled.includes(name) && !mayBeAbsent)
         .map(({ name, budget }) => missing[budget === undefined ? "action" : "fault"](name)),
+      ...(queries.hasLackedMemory && proof.verdict !== "proved" && { warnings: withLack(search.warnings) }),
       workers: settings.workers,
       seconds: context.seconds,
     };
@@ -60,6 +61,11 @@ export async function induce(
     await solver.close();
   }
 }
+
+const withLack = (warnings: Run["warnings"] = []): string[] => [
+  ...warnings,
+  "the solver ran out of memory; with more, or with fewer --workers, it may decide more",
+];
 
 /** The queries behind each proof, for `--out`. */
 export const scripts = new WeakMap<Proof, readonly Script[]>();
