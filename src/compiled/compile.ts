@@ -2,21 +2,12 @@
 
 import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import {
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from "node:fs";
-import { homedir, tmpdir } from "node:os";
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { dirname, join, relative, resolve, sep } from "node:path";
 import { fileURLToPath } from "node:url";
-import { threadId } from "node:worker_threads";
 import { foreignFiles } from "../model/foreign-code.ts";
+import { readCached, writeCached } from "./cache.ts";
 import { type WidthFindings, widthFindings } from "./widths/width-warnings.ts";
 
 export interface Sources {
@@ -128,14 +119,14 @@ interface Made {
 export function compile(sources: Sources): CompiledCode {
   const compilation = compilationOf(sources);
   const { texts, command } = compilation;
-  const [moduleFile, findingsFile] = [cacheFile(compilation, "wasm"), cacheFile(compilation, "json")];
-  if (existsSync(moduleFile) && existsSync(findingsFile))
-    return { module: readFileSync(moduleFile), findings: JSON.parse(readFileSync(findingsFile, "utf8")) };
+  const [moduleFile, findingsFile] = [cacheName(compilation, "wasm"), cacheName(compilation, "json")];
+  const [keptModule, keptFindings] = [readCached(moduleFile), readCached(findingsFile)];
+  if (keptModule && keptFindings) return { module: keptModule, findings: JSON.parse(String(keptFindings)) };
   const given = { ...compilation, texts: { ...texts, [`${LIMITS_FOLDER}/stdint.h`]: LIMITS_TEXT } };
   const { module, trees } = compileWithClang(given) ?? compileWithPackage(given);
   const findings = widthFindings({ trees, texts, options: command });
-  keep(moduleFile, module);
-  keep(findingsFile, JSON.stringify(findings));
+  writeCached(moduleFile, module);
+  writeCached(findingsFile, JSON.stringify(findings));
   return { module, findings };
 }
 
@@ -145,23 +136,17 @@ export function compile(sources: Sources): CompiledCode {
  */
 export function compileModule(sources: Sources, runtime: Runtime): Uint8Array {
   const compilation = { ...compilationOf(sources, runtime), treeCommands: [] };
-  const file = cacheFile(compilation, "wasm");
-  if (existsSync(file)) return readFileSync(file);
+  const file = cacheName(compilation, "wasm");
+  const kept = readCached(file);
+  if (kept !== undefined) return kept;
   const { module } = compileWithClang(compilation) ?? compileWithPackage(compilation);
-  keep(file, module);
+  writeCached(file, module);
   return module;
 }
 
-function cacheFile({ texts, command }: Compilation, ending: string): string {
+function cacheName({ texts, command }: Compilation, ending: string): string {
   const key = JSON.stringify([texts, OPTIONS, PRECISE, FINDINGS_VERSION, command]);
-  return join(cacheFolder(), `${createHash("sha256").update(key).digest("hex")}.${ending}`);
-}
-
-/** Others may compile the same at the same time: each writes a file of its own and gives it the name. */
-function keep(file: string, contents: Uint8Array | string): void {
-  const own = `${file}.${process.pid}-${threadId}`;
-  writeFileSync(own, contents);
-  renameSync(own, file);
+  return `${createHash("sha256").update(key).digest("hex")}.${ending}`;
 }
 
 /**
@@ -359,19 +344,4 @@ function inFolder<T>(use: (folder: string) => T): T {
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
-}
-
-/** Where modules are kept between runs; a machine that has no such place compiles for each process anew. */
-export function cacheFolder(): string {
-  const places = [process.env.XDG_CACHE_HOME || join(homedir(), ".cache"), tmpdir()];
-  for (const place of places) {
-    try {
-      const folder = join(place, "muchado");
-      mkdirSync(folder, { recursive: true });
-      return folder;
-    } catch {}
-  }
-  throw new CompileError(
-    `there is no place to keep compiled code: neither ${places.join(" nor ")} can be written`,
-  );
 }

@@ -1,8 +1,8 @@
 /** Runs nodes in a Rust program that is written with the crate in `harness/rust`. */
 
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync } from "node:fs";
 import { dirname, join, resolve, sep } from "node:path";
-import { cacheFolder } from "../../compiled/compile.ts";
+import { cachedFolder, PRIVATE_FOLDER } from "../../compiled/cache.ts";
 import { requireOptions } from "../../schema/arguments.ts";
 import { DUMP_IS_WHOLE, type Host, HostError } from "./host.ts";
 import { type Built, ProgramHost } from "./process/program-host.ts";
@@ -49,7 +49,8 @@ function build({ bin, features = [], assumptions = [], ...options }: RustProgram
   const folder = folderAt(options.folder);
   if (!existsSync(join(folder, "Cargo.toml"))) throw new HostError(`${folder} has no Cargo.toml`);
   // In a shared target directory, Cargo can take the build of another folder for that of this one.
-  const target = join(cacheFolder(), `cargo-${digestOf(folder, [], folder).slice(0, 16)}`);
+  const target = cachedFolder(`cargo-${digestOf(folder, [], folder).slice(0, 16)}`, { isShielded: true });
+  mkdirSync(target, { recursive: true, mode: PRIVATE_FOLDER });
   const cargo = (...words: string[]): string =>
     runTool({
       command: ["cargo", ...words],

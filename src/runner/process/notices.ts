@@ -1,5 +1,6 @@
 /** Tells the user what is not part of a result: remarks, and the reason why a process has no answer. */
 
+import { sendCacheNoticesTo } from "../../compiled/cache.ts";
 import { thrownText } from "../../model/thrown.ts";
 import { printable, printableLines } from "../../report/text/printable.ts";
 import { isConfined } from "../../schema/plain/address-space.ts";
@@ -29,6 +30,8 @@ export function sendNoticesTo(receiver: Partial<NoticeSink>): void {
 export function remark(text: string): void {
   sink.remark(text);
 }
+
+sendCacheNoticesTo((text) => remark(printable(text)));
 
 const WASM_ADVICE =
   "WebAssembly reserves 10 GiB of address space for each instance, which ulimit -v does not allow";

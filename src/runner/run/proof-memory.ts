@@ -1,11 +1,8 @@
 /** Keeps the solver's answers and the winning strategies of one target between runs. A file that cannot be used is no error. */
 
 import { createHash } from "node:crypto";
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
-import { cacheFolder } from "../../compiled/compile.ts";
+import { readCached, writeCached } from "../../compiled/cache.ts";
 import type { Memory } from "../../prove/solver/queries.ts";
-import { writeAtomically } from "../files/atomic-write.ts";
 
 /** Those that were used last stay. */
 const MOST_ENTRIES = 10_000;
@@ -18,8 +15,7 @@ export class ProofMemory implements Memory {
   constructor(model: string, isFresh: boolean) {
     this.#name = `proof-${createHash("sha256").update(model).digest("hex")}.json`;
     try {
-      if (!isFresh)
-        this.#entries = new Map(JSON.parse(readFileSync(join(cacheFolder(), this.#name), "utf8")));
+      if (!isFresh) this.#entries = new Map(JSON.parse(String(readCached(this.#name) ?? "[]")));
     } catch {}
   }
 
@@ -35,11 +31,6 @@ export class ProofMemory implements Memory {
   }
 
   save(): void {
-    try {
-      writeAtomically(
-        join(cacheFolder(), this.#name),
-        JSON.stringify([...this.#entries].slice(-MOST_ENTRIES)),
-      );
-    } catch {}
+    writeCached(this.#name, JSON.stringify([...this.#entries].slice(-MOST_ENTRIES)));
   }
 }

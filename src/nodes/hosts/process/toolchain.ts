@@ -5,7 +5,8 @@ import { createHash } from "node:crypto";
 import { existsSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, statSync } from "node:fs";
 import { join, relative, sep } from "node:path";
 import { getEnvironmentData, isMainThread, setEnvironmentData } from "node:worker_threads";
-import { cacheFolder, type Replacement, replaceIn, sourceAt } from "../../../compiled/compile.ts";
+import { cachedFolder, protectFiles } from "../../../compiled/cache.ts";
+import { type Replacement, replaceIn, sourceAt } from "../../../compiled/compile.ts";
 import { HostError } from "../host.ts";
 import type { Ending, Launch } from "./broker-process.ts";
 import { tailOf } from "./last-words.ts";
@@ -52,11 +53,12 @@ export function replacedIn(files: readonly string[], replace: readonly Replaceme
  * or runs twice at once does no harm, and what it builds must not depend on its own path.
  */
 export function buildOnce(digest: string, build: (folder: string) => void): string {
-  const kept = join(cacheFolder(), `${digest}-${process.platform}-${process.arch}`);
+  const kept = cachedFolder(`${digest}-${process.platform}-${process.arch}`);
   if (existsSync(kept)) return kept;
   const own = mkdtempSync(`${kept}.`);
   try {
     build(own);
+    protectFiles(own);
     renameSync(own, kept);
   } catch (error) {
     if (!existsSync(kept)) throw error;

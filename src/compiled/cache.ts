@@ -1,0 +1,186 @@
+/**
+ * Keeps files between runs: compiled modules, harnesses, and the answers of the solver. Muchado runs and believes them, so it
+ * uses only what no other user can have written. Root is trusted. Windows has no such modes, and its folders are per user.
+ */
+
+import { randomUUID } from "node:crypto";
+import {
+  accessSync,
+  chmodSync,
+  constants,
+  existsSync,
+  lstatSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  renameSync,
+  rmSync,
+  type Stats,
+  statSync,
+  writeFileSync,
+} from "node:fs";
+import { homedir, tmpdir, userInfo } from "node:os";
+import { dirname, join, resolve } from "node:path";
+import { getEnvironmentData, isMainThread, setEnvironmentData } from "node:worker_threads";
+
+/** The contents of a file in the cache; `undefined` if there is none that can be trusted. */
+export function readCached(name: string): Buffer | undefined {
+  try {
+    const file = join(cacheFolder(), name);
+    const stats = lstatSync(file);
+    return stats.isFile() && isOwn(stats) ? readFileSync(file) : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** Puts a file into the cache, if it can. Others may write the same at the same time, so each renames a file of its own. */
+export function writeCached(name: string, contents: Uint8Array | string): void {
+  let own: string | undefined;
+  try {
+    const folder = cacheFolder();
+    own = join(folder, `${name}.${randomUUID()}`);
+    writeFileSync(own, contents, { mode: 0o600 });
+    renameSync(own, join(folder, name));
+  } catch {
+    if (own !== undefined) rmSync(own, { force: true });
+  }
+}
+
+/**
+ * The path of a folder in the cache, which either does not exist or can be trusted with all that is in it.
+ * @param options.isShielded whether a folder that only its owner can enter may hold files of any mode, as a toolchain leaves them
+ * @throws Error if there is no cache
+ */
+export function cachedFolder(name: string, { isShielded = false } = {}): string {
+  const path = join(cacheFolder(), name);
+  const stats = lstatSync(path, { throwIfNoEntry: false });
+  if (stats === undefined) return path;
+  const isClosed = isShielded && isOwn(stats) && (stats.mode & OPEN_TO_OTHERS) === 0;
+  if (stats.isDirectory() && (isClosed || isOwnTree(path))) return path;
+  // Removing it is not safe while another user can change it.
+  const aside = `${path}.untrusted-${randomUUID()}`;
+  renameSync(path, aside);
+  notice(`another user could write in ${path}, so it is built again; you can remove ${aside}`);
+  return path;
+}
+
+/** Takes from others the right to write what a build has made, which a lax umask gives them. */
+export function protectFiles(folder: string): void {
+  for (const name of readdirSync(folder, { recursive: true, encoding: "utf8" })) {
+    const stats = lstatSync(join(folder, name));
+    if (!stats.isSymbolicLink()) chmodSync(join(folder, name), stats.mode & ~(GROUP_WRITES | OTHERS_WRITE));
+  }
+}
+
+/**
+ * The real path of the cache: `muchado` in the user's cache folder, or else a folder of this user among the temporary files, or
+ * else one that ends with this process.
+ * @throws Error if not even that can be made
+ */
+export function cacheFolder(): string {
+  const usual = prepared(() => resolve(process.env.XDG_CACHE_HOME || join(homedir(), ".cache"), "muchado"));
+  if ("folder" in usual) return usual.folder;
+  const spare = prepared(() => resolve(tmpdir(), `muchado-cache-${process.geteuid?.() ?? "user"}`));
+  const folder = "folder" in spare ? spare.folder : passingFolder();
+  if (usual.unsafe !== undefined)
+    notice(`another user can write ${usual.unsafe}, so the cache is in ${folder}`);
+  return folder;
+}
+
+export const PRIVATE_FOLDER = 0o700;
+const [GROUP_WRITES, OTHERS_WRITE, OPEN_TO_OTHERS, STICKY] = [0o020, 0o002, 0o077, 0o1000];
+
+/** A folder that is ready, or else the path that is to blame if the reason is safety. */
+type Prepared = { readonly folder: string } | { readonly unsafe?: string };
+
+function prepared(place: () => string): Prepared {
+  try {
+    const path = place();
+    // Nothing is made in a folder of another user: it could lock them out of their own cache.
+    const above = unsafeOnWayTo(path);
+    if (above !== undefined) return { unsafe: above };
+    mkdirSync(path, { recursive: true, mode: PRIVATE_FOLDER });
+    const folder = realpathSync(path);
+    const unsafe =
+      unsafeOnWayTo(path) ?? unsafeOnWayTo(folder) ?? (isOwn(lstatSync(folder)) ? undefined : folder);
+    if (unsafe !== undefined) return { unsafe };
+    accessSync(folder, constants.W_OK);
+    return { folder };
+  } catch {
+    return {};
+  }
+}
+
+/** The first folder or link on a path with which another user could redirect it. In a sticky folder, they cannot move ours. */
+function unsafeOnWayTo(path: string): string | undefined {
+  const above = dirname(path) === path ? undefined : unsafeOnWayTo(dirname(path));
+  if (above !== undefined) return above;
+  const stats = lstatSync(path, { throwIfNoEntry: false });
+  const isSafe =
+    stats === undefined || isOwn(stats) || (isTrustedUser(stats.uid) && (stats.mode & STICKY) !== 0);
+  return isSafe ? undefined : path;
+}
+
+function isOwnTree(path: string): boolean {
+  try {
+    const stats = lstatSync(path);
+    if (!isOwn(stats)) return false;
+    return !stats.isDirectory() || readdirSync(path).every((name) => isOwnTree(join(path, name)));
+  } catch (error) {
+    // A build that runs at the same time removes files.
+    return (error as NodeJS.ErrnoException).code === "ENOENT";
+  }
+}
+
+/** Whether only this user and root can write a file or folder. The mode of a link means nothing. */
+function isOwn(stats: Stats): boolean {
+  if (process.geteuid === undefined) return true;
+  const isShared =
+    (stats.mode & OTHERS_WRITE) !== 0 || ((stats.mode & GROUP_WRITES) !== 0 && stats.gid !== privateGroup());
+  return isTrustedUser(stats.uid) && (stats.isSymbolicLink() || !isShared);
+}
+
+/** In a user namespace, root's files have another owner. */
+const isTrustedUser = (uid: number): boolean =>
+  uid === process.geteuid!() || uid === 0 || uid === statSync("/").uid;
+
+/** The group that has this user's name and no other member. Systems with such groups let them write every new file. */
+function privateGroup(): number | undefined {
+  try {
+    const { username, gid } = userInfo();
+    const lines = readFileSync("/etc/group", "utf8").split("\n");
+    const [, , id, members] = lines.find((line) => line.startsWith(`${username}:`))!.split(":");
+    // Containers put any user into root's group.
+    return gid !== 0 && Number(id) === gid && ["", username].includes(members!) ? gid : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+const PASSING_FOLDER = "muchado:cache";
+
+/** Threads that start later share it. */
+function passingFolder(): string {
+  const known = getEnvironmentData(PASSING_FOLDER) as string | undefined;
+  if (known !== undefined && existsSync(known)) return known;
+  const made = mkdtempSync(join(tmpdir(), "muchado-"));
+  process.on("exit", () => rmSync(made, { recursive: true, force: true }));
+  setEnvironmentData(PASSING_FOLDER, made);
+  return made;
+}
+
+let tell: (text: string) => void = () => {};
+const told = new Set<string>();
+
+/** Names who hears that a part of the cache is not used. */
+export function sendCacheNoticesTo(receiver: (text: string) => void): void {
+  tell = receiver;
+}
+
+function notice(text: string): void {
+  if (isMainThread && !told.has(text)) tell(text);
+  told.add(text);
+}
