@@ -41,7 +41,7 @@ export interface Certificate extends CertifiedRun {
   readonly seconds: number;
   /** A proof has no states, so its other figures are 0. */
   readonly proof?: Pick<Proof, "free" | "conjuncts" | "unlimited" | "obligations" | "solver">;
-  /** A hash of the fields above and of the Muchado build that searched. While it matches, the search need not be repeated. */
+  /** A hash of the fields above and of the Muchado build that searched. While it matches, a search need not be repeated; a proof always is. */
   readonly seal?: string;
 }
 

@@ -80,7 +80,7 @@ export function runText(run: Run, options: TextOptions): string {
     ...(run.warnings ?? []).map((warning) => `  warning: ${printable(warning)}`),
     ...(run.isRecalled
       ? [
-          `  as certified: neither the model nor Muchado has changed since, so nothing was ${run.proof ? "proved anew" : "searched"} (--fresh does it again)`,
+          "  as certified: neither the model nor Muchado has changed since, so nothing was searched (--fresh does it again)",
         ]
       : []),
     ...reductionLines(run).flatMap((line) =>

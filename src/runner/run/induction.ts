@@ -53,11 +53,12 @@ export async function induce(
       seconds: context.seconds,
     };
     scripts.set(proof, prover.scripts);
+    // A proof that throws keeps nothing, since the solver may be what is broken.
+    memory.save();
     return run;
   } finally {
     clearInterval(progress);
     done.abort();
-    memory.save();
     await solver.close();
   }
 }

@@ -4,6 +4,12 @@ import { createHash } from "node:crypto";
 import { readCached, writeCached } from "../../compiled/cache.ts";
 import type { Memory } from "../../prove/solver/queries.ts";
 
+/**
+ * Raise it if a file may hold a false answer. A change of the translation needs no new one, since an answer is kept by the digest
+ * of its script. The first format had no number, and answers that the script did not decide.
+ */
+const FORMAT = 2;
+
 /** Those that were used last stay. */
 const MOST_ENTRIES = 10_000;
 
@@ -13,7 +19,7 @@ export class ProofMemory implements Memory {
 
   /** @param isFresh whether to forget what was kept */
   constructor(model: string, isFresh: boolean) {
-    this.#name = `proof-${createHash("sha256").update(model).digest("hex")}.json`;
+    this.#name = `proof-${FORMAT}-${createHash("sha256").update(model).digest("hex")}.json`;
     try {
       if (!isFresh) this.#entries = new Map(JSON.parse(String(readCached(this.#name) ?? "[]")));
     } catch {}

@@ -17,7 +17,7 @@ export interface Recalled {
   readonly run?: Run;
 }
 
-/** Finds the runs that need no search. */
+/** Finds the runs that need no search. A proof is never among them: it must pass the checks of today's prover. */
 export async function recall(
   runs: Suite["runs"],
   { certificates, isFresh, isMerging }: SuiteSettings,
@@ -25,7 +25,8 @@ export async function recall(
 ): Promise<readonly Recalled[]> {
   const all: Recalled[] = [];
   for (const { plan, demands, certifiedAs } of runs) {
-    const kept = isFresh || isMerging ? undefined : certificates?.of(certifiedRunOf(plan, certifiedAs));
+    const isDue = isFresh || isMerging || plan.proof !== undefined;
+    const kept = isDue ? undefined : certificates?.of(certifiedRunOf(plan, certifiedAs));
     if (kept === undefined || !canBeSealed(demands) || !isSealed(kept)) {
       all.push({});
       continue;

@@ -14,7 +14,6 @@ import { propertiesNamed } from "../../model/instance.ts";
 import { witnessesOf } from "../../model/property.ts";
 import { jsonText } from "../../schema/plain/json-text.ts";
 import { blankRun, withTheorem } from "../../verdict/blank-run.ts";
-import { blankProof } from "../../verdict/proof.ts";
 import type { Run } from "../../verdict/run.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 
@@ -31,7 +30,7 @@ export function isSealed(certificate: Certificate): boolean {
 /** Whether a certificate can replace the search. It cannot if `absent` allows omissions, since it does not record them. */
 export const canBeSealed = ({ absent = [] }: GateRequirements): boolean => absent.length === 0;
 
-/** Rebuilds the result of a run from its certificate. */
+/** Rebuilds the result of a search from its certificate. */
 export function recalled(plan: PlannedRun, certificate: Certificate): Run {
   const { instance, target, repeat, properties } = plan;
   const { reductions, states, transitions, depth, exact, collisionProbability, coverage } = certificate;
@@ -48,9 +47,6 @@ export function recalled(plan: PlannedRun, certificate: Certificate): Run {
       why: null,
       trace: null,
     })),
-    ...(plan.proof && {
-      proof: { ...blankProof(plan.proof.scope), ...certificate.proof, verdict: "proved" },
-    }),
     isRecalled: true,
   };
   return withTheorem(run, instance, properties);
@@ -74,7 +70,7 @@ function sealOf({ seal: _, ...rest }: Certificate): string {
 let build: string | undefined;
 
 /** A digest of all code of the engine: a version says less, since it stays the same from commit to commit. */
-function buildDigest(): string {
+export function buildDigest(): string {
   if (build !== undefined) return build;
   const hash = createHash("sha256");
   const folder = dirname(fileURLToPath(engineFiles.get("muchado")!));

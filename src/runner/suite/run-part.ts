@@ -1,4 +1,4 @@
-/** Runs one part of a suite, as `muchado ci --shard` does on each machine. */
+/** Runs one part of a suite, as `muchado ci --shard` does on each machine, and merges the parts. */
 
 import { createHash } from "node:crypto";
 import { INTERRUPTED } from "../../verdict/exit-codes.ts";
@@ -8,7 +8,7 @@ import { readTool } from "../process/tool.ts";
 import { modelDigest } from "../targets/model-digest.ts";
 import { runsIn, type Suite } from "./plan-suite.ts";
 import { runWithinBudget } from "./run-within-budget.ts";
-import { inPart, type Part, writePart } from "./suite-parts.ts";
+import { inPart, type Part, readParts, writePart } from "./suite-parts.ts";
 import type { SuiteListener, SuiteSettings } from "./suite-settings.ts";
 import { budgetOptions } from "./suite-settings.ts";
 
@@ -42,8 +42,23 @@ export async function runPart(
   return exitCodeOf(runs.filter((_, i) => !isMutant[i]));
 }
 
+/** The results of all parts, in order. What another build has proved is proved again.  @throws UsageError as `readParts` does */
+export async function mergeParts(
+  suite: Suite,
+  settings: SuiteSettings,
+  listener: SuiteListener,
+): Promise<AsyncIterator<Run>> {
+  const merged = readParts(settings.parts, await digestsOf(suite));
+  const due = runsIn(suite).filter((_, i) => merged[i] === null);
+  const proofs = runWithinBudget(due, budgetOptions(settings, listener));
+  async function* inOrder(): AsyncGenerator<Run> {
+    for (const run of merged) yield run ?? (await proofs.next()).value!;
+  }
+  return inOrder();
+}
+
 /** A digest of each run of a suite. It covers the model's code, the expected verdict, the settings and the version. */
-export function digestsOf(suite: Suite): Promise<string[]> {
+function digestsOf(suite: Suite): Promise<string[]> {
   const { version } = readTool();
   return Promise.all(
     runsIn(suite).map(async ({ plan: { origin, instance, properties, reductions, proof }, budget }) => {

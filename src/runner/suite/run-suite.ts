@@ -26,10 +26,9 @@ import { digestOf, recall, settle } from "./certificate-gate.ts";
 import { canBeSealed, certifiedRunOf, sealed } from "./certified-runs.ts";
 import type { Suite } from "./plan-suite.ts";
 import { runsIn } from "./plan-suite.ts";
-import { digestsOf } from "./run-part.ts";
+import { mergeParts } from "./run-part.ts";
 import { runWithinBudget } from "./run-within-budget.ts";
 import { fileOf, fromRoot, placesOfActions } from "./source-places.ts";
-import { readParts } from "./suite-parts.ts";
 import type { SuiteListener, SuiteSettings } from "./suite-settings.ts";
 import { budgetOptions } from "./suite-settings.ts";
 
@@ -50,7 +49,7 @@ export async function runSuite(
   const clock = startClock({ maxSeconds: settings.file.config.budget?.seconds });
   const ending = AbortSignal.any([signal, clock.signal]);
   const searches = settings.isMerging
-    ? readParts(settings.parts, await digestsOf(suite)).values()
+    ? await mergeParts(suite, settings, listener)
     : runWithinBudget(runsIn({ ...suite, runs: due }), budgetOptions(settings, listener));
   const next = async (): Promise<Run> => (await searches.next()).value!;
 

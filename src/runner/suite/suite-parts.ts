@@ -7,6 +7,7 @@ import type { Run } from "../../verdict/run.ts";
 import { writeAtomically } from "../files/atomic-write.ts";
 import { makeFolder } from "../files/make-folder.ts";
 import { UsageError } from "../process/usage-error.ts";
+import { buildDigest } from "./certified-runs.ts";
 
 /** Which of how many parts: `2/5`. */
 export interface Part {
@@ -20,6 +21,8 @@ interface PartFile extends Part {
   readonly version: 1;
   /** The digests of all runs of the suite, so that only parts of the same suite are merged. */
   readonly suite: readonly string[];
+  /** The digest of the build of Muchado that ran it; absent in those of earlier releases. */
+  readonly build?: string;
   /** The runs of this part, in the order of the suite. */
   readonly runs: readonly Run[];
 }
@@ -45,7 +48,14 @@ export function writePart(
   runs: readonly Run[],
 ): string {
   const path = join(folder, `${part.number}-of-${part.of}.json`);
-  const file: PartFile = { kind: "muchado suite part", version: 1, ...part, suite, runs };
+  const file: PartFile = {
+    kind: "muchado suite part",
+    version: 1,
+    ...part,
+    suite,
+    build: buildDigest(),
+    runs,
+  };
   try {
     makeFolder(folder);
     writeAtomically(path, jsonText(file));
@@ -55,15 +65,18 @@ export function writePart(
   return path;
 }
 
-/** Merges the results of all parts, in the suite's order.  @throws UsageError if a part is missing or of another suite */
-export function readParts(folder: string, suite: readonly string[]): Run[] {
+/**
+ * Merges the results of all parts, in the suite's order. A proof by another build of Muchado is `null`, since it does not count.
+ * @throws UsageError if a part is missing or of another suite
+ */
+export function readParts(folder: string, suite: readonly string[]): (Run | null)[] {
   const parts = filesIn(folder).map((path) => ({ path, ...read(path) }));
   const [first] = parts;
   if (first === undefined) throw new UsageError(`${folder}: there are no parts of a suite in it`);
   const { of } = first;
-  const runs: Run[] = [];
+  const runs: (Run | null)[] = [];
   const seen = new Map<number, string>();
-  for (const { path, number, of: others, suite: theirs, runs: own } of parts) {
+  for (const { path, number, of: others, suite: theirs, build, runs: own } of parts) {
     if (others !== of)
       throw new UsageError(`${path}: it is one of ${others} parts, and ${first.path} one of ${of}`);
     const twin = seen.get(number);
@@ -74,7 +87,8 @@ export function readParts(folder: string, suite: readonly string[]): Run[] {
       throw new UsageError(
         `${path}: it is of another suite or version of Muchado, or a model has changed since; run all parts again`,
       );
-    for (const [i, run] of own.entries()) runs[i * of + number - 1] = run;
+    for (const [i, run] of own.entries())
+      runs[i * of + number - 1] = run?.proof && build !== buildDigest() ? null : run;
   }
   const missing = Array.from({ length: of }, (_, i) => i + 1).filter((number) => !seen.has(number));
   if (missing.length > 0)

@@ -217,7 +217,7 @@ describe("muchado prove", () => {
   });
 });
 
-test("muchado ci certifies a proof beside a run, recalls it, and fails once it is no longer inductive", async () => {
+test("muchado ci certifies a proof beside a run, proves it again, and fails once it is no longer inductive", async () => {
   const entries = [{ target: "election.js" }];
   const here = project(election(), {
     "muchado.config.json": JSON.stringify({ runs: entries, proofs: entries, certificates: "kept" }),
@@ -231,7 +231,10 @@ test("muchado ci certifies a proof beside a run, recalls it, and fails once it i
   expect((await ci("--certify")).certified).toHaveLength(2);
   expect(await ci()).toMatchObject({
     exitCode: 0,
-    runs: [{ isRecalled: true }, { isRecalled: true, proof: { verdict: "proved", free: ["nodes"] } }],
+    runs: [
+      { isRecalled: true },
+      { proof: { verdict: "proved", free: ["nodes"], solver: expect.any(String) } },
+    ],
   });
   writeFileSync(join(here.cwd, "election.js"), election({ conjuncts: {} }));
   const { exitCode, runs } = await ci(

@@ -1,10 +1,11 @@
 /** Files that release a9bfe7f wrote; `results/released/README.md` says how. The figures are those of its whole searches. */
 
-import { cpSync, readFileSync } from "node:fs";
+import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, describe, expect, test } from "vitest";
 import { folder, muchado } from "../../../cli/test/fixtures/command.ts";
 import { program } from "../../../nodes/nodes.ts";
+import type { Run } from "../../../verdict/run.ts";
 
 const cwd = folder();
 beforeAll(() =>
@@ -34,20 +35,32 @@ test.each(["weak.trace", "weak.trace.json"])("%s is shown and replayed", async (
 });
 
 test.each([
-  ["a suite with proofs runs again", "--workers 1"],
+  ["a suite runs", "--workers 1"],
   ["its parts merge", "--merge parts"],
-])("%s, and the certificates stand", async (_, options) => {
+])("%s, its proofs are made again, and the certificates stand", async (_, options) => {
   const { stdout, stderr, exitCode } = await run(`ci ${options} --json --quiet`);
   expect(exitCode, stdout + stderr).toBe(0);
-  expect(JSON.parse(stdout)).toMatchObject({
-    gates: [],
-    runs: [
-      { verdict: "holds", states: 147 },
-      { proof: { verdict: "proved", free: ["clients", "tokens"] } },
-      { proof: { verdict: "proved", free: ["tokens"], fixed: { clients: 2 } } },
-      { proof: { verdict: "proved", free: ["participants"] } },
-    ],
-  });
+  const { gates, runs } = JSON.parse(stdout);
+  expect(gates).toEqual([]);
+  expect(runs).toMatchObject([
+    { verdict: "holds", states: 147 },
+    { proof: { verdict: "proved", free: ["clients", "tokens"] } },
+    { proof: { verdict: "proved", free: ["tokens"], fixed: { clients: 2 } } },
+    { proof: { verdict: "proved", free: ["participants"] } },
+  ]);
+  const stored: Run[] = JSON.parse(readFileSync(join(cwd, "parts/1-of-1.json"), "utf8")).runs;
+  for (const [i, { seconds, isRecalled }] of (runs as Run[]).entries())
+    if (i > 0) expect([isRecalled, seconds === stored[i]!.seconds]).toEqual([undefined, false]);
+});
+
+test("the certificate of a proof is still compared", async () => {
+  const changed = folder();
+  cpSync(cwd, changed, { recursive: true });
+  const text = readFileSync(join(cwd, "fenced.ts"), "utf8");
+  writeFileSync(join(changed, "fenced.ts"), text.replace("with one token", "with the same token"));
+  const { stdout, exitCode } = await muchado(["ci", "--json", "--quiet"], { cwd: changed, environment });
+  const objection = { gate: "certificate", message: expect.stringContaining("the model has changed") };
+  expect([exitCode, JSON.parse(stdout).gates]).toMatchObject([3, [objection, objection, objection]]);
 });
 
 describe("a harness program", () => {
