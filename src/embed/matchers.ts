@@ -28,24 +28,46 @@ export function toHold(this: Situation, result: CheckResult): Outcome {
 }
 
 /** Passes if a property, or the one of that name, is violated. */
-export function toViolate(this: Situation, result: CheckResult, property?: string): Outcome {
+export function toViolate(this: Situation, result: CheckResult | ProofResult, property?: string): Outcome {
+  if (isProof(result)) return toViolateInProof(this, result, property);
   requireResult("toViolate", result);
   const found = result.properties.find(({ name }) => name === property);
-  if (property !== undefined && found === undefined) {
-    const known = result.properties.map(({ name }) => name).join(", ") || "none";
-    throw new TypeError(
-      `toViolate: the property ${JSON.stringify(property)} was not checked; checked were ${known}`,
-    );
-  }
+  requireChecked(
+    property,
+    result.properties.map(({ name }) => name),
+  );
   const verdict = property === undefined ? result.verdict : found!.verdict;
   // An undecided property passes neither form, and "holds" means nothing in a vacuous run.
   const pass =
     this.isNot === true
       ? result.failure !== null || result.vacuous.length > 0 || verdict !== "holds"
       : isViolated(result) && verdict === "violated";
-  const what = property ?? "some property";
-  const expected = `expected ${what} ${this.isNot === true ? "to hold" : "to be violated"}`;
-  return { pass, message: () => `${expected}\n\n${result}` };
+  return { pass, message: () => `${expectation(this, property)}\n\n${result}` };
+}
+
+/** A broken conjunct counts only if it is named. With `.not` it passes only for a proof that covers the property. */
+function toViolateInProof(situation: Situation, result: ProofResult, property?: string): Outcome {
+  const { violation, properties, conjuncts, uncovered, failure, isProved } = result;
+  requireChecked(property, [...properties, ...conjuncts, ...uncovered]);
+  const name = failure === null ? violation?.name : undefined;
+  const isFound =
+    name !== undefined && (property === undefined ? !conjuncts.includes(name) : name === property);
+  const isExcluded = isProved && !uncovered.some((one) => one === property);
+  return {
+    pass: situation.isNot === true ? !isExcluded : isFound,
+    message: () => `${expectation(situation, property)}\n\n${result}`,
+  };
+}
+
+const expectation = ({ isNot }: Situation, property = "some property"): string =>
+  `expected ${property} ${isNot === true ? "to hold" : "to be violated"}`;
+
+/** @throws TypeError if a property is named that is not among those of the result */
+function requireChecked(property: string | undefined, known: readonly string[]): void {
+  if (property === undefined || known.includes(property)) return;
+  throw new TypeError(
+    `toViolate: the property ${JSON.stringify(property)} was not checked; checked were ${known.join(", ") || "none"}`,
+  );
 }
 
 /** Passes if the model is proved. With `.not` it passes only for a violation or a counterexample to induction. */
@@ -59,6 +81,8 @@ export function toBeProved(this: Situation, result: ProofResult): Outcome {
   };
 }
 
+const isProof = (value: unknown): value is ProofResult => "isProved" in Object(value);
+
 function isViolated({ verdict, failure }: Run): boolean {
   return verdict === "violated" && failure === null;
 }
@@ -66,8 +90,7 @@ function isViolated({ verdict, failure }: Run): boolean {
 /** @throws TypeError unless `value` is a result; the usual mistake is a promise that was not awaited */
 function requireResult(matcher: string, value: unknown): void {
   if (value instanceof Promise) throw new TypeError(`${matcher}: write expect(await check(…)).${matcher}()`);
-  if ("isProved" in Object(value))
-    throw new TypeError(`${matcher} takes what check(…) gives: write toBeProved()`);
+  if (isProof(value)) throw new TypeError(`${matcher} takes what check(…) gives: write toBeProved()`);
   if (!Array.isArray((value as Partial<Run> | null | undefined)?.properties))
     throw new TypeError(`${matcher} takes what check(…) gives`);
 }

@@ -54,7 +54,7 @@ export interface ConfiguredRun {
 
 /** A model to prove, as with `muchado prove`: a bound that is given is fixed, and a fault with 0 is left out. */
 export interface ConfiguredProof
-  extends Pick<ConfiguredRun, "target" | "bounds" | "faults" | "properties" | "absent"> {
+  extends Pick<ConfiguredRun, "target" | "bounds" | "faults" | "properties" | "expected" | "absent"> {
   readonly budget?: Pick<Budget, "seconds">;
 }
 

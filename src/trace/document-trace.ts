@@ -20,6 +20,8 @@ import { watchedDraft } from "./watched-draft.ts";
 /** A property with its counterexample or witness. */
 export interface Finding extends Omit<TraceDocument["property"], "isExpected"> {
   readonly trace: Trace;
+  /** Set if it is not the violation that its model expects, should the model expect one. */
+  readonly isUnexpected?: true;
 }
 
 /** Where a trace comes from. */
@@ -41,6 +43,8 @@ export function* documenting(
 ): Interruptible<TraceDocument> {
   const { name, kind, verdict, why, trace } = finding;
   const { root, bounds, budgets } = instance;
+  const isExpected =
+    verdict === "violated" && instance.model.expected === "violated" && !finding.isUnexpected;
   const property = propertyNamed(instance, name);
   const treeOf = (state: object): CacheTree | null =>
     (property?.kind === "refines" && property.specification.tree?.(viewOf(instance, property, state))) ||
@@ -91,7 +95,7 @@ export function* documenting(
     seed: origin.seed ?? null,
     property: {
       ...{ name, kind, verdict, why },
-      ...(verdict === "violated" && instance.model.expected === "violated" && { isExpected: true }),
+      ...(isExpected && { isExpected }),
     },
     repeat: origin.repeat,
     nodes: nodesOf(root),

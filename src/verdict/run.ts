@@ -56,14 +56,16 @@ export function findingsOf(results: readonly PropertyResult[]): Finding[] {
 }
 
 /** The traces of a run, and the bounds that they are of. A counterexample to induction has bounds of its own. */
-export function tracesOf({ properties, proof, bounds }: Run): {
+export function tracesOf({ properties, proof, bounds, expected }: Run): {
   readonly findings: readonly Finding[];
   readonly bounds: Run["bounds"];
 } {
   const counterexample = proof?.counterexample;
-  return counterexample
-    ? { findings: [counterexample], bounds: counterexample.bounds }
-    : { findings: findingsOf(properties), bounds };
+  if (counterexample)
+    return { findings: [{ ...counterexample, isUnexpected: true }], bounds: counterexample.bounds };
+  const findings = findingsOf(properties);
+  const isUnexpected = proof !== undefined && expected === "holds";
+  return { findings: isUnexpected ? findings.map((one) => ({ ...one, isUnexpected })) : findings, bounds };
 }
 
 /** The properties left undecided when a search stopped at a violation. Omits the events of refinements. */

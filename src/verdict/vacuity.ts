@@ -14,6 +14,8 @@ export const missing = {
   beginning: (name: string) => `${name} never began: no reachable state passes its first test`,
 };
 
+export const NO_COUNTEREXAMPLE = "a counterexample is expected, and there is none";
+
 export function findVacuity(
   instance: Instance,
   { coverage, events: seen }: { readonly coverage: Coverage; readonly events: Exploration["events"] },
@@ -38,7 +40,7 @@ export function findVacuity(
   const hasNoCounterexample =
     instance.model.expected === "violated" && results.every(({ verdict }) => verdict !== "violated");
   return [
-    ...(hasNoCounterexample ? ["a counterexample is expected, and there is none"] : []),
+    ...(hasNoCounterexample ? [NO_COUNTEREXAMPLE] : []),
     ...never("action", coverage.actions),
     ...never("fault", coverage.faults),
     ...unseen,

@@ -1,7 +1,8 @@
 /** The JSON form of proofs, as `muchado prove --json` prints it and `prove()` returns it; see `prove.schema.json`. */
 
 import type { Document } from "../../verdict/document.ts";
-import type { Proof, ProofVerdict } from "../../verdict/proof.ts";
+import { isRefuted } from "../../verdict/expected-violation.ts";
+import type { Proof } from "../../verdict/proof.ts";
 import type { PropertyResult, Run } from "../../verdict/run.ts";
 
 export interface ProofReport
@@ -9,6 +10,8 @@ export interface ProofReport
     Pick<Run, "target" | "theorem" | "limit" | "vacuous" | "failure" | "seconds" | "repeat"> {
   /** For the verdict `violated`: what is violated, and the bounds and budgets of its trace. */
   readonly violation: (PropertyResult & Pick<Run, "bounds" | "faults">) | null;
+  /** Set if the model expects a violation, unless a run breaks only a conjunct. With the verdict `violated`, it is refuted. */
+  readonly expected?: "violated";
 }
 
 /** @param run has a proof */
@@ -16,13 +19,25 @@ export function proofReport(run: Run): ProofReport {
   const { target, theorem, limit, vacuous, failure, seconds, repeat, bounds, faults } = run;
   const violated = run.properties.find(({ verdict }) => verdict === "violated");
   const violation = violated === undefined ? null : { ...violated, bounds, faults };
-  return { target, theorem, ...run.proof!, violation, limit, vacuous, failure, seconds, repeat };
+  const expectation = run.expected === "violated" && { expected: run.expected };
+  return {
+    target,
+    theorem,
+    ...run.proof!,
+    ...expectation,
+    violation,
+    limit,
+    vacuous,
+    failure,
+    seconds,
+    repeat,
+  };
 }
 
-const FROM_THE_GRAVEST: readonly ProofVerdict[] = ["refused", "violated", "not inductive", "unknown"];
+const FROM_THE_GRAVEST = ["refused", "violated", "not inductive", "unknown", "refuted"] as const;
 
 export function proofDocument({ tool, exitCode, runs }: Document): object {
-  const proofs = runs.map(proofReport);
-  const verdict = FROM_THE_GRAVEST.find((one) => proofs.some((proof) => proof.verdict === one)) ?? "proved";
-  return { tool, verdict, exitCode, proofs };
+  const verdicts = runs.map((run) => (isRefuted(run) ? "refuted" : run.proof!.verdict));
+  const verdict = FROM_THE_GRAVEST.find((one) => verdicts.includes(one)) ?? "proved";
+  return { tool, verdict, exitCode, proofs: runs.map(proofReport) };
 }

@@ -4,6 +4,7 @@ import { assignmentsText } from "../../model/assignments.ts";
 import { NO_REASON } from "../../model/violation.ts";
 import type { InductionCounterexample, Proof } from "../../verdict/proof.ts";
 import { endAt, type Run } from "../../verdict/run.ts";
+import { NO_COUNTEREXAMPLE } from "../../verdict/vacuity.ts";
 import { count, duration, plural } from "../text/figures.ts";
 import { printable, printableLines } from "../text/printable.ts";
 import { wrap } from "../text/wrap.ts";
@@ -42,7 +43,11 @@ export function proofLines({ theorem, limit, vacuous }: Run, proof: Proof, optio
       `${free.length === 0 ? "at these bounds" : "at all these sizes"}: ${theorem ?? (properties.length > 0 ? properties : conjuncts).join(", ")}`,
       ...listing("not covered, so check these", uncovered),
       ...listing("taken to have no capacity", unlimited),
-      ...vacuous.map((what) => `vacuous: ${what}, in any state that the solver found`),
+      ...vacuous.map((what) =>
+        what === NO_COUNTEREXAMPLE
+          ? `vacuous: ${what}`
+          : `vacuous: ${what}, in any state that the solver found`,
+      ),
     ]);
   const cause =
     limit === null

@@ -116,10 +116,7 @@ export function planModel(subject: Subject, options: ModelOptions, guard: Guard)
   };
 }
 
-function planProof(target: string, built: Instance, options: ModelOptions): Omit<Plan, "repeat"> {
-  // The exit code 0 of a proof means proved, even for a model that expects a violation.
-  const { expected: _, ...model } = built.model;
-  const instance = { ...built, model };
+function planProof(target: string, instance: Instance, options: ModelOptions): Omit<Plan, "repeat"> {
   const scope = scopeOf(instance, chosenProperties(instance, options.properties), options.bounds);
   const properties = chosenProperties(instance, [...scope.properties, ...scope.conjuncts]);
   const stray = options.properties.find((name) => scope.uncovered.includes(name));

@@ -2,12 +2,14 @@
 
 import { obstacleIn } from "../../explore/dead/find-dead-values.ts";
 import { auditBeforeSearch } from "../../explore/explore-briefly.ts";
+import { chosenProperties } from "../../model/chosen-properties.ts";
 import { instanceAt, isPlainOnly } from "../../model/instance.ts";
 import { isSame } from "../../schema/plain/same.ts";
 import { withTheorem } from "../../verdict/blank-run.ts";
 import { brokenRun, unbegunRun } from "../../verdict/broken-run.ts";
 import { buildTraces } from "../../verdict/build-traces.ts";
 import { checkLiveness } from "../../verdict/check-liveness.ts";
+import { againstExpectation, isRefuted } from "../../verdict/expected-violation.ts";
 import { withPlace } from "../../verdict/failure-place.ts";
 import { verdictOn } from "../../verdict/judge.ts";
 import type { FinishedSearch } from "../../verdict/judge-properties.ts";
@@ -61,12 +63,37 @@ function withAdvice(run: Run, { instance, properties, isChosen, dead, order }: P
 }
 
 async function runStages(context: RunContext): Promise<Run> {
+  const { proof, instance } = context.plan;
+  if (proof === undefined) return searchAndJudge(context);
+  const refuted = await refutationAt(instance.bounds, context);
+  if (refuted !== undefined) return refuted;
   const searched = await searchAndJudge(context);
-  const { proof } = context.plan;
-  if (proof === undefined) return searched;
   await releaseReservations();
-  const run = await (await import("./induction.ts")).induce(searched, proof, context);
-  return (await violationLike(run, context)) ?? run;
+  const induced = await (await import("./induction.ts")).induce(searched, proof, context);
+  const run = againstExpectation((await violationLike(induced, context)) ?? induced);
+  // A conjunct may break a few steps before a property does, and hide that.
+  const mayHide = run.verdict === "violated" && !isRefuted(run) && !isSame(run.bounds, instance.bounds);
+  return (mayHide ? await refutationAt(run.bounds, context) : undefined) ?? run;
+}
+
+/** If the model of a proof expects a violation, searches as a check does: with all kinds of properties, and without the conjuncts. */
+async function refutationAt(bounds: Run["bounds"], context: RunContext): Promise<Run | undefined> {
+  const { settings, resources, ending } = context;
+  const { proof, instance, ...plan } = context.plan;
+  const { scope } = proof!;
+  const names = [...scope.properties, ...scope.uncovered];
+  if (instance.model.expected !== "violated" || names.length === 0) return undefined;
+  if (isPlainOnly(instance.model, { bounds, faults: {} })) return undefined;
+  const check = {
+    ...plan,
+    instance: instanceAt(instance, bounds),
+    properties: chosenProperties(instance, names),
+  };
+  const { reductionAdvice: _, ...found } = await carryOut(check, settings, { ...resources, signal: ending });
+  await releaseReservations();
+  if (found.failure !== null) return found;
+  if (!isRefuted(found)) return undefined;
+  return { ...found, seconds: context.seconds, proof: { ...blankProof(scope), verdict: "violated" } };
 }
 
 /** The stages of a check. Its result does not refer to the memory of the search. */

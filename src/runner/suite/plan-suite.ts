@@ -4,7 +4,7 @@ import { posix } from "node:path";
 import type { Budget, ConfiguredMutant, ConfiguredProof, ConfiguredRun } from "../../gate/config.ts";
 import type { GateRequirements } from "../../gate/gates.ts";
 import type { CatalogEntry, LoadCatalog, PinnedRun } from "../../model/catalog.ts";
-import { type Instance, propertiesNamed } from "../../model/instance.ts";
+import { propertiesNamed } from "../../model/instance.ts";
 import { witnessesOf } from "../../model/property.ts";
 import { didYouMean } from "../../schema/plain/suggestion.ts";
 import { type PlannedLog, planConfiguredLogs } from "../logs/planned-logs.ts";
@@ -102,9 +102,7 @@ async function planConfigured(
   const budget: Budget = { ...config.runBudget, ...configured.budget };
   bytesOf(budget.memory);
   return targets.map((target) => {
-    const planned = planRun(target, optionsOf(configured, budget));
-    const plan =
-      expected === undefined ? planned : { ...planned, instance: expecting(planned.instance, expected) };
+    const plan = expecting(planRun(target, optionsOf(configured, budget)), expected);
     if (counts !== undefined && plan.instance.model.expected === "violated") {
       throw new UsageError("counts are of a complete run, and this one ends at a counterexample");
     }
@@ -124,17 +122,18 @@ async function planProof(
   { config, folder }: ConfigFile,
   loadCatalog: LoadCatalog,
 ): Promise<SuiteRun[]> {
-  const { target: name, absent } = configured;
+  const { target: name, expected, absent } = configured;
   const targets = await Promise.all((await findTargets(name, loadCatalog, { folder })).map(withInvariant));
   const seconds = configured.budget?.seconds ?? config.runBudget?.seconds;
   const budget: Budget = seconds === undefined ? {} : { seconds };
   return targets.map((target) => {
-    const plan = planRun(target, { ...optionsOf(configured, budget), proving: {} });
+    const plan = expecting(planRun(target, { ...optionsOf(configured, budget), proving: {} }), expected);
     checkNames(plan, absent ?? []);
     return {
       plan,
       demands: { ...(absent && { absent }) },
-      budget: { ...budget, states: PROOF_STATES },
+      // The search for an expected violation goes as far as that of a run.
+      budget: plan.instance.model.expected === "violated" ? budget : { ...budget, states: PROOF_STATES },
       certifiedAs: certifiedName(name, target, targets),
     };
   });
@@ -145,10 +144,14 @@ function certifiedName(name: string, target: Target, all: readonly Target[]): st
   return posix.normalize(name) + (all.length > 1 ? target.name.slice(target.name.lastIndexOf(":")) : "");
 }
 
-/** Overrides the verdict that the instance's model expects. */
-function expecting(instance: Instance, expected: "holds" | "violated"): Instance {
-  const { expected: _, ...model } = instance.model;
-  return { ...instance, model: expected === "holds" ? model : { ...model, expected } };
+/** Overrides the verdict that the plan's model expects, if the configuration names one. */
+function expecting(plan: PlannedRun, expected: ConfiguredRun["expected"]): PlannedRun {
+  if (expected === undefined) return plan;
+  const { expected: _, ...model } = plan.instance.model;
+  return {
+    ...plan,
+    instance: { ...plan.instance, model: expected === "holds" ? model : { ...model, expected } },
+  };
 }
 
 /** @throws UsageError for a name that is no action, fault, event or witness of the run. */

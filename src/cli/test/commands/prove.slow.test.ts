@@ -163,9 +163,8 @@ describe("muchado prove", () => {
     });
   });
 
-  test("passes neither an expected violation nor a property that it does not cover", async () => {
-    const here = project(election({ quorum: "1" }).replace("theorem:", 'expected: "violated", theorem:'));
-    expect(await proof(here, "election.js")).toMatchObject({ exitCode: 1, verdict: "violated" });
+  test("does not take a property that it does not cover", async () => {
+    const here = project(election());
     await expectRefused(["prove", "election.js", "--property", "elects"], /^elects cannot be proved/, here);
   });
 
