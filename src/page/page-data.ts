@@ -35,6 +35,8 @@ export interface Mark {
   /** `plain` where something that should happen sometimes has not. */
   readonly tone: "good" | "bad" | "plain" | "loop";
   readonly text: string;
+  /** The verdict of a bad mark, if that is not `violated`. */
+  readonly verdict?: "not inductive";
 }
 
 /** The story of a way. */

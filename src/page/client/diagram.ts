@@ -216,7 +216,7 @@ export class Diagram {
                 h(
                   "span",
                   { class: mark.tone === "bad" ? "tag bad" : `mark ${mark.tone}`, title: mark.text },
-                  signs[mark.tone],
+                  mark.verdict ?? signs[mark.tone],
                 ),
               ]),
         ),

@@ -60,12 +60,19 @@ export class StepPanel {
             { class: "changes", "aria-label": "What changed" },
             ...changes.map((change) => h("li", {}, ...changeText(change))),
           )
-        : h("p", { class: "nothing" }, at === 0 ? "Nothing has happened yet." : "The step changes nothing."),
+        : h("p", { class: "nothing" }, at === 0 ? beginningOf(story) : "The step changes nothing."),
     );
     this.#speak(
-      `Step ${at} of ${story.length}: ${step?.label ?? story.firstLabel}. ${mark?.tone === "bad" ? `Violated: ${mark.text}. ` : ""}${step?.events.join(", ") ?? ""}`,
+      `Step ${at} of ${story.length}: ${step?.label ?? story.firstLabel}. ${mark?.tone === "bad" ? `${mark.verdict ?? "Violated"}: ${mark.text}. ` : ""}${step?.events.join(", ") ?? ""}`,
     );
   }
+}
+
+function beginningOf({ first: { isAssumed, chosen = [] } }: Story): string {
+  if (!isAssumed) return "Nothing has happened yet.";
+  const fields =
+    chosen.length === 0 ? "" : ` It has ${chosen.join(", ")}; its other fields are as at the start.`;
+  return `No run need reach this state.${fields}`;
 }
 
 /** What is wrong, with the rule that is broken in words. */

@@ -7,7 +7,7 @@ import type { TraceDocument } from "../../trace/trace-document.ts";
 import type { Mark } from "../page-data.ts";
 
 export class Story {
-  readonly first: DocumentedState & Pick<FirstState, "isAssumed">;
+  readonly first: DocumentedState & Pick<FirstState, "isAssumed" | "chosen">;
   readonly steps: readonly DocumentedStep[];
   /** The nodes that the state knows of. */
   readonly nodes: readonly string[];
@@ -32,6 +32,7 @@ export class Story {
     const last: Mark = {
       tone: property.verdict === "holds" ? "good" : "bad",
       text: property.why ?? `${property.name} is witnessed`,
+      ...(trace.first.isAssumed && { verdict: "not inductive" }),
     };
     const marks = trace.steps.map((_, number): Mark | null => {
       const [text] = returnTo(trace, number);

@@ -1,5 +1,6 @@
 /** The page of a trace: it begins where the trace ends, for that is what one came to see. */
 
+import { ASSUMPTION, unshownBy } from "../../trace/assumed-state.ts";
 import { fairnessOf } from "../../trace/describe-loop.ts";
 import { restored, type StoredTrace } from "../../trace/stored-trace.ts";
 import { DATA_ID, type TracePage } from "../page-data.ts";
@@ -32,6 +33,7 @@ const theme = themeButton();
 /** Shows a trace at a step, or at its end. */
 function show(trace: StoredTrace, step: number | undefined): void {
   const { target, bounds, faults, seed, property, repeat, tool } = trace;
+  const story = Story.of(restored(trace));
   const isBad = property.verdict === "violated";
   const isExpected = property.isExpected === true;
   const violated = trace.trace.first.isAssumed ? "not inductive" : "violated";
@@ -58,6 +60,7 @@ function show(trace: StoredTrace, step: number | undefined): void {
       { class: "verdict" },
       h("p", { class: "property" }, property.name),
       property.why === null ? h("p", {}, "A way to what should be seen sometimes.") : complaint(property.why),
+      trace.trace.first.isAssumed ? assumption(story, property.name) : null,
       ...[...fairnessOf(trace.trace), ...undecided].map((line) => h("p", { class: "remark" }, line)),
       h(
         "p",
@@ -71,15 +74,25 @@ function show(trace: StoredTrace, step: number | undefined): void {
       ),
     ),
   );
-  const story = Story.of(restored(trace));
   viewer.show(story, Math.min(step ?? story.length, story.length));
+}
+
+/** What a counterexample to induction shows, and what it does not. */
+function assumption(story: Story, property: string): HTMLElement {
+  const sentences = [unshownBy(story, property), ASSUMPTION, "if none does, add a conjunct that excludes it"];
+  const text = sentences.map((sentence) => `${sentence[0]!.toUpperCase()}${sentence.slice(1)}.`).join(" ");
+  return h("p", { class: "assumption" }, text);
 }
 
 /** A line as the terminal has it, which wraps with an indent. Verdicts stand at the margin. */
 function answerLine(text: string): HTMLElement {
   const indent = text.length - text.trimStart().length;
   const [verdict = ""] = text.split(" ");
-  const tag = h("span", { class: ["holds", "refuted"].includes(verdict) ? "tag good" : "tag bad" }, verdict);
+  const tag = h(
+    "span",
+    { class: ["holds", "proved", "refuted"].includes(verdict) ? "tag good" : "tag bad" },
+    verdict,
+  );
   const line = h("p", {}, verdict === "" ? null : tag, text.slice(indent + verdict.length));
   line.style.marginLeft = `${indent + 2}ch`;
   return line;

@@ -5,6 +5,7 @@
 
 import { type Arrow, layOut } from "../../trace/space-time.ts";
 import type { TraceDocument } from "../../trace/trace-document.ts";
+import { captionOf } from "../traces/shown-reason.ts";
 
 export function mermaidText(document: TraceDocument): string {
   const { property, target, trace } = document;
@@ -21,7 +22,7 @@ export function mermaidText(document: TraceDocument): string {
     const notes = [
       `${step} ${isFault ? "fault " : ""}${label}`,
       ...(waiting.get(step) ?? []).map(({ message }) => `sends ${message}`),
-      ...(step === trace.steps.length && property.why !== null ? [`✗ ${property.why}`] : []),
+      ...(step === trace.steps.length && property.why !== null ? [`✗ ${captionOf(document)}`] : []),
     ];
     return [
       ...(hasLoop && loop.from === i ? ["loop for ever"] : []),

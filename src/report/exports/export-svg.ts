@@ -3,6 +3,7 @@
 import { type Arrow, layOut, type Point, type Row } from "../../trace/space-time.ts";
 import type { TraceDocument } from "../../trace/trace-document.ts";
 import { configuration } from "../runs/run-text.ts";
+import { captionOf } from "../traces/shown-reason.ts";
 
 const CHARACTER = 7.3;
 const LONGEST_LABEL = 70;
@@ -39,7 +40,7 @@ const STYLE = `
 export function svgText(document: TraceDocument): string {
   const { target, property, trace } = document;
   const { width, height, lanes, rows, arrows } = layOut(document);
-  const why = property.why ?? "a witness";
+  const why = captionOf(document) ?? "a witness";
   const heading = `${target}${configuration(document)}`;
   const gutter =
     Math.ceil(

@@ -1,10 +1,12 @@
 /** Formats the result of `muchado replay`. */
 
+import { ASSUMPTION, unshownBy } from "../../trace/assumed-state.ts";
 import type { Refusal, Replay } from "../../trace/replay.ts";
 import { isJustRun, type TraceDocument } from "../../trace/trace-document.ts";
 import { plural } from "../text/figures.ts";
 import type { Painter } from "../text/paint.ts";
 import { printable } from "../text/printable.ts";
+import { shownReason } from "../traces/shown-reason.ts";
 import { configuration } from "./run-text.ts";
 
 /** The maximum number of lines of a list. */
@@ -29,7 +31,10 @@ export function replayText(
     else
       lines.push(
         `${paint.bad("still fails")}: ${where},${early}`,
-        `  ${paint.bad(name)}: ${printable(why ?? "")}`,
+        `  ${paint.bad(name)}: ${printable(shownReason(why, { trace }) ?? "")}`,
+        ...(trace.first.isAssumed
+          ? [`  not inductive: ${printable(unshownBy(trace, property.name))}`, `  ${ASSUMPTION}`]
+          : []),
       );
   } else if (outcome === "holds") {
     const what = isRun ? "can be followed" : isWitness ? "no longer a witness" : "no longer fails";

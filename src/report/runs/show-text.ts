@@ -1,10 +1,12 @@
 /** Formats a trace file for `muchado show`: a heading, the steps, and the commands that repeat it. */
 
+import { ASSUMPTION, unshownBy } from "../../trace/assumed-state.ts";
 import { fairnessOf } from "../../trace/describe-loop.ts";
 import { isJustRun, type TraceDocument } from "../../trace/trace-document.ts";
 import { plural } from "../text/figures.ts";
 import { printable, printableLines } from "../text/printable.ts";
 import { shellWord } from "../text/shell-word.ts";
+import { withShownReason } from "../traces/shown-reason.ts";
 import { type Selection, select } from "../traces/trace-selection.ts";
 import { shownLines, type TraceOptions } from "../traces/trace-text.ts";
 import { configuration } from "./run-text.ts";
@@ -14,7 +16,8 @@ export interface ShowOptions extends TraceOptions, Selection {
   readonly file: string;
 }
 
-export function showText(document: TraceDocument, options: ShowOptions): string {
+export function showText(stored: TraceDocument, options: ShowOptions): string {
+  const document = withShownReason(stored);
   const { paint, file } = options;
   const { target, property, seed, repeat, trace } = document;
   const { isAssumed } = trace.first;
@@ -33,7 +36,7 @@ export function showText(document: TraceDocument, options: ShowOptions): string 
     `${what} ${paint.strong(printable(target))}${configuration(document)}, ${length}`,
     `  ${paint[property.verdict === "violated" ? "bad" : "good"](printable(property.name))}: ${why}`,
     ...more.map((line) => `    ${line}`),
-    ...(isAssumed ? ["  state 0 satisfies every conjunct, but no run need reach it"] : []),
+    ...(isAssumed ? [`  ${printable(unshownBy(trace, property.name))}`, `  ${ASSUMPTION}`] : []),
     ...(seed === null ? [] : [`  found at random, with seed ${seed}`]),
     ...shownLines(select(document, options), options).map((line) => `  ${line}`),
     ...fairnessOf(trace).map((line) => `  ${printable(line)}`),

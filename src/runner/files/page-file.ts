@@ -4,6 +4,7 @@ import type { TracePage } from "../../page/page-data.ts";
 import { pageHtml } from "../../page/page-html.ts";
 import { runText, undecidedLines } from "../../report/runs/run-text.ts";
 import { painter } from "../../report/text/paint.ts";
+import { withShownReason } from "../../report/traces/shown-reason.ts";
 import { stored } from "../../trace/stored-trace.ts";
 import type { TraceDocument } from "../../trace/trace-document.ts";
 import type { Run } from "../../verdict/run.ts";
@@ -36,7 +37,7 @@ export class PageFile {
     const traces = [
       ...this.#traces.filter(isViolation),
       ...this.#traces.filter((trace) => !isViolation(trace)),
-    ].map(stored);
+    ].map((trace) => stored(withShownReason(trace)));
     const [first] = traces;
     const title = first === undefined ? "no trace to show" : `${first.target}: ${first.property.name}`;
     const plain = { width: undefined, paint: painter(false), hasCoverage: true };

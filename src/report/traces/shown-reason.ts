@@ -1,0 +1,20 @@
+/** Words the reason of a trace for people. Files and JSON keep the reason as it was found. */
+
+import { NO_REASON } from "../../model/violation.ts";
+import type { TraceDocument } from "../../trace/trace-document.ts";
+
+/** A counterexample to induction does not show that its property does not hold, so it gets another default reason. */
+export function shownReason(why: string | null, { trace }: Pick<TraceDocument, "trace">): string | null {
+  return trace.first.isAssumed && why === NO_REASON ? "its test fails after this step" : why;
+}
+
+export function withShownReason(document: TraceDocument): TraceDocument {
+  const { property } = document;
+  return { ...document, property: { ...property, why: shownReason(property.why, document) } };
+}
+
+/** The reason for a diagram, which has no other place to tell that its first state is assumed. */
+export function captionOf(document: TraceDocument): string | null {
+  const why = shownReason(document.property.why, document);
+  return document.trace.first.isAssumed ? `not inductive, from a state that no run need reach: ${why}` : why;
+}
