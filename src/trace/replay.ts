@@ -17,8 +17,12 @@ import {
 } from "../model/plain.ts";
 import { type Always, eventIn, isOfRuns, isWitness, type Property } from "../model/property.ts";
 import { violationAt } from "../model/violation.ts";
+import { muted } from "../schema/drafts/alarm.ts";
 import { fieldLine, type PrintedField, printedFields } from "../schema/fields.ts";
+import { typesIn } from "../schema/parts.ts";
 import { without } from "../schema/plain/without.ts";
+import { SetPlace } from "../schema/types/set.ts";
+import { WideType } from "../schema/types/wide.ts";
 import { eventsOf, viewOf } from "./abstraction.ts";
 import { propertyNamed } from "./document-trace.ts";
 import type { DocumentedState, DocumentedStep } from "./trace.ts";
@@ -115,7 +119,8 @@ function follow(instance: Instance, document: TraceDocument): Replay {
   const starts = isGiven ? assumedStates(instance, first.state) : initialStates(instance);
   // If there is only one first state, use it even if it differs from the recorded one.
   const start =
-    starts.find((state) => isSameState(state, first.state)) ?? (starts.length === 1 ? starts[0] : undefined);
+    starts.find((state) => isRecorded(instance, first.state, state)) ??
+    (starts.length === 1 ? starts[0] : undefined);
   if (start === undefined) {
     const difference = isGiven
       ? null
@@ -149,6 +154,22 @@ function follow(instance: Instance, document: TraceDocument): Replay {
     return { ...UNANSWERED, outcome: "fails", step: steps.length, why, difference };
   }
   return { ...UNANSWERED, outcome: "holds", difference };
+}
+
+/** Whether a state is the recorded one. Traces of earlier versions list the elements of some sets in another order. */
+function isRecorded({ root }: Instance, recorded: object, state: object): boolean {
+  return isSameState(recorded, state) || isSameState(withSetsSorted(root, recorded), state);
+}
+
+/** A recorded state with its sets in order; the state itself if it does not fit the type. */
+function withSetsSorted(root: Instance["root"], recorded: object): object {
+  if (!typesIn(root).some((type) => type instanceof SetPlace && type.item instanceof WideType))
+    return recorded;
+  try {
+    return muted(() => root.from(recorded, ""));
+  } catch {
+    return recorded;
+  }
 }
 
 /** The state in which a counterexample to induction begins, unless the model's types or conjuncts exclude it by now. */
@@ -198,7 +219,7 @@ function take(instance: Instance, state: object, step: DocumentedStep): Refusal 
   if (transition === undefined) return { kind: "no action", action: step.action };
   const named = [...attempts(instance, state, transition)].filter(({ label }) => label.text === step.label);
   const enabled = named.flatMap(({ label, after }) => (after === undefined ? [] : [{ label, after }]));
-  const taken = enabled.find(({ after }) => isSameState(after, step.state)) ?? enabled[0];
+  const taken = enabled.find(({ after }) => isRecorded(instance, step.state, after)) ?? enabled[0];
   if (taken !== undefined) return taken;
   const [refused] = named;
   if (refused !== undefined)
@@ -290,7 +311,7 @@ class RecordedStates {
 
   /** How a state differs from the recorded one, or `null`. Call it for each step in order, until one differs. */
   compare(step: number, { fields, state, view }: DocumentedState, now: object): Replay["difference"] {
-    if (!isSameState(state, now)) return { step, fields: this.differences(fields, now) };
+    if (!isRecorded(this.#instance, state, now)) return { step, fields: this.differences(fields, now) };
     for (const field of fields) this.#fields.set(field.path, field);
     const seen = this.#seenOtherwise(view, now);
     return seen.length === 0 ? null : { step, fields: seen };

@@ -106,9 +106,13 @@ export abstract class Scalar<V> implements Type<V>, Encodable<V> {
     return false;
   }
 
-  /** Negative where `a` comes before `b` in the order of the domain, 0 where they are equal. */
+  /**
+   * Negative where `a` comes before `b` in the order of the domain, 0 where they are equal. It is exact for any size of
+   * domain. Interned values have no such order, and are compared by when they first appeared.
+   */
   compareValues(a: V, b: V): number {
-    return this.isBoundless ? this.order(a, b) : this.encode(a, "") - this.encode(b, "");
+    if (this.isBoundless || this.size > MOST_CODES) return this.order(a, b);
+    return this.encode(a, "") - this.encode(b, "");
   }
 
   /** {@link taken} for boundless types. */
@@ -116,7 +120,7 @@ export abstract class Scalar<V> implements Type<V>, Encodable<V> {
     return this.decode(this.encode(value, path));
   }
 
-  /** {@link compareValues} for boundless types. */
+  /** {@link compareValues} for boundless and large types, whose codes are missing or inexact. */
   protected order(a: V, b: V): number {
     return this.encode(a, "") - this.encode(b, "");
   }

@@ -234,7 +234,9 @@ export class VariantType<V extends { readonly type: string }> extends Scalar<V> 
 
   protected override order(a: V, b: V): number {
     const [one, other] = [this.#variantOf(a, ""), this.#variantOf(b, "")];
-    return one === other ? one.record.compareValues(a, b) : one.base - other.base;
+    if (one === other) return one.record.compareValues(a, b);
+    const tags = [...this.variants.keys()];
+    return tags.indexOf(a.type) - tags.indexOf(b.type);
   }
 
   protected make(code: number): V {

@@ -73,7 +73,10 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
   }
 
   load(words: Int32Array, address: Address): readonly V[] {
-    return this.#storage.codes(words, address).map((code) => this.item.decode(code));
+    const codes = this.#storage.codes(words, address);
+    return (this.item instanceof WideType ? this.item.sorter.of(codes) : codes).map((code) =>
+      this.item.decode(code),
+    );
   }
 
   store(words: Int32Array, address: Address, value: readonly V[], path: string): void {
@@ -110,12 +113,33 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
     if (isPosition(at)) return this.#storage.each(words, String(at.word), String(at.shift), body);
     const o = unit.bind({ count: at.count!.word, codes: at.codes!.word }, "words");
     const b = unit.bind({ count: at.count!.shift, codes: at.codes!.shift }, "shifts");
-    if (!this.isBag) return this.#storage.each(words, o, b, body);
+    if (!this.isBag) return this.#eachSource(unit, body, [words, o, b]);
     // Copies are adjacent, because the codes are sorted.
     const previous = unit.fresh("previous");
     const unlessCopy = (code: string): string =>
       `if (${code} !== ${previous}) { ${previous} = ${code}; ${body(code)} }`;
-    return `let ${previous} = -1; ${this.#storage.each(words, o, b, unlessCopy)}`;
+    return `let ${previous} = -1; ${this.#eachSource(unit, unlessCopy, [words, o, b])}`;
+  }
+
+  /** Source of a loop over the codes of the elements, in the order of the domain. By default it is part of a draft. */
+  #eachSource(unit: Unit, body: (code: string) => string, [words, o, b] = ["w", "this.o", "this.b"]): string {
+    const { item } = this;
+    if (!(item instanceof WideType)) return this.#storage.each(words, o, b, body);
+    // These codes are stored in the order in which the run met their values.
+    const sorted = unit.define(
+      this.#storage,
+      "sorted",
+      (name) => `function ${name}(words, o, b) {
+        const { sorter } = ${unit.bind(item, "type")}, { given } = sorter;
+        let length = 0;
+        ${this.#storage.each("words", "o", "b", (code) => `given[length++] = ${code};`)}
+        return sorter.sorted(length);
+      }`,
+    );
+    return `for (let i = 0, codes = ${sorted}(${words}, ${o}, ${b}); i < codes.length; i++) {
+      const code = codes[i];
+      ${body("code")}
+    }`;
   }
 
   accessor(unit: Unit): string {
@@ -123,7 +147,7 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
     const decode = (code: string): string => this.item.decoderSource(unit, code);
     const encode = unit.encode(this.item, "code", "value", "this.$path");
     const each = (body: (code: string) => string): string =>
-      `${storage.noteAll(unit.touch)} ${storage.each("w", "this.o", "this.b", body)}`;
+      `${storage.noteAll(unit.touch)} ${this.#eachSource(unit, body)}`;
     const isWatched = unit.watcher !== undefined && unwrapped(this.item) instanceof RecordValueType;
     const watch = (statement: string): string => (isWatched ? statement : "");
     const all = watch("this.$watcher.match({});");
@@ -206,7 +230,7 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
       const test = (code: string): string =>
         `{ const found = ${code}; const value = ${decoded}; if (${type}.fits(value, pattern)) return value; }`;
       return `const pattern = ${type}.pattern(fields, this.$path);
-        ${this.#storage.noteAll(unit.touch)} ${this.#storage.each("w", "this.o", "this.b", test)} return undefined;`;
+        ${this.#storage.noteAll(unit.touch)} ${this.#eachSource(unit, test)} return undefined;`;
     }
     if (!(item instanceof RecordValueType)) return "unmatched(this.$path);";
     const places = item.fields.map(([name, type], i) => {

@@ -2,7 +2,7 @@
 
 import { OutOfRange } from "../drafts/errors.ts";
 import { bitCount } from "../drafts/layout.ts";
-import { Scalar } from "../drafts/type.ts";
+import { MOST_CODES, Scalar } from "../drafts/type.ts";
 import type { Unit } from "../drafts/unit.ts";
 
 /** For domains up to this size, all subsets are listed in the order of their bit masks. */
@@ -42,10 +42,9 @@ export class SubsetType<V> extends Scalar<readonly V[]> {
     return isChange;
   }
 
-  /** Decodes elements, without duplicates and in the order in which a value lists them. */
-  elementsOf(codes: readonly number[]): V[] {
-    const elements = [...new Set(codes)].sort((a, b) => a - b).map((code) => this.of.decode(code));
-    return this.#order === this.of ? elements : elements.sort((a, b) => this.#order.compareValues(a, b));
+  /** The elements without duplicates, in the order in which a value lists them. */
+  listed(elements: readonly V[]): V[] {
+    return ascending(this.#order, elements);
   }
 
   override forgotten(value: readonly V[]): readonly V[] {
@@ -54,20 +53,41 @@ export class SubsetType<V> extends Scalar<readonly V[]> {
 
   encode(value: readonly V[], path: string): number {
     if (!Array.isArray(value)) throw new OutOfRange(path, value, this.domain);
-    const code = this.#codeOf(value.map((element) => this.of.encode(element, path)));
+    const encode = (element: V): number => this.of.encode(element, path);
+    const codes = value.map(encode);
+    // Different elements of a large domain may have the same code.
+    const code = this.#codeOf(
+      this.of.size > MOST_CODES ? ascending(this.of, value).map(encode) : differentOf(codes),
+    );
     if (code < 0) throw new OutOfRange(path, value, this.domain);
     return code;
   }
 
-  /** The code of the subset of the elements with these codes, which may repeat; −1 for one of a wrong size. */
+  /** The code of the subset of the elements with these ascending codes; −1 for one of a wrong size. */
   #codeOf(elements: readonly number[]): number {
-    const different = [...new Set(elements)].sort((a, b) => a - b);
-    if (different.length < this.atLeast || different.length > this.atMost) return -1;
-    return this.#coding.codeOf(different);
+    if (elements.length < this.atLeast || elements.length > this.atMost) return -1;
+    return this.#coding.codeOf(elements);
+  }
+
+  protected override copied(value: readonly V[], path: string): readonly V[] {
+    if (this.size <= MOST_CODES) return super.copied(value, path);
+    // Called only to throw for an invalid value.
+    this.encode(value, path);
+    return this.only(Object.freeze(this.listed(value.map((element) => this.of.taken(element, path)))));
+  }
+
+  protected override order(a: readonly V[], b: readonly V[]): number {
+    if (this.of.size <= LISTED_ELEMENTS) return super.order(a, b);
+    const [one, other] = [ascending(this.of, a), ascending(this.of, b)];
+    let order = one.length - other.length;
+    for (let i = one.length - 1; order === 0 && i >= 0; i--)
+      order = this.of.compareValues(one[i]!, other[i]!);
+    return order;
   }
 
   protected make(code: number): readonly V[] {
-    return Object.freeze(this.elementsOf(this.#coding.elementsOf(code)));
+    const elements = this.#coding.elementsOf(code).map((element) => this.of.decode(element));
+    return Object.freeze(this.#order === this.of ? elements : this.listed(elements));
   }
 
   override get inner(): readonly Scalar<unknown>[] {
@@ -79,7 +99,7 @@ export class SubsetType<V> extends Scalar<readonly V[]> {
   }
 
   encoderSource(unit: Unit): string {
-    const codeOf = (elements: readonly number[]): number => this.#codeOf(elements);
+    const codeOf = (elements: readonly number[]): number => this.#codeOf(differentOf(elements));
     const { codes } = this.#coding;
     const [begin, add, end] =
       codes === undefined
@@ -95,6 +115,14 @@ export class SubsetType<V> extends Scalar<readonly V[]> {
       }
       ${end}`;
   }
+}
+
+const differentOf = (codes: readonly number[]): number[] => [...new Set(codes)].sort((a, b) => a - b);
+
+/** The different elements, in the order of their type. */
+function ascending<V>(type: Scalar<V>, elements: readonly V[]): V[] {
+  const sorted = elements.toSorted((a, b) => type.compareValues(a, b));
+  return sorted.filter((element, i) => i === 0 || type.compareValues(sorted[i - 1]!, element) !== 0);
 }
 
 /** Numbers subsets, each given as the ascending codes of its elements. */
@@ -155,9 +183,13 @@ function ranked(size: number, atLeast: number, atMost: number): Coding {
   };
 }
 
-/** The binomial coefficient. */
+/** The binomial coefficient. It is exact if it is a safe integer, since no intermediate result is larger. */
 function choose(n: number, k: number): number {
+  if (k > n) return 0;
   let count = 1;
-  for (let i = 0; i < k; i++) count = (count * (n - i)) / (i + 1);
+  for (let i = 1; i <= Math.min(k, n - k); i++) {
+    const [factor, rest] = [n - i + 1, count % i];
+    count = rest > 0 ? ((count - rest) / i) * factor + (rest * factor) / i : (count / i) * factor;
+  }
   return count;
 }

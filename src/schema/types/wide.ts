@@ -7,6 +7,7 @@ import { OutOfRange } from "../drafts/errors.ts";
 import { type AnyType, MOST_CODES, type Scalar } from "../drafts/type.ts";
 import type { Unit } from "../drafts/unit.ts";
 import { hashCons } from "../plain/hash-consing.ts";
+import { NumberSorter } from "../plain/number-sorter.ts";
 import { DictionaryFull, InternedType } from "./interned.ts";
 import { RecordValueType, VariantType } from "./record-values.ts";
 import { SubsetType } from "./subset.ts";
@@ -21,6 +22,7 @@ const MOST_KNOWN = 2 ** 18;
 export class WideType<V> extends InternedType<V> {
   /** The type whose values these are. */
   readonly of: Scalar<V>;
+  #sorter: NumberSorter | undefined;
 
   constructor(of: Scalar<V>) {
     super(plainIn(of, of.initial), MOST_VALUES, (value) => of.print(value), undefined, of.domain);
@@ -44,6 +46,21 @@ export class WideType<V> extends InternedType<V> {
 
   override forgotten(value: V): V {
     return this.of.forgotten(value);
+  }
+
+  override compareValues(a: V, b: V): number {
+    return a === b ? 0 : this.of.compareValues(a, b);
+  }
+
+  override refill(count: number, length: number): void {
+    super.refill(count, length);
+    this.#sorter = undefined;
+  }
+
+  /** Sorts the numbers of values into the order of the domain. */
+  get sorter(): NumberSorter {
+    this.#sorter ??= new NumberSorter((a, b) => this.compareValues(this.decode(a), this.decode(b)));
+    return this.#sorter;
   }
 
   /** The number of a value; −1 if it is outside the domain. */
@@ -127,7 +144,7 @@ function plain(type: Scalar<unknown>, value: unknown): unknown {
   // Called only to throw for an invalid value.
   type.encode(value, "");
   if (type instanceof SubsetType) {
-    const elements = type.elementsOf((value as unknown[]).map((element) => type.of.encode(element, "")));
+    const elements = type.listed((value as unknown[]).map((element) => plain(type.of, element)));
     return hashCons(Object.freeze(elements), false);
   }
   if (type instanceof SequenceType)

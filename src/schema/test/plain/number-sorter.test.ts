@@ -1,0 +1,14 @@
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { NumberSorter } from "../../plain/number-sorter.ts";
+
+test("A sorter sorts as the built-in function does, whatever it has sorted before", () => {
+  const compare = (a: number, b: number): number => (a % 7) - (b % 7) || b - a;
+  const sorter = new NumberSorter(compare);
+  const lists = fc.array(fc.oneof(fc.nat({ max: 9 }), fc.nat({ max: 2 ** 22 })), { maxLength: 12 });
+  const property = fc.property(lists, (numbers) => {
+    const expected = numbers.toSorted(compare);
+    expect([sorter.of(numbers), sorter.of(numbers)]).toEqual([expected, expected]);
+  });
+  fc.assert(property, { numRuns: 1000 });
+});
