@@ -9,7 +9,7 @@ import type { AnyType } from "../schema/drafts/type.ts";
 import { internedIn } from "../schema/parts.ts";
 import { asDomain } from "../schema/received.ts";
 import type { InternedType } from "../schema/types/interned.ts";
-import { part, RecordPlace } from "../schema/types/record.ts";
+import { part, RecordPlace, SPENT } from "../schema/types/record.ts";
 import { RangeType } from "../schema/types/values.ts";
 import type { Assignments } from "./assignments.ts";
 import { checkDeclarations } from "./audit/declarations.ts";
@@ -85,8 +85,7 @@ const MOST_WORDS = 2 ** 16;
 /** The maximum number of parameter choices with separate fairness. */
 const MOST_FAIR_CHOICES = 1024;
 
-/** The name of the field of the state that counts faults. */
-export const SPENT = "spent";
+export { SPENT };
 
 /**
  * Builds a model at `bounds` and `faults`. Omitted values take their defaults.

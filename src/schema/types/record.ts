@@ -15,10 +15,23 @@ import { RecordValueType } from "./record-values.ts";
 import { asScalar, type NodeType, Volatile } from "./values.ts";
 import { stored, WideType } from "./wide.ts";
 
+/** The name of the field of the state that counts faults. */
+export const SPENT = "spent";
+
+interface RecordOptions {
+  readonly isByNode?: boolean;
+  readonly areObjects?: boolean;
+  readonly nodes?: NodeType | undefined;
+  /** A field that drafts have, but do not list among their keys. */
+  readonly unlisted?: string | undefined;
+}
+
 export class RecordPlace<V extends object, D> extends Place<V, D> {
   readonly fields: readonly (readonly [string, AnyType])[];
   /** Their names. */
   readonly names: readonly string[];
+  /** The names that a draft lists as its keys. */
+  readonly keys: readonly string[];
   /** Whether each field is the state of one node, and has its name. */
   readonly isByNode: boolean;
   /** Whether the fields are shared objects, which take no steps themselves. */
@@ -30,11 +43,7 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
 
   constructor(
     fields: { readonly [name: string]: AnyType | Volatile<AnyType> },
-    {
-      isByNode = false,
-      areObjects = false,
-      nodes,
-    }: { isByNode?: boolean; areObjects?: boolean; nodes?: NodeType | undefined } = {},
+    { isByNode = false, areObjects = false, nodes, unlisted }: RecordOptions = {},
   ) {
     super();
     this.isByNode = isByNode;
@@ -54,6 +63,7 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
     }
     this.fields = this.fields.map(([name, type]) => [name, type instanceof Scalar ? stored(type) : type]);
     this.names = entries.map(([name]) => name);
+    this.keys = this.names.filter((name) => name !== unlisted);
     this.#volatile = new Set(entries.filter(([, field]) => field instanceof Volatile).map(([name]) => name));
   }
 
@@ -67,13 +77,14 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
     return this.#volatile.has(name);
   }
 
-  /** A record with more fields after these. */
+  /** A record with more fields after these. If {@link SPENT} is one of them, it is no key of a draft: no model has declared it. */
   with(fields: { readonly [name: string]: AnyType }): RecordPlace<V, D> {
     const marked = this.fields.map(([name, type]) => [
       name,
       this.#volatile.has(name) ? new Volatile(type) : type,
     ]);
-    return new RecordPlace({ ...Object.fromEntries(marked), ...fields });
+    const unlisted = SPENT in fields ? SPENT : undefined;
+    return new RecordPlace({ ...Object.fromEntries(marked), ...fields }, { unlisted });
   }
 
   asScalar(): Scalar<V> {
@@ -116,6 +127,7 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
   accessor(unit: Unit): string {
     return unit.define(this, "record", (name) => {
       const hidden = this.fields.flatMap(([field, type]) => hiddenSource(unit, field, type));
+      const unlisted = this.names.filter((field) => !this.keys.includes(field));
       return `
       const ${name}$own = Object.getOwnPropertyDescriptors({
         ${this.fields.map(([field, type]) => accessorSource(unit, field, type)).join(",\n")}
@@ -124,6 +136,7 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
         ${this.isVolatile ? `$forget() { for (const word of this.$eraser.reads) { ${unit.touch("word", "-1")} } ${unit.writes({ note: eraserNote, write: unit.beside("this.$eraser.erase();") })} },` : ""}
       });
       for (const name in ${name}$own) ${name}$own[name].configurable = false;
+      ${unlisted.map((field) => `${name}$own.${field}.enumerable = false;`).join(" ")}
       for (const name in ${name}$hidden) ${name}$hidden[name].enumerable = false;
       function ${name}$Record(path, address) {
         hide(this, "$path", path);
@@ -153,17 +166,18 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
     for (const [name, type] of this.fields) {
       const key = name as keyof V;
       const where = join(path, name);
+      const enumerable = this.keys.includes(name);
       const field: Slot<unknown> = {
         get: () => slot.get()[key],
         set: (value) => slot.set({ ...slot.get(), [key]: value }),
       };
       if (type instanceof Scalar) {
         const set = (value: unknown): void => field.set(type.taken(value, where));
-        Object.defineProperty(draft, name, { get: field.get, set, enumerable: true });
+        Object.defineProperty(draft, name, { get: field.get, set, enumerable });
       } else {
         const part = new PlainPart(type, field, where);
         const set = (value: unknown): void => part.replace(value);
-        Object.defineProperty(draft, name, { get: () => part.draft, set, enumerable: true });
+        Object.defineProperty(draft, name, { get: () => part.draft, set, enumerable });
       }
     }
     hide(draft, "$path", path);

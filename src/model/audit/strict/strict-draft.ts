@@ -80,10 +80,10 @@ class StrictViews {
         if (field !== undefined) return this.#inner(field, value, path, false);
         if (name === "$forget") this.#observer.writing?.(path);
         if (name in target || isAskedByLibraries(name)) return value;
-        throw unknownField(path, name, type.names);
+        throw unknownField(path, name, type.keys);
       },
       set: (target, name, value) => {
-        if (typeof name === "string" && !fields.has(name)) throw unknownField(path, name, type.names);
+        if (typeof name === "string" && !fields.has(name)) throw unknownField(path, name, type.keys);
         return this.#assign(target, name, value, join(path, String(name)));
       },
       deleteProperty(_, name) {
