@@ -7,6 +7,8 @@
  * generalisation. All values are plain and immutable; what methods are is left to the protocol.
  */
 
+import { isSameData } from "../schema/plain/same.ts";
+
 /** Method `index` of `round`, counted from 1; index 0 is what the round adopted, round 0 the empty log. */
 export interface Position {
   readonly round: number;
@@ -164,7 +166,7 @@ export function eventsBetween(before: AdoR, after: AdoR): readonly AdoEvent[] | 
     else if (was.owner !== owner) return `the owner of round ${round} changed`;
     else if (comparePositions(was.parent, parent) !== 0) return `the parent of round ${round} changed`;
     const known = was?.methods ?? [];
-    if (JSON.stringify(methods.slice(0, known.length)) !== JSON.stringify(known)) {
+    if (!isSameData(methods.slice(0, known.length), known)) {
       return `a method of round ${round} was replaced or removed`;
     }
     for (const method of methods.slice(known.length)) invokes.push({ kind: "invoke", round, method });

@@ -1,6 +1,7 @@
 /** State machine replication: the committed methods and nothing else, as much as its users may know of an ADO. */
 
 import type { Explanation, Specification } from "../model/property.ts";
+import { isSameData } from "../schema/plain/same.ts";
 import type { Method } from "./ado-r.ts";
 
 /** One log to which methods are appended, one or several at a time, and nothing is ever taken back. */
@@ -12,7 +13,7 @@ export const smrSpecification: Specification<readonly Method[]> = {
 };
 
 function appended(before: readonly Method[], after: readonly Method[]): Explanation {
-  const isPrefix = before.every((method, i) => JSON.stringify(method) === JSON.stringify(after[i]));
+  const isPrefix = isSameData(before, after.slice(0, before.length));
   if (!isPrefix) return { why: `the log ${JSON.stringify(before)} is no prefix of ${JSON.stringify(after)}` };
   return { events: after.slice(before.length).map(() => "Append") };
 }

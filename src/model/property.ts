@@ -1,6 +1,8 @@
 /** The kinds of property: of states, terminal states, steps, abstractions and whole runs. */
 
 import { kindOf } from "../schema/drafts/errors.ts";
+import { asJson } from "../schema/plain/json.ts";
+import { isSameData } from "../schema/plain/same.ts";
 
 /** `true` if the test passes; otherwise an error message, or just `false`. */
 export type Answer = boolean | string;
@@ -44,7 +46,7 @@ export interface Specification<A> {
   initial(view: A): string | undefined;
   /** Checks every view, regardless of the step that led to it. */
   invariant?(view: A): string | undefined;
-  /** Called only for steps that change the view. */
+  /** Called only for steps that change the view. Another order of its fields is no change. */
   explain(before: A, after: A): Explanation;
   /** Events that a run must show, or it is vacuous. */
   readonly events: readonly string[];
@@ -111,7 +113,7 @@ export const STUTTER = { events: [] } satisfies Explanation;
 
 /** Asks a specification to explain a step. @throws TypeError if the result is not an {@link Explanation} */
 export function explanationOf<A>(specification: Specification<A>, before: A, after: A): Explanation {
-  if (JSON.stringify(before) === JSON.stringify(after)) return STUTTER;
+  if (isSameData(before, after)) return STUTTER;
   const explanation: unknown = specification.explain(before, after);
   if (typeof explanation === "object" && explanation !== null) {
     const { events, why } = explanation as { readonly events?: unknown; readonly why?: unknown };
@@ -140,6 +142,14 @@ export interface Refines<D, A> {
   readonly kind: "refines";
   readonly specification: Specification<A>;
   view(state: D): A;
+}
+
+/**
+ * The view of a state as its specification gets it: plain data, in which sets and lists of the state are arrays.
+ * @throws TypeError naming the part of the view that is no JSON value
+ */
+export function viewIn<D, A>(property: Refines<D, A>, state: D): A {
+  return asJson(property.view(state), "the view");
 }
 
 /** Holds if the test passes in some state of every fair run. */

@@ -10,6 +10,7 @@ import {
   type Refines,
   type Specification,
   type StepProperty,
+  viewIn,
 } from "./property.ts";
 
 /** Why a specification rejects the view of a first state; `undefined` if it accepts it. */
@@ -62,7 +63,7 @@ export function violationAt(
       return before === undefined ? undefined : inWords(property.test(before, after));
     case "refines": {
       const view = (state: object, draft: unknown): unknown =>
-        viewOf ? viewOf(instance, property, state) : property.view(draft);
+        viewOf ? viewOf(instance, property, state) : viewIn(property, draft);
       if (from === undefined) return checkFirstView(property.specification, view(to, after));
       const explanation = checkViewStep(property.specification, view(from, before), view(to, after));
       return "why" in explanation ? explanation.why : undefined;

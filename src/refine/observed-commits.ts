@@ -1,7 +1,7 @@
 /** Compares what nodes have committed and applied. This does not depend on the ADO's tree, so it goes on where that is refused. */
 
 import { type Method, showMethod, showOwner } from "../ado/ado-r.ts";
-import { isSame } from "../schema/plain/same.ts";
+import { isSameData } from "../schema/plain/same.ts";
 import type { Entry, Observation } from "./observation.ts";
 import { type Observed, objecting, showEntries, showEntry } from "./observed.ts";
 
@@ -44,7 +44,7 @@ const showValues = (values: readonly Method[]): string => `[${values.map(showMet
 
 /** The first index at which both lists have an item and these differ; −1 if one is a prefix of the other. */
 function firstDifference<T>(a: readonly T[], b: readonly T[]): number {
-  return a.findIndex((item, i) => i < b.length && !isSame(item, b[i]));
+  return a.findIndex((item, i) => i < b.length && !isSameData(item, b[i]));
 }
 
 export const majorityOf = (nodes: number): number => Math.floor(nodes / 2) + 1;
@@ -52,7 +52,7 @@ export const majorityOf = (nodes: number): number => Math.floor(nodes / 2) + 1;
 /** Whether a node holds the committed entries. One that cannot be observed, because it is down, counts as one that does. */
 export function holdsLog(seen: Observation | undefined, committed: readonly Entry[]): boolean {
   const { log = [], compacted = 0 } = seen ?? {};
-  return seen === undefined || committed.slice(compacted).every((entry, i) => isSame(entry, log[i]));
+  return seen === undefined || committed.slice(compacted).every((entry, i) => isSameData(entry, log[i]));
 }
 
 /** Objects unless a quorum of the nodes holds the committed entries. */

@@ -16,7 +16,7 @@ import {
   roundAt,
   showOwner,
 } from "../ado/ado-r.ts";
-import { isSame } from "../schema/plain/same.ts";
+import { isSameData } from "../schema/plain/same.ts";
 import type { Entry } from "./observation.ts";
 import { methodOf, NO_OP, type Observed, objecting, showEntries } from "./observed.ts";
 import { adoSpecification } from "./refines-ado.ts";
@@ -92,7 +92,7 @@ export const isBranch = (rounds: AdoR, log: readonly Entry[]): boolean => isAt(r
 /** Whether the branch up to a position is this log. */
 function isAt(rounds: AdoR, end: Position, log: readonly Entry[]): boolean {
   const named = (entries: readonly Entry[]) => entries.map((entry) => [entry.term, methodOf(entry)]);
-  return exists(rounds, end) && isSame(named(entriesTo(rounds, end)), named(log));
+  return exists(rounds, end) && isSameData(named(entriesTo(rounds, end)), named(log));
 }
 
 /** Where a log ends in the tree. */

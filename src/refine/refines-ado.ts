@@ -20,6 +20,7 @@ import {
 } from "../ado/ado-r.ts";
 import { drawTree } from "../ado/tree.ts";
 import type { Explanation, Specification } from "../model/property.ts";
+import { isSameData } from "../schema/plain/same.ts";
 import { type AdoView, type Answered, requireAdoView, wrongCommit } from "./ado-view.ts";
 
 /** Requirements on a protocol beyond the guards of the ADO. */
@@ -98,7 +99,7 @@ function explain(before: AdoR, after: AdoR, options: AdoROptions): Explanation {
     rounds = apply(rounds, event);
   }
   const [was, is] = [persist(before), persist(after)];
-  const isPrefix = was.every((method, i) => JSON.stringify(method) === JSON.stringify(is[i]));
+  const isPrefix = isSameData(was, is.slice(0, was.length));
   if (!isPrefix)
     return { why: `the committed log ${JSON.stringify(was)} is no prefix of ${JSON.stringify(is)}` };
   return { events: names };
@@ -115,7 +116,7 @@ function wrongAnswer(rounds: AdoR, { at, result }: Answered, options: RefinesAdo
     return `a client was told that ${showPosition(at)} is committed, and it is not`;
   if (result === undefined || options.result === undefined) return undefined;
   const expected = options.result(branch(rounds, at));
-  if (JSON.stringify(expected) === JSON.stringify(result)) return undefined;
+  if (isSameData(expected, result)) return undefined;
   return `the client of ${showPosition(at)} was told ${JSON.stringify(result)} instead of ${JSON.stringify(expected)}`;
 }
 
@@ -135,7 +136,7 @@ export function matchesBranch(
 ): true | string {
   if (!exists(rounds, at)) return `${where} holds position ${showPosition(at)}, which is not in the tree`;
   const expected = replay(branch(rounds, at));
-  if (JSON.stringify(content) === JSON.stringify(expected)) return true;
+  if (isSameData(content, expected)) return true;
   return `${where} holds ${JSON.stringify(content)} at ${showPosition(at)}, where the branch says ${JSON.stringify(expected)}`;
 }
 

@@ -2,7 +2,7 @@
 
 import type { Instance } from "../model/instance.ts";
 import { draftOf } from "../model/plain.ts";
-import { explanationOf, type Refines, STUTTER } from "../model/property.ts";
+import { explanationOf, type Refines, STUTTER, viewIn } from "../model/property.ts";
 
 type Refinement = Refines<unknown, unknown>;
 
@@ -13,8 +13,7 @@ const views = new WeakMap<Refinement, WeakMap<object, unknown>>();
 export function viewOf(instance: Instance, property: Refinement, state: object): unknown {
   const known = views.get(property) ?? new WeakMap();
   views.set(property, known);
-  // A view may refer to parts of its draft, so each state gets a draft of its own.
-  if (!known.has(state)) known.set(state, property.view(draftOf(instance, { state })));
+  if (!known.has(state)) known.set(state, viewIn(property, draftOf(instance, { state })));
   return known.get(state);
 }
 

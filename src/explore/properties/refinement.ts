@@ -4,9 +4,8 @@
  */
 
 import type { Instance } from "../../model/instance.ts";
-import { type Refines, type Specification, STUTTER } from "../../model/property.ts";
+import { type Refines, type Specification, STUTTER, viewIn } from "../../model/property.ts";
 import { checkFirstView, checkViewStep } from "../../model/violation.ts";
-import { asJson } from "../../schema/plain/json.ts";
 import { Interner } from "../steps/interner.ts";
 import type { Ask } from "../steps/property-calls.ts";
 import type { Finding, Found, Seen } from "./finding.ts";
@@ -33,12 +32,12 @@ export class Refinement implements EdgeCheck {
 
   constructor(
     instance: Instance,
-    { specification, view }: Refines<unknown, unknown>,
+    property: Refines<unknown, unknown>,
     masks: readonly Int32Array[],
     { ask, violated, seen }: { ask: Ask; violated: Found; seen: Seen },
   ) {
-    const viewOf = (draft: unknown): unknown => asJson(view(draft), "the view");
-    this.#views = new StateMemo(instance, (draft, words) => ask(() => viewOf(draft), words), masks);
+    const { specification } = property;
+    this.#views = new StateMemo(instance, (draft, words) => ask(() => viewIn(property, draft), words), masks);
     this.#specification = specification;
     this.#outcomes = instance.transitions.map(({ name }) => specification.outcomes?.[name]);
     this.#ask = ask;

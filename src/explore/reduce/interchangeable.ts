@@ -13,7 +13,7 @@ import { blackBoxOf } from "../../model/black-box.ts";
 import { type Instance, pack, propertiesNamed } from "../../model/instance.ts";
 import { isProgram } from "../../model/packed-steps.ts";
 import { initialStates } from "../../model/plain.ts";
-import { isFine, isOfRuns, isWitness, type Property } from "../../model/property.ts";
+import { isFine, isOfRuns, isWitness, type Property, viewIn } from "../../model/property.ts";
 import { thrownText } from "../../model/thrown.ts";
 import { checkViewStep } from "../../model/violation.ts";
 import { BrokenRename } from "../../schema/types/interned.ts";
@@ -299,8 +299,8 @@ function answer(property: Property<unknown>, before: unknown, after: unknown): s
     case "step":
       return String(isFine(property.test(before, after)));
     case "refines": {
-      const { specification, view } = property;
-      const explanation = checkViewStep(specification, view(before), view(after));
+      const [was, is] = [viewIn(property, before), viewIn(property, after)];
+      const explanation = checkViewStep(property.specification, was, is);
       return "events" in explanation ? explanation.events.join() : "unexplained";
     }
     default:

@@ -1,7 +1,9 @@
-/** Tests whether two plain values have the same JSON text, mostly without serializing them. */
+/** Compares plain values, mostly without serializing them. */
 
+import { isSimple } from "./json.ts";
 import { sharedStart } from "./shared-list.ts";
 
+/** Whether two values have the same JSON text. */
 export function isSame(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (Number.isFinite(a) && Number.isFinite(b)) return false;
@@ -19,6 +21,34 @@ function isSameFrom(start: number, a: readonly unknown[], b: readonly unknown[])
   for (let i = start; i < a.length; i++) if (!isSame(a[i], b[i])) return false;
   return true;
 }
+
+/** Like {@link isSame}, but the order of an object's fields does not matter. A field that is `undefined` counts as absent. */
+export function isSameData(a: unknown, b: unknown): boolean {
+  if (a === b) return true;
+  if (isSimple(a) && isSimple(b)) return false;
+  if (Array.isArray(a) && Array.isArray(b)) {
+    if (a.length !== b.length) return false;
+    for (let i = sharedStart(a, b); i < a.length; i++)
+      if (!isSameData(a[i] ?? null, b[i] ?? null)) return false;
+    return true;
+  }
+  if (hasJson(a) || hasJson(b)) return isSameJson(a, b);
+  if (!isRecord(a) || !isRecord(b)) return JSON.stringify(a) === JSON.stringify(b);
+  let names = 0;
+  for (const name of Object.keys(a)) {
+    if (a[name] === undefined) continue;
+    if (!Object.hasOwn(b, name) || !isSameData(a[name], b[name])) return false;
+    names++;
+  }
+  for (const name of Object.keys(b)) if (b[name] !== undefined) names--;
+  return names === 0;
+}
+
+const hasJson = (value: unknown): boolean => typeof value === "object" && value !== null && "toJSON" in value;
+
+/** Compares values that choose their own JSON, as sets and lists of a state do. */
+const isSameJson = (a: unknown, b: unknown): boolean =>
+  isSameData(JSON.parse(JSON.stringify([a])), JSON.parse(JSON.stringify([b])));
 
 /** Whether a value is an object whose JSON is made of its fields. */
 function isRecord(value: unknown): value is { readonly [name: string]: unknown } {
