@@ -1,12 +1,15 @@
 /** Defines models. A model maps bounds to a system: a state schema, actions, faults with budgets, and properties. */
 
-import { requireNamed, requireOptions } from "../schema/arguments.ts";
+import { requireNamed, requireNoMore, requireOptions } from "../schema/arguments.ts";
 import type { Domain } from "../schema/domain.ts";
+import { requireArity } from "../schema/drafts/callbacks.ts";
 import { isCallback, show } from "../schema/drafts/errors.ts";
 import type { AnyType, ValueOf } from "../schema/drafts/type.ts";
+import type { AnyFunction } from "../schema/plain/function-source.ts";
 import { asDomain, Chosen, Where } from "../schema/received.ts";
 import type { Fields, RecordDraft } from "../schema/schema.ts";
 import { RecordPlace } from "../schema/types/record.ts";
+import { requireStateKept } from "./audit/reassigned-state.ts";
 import { declared } from "./declared.ts";
 import type {
   Always,
@@ -176,51 +179,100 @@ export interface Vocabulary<D> {
 type Body<D, P> = (state: D, choice: Arguments<P>) => boolean | undefined | void;
 
 export const vocabulary: Vocabulary<unknown> = {
-  action(parameters, body, options = {}) {
+  action(parameters, body, options = {}, ...more) {
     if ("budget" in Object(options))
       throw new TypeError("an action has no budget: one that has is a fault(…)");
     const { fair, per } = requireOptions("an action", options, ["fair", "per"]);
-    return { parameters, body: declared(body), ...(fair && { fair }), ...(per && { per }) };
+    requireNoMore("action(parameters, body, options)", more, ONE_OBJECT);
+    return { parameters, body: asBody(body), ...(fair && { fair }), ...(per && { per }) };
   },
-  fault(parameters, body, options = {}) {
+  fault(parameters, body, options = {}, ...more) {
     const { budget = 1 } = requireOptions("a fault", options, ["budget"]);
-    return { parameters, body: declared(body), budget };
+    requireNoMore("fault(parameters, body, options)", more, ONE_OBJECT);
+    return { parameters, body: asBody(body), budget };
   },
-  // Pass only the state: the user's test may have further parameters with defaults.
-  always: (test, options) => vocabulary.alwaysEach(1, (state) => test(state), options),
+  always(test, options) {
+    requireArity(
+      test,
+      1,
+      "the test of always",
+      "the state: for two states write step, and for parts alwaysEach",
+    );
+    // Pass only the state: the user's test may have further parameters with defaults.
+    return vocabulary.alwaysEach(1, (state) => test(state), options);
+  },
   alwaysEach(parts, test, options = {}) {
     const { isStable = false } = requireOptions("a property", options, ["isStable"]);
     if (!Number.isSafeInteger(parts) || parts < 0)
       throw new TypeError(
         "alwaysEach takes the number of its parts: write alwaysEach(3, …) or alwaysEach(client.size, …)",
       );
+    requireArity(test, 2, "the test of alwaysEach", "the state and the number of a part");
     return declared({ kind: "always", parts, isStable, test });
   },
-  atEnd: (test, ...more) => only("atEnd(test)", more, { kind: "atEnd", test }),
-  sometimes: (test, ...more) => only("sometimes(test)", more, { kind: "sometimes", test }),
-  step: (test, ...more) => only("step(test)", more, { kind: "step", test }),
-  eventually: (test, ...more) => only("eventually(test)", more, { kind: "eventually", test }),
-  leadsTo: (from, test, ...more) => only("leadsTo(from, test)", more, { kind: "leadsTo", from, test }),
-  infinitelyOften: (test, ...more) => only("infinitelyOften(test)", more, { kind: "infinitelyOften", test }),
-  stable: (test, ...more) => only("stable(test)", more, { kind: "stable", test }),
-  where: (domain, test, ...more) =>
-    only("where(domain, test)", more, new Where(asDomain(domain), test as never) as never),
-  chosen: (choose, print = show) => new Chosen(choose, print),
-  refines: (specification, view, ...more) =>
-    only("refines(specification, view)", more, { kind: "refines", specification, view }),
+  atEnd: (test, ...more) => ofStates("atEnd", test, more),
+  sometimes: (test, ...more) => ofStates("sometimes", test, more),
+  step(test, ...more) {
+    requireArity(test, 2, "the test of step", "the states before and after");
+    return only("step(test)", more, { kind: "step", test });
+  },
+  eventually: (test, ...more) => ofStates("eventually", test, more),
+  leadsTo(from, test, ...more) {
+    for (const one of [from, test]) requireArity(one, 1, "a test of leadsTo", "the state");
+    return only("leadsTo(from, test)", more, { kind: "leadsTo", from, test });
+  },
+  infinitelyOften: (test, ...more) => ofStates("infinitelyOften", test, more),
+  stable: (test, ...more) => ofStates("stable", test, more),
+  where(domain, test, ...more) {
+    requireArity(test, 2, "the test of where", `the state and one value: ${INDEPENDENT}`);
+    return only("where(domain, test)", more, new Where(asDomain(domain), test as never) as never);
+  },
+  chosen(choose, print = show, ...more) {
+    if (isCallback([choose, print, ...more])) return vocabulary.chosen(choose);
+    requireArity(choose, 1, "the function of chosen", `the state: ${INDEPENDENT}`);
+    if (typeof choose !== "function" || typeof print !== "function")
+      throw new TypeError("chosen takes a function of the state, and perhaps one that prints a value");
+    requireNoMore("chosen(choose, print)", more, "filter within the first function");
+    return new Chosen(choose, print);
+  },
+  refines(specification, view, ...more) {
+    requireArity(view, 1, "a view", "the state");
+    return only("refines(specification, view)", more, { kind: "refines", specification, view });
+  },
 };
+
+const ONE_OBJECT = "put all options into one object";
+const INDEPENDENT = "compare parameters with each other in the body";
+
+function asBody<B extends AnyFunction>(body: B): B {
+  requireArity(body, 2, "a body", "the state and one object with all parameters: write (s, { a, b }) => …");
+  requireStateKept(body);
+  return declared(body);
+}
+
+/** A property that has only a test of one state. */
+function ofStates<const K extends string, T>(
+  kind: K,
+  test: T,
+  more: readonly unknown[],
+): { kind: K; test: T } {
+  requireArity(test, 1, `the test of ${kind}`, "the state");
+  return only(`${kind}(test)`, more, { kind, test });
+}
 
 /** Returns `made`.  @throws TypeError if the builder `call` got further arguments, which it would ignore */
 function only<const T>(call: string, more: readonly unknown[], made: T): T {
-  if (more.every((given) => given === undefined) || isCallback([undefined, ...more])) return declared(made);
-  throw new TypeError(`${call} takes no further argument: join tests by &&, and give fairness to actions`);
+  requireNoMore(call, more, "join tests by &&, and give fairness to actions");
+  return declared(made);
 }
 
 /** Builds a system from its state fields and a function that defines its actions, faults and properties. */
 export function system<const F extends Fields, A = Parts<State<F>>["actions"], L = unknown>(
   fields: F,
   parts: (words: Vocabulary<State<F>>) => Parts<State<F>> & { readonly actions: A; readonly faults?: L },
+  ...more: []
 ): System<State<F>, ChoicesOf<A & L>> {
+  requireNoMore("system(state, parts)", more, "return the actions, faults and properties from one function");
   const made: Parts<State<F>> | undefined = parts(vocabulary as Vocabulary<State<F>>);
   if (typeof made !== "object")
     throw new TypeError("system(state, …) takes a function that returns the actions and properties");

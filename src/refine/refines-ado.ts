@@ -20,6 +20,7 @@ import {
 } from "../ado/ado-r.ts";
 import { drawTree } from "../ado/tree.ts";
 import type { Explanation, Specification } from "../model/property.ts";
+import { requireSpelling } from "../schema/arguments.ts";
 import { isSameData } from "../schema/plain/same.ts";
 import { type AdoView, type Answered, requireAdoView, wrongCommit } from "./ado-view.ts";
 
@@ -40,6 +41,7 @@ export interface RefinesAdoOptions extends AdoROptions {
  * it step by step, because its owners are pre-empted permanently.
  */
 export function adoSpecification(options: RefinesAdoOptions = {}): Specification<AdoView> {
+  requireSpelling("adoSpecification", options, ["leastPush", "result", "events", "outcomes"]);
   const known = [...EVENTS, ...LATE_EVENTS, ...Object.values(options.outcomes ?? {})];
   const stray = options.events?.find((event) => !known.includes(event));
   if (stray !== undefined)

@@ -1,6 +1,7 @@
 /** Checks an ordinary model against the ADO by observing its nodes, as a harness does. */
 
 import { type Action, type System, type Vocabulary, vocabulary } from "../model/model.ts";
+import { requireSpelling } from "../schema/arguments.ts";
 import { entry } from "../schema/plain/entry.ts";
 import { asJson } from "../schema/plain/json.ts";
 import type { NodeType } from "../schema/types/values.ts";
@@ -32,6 +33,7 @@ export function withObserver<D, Choices>(
   inner: System<D, Choices>,
   options: ObserveOptions<D>,
 ): System<D, Choices> {
+  requireSpelling("withObserver", options, ["nodes", "observe", "quorum", "reaccepts"]);
   const { nodes, quorum = majorityOf(nodes.size), reaccepts } = options;
   if (inner.state.names.includes("ado"))
     throw new RangeError("the observer needs the field ado: rename yours");

@@ -3,6 +3,7 @@
 import { isCallback, show } from "./drafts/errors.ts";
 import type { AnyType } from "./drafts/type.ts";
 import { equal } from "./equal.ts";
+import { nearestTo } from "./plain/suggestion.ts";
 
 /** Returns `type`.  @throws TypeError if `call` got an extra argument that differs from the type's initial value */
 export function withoutInitial<T extends AnyType>(call: string, type: T, more: readonly unknown[]): T {
@@ -13,6 +14,27 @@ export function withoutInitial<T extends AnyType>(call: string, type: T, more: r
   throw new TypeError(
     `${call} takes no further argument, and got ${show(stray)}: set another initial value in init`,
   );
+}
+
+/** @throws TypeError if `call` got further arguments, which it would ignore; `advice` says what to write instead */
+export function requireNoMore(call: string, more: readonly unknown[], advice: string): void {
+  if (more.every((given) => given === undefined) || isCallback([undefined, ...more.slice(-2)])) return;
+  throw new TypeError(`${call} takes no further argument: ${advice}`);
+}
+
+/** Returns `limit`.  @throws TypeError unless it is a number from 0 */
+export function requireLimit(what: string, limit: number): number {
+  if (limit >= 0) return limit;
+  throw new TypeError(`${what} is ${show(limit)}: write a number from 0, such as 3`);
+}
+
+/** @throws TypeError if a name in `options` looks like a misspelling of a `known` one that is absent */
+export function requireSpelling(what: string, options: object, known: readonly string[]): void {
+  const absent = known.filter((name) => !(name in Object(options)));
+  for (const name of Object.keys(options).filter((name) => !known.includes(name))) {
+    const meant = nearestTo(name, absent);
+    if (meant !== undefined) throw new TypeError(`${name} is no option of ${what}: write ${meant}`);
+  }
 }
 
 /** Returns `options`.  @throws TypeError unless it is an object with only `known` names */

@@ -1,6 +1,7 @@
 /** Structural equality for drafts and plain data. */
 
 import { elementsOf, UNORDERED } from "./drafts/collection.ts";
+import { Misread } from "./drafts/errors.ts";
 
 const isUnordered = (value: object): boolean =>
   UNORDERED in value || (Symbol.toStringTag in value && (value instanceof Set || value instanceof Map));
@@ -9,17 +10,24 @@ const isUnordered = (value: object): boolean =>
  * Whether two values are deeply equal. Each may be a part of a state or plain data. Records are compared by their
  * fields, and sets, lists and arrays by their elements. Order matters unless one side is a set, a bag or a `Map`.
  */
-export function equal(a: unknown, b: unknown): boolean {
+export function equal(a: unknown, b: unknown, ...more: []): boolean {
+  // Libraries pass further arguments to a comparison, but not just one of the same kind.
+  if ((more as unknown[]).length === 1 && b !== undefined && typeof more.at(0) === typeof b)
+    throw new Misread("equal takes two values and got 3: write equal(a, b) && equal(b, c)");
+  return isEqual(a, b);
+}
+
+function isEqual(a: unknown, b: unknown): boolean {
   if (a === b || Object.is(a, b)) return true;
   if (typeof a !== "object" || typeof b !== "object" || a === null || b === null) return false;
   if (Symbol.iterator in a || Symbol.iterator in b) {
     if (!(Symbol.iterator in a && Symbol.iterator in b)) return false;
     const [all, others] = [elementsOf(a as Iterable<unknown>), elementsOf(b as Iterable<unknown>)];
     if (all.length !== others.length) return false;
-    if (all.every((element, i) => equal(element, others[i]))) return true;
+    if (all.every((element, i) => isEqual(element, others[i]))) return true;
     if (!isUnordered(a) && !isUnordered(b)) return false;
     for (const element of all) {
-      const at = others.findIndex((other) => equal(element, other));
+      const at = others.findIndex((other) => isEqual(element, other));
       if (at < 0) return false;
       others.splice(at, 1);
     }
@@ -28,6 +36,6 @@ export function equal(a: unknown, b: unknown): boolean {
   const names = Object.keys(a);
   return (
     names.length === Object.keys(b).length &&
-    names.every((name) => Object.hasOwn(b, name) && equal(a[name as never], b[name as never]))
+    names.every((name) => Object.hasOwn(b, name) && isEqual(a[name as never], b[name as never]))
   );
 }

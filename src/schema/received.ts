@@ -1,5 +1,6 @@
 /** The domains that action parameters range over: a type's values, the contents of a network or set, or computed values. */
 
+import { requireNoMore } from "./arguments.ts";
 import type { Domain, Numbering } from "./domain.ts";
 import { kindOf } from "./drafts/errors.ts";
 import type { Address, Position } from "./drafts/layout.ts";
@@ -274,7 +275,8 @@ export function received<M extends MessageTypes, K extends keyof M & string>(
 ): Domain<Message<M, K>>;
 /** The first message of each channel, as `{ from, to, message }`. Take it off with `s.links[from][to].shift()`. */
 export function received<M extends MessageTypes>(links: Channels<M>): Domain<Head<AnyMessage<M>>>;
-export function received(network: unknown, type?: string): Domain<unknown> {
+export function received(network: unknown, type?: string, ...more: []): Domain<unknown> {
+  requireNoMore("received(network, type)", more, "write an action for each type, and filter by where(…)");
   if (network instanceof RowsPlace) {
     if (type !== undefined) throw new TypeError("channels are received from whole: write received(links)");
     return new Heads(network as never) as unknown as Domain<unknown>;
@@ -289,7 +291,12 @@ export function received(network: unknown, type?: string): Domain<unknown> {
 }
 
 /** The elements of a set in the state. */
-export function elementOf<V, D extends Elements<V>>(set: SetPlace<V, D>): Domain<V> {
+export function elementOf<V, D extends Elements<V>>(set: SetPlace<V, D>, ...more: []): Domain<V> {
+  if (!(set instanceof SetPlace))
+    throw new TypeError(
+      "elementOf takes a set that is a field of the state: for other values, write chosen((s) => …)",
+    );
+  requireNoMore("elementOf(set)", more, "filter by where(…)");
   return new ElementsOf(set as unknown as SetPlace<V, Elements<V>>);
 }
 

@@ -1,7 +1,7 @@
 /** The functions with which a model declares the types of its state: `range`, `record`, `set`, `messages` and others. */
 
-import { requireNamed, requireOptions, withoutInitial } from "./arguments.ts";
-import { show } from "./drafts/errors.ts";
+import { requireLimit, requireNamed, requireNoMore, requireOptions, withoutInitial } from "./arguments.ts";
+import { isCallback, show } from "./drafts/errors.ts";
 import { type AnyType, type DraftOf, type Place, Scalar, type ValueOf } from "./drafts/type.ts";
 import { CellsPlace, RowsPlace } from "./types/array.ts";
 import { type IdsWithin, type InternedType, JsonType } from "./types/interned.ts";
@@ -44,7 +44,12 @@ export const range = (low: number, high: number, ...more: []): RangeType =>
   withoutInitial("range(low, high)", new RangeType(low, high), more);
 
 /** Ids 0 … count−1 of interchangeable nodes; they print as `n1`, `n2`, … or with another prefix. */
-export const node = (count: number, prefix = "n"): NodeType => new NodeType(count, prefix);
+export const node = (count: number, prefix = "n", ...more: []): NodeType => {
+  if (isCallback([count, prefix, ...more])) return new NodeType(count, prefix);
+  if (typeof prefix !== "string")
+    throw new TypeError(`node takes a count and a prefix such as "n", not ${show(prefix)}: ids begin at 0`);
+  return withoutInitial("node(count, prefix)", new NodeType(count, prefix), more);
+};
 
 /** One of the given names; initially the first. */
 export const oneOf = <const N extends string>(...names: N[]): EnumerationType<N> =>
@@ -66,19 +71,30 @@ export const option = <T extends AnyType>(some: T, ...more: []): OptionType<Valu
 
 /** A short immutable sequence of at most `max` values, read and replaced whole; initially empty. */
 export const sequence = <T extends AnyType>(item: T, max: number, ...more: []): SequenceType<ValueOf<T>> =>
-  withoutInitial("sequence(type, max)", new SequenceType(asScalar(item), max), more);
+  withoutInitial(
+    "sequence(type, max)",
+    new SequenceType(asScalar(item), Math.floor(requireLimit("the max of a sequence", max))),
+    more,
+  );
 
 /** A subset of a small domain as a value: an ascending array of at least `atLeast` elements. */
 export const subset = <T extends AnyType>(
   of: T,
   options: { atLeast?: number | undefined; atMost?: number | undefined } = {},
+  ...more: []
 ): SubsetType<ValueOf<T>> => {
   const { atLeast = 0, atMost = Infinity } = requireOptions("subset", options, ["atLeast", "atMost"]);
-  return new SubsetType(asScalar(of), atLeast, atMost);
+  if ([atLeast, atMost].some((end) => Number.isNaN(Number(end))))
+    throw new TypeError(`the options of subset are ${show(options)}: write numbers`);
+  const type = new SubsetType(asScalar(of), Math.ceil(atLeast), Math.floor(atMost));
+  return withoutInitial("subset(type, options)", type, more);
 };
 
 /** The minimal majorities of some nodes. They suffice wherever more votes only add information. */
-export const majority = (nodes: NodeType): SubsetType<number> => {
+export const majority = (nodes: NodeType, ...more: []): SubsetType<number> => {
+  if (!(nodes instanceof Scalar))
+    throw new TypeError(`majority takes the type of the nodes, such as node(3), not ${show(nodes)}`);
+  requireNoMore("majority(nodes)", more, "for other quorums, write subset(nodes, { atLeast, atMost })");
   const quorum = Math.floor(nodes.size / 2) + 1;
   return new SubsetType(nodes, quorum, quorum);
 };
@@ -104,7 +120,11 @@ export const byObject = <F extends Fields>(fields: F): RecordPlace<RecordValue<F
   new RecordPlace(fields, { isByNode: true, areObjects: true });
 
 /** Marks a field of a record as lost when `forget` is called on the record; unmarked fields are durable. */
-export const volatile = <T extends AnyType>(type: T): Volatile<T> => new Volatile(type);
+export const volatile = <T extends AnyType>(type: T, ...more: []): Volatile<T> => {
+  const marked = new Volatile(type);
+  withoutInitial("volatile(type)", type, more);
+  return marked;
+};
 
 /**
  * Any JSON value, for parts of a state whose values are not known beforehand, such as a log of results or a tree. Each
@@ -120,7 +140,7 @@ export const interned = <V>(
     print = show,
     ids,
   } = requireOptions("interned", options, ["capacity", "print", "ids"]);
-  return new JsonType(first, capacity, print, ids);
+  return new JsonType(first, requireLimit("the capacity of interned", capacity), print, ids);
 };
 
 type ArrayOf<T extends AnyType> =
@@ -145,8 +165,13 @@ export function array<T extends AnyType>(index: RangeType | number, element: T, 
 export const set = <T extends AnyType>(
   item: T,
   options: SetOptions = {},
+  ...more: []
 ): SetPlace<ValueOf<T>, SetDraft<ValueOf<T>>> =>
-  new SetPlace(asScalar(item), requireOptions("set", options, ["capacity"]));
+  withoutInitial(
+    "set(type, options)",
+    new SetPlace(asScalar(item), requireOptions("set", options, ["capacity"])),
+    more,
+  );
 
 /** A list of at most `max` values that is changed in place; initially empty. */
 export const list = <T extends AnyType>(
@@ -154,7 +179,13 @@ export const list = <T extends AnyType>(
   max: number,
   ...more: []
 ): ListPlace<ValueOf<T>, ListDraft<ValueOf<T>>> =>
-  withoutInitial("list(type, max)", new ListPlace(asScalar(item), max), more);
+  withoutInitial(
+    "list(type, max)",
+    new ListPlace(asScalar(item), requireLimit("the max of a list", max)),
+    more,
+  );
+
+const NO_OPTIONS = "a network has no options; choose among messages, bags and channels, or write a fault";
 
 export type Messages<M extends MessageTypes> = RecordPlace<
   { readonly [K in keyof M]: readonly Message<M, K>[] },
@@ -169,7 +200,14 @@ export type Messages<M extends MessageTypes> = RecordPlace<
 export function messages<const M extends MessageTypes>(
   types: M,
   capacity: { readonly [K in keyof M]?: number } = {},
+  ...more: []
 ): Messages<M> {
+  requireNoMore("messages(types, capacities)", more, NO_OPTIONS);
+  const stray = Object.entries(capacity).find(
+    ([name, most]) => !(name in types) && typeof (most ?? 0) !== "number",
+  );
+  if (stray !== undefined)
+    throw new TypeError(`messages takes a capacity for each type, not ${stray[0]}: ${NO_OPTIONS}`);
   const sets = Object.entries(requireNamed("the types of messages", types)).map(([type, fields]) => {
     const most = capacity[type];
     return [type, new SetPlace(message(type, fields), most === undefined ? {} : { capacity: most })];
@@ -183,7 +221,8 @@ export type Bags<M extends MessageTypes> = RecordPlace<
 > & { readonly messages?: M };
 
 /** Messages in flight, at most `capacity` of each type: a `send` adds a copy, `take` removes one; order is not kept. */
-export function bags<const M extends MessageTypes>(types: M, capacity: number): Bags<M> {
+export function bags<const M extends MessageTypes>(types: M, capacity: number, ...more: []): Bags<M> {
+  requireNoMore("bags(types, capacity)", more, NO_OPTIONS);
   const sets = Object.entries(requireNamed("the types of messages", types)).map(([type, fields]) => {
     return [type, new SetPlace(message(type, fields), { capacity, isBag: true })];
   });
@@ -201,13 +240,15 @@ export function channels<const M extends MessageTypes>(
   to: RangeType | number,
   types: M,
   capacity: number,
+  ...more: []
 ): Channels<M> {
+  requireNoMore("channels(from, to, types, capacity)", more, NO_OPTIONS);
   const variants = new VariantType(
     Object.entries(requireNamed("the types of messages", types)).map(([type, fields]) =>
       message(type, fields),
     ),
   );
-  const fifo = new ListPlace<unknown, unknown>(variants, capacity);
+  const fifo = new ListPlace<unknown, unknown>(variants, requireLimit("the capacity of a channel", capacity));
   return new RowsPlace(asIndex(from), new RowsPlace(asIndex(to), fifo)) as unknown as Channels<M>;
 }
 

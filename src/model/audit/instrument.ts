@@ -4,8 +4,8 @@
  */
 
 import { type AnyNode, parse, type WhileStatement } from "acorn";
-import { childrenOf, type Insertion, insert, type MappedCode } from "../bundling/insertions.ts";
-import { marked } from "./probes.ts";
+import { childrenOf, marked } from "../../schema/plain/function-source.ts";
+import { type Insertion, insert, type MappedCode } from "../bundling/insertions.ts";
 
 const PROBES = new URL("./probes.js", import.meta.url);
 

@@ -9,6 +9,8 @@ import { isHashConsed } from "../../schema/plain/hash-consing.ts";
 import { contentOfValue, knownContent } from "./content.ts";
 import { valueBehind } from "./strict/strict-values.ts";
 
+export { sourceOf } from "../../schema/plain/function-source.ts";
+
 /** What probes have seen since {@link resetProbes}. */
 export const seen: {
   /** The packed states in which a probe in a property has asked for an audit, and whether it was about a step. */
@@ -116,21 +118,3 @@ function areMistaken(a: object, b: object): boolean {
 
 const isRow = (thing: object): thing is { readonly $path: string } =>
   !(Symbol.iterator in thing) && "$path" in thing && (thing.$path as string).endsWith("]");
-
-/** Prefixes inserted code with a comment that gives its length, so that {@link sourceOf} can remove it. */
-export const marked = (text: string): string => `/*$${text.length}*/${text}`;
-
-/** The source of a function as its author wrote it.  @param filler gives what stands for a probe of some length */
-export function sourceOf(code: (...given: never[]) => unknown, filler = (_length: number) => ""): string {
-  const [first, ...rest] = Function.prototype.toString.call(code).split(/\/\*\$(\d+)\*\//);
-  return (
-    first +
-    rest
-      .map((piece, i) =>
-        i % 2 === 0
-          ? filler(marked("").length - 1 + piece.length + Number(piece))
-          : piece.slice(Number(rest[i - 1])),
-      )
-      .join("")
-  );
-}

@@ -8,7 +8,7 @@ import { Misread } from "../../schema/drafts/errors.ts";
 import { hashCons } from "../../schema/plain/hash-consing.ts";
 import { isSame } from "../../schema/plain/same.ts";
 import { RowsPlace } from "../../schema/types/array.ts";
-import type { Instance, Transition } from "../instance.ts";
+import { type Instance, systemOf, type Transition } from "../instance.ts";
 import { ActionError, choiceOn, choices, labelOf, Stage, type StepLabel } from "../plain.ts";
 import type { Property } from "../property.ts";
 import { thrownText } from "../thrown.ts";
@@ -19,6 +19,7 @@ import { contentOf } from "./content.ts";
 import { COMPARED, type Identities, overlap, Sharing } from "./identity.ts";
 import { StoredObjects } from "./lost-writes.ts";
 import { seen } from "./probes.ts";
+import { requireNoAssignment } from "./reassigned-state.ts";
 import { requireNoResult } from "./returned-state.ts";
 import { typesWithEquals } from "./sorts.ts";
 import type { Observer } from "./strict/observer.ts";
@@ -48,6 +49,8 @@ export class StateAudit {
   #mostWork = Infinity;
   /** Whether a property is asked about two states. */
   #isOfStep = false;
+  /** Whether the current body has gone through the fields of the whole state. */
+  #hasListedState = false;
   readonly #instance: Instance;
   readonly constants = new Constants();
   readonly #stored = new StoredObjects();
@@ -74,7 +77,10 @@ export class StateAudit {
       value: (view, value) => this.#sharing.value(view, value),
       asking: (array, name) => this.#sizes.note(array, name),
       writing: (path) => this.#sharing.writing(path),
-      enumerating: (path) => this.#sharing.enumerating(path),
+      enumerating: (path) => {
+        this.#hasListedState ||= path === "";
+        this.#sharing.enumerating(path);
+      },
       stored: (value, path) => {
         this.#stored.note(value, path);
         this.#sharing.stored(value);
@@ -186,11 +192,22 @@ export class StateAudit {
         values = { ...values, [name]: hashCons(Object.freeze({ ...(choice[name] as object) }), false) };
     return () => {
       const draft = stage.show(state);
+      this.#hasListedState = false;
       const answer: unknown = transition.body(draft, choiceOn(draft, transition, values, this.#shown));
       requireNoResult(answer, this.#instance.root, this.#stored);
       this.#stored.check();
+      if (answer !== false && this.#hasListedState) this.#requireEffect(transition, state, stage.state);
       return answer !== false && stage.state;
     };
+  }
+
+  /** @throws Misread if a step has changed nothing because its body assigned the next state to a variable */
+  #requireEffect(transition: Transition, before: object, after: object): void {
+    const { root, init, transitions } = this.#instance;
+    if (!root.keys.every((name) => isSame(before[name as never], after[name as never]))) return;
+    // The body of a fault's transition only wraps the one that the model wrote.
+    const fault = transition === init ? undefined : systemOf.get(transitions)?.faults?.[transition.name];
+    requireNoAssignment((fault ?? transition).body);
   }
 
   /** Code that asks a property about a state, or about each of its steps. */

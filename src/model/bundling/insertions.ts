@@ -1,7 +1,6 @@
 /** Inserts code into JavaScript without moving a line. */
 
 import { decode, encode } from "@jridgewell/sourcemap-codec";
-import type { AnyNode } from "acorn";
 
 /** A module, and the mappings of its source map. */
 export interface MappedCode {
@@ -10,19 +9,6 @@ export interface MappedCode {
 }
 
 export type Insertion = readonly [offset: number, text: string];
-
-/** The children of a syntax node, in the order of the text. */
-export function childrenOf(node: AnyNode): AnyNode[] {
-  const children: AnyNode[] = [];
-  for (const value of Object.values(node))
-    if (Array.isArray(value)) for (const item of value.filter(isNode)) children.push(item);
-    // A shorthand property has one node as its key and its value.
-    else if (isNode(value) && !children.includes(value)) children.push(value);
-  return children.sort((a, b) => a.start - b.start);
-}
-
-const isNode = (value: unknown): value is AnyNode =>
-  typeof value === "object" && value !== null && "type" in value && "start" in value;
 
 /** Inserts texts without line breaks, which are sorted by offset. */
 export function insert({ code, mappings }: MappedCode, insertions: readonly Insertion[]): MappedCode {

@@ -63,7 +63,7 @@ interface Write {
 const MOST_NARROW_WORDS = 5;
 
 export class Unit {
-  /** Costly checks that can be switched off. `names` checks that messages have no unknown fields. */
+  /** Costly checks that can be switched off. `names` checks the fields of messages, and the parameters of tests. */
   readonly checks = { names: true };
   /** What bodies replaced whole. */
   readonly replaced: Replaced;

@@ -6,6 +6,7 @@ import type { Address, Allocator, Position } from "../drafts/layout.ts";
 import { refuseLength, retargetOpenSource } from "../drafts/open-arrays.ts";
 import { PackedCodes } from "../drafts/packed-codes.ts";
 import { PlainPart } from "../drafts/plain-part.ts";
+import { methodSource, withoutSurplus } from "../drafts/surplus.ts";
 import { Place, type Scalar, type Slot, targetSource } from "../drafts/type.ts";
 import type { Unit } from "../drafts/unit.ts";
 import { hideIteration, newCells, placesBefore, showElements } from "./array-elements.ts";
@@ -128,9 +129,9 @@ export class CellsPlace<V> extends Place<readonly V[], Cells<V>> {
           opened.watch(path, cells);
           hide(cells, "$path", path);
           ${unit.bind(hideIteration, "hideIteration")}(cells, ${index});
-          hide(cells, "get", (index) => { ${position} return cells[i + ${first}]; });
-          hide(cells, "set", (index, value) => { ${unit.writes({ prepare: `${position} ${encode}`, note: () => "", write: `cells[i + ${first}] = value;` })} });
-          hide(cells, "values", () => cells.slice(${first}));
+          hide(cells, "get", function ${methodSource(unit, "get", "path")} ${position} return cells[i + ${first}]; });
+          hide(cells, "set", function ${methodSource(unit, "set", "path")} ${unit.writes({ prepare: `${position} ${encode}`, note: () => "", write: `cells[i + ${first}] = value;` })} });
+          hide(cells, "values", function ${methodSource(unit, "values", "path")} return cells.slice(${first}); });
         }
         fill() {
           const { cells, old } = this;
@@ -167,19 +168,19 @@ export class CellsPlace<V> extends Place<readonly V[], Cells<V>> {
             `{ get() { ${unit.noteIndexing} return this.get(${i}); }, set(value) { this.set(${i}, value); }, enumerable: true }`,
         );
       return `const ${name}$methods = {
-        get(index) {
+        get${methodSource(unit, "get")}
           ${position}
           ${run.noteSource(unit.touch, "this.o", "this.b", "i")}
           return ${this.item.decoderSource(unit, read)};
         },
-        set(index, value) {
+        set${methodSource(unit, "set")}
           ${unit.writes({
             prepare: `${position} ${unit.encode(this.item, "code", "value", path)}`,
             note: (note) => run.noteSource(note, "this.o", "this.b", "i"),
             write: run.writeSource("this.o", "this.b", "i", "code"),
           })}
         },
-        values() {
+        values${methodSource(unit, "values")}
           const values = [];
           for (let i = 0; i < ${this.index.size}; i++) {
             ${run.noteSource(unit.touch, "this.o", "this.b", "i")}
@@ -210,7 +211,8 @@ export class CellsPlace<V> extends Place<readonly V[], Cells<V>> {
     };
     const cells = newCells(this.index);
     hide(cells, "$path", path);
-    for (const [name, method] of Object.entries(methods)) hide(cells, name, method);
+    for (const name of ["get", "set", "values"] as const)
+      hide(cells, name, withoutSurplus<never[], unknown>(path, name, methods[name]));
     const elements = this.index.values().map((i) => ({
       get: () => methods.get(i),
       set: (value: V) => methods.set(i, value),

@@ -10,6 +10,7 @@ import {
 import { OutOfRange, requireAtMost } from "../drafts/errors.ts";
 import type { Address, Allocator, Position } from "../drafts/layout.ts";
 import { PackedCodes } from "../drafts/packed-codes.ts";
+import { methodSource, withoutSurplus } from "../drafts/surplus.ts";
 import { Place, type Scalar, type Slot, targetSource } from "../drafts/type.ts";
 import type { Unit } from "../drafts/unit.ts";
 import { stored } from "./wide.ts";
@@ -155,13 +156,18 @@ export class ListPlace<V, D> extends Place<readonly V[], D> {
           seal(this);
         }
         get length() { ${touchLength} return ${length}; }
-        at(i) {
+        at${methodSource(unit, "at")}
           if (!(${isInside})) i = ${type}.position(this.$path, i, this.length);
           ${touchItem}
           return ${item.decoderSource(unit, read("i"))};
         }
-        values() { const values = []; for (let i = 0, n = this.length; i < n; i++) values.push(this.at(i)); return values; }
-        set(i, value) {
+        values${methodSource(unit, "values")}
+          const values = [];
+          for (let i = 0, n = this.length; i < n; i++) values.push(this.at(i));
+          return values;
+        }
+        set${methodSource(unit, "set")}
+          const i = index;
           ${writes(`${check} ${encode} ${write("i", "code")}`)}
         }
         push(value) {
@@ -175,7 +181,7 @@ export class ListPlace<V, D> extends Place<readonly V[], D> {
         }
         $append(value) {
           ${writes(`const n = ${length};
-          if (n === ${max}) ${type}.full(this.$path);
+          if (n === ${Math.floor(max)}) ${type}.full(this.$path);
           ${encode}
           ${write("n", "code")}
           const longer = n + 1; ${resize("longer")}
@@ -188,7 +194,7 @@ export class ListPlace<V, D> extends Place<readonly V[], D> {
           const last = n - 1; ${write("last", "0")} ${resize("last")}
           return first;`)}
         }
-        truncate(length) {
+        truncate${methodSource(unit, "truncate")}
           if (length === 0) { ${writes(truncate, "wrote")} } else { ${writes(truncate)} }
         }
       }
@@ -207,19 +213,19 @@ export class ListPlace<V, D> extends Place<readonly V[], D> {
     };
     const item = (value: V): V => this.item.taken(value, `${path}.item`);
     const append = (value: V): void => {
-      if (slot.get().length === this.max && !this.item.isBoundless) this.full(path);
+      if (slot.get().length === Math.floor(this.max) && !this.item.isBoundless) this.full(path);
       slot.set([...slot.get(), item(value)]);
     };
     const draft: Omit<ListDraft<V> & Fifo<V>, typeof Symbol.iterator> = {
       get length() {
         return slot.get().length;
       },
-      at: (i) => slot.get()[this.position(path, i, slot.get().length)]!,
-      values: () => [...slot.get()],
-      set: (i, value) => {
+      at: withoutSurplus(path, "at", (i) => slot.get()[this.position(path, i, slot.get().length)]!),
+      values: withoutSurplus(path, "values", () => [...slot.get()]),
+      set: withoutSurplus(path, "set", (i, value) => {
         check(i);
         slot.set(slot.get().with(i, item(value)));
-      },
+      }),
       push: (...values) => {
         for (const value of values) append(value);
         return slot.get().length;
@@ -235,10 +241,10 @@ export class ListPlace<V, D> extends Place<readonly V[], D> {
         slot.set(slot.get().slice(1));
         return first;
       },
-      truncate: (length) => {
+      truncate: withoutSurplus(path, "truncate", (length) => {
         this.checkLength(path, length);
         slot.set(slot.get().slice(0, length));
-      },
+      }),
     };
     return asCollection(draft, path, listPrototype) as unknown as D;
   }

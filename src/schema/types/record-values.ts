@@ -5,10 +5,6 @@ import { Scalar } from "../drafts/type.ts";
 import type { Unit } from "../drafts/unit.ts";
 import { isHashConsed } from "../plain/hash-consing.ts";
 
-interface Test<V> {
-  passes(value: V): boolean;
-}
-
 /**
  * Values of a record whose fields are all scalars, as frozen objects. Codes are mixed radix, the first field leading.
  * A record with a tag is a message: its values carry the tag as `type`.
@@ -85,20 +81,6 @@ export class RecordValueType<V extends object> extends Scalar<V> {
     const wrong = this.misnamed(pattern, path);
     if (wrong !== undefined) throw wrong;
     return codes;
-  }
-
-  /** A test for values that have the fields that `pattern` gives.  @throws what {@link encodePattern} does */
-  fits(pattern: Partial<V>, path: string): Test<V>["passes"] {
-    const given = this.fields
-      .filter(([name]) => name in pattern)
-      .map(
-        ([name, type]) =>
-          [name as keyof V, type, type.taken(pattern[name as keyof V], join(path, name))] as const,
-      );
-    const wrong = this.misnamed(pattern, path);
-    if (wrong !== undefined) throw wrong;
-    return (value) =>
-      given.every(([name, type, sought]) => type.compareValues(value[name], sought as never) === 0);
   }
 
   /** The error for an unknown field in `value`, or for the tag of another message; `undefined` if its names are right. */

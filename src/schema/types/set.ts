@@ -4,7 +4,7 @@
  * have equal bits.
  */
 
-import { noted } from "../drafts/alarm.ts";
+import { requireTest } from "../drafts/callbacks.ts";
 import {
   asCollection,
   bagPrototype,
@@ -12,14 +12,18 @@ import {
   requireOneElement,
   setPrototype,
 } from "../drafts/collection.ts";
+import { show } from "../drafts/errors.ts";
 import type { Address, Allocator, Position } from "../drafts/layout.ts";
+import { methodSource } from "../drafts/surplus.ts";
 import { Place, type Scalar, type Slot, targetSource } from "../drafts/type.ts";
-import { missing, type Note, overflow, type Unit, unmatched } from "../drafts/unit.ts";
-import { LongList, partitionPoint, spliced } from "../plain/long-list.ts";
+import { type Note, overflow, type Unit } from "../drafts/unit.ts";
+import { isSameData } from "../plain/same.ts";
 import { RecordValueType } from "./record-values.ts";
 import type { Elements } from "./set-drafts.ts";
+import { checkNamesSource, matchSource, patternSource } from "./set-match.ts";
+import { heldIn, plainSet } from "./set-plain.ts";
 import { Bits, SortedCodes, type Storage } from "./set-storage.ts";
-import { stored, unwrapped, WideType } from "./wide.ts";
+import { holdsJson, stored, unwrapped, WideType } from "./wide.ts";
 
 export interface SetOptions {
   /** The most elements the set ever holds; needed where the domain is large. Exceeding it is an error, not a loss. */
@@ -33,6 +37,8 @@ const DENSE = 1024;
 export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
   readonly item: Scalar<V>;
   readonly isBag: boolean;
+  /** Whether elements hold JSON values. Those whose fields differ only in order have different codes, but are one element. */
+  readonly hasJson: boolean;
   /** Whether a body or a property has queried the set's plain data, rather than just received an element. */
   isLookedInto = false;
   readonly #packed: Storage | undefined;
@@ -41,6 +47,7 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
     super();
     this.item = stored(item);
     this.isBag = isBag;
+    this.hasJson = holdsJson(item);
     this.#packed = this.item.isBoundless ? undefined : chooseStorage(this.item, capacity, isBag);
   }
 
@@ -145,14 +152,16 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
   accessor(unit: Unit): string {
     const storage = this.#storage;
     const decode = (code: string): string => this.item.decoderSource(unit, code);
-    const encode = unit.encode(this.item, "code", "value", "this.$path");
+    const encode = this.hasJson
+      ? `${unit.encode(this.item, "given", "value", "this.$path")} const code = this.$held(given);`
+      : unit.encode(this.item, "code", "value", "this.$path");
     const each = (body: (code: string) => string): string =>
       `${storage.noteAll(unit.touch)} ${this.#eachSource(unit, body)}`;
     const isWatched = unit.watcher !== undefined && unwrapped(this.item) instanceof RecordValueType;
     const watch = (statement: string): string => (isWatched ? statement : "");
     const all = watch("this.$watcher.match({});");
     const isAsked = (sought = true): string =>
-      `if (typeof test !== "function") ${unit.bind(asked, "asked")}(test, this.$path);
+      `if (typeof test !== "function" || (checks.names && test.length > 1)) ${unit.bind(requireTest, "requireTest")}(test, this.$path);
       ${watch(`this.$watcher.test(test, ${sought});`)}`;
     return unit.define(
       this,
@@ -168,18 +177,37 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
         }
         get size() { ${all} ${storage.noteAll(unit.touch)} ${storage.size} }
         has(value) { ${oneElementSource(unit, "has")} ${encode} ${watch("if (this.$watcher.has(code)) return true;")} ${storage.has(unit)} }
-        some(test) { ${isAsked()} ${each((code) => `if (test(${decode(code)})) return true;`)} return false; }
-        every(test) { ${isAsked(false)} ${each((code) => `if (!test(${decode(code)})) return false;`)} return true; }
-        find(test) { ${isAsked()} ${each((code) => `{ const value = ${decode(code)}; if (test(value)) return value; }`)} return undefined; }
-        count(test) { ${isAsked()} let count = 0; ${each((code) => `if (test(${decode(code)})) count++;`)} return count; }
-        match(fields) { ${oneElementSource(unit, "match")} ${watch("this.$watcher.match(fields);")} ${this.#matchSource(unit)} }
-        $checkNames(fields) { ${this.#checkNamesSource(unit)} }
-        values() { ${all} const values = []; ${each((code) => `values.push(${decode(code)});`)} return values; }
+        some${methodSource(unit, "some")} ${isAsked()} ${each((code) => `if (test(${decode(code)})) return true;`)} return false; }
+        every${methodSource(unit, "every")} ${isAsked(false)} ${each((code) => `if (!test(${decode(code)})) return false;`)} return true; }
+        find${methodSource(unit, "find")} ${isAsked()} ${each((code) => `{ const value = ${decode(code)}; if (test(value)) return value; }`)} return undefined; }
+        count${methodSource(unit, "count")} ${isAsked()} let count = 0; ${each((code) => `if (test(${decode(code)})) count++;`)} return count; }
+        match(fields) {
+          ${oneElementSource(unit, "match")} ${patternSource(unit)} ${watch("this.$watcher.match(fields);")}
+          ${matchSource(unit, this.item, { storage, each })}
+        }
+        $checkNames(fields) { ${checkNamesSource(unit, this.item)} }
+        ${this.hasJson ? this.#heldSource(unit) : ""}
+        values${methodSource(unit, "values")} ${all} const values = []; ${each((code) => `values.push(${decode(code)});`)} return values; }
         ${this.#changesSource(unit, encode)}
       }
       Object.setPrototypeOf(${name}$Class.prototype, ${unit.bind(this.#prototype, "kind")});
       function ${name}(path, address) { return new ${name}$Class(path, address); }`,
     );
+  }
+
+  /** Source of a method that gives the code of the element which equals a value as data; else the value's own code. */
+  #heldSource(unit: Unit): string {
+    const decode = (code: string): string => this.item.decoderSource(unit, code);
+    const test = (code: string): string =>
+      `if (${unit.bind(isSameData, "isSameData")}(${decode(code)}, sought)) return ${code};`;
+    // Each access to a sorted list is noted as one to all of it anyway.
+    return `$held(given) {
+      const sought = ${decode("given")};
+      if (typeof sought !== "object") return given;
+      ${this.sparse ? "" : this.#storage.noteAll(unit.touch)}
+      ${this.#eachSource(unit, test)}
+      return given;
+    }`;
   }
 
   get #prototype(): object {
@@ -210,7 +238,7 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
     return `${own}
       send(value) { ${one("send")} ${add} }
       $remove(value) { ${unit.writes({ prepare: encode, note, write: storage.delete, kind: isDense ? "wrote" : "removed" })} }
-      clear() { ${unit.writes({ note: (note) => storage.noteAll(note), write: storage.clear })} }`;
+      clear${methodSource(unit, "clear")} ${unit.writes({ note: (note) => storage.noteAll(note), write: storage.clear })} }`;
   }
 
   retargetSource(_unit: Unit, draft: string, address?: string): string {
@@ -218,144 +246,18 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
     return `${draft}.o = ${address ? `{ count: ${address}.count.word, codes: ${address}.codes.word }` : "gone"};`;
   }
 
-  /**
-   * Source of `match`. The given leading fields select a range of codes; the others are compared as digits of each
-   * code.
-   */
-  #matchSource(unit: Unit): string {
-    const { item } = this;
-    if (item instanceof WideType) {
-      const type = unit.bind(item, "type");
-      const decoded = item.decoderSource(unit, "found");
-      const test = (code: string): string =>
-        `{ const found = ${code}; const value = ${decoded}; if (${type}.fits(value, pattern)) return value; }`;
-      return `const pattern = ${type}.pattern(fields, this.$path);
-        ${this.#storage.noteAll(unit.touch)} ${this.#eachSource(unit, test)} return undefined;`;
-    }
-    if (!(item instanceof RecordValueType)) return "unmatched(this.$path);";
-    const places = item.fields.map(([name, type], i) => {
-      const given = `fields[${JSON.stringify(name)}]`;
-      const weight = item.fields.slice(i + 1).reduce((product, [, { size }]) => product * size, 1);
-      return { name, type, given, sought: `sought${i}`, weight };
-    });
-    const encode = places.map(({ name, type, given, sought }) => {
-      const path = `join(this.$path, ${JSON.stringify(name)})`;
-      return `let ${sought} = -1;
-        if (${JSON.stringify(name)} in fields) { ${unit.encode(type, "code", given, path)} ${sought} = code; }`;
-    });
-    const narrow = places.reduceRight(
-      (inner, { sought, weight }) =>
-        `if (${sought} >= 0) { low += ${sought} * ${weight}; high = low + ${weight}; ${inner} }`,
-      "",
-    );
-    const others = places.slice(1).map(({ type, sought, weight }) => {
-      return `(${sought} < 0 || ((found / ${weight}) | 0) % ${type.size} === ${sought})`;
-    });
-    const test = (element: string): string =>
-      `{ const found = ${element}; if (${others.join(" && ") || "true"}) return ${item.decoderSource(unit, "found")}; }`;
-    return `if (checks.names) this.$checkNames(fields);
-      ${encode.join(" ")}
-      let low = 0, high = ${item.size};
-      ${narrow}
-      ${this.#storage.noteBetween(unit.touch, "low", "high")}
-      ${this.#storage.between("low", "high", test)}
-      return undefined;`;
-  }
-
-  /** Source that counts the names in a pattern. A mismatch means a wrong name or a draft, so the full check then runs. */
-  #checkNamesSource(unit: Unit): string {
-    const { item } = this;
-    if (!(item instanceof RecordValueType)) return "";
-    const isGiven = item.fields.map(([name]) => `(${JSON.stringify(name)} in fields)`);
-    const given = [`("type" in fields && fields.type === ${JSON.stringify(item.tag)})`, ...isGiven].join(
-      " + ",
-    );
-    return `let names = 0;
-      for (const name in fields) names++;
-      if (names !== ${given}) ${unit.bind(item, "type")}.encodePattern(fields, this.$path);`;
-  }
-
   plain(slot: Slot<readonly V[]>, path: string): D {
-    const { item } = this;
-    const splice = (all: readonly V[], at: number, gone: number, ...come: V[]): readonly V[] =>
-      item.isBoundless ? spliced(all, at, gone, ...come) : all.toSpliced(at, gone, ...come);
-    const look = (): readonly V[] => {
-      this.isLookedInto = true;
-      return slot.get();
-    };
-    /** The position of the first element that is not less than `sought`, and whether it equals `sought`. */
-    const placeOf = (sought: V): { readonly at: number; readonly isThere: boolean } => {
-      const elements = slot.get();
-      const isBefore = (element: V): boolean => item.compareValues(element, sought) < 0;
-      const at =
-        elements instanceof LongList
-          ? elements.count(isBefore)
-          : partitionPoint(elements.length, (i) => isBefore(elements[i]!));
-      return { at, isThere: at < elements.length && item.compareValues(elements.at(at)!, sought) === 0 };
-    };
-    const position = (value: V): number => {
-      const { at, isThere } = placeOf(item.isTaken(value) ? value : item.taken(value, path));
-      return isThere ? at : -1;
-    };
-    const has = (value: V): boolean => position(value) >= 0;
-    const insert = (value: V): void => {
-      const element = item.taken(value, path);
-      const { at, isThere } = placeOf(element);
-      if (isThere && !this.isBag) return;
-      const elements = splice(slot.get(), at, 0, element);
-      if (elements.length > this.capacity) overflow(path, this.capacity);
-      slot.set(elements);
-    };
-    const remove = (value: V): boolean => {
-      const i = position(value);
-      if (i < 0 && this.isBag) missing(path, this.item, value);
-      if (i >= 0) slot.set(splice(slot.get(), i, 1));
-      return i >= 0;
-    };
-    const one =
-      <A, R>(method: string, call: (value: A) => R) =>
-      (...given: [A]): R => {
-        requireOneElement(path, method, given);
-        return call(given[0]);
-      };
-    const add = (value: V): D => {
-      insert(value);
-      return set;
-    };
-    const send = one("send", insert);
-    const changes = this.isBag
-      ? { send, take: one("take", (value: V) => void remove(value)) }
-      : { add: one("add", add), send, delete: one("delete", remove) };
-    const draft: Omit<Elements<V>, typeof Symbol.iterator> = {
-      get size() {
-        return look().length;
-      },
-      has: one("has", (value: V) => {
-        look();
-        return has(value);
-      }),
-      some: (test) => look().some(asked(test, path)),
-      every: (test) => look().every(asked(test, path)),
-      find: (test) => look().find(asked(test, path)),
-      count: (test) => look().filter(asked(test, path)).length,
-      match: one("match", (fields: Partial<V>) => {
-        if (this.item instanceof WideType) {
-          const wide = this.item;
-          const pattern = wide.pattern(fields, path);
-          return look().find((value) => wide.fits(value, pattern));
-        }
-        if (!(this.item instanceof RecordValueType)) unmatched(path);
-        return look().find(this.item.fits(fields, path) as (value: V) => boolean);
-      }),
-      values: () => [...look()],
-    };
-    const whole = Object.assign(draft, changes, { clear: () => slot.set([]) });
-    const set = asCollection(whole, path, this.#prototype) as unknown as D;
-    return set;
+    const set: object = asCollection(
+      plainSet(this, slot, path, () => set),
+      path,
+      this.#prototype,
+    );
+    return set as D;
   }
 
   from(given: unknown, path: string): readonly V[] {
-    const elements = elementsFrom(given, path).map((element) => this.item.taken(element as V, path));
+    const taken = elementsFrom(given, path).map((element) => this.item.taken(element as V, path));
+    const elements = this.hasJson ? taken.map((element) => heldIn(taken, element)) : taken;
     elements.sort((a, b) => this.item.compareValues(a, b));
     const isOther = (element: V, i: number): boolean =>
       i === 0 || this.item.compareValues(element, elements[i - 1]!) !== 0;
@@ -368,22 +270,14 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
 const oneElementSource = (unit: Unit, method: string): string =>
   `if (arguments.length > 1) ${unit.bind(requireOneElement, "requireOne")}(this.$path, "${method}", arguments);`;
 
-/** Wraps a predicate.  @throws TypeError if `test` is not a function; only `match` takes fields */
-function asked<V>(test: (value: V) => unknown, path: string): (value: V) => unknown {
-  if (typeof test === "function") return (value) => test(value);
-  throw noted(
-    new TypeError(
-      `${path} must be queried with a function, such as (one) => one.x === 1; only match takes fields`,
-    ),
-  );
-}
-
 function chooseStorage(item: Scalar<unknown>, capacity: number | undefined, isBag: boolean): Storage {
   if (capacity === undefined) {
     if (!isBag && item.size <= DENSE) return new Bits(item.size);
     const need = isBag ? "a bag" : `a set over ${item.size} values (${item.domain})`;
     throw new RangeError(`${need} needs a capacity: the most elements it ever holds`);
   }
+  if (!(capacity >= 0))
+    throw new TypeError(`a capacity is a number from 0, such as 3, not ${show(capacity)}`);
   const sorted = new SortedCodes(item.size, capacity, isBag);
   return !isBag && item.size <= sorted.bits ? new Bits(item.size) : sorted;
 }

@@ -87,6 +87,10 @@ export class EnumerationType<N extends string> extends Scalar<N> {
 
   constructor(names: readonly N[]) {
     super(names.length, names.join(" | "));
+    if (names.length === 1 && Array.isArray(names[0]))
+      throw new TypeError(
+        `an enumeration takes its names one by one, not in an array: write ...${show(names[0])}`,
+      );
     if (names.length === 0 || new Set(names).size < names.length) {
       throw new RangeError(`an enumeration needs one or more different names: ${show(names)}`);
     }

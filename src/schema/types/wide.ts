@@ -8,7 +8,7 @@ import { type AnyType, MOST_CODES, type Scalar } from "../drafts/type.ts";
 import type { Unit } from "../drafts/unit.ts";
 import { hashCons } from "../plain/hash-consing.ts";
 import { NumberSorter } from "../plain/number-sorter.ts";
-import { DictionaryFull, InternedType } from "./interned.ts";
+import { DictionaryFull, InternedType, JsonType } from "./interned.ts";
 import { RecordValueType, VariantType } from "./record-values.ts";
 import { SubsetType } from "./subset.ts";
 import { OptionType, SequenceType } from "./values.ts";
@@ -94,26 +94,14 @@ export class WideType<V> extends InternedType<V> {
   protected override make(number: number): V {
     return this.plain(super.make(number));
   }
-
-  /** Normalizes the given fields into a pattern for {@link fits}.  @throws as `encode` does */
-  pattern(fields: Partial<V>, path: string): readonly (readonly [string, unknown])[] {
-    const record = this.of;
-    if (!(record instanceof RecordValueType))
-      throw new TypeError(`${path}: only records and messages have fields`);
-    record.encodePattern(fields, path);
-    return record.fields.flatMap(([name, type]) => {
-      return name in fields ? [[name, plain(type, fields[name as keyof V])] as const] : [];
-    });
-  }
-
-  /** Whether a value has the fields of a pattern. */
-  fits(value: V, pattern: readonly (readonly [string, unknown])[]): boolean {
-    return pattern.every(([name, sought]) => value[name as keyof V] === sought);
-  }
 }
 
 const hasInterned = (type: Scalar<unknown>): boolean =>
   type instanceof InternedType || type.inner.some(hasInterned);
+
+/** Whether the values of a type hold those of `interned()`. */
+export const holdsJson = (type: Scalar<unknown>): boolean =>
+  type instanceof WideType ? holdsJson(type.of) : type instanceof JsonType || type.inner.some(holdsJson);
 
 const wide = new WeakMap<Scalar<unknown>, WideType<unknown>>();
 

@@ -1,6 +1,7 @@
 /** The strict view of a set, list or network; see `strict-draft.ts`. */
 
 import { inspect } from "node:util";
+import { requireTest } from "../../../schema/drafts/callbacks.ts";
 import { type Collection, refusal } from "../../../schema/drafts/collection.ts";
 import { Misread } from "../../../schema/drafts/errors.ts";
 import type { AnyType } from "../../../schema/drafts/type.ts";
@@ -38,9 +39,12 @@ export function strictCollection(
     if (typeof value !== "function" || typeof name === "symbol") return values.of(value);
     const method = values.method(draft, value as Method, WRITING.has(name) ? path : undefined);
     if (name === "add") return (...given: unknown[]) => method(...given) && view;
-    if (type instanceof SetPlace && !type.isReadAtOnce && ASKING.has(name))
-      return (test: Method) => method(unchanging(draft, test, ASKING.get(name)));
-    return method;
+    if (!(type instanceof SetPlace && ASKING.has(name))) return method;
+    return (test: Method, ...further: unknown[]) => {
+      // The draft gets a wrapper of the test, which hides its parameters.
+      requireTest(test, path);
+      return method(type.isReadAtOnce ? test : unchanging(draft, test, ASKING.get(name)), ...further);
+    };
   };
   const set = (_: object, name: string | symbol, value: unknown): boolean => {
     observer.writing?.(path);

@@ -8,12 +8,8 @@
  */
 
 import { type AnyNode, type Class, type Function as FunctionNode, type Program, parse } from "acorn";
-import {
-  childrenOf,
-  type Insertion,
-  insert,
-  type MappedCode,
-} from "../../../../model/bundling/insertions.ts";
+import { type Insertion, insert, type MappedCode } from "../../../../model/bundling/insertions.ts";
+import { childrenOf } from "../../../../schema/plain/function-source.ts";
 import { PROBE, siteComment } from "./probe.ts";
 import { type Variable, type Variables, variablesIn } from "./scopes.ts";
 

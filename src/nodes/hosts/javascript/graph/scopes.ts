@@ -1,8 +1,8 @@
 /** Finds the variables that each function and class of a file captures. */
 
 import type { AnyNode, Pattern, Program } from "acorn";
-import { childrenOf } from "../../../../model/bundling/insertions.ts";
 import { entry } from "../../../../schema/plain/entry.ts";
+import { childrenOf } from "../../../../schema/plain/function-source.ts";
 
 /** A declared name, `this` or `arguments`. */
 export interface Variable {

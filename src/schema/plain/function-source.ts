@@ -1,0 +1,99 @@
+/** Reads the source of a model's functions, for mistakes that no call of them reveals. */
+
+import { createRequire } from "node:module";
+import type { AnyNode, Function as FunctionNode, Pattern } from "acorn";
+
+export type AnyFunction = (...given: never[]) => unknown;
+
+/** Prefixes inserted code with a comment that gives its length, so that {@link sourceOf} can remove it. */
+export const marked = (text: string): string => `/*$${text.length}*/${text}`;
+
+/** The source of a function as its author wrote it.  @param filler gives what stands for a probe of some length */
+export function sourceOf(code: AnyFunction, filler = (_length: number) => ""): string {
+  const [first, ...rest] = Function.prototype.toString.call(code).split(/\/\*\$(\d+)\*\//);
+  return (
+    first +
+    rest
+      .map((piece, i) =>
+        i % 2 === 0
+          ? filler(marked("").length - 1 + piece.length + Number(piece))
+          : piece.slice(Number(rest[i - 1])),
+      )
+      .join("")
+  );
+}
+
+/** A parameter of a function. */
+export interface Parameter {
+  readonly pattern: Pattern;
+  /** Where the body mentions it; nowhere if it is destructured. */
+  readonly uses: readonly Use[];
+}
+
+export interface Use {
+  readonly node: AnyNode;
+  readonly parent: AnyNode;
+}
+
+/**
+ * The parameter at a position; `undefined` if there is none, if the function has no source, or if a variable in it has
+ * the same name. The first call loads the parser, so rule out the usual cases before.
+ */
+export function parameterOf(code: AnyFunction, position: number): Parameter | undefined {
+  const syntax = syntaxOf(sourceOf(code));
+  const pattern = syntax?.params[position];
+  if (syntax === undefined || pattern === undefined) return undefined;
+  if (pattern.type !== "Identifier") return { pattern, uses: [] };
+  if (declares(syntax.body, pattern.name)) return undefined;
+  const parts = childrenOf(syntax as AnyNode).filter(({ start }) => start > pattern.start);
+  return { pattern, uses: parts.flatMap((part) => usesIn(part, syntax as AnyNode, pattern.name)) };
+}
+
+function syntaxOf(source: string): FunctionNode | undefined {
+  const { parseExpressionAt } = createRequire(import.meta.url)("acorn") as typeof import("acorn");
+  // A method is an expression only within an object.
+  for (const text of [source, `{ ${source} }`]) {
+    try {
+      const node = parseExpressionAt(text, 0, { ecmaVersion: "latest", allowImportExportEverywhere: true });
+      const [first] = node.type === "ObjectExpression" ? node.properties : [];
+      const found = first?.type === "Property" ? first.value : node;
+      if ("params" in found) return found;
+    } catch (error) {
+      if (!(error instanceof SyntaxError)) throw error;
+    }
+  }
+  return undefined;
+}
+
+function usesIn(node: AnyNode, parent: AnyNode, name: string): Use[] {
+  if (node.type === "Identifier")
+    return node.name === name && !isFieldName(node, parent) ? [{ node, parent }] : [];
+  if ("params" in node && node.params.some((pattern) => mentions(pattern, name))) return [];
+  return childrenOf(node).flatMap((child) => usesIn(child, node, name));
+}
+
+function isFieldName(node: AnyNode, parent: AnyNode): boolean {
+  if (parent.type === "MemberExpression") return !parent.computed && parent.property === node;
+  return parent.type === "Property" && !parent.computed && !parent.shorthand && parent.key === node;
+}
+
+const mentions = (pattern: AnyNode, name: string): boolean => usesIn(pattern, pattern, name).length > 0;
+
+function declares(node: AnyNode, name: string): boolean {
+  if (node.type === "VariableDeclarator" && mentions(node.id, name)) return true;
+  if (node.type === "CatchClause" && node.param && mentions(node.param, name)) return true;
+  return childrenOf(node).some((child) => declares(child, name));
+}
+
+/** The children of a syntax node, in the order of the text. */
+export function childrenOf(node: AnyNode): AnyNode[] {
+  const children: AnyNode[] = [];
+  for (const value of Object.values(node))
+    if (Array.isArray(value)) for (const item of value.filter(isNode)) children.push(item);
+    // A shorthand property has one node as its key and its value.
+    else if (isNode(value) && !children.includes(value)) children.push(value);
+  return children.sort((a, b) => a.start - b.start);
+}
+
+const isNode = (value: unknown): value is AnyNode =>
+  typeof value === "object" && value !== null && "type" in value && "start" in value;
