@@ -76,6 +76,7 @@ function withParts(value: object, parts: unknown[]): object {
 export const hasOptionalFields = (value: object): boolean => untyped.has(value);
 
 function part(value: unknown): string {
+  if (Number.isFinite(value)) return String(value);
   if (typeof value !== "object" || value === null) return JSON.stringify(value) ?? "undefined";
   if (!numbers.has(value)) numbers.set(value, -++count);
   return `#${numbers.get(value)}`;
