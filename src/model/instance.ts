@@ -2,7 +2,7 @@
 
 import { shareOrders } from "../schema/common-order.ts";
 import type { Domain } from "../schema/domain.ts";
-import { boundlessly } from "../schema/drafts/boundless.ts";
+import { boundlessly, withTypes } from "../schema/drafts/boundless.ts";
 import { type Address, Allocator } from "../schema/drafts/layout.ts";
 import { type AccessPatterns, noAccessPatterns } from "../schema/drafts/replaced.ts";
 import type { AnyType } from "../schema/drafts/type.ts";
@@ -128,9 +128,26 @@ export function instantiatePlainly(
     checkDeclarations(model, system);
     const any = Object.fromEntries(Object.keys(system.faults ?? {}).map((name) => [name, ANY_NUMBER]));
     const budgets = chooseBudgets(model, system.faults ?? {}, { ...any, ...faults }, ANY_NUMBER);
-    return build(model, { chosen, system, budgets }, () => ({ address: {}, words: 0, isTiny: false }));
+    return build(model, { chosen, system, budgets }, noLayout);
   });
 }
+
+/**
+ * Builds a model as a proof takes it, to be run on plain data alone: bounds can be larger than it declares, and sets have no
+ * capacity. Its other types keep their limits.  @throws as {@link instantiate} does
+ */
+export function instantiateUnpacked(model: Model, bounds: Assignments, faults: Assignments): Instance {
+  return withTypes("unpacked", () => {
+    const chosen = chooseBounds(model, bounds, Number.MAX_SAFE_INTEGER);
+    const system = model.system(chosen, faults);
+    checkDeclarations(model, system);
+    const known = Object.entries(faults).filter(([name]) => Object.hasOwn(system.faults ?? {}, name));
+    const budgets = chooseBudgets(model, system.faults ?? {}, Object.fromEntries(known), ANY_NUMBER);
+    return build(model, { chosen, system, budgets }, noLayout);
+  });
+}
+
+const noLayout = () => ({ address: {}, words: 0, isTiny: false });
 
 /** Whether these settings need {@link instantiatePlainly}. */
 export function isPlainOnly(

@@ -6,22 +6,26 @@ import { fileURLToPath } from "node:url";
 /** The root folder of this package. Stack frames in its engine folders do not belong to a model file. */
 export const packageFolder = fileURLToPath(new URL("../../../", import.meta.url));
 
+/** The frames of an error's stack that have a file, topmost first. */
+function framesOf(error: unknown): { readonly file: string; readonly position: string }[] {
+  const stack = error instanceof Error ? (error.stack ?? "") : "";
+  return stack.split("\n").flatMap((line) => {
+    const [, place, position = ""] =
+      /[\s(]((?:file:\/\/|\/|[A-Za-z]:\\)[^()]*):(\d+:\d+)\)?$/.exec(line) ?? [];
+    if (place === undefined) return [];
+    return [{ file: place.startsWith("file:") ? fileURLToPath(place) : place, position }];
+  });
+}
+
 /** `file:line:column` of the topmost stack frame in the user's own code, or else in a package; `undefined` if there is none. */
 export function locate(error: unknown): string | undefined {
-  const stack = error instanceof Error ? (error.stack ?? "") : "";
-  let inPackage: string | undefined;
-  for (const line of stack.split("\n")) {
-    const [, place, row, column] =
-      /[\s(]((?:file:\/\/|\/|[A-Za-z]:\\)[^()]*):(\d+):(\d+)\)?$/.exec(line) ?? [];
-    if (place === undefined) continue;
-    const file = place.startsWith("file:") ? fileURLToPath(place) : place;
-    if (isEngine(file)) continue;
-    const found = `${nearest(file)}:${row}:${column}`;
-    if (!file.includes(`${sep}node_modules${sep}`)) return found;
-    inPackage ??= found;
-  }
-  return inPackage;
+  const frames = framesOf(error).filter(({ file }) => !isEngine(file));
+  const frame = frames.find(({ file }) => !file.includes(`${sep}node_modules${sep}`)) ?? frames[0];
+  return frame && `${nearest(frame.file)}:${frame.position}`;
 }
+
+/** Whether the engine has thrown an error, rather than a model. */
+export const isThrownByEngine = (error: unknown): boolean => isEngineFile(framesOf(error)[0]?.file ?? "");
 
 function isEngine(file: string): boolean {
   return ["bin", "dist", "lib", "node_modules", "src"].some((folder) =>

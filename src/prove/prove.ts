@@ -2,25 +2,28 @@
  * Proves a model by induction, after a search has found nothing. Start reading the prover here.
  *
  * The solver first looks for a counterexample to induction at the size of the search, and then tries each obligation at all
- * sizes. If some stay open, it looks for a counterexample at nearby sizes, tries harder, and looks at larger sizes.
+ * sizes. If some stay open, it looks for a counterexample at nearby sizes. Then the formulas are checked against the model's
+ * own code, and for what is still open the solver tries harder, and looks at larger sizes.
  */
 
 import { setImmediate } from "node:timers/promises";
 import type { Instance } from "../model/instance.ts";
-import { blankProof, type InductionCounterexample, type Proof, type ProofScope } from "../verdict/proof.ts";
-import type { Queries } from "./solver/queries.ts";
+import { blankProof, type InductionCounterexample, type Proof } from "../verdict/proof.ts";
+import { Difference, startOf } from "./check/translation.ts";
+import { TranslationCheck } from "./check/translation-check.ts";
+import { withinSteps } from "./logic/work.ts";
 import { QUICK, THOROUGH } from "./solver/strategies.ts";
-import { AllSizes } from "./stages/all-sizes.ts";
+import { AllSizes, type Setting } from "./stages/all-sizes.ts";
+import { MissedBranches } from "./stages/missed-branches.ts";
+import { PlainInduction } from "./stages/plain-induction.ts";
 import { SmallSize, smallSizes } from "./stages/small-size.ts";
 import { Unprovable } from "./values/execution.ts";
 
-export interface ProofTask {
+export interface ProofTask extends Setting {
   /** The model at the bounds of the search. */
   readonly instance: Instance;
-  readonly scope: ProofScope;
   /** The actions and faults that the search has seen. Its states satisfy the hypotheses. */
   readonly seen: readonly string[];
-  readonly queries: Queries;
   /** Aborted by a limit or an interrupt. */
   readonly signal: AbortSignal;
 }
@@ -33,6 +36,11 @@ export interface Script {
 
 /** The solver's steps for one action at a small size: at first, and once an obligation is open. */
 const SMALL_STEPS = { first: 2_000_000, later: 4_000_000 };
+/** The steps for writing out a small size: to refute an obligation, and to seek a state for a branch. */
+const WRITING = { refute: 30_000_000, seek: 400_000 };
+/** How many plain steps may be tried to confirm and shrink a counterexample of a large size. */
+const MOST_PLAIN_STEPS = 200_000;
+const MOST_CONFIRMED = 4;
 
 export class Prover {
   /** The actions that no state enables, as far as the solver can tell. */
@@ -41,6 +49,8 @@ export class Prover {
   /** The sizes beyond which no state is sought. */
   readonly #large: Instance[] = [];
   #all: AllSizes | undefined;
+  /** The size of the search, which several stages use. */
+  #first: SmallSize | undefined;
 
   constructor(task: ProofTask) {
     this.#task = task;
@@ -61,12 +71,12 @@ export class Prover {
     ];
   }
 
-  /** @throws Error if the solver breaks */
+  /** @throws Difference; Error if the solver breaks */
   async prove(): Promise<Proof> {
     const { scope, signal } = this.#task;
     const ending = await this.#stages().catch((error): Partial<Proof> => {
       if (error instanceof Unprovable) return { verdict: "refused", refusal: error.message };
-      if (!signal.aborted) throw error;
+      if (error instanceof Difference || !signal.aborted) throw error;
       return { open: this.#all?.open.map(({ name }) => ({ name, errors: [] })) ?? [] };
     });
     const attempts = [...(this.#all?.attempts.values() ?? [])];
@@ -78,24 +88,32 @@ export class Prover {
   }
 
   async #stages(): Promise<Partial<Proof>> {
-    const { instance, scope, queries } = this.#task;
-    const all = new AllSizes(instance.model, scope, queries);
+    const { instance, pace } = this.#task;
+    const all = await pace.run(() => new AllSizes(instance.model, this.#task));
     this.#all = all;
-    let counterexample = await this.#at(instance, (size) =>
+    const early = await this.#at(instance, (size) =>
       firstFound(all.actions, (action) => size.refute(action, SMALL_STEPS.first)),
     );
-    if (counterexample === undefined) {
-      await all.state();
-      await all.tryOpen(QUICK);
-    }
-    counterexample ??= await this.#refuteOpen(all, "near");
-    if (counterexample === undefined) await all.tryOpen([...QUICK, ...THOROUGH]);
-    counterexample ??= await this.#refuteOpen(all, "far");
-    if (counterexample !== undefined)
-      return { verdict: counterexample.trace.first.isAssumed ? "not inductive" : "violated", counterexample };
+    if (early !== undefined) return refutedBy(early);
+
+    await all.state();
+    await all.tryOpen(QUICK);
+    const near = await this.#refuteOpen(all, "near");
+    if (near !== undefined) return refutedBy(near);
+
+    const check = await pace.run(() => new TranslationCheck(all, instance));
+    for (const bounds of check.sizes) await pace.run(() => check.sampleAt(bounds));
+    if (check.breaches.length === 0) await all.tryOpen([...QUICK, ...THOROUGH]);
+    if (all.open.length === 0)
+      await new MissedBranches(check, all, this.#task, (at, use) => this.#at(at, use, WRITING.seek)).seek(
+        instance.bounds,
+      );
+    const far = (await this.#confirm(check, all)) ?? (await this.#refuteOpen(all, "far"));
+    if (far !== undefined) return refutedBy(far);
     if (all.open.length > 0) return { open: await Promise.all(all.open.map((one) => all.explain(one))) };
+
     await Promise.all(all.actions.map((action) => this.#requireEnabled(all, action)));
-    return { verdict: "proved" };
+    return { verdict: "proved", leftOut: await all.leftOut(), translation: check.summary };
   }
 
   /** Looks for a counterexample to the open obligations. */
@@ -111,25 +129,45 @@ export class Prover {
     return undefined;
   }
 
+  /** The counterexample in a state that the check has met.  @throws Difference if the solver has proved that there is none */
+  async #confirm(check: TranslationCheck, all: AllSizes): Promise<InductionCounterexample | undefined> {
+    const [{ scope, pace }, [first]] = [this.#task, check.breaches];
+    if (first === undefined) return undefined;
+    if (all.open.length === 0) {
+      const place = startOf(all.obligations.step(first.action));
+      throw new Difference(place, `${first.what}, and all obligations are proved`, first.occasion);
+    }
+    await pace.run(() => check.narrow());
+    for (const { instance, action, occasion } of check.breaches.slice(0, MOST_CONFIRMED)) {
+      const plain = new PlainInduction(instance, scope);
+      const confirm = () => (action === undefined ? plain.atStart() : plain.from(occasion.state!, action));
+      const found = await pace.run(() => withinSteps(MOST_PLAIN_STEPS, confirm));
+      if (found !== undefined) return found;
+    }
+    return undefined;
+  }
+
   /** Uses a small size, unless the model is too large to be written out there. */
-  async #at<T>(instance: Instance, use: (size: SmallSize) => Promise<T>): Promise<T | undefined> {
-    const { scope, queries, signal } = this.#task;
-    const isBeyond = (large: Instance): boolean =>
-      large !== instance && scope.free.every((name) => instance.bounds[name]! >= large.bounds[name]!);
-    if (this.#large.some(isBeyond)) return undefined;
-    await setImmediate();
-    signal.throwIfAborted();
+  async #at<T>(
+    instance: Instance,
+    use: (size: SmallSize) => Promise<T>,
+    mostSteps = WRITING.refute,
+  ): Promise<T | undefined> {
+    const { scope, pace, instance: first } = this.#task;
+    const isAtLeast = (other: Instance): boolean =>
+      scope.free.every((name) => instance.bounds[name]! >= other.bounds[name]!);
+    const isFirst = scope.free.every((name) => instance.bounds[name] === first.bounds[name]);
+    if (!isFirst && this.#large.some(isAtLeast)) return undefined;
     try {
-      const size = new SmallSize(instance, {
-        scope,
-        queries,
-        isRoomChecked: this.#all!.unlimited.length === 0,
-      });
-      if (size.isLarge) this.#large.push(instance);
+      const setting = { ...this.#task, mostSteps, isRoomChecked: this.#all!.unlimited.length === 0 };
+      const size = (isFirst && this.#first) || (await pace.run(() => new SmallSize(instance, setting)));
+      if (isFirst) this.#first = size;
+      if (mostSteps === WRITING.refute && (await pace.run(() => size.isLarge))) this.#large.push(instance);
       return await use(size);
     } catch (error) {
-      if (error instanceof Unprovable) return undefined;
-      throw error;
+      if (!(error instanceof Unprovable)) throw error;
+      this.#large.push(instance);
+      return undefined;
     }
   }
 
@@ -145,6 +183,11 @@ export class Prover {
       throw new Error(`the formulas say that ${action} is never enabled, but it is`);
   }
 }
+
+const refutedBy = (counterexample: InductionCounterexample): Partial<Proof> => ({
+  verdict: counterexample.trace.first.isAssumed ? "not inductive" : "violated",
+  counterexample,
+});
 
 /** The first result in the order of `items`, whichever comes sooner. */
 async function firstFound<I, T>(

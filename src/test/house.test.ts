@@ -91,7 +91,19 @@ const FOLDERS: { readonly [room: string]: readonly string[] } = {
     "histories",
     "suite",
   ],
-  prove: ["logic", "values", "loops", "code", "state", "ado", "system", "solver", "stages"],
+  prove: [
+    "logic",
+    "evaluate",
+    "values",
+    "loops",
+    "code",
+    "state",
+    "ado",
+    "system",
+    "solver",
+    "check",
+    "stages",
+  ],
   cli: ["options", "output", "servers", "commands"],
 };
 /** What models and properties may import of the engine: the files that the package exports as modules. */

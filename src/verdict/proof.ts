@@ -29,6 +29,10 @@ export interface Proof extends ProofScope {
   readonly verdict: ProofVerdict;
   /** The parts of the state whose capacities the proof takes as unlimited. */
   readonly unlimited: readonly string[];
+  /** For a proved model: the conditions on the bounds under which its `system` throws, each with its place. */
+  readonly leftOut: readonly string[];
+  /** For a proved model: how its formulas were tested against its code. */
+  readonly translation: TranslationTest | null;
   /** How many obligations there are at all sizes; 0 if an earlier stage gave the verdict. */
   readonly obligations: number;
   /** How many of them needed no solver, because they have not changed since it proved them. */
@@ -40,6 +44,19 @@ export interface Proof extends ProofScope {
   readonly refusal: string | null;
   /** Its name and version; `null` if none was asked. */
   readonly solver: string | null;
+}
+
+export interface TranslationTest {
+  /** How many sizes, states and steps were compared. */
+  readonly sizes: number;
+  readonly states: number;
+  readonly steps: number;
+  /** How many ways the model's code can go: both sides of each condition, and each loop zero, one and several times. */
+  readonly branches: number;
+  /** Those that no state took, each with its place. */
+  readonly untaken: readonly string[];
+  /** The actions, conjuncts and properties that were compared in no state. */
+  readonly uncompared: readonly string[];
 }
 
 export interface OpenObligation {
@@ -61,8 +78,15 @@ export interface InductionCounterexample extends Finding {
 export const blankProof = (scope: ProofScope): Proof => ({
   verdict: "unknown",
   ...scope,
-  ...{ unlimited: [], obligations: 0, recalled: 0, open: [] },
-  ...{ counterexample: null, refusal: null, solver: null },
+  unlimited: [],
+  leftOut: [],
+  translation: null,
+  obligations: 0,
+  recalled: 0,
+  open: [],
+  counterexample: null,
+  refusal: null,
+  solver: null,
 });
 
 /** Why a proof is not complete, in a sentence. */

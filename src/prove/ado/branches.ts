@@ -1,16 +1,29 @@
 /** The methods on a branch of the ADO's tree, as a symbolic array. The branch has any length, so it is defined by recursion. */
 
 import { exists } from "../../ado/ado-r.ts";
-import { itemsOf, slice } from "../code/array-methods.ts";
+import { itemsOf, slice } from "../code/lists.ts";
 import { field } from "../code/members.ts";
 import type { Program } from "../code/program.ts";
+import { type Datum, Sequence } from "../logic/data.ts";
 import { define } from "../logic/definitions.ts";
 import { allEqual, and, atMost, equals, implies, ite, not } from "../logic/formulas.ts";
 import { forall, substitution } from "../logic/quantifiers.ts";
 import { isIn } from "../logic/sizes.ts";
-import { FALSE, type FunctionSymbol, literal, ONE, type Term, TRUE, variable, ZERO } from "../logic/term.ts";
+import {
+  FALSE,
+  type FunctionSymbol,
+  literal,
+  type Meaning,
+  ONE,
+  type Term,
+  TRUE,
+  variable,
+  type World,
+  ZERO,
+} from "../logic/term.ts";
 import { call } from "../values/callable.ts";
-import { equal } from "../values/equality.ts";
+import { dataOf } from "../values/data.ts";
+import { sameData } from "../values/equality.ts";
 import { execute, execution, hazard, refuse } from "../values/execution.ts";
 import { List } from "../values/list.ts";
 import { Fields } from "../values/record.ts";
@@ -35,9 +48,9 @@ export class Branches {
 
   /** `branch(rounds, at)` */
   at(rounds: Value, at: Value): List {
-    hazard("throws", not(truth(this.#run(exists, rounds, at))), "this position is not in the tree");
+    hazard("limit", not(truth(this.#run(exists, rounds, at))), "this position is not in the tree");
     hazard(
-      "throws",
+      "limit",
       not(truth(this.#run(isTree, rounds))),
       "a round continues at a position that is not in the tree",
     );
@@ -49,7 +62,9 @@ export class Branches {
   /** `matchesBranch(rounds, held, replay)` */
   matches(rounds: Value, held: Value, replay: Value): Value {
     const at = field(held, "at");
-    const isSame = (): Value => equal(field(held, "content"), call(replay, this.at(rounds, at)));
+    const data = (value: Value): Value => dataOf(value, { keepsStored: true });
+    const isSame = (): Value =>
+      sameData(data(field(held, "content")), data(call(replay, this.at(rounds, at))));
     const holds = truth(branch(truth(this.#run(exists, rounds, at)), isSame, () => FALSE));
     return merge(holds, TRUE, concatenated([literal("the log does not match: "), SOME_TEXT]));
   }
@@ -87,10 +102,25 @@ export class Branches {
     const { item, goesOn, from, method } = result;
     const shape = new SequenceShape(item, { isStored: false });
     const { theory } = shape;
+    /** The positions on the branch to `end` that have a method, from the root on. */
+    const walk = (world: World, ...end: Datum[]): Datum[][] => {
+      const found: Datum[][] = [];
+      for (let at = end; world.with(position, at, () => world.value(goesOn)); ) {
+        if ((at[1] as number) >= 1) found.unshift(at);
+        at = world.with(position, at, () => from.map((term) => world.value(term)));
+      }
+      return found;
+    };
+    const methodsTo: Meaning = (world, ...end) =>
+      new Sequence(
+        walk(world, ...end).map((at) =>
+          world.with(position, at, () => method.map((term) => world.value(term))),
+        ),
+      );
     const [unfolded, folded] = define(
       { name: "branch", terms: [goesOn, ...from, ...method], own: position },
       (declare, parameters) => {
-        const [outer, inner] = [declare(theory.sort, "Int", "Int"), declare(theory.sort, "Int", "Int")];
+        const [outer, inner] = [declare(theory.sort, methodsTo, AT), declare(theory.sort, methodsTo, AT)];
         const [whole, start] = [outer.of(...position), inner.of(...from)];
         const hasMethod = atMost(ONE, position[1]!);
         const definition = equals(
@@ -106,7 +136,11 @@ export class Branches {
         const i = variable("Int");
         const origin = substitution(
           position,
-          position.map(() => declare("Int", "Int", "Int", "Int").of(...position, i)),
+          position.map((_, j) => {
+            const meaning: Meaning = (world, round, index, k) =>
+              walk(world, round, index)[k as number]?.[j] ?? 0;
+            return declare("Int", meaning, [...AT, "Int"]).of(...position, i);
+          }),
         );
         const items = theory.at(whole, i);
         const isMethod = implies(
@@ -127,6 +161,9 @@ export class Branches {
     return { shape, unfolded: unfolded!, folded: folded! };
   }
 }
+
+/** The sorts of a position. */
+const AT = ["Int", "Int"];
 
 export const positionOf = ([round, index]: readonly Term[]): Fields => Fields.of({ round, index });
 

@@ -1,110 +1,131 @@
 /** The methods of arrays. Those with a callback are loops, so `iterate` does their work. */
 
-import { equals, greatest, not } from "../logic/formulas.ts";
+import { not } from "../logic/formulas.ts";
 import { isIn } from "../logic/sizes.ts";
 import { FALSE, literal, ONE, Term, TRUE, ZERO } from "../logic/term.ts";
-import { iterate } from "../loops/iterate.ts";
+import { iterateAsWritten } from "../loops/iterate.ts";
 import { NO_EXIT } from "../loops/pass.ts";
 import { reduceSequence } from "../loops/recursion.ts";
-import { Callable, call, Native, native } from "../values/callable.ts";
+import { lookUp, methods } from "../values/built-in.ts";
+import { Callable, call, maySourceBe } from "../values/callable.ts";
 import { identical } from "../values/equality.ts";
-import { hazard, refuse } from "../values/execution.ts";
-import { Cell } from "../values/journal.ts";
+import { type Birth, birth, forked, hazard, pathSince, refuse } from "../values/execution.ts";
+import { Cell, Journal } from "../values/journal.ts";
 import { isListed, List, type Listed } from "../values/list.ts";
 import { single } from "../values/segment.ts";
-import { concatenated, SOME_TEXT } from "../values/texts.ts";
+import { concatenated, requirePrintable, SOME_TEXT } from "../values/texts.ts";
 import {
   casesOf,
   distribute,
-  expecting,
+  holdsOf,
   integer,
   merge,
   NEVER,
+  Opaque,
+  type Single,
   Thing,
   truth,
+  typeOf,
   type Value,
 } from "../values/value.ts";
+import { includes, itemsOf, joined, slice, withItem } from "./lists.ts";
 
-/** What `for … of` goes through. */
-export function itemsOf(value: Value): List {
-  const items = distribute(expecting(value, "an array", isListed), (one) => (one as Thing & Listed).items());
-  return items instanceof List ? items : List.of([]);
+/** Whether `Array.isArray` is true of it.  @throws Unprovable if a proof cannot tell */
+export function isArray(one: Single): boolean {
+  if (one instanceof Opaque && one.type === "object") refuse(`a proof cannot look into ${one.noun}`);
+  return isListed(one) && one.isArray === true;
 }
 
-/** A callback, applied to an item and perhaps to its position. */
-type Visit = (item: Value, position: () => Value) => Value;
+/** An item, and its position if that was asked for. */
+type Visit = (item: Value, position: Value) => Value;
 
-/** Goes through a list until `exits` answers true.  @returns whether it did, and `result` there */
-function until(list: List, needsPosition: boolean, exits: Visit, result: Visit = () => undefined) {
+interface Search {
+  readonly needsPosition: boolean;
+  readonly isBackwards?: boolean;
+  /** What the search gives for the item that it finds. */
+  readonly result?: Visit;
+}
+
+/** Goes through a list until `exits` answers true.  @returns whether it did, and the result there */
+function until(list: List, { needsPosition, isBackwards, result }: Search, exits: Visit) {
   const items = needsPosition ? list.positioned((item, position) => List.of([item, position])) : list;
-  items.source ??= needsPosition ? () => list.version : undefined;
-  return iterate(items, (one) => {
+  const ordered = isBackwards ? items.reversed() : items;
+  return iterateAsWritten(ordered === list ? list : ordered.showing(list), (one) => {
     const [item, position] = needsPosition ? (one as List).fixedItems() : [one];
-    return { when: truth(exits(item, () => position)), value: result(item, () => position) };
+    return { when: truth(exits(item, position)), value: result?.(item, position) };
   });
 }
 
 const looksAtPosition = (callback: Value, before = 1): boolean =>
   casesOf(callback).some(({ value }) => value instanceof Callable && value.arity > before);
 
-/** Runs `use(answer, item)` for the answer of a callback to each item, until `use` returns true. */
-function visit(list: List, callback: Value, use: (answer: Value, item: Value) => Value, result?: Visit) {
-  const asks: Visit = (item, position) => use(call(callback, item, position(), list), item);
-  return until(list, looksAtPosition(callback), asks, result);
-}
+/** A callback of an array method. */
+const asking =
+  (list: List, callback: Value): Visit =>
+  (item, position) =>
+    call(callback, item, position, list.draft ?? list);
 
-/** The array of all that `produce` gives for the answer to each item. */
-function collect(list: List, callback: Value, produce: (answer: Value, item: Value) => List): List {
+/** A callback whose answer is true or false. */
+const testing =
+  (list: List, callback: Value) =>
+  (item: Value, position: Value): Term =>
+    forked(truth(asking(list, callback)(item, position)), "the test of an item");
+
+/** The array of all that `produce` gives for each item. */
+export function collect(list: List, callback: Value, produce: (item: Value, position: Value) => List): List {
   const results = List.of([]);
-  visit(list, callback, (answer, item) => void results.append(produce(answer, item).segments));
+  until(list, { needsPosition: looksAtPosition(callback) }, (item, position) => {
+    results.append(produce(item, position).segments);
+    return FALSE;
+  });
   return results;
 }
 
-export const some = (list: List, test: (item: Value) => Term): Term => until(list, false, test).when;
-export const filtered = (list: List, test: (item: Value) => Term): List =>
-  collect(list, native(test), (answer, item) => new List([single(item, truth(answer))]));
-export const mapped = (list: List, make: (item: Value) => Value): List =>
-  collect(list, native(make), (answer) => List.of([answer]));
-export const includes = (list: List, sought: Value): Term => some(list, (item) => identical(item, sought));
+export const filter = (list: List, test: Value): List =>
+  collect(list, test, (item, position) => new List([single(item, testing(list, test)(item, position))]));
 
-function find(list: List, test: Value): Value {
-  const { when, value } = visit(
-    list,
-    test,
-    (answer) => answer,
-    (item) => item,
-  );
+export const some = (list: List, test: Value): Term =>
+  until(list, { needsPosition: looksAtPosition(test) }, testing(list, test)).when;
+
+export function every(list: List, test: Value): Term {
+  const fails: Visit = (item, position) => not(testing(list, test)(item, position));
+  return not(until(list, { needsPosition: looksAtPosition(test) }, fails).when);
+}
+
+export function find(list: List, test: Value, isBackwards = false): Value {
+  const search: Search = { needsPosition: looksAtPosition(test), isBackwards, result: (item) => item };
+  const { when, value } = until(list, search, testing(list, test));
   return merge(when, value, undefined);
 }
 
-function findIndex(list: List, test: Visit, isLast = false): Value {
-  const pairs = list.positioned((item, position) => List.of([item, position]));
-  const { when, value } = iterate(isLast ? pairs.reversed() : pairs, (pair) => {
-    const [item, position] = (pair as List).fixedItems();
-    return { when: truth(test(item, () => position)), value: position };
-  });
+function findIndex(list: List, test: Visit, isBackwards = false): Value {
+  const { when, value } = until(
+    list,
+    { needsPosition: true, isBackwards, result: (_, position) => position },
+    test,
+  );
   return merge(when, value, literal(-1));
+}
+
+function forEach(list: List, code: Value): void {
+  const hasStatements = maySourceBe(code, (source) => source.hasStatements);
+  until(list, { needsPosition: looksAtPosition(code) }, (item, position) => {
+    const answer = asking(list, code)(item, position);
+    const isAnswer = holdsOf(answer, (one) => literal(["boolean", "string"].includes(typeOf(one))));
+    if (hasStatements) hazard("limit", isAnswer, "forEach does nothing with what its function returns");
+    return FALSE;
+  });
 }
 
 /** An array stands for its items, and anything else for itself. */
 const spread = (value: Value): List =>
   itemsOf(
-    distribute(value, (one) =>
-      one instanceof List
-        ? one
-        : isListed(one)
-          ? refuse("write values() to use a part of the state as an array")
-          : List.of([one]),
-    ),
+    distribute(value, (one) => {
+      if (one instanceof List) return one;
+      if (isArray(one) || isListed(one)) refuse(`write [...it] to use ${(one as Thing).noun} as an array`);
+      return List.of([one]);
+    }),
   );
-
-const joined = (...lists: readonly List[]): List => new List(lists.flatMap(({ segments }) => segments));
-
-export function slice(list: List, from?: Value, to?: Value): List {
-  const low = from === undefined ? ZERO : greatest(list.fromEnd(integer(from)), ZERO);
-  if (low === ZERO && to === undefined) return joined(list);
-  return list.within({ low, high: to === undefined ? list.length : list.fromEnd(integer(to)) });
-}
 
 function at(list: List, position: Term): Value {
   return position === literal(-1) && list.segments.at(-1)?.whole?.sort.startsWith("List") !== true
@@ -112,18 +133,15 @@ function at(list: List, position: Term): Value {
     : list.at(list.fromEnd(position));
 }
 
-/** A copy with `value` at `position`, which must be in the array. */
-export function withItem(list: List, position: Term, value: Value): List {
-  return list.positioned((item, own) => merge(equals(own, position), value, item));
-}
+const EMPTY = new (class extends Thing {
+  readonly noun = "nothing";
+})();
 
-export function reduce(list: List, step: Value, ...initial: Value[]): Value {
-  if (looksAtPosition(step, 2)) refuse("a proof cannot give reduce the position of an item: use a for loop");
-  const next = (total: Value, item: Value): Value => call(step, total, item);
+export function reduce(list: List, next: (total: Value, item: Value) => Value, ...initial: Value[]): Value {
   const replay = initial.length > 0 ? reduceSequence(list, next, initial[0]) : undefined;
   if (replay !== undefined) return replay.value;
   const total = new Cell(initial.length > 0 ? initial[0] : EMPTY);
-  iterate(list, (item) => {
+  iterateAsWritten(list, (item) => {
     total.assign(distribute(total.value, (one) => (one === EMPTY ? item : next(one, item))));
     return NO_EXIT;
   });
@@ -133,17 +151,12 @@ export function reduce(list: List, step: Value, ...initial: Value[]): Value {
   });
 }
 
-const EMPTY = new (class extends Thing {
-  readonly noun = "nothing";
-})();
-
 function join(list: List, separator: Value = literal(",")): Value {
-  if (
-    list.segments.some(
-      ({ when, binders, item }) => when !== TRUE || binders.length > 0 || !(item instanceof Term),
-    )
-  )
-    return SOME_TEXT;
+  requirePrintable(List.of([list, separator]));
+  const isFixed = list.segments.every(
+    ({ when, binders, item }) => when === TRUE && binders.length === 0 && item instanceof Term,
+  );
+  if (!isFixed || !(separator instanceof Term)) return SOME_TEXT;
   return concatenated(list.fixedItems().flatMap((item, i) => (i === 0 ? [item] : [separator, item])));
 }
 
@@ -154,85 +167,112 @@ function remove(list: List, position: 0 | -1): Value {
   return item;
 }
 
-/** A method's parameters after the array. One that it lacks would be ignored, so more arguments are refused. */
-const METHODS: { readonly [name: string]: (list: List, ...given: Value[]) => Value } = {
-  at: (list, position) => at(list, integer(position)),
-  entries: (list) => list.positioned((item, position) => List.of([position, item])),
-  every: (list, test) => not(visit(list, test, (answer) => not(truth(answer))).when),
-  fill(list, value) {
-    list.overwrite(list.positioned(() => value).frozen());
-    return list;
-  },
-  filter: (list, test) => collect(list, test, (answer, item) => new List([single(item, truth(answer))])),
-  find,
-  findIndex: (list, test) => findIndex(list, (item, position) => call(test, item, position(), list)),
-  findLast: (list, test) =>
-    looksAtPosition(test)
-      ? refuse("a proof cannot give findLast the position of an item")
-      : find(list.reversed(), test),
-  findLastIndex: (list, test) =>
-    findIndex(list, (item, position) => call(test, item, position(), list), true),
-  flat: (list) => collect(list, native(spread), (answer) => answer as List),
-  flatMap: (list, make) => collect(list, make, spread),
-  forEach: (list, code) => void visit(list, code, () => FALSE),
-  includes,
-  indexOf: (list, sought) => findIndex(list, (item) => identical(item, sought)),
-  join: (list, separator) => join(list, separator),
-  keys: (list) => list.positioned((_, position) => position),
-  lastIndexOf: (list, sought) => findIndex(list, (item) => identical(item, sought), true),
-  map: (list, make) => collect(list, make, (answer) => List.of([answer])),
-  pop: (list) => remove(list, -1),
-  shift: (list) => remove(list, 0),
-  slice: (list, from, to) => slice(list, from, to),
-  some: (list, test) => visit(list, test, (answer) => answer).when,
-  toReversed: (list) => list.reversed(),
-  values: (list) => joined(list),
-  with(list, given, value) {
-    const position = list.fromEnd(integer(given));
-    hazard(
-      "throws",
-      not(isIn(position, { low: ZERO, high: list.length })),
-      "the position is outside the array",
+/** What `keys`, `values` and `entries` return. It reads the array only when it is used, and is empty after that. */
+class ArrayIterator extends Thing implements Listed {
+  readonly noun = "an iterator";
+  readonly #array: Thing & Listed;
+  readonly #make: (list: List) => List;
+  readonly #birth: Birth = birth();
+  #isUsed = false;
+
+  constructor(list: List, make: (list: List) => List) {
+    super();
+    this.#array = list.draft ?? list;
+    this.#make = make;
+  }
+
+  items(): List {
+    if (this.#isUsed || Journal.around(this.#birth)) this.replaced();
+    pathSince(this.#birth);
+    this.#isUsed = true;
+    const list = this.#array.items();
+    return this.#make(list).showing(list);
+  }
+
+  override replaced(): never {
+    return refuse(
+      "a proof can go through an iterator only once, and at once: write [...it] to keep its items",
     );
-    return withItem(list, position, value);
-  },
-};
+  }
+}
+
+/** What `push` returns. Reading the length would keep a loop from collecting. */
+const NEW_LENGTH = new Opaque("the result of push", "number");
+
+const receive = (self: Single): List | undefined =>
+  isListed(self) && self.isArray ? self.items() : undefined;
+
+const METHODS = methods("an array", receive, {
+  at: ["number", (list, position) => at(list, integer(position))],
+  concat: ["...items", (list, others: List) => joined(list, ...others.fixedItems().map(spread))],
+  entries: ["", (list) => new ArrayIterator(list, (all) => all.positioned((item, i) => List.of([i, item])))],
+  every: ["callback", every],
+  fill: [
+    "value",
+    (list, value) => {
+      list.overwrite(list.positioned(() => value));
+      return list;
+    },
+  ],
+  filter: ["callback", filter],
+  find: ["callback", (list, test) => find(list, test)],
+  findIndex: ["callback", (list, test) => findIndex(list, testing(list, test))],
+  findLast: ["callback", (list, test) => find(list, test, true)],
+  findLastIndex: ["callback", (list, test) => findIndex(list, testing(list, test), true)],
+  flat: ["", (list) => collect(list, undefined, spread)],
+  flatMap: [
+    "callback",
+    (list, make) => collect(list, make, (item, i) => spread(asking(list, make)(item, i))),
+  ],
+  forEach: ["callback", forEach],
+  includes: ["value", includes],
+  indexOf: ["value", (list, sought) => findIndex(list, (item) => identical(item, sought))],
+  join: ["text?", join],
+  keys: ["", (list) => new ArrayIterator(list, (all) => all.positioned((_, i) => i))],
+  lastIndexOf: ["value", (list, sought) => findIndex(list, (item) => identical(item, sought), true)],
+  map: ["callback", (list, make) => collect(list, make, (item, i) => List.of([asking(list, make)(item, i)]))],
+  pop: ["", (list) => remove(list, -1)],
+  push: [
+    "...value",
+    (list, given: List) => {
+      list.append(given.segments);
+      return NEW_LENGTH;
+    },
+  ],
+  reduce: [
+    "callback value?",
+    (list, step, ...initial) => {
+      if (looksAtPosition(step, 2))
+        refuse("a proof cannot give reduce the position of an item: use a for loop");
+      return reduce(list, (total, item) => call(step, total, item), ...initial);
+    },
+  ],
+  shift: ["", (list) => remove(list, 0)],
+  slice: ["number? number?", slice],
+  some: ["callback", some],
+  toReversed: ["", (list) => list.reversed()],
+  values: ["", (list) => new ArrayIterator(list, joined)],
+  with: [
+    "number value",
+    (list, given, value) => {
+      const position = list.fromEnd(integer(given));
+      hazard(
+        "throws",
+        not(isIn(position, { low: ZERO, high: list.length })),
+        "the position is outside the array",
+      );
+      return withItem(list, position, value);
+    },
+  ],
+});
+
+export const arrayMethod = (name: unknown): Value => lookUp(METHODS, name);
 
 /** A field or an item of an array. */
 export function readArray(list: List, key: Term): Value {
   if (key.sort === "Int") return list.at(key);
-  const name = String(key.literal);
-  switch (name) {
-    case "length":
-      return list.length;
-    case "push":
-      return new Native((given) => {
-        list.append(given.segments);
-        return NEW_LENGTH;
-      });
-    case "concat":
-      return native((...others) => joined(list, ...others.map(spread)));
-    case "reduce":
-      return native((step, ...initial) => reduce(list, step, ...initial));
-  }
-  const method = Object.hasOwn(METHODS, name) ? METHODS[name] : undefined;
-  if (method === undefined)
-    refuse(
-      `a proof cannot follow ${key.literal ?? "a computed method"} on an array: use filter, some, every, find or a loop`,
-    );
-  return native((...given) =>
-    given.length < method.length
-      ? method(list, ...given)
-      : refuse(`a proof cannot follow ${name} with ${given.length} arguments`),
-  );
+  return key.literal === "length" ? list.length : arrayMethod(key.literal);
 }
-
-/** What `push` returns. Reading the length would keep a loop from collecting. */
-export const NEW_LENGTH = new (class extends Thing {
-  readonly noun = "the result of push";
-  override readonly type = "number";
-  override truth = (): Term => refuse(`a proof cannot use ${this.noun}`);
-})();
 
 export function writeArray(list: List, key: Term, value: Value): void {
   const position = integer(key);

@@ -3,9 +3,9 @@
 import type { Expression, ForStatement } from "acorn";
 import { equals, not } from "../logic/formulas.ts";
 import { shifted } from "../logic/sums.ts";
-import { Term, ZERO } from "../logic/term.ts";
-import { hazard } from "../values/execution.ts";
-import { ANCIENT, Cell } from "../values/journal.ts";
+import { FALSE, Term, ZERO } from "../logic/term.ts";
+import { execution, hazard } from "../values/execution.ts";
+import { ANCIENT, Cell, withoutEffects } from "../values/journal.ts";
 import { List } from "../values/list.ts";
 import { floor, negated } from "../values/numbers.ts";
 import { denseSpan, interval } from "../values/segment.ts";
@@ -18,8 +18,8 @@ export interface Counting {
   readonly items: List;
   /** The further conjuncts of its test. */
   readonly conditions: readonly Expression[];
-  /** Runs an iteration in a scope with the counter. */
-  within<T>(item: Value, code: (scope: Scope) => T): T;
+  /** Runs an iteration in a scope with the counter. `code` ends on the path that leads to the next iteration. */
+  within(item: Value, code: (scope: Scope) => void): void;
 }
 
 /** Loops with constant ends run step by step, up to this length. */
@@ -35,6 +35,7 @@ export function counting({ init, test, update }: ForStatement, scope: Scope): Co
   const [first, ...conditions] = test ? conjunctsIn(test) : [];
   if (
     init?.type !== "VariableDeclaration" ||
+    init.kind !== "let" ||
     init.declarations.length > 1 ||
     first?.type !== "BinaryExpression"
   )
@@ -46,29 +47,39 @@ export function counting({ init, test, update }: ForStatement, scope: Scope): Co
   if (step === undefined || !(step > 0 ? ["<", "<="] : [">", ">="]).includes(first.operator))
     return undefined;
 
+  const limitIn = (inner: Scope): Value =>
+    withoutEffects(
+      () => evaluate(first.right, inner),
+      "a proof needs an end of this loop that changes nothing",
+    );
   /** The first value that fails the test. */
-  const endIn = (inner: Scope): Term => {
-    const limit = evaluate(first.right, inner);
+  const endAt = (limit: Value): Term => {
     const isUp = ["<", ">="].includes(first.operator);
     return shifted(
       integer(isUp ? negated(floor(negated(limit))) : floor(limit)),
       first.operator.length === 2 ? step : 0,
     );
   };
-  const limit = evaluate(first.right, scope);
+  const limit = limitIn(scope);
   if (!(floor(limit) instanceof Term)) return undefined;
-  const [start, end] = [integer(scope.find(id.name).value), endIn(scope)];
+  const [start, end] = [integer(scope.find(id.name).value), endAt(limit)];
   if (Math.abs((end.literal as number) - (start.literal as number)) <= MOST_UNROLLED) return undefined;
 
-  const enter = <T>(position: Value, code: (scope: Scope) => T): T => {
+  const at = (position: Value): Scope => {
     const inner = new Scope(scope);
     inner.declare(id.name, position, new Cell(position, ANCIENT));
+    return inner;
+  };
+  const enter = (position: Value, code: (scope: Scope) => void): void => {
+    code(at(position));
+    if (execution.path === FALSE) return;
+    const next = endAt(limitIn(at(shifted(position as Term, step))));
     hazard(
       "limit",
-      not(equals(endIn(inner), end)),
+      not(equals(next, end)),
       "a proof needs the end of this loop to stay the same: use break",
+      { mayBeEndless: true },
     );
-    return code(inner);
   };
   const list =
     step > 0 && start === ZERO && first.operator === "<" ? sparseListIn(first.right, scope) : undefined;
@@ -80,11 +91,11 @@ export function counting({ init, test, update }: ForStatement, scope: Scope): Co
     return { items, conditions, within: enter };
   }
   return {
-    items: list.positioned((item, position) => List.of([position, item])),
+    items: list.positioned((item, position) => List.of([position, item])).showing(list),
     conditions,
     within(pair, code) {
       const [position, item] = (pair as List).fixedItems();
-      return list.knowing(position as Term, item, () => enter(position, code));
+      list.knowing(position as Term, item, () => enter(position, code));
     },
   };
 }
@@ -103,6 +114,7 @@ function stepOf(update: Expression | null | undefined, name: string): number | u
 function sparseListIn(limit: Expression, scope: Scope): List | undefined {
   const isLength =
     limit.type === "MemberExpression" &&
+    !limit.computed &&
     limit.property.type === "Identifier" &&
     limit.property.name === "length";
   const list =

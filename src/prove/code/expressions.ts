@@ -12,7 +12,7 @@ import type {
 } from "acorn";
 import { literal, ONE } from "../logic/term.ts";
 import { callWith } from "../values/callable.ts";
-import { refuse } from "../values/execution.ts";
+import { forked, type Place, refuse } from "../values/execution.ts";
 import { List } from "../values/list.ts";
 import { numberValue } from "../values/numbers.ts";
 import { Fields } from "../values/record.ts";
@@ -30,8 +30,8 @@ import {
   truth,
   type Value,
 } from "../values/value.ts";
-import { itemsOf } from "./array-methods.ts";
-import { construct } from "./globals.ts";
+import { construct, refuseNew } from "./globals.ts";
+import { itemsOf } from "./lists.ts";
 import { readMember, writeMember } from "./members.ts";
 import { binary, unary } from "./operators.ts";
 import { destructure, keyOf } from "./patterns.ts";
@@ -61,7 +61,7 @@ export function evaluate(node: Expression, scope: Scope): Value {
         ]),
       );
     case "ArrayExpression":
-      return listOf(node.elements, scope);
+      return listOf(node.elements, scope).noted();
     case "ObjectExpression":
       return objectOf(node, scope);
     case "ArrowFunctionExpression":
@@ -72,10 +72,13 @@ export function evaluate(node: Expression, scope: Scope): Value {
     case "BinaryExpression":
       return binary(node.operator, part(node.left as Expression), part(node.right));
     case "LogicalExpression":
-      return logical(node.operator, part(node.left), () => part(node.right));
+      return logical(node.operator, part(node.left), {
+        place: scope.surroundings.placeOf(node.right),
+        value: () => part(node.right),
+      });
     case "ConditionalExpression":
       return branch(
-        truth(part(node.test)),
+        forked(truth(part(node.test))),
         () => part(node.consequent),
         () => part(node.alternate),
       );
@@ -95,9 +98,11 @@ export function evaluate(node: Expression, scope: Scope): Value {
     case "CallExpression":
       return chain(node, scope, (value) => value);
     case "NewExpression": {
-      const given = listOf(node.arguments, scope).fixedItems();
+      const name = node.callee.type === "Identifier" ? node.callee.name : "…";
+      const callee = ["Array", "Set"].includes(name) ? part(node.callee) : refuseNew(name);
+      const given = listOf(node.arguments, scope);
       scope.visit(node);
-      return construct(node.callee.type === "Identifier" ? node.callee.name : "…", given);
+      return construct(callee, given);
     }
     default:
       return refuse(`a proof cannot follow this ${inWords(node.type)}`);
@@ -107,11 +112,18 @@ export function evaluate(node: Expression, scope: Scope): Value {
 /** `try statement` for `TryStatement`. */
 export const inWords = (type: string): string => type.replaceAll(/\B[A-Z]/g, " $&").toLowerCase();
 
-function logical(operator: string, left: Value, right: () => Value): Value {
-  if (operator === "??") return branch(isNullish(left), right, () => present(left));
-  const isAnd = operator === "&&";
+/** The right side of `&&`, `||` or `??`. */
+interface Operand {
+  readonly place: Place;
+  value(): Value;
+}
+
+function logical(operator: string, left: Value, { place, value: right }: Operand): Value {
+  if (operator === "??")
+    return branch(forked(isNullish(left), "the need for a default", place), right, () => present(left));
+  const [isAnd, holds] = [operator === "&&", forked(truth(left), `the left side of ${operator}`, place)];
   const kept = (): Value => distribute(left, (one) => (kindOf(one) === "Bool" ? literal(!isAnd) : one));
-  return isAnd ? branch(truth(left), right, kept) : branch(truth(left), kept, right);
+  return isAnd ? branch(holds, right, kept) : branch(holds, kept, right);
 }
 
 function listOf(elements: readonly (Expression | SpreadElement | null)[], scope: Scope): List {
@@ -137,9 +149,9 @@ function objectOf({ properties }: ObjectExpression, scope: Scope): Value {
           : extended(old, one instanceof Thing ? one.entries() : []),
       );
     } else if (property.kind === "init") {
-      object = extended(old, [
-        [keyOf(property, (key) => evaluate(key, scope)), evaluate(property.value, scope)],
-      ]);
+      const name = keyOf(property, (key) => evaluate(key, scope));
+      if (name === "__proto__") refuse("a proof cannot follow an object with a prototype of its own");
+      object = extended(old, [[name, evaluate(property.value, scope)]]);
     } else {
       scope.visit(property);
       refuse("a proof cannot follow a getter or a setter: write a function");
@@ -159,7 +171,7 @@ function chain(node: Expression, scope: Scope, rest: (value: Value, self?: Value
         : rest(calling(node, found, self, scope));
     return node.optional
       ? branch(
-          isNullish(value),
+          forked(isNullish(value), "the absence before ?.", scope.surroundings.placeOf(node)),
           () => undefined,
           () => next(present(value)),
         )
@@ -213,7 +225,10 @@ function assign({ operator, left, right }: AssignmentExpression, scope: Scope): 
   const combining = operator.slice(0, -1);
   if (combining === "") return set(evaluate(right, scope));
   if (["&&", "||", "??"].includes(combining))
-    return logical(combining, get(), () => set(evaluate(right, scope)));
+    return logical(combining, get(), {
+      place: scope.surroundings.placeOf(right),
+      value: () => set(evaluate(right, scope)),
+    });
   return set(binary(combining, get(), evaluate(right, scope)));
 }
 

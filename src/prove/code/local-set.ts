@@ -4,13 +4,14 @@ import { and, below, ite, not } from "../logic/formulas.ts";
 import { setOf, size } from "../logic/sizes.ts";
 import { plus } from "../logic/sums.ts";
 import { ONE, Term, variable, ZERO } from "../logic/term.ts";
-import { native } from "../values/callable.ts";
+import { instanceOf, lookUp, methods } from "../values/built-in.ts";
+import { Collection } from "../values/collection.ts";
 import { identical } from "../values/equality.ts";
 import { refuse } from "../values/execution.ts";
 import { List } from "../values/list.ts";
 import { single } from "../values/segment.ts";
 import { casesOf, kindOf, Thing, type Value } from "../values/value.ts";
-import { filtered, includes, some } from "./array-methods.ts";
+import { filtered, includes, passesSome } from "./lists.ts";
 
 export class LocalSet extends Thing {
   readonly noun = "a Set";
@@ -31,25 +32,27 @@ export class LocalSet extends Thing {
     const pairs = this.#added.positioned((item, position) => List.of([item, position]));
     const parts = (pair: Value): [Value, Term] => (pair as List).fixedItems() as [Value, Term];
     const isRepeat = ([item, position]: [Value, Term]): Term =>
-      some(pairs, (other) => and(below(parts(other)[1], position), identical(parts(other)[0], item)));
+      passesSome(pairs, (other) => and(below(parts(other)[1], position), identical(parts(other)[0], item)));
     const firsts = filtered(pairs, (pair) => not(isRepeat(parts(pair))));
-    return new List(firsts.segments.map((segment) => ({ ...segment, item: parts(segment.item)[0] })));
+    const segments = firsts.segments.map((segment) => ({ ...segment, item: parts(segment.item)[0] }));
+    return new List(segments).showing(this.#added);
+  }
+
+  override contents(): Collection {
+    return new Collection("set", this.items().contents());
+  }
+
+  add(item: Value): this {
+    this.#added.append([single(item)]);
+    return this;
+  }
+
+  has(item: Value): Term {
+    return includes(this.#added, item);
   }
 
   override read(key: Term): Value {
-    switch (key.literal) {
-      case "add":
-        return native((item) => {
-          this.#added.append([single(item)]);
-          return this;
-        });
-      case "has":
-        return native((item) => includes(this.#added, item));
-      case "size":
-        return this.#size();
-      default:
-        return super.read(key);
-    }
+    return key.literal === "size" ? this.#size() : lookUp(METHODS, key.literal);
   }
 
   #size(): Term {
@@ -69,3 +72,8 @@ export class LocalSet extends Thing {
     return plus(...counts);
   }
 }
+
+const METHODS = methods("a Set", instanceOf(LocalSet), {
+  add: ["value ...ignored", (set, item) => set.add(item)],
+  has: ["value ...ignored", (set, item) => set.has(item)],
+});

@@ -1,8 +1,9 @@
 /** Reads and writes the fields of any value. */
 
+import { equals } from "../logic/formulas.ts";
 import { literal, Term, TRUE } from "../logic/term.ts";
-import { native } from "../values/callable.ts";
-import { hazard, refuse } from "../values/execution.ts";
+import { lookUp, methods, type Table } from "../values/built-in.ts";
+import { hazard, refuse, where } from "../values/execution.ts";
 import { List } from "../values/list.ts";
 import { byValue, numberValue } from "../values/numbers.ts";
 import {
@@ -52,16 +53,30 @@ export function onConstants(
   code: (...constants: unknown[]) => unknown,
 ): Value {
   const open = values.findIndex((value) => !(value instanceof Term) || value.literal === undefined);
-  if (open < 0) return primitive(what, code(...values.map((value) => (value as Term).literal)));
+  if (open < 0) return computed(what, () => code(...values.map((value) => (value as Term).literal)));
   return distribute(values[open], (one) => {
     const result =
       one instanceof Term
-        ? byValue(one, (constant) => List.of([onConstants(what, values.with(open, constant), code)]))
+        ? byValue(one, (constant) => {
+            const own = (): Value => onConstants(what, values.with(open, constant), code);
+            return List.of([where(equals(one, constant), own, NEVER)]);
+          })
         : undefined;
     if (result === undefined)
       refuse(`a proof can follow ${what} only on values that are few: keep numbers in fields of their own`);
     return (result as List).at(literal(0));
   });
+}
+
+function computed(what: string, code: () => unknown): Value {
+  let result: unknown;
+  try {
+    result = code();
+  } catch (error) {
+    hazard("throws", TRUE, `${what} throws ${error}`);
+    return NEVER;
+  }
+  return primitive(what, result);
 }
 
 function primitive(what: string, value: unknown): Single {
@@ -71,13 +86,41 @@ function primitive(what: string, value: unknown): Single {
   return value === undefined ? undefined : refuse(`a proof cannot follow ${what}`);
 }
 
-/** Strings, numbers and booleans have the fields that JavaScript gives them. */
+/** The methods of a primitive are JavaScript's own, which run on each value that it can have. */
+function realMethods(noun: string, sample: unknown, names: string): Table {
+  const receive = (self: Single): Term | undefined =>
+    self instanceof Term && nounOf(self) === noun ? self : undefined;
+  const entries = names.split(/\s+/).map((name) => {
+    const method: (...given: unknown[]) => unknown = Object(sample)[name];
+    const run = (self: Term, given: List): Value =>
+      onConstants(`${name} of ${noun}`, [self, ...given.fixedItems()], (own, ...rest) =>
+        method.apply(own, rest),
+      );
+    return [name, ["...constant", run]] as const;
+  });
+  return methods(noun, receive, Object.fromEntries(entries));
+}
+
+const OF_PRIMITIVES: { readonly [sort: string]: Table } = {
+  Bool: realMethods("a boolean", true, "toString valueOf"),
+  Int: realMethods("a number", 0, "toFixed toString valueOf"),
+  Name: realMethods(
+    "a string",
+    "",
+    `at charAt charCodeAt codePointAt concat endsWith includes indexOf lastIndexOf localeCompare normalize padEnd padStart repeat
+    replace replaceAll search slice split startsWith substr substring toLowerCase toString toUpperCase trim trimEnd trimStart valueOf`,
+  ),
+};
+
 function readPrimitive(term: Term, key: Term): Value {
-  const sample = { Bool: true, Int: 0 }[term.sort] ?? "";
-  const known: unknown = key.sort === "Name" ? Object(sample)[String(key.literal)] : 0;
-  if (known === undefined && key.literal !== undefined) return undefined;
-  const what = `${key.literal ?? "an index"} of ${nounOf(term)}`;
-  if (typeof known !== "function")
-    return onConstants(what, [term, key], (own, name) => Object(own)[name as string]);
-  return native((...given) => onConstants(what, [term, ...given], (own, ...rest) => known.apply(own, rest)));
+  const sample = Object({ Bool: true, Int: 0 }[term.sort] ?? "");
+  if (key.sort === "Int" || (term.sort === "Name" && /^(length|\d+)$/.test(String(key.literal))))
+    return onConstants(
+      `${key.literal ?? "an index"} of ${nounOf(term)}`,
+      [term, key],
+      (own, name) => Object(own)[name as string],
+    );
+  // Code that tells records from numbers or names may ask for a field of either.
+  if (key.literal !== undefined && !(String(key.literal) in sample)) return undefined;
+  return lookUp(OF_PRIMITIVES[term.sort]!, key.literal);
 }

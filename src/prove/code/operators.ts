@@ -2,7 +2,7 @@
 
 import { and, ite, not, or } from "../logic/formulas.ts";
 import { quotient } from "../logic/sums.ts";
-import { literal, ONE, Term, ZERO } from "../logic/term.ts";
+import { literal, ONE, subterms, type Term, ZERO } from "../logic/term.ts";
 import { identical } from "../values/equality.ts";
 import { hazard, refuse } from "../values/execution.ts";
 import { add, divide, isAtMost, multiply, negated, remainder } from "../values/numbers.ts";
@@ -16,16 +16,10 @@ import {
   isNullish,
   kindOf,
   nounOf,
-  type Single,
   truth,
+  typeOf,
   type Value,
 } from "../values/value.ts";
-
-export function typeOf(value: Single): string {
-  if (value instanceof Term) return { Bool: "boolean", Int: "number" }[value.sort] ?? "string";
-  if (value === null || value === undefined) return typeof value;
-  return value.type === "infinity" ? "number" : value.type;
-}
 
 export function unary(operator: string, value: Value): Value {
   switch (operator) {
@@ -80,7 +74,7 @@ export function binary(operator: string, a: Value, b: Value): Value {
     case "in":
       return distribute(b, (one) =>
         one instanceof Fields
-          ? literal(one.names.includes(fixedText(a)))
+          ? literal(one.has(fixedText(a)))
           : refuse(`a proof cannot use "in" on ${nounOf(one)}`),
       );
     default:
@@ -98,6 +92,8 @@ function looselyEqual(a: Value, b: Value): Term {
   return or(and(isNullish(a), isNullish(b)), identical(a, b));
 }
 
+const LARGEST_SHIFTED = 2 ** 12;
+
 const ON_CONSTANTS: { readonly [operator: string]: (a: number, b: number) => number } = {
   "**": (a, b) => a ** b,
   "<<": (a, b) => a << b,
@@ -107,13 +103,17 @@ const ON_CONSTANTS: { readonly [operator: string]: (a: number, b: number) => num
   "^": (a, b) => a ^ b,
 };
 
-/** Powers and operators on bits. Like all arithmetic here, a shift does not overflow. */
+/** Powers and operators on bits. A shift is taken not to overflow, unless constants alone can make it. */
 function onConstant(operator: string, a: Term, b: Term): Term {
   const [left, right] = [a.literal, b.literal] as (number | undefined)[];
   const result =
     left === undefined || right === undefined ? undefined : ON_CONSTANTS[operator]?.(left, right);
   if (Number.isSafeInteger(result)) return literal(result!);
-  if (operator === ">>" && right !== undefined && right >= 0 && right < 31) return quotient(a, 2 ** right);
+  const isSmall = subterms([a]).every(({ details: { value, factors = [] } }) =>
+    [value, ...factors].every((one) => typeof one !== "number" || Math.abs(one) < LARGEST_SHIFTED),
+  );
+  if (operator === ">>" && isSmall && right !== undefined && right >= 0 && right < 31)
+    return quotient(a, 2 ** right);
   return refuse(
     `a proof can follow ${operator} only on constants: use a set for bits, and + or * for arithmetic`,
   );

@@ -2,10 +2,11 @@
 
 import type { AssignmentProperty, Expression, Identifier, MemberExpression, Pattern, Property } from "acorn";
 import { literal } from "../logic/term.ts";
+import { forked, hazard } from "../values/execution.ts";
 import { Fields } from "../values/record.ts";
 import { concatenated } from "../values/texts.ts";
-import { distribute, expecting, fixedText, Thing, type Value } from "../values/value.ts";
-import { itemsOf, slice } from "./array-methods.ts";
+import { distribute, expecting, fixedText, holdsOf, isNullish, Thing, type Value } from "../values/value.ts";
+import { itemsOf, slice } from "./lists.ts";
 import { field } from "./members.ts";
 
 /** What a pattern needs from the code around it. */
@@ -28,6 +29,10 @@ export function destructure(pattern: Pattern, value: Value, to: Destination): vo
       to.store(pattern, value);
       break;
     case "AssignmentPattern":
+      forked(
+        holdsOf(value, (one) => literal(one === undefined)),
+        "the need for a default",
+      );
       destructure(
         pattern.left,
         distribute(value, (one) => (one === undefined ? to.evaluate(pattern.right) : one)),
@@ -43,6 +48,7 @@ export function destructure(pattern: Pattern, value: Value, to: Destination): vo
       break;
     }
     case "ObjectPattern": {
+      if (pattern.properties.length === 0) hazard("throws", isNullish(value), "this cannot be taken apart");
       const taken: string[] = [];
       const rest = (one: Value): Value =>
         new Fields((one as Thing).entries().filter(([name]) => !taken.includes(name)));

@@ -1,18 +1,19 @@
 /** Turns the real functions and objects of a running program into symbolic values. The prover reads the very code that a search runs. */
 
+import { types } from "node:util";
 import type { Function as FunctionNode } from "acorn";
 import type { Substitution } from "../logic/quantifiers.ts";
 import { literal, type Term } from "../logic/term.ts";
-import { Callable } from "../values/callable.ts";
+import { Callable, type Source } from "../values/callable.ts";
 import { execution, refuse, Unprovable } from "../values/execution.ts";
 import { ANCIENT, Cell, Journal } from "../values/journal.ts";
 import { List } from "../values/list.ts";
 import { numberValue } from "../values/numbers.ts";
 import { Fields } from "../values/record.ts";
-import { Thing, type Value } from "../values/value.ts";
-import { slice } from "./array-methods.ts";
+import { Opaque, type Thing, type Value } from "../values/value.ts";
 import { declare, evaluate } from "./expressions.ts";
 import { globalNamed } from "./globals.ts";
+import { slice } from "./lists.ts";
 import { type RealFunction, reflect } from "./reflection.ts";
 import { Scope, type Surroundings } from "./scope.ts";
 import { runBody } from "./statements.ts";
@@ -40,16 +41,23 @@ export class Program {
   }
 
   #objectValue(real: object): Value {
+    if (types.isProxy(real)) return new Opaque("a proxy", typeof real);
     if (typeof real === "function") return new Closure(() => this.#open(real as RealFunction), false);
-    if (Array.isArray(real)) return List.of(Array.from(real, (item) => this.valueOf(item))).frozen();
-    const prototype: unknown = Object.getPrototypeOf(real);
-    const isPlain =
-      prototype !== null &&
-      Object.getPrototypeOf(prototype) === null &&
-      Object.values(Object.getOwnPropertyDescriptors(real)).every(
-        (field) => "value" in field && field.enumerable,
-      );
-    if (!isPlain) return new Instance(real, this);
+    const fields = Object.getOwnPropertyDescriptors(real);
+    const names = Reflect.ownKeys(fields).filter((name) => !(Array.isArray(real) && name === "length"));
+    const isData = names.every(
+      (name) => typeof name === "string" && "value" in fields[name]! && fields[name].enumerable,
+    );
+    // Prototypes are told by a method of theirs, since a test runner has its own.
+    const isBelow = (method: string): boolean => Object.hasOwn(Object.getPrototypeOf(real) ?? {}, method);
+    if (Array.isArray(real)) {
+      const isDense = names.length === real.length && names.every((name, i) => name === String(i));
+      if (!isData || !isDense || !isBelow("copyWithin")) return new Opaque("an array with holes or fields");
+      return List.of(real.map((item) => this.valueOf(item)))
+        .noted()
+        .frozen();
+    }
+    if (!isData || !isBelow("isPrototypeOf")) return new Instance(real, this);
     return new Fields(Object.entries(real).map(([name, field]) => [name, this.valueOf(field)])).frozen();
   }
 
@@ -61,42 +69,25 @@ export class Program {
       find: (name) => {
         const scope = reflection.scopes.find((one) => Object.hasOwn(one, name));
         return new Cell(
-          scope ? this.valueOf(scope[name]) : name === real.name ? this.valueOf(real) : globalNamed(name),
+          scope && name !== "arguments" ? this.valueOf(scope[name]) : globalNamed(name),
           ANCIENT,
         );
       },
-      locate: reflection.locate,
+      placeOf: reflection.placeOf,
       close: (syntax, scope) => new Closure(() => ({ syntax, scope }), Journal.current !== undefined),
     };
     return { syntax: reflection.syntax, scope: new Scope(surroundings) };
   }
 }
 
-/** Something that a proof can pass around, but not use. */
-export class Opaque extends Thing {
-  readonly noun: string;
-  override readonly type: string;
-
-  constructor(noun: string, type = "object") {
-    super();
-    this.noun = noun;
-    this.type = type;
-  }
-
-  override truth(): Term {
-    return this.type === "object" ? super.truth() : refuse(`a proof cannot use ${this.noun}`);
-  }
-}
-
 /** A module or an instance of a class. Its fields are read when they are needed. */
-class Instance extends Thing {
-  readonly noun: string;
+class Instance extends Opaque {
+  override readonly isExact = true;
   readonly #real: object;
   readonly #program: Program;
 
   constructor(real: object, program: Program) {
-    super();
-    this.noun = `an instance of ${real.constructor?.name ?? "a module"}`;
+    super(`an instance of ${real.constructor?.name ?? "a module"}`);
     this.#real = real;
     this.#program = program;
   }
@@ -114,6 +105,7 @@ interface Definition {
 }
 
 const MOST_NESTED_CALLS = 12;
+const MOST_NOTED_CALLS = 8;
 
 class Closure extends Callable {
   readonly #define: () => Definition;
@@ -138,6 +130,18 @@ class Closure extends Callable {
     return params.at(-1)?.type === "RestElement" ? Infinity : params.length;
   }
 
+  override get source(): Source {
+    const { syntax, scope } = this.#defined;
+    const optional = syntax.params.findIndex(
+      ({ type }) => type === "AssignmentPattern" || type === "RestElement",
+    );
+    return {
+      key: scope.surroundings.placeOf(syntax).key,
+      hasStatements: syntax.body.type === "BlockStatement",
+      length: optional < 0 ? syntax.params.length : optional,
+    };
+  }
+
   override replaced(_replace: Substitution): Thing {
     return this.#isOfIteration ? refuse("a proof cannot keep a function that was made in a loop") : this;
   }
@@ -148,7 +152,11 @@ class Closure extends Callable {
     if (syntax.async || syntax.generator) refuse("a proof cannot follow an async function or a generator");
     if (this.#depth >= MOST_NESTED_CALLS)
       refuse("a proof cannot follow recursion of unknown depth: write a loop over an array");
-    if (syntax.type === "FunctionExpression" && syntax.id) scope.declare(syntax.id.name, this);
+    if (execution.entered.length < MOST_NOTED_CALLS)
+      execution.entered.push(scope.surroundings.placeOf(syntax));
+    if (syntax.type === "FunctionExpression" && syntax.id)
+      scope.declare(syntax.id.name, this, new Cell(this, ANCIENT));
+    for (const parameter of syntax.params) scope.reserve(parameter);
     if (syntax.type !== "ArrowFunctionExpression") scope.declare("this", self);
     this.#depth++;
     try {
@@ -159,10 +167,10 @@ class Closure extends Callable {
           scope,
         );
       return syntax.body.type === "BlockStatement"
-        ? runBody(syntax.body.body, scope)
+        ? runBody(syntax.body.body, new Scope(scope))
         : evaluate(syntax.body, scope);
     } catch (error) {
-      if (!(error instanceof Unprovable) || error.hasPlace || place() === undefined) throw error;
+      if (!(error instanceof Unprovable) || error.hasPlace || place.locate() === undefined) throw error;
       throw new Unprovable(place, `in this function of Muchado, ${error.message}`);
     } finally {
       this.#depth--;

@@ -14,6 +14,9 @@ import {
 } from "acorn";
 import { sourceOf } from "../../model/audit/probes.ts";
 import { isEngineFile, nearest } from "../../model/stack.ts";
+import { entry } from "../../schema/plain/entry.ts";
+import { hashText } from "../../schema/plain/hash-text.ts";
+import type { Place } from "../values/execution.ts";
 
 export type RealFunction = (...given: never[]) => unknown;
 
@@ -21,8 +24,7 @@ export interface Reflection {
   readonly syntax: FunctionNode;
   /** The enclosing scopes, innermost first, without the global one. */
   readonly scopes: readonly { readonly [name: string]: unknown }[];
-  /** `file:line:column` of a node within it, unless it is a function of the engine. */
-  locate(node: Node): string | undefined;
+  placeOf(node: Node): Place;
 }
 
 /** `undefined` for a class, and for a function without source. */
@@ -53,10 +55,18 @@ export function reflect(code: RealFunction): Reflection | undefined {
     });
     // The location of an arrow function is its start; of any other, the start of its parameters.
     const origin = syntax.type === "ArrowFunctionExpression" ? 0 : text.indexOf("(");
+    const start: Location | undefined = location?.value;
+    const name = `${start?.scriptId}:${start?.lineNumber}:${start?.columnNumber}:${hashText(text)}`;
+    const places = new Map<Node, Place>();
+    const placeOf = (node: Node): Place => ({
+      key: `${name}:${node.start}:${node.end}`,
+      isOfModel: () => !isOfEngine(scriptAt(start)),
+      locate: () => locate(start, text.slice(origin, Math.max(origin, node.start - offset))),
+    });
     return {
       syntax,
       scopes: scopes.filter(({ description }) => description !== "Global").map(({ object }) => object),
-      locate: ({ start }) => locate(location?.value, text.slice(origin, Math.max(origin, start - offset))),
+      placeOf: (node) => entry(places, node, () => placeOf(node)),
     };
   });
 }
@@ -121,28 +131,48 @@ interface Location {
   readonly columnNumber: number;
 }
 
+interface Script {
+  /** A script without a file has none. */
+  readonly url: URL | undefined;
+  readonly mapUrl: string | undefined;
+  map?: SourceMap | undefined;
+}
+
+const scripts = new Map<string, Script>();
+
+/** The debugger only tells of all scripts at once, so they are kept. */
+function scriptAt(start: Location | undefined): Script | undefined {
+  if (start !== undefined && !scripts.has(start.scriptId))
+    inspecting((post, session) => {
+      session.on("Debugger.scriptParsed", ({ params: { scriptId, url, sourceMapURL } }) => {
+        const isReadable = url !== "" && URL.canParse(url, "file:///");
+        entry(scripts, scriptId, () => ({
+          url: isReadable ? new URL(url, "file:///") : undefined,
+          mapUrl: sourceMapURL,
+        }));
+      });
+      post("Debugger.enable");
+    });
+  return start && scripts.get(start.scriptId);
+}
+
+const isOfEngine = (script: Script | undefined): boolean =>
+  script?.url?.protocol === "file:" && isEngineFile(fileURLToPath(script.url));
+
 /** The place in the original file that comes after `text`, which begins at `start`. */
 function locate(start: Location | undefined, text: string): string | undefined {
-  const script = inspecting((post, session) => {
-    let found: { url: string; sourceMapURL?: string | undefined } | undefined;
-    session.on("Debugger.scriptParsed", ({ params }) => {
-      if (params.scriptId === start?.scriptId) found = params;
-    });
-    post("Debugger.enable");
-    return found;
-  });
-  if (script === undefined || start === undefined || script.url === "") return undefined;
+  const script = scriptAt(start);
+  if (script?.url === undefined || start === undefined || isOfEngine(script)) return undefined;
   const lines = text.split("\n");
   const [line, column] = [
     start.lineNumber + lines.length - 1,
     lines.at(-1)!.length + (lines.length === 1 ? start.columnNumber : 0),
   ];
-  const url = new URL(script.url, "file:///");
-  if (url.protocol === "file:" && isEngineFile(fileURLToPath(url))) return undefined;
-  const map = script.sourceMapURL ? mapAt(new URL(script.sourceMapURL, url)) : undefined;
-  const entry: Partial<SourceMapping> = map?.findEntry(line, column) ?? {};
-  const file = new URL(entry.originalSource ?? url, url);
-  const place = [entry.originalLine ?? line, entry.originalColumn ?? column];
+  const { url, mapUrl } = script;
+  script.map ??= mapUrl ? mapAt(new URL(mapUrl, url)) : undefined;
+  const mapping: Partial<SourceMapping> = script.map?.findEntry(line, column) ?? {};
+  const file = new URL(mapping.originalSource ?? url, url);
+  const place = [mapping.originalLine ?? line, mapping.originalColumn ?? column];
   return [
     file.protocol === "file:" ? nearest(fileURLToPath(file)) : file.href,
     ...place.map((at) => at + 1),

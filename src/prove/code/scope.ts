@@ -1,7 +1,8 @@
 /** The variables that a piece of code can see. */
 
-import type { Function as FunctionNode, Node } from "acorn";
-import { execution } from "../values/execution.ts";
+import type { Function as FunctionNode, Node, Pattern } from "acorn";
+import { tick } from "../logic/work.ts";
+import { birth, execution, type Place, refuse } from "../values/execution.ts";
 import { Cell } from "../values/journal.ts";
 import type { Value } from "../values/value.ts";
 
@@ -9,7 +10,7 @@ import type { Value } from "../values/value.ts";
 export interface Surroundings {
   /** A variable from outside it. */
   find(name: string): Cell;
-  locate(node: Node): string | undefined;
+  placeOf(node: Node): Place;
   /** Makes the value of a function that is written within it. */
   close(syntax: FunctionNode, scope: Scope): Value;
 }
@@ -17,30 +18,67 @@ export interface Surroundings {
 export class Scope {
   readonly surroundings: Surroundings;
   readonly #parent: Scope | undefined;
-  readonly #cells = new Map<string, Cell>();
+  /** A name without a cell is declared further down. */
+  readonly #cells = new Map<string, Cell | undefined>();
+  readonly #constants = new Set<string>();
 
   constructor(outer: Scope | Surroundings) {
     this.#parent = outer instanceof Scope ? outer : undefined;
     this.surroundings = outer instanceof Scope ? outer.surroundings : outer;
   }
 
-  declare(name: string, value: Value, cell = new Cell(value)): void {
+  /** Hides outer variables of the names in a pattern, as a declaration does from the start of its block. */
+  reserve(pattern: Pattern, { isConstant = false } = {}): void {
+    for (const name of namesIn(pattern)) {
+      this.#cells.set(name, undefined);
+      if (isConstant) this.#constants.add(name);
+    }
+  }
+
+  declare(name: string, value: Value, cell = this.#cellFor(name, value)): void {
     this.#cells.set(name, cell);
   }
 
+  #cellFor(name: string, value: Value): Cell {
+    const guard = this.#constants.has(name) ? () => refuse(`${name} is a constant`) : undefined;
+    return new Cell(value, birth(), guard);
+  }
+
   find(name: string): Cell {
-    return this.#cells.get(name) ?? this.#parent?.find(name) ?? this.surroundings.find(name);
+    if (!this.#cells.has(name)) return this.#parent?.find(name) ?? this.surroundings.find(name);
+    return (
+      this.#cells.get(name) ?? refuse(`a proof cannot use ${name} here: declare it before, in this block`)
+    );
   }
 
   /** A scope beside this one with copies of its variables, as each iteration of a `for` has. */
   copy(): Scope {
     const copy = new Scope(this.#parent!);
-    for (const [name, { value }] of this.#cells) copy.declare(name, value);
+    for (const name of this.#constants) copy.#constants.add(name);
+    for (const name of this.#cells.keys()) copy.declare(name, this.find(name).value);
     return copy;
   }
 
   /** Notes that `node` runs now, for messages. */
   visit(node: Node): void {
-    execution.place = () => this.surroundings.locate(node);
+    tick();
+    execution.place = this.surroundings.placeOf(node);
+  }
+}
+
+function namesIn(pattern: Pattern | null): string[] {
+  switch (pattern?.type) {
+    case "Identifier":
+      return [pattern.name];
+    case "AssignmentPattern":
+      return namesIn(pattern.left);
+    case "RestElement":
+      return namesIn(pattern.argument);
+    case "ArrayPattern":
+      return pattern.elements.flatMap(namesIn);
+    case "ObjectPattern":
+      return pattern.properties.flatMap((one) => namesIn(one.type === "RestElement" ? one : one.value));
+    default:
+      return [];
   }
 }

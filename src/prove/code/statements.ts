@@ -12,16 +12,16 @@ import type {
 } from "acorn";
 import { and, given, not, or } from "../logic/formulas.ts";
 import { FALSE, type Term, TRUE } from "../logic/term.ts";
-import { iterate } from "../loops/iterate.ts";
+import { iterateAsWritten } from "../loops/iterate.ts";
 import type { Exit } from "../loops/pass.ts";
 import { identical } from "../values/equality.ts";
-import { execution, hazard, refuse, where } from "../values/execution.ts";
+import { execution, forked, hazard, probe, probeLoop, refuse, where } from "../values/execution.ts";
 import type { List } from "../values/list.ts";
 import { Fields } from "../values/record.ts";
 import { firstOf, truth, type Value } from "../values/value.ts";
-import { itemsOf } from "./array-methods.ts";
 import { counting } from "./counting.ts";
 import { declare, evaluate, inWords } from "./expressions.ts";
+import { itemsOf } from "./lists.ts";
 import { Scope } from "./scope.ts";
 
 /** The paths on which statements have jumped. */
@@ -44,7 +44,17 @@ export function runBody(statements: readonly Statement[], scope: Scope): Value {
   return firstOf(exits.map(({ when, value }) => ({ when: given(when, path), value })));
 }
 
+/** Hides the outer variables that the statements of a block declare again. */
+function reserve(statements: readonly Statement[], scope: Scope): void {
+  for (const one of statements) {
+    if (one.type === "ClassDeclaration" || one.type === "FunctionDeclaration") scope.reserve(one.id);
+    if (one.type !== "VariableDeclaration") continue;
+    for (const { id } of one.declarations) scope.reserve(id, { isConstant: one.kind === "const" });
+  }
+}
+
 function runAll(statements: readonly Statement[], scope: Scope, jumps: Jumps): void {
+  reserve(statements, scope);
   for (const one of statements)
     if (one.type === "FunctionDeclaration") scope.declare(one.id.name, scope.surroundings.close(one, scope));
   for (const one of statements) run(one, scope, jumps);
@@ -119,7 +129,7 @@ function run(node: Statement, scope: Scope, jumps: Jumps): void {
 
 function runIf(node: IfStatement, scope: Scope, jumps: Jumps): void {
   const { path } = execution;
-  const test = truth(evaluate(node.test, scope));
+  const test = forked(truth(evaluate(node.test, scope)), "the condition", scope.surroundings.placeOf(node));
   const sides = [[test, node.consequent] as const, [not(test), node.alternate] as const].map(
     ([condition, side]) => {
       const start = and(path, condition);
@@ -133,6 +143,8 @@ function runIf(node: IfStatement, scope: Scope, jumps: Jumps): void {
 
 function runSwitch({ discriminant, cases }: SwitchStatement, scope: Scope, jumps: Jumps): void {
   const [{ path }, value, breaks] = [execution, evaluate(discriminant, scope), [] as Term[]];
+  // What one case declares, another cannot rely on.
+  for (const { consequent } of cases) reserve(consequent, scope);
   let isUnmatched = TRUE;
   const entries = cases.map(({ test }) => {
     if (!test) return undefined;
@@ -141,19 +153,21 @@ function runSwitch({ discriminant, cases }: SwitchStatement, scope: Scope, jumps
       where(isUnmatched, () => identical(value, evaluate(test, scope)), FALSE),
     );
     isUnmatched = and(isUnmatched, not(matches));
+    probe("this case applies", () => matches, scope.surroundings.placeOf(test));
     return matches;
   });
+  probe("no case applies", () => isUnmatched, scope.surroundings.placeOf(discriminant));
   execution.path = FALSE;
   for (const [i, { consequent }] of cases.entries()) {
     rejoin(path, [execution.path, entries[i] ?? isUnmatched]);
-    runAll(consequent, scope, { ...jumps, breaks });
+    runAll(consequent, new Scope(scope), { ...jumps, breaks });
   }
   rejoin(path, [execution.path, ...breaks, entries.includes(undefined) ? FALSE : isUnmatched]);
 }
 
 /** Runs a loop over an array. `pass` runs one iteration. */
 function runOver(items: List, jumps: Jumps, pass: (item: Value, inner: Jumps) => void): void {
-  const { when, value } = iterate(items, (item) => {
+  const { when, value } = iterateAsWritten(items, (item) => {
     const [{ path }, inner] = [execution, noJumps()];
     pass(item, inner);
     execution.path = path;
@@ -170,11 +184,19 @@ function runOver(items: List, jumps: Jumps, pass: (item: Value, inner: Jumps) =>
   execution.path = and(execution.path, not(returns));
 }
 
-function runForOf({ left, right, body, await: waits }: ForOfStatement, scope: Scope, jumps: Jumps): void {
+function runForOf(node: ForOfStatement, scope: Scope, jumps: Jumps): void {
+  const { left, right, body, await: waits } = node;
   if (left.type !== "VariableDeclaration" || left.kind === "var" || waits)
     refuse("a proof needs for (const … of …) here");
-  runOver(itemsOf(evaluate(right, scope)), jumps, (item, inner) => {
+  const withNames = (): Scope => {
     const own = new Scope(scope);
+    reserve([left], own);
+    return own;
+  };
+  const items = itemsOf(evaluate(right, withNames()));
+  scope.visit(node);
+  runOver(items, jumps, (item, inner) => {
+    const own = withNames();
     declare(left.declarations[0]!.id, item, own);
     run(body, own, inner);
   });
@@ -182,7 +204,7 @@ function runForOf({ left, right, body, await: waits }: ForOfStatement, scope: Sc
 
 function runFor(node: ForStatement, scope: Scope, jumps: Jumps): void {
   const { init } = node;
-  if (init?.type === "VariableDeclaration") run(init, scope, jumps);
+  if (init?.type === "VariableDeclaration") runAll([init], scope, jumps);
   else if (init) evaluate(init, scope);
   const loop = counting(node, scope);
   scope.visit(node);
@@ -191,14 +213,16 @@ function runFor(node: ForStatement, scope: Scope, jumps: Jumps): void {
     runOver(loop.items, jumps, (item, inner) =>
       loop.within(item, (own) => {
         for (const condition of loop.conditions) leaveUnless(condition, own, inner.breaks);
+        const { path } = execution;
         run(node.body, own, inner);
+        rejoin(path, [execution.path, ...inner.continues]);
       }),
     );
 }
 
 function leaveUnless(test: Expression, scope: Scope, breaks: Term[]): void {
   if (execution.path === FALSE) return;
-  const holds = truth(evaluate(test, scope));
+  const holds = forked(truth(evaluate(test, scope)), "the condition", scope.surroundings.placeOf(test));
   breaks.push(and(execution.path, not(holds)));
   execution.path = and(execution.path, holds);
 }
@@ -209,11 +233,14 @@ const MOST_ITERATIONS = { all: 10_000, uncertain: 24, uncertainIfFinite: 256 };
 /** Runs a loop one iteration after another, until no state is left on the path. */
 function unroll(node: ForStatement | WhileStatement | DoWhileStatement, first: Scope, jumps: Jumps): void {
   const [{ path }, breaks, returned] = [execution, [] as Term[], jumps.returns.length];
+  /** The path at the start of each iteration. */
+  const starts: Term[] = [];
   let [scope, uncertain] = [first, 0];
   for (let count = 0; execution.path !== FALSE; count++) {
     const before = execution.path;
     if (node.test && (count > 0 || node.type !== "DoWhileStatement")) leaveUnless(node.test, scope, breaks);
     const [start, continues, jumped] = [execution.path, [] as Term[], breaks.length + jumps.returns.length];
+    starts.push(start);
     run(node.body, scope, { returns: jumps.returns, breaks, continues });
     rejoin(start, jumped === breaks.length + jumps.returns.length ? [start] : [execution.path, ...continues]);
     if (execution.path !== before) uncertain++;
@@ -228,5 +255,8 @@ function unroll(node: ForStatement | WhileStatement | DoWhileStatement, first: S
         "a proof cannot tell how often this loop runs: write for (const … of …), or for (let i = …; i < …; i++)",
       );
   }
+  execution.path = path;
+  const [once = FALSE, twice = FALSE] = starts;
+  probeLoop({ none: () => not(once), one: () => and(once, not(twice)), several: () => twice });
   execution.path = and(path, ...jumps.returns.slice(returned).map(({ when }) => not(given(when, path))));
 }

@@ -1,7 +1,7 @@
 /** New symbols for things that a formula cannot spell out, such as "the first element that passes this test". */
 
 import { bind } from "./quantifiers.ts";
-import { FunctionSymbol, freeIn, type Sort, type Term } from "./term.ts";
+import { FunctionSymbol, freeIn, type Meaning, type Sort, type Term } from "./term.ts";
 
 /** What a definition depends on. Definitions with equal subjects share their symbols. */
 export interface Subject {
@@ -11,8 +11,11 @@ export interface Subject {
   readonly own: readonly Term[];
 }
 
-/** Declares a symbol of the definition, given the sorts of its further arguments. */
-export type Declare = (range: Sort, ...domain: readonly Sort[]) => Defined;
+/**
+ * Declares a symbol of the definition.
+ * @param meaning runs while the parameters have their values, and gets the further arguments, whose sorts are `domain`
+ */
+export type Declare = (range: Sort, meaning: Meaning, domain?: readonly Sort[]) => Defined;
 
 /** A symbol, applied to the parameters of its definition. */
 export interface Defined {
@@ -43,16 +46,15 @@ export function define(
   const keySymbol = keySymbols.get(keyName) ?? new FunctionSymbol(keyName, [], "Bool");
   keySymbols.set(keyName, keySymbol);
   const key = bind([...parameters, ...own], keySymbol.of(...terms));
-  const declare: Declare = (range, ...domain) =>
-    applied(Object.assign(new FunctionSymbol(name, [...sorts, ...domain], range), { isDefined: true }));
+  const declare: Declare = (range, meaning, domain = []) => {
+    const symbol = new FunctionSymbol(name, [...sorts, ...domain], range, (world, ...given) =>
+      world.with(parameters, given, () => meaning(world, ...given.slice(parameters.length))),
+    );
+    symbol.isDefined = true;
+    return applied(symbol);
+  };
   const symbols = definitions.get(key) ?? introduce(declare, parameters).map(({ symbol }) => symbol);
   definitions.set(key, symbols);
   for (const symbol of symbols) keys.set(symbol, key);
   return symbols.map(applied);
-}
-
-/** A term about which nothing is known. It may differ for different values of `variables`. */
-export function unknown(name: string, sort: Sort, variables: readonly Term[]): Term {
-  const domain = variables.map((one) => one.sort);
-  return new FunctionSymbol(name, domain, sort).of(...variables);
 }

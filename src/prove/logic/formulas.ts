@@ -3,6 +3,7 @@
 import { entry } from "../../schema/plain/entry.ts";
 import { linear, minus, sum } from "./sums.ts";
 import { compareTerms, FALSE, literal, make, type Term, TRUE } from "./term.ts";
+import { spend } from "./work.ts";
 
 export function not(term: Term): Term {
   if (term.operator === "literal") return literal(!term.literal);
@@ -37,6 +38,7 @@ const both = remembered((a, b) => conjunction([a, b]));
 
 function conjunction(terms: readonly Term[]): Term {
   const all = new Set(terms.flatMap(conjunctsOf));
+  spend(all.size);
   if (all.has(FALSE)) return FALSE;
   const denied = new Set([...all].flatMap(({ operator, operands }) => (operator === "not" ? operands : [])));
   const isDenied = (term: Term): boolean =>

@@ -1,25 +1,42 @@
 /** Takes goals apart for the solver. */
 
+import { blankDatum } from "./data.ts";
 import { and, conjunctsOf, implies, not, or } from "./formulas.ts";
-import { opened } from "./quantifiers.ts";
-import { constant, type Sort, type Term } from "./term.ts";
+import { opened, substitution } from "./quantifiers.ts";
+import { constant, type Term, type World } from "./term.ts";
 
-const witness = (sort: Sort): Term => constant("some", sort);
+/** The body of a `forall`, with new constants that stand for a counterexample if it has one. */
+function atWitness(quantifier: Term): Term {
+  const find = (world: World) =>
+    world.remember(quantifier, [], () =>
+      world.solutions(quantifier.details.bound!, not(quantifier.operands[0]!), 1),
+    )[0];
+  const witness = (sort: string, i: number): Term =>
+    constant("some", sort, (world) => find(world)?.[i] ?? blankDatum(sort));
+  return opened(quantifier, witness).body;
+}
 
 /** A formula with constants for its outer existential variables. It is satisfiable if and only if `formula` is. */
 export function skolemized(formula: Term): Term {
   if (formula.operator === "and") return and(...formula.operands.map(skolemized));
   const denied = formula.operator === "not" ? formula.operands[0]! : undefined;
-  if (denied?.operator === "forall") return skolemized(not(opened(denied, witness).body));
+  if (denied?.operator === "forall") return skolemized(not(atWitness(denied)));
   return denied?.operator === "and" ? or(...denied.operands.map((part) => skolemized(not(part)))) : formula;
 }
 
 /** Simpler goals, which are all valid if and only if `goal` is. */
 export function partsOf(goal: Term): Term[] {
   if (goal.operator === "and") return goal.operands.flatMap(partsOf);
-  if (goal.operator === "forall") return partsOf(opened(goal, witness).body);
+  if (goal.operator === "forall") return partsOf(atWitness(goal));
   const premises = conjunctsOf(not(goal));
   const last = premises.at(-1);
   if (premises.length < 2 || last!.operator !== "not") return [goal];
   return partsOf(not(last!)).map((part) => implies(and(...premises.slice(0, -1)), part));
 }
+
+/** A formula with new constants for its free variables. */
+export const forSome = (formula: Term): Term =>
+  substitution(
+    formula.free,
+    formula.free.map(({ sort }) => constant("some", sort)),
+  )(formula);

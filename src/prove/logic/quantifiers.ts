@@ -165,11 +165,11 @@ export function bind(variables: readonly Term[], body: Term, triggers?: readonly
 const canonical = (height: number, position: number, sort: Sort): Term =>
   make("variable", sort, [], { value: `x${height}_${position}` });
 
-/** The body of a `forall`, with `replacement(sort)` for each of its variables. */
+/** The body of a `forall`, with `replacement(sort, position)` for each of its variables. */
 export function opened(
   { details, operands }: Term,
-  replacement: (sort: Sort) => Term,
+  replacement: (sort: Sort, position: number) => Term,
 ): { readonly terms: readonly Term[]; readonly body: Term } {
-  const terms = details.bound!.map(({ sort }) => replacement(sort));
+  const terms = details.bound!.map(({ sort }, i) => replacement(sort, i));
   return { terms, body: substitution(details.bound!, terms)(operands[0]!) };
 }

@@ -1,11 +1,13 @@
 /** Finite sequences as terms, for states and messages that hold them. An item is a tuple of terms. */
 
+import { blankDatum, type Datum, isSameDatum, keyOf, Sequence } from "./data.ts";
 import { define } from "./definitions.ts";
 import { allEqual, and, atMost, equals, greatest, implies, ite, least, not, or } from "./formulas.ts";
 import { forall } from "./quantifiers.ts";
 import { isIn } from "./sizes.ts";
 import { shifted } from "./sums.ts";
-import { FunctionSymbol, type Sort, type Term, variable, ZERO } from "./term.ts";
+import { FunctionSymbol, type Sort, type Term, variable, type World, ZERO } from "./term.ts";
+import { tick } from "./work.ts";
 
 const theories = new Map<Sort, Sequences>();
 
@@ -20,8 +22,12 @@ export function sequencesOf(sorts: readonly Sort[]): Sequences {
 /** The theory that a term of a sequence belongs to. */
 export const theoryOf = ({ sort }: Term): Sequences => theories.get(sort)!;
 
+const itemsIn = (sequence: Datum): Sequence["items"] => (sequence as Sequence).items;
+
 export class Sequences {
   readonly sort: Sort;
+  /** Of an item. */
+  readonly sorts: readonly Sort[];
   readonly empty: Term;
   readonly #length: FunctionSymbol;
   readonly #parts: readonly FunctionSymbol[];
@@ -30,14 +36,23 @@ export class Sequences {
   readonly #isSame: FunctionSymbol;
 
   constructor(sort: Sort, sorts: readonly Sort[]) {
-    const empty = new FunctionSymbol("empty", [], sort);
+    const empty = new FunctionSymbol("empty", [], sort, () => blankDatum(sort));
     this.sort = sort;
+    this.sorts = sorts;
     this.empty = empty.of();
-    this.#length = new FunctionSymbol("length", [sort], "Int");
-    this.#parts = sorts.map((part) => new FunctionSymbol("item", [sort, "Int"], part));
-    this.#append = new FunctionSymbol("append", [sort, ...sorts], sort);
-    this.#take = new FunctionSymbol("take", [sort, "Int"], sort);
-    this.#isSame = new FunctionSymbol("same", [sort, sort], "Bool");
+    this.#length = new FunctionSymbol("length", [sort], "Int", (_, whole) => itemsIn(whole).length);
+    this.#parts = sorts.map((part, i) => {
+      const meaning = (_: World, whole: Datum, at: Datum) =>
+        itemsIn(whole)[at as number]?.[i] ?? blankDatum(part);
+      return new FunctionSymbol("item", [sort, "Int"], part, meaning);
+    });
+    this.#append = new FunctionSymbol("append", [sort, ...sorts], sort, (_, start, ...item) => {
+      return new Sequence([...itemsIn(start), item]);
+    });
+    this.#take = new FunctionSymbol("take", [sort, "Int"], sort, (_, whole, count) => {
+      return new Sequence(itemsIn(whole).slice(0, Math.max(0, count as number)));
+    });
+    this.#isSame = new FunctionSymbol("same", [sort, sort], "Bool", (_, a, b) => isSameDatum(a, b));
 
     const [a, b, i, n] = [variable(sort), variable(sort), variable("Int"), variable("Int")];
     const item = sorts.map(variable);
@@ -49,7 +64,9 @@ export class Sequences {
     const itemOfAppended = this.at(a, i).map((part, j) => ite(equals(i, length), item[j]!, part));
     this.#describe(appended, shifted(length, 1), i, itemOfAppended);
     this.#describe(this.#take.of(a, n), least(greatest(n, ZERO), length), i, this.at(a, i));
-    const place = new FunctionSymbol("difference", [sort, sort], "Int").of(a, b);
+    const place = new FunctionSymbol("difference", [sort, sort], "Int", (_, one, other) =>
+      itemsIn(one).findIndex((own, at) => keyOf(own) !== keyOf(itemsIn(other)[at] ?? [])),
+    ).of(a, b);
     const differs = and(
       isIn(place, { low: ZERO, high: length }),
       not(allEqual(this.at(a, place), this.at(b, place))),
@@ -84,8 +101,16 @@ export class Sequences {
 
   /** The sequence that has `item` at each `position`. `length` must never be negative. */
   tabulate(length: Term, position: Term, item: readonly Term[]): Term {
+    const meaning = (world: World): Sequence => {
+      const items: Datum[][] = [];
+      for (let i = 0, end = world.value(length) as number; i < end; i++) {
+        tick();
+        items.push(world.with([position], [i], () => item.map((term) => world.value(term))));
+      }
+      return new Sequence(items);
+    };
     const [made] = define({ name: "sequence", terms: [length, ...item], own: [position] }, (declare) => {
-      const own = declare(this.sort);
+      const own = declare(this.sort, meaning);
       this.#describe(own.of(), length, position, item);
       return [own];
     });

@@ -6,11 +6,13 @@
  * set that a query names outside of quantifiers. Only at the highest level is every set an anchor.
  */
 
+import { entry } from "../../schema/plain/entry.ts";
+import { type Datum, FiniteSet, type Literal } from "./data.ts";
 import { define } from "./definitions.ts";
 import { and, atMost, below, conjunctsOf, equals, greatest, implies, not, or } from "./formulas.ts";
 import { exists, forall, opened } from "./quantifiers.ts";
 import { linear, minus, plus } from "./sums.ts";
-import { FunctionSymbol, literal, ONE, subterms, type Term, variable, ZERO } from "./term.ts";
+import { FunctionSymbol, literal, ONE, subterms, type Term, variable, type World, ZERO } from "./term.ts";
 
 /** The integers from `low` up to but not including `high`. */
 export interface Span {
@@ -24,9 +26,14 @@ export const lengthOf = ({ low, high }: Span): Term => greatest(minus(high, low)
 /** The levels of facts: for quorums, for exact counts, for what three sets share, and for all pairs of sets. */
 export const LEVELS = { quorums: 0, counts: 1, overlaps: 2, pairs: 3 } as const;
 
-const MEMBER = new FunctionSymbol("member", ["Int", "Set"], "Bool");
-const SIZE = new FunctionSymbol("size", ["Set"], "Int");
-const ANCHOR = new FunctionSymbol("anchor", ["Set"], "Bool");
+const elementsIn = (set: Datum): readonly Literal[] => (set as FiniteSet).elements;
+
+const MEMBER = new FunctionSymbol("member", ["Int", "Set"], "Bool", (_, element, set) =>
+  elementsIn(set).includes(element as Literal),
+);
+MEMBER.support = (_, [, set]) => (set === undefined ? undefined : elementsIn(set).map((one) => [one, set]));
+const SIZE = new FunctionSymbol("size", ["Set"], "Int", (_, set) => elementsIn(set).length);
+const ANCHOR = new FunctionSymbol("anchor", ["Set"], "Bool", () => true);
 
 export const member = (element: Term, set: Term): Term => MEMBER.of(element, set);
 export const size = (set: Term): Term => SIZE.of(set);
@@ -34,21 +41,29 @@ export const anchor = (set: Term): Term => ANCHOR.of(set);
 
 const [a, b, x] = [variable("Set"), variable("Set"), variable("Int")];
 const TWO = literal(2);
-const witness = (name: string, ...sets: readonly Term[]): Term =>
-  new FunctionSymbol(
-    name,
-    sets.map(() => "Set"),
-    "Int",
-  ).of(...sets);
+
+type Test = (element: Term) => Term;
+
+/** A function of some sets, which means `pick` of the integers that pass a test. */
+function ofPassing(name: string, sets: readonly Term[], passes: Test, pick: (all: Datum[]) => Datum): Term {
+  const test = passes(x);
+  const meaning = (world: World, ...given: Datum[]): Datum =>
+    pick(world.with(sets, given, () => world.solutions([x], test).flat()));
+  return new FunctionSymbol(name, Array<string>(sets.length).fill("Set"), "Int", meaning).of(...sets);
+}
+
+/** The integer of this rank among those that pass a test, if there are enough. */
+const witness = (name: string, sets: readonly Term[], passes: Test, rank = 0): Term =>
+  ofPassing(name, sets, passes, (all) => all[rank] ?? 0);
+
+const isOnlyIn =
+  (first: Term, second: Term): Test =>
+  (element) =>
+    and(member(element, first), not(member(element, second)));
 
 /** What it means that exactly `count` integers pass a test, as far as none, one and more than one are concerned. */
-function countFacts(
-  sets: readonly Term[],
-  count: Term,
-  passes: (element: Term) => Term,
-  trigger: Term[],
-): Term {
-  const [one, other] = [witness("one", ...sets), witness("other", ...sets)];
+function countFacts(sets: readonly Term[], count: Term, passes: Test, trigger: Term[]): Term {
+  const [one, other] = [witness("one", sets, passes), witness("other", sets, passes, 1)];
   const enough = and(
     atMost(ZERO, count),
     implies(atMost(ONE, count), passes(one)),
@@ -71,17 +86,18 @@ for (const [first, second] of [
   [a, b],
   [b, a],
 ] as const) {
-  const isExtra = (element: Term): Term => and(member(element, first), not(member(element, second)));
-  const larger = implies(below(size(second), size(first)), isExtra(witness("extra", a, b)));
+  const isExtra = isOnlyIn(first, second);
+  const larger = implies(below(size(second), size(first)), isExtra(witness("extra", [a, b], isExtra)));
   SIZE.state(forall([a, b], larger, [[anchor(a), size(b)]]));
 }
 {
-  const [more, fewer] = [witness("more", a, b), witness("fewer", a, b)];
+  const more = ofPassing("more", [a, b], isOnlyIn(a, b), (all) => all.length);
+  const fewer = ofPassing("fewer", [a, b], isOnlyIn(b, a), (all) => all.length);
   const pair = [anchor(a), size(b)];
   const facts = and(
     forall([a, b], equals(minus(size(a), size(b)), minus(more, fewer)), [pair]),
-    countFacts([a, b], more, (element) => and(member(element, a), not(member(element, b))), pair),
-    countFacts([b, a], fewer, (element) => and(member(element, b), not(member(element, a))), pair),
+    countFacts([a, b], more, isOnlyIn(a, b), pair),
+    countFacts([b, a], fewer, isOnlyIn(b, a), pair),
   );
   SIZE.state(facts, LEVELS.counts);
 }
@@ -92,8 +108,15 @@ const spans = new WeakMap<FunctionSymbol, Span>();
 /** Whether a set is a subset of `span`, whose ends have no variables. */
 export function within(set: Term, span: Span): Term {
   const [isWithin] = define({ name: "within", terms: [span.low, span.high], own: [] }, (declare) => {
-    const [own, common] = [declare("Bool", "Set"), declare("Set", "Set", "Set").of(a, b)];
+    const isInside = (world: World, element: Datum): boolean =>
+      world.value(span.low) <= element && element < world.value(span.high);
+    const own = declare("Bool", (world, set) => elementsIn(set).every((one) => isInside(world, one)), [
+      "Set",
+    ]);
     const { symbol, of } = own;
+    const shared = (_: World, one: Datum, other: Datum): FiniteSet =>
+      new FiniteSet(elementsIn(one).filter((element) => elementsIn(other).includes(element)));
+    const common = declare("Set", shared, ["Set", "Set"]).of(a, b);
     const length = lengthOf(span);
     const overlap = minus(plus(size(a), size(b)), length);
     const isCommon = (element: Term): Term => and(member(element, a), member(element, b));
@@ -103,12 +126,16 @@ export function within(set: Term, span: Span): Term {
       implies(member(x, a), isIn(x, span)),
       implies(and(isIn(x, span), atMost(length, size(a))), member(x, a)),
     );
-    const gap = witness("gap", a);
-    const hasGap = implies(and(of(a), below(size(a), length)), and(isIn(gap, span), not(member(gap, a))));
+    const isGap = (element: Term): Term => and(isIn(element, span), not(member(element, a)));
+    const hasGap = implies(and(of(a), below(size(a), length)), isGap(witness("gap", [a], isGap)));
+    symbol.support = (world) => {
+      const [low, high] = [world.value(span.low), world.value(span.high)] as [number, number];
+      return entry(subsets, `${low} ${high}`, () => subsetsOf(low, high));
+    };
     spans.set(symbol, span);
     symbol.state(forall([a], implies(of(a), atMost(size(a), length)), [[of(a)]]));
     symbol.state(forall([a, x], implies(of(a), ofElements), [[of(a), member(x, a)]]));
-    symbol.state(ofPairs(implies(below(ZERO, overlap), isCommon(witness("shared", a, b)))));
+    symbol.state(ofPairs(implies(below(ZERO, overlap), isCommon(witness("shared", [a, b], isCommon)))));
     symbol.state(forall([a], hasGap, [[anchor(a), of(a)]]), LEVELS.counts);
     symbol.state(
       forall([a, b], implies(and(of(a), of(b)), atMost(overlap, size(common))), [[of(a), of(b)]]),
@@ -123,15 +150,35 @@ export function within(set: Term, span: Span): Term {
   return isWithin!.of(set);
 }
 
-/** The set of the values of `element` that satisfy `condition`. It must be finite, and a subset of `span` if there is one. */
-export function setOf(element: Term, condition: Term, span: Span | undefined): Term {
-  const [first, set] = condition.operands;
-  if (condition.details.symbol === MEMBER && first === element && !set!.mentions([element])) return set!;
+/** The subsets of longer intervals are not listed. */
+const LONGEST_LISTED = 9;
+
+const subsets = new Map<string, FiniteSet[][] | undefined>();
+
+function subsetsOf(low: number, high: number): FiniteSet[][] | undefined {
+  if (high - low > LONGEST_LISTED) return undefined;
+  const all = Array.from({ length: high - low }, (_, i) => low + i);
+  return Array.from({ length: 2 ** all.length }, (_, mask) => [
+    new FiniteSet(all.filter((_, i) => (mask >> i) % 2 === 1)),
+  ]);
+}
+
+/**
+ * The set of the values of `element` that pass a test. It must be finite.
+ * @param span contains them wherever the result is used
+ */
+export function setOf(element: Term, test: Term, span: Span | undefined): Term {
+  const [first, set] = test.operands;
+  if (test.details.symbol === MEMBER && first === element && !set!.mentions([element])) return set!;
+  // The facts must also be true where it is not used: of a set of another range, and after an error.
+  const condition = span === undefined ? test : and(isIn(element, span), test);
   const ends = span === undefined ? [] : [span.low, span.high];
   const [made] = define(
     { name: "set", terms: [condition, ...ends], own: [element] },
     (declare, parameters) => {
-      const own = declare("Set");
+      const own = declare("Set", (world) => {
+        return new FiniteSet(world.solutions([element], condition).flat() as Literal[]);
+      });
       const has = member(element, own.of());
       const variables = [...parameters, element];
       const reads = subterms([condition]).filter(
@@ -171,7 +218,7 @@ export function existsSubset(set: Term, condition: Term): Term | undefined {
     const excess = part.operator === "<=" ? minus(part.operands[0]!, part.operands[1]!) : ZERO;
     const factor = linear(excess).parts.get(size(set));
     if (!part.mentions([set])) others!.push(part);
-    else if (part.operands[0] === set && spans.has(part.details.symbol!))
+    else if (span === undefined && part.operands[0] === set && spans.has(part.details.symbol!))
       span = spans.get(part.details.symbol!);
     else if (factor === -1) leasts!.push(plus(excess, size(set)));
     else if (factor === 1) mosts!.push(minus(size(set), excess));

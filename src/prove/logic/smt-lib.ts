@@ -1,10 +1,11 @@
 /** Writes queries in SMT-LIB 2.6, and reads the values in an answer. Equal queries give equal texts in every run. */
 
+import type { Literal } from "./data.ts";
 import { not } from "./formulas.ts";
 import { markedTrigger, marksFor } from "./marks.ts";
 import { bitsFor, INTEGERS, type Numbers } from "./numerals.ts";
 import { anchor } from "./sizes.ts";
-import { type FunctionSymbol, type Literal, type Sort, subterms, type Term } from "./term.ts";
+import { type FunctionSymbol, type Sort, subterms, type Term } from "./term.ts";
 
 export interface Query {
   /** Declarations and assertions, without options and commands. */
@@ -32,6 +33,10 @@ export function theoryFor(
   }
   return { symbols: [...symbols], facts: [...facts] };
 }
+
+/** Whether some terms mention the state or a parameter, perhaps through a definition. */
+export const dependsOnState = (terms: readonly Term[]): boolean =>
+  theoryFor(terms, 0).symbols.some(({ meaning, isBound }) => meaning === undefined && !isBound);
 
 export interface QueryOptions {
   /** The level of the facts to include; see `LEVELS`. */

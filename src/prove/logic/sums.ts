@@ -1,6 +1,7 @@
 /** Linear integer arithmetic in a normal form, and the values that a term can have. */
 
 import { compareTerms, literal, make, type Term } from "./term.ts";
+import { spend } from "./work.ts";
 
 /** A term as a constant plus multiples of terms that are no sums. */
 export function linear(term: Term): { readonly parts: ReadonlyMap<Term, number>; readonly offset: number } {
@@ -12,6 +13,11 @@ export function linear(term: Term): { readonly parts: ReadonlyMap<Term, number>;
   };
 }
 
+/** A constant of a sum lies beyond 2^53. */
+export class InexactNumber extends Error {
+  override readonly name = "InexactNumber";
+}
+
 export function sum(multiples: readonly (readonly [Term, number])[], constant = 0): Term {
   const all = new Map<Term, number>();
   let value = constant;
@@ -21,7 +27,9 @@ export function sum(multiples: readonly (readonly [Term, number])[], constant = 
     for (const [part, factor] of parts) all.set(part, (all.get(part) ?? 0) + factor * times);
   }
   const operands = [...all.keys()].filter((part) => all.get(part) !== 0).sort(compareTerms);
+  spend(operands.length);
   const factors = operands.map((part) => all.get(part)!);
+  if (![value, ...factors].every(Number.isSafeInteger)) throw new InexactNumber();
   if (operands.length === 0) return literal(value + 0);
   if (operands.length === 1 && factors[0] === 1 && value === 0) return operands[0]!;
   return make("sum", "Int", operands, { factors, value: value + 0 });

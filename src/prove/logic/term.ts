@@ -2,6 +2,8 @@
 
 import { entry } from "../../schema/plain/entry.ts";
 import { hashText } from "../../schema/plain/hash-text.ts";
+import type { Datum, Literal } from "./data.ts";
+import { tick } from "./work.ts";
 
 /** `Bool`, `Int`, `Name` (a string), `Set` (a finite set of integers), or the sort of some lists. */
 export type Sort = string;
@@ -21,7 +23,22 @@ export type Operator =
   | "mod"
   | "forall";
 
-export type Literal = boolean | number | string;
+/** Gives concrete values to terms; see `interpretation.ts`. Its methods throw `TooMuchWork` if they cannot tell. */
+export interface World {
+  value(term: Term): Datum;
+  /** Runs `code` while some variables have these values. */
+  with<T>(variables: readonly Term[], data: readonly Datum[], code: () => T): T;
+  /** The values of some variables that satisfy a condition, but no more than `most` tuples. */
+  solutions(variables: readonly Term[], condition: Term, most?: number): Datum[][];
+  /** Calls `compute` only once for each owner and each value of some variables. */
+  remember<T>(owner: object, variables: readonly Term[], compute: () => T): T;
+}
+
+/** Computes what a symbol stands for. The solver never sees it; a proof tests its facts and formulas against it. */
+export type Meaning = (world: World, ...given: Datum[]) => Datum;
+
+/** The arguments at which a symbol is neither false nor 0, given those that are known; `undefined` if they are too many. */
+export type Support = (world: World, known: readonly (Datum | undefined)[]) => readonly Datum[][] | undefined;
 
 /** A statement that is true of what a symbol stands for. A query has the facts of the symbols that it mentions. */
 export interface Fact {
@@ -49,14 +66,20 @@ export class FunctionSymbol {
   values: readonly Term[] | undefined;
   /** Whether it stands for a definition, and is no part of a state. */
   isDefined = false;
+  /** Whether it stands for a bound of the model. */
+  isBound = false;
   readonly name: string;
   readonly domain: readonly Sort[];
   readonly range: Sort;
+  /** A bound, a parameter and a part of the state have none. */
+  readonly meaning: Meaning | undefined;
+  support: Support | undefined;
 
-  constructor(name: string, domain: readonly Sort[], range: Sort) {
+  constructor(name: string, domain: readonly Sort[], range: Sort, meaning?: Meaning) {
     this.name = name;
     this.domain = domain;
     this.range = range;
+    this.meaning = meaning;
   }
 
   of(...operands: readonly Term[]): Term {
@@ -130,6 +153,7 @@ const collected = new FinalizationRegistry<string>((key) => {
 
 /** The one term with these parts. It does not simplify. */
 export function make(operator: Operator, sort: Sort, operands: readonly Term[], details: Details = {}): Term {
+  tick();
   const { value, symbol, factors, bound, triggers } = details;
   const ids = (some: readonly Term[] = []): string => some.map(({ id }) => id).join();
   const key = `${operator} ${sort} ${ids(operands)} ${symbol?.id} ${factors} ${ids(bound)} ${triggers} ${value}`;
@@ -159,7 +183,8 @@ export const ONE = literal(1);
 export const variable = (sort: Sort): Term => new Term("variable", sort, [], { value: "" });
 
 /** A constant that no other term has. */
-export const constant = (name: string, sort: Sort): Term => new FunctionSymbol(name, [], sort).of();
+export const constant = (name: string, sort: Sort, meaning?: Meaning): Term =>
+  new FunctionSymbol(name, [], sort, meaning).of();
 
 export const compareTerms = (a: Term, b: Term): number => a.hash - b.hash || a.id - b.id;
 

@@ -6,28 +6,27 @@
  * is one that no item changes, and it is either the initial value or the result of some item.
  */
 
-import { type Declare, define, unknown } from "../logic/definitions.ts";
+import { blankDatum, type Datum, keyOf } from "../logic/data.ts";
+import { type Declare, define } from "../logic/definitions.ts";
 import { allEqual, and, atMost, equals, implies, ite, not, or } from "../logic/formulas.ts";
+import { type Handed, Loop } from "../logic/loop.ts";
 import { exists, forall, type Substitution, substitution } from "../logic/quantifiers.ts";
 import { linear, minus, plus, times, valuesOf } from "../logic/sums.ts";
-import { FALSE, freeIn, type Term, TRUE, variable, ZERO } from "../logic/term.ts";
+import { FALSE, type Term, TRUE, variable, type World, ZERO } from "../logic/term.ts";
 import { execution, Unprovable } from "../values/execution.ts";
-import { countOf, narrowed, type Segment, variablesOf } from "../values/segment.ts";
+import { asFamily, countOf, narrowed, type Segment, variablesOf } from "../values/segment.ts";
 import type { Pass } from "./pass.ts";
 
 /** One term of a carried variable. */
-interface Part {
-  /** Stands for it before an iteration. */
-  readonly before: Term;
+interface Part extends Handed {
   /** Equals `before` wherever that is a term of a value: the terms that a value does not use are blank. */
   readonly normal: Term;
-  readonly after: Term;
-  readonly initial: Term;
   /** Parts of one variable have the same owner. */
   readonly owner: object;
 }
 
 export interface Fold {
+  readonly loop: Loop;
   /** Replaces the carried variables with their values at the end, or before the iteration that exits. */
   readonly atEnd: Substitution;
   /** What is known of the carried variables before any iteration. */
@@ -62,12 +61,18 @@ export function fold(segment: Segment, pass: Pass, exits: () => Term): Fold {
   const rest = all.filter((part) => !counters.some((counter) => counter.part === part));
   const absorbed = rest.length === 0 ? undefined : absorbing(segment, rest, exit);
   const hasExited = exit === FALSE ? FALSE : (absorbed?.hasExited ?? exits());
-  const finals = all.map((part) => {
+  const loop = new Loop(asFamily(segment), exit, all);
+  const finals = all.map((part, i) => {
     const total = counters.find((counter) => counter.part === part)?.total;
     if (total === undefined) return absorbed!.finals[rest.indexOf(part)]!;
-    return ite(hasExited, unknown("partial", "Int", freeIn([total, hasExited])), total);
+    return ite(
+      hasExited,
+      loop.unknown("partial", "Int", (run) => run.finals[i]!),
+      total,
+    );
   });
   return {
+    loop,
     atEnd: substitution(variables, finals),
     during: and(absorbed?.during ?? TRUE, ...counters.map(({ during }) => during)),
     ...(absorbed !== undefined &&
@@ -110,6 +115,7 @@ function absorbing(segment: Segment, parts: readonly Part[], exit: Term) {
   const goesOn = and(segment.guard, not(exit));
   const isStable = implies(segment.guard, and(not(exit), allEqual(after, before)));
   const { place } = execution;
+  const loop = new Loop(asFamily(segment), exit, parts);
 
   /** That `values` are the initial ones, or what some iteration made of other ones, as far as the `chosen` parts go. */
   const origin = (values: readonly Term[], chosen: readonly Part[], witnesses: readonly Term[]): Term => {
@@ -124,7 +130,13 @@ function absorbing(segment: Segment, parts: readonly Part[], exit: Term) {
   };
 
   const introduce = (declare: Declare, parameters: readonly Term[]) => {
-    const made = ["Bool", ...own.map(({ sort }) => sort)].map((sort) => declare(sort));
+    const made = [
+      declare("Bool", (world) => loop.run(world).hasExited),
+      ...binders.map(({ sort }, i) =>
+        declare(sort, (world) => loop.run(world).iterations.at(-1)?.[i] ?? blankDatum(sort)),
+      ),
+      ...before.map(({ sort }, i) => declare(sort, (world) => loop.run(world).finals[i]!)),
+    ];
     const [hasExited, ...values] = made.map((one) => one.of());
     const finals = values.slice(binders.length);
     const always = (fact: Term): Term =>
@@ -140,7 +152,9 @@ function absorbing(segment: Segment, parts: readonly Part[], exit: Term) {
       origin(
         finals,
         chosen,
-        own.map(({ sort }) => declare(sort).of()),
+        own.map(({ sort }, i) =>
+          declare(sort, (world) => lastChange(loop, chosen, world)?.[i] ?? blankDatum(sort)).of(),
+        ),
       ),
     );
     const facts = always(
@@ -174,10 +188,7 @@ function absorbing(segment: Segment, parts: readonly Part[], exit: Term) {
     return made;
   };
 
-  const [hasExited, ...values] = define(
-    { name: "fold", terms: [segment.guard, exit, ...after, ...initial], own },
-    introduce,
-  ).map((one) => one.of());
+  const [hasExited, ...values] = define(loop.subject("fold"), introduce).map((one) => one.of());
   const earlier = own.map(({ sort }) => variable(sort));
   return {
     hasExited: hasExited!,
@@ -185,6 +196,15 @@ function absorbing(segment: Segment, parts: readonly Part[], exit: Term) {
     finals: values.slice(binders.length),
     during: exists(earlier, origin(before, parts, earlier)),
   };
+}
+
+/** The last iteration that has changed one of some parts. */
+function lastChange(loop: Loop, parts: readonly Part[], world: World): readonly Datum[] | undefined {
+  const { iterations, hasExited } = loop.run(world);
+  const keyAt = (when: "before" | "after"): string => keyOf(parts.map((part) => world.value(part[when])));
+  return (hasExited ? iterations.slice(0, -1) : iterations).findLast((data) =>
+    world.with(loop.variables, data, () => keyAt("before") !== keyAt("after")),
+  );
 }
 
 const NOT_ABSORBING =

@@ -8,14 +8,18 @@
  * - Variables that iterations hand on are a *fold*; see `fold.ts`.
  */
 
-import { unknown } from "../logic/definitions.ts";
-import { and, equals, given, not, or } from "../logic/formulas.ts";
+import { keyOf } from "../logic/data.ts";
+import { and, atMost, equals, given, greatest, ite, not, or } from "../logic/formulas.ts";
+import { Loop } from "../logic/loop.ts";
 import { exists, type Substitution, solve, substitution } from "../logic/quantifiers.ts";
-import { FALSE, freeIn, literal, type Term, TRUE, variable, ZERO } from "../logic/term.ts";
-import { execution, refuse, where } from "../values/execution.ts";
+import { dependsOnState } from "../logic/smt-lib.ts";
+import { plus } from "../logic/sums.ts";
+import { FALSE, freeIn, literal, ONE, type Term, TRUE, variable, ZERO } from "../logic/term.ts";
+import { execution, probeLoop, refuse, where } from "../values/execution.ts";
 import { type Access, Journal, type Write } from "../values/journal.ts";
 import type { List } from "../values/list.ts";
 import {
+  asFamily,
   existsFor,
   firstIn,
   narrowed,
@@ -31,21 +35,64 @@ import { type Body, type Exit, generalPass, NO_EXIT, type Pass } from "./pass.ts
 
 /** Runs `body` for the items of `list` in order, until it exits. */
 export function iterate(list: List, body: Body): Exit {
-  const exits: Exit[] = [];
-  const [{ place }, version] = [execution, list.version];
-  for (const segment of list.segments) {
-    const run = (): Exit =>
-      segment.binders.length === 0 ? body(segment.item) : summarize(renamed(segment), body);
-    const exit = where(and(...exits.map(({ when }) => not(when)), segment.when), run, NO_EXIT);
-    if (exit.when !== FALSE) exits.push({ when: and(segment.when, exit.when), value: exit.value });
-    execution.place = place;
-  }
-  if (list.version !== version)
-    refuse("this loop changes what it goes through: go through a copy, such as values()");
-  return { when: or(...exits.map(({ when }) => when)), value: firstOf(exits) };
+  const { length } = execution.probes;
+  const { exit } = loopOver(list, body);
+  // The prover also loops while it builds formulas, where variables have no value that a probe could be asked for.
+  if (execution.probes.slice(length).every((one) => one.kind === "loop" && one.probes.length === 0))
+    execution.probes.length = length;
+  return exit;
 }
 
-function summarize(segment: Segment, body: Body): Exit {
+/** {@link iterate} for a loop that the model has written, which the check of the translation wants to see with several lengths. */
+export function iterateAsWritten(list: List, body: Body): Exit {
+  const { exit, counts } = loopOver(list, body);
+  noteIterations(list, () => plus(...counts.map((count) => count())));
+  return exit;
+}
+
+/** Only the bounds decide how often a loop over all nodes runs, and the check tries the least and larger ones anyway. */
+export function noteIterations(list: List, count: () => Term): void {
+  const { segments } = list;
+  const isOfState = (): boolean => {
+    const terms = segments.flatMap(({ when, guard }) => [when, guard]);
+    return freeIn(terms).some((one) => !segments.flatMap(variablesOf).includes(one)) || dependsOnState(terms);
+  };
+  probeLoop({
+    none: () => (isOfState() ? equals(count(), ZERO) : FALSE),
+    one: () => (isOfState() ? equals(count(), ONE) : FALSE),
+    several: () => atMost(literal(2), count()),
+  });
+}
+
+function loopOver(list: List, body: Body): { readonly exit: Exit; readonly counts: (() => Term)[] } {
+  const [exits, counts] = [[] as Exit[], [] as (() => Term)[]];
+  const [{ place }, version] = [execution, list.version];
+  for (const segment of list.segments) {
+    const isReached = and(...exits.map(({ when }) => not(when)), segment.when);
+    const run = (): Summary =>
+      segment.binders.length === 0 ? { exit: body(segment.item) } : summarize(renamed(segment), body);
+    const { exit, loop } = where(isReached, run, { exit: NO_EXIT });
+    if (exit.when !== FALSE) exits.push({ when: and(segment.when, exit.when), value: exit.value });
+    counts.push(() => ite(isReached, loop === undefined ? ONE : iterationsOf(loop), ZERO));
+    execution.place = place;
+  }
+  if (list.version.some((one, i) => one !== version[i]))
+    refuse("this loop changes what it goes through: go through a copy, such as values()");
+  return { exit: { when: or(...exits.map(({ when }) => when)), value: firstOf(exits) }, counts };
+}
+
+/** The solver only knows whether there are any. */
+function iterationsOf(loop: Loop): Term {
+  const count = loop.unknown("iterations", "Int", ({ iterations }) => iterations.length);
+  return ite(exists(loop.family.binders, loop.family.guard), greatest(count, ONE), ZERO);
+}
+
+interface Summary {
+  readonly exit: Exit;
+  readonly loop?: Loop;
+}
+
+function summarize(segment: Segment, body: Body): Summary {
   const { place } = execution;
   const pass = generalPass(segment, body);
   execution.place = place;
@@ -53,18 +100,24 @@ function summarize(segment: Segment, body: Body): Exit {
   const carried = pass.carried.flatMap(({ variables }) => variables);
   const folded = carried.length === 0 ? undefined : fold(segment, pass, () => search(segment, pass).when);
   const exit = folded?.exit ?? search(segment, pass);
+  const loop = folded?.loop ?? new Loop(asFamily(segment), pass.exit.when);
   for (const hazard of pass.hazards) {
-    const when = and(hazard.when, hazard.when.mentions(carried) ? folded!.during : TRUE);
-    const closed = existsFor([...binders, ...carried], when);
-    if (closed !== FALSE) execution.hazards.push({ ...hazard, when: closed });
+    const during = hazard.when.mentions(carried) ? folded!.during : TRUE;
+    const when = existsFor([...binders, ...carried], and(hazard.when, during));
+    // An item after the exit does no harm.
+    const surely = hazard.surely.mentions(carried)
+      ? FALSE
+      : and(existsFor(binders, hazard.surely), not(exit.when));
+    const happens = when === surely ? when : and(execution.path, loop.ever(hazard.happens));
+    if (when !== FALSE) execution.hazards.push({ ...hazard, happens, when, surely });
   }
+  execution.probes.push({ kind: "loop", when: execution.path, loop, probes: pass.probes });
   Journal.current?.reads.push(...pass.reads);
-  repeatEffects(segment, pass, exit.when);
+  repeatEffects(segment, pass, { loop, exits: exit.when });
   for (const { cell, shape, variables } of pass.carried)
     cell.assign(shape.inflate(variables.map((one) => folded!.atEnd(one))));
-  return exit.when === FALSE
-    ? NO_EXIT
-    : { when: exit.when, value: where(exit.when, () => leave(pass, exit.at, folded), NEVER) };
+  const value = where(exit.when, () => leave(pass, exit.at, folded), NEVER);
+  return { exit: { when: exit.when, value }, loop };
 }
 
 /** Whether some item exits, and the first that does. */
@@ -105,7 +158,7 @@ function leave(
 }
 
 /** Makes the writes and pushes of all iterations that do not exit. */
-function repeatEffects(segment: Segment, pass: Pass, exits: Term): void {
+function repeatEffects(segment: Segment, pass: Pass, { loop, exits }: { loop: Loop; exits: Term }): void {
   const binders = variablesOf(segment);
   const goesOn = not(pass.exit.when);
   const writes = pass.writes.filter(({ when }) => and(when, goesOn) !== FALSE);
@@ -127,7 +180,15 @@ function repeatEffects(segment: Segment, pass: Pass, exits: Term): void {
     const guard = and(segment.guard, given(when, goesOn));
     if (exits === FALSE) return [[TRUE, { ...segment, guard }]];
     // Which items come before the exit is left open.
-    const isReached = unknown("reached", "Bool", freeIn([...binders, segment.guard, exits]));
+    const isReached = loop.unknown(
+      "reached",
+      "Bool",
+      ({ iterations }, world) => {
+        const own = keyOf(binders.map((one) => world.value(one)));
+        return iterations.slice(0, -1).some((data) => keyOf(data.slice(0, binders.length)) === own);
+      },
+      binders,
+    );
     return [
       [not(exits), { ...segment, guard }],
       [exits, { ...segment, guard: and(guard, isReached) }],

@@ -2,12 +2,12 @@
 
 import { and, given, not } from "../logic/formulas.ts";
 import { FALSE, type Term, variable } from "../logic/term.ts";
-import { execution, type Hazard, refuse, where } from "../values/execution.ts";
+import { apart, execution, type Hazard, type Probe, refuse, where } from "../values/execution.ts";
 import { type Access, type Cell, Journal, type Write } from "../values/journal.ts";
 import type { List } from "../values/list.ts";
 import type { Segment } from "../values/segment.ts";
 import { type Shape, shapeOf } from "../values/shapes.ts";
-import { NEVER, type Value } from "../values/value.ts";
+import { NEVER, replaced, type Value } from "../values/value.ts";
 
 /** Under which condition a loop ends early, and with what. */
 export interface Exit {
@@ -27,7 +27,7 @@ export interface Carried {
   readonly variables: readonly Term[];
 }
 
-/** Its conditions hold given the path at the loop and the guard of the item; those of hazards stand alone. */
+/** Its conditions hold given the path at the loop and the guard of the item; those of hazards and probes stand alone. */
 export interface Pass {
   readonly exit: Exit;
   readonly carried: readonly Carried[];
@@ -37,6 +37,7 @@ export interface Pass {
   readonly writes: readonly Write[];
   readonly pushes: ReadonlyMap<List, readonly Segment[]>;
   readonly hazards: readonly Hazard[];
+  readonly probes: readonly Probe[];
 }
 
 const MOST_PASSES = 8;
@@ -51,6 +52,8 @@ export function generalPass(segment: Segment, body: Body): Pass {
       if (and(when, not(pass.exit.when)) !== FALSE)
         samples.set(cell, [...(samples.get(cell) ?? [cell.value]), value]);
     const wider = [...samples].map(([cell, values]) => {
+      // The variable gets copies of these values, so none of them may change later.
+      for (const value of values) replaced(value, (term) => term);
       const shape = shapeOf(values);
       return { cell, shape, variables: shape.sorts.map(variable) };
     });
@@ -61,13 +64,12 @@ export function generalPass(segment: Segment, body: Body): Pass {
 }
 
 function onePass({ guard, item }: Segment, body: Body, carried: readonly Carried[]): Pass {
-  const { hazards } = execution;
   const start = and(execution.path, guard);
   const before = carried.map(({ cell }) => cell.value);
   for (const { cell, shape, variables } of carried) cell.value = shape.inflate(variables);
-  execution.hazards = [];
   const journal = new Journal(start);
-  const exit = journal.record(() => where(guard, () => body(item), NO_EXIT));
+  const run = (): Exit => where(guard, () => body(item), NO_EXIT);
+  const { result: exit, hazards, probes } = apart(() => journal.record(run));
   const inLoop = <T extends { readonly when: Term }>(one: T): T => ({ ...one, when: given(one.when, start) });
   const pass: Pass = {
     exit: inLoop(exit),
@@ -78,11 +80,11 @@ function onePass({ guard, item }: Segment, body: Body, carried: readonly Carried
     pushes: new Map(
       [...journal.pushes].map(([list, segments]) => [list as List, (segments as Segment[]).map(inLoop)]),
     ),
-    hazards: execution.hazards,
+    hazards,
+    probes,
   };
   for (const [cell, { old }] of journal.cells) cell.value = old;
   for (const [i, { cell }] of carried.entries()) cell.value = before[i];
   for (const write of journal.writes.toReversed()) write.undo();
-  execution.hazards = hazards;
   return pass;
 }

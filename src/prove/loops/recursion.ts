@@ -1,15 +1,18 @@
 /** `reduce` over a sequence, as a function that is defined by recursion: replaying a log is the usual case. */
 
+import type { Datum, Sequence } from "../logic/data.ts";
 import { define } from "../logic/definitions.ts";
 import { allEqual, and, not } from "../logic/formulas.ts";
+import { Loop } from "../logic/loop.ts";
 import { forall, substitution } from "../logic/quantifiers.ts";
 import { theoryOf } from "../logic/sequences.ts";
-import { type Term, TRUE, variable } from "../logic/term.ts";
+import { FALSE, type Term, TRUE, variable, type World } from "../logic/term.ts";
 import { execution } from "../values/execution.ts";
 import { Cell, Journal } from "../values/journal.ts";
 import type { List } from "../values/list.ts";
 import { existsFor, renamed, variablesOf } from "../values/segment.ts";
 import { replaced, type Value } from "../values/value.ts";
+import { noteIterations } from "./iterate.ts";
 import { generalPass, NO_EXIT } from "./pass.ts";
 
 /** @returns `undefined` unless `list` is a whole sequence and `step` a function of its arguments alone */
@@ -27,11 +30,12 @@ export function reduceSequence(
   const parts = theory.at(whole, binders[0]!);
   const items = parts.map(({ sort }) => variable(sort));
   const item = replaced(segment.item, (term) => generalized(term, parts, items));
-  const total = new Cell(initial);
+  const [total, { place }] = [new Cell(initial), execution];
   const pass = generalPass({ ...segment, guard: TRUE, item }, (one) => {
     total.assign(step(total.value, one));
     return NO_EXIT;
   });
+  execution.place = place;
   const [carried, ...others] = pass.carried;
   if (
     carried === undefined ||
@@ -43,15 +47,41 @@ export function reduceSequence(
   const { shape, variables } = carried;
   const [start, next] = [shape.flatten(initial), shape.flatten(pass.cells.get(total)!.value)];
   if (next.some((term) => term.mentions(binders))) return undefined;
+  const loop = new Loop(
+    {
+      binders: [...binders, ...items],
+      guard: and(segment.guard, allEqual(items, parts)),
+      order: segment.order,
+    },
+    FALSE,
+    variables.map((before, i) => ({ before, after: next[i]!, initial: start[i]! })),
+  );
+  const forSome = (term: Term): Term =>
+    existsFor([...binders, ...variables], and(segment.guard, substitution(items, parts)(term)));
   for (const hazard of pass.hazards) {
-    const when = and(segment.guard, substitution(items, parts)(hazard.when));
-    execution.hazards.push({ ...hazard, when: existsFor([...binders, ...variables], when) });
+    const [when, surely] = [
+      forSome(hazard.when),
+      hazard.surely.mentions(variables) ? FALSE : forSome(hazard.surely),
+    ];
+    const happens = when === surely ? when : and(execution.path, loop.ever(hazard.happens));
+    execution.hazards.push({ ...hazard, happens, when, surely });
   }
+  execution.probes.push({ kind: "loop", when: execution.path, loop, probes: pass.probes });
+  noteIterations(list, () => theory.length(whole));
+  const replay = (world: World, sequence: Datum): Datum[] => {
+    const valuesOf = (terms: readonly Term[]): Datum[] => terms.map((term) => world.value(term));
+    let data = valuesOf(start);
+    for (const own of (sequence as Sequence).items)
+      data = world.with([...variables, ...items], [...data, ...own], () => valuesOf(next));
+    return data;
+  };
   Journal.current?.reads.push(...pass.reads);
   const symbols = define(
     { name: `reduce ${theory.sort}`, terms: [...start, ...next], own: [...variables, ...items] },
     (declare, parameters) => {
-      const made = shape.sorts.map((sort) => declare(sort, theory.sort));
+      const made = shape.sorts.map((sort, i) =>
+        declare(sort, (world, given) => replay(world, given)[i]!, [theory.sort]),
+      );
       const sequence = variable(theory.sort);
       const of = (argument: Term): Term[] => made.map((one) => one.of(argument));
       const [ofNone, ofLonger] = [of(theory.empty), of(theory.append(sequence, items))];

@@ -2,8 +2,9 @@
 
 import { createHash } from "node:crypto";
 import { setImmediate } from "node:timers/promises";
+import type { Literal } from "../logic/data.ts";
 import { type QueryOptions, writeQuery } from "../logic/smt-lib.ts";
-import type { Literal, Term } from "../logic/term.ts";
+import type { Term } from "../logic/term.ts";
 import type { Solver } from "./solver.ts";
 
 /** What earlier proofs have found out. */

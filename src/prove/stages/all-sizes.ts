@@ -3,42 +3,69 @@
 import type { Model } from "../../model/model.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import type { OpenObligation, ProofScope } from "../../verdict/proof.ts";
-import { and } from "../logic/formulas.ts";
-import { FALSE } from "../logic/term.ts";
+import type { Translation } from "../check/translation.ts";
+import { and, not, or } from "../logic/formulas.ts";
+import { FALSE, type Term, ZERO } from "../logic/term.ts";
+import { termText } from "../logic/term-text.ts";
 import { type Attempt, assertionsFor, discharge, Lemmas } from "../solver/discharge.ts";
 import type { Queries } from "../solver/queries.ts";
 import { PLAIN, QUICK, type Strategy } from "../solver/strategies.ts";
 import type { Part } from "../state/layout.ts";
 import { claimsOf, type StateClaim } from "../system/claims.ts";
-import { isDefined, type Obligation, Obligations } from "../system/obligations.ts";
+import { type Obligation, Obligations } from "../system/obligations.ts";
 import { SymbolicSystem } from "../system/symbolic-system.ts";
-import type { Hazard } from "../values/execution.ts";
+import { type Hazard, isDefined, NOWHERE, placed, Unprovable } from "../values/execution.ts";
+import type { Pace } from "./pace.ts";
 
 /** The steps that the solver gets to find the hypotheses contradictory. */
 const PROBE_STEPS = 50_000;
 
-export class AllSizes {
+/** What the stages of a proof share. */
+export interface Setting {
+  readonly scope: ProofScope;
+  /** The faults whose budgets the user has set. */
+  readonly overridden: readonly string[];
+  readonly queries: Queries;
+  readonly pace: Pace;
+}
+
+export class AllSizes implements Translation {
+  readonly system: SymbolicSystem;
+  readonly obligations: Obligations;
+  readonly scope: ProofScope;
+  readonly overridden: readonly string[];
+  readonly unlimited: readonly string[];
+  readonly implied: StateClaim[] = [];
+  readonly steps = new Map<string | undefined, readonly Obligation[]>();
   /** The actions, and the faults that can happen. */
   readonly actions: readonly string[];
-  /** The parts of the state whose capacities are not checked. */
-  readonly unlimited: readonly string[];
-  /** Each obligation with its latest attempt. */
+  /** Each obligation that needs the solver, with its latest attempt. */
   readonly attempts = new Map<Obligation, Attempt | undefined>();
   readonly lemmas: Lemmas;
   readonly #queries: Queries;
-  readonly #system: SymbolicSystem;
-  readonly #obligations: Obligations;
+  readonly #pace: Pace;
 
   /** Translates the model.  @throws Unprovable, as its methods do */
-  constructor(model: Model, scope: ProofScope, queries: Queries) {
+  constructor(model: Model, { scope, overridden, queries, pace }: Setting) {
     const system = new SymbolicSystem(model, { fixed: scope.fixed });
-    this.actions = [...system.names("actions"), ...scope.faults];
+    for (const fault of system.names("faults"))
+      if (![...scope.faults, ...overridden].includes(fault) && system.budgetOf(fault) !== ZERO)
+        throw new Unprovable(
+          NOWHERE,
+          `the budget of ${fault} depends on a bound, and a proof has no budgets: allow it at all sizes with --faults ${fault}=1, leave it out with --faults ${fault}=0, or fix the bound with --bound`,
+        );
+    this.system = system;
+    this.obligations = new Obligations(system, claimsOf(system, scope.properties));
+    this.scope = scope;
+    this.overridden = overridden;
     this.unlimited = unlimitedIn(system.root);
+    this.actions = [...system.names("actions"), ...scope.faults];
     this.lemmas = new Lemmas(queries);
     this.#queries = queries;
-    this.#system = system;
-    this.#obligations = new Obligations(system, claimsOf(system, scope.properties));
-    for (const action of [undefined, ...this.actions]) this.#obligations.step(action);
+    this.#pace = pace;
+    // A refusal comes before any counterexample.
+    this.obligations.hypotheses([]);
+    for (const action of [undefined, ...this.actions]) this.obligations.step(action);
   }
 
   get open(): Obligation[] {
@@ -47,22 +74,28 @@ export class AllSizes {
 
   /** States all obligations. A property that the conjuncts do not readily imply must be inductive itself. */
   async state(): Promise<void> {
-    const obligations = this.#obligations;
+    const { obligations } = this;
     const implications = obligations.properties.map(
       (claim) => [claim, obligations.ofImplication(claim)] as const,
     );
     await this.#add(implications.flatMap(([, own]) => own));
     await this.tryOpen(QUICK);
-    const implied: StateClaim[] = [];
     for (const [claim, own] of implications) {
-      if (own.every((one) => this.attempts.get(one)!.isProved)) implied.push(claim);
+      if (own.every((one) => one.isEvident || this.attempts.get(one)!.isProved)) this.implied.push(claim);
       else for (const one of own) this.attempts.delete(one);
     }
-    const steps = [undefined, ...this.actions].flatMap((action) => obligations.ofStep(action, implied));
-    await this.#add([...obligations.ofSetup(), ...obligations.ofAdo(), ...steps]);
+    await this.stateSteps();
+    await this.#add([...obligations.ofSetup(), ...obligations.ofAdo(), ...[...this.steps.values()].flat()]);
   }
 
-  async #add(all: readonly Obligation[]): Promise<void> {
+  /** Fills {@link steps}, which needs no solver. */
+  async stateSteps(): Promise<void> {
+    for (const action of [undefined, ...this.actions])
+      this.steps.set(action, await this.#pace.run(() => this.obligations.ofStep(action, this.implied)));
+  }
+
+  async #add(given: readonly Obligation[]): Promise<void> {
+    const all = given.filter(({ isEvident }) => !isEvident);
     for (const one of all) this.attempts.set(one, undefined);
     await this.lemmas.establish(
       all.flatMap(({ premise, goal, hypotheses }) => [premise, goal, ...hypotheses.map(({ term }) => term)]),
@@ -77,17 +110,33 @@ export class AllSizes {
 
   /** Whether the solver finds that an action is never enabled. If it is in some plain state, the translation is wrong. */
   async isContradictory(action: string): Promise<boolean> {
-    const { term, hazards } = this.#obligations.step(action);
-    const premise = and(this.#system.setup.term, term, isDefined(hazards));
+    const { term, hazards } = this.obligations.step(action);
+    const premise = and(this.system.setup.term, term, isDefined(hazards));
     const obligation = {
       name: "",
       claim: "",
       goal: FALSE,
       premise,
-      hypotheses: this.#obligations.hypotheses([]),
+      hypotheses: this.obligations.hypotheses([]),
     };
     const strategy = { ...PLAIN, steps: PROBE_STEPS };
     return (await this.#queries.ask(assertionsFor(obligation, strategy), strategy)).outcome === "unsat";
+  }
+
+  /** The conditions on the bounds under which `system` throws, each with its place. */
+  async leftOut(): Promise<string[]> {
+    const { refusals, limits } = this.system;
+    const found: Hazard[] = [];
+    const isNew = async (when: Term): Promise<boolean> => {
+      const condition = and(limits, when, ...found.map((one) => not(one.when)));
+      return condition !== FALSE && (await this.#queries.ask([condition], PLAIN)).outcome !== "unsat";
+    };
+    const some = or(...refusals.map(({ when }) => when));
+    for (const one of refusals) {
+      if (!(await isNew(some))) break;
+      if (await isNew(one.when)) found.push(one);
+    }
+    return found.map(({ when, place }) => placed(place, termText(when)));
   }
 
   /** An open obligation, with the lines at which it may fail. */
@@ -102,7 +151,7 @@ export class AllSizes {
       if (!(await isOpen(hazards))) continue;
       for (const hazard of hazards) {
         if (hazard !== hazards.at(-1) && !(await isOpen([hazard]))) continue;
-        errors.add([hazard.place(), message].filter(Boolean).join(": "));
+        errors.add(placed(hazard.place, message));
         break;
       }
     }

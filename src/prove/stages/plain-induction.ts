@@ -1,8 +1,8 @@
 /** Induction on plain states. What the solver finds is only shown once the plain implementation has confirmed it. */
 
 import { type Instance, propertiesNamed, type Transition } from "../../model/instance.ts";
-import { ActionError, draftOf, initialStates, type PlainStep, stepsOf } from "../../model/plain.ts";
-import type { StepProperty } from "../../model/property.ts";
+import { ActionError, attempts, draftOf, type PlainStep, stepsOf } from "../../model/plain.ts";
+import { type StepProperty, viewIn } from "../../model/property.ts";
 import { thrownText } from "../../model/thrown.ts";
 import { violationAt } from "../../model/violation.ts";
 import type { AdoView } from "../../refine/ado-view.ts";
@@ -13,6 +13,8 @@ import { ANY_STATE } from "../../trace/document-trace.ts";
 import { watchedDraft } from "../../trace/watched-draft.ts";
 import type { InductionCounterexample, ProofScope } from "../../verdict/proof.ts";
 import { answersAreTrue, isSafe, isTree, isWellFormed } from "../ado/rules.ts";
+import { PlainSteps } from "../check/plain-steps.ts";
+import { tick } from "../logic/work.ts";
 import { shrink } from "./shrink.ts";
 
 type Test = readonly [name: string, property: StepProperty<unknown>];
@@ -24,13 +26,21 @@ interface Breach {
   readonly step?: PlainStep;
 }
 
+/** The plain implementation lists all values of a parameter's type. */
+const MOST_VALUES = 2 ** 17;
+
+const isListable = ({ parameters }: Transition): boolean =>
+  parameters.every(([, { within, type }]) => within !== undefined || (type?.size ?? 0) <= MOST_VALUES);
+
 export class PlainInduction {
   readonly #instance: Instance;
+  readonly #steps: PlainSteps;
   /** The conjuncts, and then the properties. */
   readonly #tests: readonly Test[];
 
   constructor(instance: Instance, { conjuncts, properties }: ProofScope) {
     this.#instance = instance;
+    this.#steps = new PlainSteps(instance);
     this.#tests = [conjuncts, properties].flatMap((names) => propertiesNamed(instance, names) as Test[]);
   }
 
@@ -41,7 +51,9 @@ export class PlainInduction {
 
   /** A first state that fails a test. */
   atStart(): InductionCounterexample | undefined {
-    for (const after of initialStates(this.#instance)) {
+    const { init, root } = this.#instance;
+    if (!isListable(init)) return undefined;
+    for (const { after } of stepsOf(this.#instance, init, root.initial, tick)) {
       const breach = this.#breachAt(undefined, after, this.#tests);
       if (breach !== undefined)
         return this.#described(after, breach, `the first states satisfy ${breach.test[0]}`);
@@ -51,6 +63,7 @@ export class PlainInduction {
 
   /** The simplest counterexample that is like `state`; `undefined` if no step of `action` from there is one. */
   from(state: object, action: string): InductionCounterexample | undefined {
+    if (!isListable(this.#transition(action))) return undefined;
     const found = this.#isAssumed(state) ? this.#breachBy(action, state, this.#tests) : undefined;
     if (found === undefined) return undefined;
     const again = (other: object): Breach | undefined => {
@@ -81,10 +94,18 @@ export class PlainInduction {
   }
 
   #breachBy(action: string, before: object, tests: readonly Test[]): Breach | undefined {
+    const transition = this.#transition(action);
     try {
-      for (const step of [...stepsOf(this.#instance, this.#transition(action), before)]) {
-        const breach = this.#breachAt(before, step.after, tests);
-        if (breach !== undefined) return { ...breach, step };
+      const all = Array.from(attempts(this.#instance, before, transition), (one) => {
+        tick();
+        return one;
+      });
+      for (const { label, after } of all) {
+        const breach = after && this.#breachAt(before, after, tests);
+        if (breach !== undefined) return { ...breach, step: { label, after: after! } };
+        // Only a search notices that a body has written before it returns false.
+        const result = after ? undefined : this.#steps.run(before, transition, Object.values(label.choice));
+        if (result !== undefined && "error" in result) throw new ActionError(label, before, result.error);
       }
       return undefined;
     } catch (error) {
@@ -110,7 +131,7 @@ export class PlainInduction {
   #beyondSearch(property: Test[1], state: object): string | undefined {
     const options = property.kind === "refines" ? adoOptionsOf(property.specification) : undefined;
     if (property.kind !== "refines" || options === undefined) return undefined;
-    const view: AdoView = property.view(draftOf(this.#instance, { state }));
+    const view: AdoView = viewIn(property, draftOf(this.#instance, { state }));
     if (![isWellFormed, isTree, isSafe].every((rule) => rule(view.rounds)))
       return "the rounds are no safe tree";
     return answersAreTrue(view, options)

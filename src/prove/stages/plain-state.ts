@@ -1,50 +1,44 @@
-/** Reads a plain state out of the solver's answer. */
+/** Reads plain data out of the solver's answer. */
 
 import type { Instance } from "../../model/instance.ts";
-import { type Literal, literal, Term } from "../logic/term.ts";
-import type { SymbolicSystem } from "../system/symbolic-system.ts";
-import { execute } from "../values/execution.ts";
-import { List } from "../values/list.ts";
-import { Fields } from "../values/record.ts";
+import { Interpretation } from "../evaluate/interpretation.ts";
+import type { Literal } from "../logic/data.ts";
+import { literal, type Term } from "../logic/term.ts";
+import { plainOf } from "../values/concrete.ts";
+import { execute, refuse } from "../values/execution.ts";
 import { replaced, termsOf, type Value } from "../values/value.ts";
 
-export interface StateReader {
-  /** The terms whose values make up the arbitrary state. */
+export interface Reader {
+  /** The terms whose values make up the data. */
   readonly watched: readonly Term[];
-  /** `undefined` if they are no state, since a sum has overflowed. */
-  read(values: readonly Literal[]): object | undefined;
+  read(literals: readonly Literal[]): unknown[];
 }
 
-/** @param instance has the bounds of `system`, which is finite */
-export function stateReader(system: SymbolicSystem, { root }: Instance): StateReader {
-  const inSystem = <T>(code: () => T): T => execute(true, code).result;
-  const contents = inSystem(() => system.draft(system.arbitrary).contents());
-  const watched = [...new Set(inSystem(() => termsOf(contents)))].filter(
-    (term) => term.literal === undefined,
-  );
+/** @param values of a small size, and without drafts.  @throws Unprovable if one is too large to be written out */
+export function readerOf(values: readonly Value[]): Reader {
+  const watched = [...new Set(values.flatMap(termsOf))].filter((term) => term.literal === undefined);
+  if (watched.some(({ free, sort }) => free.length > 0 || !["Bool", "Int", "Name"].includes(sort)))
+    refuse("this size is too large to be written out");
   return {
     watched,
-    read(values) {
-      const known = new Map(watched.map((term, i) => [term, literal(values[i]!)]));
-      const state = inSystem(() => plainOf(replaced(contents, (term) => known.get(term) ?? term)));
-      // The initial state has the counters of faults.
-      return asState(root, { ...root.initial, ...(state as object) });
+    read(literals) {
+      const known = new Map(watched.map((term, i) => [term, literal(literals[i]!)]));
+      const read = (value: Value): unknown =>
+        plainOf(
+          new Interpretation(),
+          replaced(value, (term) => known.get(term) ?? term),
+        );
+      return execute(true, () => values.map(read)).result;
     },
   };
 }
 
-/** `undefined` if `data` is not of the type. */
+/** `undefined` if `data` is not of the type, as when a sum has overflowed. */
 export function asState(root: Instance["root"], data: unknown): object | undefined {
   try {
-    return root.from(data, "");
+    // The initial state has the counters of faults.
+    return root.from({ ...root.initial, ...(data as object) }, "");
   } catch {
     return undefined;
   }
-}
-
-function plainOf(value: Value): unknown {
-  if (value instanceof Term) return value.literal;
-  if (value instanceof List) return value.fixedItems().map(plainOf);
-  if (!(value instanceof Fields)) return value;
-  return Object.fromEntries(value.entries().map(([name, field]) => [name, plainOf(field)]));
 }

@@ -42,8 +42,11 @@ function* simpler(type: AnyType, value: unknown): Generator<unknown> {
 
 /** Plain data with one item less, or one number nearer to zero. */
 function* smaller(value: unknown): Generator<unknown> {
-  if (typeof value === "number" && value !== 0) yield value - Math.sign(value);
-  else if (Array.isArray(value)) {
+  if (typeof value === "number") {
+    for (let step = Math.trunc(value / 2); Math.abs(step) > 4; step = Math.trunc(step / 2))
+      yield value - step;
+    if (value !== 0) yield value - Math.sign(value);
+  } else if (Array.isArray(value)) {
     for (const i of value.keys()) yield value.toSpliced(i, 1);
     for (const [i, item] of value.entries()) for (const one of smaller(item)) yield value.with(i, one);
   } else if (typeof value === "object" && value !== null)

@@ -1,54 +1,93 @@
-/** Induction at one small size. Formulas have no quantifiers here, so the solver can find states. */
+/** One small size. Formulas have no quantifiers here, so the solver can find states. */
 
 import type { Assignments } from "../../model/assignments.ts";
-import { type Instance, instanceAt } from "../../model/instance.ts";
-import type { InductionCounterexample, ProofScope } from "../../verdict/proof.ts";
+import { type Instance, instantiateUnpacked } from "../../model/instance.ts";
+import { entry } from "../../schema/plain/entry.ts";
+import type { InductionCounterexample } from "../../verdict/proof.ts";
+import { type InState, keyOfWay } from "../check/coverage.ts";
 import { and, not, or } from "../logic/formulas.ts";
-import { FALSE, subterms, type Term } from "../logic/term.ts";
-import type { Queries } from "../solver/queries.ts";
+import { forSome } from "../logic/goals.ts";
+import { FALSE, subterms, type Term, TRUE } from "../logic/term.ts";
+import { withinSteps } from "../logic/work.ts";
 import { claimsOf } from "../system/claims.ts";
-import { isDefined, Obligations } from "../system/obligations.ts";
+import { type Obligation, Obligations } from "../system/obligations.ts";
 import { SymbolicSystem } from "../system/symbolic-system.ts";
-import type { Hazard } from "../values/execution.ts";
+import { type Branch, execute, type Hazard, isDefined, type Probe, refuse } from "../values/execution.ts";
+import type { Value } from "../values/value.ts";
+import type { Setting } from "./all-sizes.ts";
 import { PlainInduction } from "./plain-induction.ts";
-import { type StateReader, stateReader } from "./plain-state.ts";
+import { asState, readerOf } from "./plain-state.ts";
 
 /** A set with a large domain has at least so many slots for elements, and more than any bound. */
 const LEAST_SLOTS = 4;
 
 const MOST_TERMS = 10_000;
+const MOST_TERMS_WITH_INTEGERS = 300;
+/** How often a branch is sought where it recurs. */
+const MOST_VISITS = 200;
 
 const EFFORT = { mayUseBits: true, options: { auto_config: true } };
 
-export interface SmallSetting {
-  readonly scope: ProofScope;
-  readonly queries: Queries;
+export interface SmallSetting extends Setting {
   /** Whether a list without room is an error at all sizes, and not only a limit of this one. */
   readonly isRoomChecked: boolean;
+  /** The most steps for writing out the claims, or those about one action. */
+  readonly mostSteps: number;
+}
+
+/** A state and parameters with which the code takes the branches that have these keys. */
+export interface Found {
+  readonly state: object;
+  readonly parameters: readonly unknown[];
+  readonly keys: readonly string[];
+}
+
+/** Branches to take: those with these keys, and without an error unless the code `mayFail`. */
+interface Sought {
+  readonly keys: readonly string[];
+  readonly mayFail: boolean;
+  readonly steps: number;
 }
 
 export class SmallSize {
   readonly plain: PlainInduction;
+  readonly #root: Instance["root"];
   readonly #setting: SmallSetting;
   readonly #system: SymbolicSystem;
   readonly #obligations: Obligations;
-  readonly #reader: StateReader;
+  readonly #contents: Value;
+  readonly #steps = new Map<string | undefined, readonly Obligation[]>();
 
   /** @throws Unprovable, as its methods do */
   constructor(instance: Instance, setting: SmallSetting) {
     const { model, bounds } = instance;
     const { scope } = setting;
     const slots = Math.max(LEAST_SLOTS, ...scope.free.map((name) => Math.min(bounds[name]!, 9) + 1));
-    this.plain = new PlainInduction(instance, scope);
     this.#setting = setting;
-    this.#system = new SymbolicSystem(model, { fixed: bounds, slots });
-    this.#obligations = new Obligations(this.#system, claimsOf(this.#system, scope.properties));
-    this.#reader = stateReader(this.#system, instance);
+    const system = this.#writtenOut(() => new SymbolicSystem(model, { fixed: bounds, slots }));
+    this.plain = new PlainInduction(instance, scope);
+    this.#root = instance.root;
+    this.#system = system;
+    this.#obligations = new Obligations(system, claimsOf(system, scope.properties));
+    this.#contents = this.#writtenOut(
+      () => execute(true, () => system.draft(system.arbitrary).contents()).result,
+    );
+  }
+
+  #writtenOut<T>(code: () => T): T {
+    return withinSteps(this.#setting.mostSteps, code) ?? refuse("this size is too large to be written out");
   }
 
   /** Whether its formulas are so large that those of a larger size would take too long. */
   get isLarge(): boolean {
-    return subterms(this.#obligations.hypotheses([]).map(({ term }) => term)).length > MOST_TERMS;
+    return (
+      subterms(this.#writtenOut(() => this.#obligations.hypotheses([])).map(({ term }) => term)).length >
+      MOST_TERMS
+    );
+  }
+
+  #ofStep(action: string | undefined): readonly Obligation[] {
+    return entry(this.#steps, action, () => this.#writtenOut(() => this.#obligations.ofStep(action, [])));
   }
 
   /**
@@ -60,9 +99,10 @@ export class SmallSize {
     steps: number,
     names?: readonly string[],
   ): Promise<InductionCounterexample | undefined> {
-    const all = this.#obligations.ofStep(action, []);
+    const all = await this.#setting.pace.run(() => this.#ofStep(action));
     const chosen = all.filter(
-      ({ name, claim, hazards }) => names?.includes(name) ?? (claim === "" || hazards.length === 0),
+      ({ name, claim, hazards, isEvident }) =>
+        !isEvident && (names?.includes(name) ?? (claim === "" || hazards.length === 0)),
     );
     const isLimit = ({ kind }: Hazard): boolean =>
       kind === "limit" || (kind === "room" && !this.#setting.isRoomChecked);
@@ -76,7 +116,9 @@ export class SmallSize {
 
   /** Whether some state satisfies the hypotheses and enables `action`. */
   async enables(action: string, steps: number): Promise<boolean> {
-    const { term, hazards } = this.#obligations.step(action);
+    const { term, hazards } = await this.#setting.pace.run(() =>
+      this.#writtenOut(() => this.#obligations.step(action)),
+    );
     const confirm = (state: object) => this.plain.enables(state, action) || undefined;
     return (await this.#find(and(term, isDefined(hazards)), steps, confirm)) ?? false;
   }
@@ -87,22 +129,76 @@ export class SmallSize {
     steps: number,
     confirm: (state: object) => T | undefined,
   ): Promise<T | undefined> {
-    const all = this.#obligations.hypotheses([]);
+    const [all, { queries, pace }] = [this.#obligations.hypotheses([]), this.#setting];
+    const reader = readerOf([this.#contents]);
     for (const hypotheses of condition === FALSE ? [] : [all.filter(({ isMinor }) => !isMinor), all]) {
       const assertions = [this.#system.setup.term, ...hypotheses.map(({ term }) => term), condition];
-      const { outcome, values } = await this.#setting.queries.ask(
-        assertions,
-        { ...EFFORT, steps },
-        this.#reader.watched,
-      );
+      const { outcome, values } = await queries.ask(assertions, { ...EFFORT, steps }, reader.watched);
       if (outcome !== "sat") break;
-      const state = this.#reader.read(values);
-      const found = state && confirm(state);
+      const state = asState(this.#root, reader.read(values)[0]);
+      const found = state && (await pace.run(() => confirm(state)));
       if (found !== undefined) return found;
     }
     return undefined;
   }
+
+  /** Finds any state of the model's types in which the code takes one of some branches. */
+  async seek(origin: InState, sought: Sought): Promise<Found | undefined> {
+    const { queries, pace } = this.#setting;
+    const taken = await pace.run(() => this.#writtenOut(() => this.#taken(origin, sought)));
+    const parameters = origin === "state" ? [] : this.#obligations.step(origin.action).parameters;
+    const reader = readerOf([this.#contents, ...parameters.map(({ value }) => value), ...taken]);
+    const assertions = [this.#system.setup.term, or(...taken)];
+    if (or(...taken) === FALSE) return undefined;
+    // Rare branches are often about sums, which overflow in bit vectors. But without those, large formulas take too long.
+    const mayUseBits = subterms(assertions).length > MOST_TERMS_WITH_INTEGERS;
+    const { outcome, values } = await queries.ask(
+      assertions,
+      { ...EFFORT, mayUseBits, steps: sought.steps },
+      reader.watched,
+    );
+    const [data, ...rest] = outcome === "sat" ? reader.read(values) : [];
+    const state = data && asState(this.#root, data);
+    const keys = sought.keys.filter((_, i) => rest[parameters.length + i]);
+    return state && keys.length > 0
+      ? { state, parameters: rest.slice(0, parameters.length), keys }
+      : undefined;
+  }
+
+  /** For each key, the condition that the code takes that branch. */
+  #taken(origin: InState, { keys, mayFail }: Sought): Term[] {
+    const visits = new Map(keys.map((key) => [key, [] as Term[]]));
+    const look = (premise: Term, probes: readonly Probe[], hazards: readonly Hazard[]): void => {
+      for (const branch of branchesIn(probes)) {
+        const own = visits.get(keyOfWay(branch));
+        const when = own !== undefined && own.length < MOST_VISITS ? forSome(branch.when()) : FALSE;
+        if (when !== FALSE) own!.push(and(premise, when, mayFail ? TRUE : isDefined(hazards)));
+      }
+    };
+    if (origin === "state") {
+      for (const [, { probes, hazards, presumed = [] }] of this.#obligations.before)
+        look(TRUE, probes, [...hazards, ...presumed]);
+    } else {
+      const step = this.#obligations.step(origin.action);
+      for (const { probes, hazards } of [...step.parameters, step]) look(TRUE, probes, hazards);
+      const isInBody = [...visits.values()].every((own) => own.length > 0);
+      for (const { probes, hazards, presumed = [] } of new Set(
+        isInBody
+          ? []
+          : this.#ofStep(origin.action)
+              .slice(2)
+              .map(({ formula }) => formula),
+      ))
+        look(step.term, probes, [...step.hazards, ...hazards, ...presumed]);
+    }
+    return [...visits.values()].map((own) => or(...own));
+  }
 }
+
+const branchesIn = (probes: readonly Probe[]): Branch[] =>
+  probes.flatMap((probe) =>
+    probe.kind === "loop" ? branchesIn(probe.probes) : probe.kind === "branch" ? [probe] : [],
+  );
 
 /** Sizes at which to look for a state, small ones first: that of `instance` with those next to it, or else larger ones. */
 export function* smallSizes(
@@ -110,7 +206,7 @@ export function* smallSizes(
   free: readonly string[],
   reach: "near" | "far",
 ): Generator<Instance> {
-  const { model, bounds } = instance;
+  const { model, bounds, budgets } = instance;
   const moved = (names: readonly string[], by: number): Assignments => ({
     ...bounds,
     ...Object.fromEntries(names.map((name) => [name, Math.max(model.bounds[name]!.min, bounds[name]! + by)])),
@@ -120,9 +216,9 @@ export function* smallSizes(
     reach === "near"
       ? [bounds, ...each(1), ...each(-1), ...each(-Infinity)]
       : [...(free.length > 1 ? [moved(free, 1)] : []), ...FAR.flatMap(each)];
-  for (const other of new Map(all.map((one) => [JSON.stringify(one), one])).values()) {
+  for (const [text, other] of new Map(all.map((one) => [JSON.stringify(one), one]))) {
     try {
-      yield instanceAt(instance, other);
+      yield text === JSON.stringify(bounds) ? instance : instantiateUnpacked(model, other, budgets);
     } catch {
       // A model throws for bounds that make no sense together.
     }

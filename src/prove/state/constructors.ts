@@ -1,6 +1,5 @@
 /** The functions that declare types, for symbolic arguments; and the symbolic forms of types that were declared before a proof. */
 
-import * as schema from "../../schema/schema.ts";
 import { CellsPlace, RowsPlace } from "../../schema/types/array.ts";
 import { InternedType } from "../../schema/types/interned.ts";
 import { ListPlace } from "../../schema/types/list.ts";
@@ -20,15 +19,16 @@ import {
 import { WideType } from "../../schema/types/wide.ts";
 import { field } from "../code/members.ts";
 import { not } from "../logic/formulas.ts";
-import { quotient, shifted } from "../logic/sums.ts";
+import { minus, quotient, shifted } from "../logic/sums.ts";
 import { literal, Term, ZERO } from "../logic/term.ts";
-import { Native, native } from "../values/callable.ts";
-import { hazard, refuse } from "../values/execution.ts";
+import { functions } from "../values/built-in.ts";
+import { hazard, noteExtent, refuse } from "../values/execution.ts";
 import { List } from "../values/list.ts";
 import { INFINITY, isAtMost, minimum, numberValue } from "../values/numbers.ts";
 import { Fields } from "../values/record.ts";
 import { fixed, integer, type Value } from "../values/value.ts";
 import {
+  allValues,
   choiceScalar,
   flagScalar,
   namesScalar,
@@ -46,11 +46,16 @@ export const entriesIn = (value: Value): [string, Value][] =>
 const optionIn = (options: Value, name: string): Value =>
   options === undefined ? undefined : field(options, name);
 
+/** Real arrays and subsets over more elements take too long to build. */
+const MOST_INDICES = 2000;
+
 function indexOf(value: Value): Index {
   const { form } = value instanceof Term ? rangeType(ZERO, shifted(integer(value), -1)) : asType(value);
-  return (
-    (form.kind === "value" && form.index) || refuse("an index is a number of elements, nodes or a range")
-  );
+  const index =
+    (form.kind === "value" && form.index) || refuse("an index is a number of elements, nodes or a range");
+  noteExtent(index.span.high);
+  noteExtent(minus(index.span.high, index.span.low), MOST_INDICES);
+  return index;
 }
 
 const array = (index: Value, element: Value): Type =>
@@ -58,12 +63,18 @@ const array = (index: Value, element: Value): Type =>
 const list = (item: Scalar, most: Value): Type =>
   new Type({ kind: "list", scalar: sequenceScalar(item, most) });
 const option = (some: Value): Type => valueType(choiceScalar([nullScalar, asType(some).scalar]));
-const sequence = (item: Value, most: Value): Type => valueType(sequenceScalar(asType(item).scalar, most));
-const oneOf = new Native((names) => valueType(namesScalar(names)));
+
+function sequence(item: Value, most: Value): Type {
+  if (most instanceof Term) noteExtent(most);
+  return valueType(sequenceScalar(asType(item).scalar, most));
+}
 
 function subset(of: Value, least: Value = ZERO, most: Value = INFINITY): Type {
-  hazard("throws", not(isAtMost(least, minimum(most, field(of, "size")))), "this subset has no value");
-  return valueType(subsetScalar(asType(of).scalar, integer(least), most));
+  const { form, scalar } = asType(of);
+  const size = form.kind === "value" ? integer(field(of, "size")) : allValues(scalar).length;
+  noteExtent(size, MOST_INDICES);
+  hazard("throws", not(isAtMost(least, minimum(most, size))), "this subset has no value");
+  return valueType(subsetScalar(scalar, integer(least), most));
 }
 
 /** The set or bag of the messages of one type. */
@@ -91,59 +102,50 @@ function channels(from: Value, to: Value, types: Value, capacity: Value): Type {
 
 const INTERNED = "a proof cannot follow interned values: declare them with record, option and sequence";
 
-/** By the real functions. */
-export const CONSTRUCTORS = new Map<unknown, Value>([
-  [schema.range, native((low, high) => rangeType(integer(low), integer(high)))],
-  [schema.node, native((count) => rangeType(ZERO, shifted(integer(count), -1), true))],
-  [schema.oneOf, oneOf],
-  [schema.interchangeable, oneOf],
-  [schema.flag, native(() => valueType(flagScalar))],
-  [schema.option, native(option)],
-  [schema.sequence, native(sequence)],
-  [
-    schema.subset,
-    native((of, options) => subset(of, optionIn(options, "atLeast"), optionIn(options, "atMost"))),
+const oneOf = (names: List): Type => valueType(namesScalar(names));
+
+const mailboxes = (types: Value, options: (tag: string) => Parameters<typeof mailbox>[2]): Type =>
+  recordType(entriesIn(types).map(([tag, fields]) => [tag, mailbox(tag, fields, options(tag))]));
+
+/** The real functions throw for a further argument that would matter, and then there is no model to say anything about. */
+export const CONSTRUCTORS = functions("the types", {
+  range: ["number number ...ignored", (low, high) => rangeType(integer(low), integer(high))],
+  node: ["number ...ignored", (count) => rangeType(ZERO, shifted(integer(count), -1), true)],
+  oneOf: ["...text", oneOf],
+  interchangeable: ["...text", oneOf],
+  flag: ["...ignored", () => valueType(flagScalar)],
+  option: ["type ...ignored", option],
+  sequence: ["type number ...ignored", sequence],
+  subset: [
+    "type options?",
+    (of, options) => subset(of, optionIn(options, "atLeast"), optionIn(options, "atMost")),
   ],
-  [
-    schema.majority,
-    native((nodes) => {
+  majority: [
+    "type ...ignored",
+    (nodes) => {
       const quorum = shifted(quotient(integer(field(nodes, "size")), 2), 1);
       return subset(nodes, quorum, quorum);
-    }),
+    },
   ],
-  [schema.record, native((fields) => recordType(entriesIn(fields)))],
-  [schema.volatile, native((type) => new Type({ kind: "volatile", type: asType(type) }))],
-  [schema.interned, native(() => refuse(INTERNED))],
-  [schema.array, native(array)],
-  [
-    schema.set,
-    native((item, options) => {
+  record: ["types ...ignored", (fields) => recordType(entriesIn(fields))],
+  volatile: ["type ...ignored", (type) => new Type({ kind: "volatile", type: asType(type) })],
+  interned: ["...ignored", () => refuse(INTERNED)],
+  array: ["type type ...ignored", array],
+  set: [
+    "type options?",
+    (item, options) => {
       const { scalar, fieldScalars: fields } = asType(item);
       return new Type({ kind: "set", scalar, fields, isBag: false, capacity: optionIn(options, "capacity") });
-    }),
+    },
   ],
-  [schema.list, native((item, most) => list(asType(item).scalar, most))],
-  [
-    schema.messages,
-    native((types, capacities) =>
-      recordType(
-        entriesIn(types).map(([tag, fields]) => [
-          tag,
-          mailbox(tag, fields, { isBag: false, capacity: optionIn(capacities, tag) }),
-        ]),
-      ),
-    ),
+  list: ["type number ...ignored", (item, most) => list(asType(item).scalar, most)],
+  messages: [
+    "messages options?",
+    (types, capacities) => mailboxes(types, (tag) => ({ isBag: false, capacity: optionIn(capacities, tag) })),
   ],
-  [
-    schema.bags,
-    native((types, capacity) =>
-      recordType(
-        entriesIn(types).map(([tag, fields]) => [tag, mailbox(tag, fields, { isBag: true, capacity })]),
-      ),
-    ),
-  ],
-  [schema.channels, native(channels)],
-]);
+  bags: ["messages number", (types, capacity) => mailboxes(types, () => ({ isBag: true, capacity }))],
+  channels: ["type type messages number", channels],
+});
 
 /** The symbolic form of a real type; `undefined` for any other object.  @param inner converts the types within it */
 export function declaredType(real: object, inner: (real: unknown) => Value): Value {

@@ -23,6 +23,7 @@ const kinds = new WeakMap<Store, Map<Part, object>>();
 
 export abstract class Draft extends Thing {
   readonly noun: string;
+  override readonly isDraft = true;
   readonly position: Position;
 
   constructor(position: Position) {
@@ -81,7 +82,7 @@ export abstract class Draft extends Thing {
   }
 
   /** The terms of its own leaf. */
-  protected terms(element: Tuple = []): Tuple {
+  protected leafTerms(element: Tuple = []): Tuple {
     const { part, store, keys } = this.current;
     return store.read(part.leaf, [...keys, ...element]);
   }

@@ -1,17 +1,19 @@
 /** The parts of a symbolic state as bodies and properties see them: records, arrays and lists. `set-draft.ts` has the sets. */
 
-import { itemsOf, mapped, readArray, slice, withItem } from "../code/array-methods.ts";
-import { below, equals, not } from "../logic/formulas.ts";
+import { arrayMethod } from "../code/array-methods.ts";
+import { itemsOf, mapped, slice, withItem } from "../code/lists.ts";
+import { below, equals, greatest, ite, not } from "../logic/formulas.ts";
 import { isIn } from "../logic/sizes.ts";
-import { minus } from "../logic/sums.ts";
+import { minus, plus } from "../logic/sums.ts";
 import { literal, ONE, type Term, TRUE, ZERO } from "../logic/term.ts";
 import { iterate } from "../loops/iterate.ts";
 import { NO_EXIT } from "../loops/pass.ts";
-import { Native, native } from "../values/callable.ts";
+import { instanceOf, lookUp, methods } from "../values/built-in.ts";
+import { Collection } from "../values/collection.ts";
 import { hazard, refuse } from "../values/execution.ts";
 import { List } from "../values/list.ts";
 import { Fields } from "../values/record.ts";
-import { interval } from "../values/segment.ts";
+import { interval, type Segment, single } from "../values/segment.ts";
 import { branch, contentsOf, distribute, integer, is, NEVER, type Value } from "../values/value.ts";
 import { Draft, type Position } from "./draft.ts";
 import type { Part } from "./layout.ts";
@@ -103,8 +105,13 @@ class ArrayDraft extends Draft {
     return this.position.part.type.form as Form & { kind: "array" };
   }
 
+  /** A real array has no negative indices. */
+  get isArray(): boolean {
+    return below(this.#form.index.span.low, ZERO) !== TRUE;
+  }
+
   /** The position of an element. It is a hazard if there is none. */
-  #element(given: Value): Position {
+  element(given: Value): Position {
     const index = integer(given);
     hazard(
       "throws",
@@ -116,24 +123,20 @@ class ArrayDraft extends Draft {
 
   override read(key: Term): Value {
     const { index, element } = this.#form;
-    if (key.sort === "Int") {
-      if (below(index.span.low, ZERO) === TRUE) refuse("write get(index) on an array with negative indices");
-      return branch(
-        isIn(key, index.span),
-        () => partAt(this.child("*", key)),
-        () => undefined,
-      );
-    }
-    if (element.form.kind === "value") {
-      if (key.literal === "get") return native((at) => partAt(this.#element(at)));
-      if (key.literal === "set") return native((at, value) => replace(this.#element(at), value));
-      if (key.literal === "values") return native(() => this.#elements());
-    }
-    return key.literal === "length" ? index.span.high : readArray(this.items(), key);
+    const own = element.form.kind === "value" ? OF_CELLS.get(key.literal as string) : undefined;
+    if (own !== undefined) return own;
+    if (!this.isArray) refuse("write get(index) or values() on an array with negative indices");
+    hazard("limit", below(index.span.low, ZERO), `${this.noun} may have negative indices: write get(index)`);
+    if (key.sort !== "Int") return key.literal === "length" ? index.span.high : arrayMethod(key.literal);
+    return branch(
+      isIn(key, index.span),
+      () => partAt(this.child("*", key)),
+      () => undefined,
+    );
   }
 
   override write(key: Term, value: Value): void {
-    replace(this.#element(key), value);
+    replace(this.element(key), value);
   }
 
   #indices(): List {
@@ -141,7 +144,7 @@ class ArrayDraft extends Draft {
     return new List(interval(span, isNode));
   }
 
-  #elements(): List {
+  elements(): List {
     return mapped(this.#indices(), (index) => partAt(this.child("*", index as Term)));
   }
 
@@ -153,97 +156,123 @@ class ArrayDraft extends Draft {
       not(equals(this.#form.index.span.low, ZERO)),
       `${part.path} does not begin at 0: go through the values() of its index`,
     );
-    const items = this.#elements().frozen();
-    items.source = () => store.terms(this.#form.element.form.kind === "value" ? leaf : generation);
+    const items = this.elements().frozen();
+    items.source = () => [store.terms(this.#form.element.form.kind === "value" ? leaf : generation)];
+    items.draft = this;
     return items;
   }
 
-  override contents(): List {
-    return this.#elements().contents();
+  /** A real array has `undefined` below its first index. */
+  override contents(): Value {
+    const [{ low }, elements] = [this.#form.index.span, this.elements().contents()];
+    if (!this.isArray) return new Collection("list", elements);
+    if (low.literal === undefined)
+      refuse(`a proof cannot use ${this.noun} whole, since its first index is not constant`);
+    const before = interval({ low: ZERO, high: low }).map((segment) => ({ ...segment, item: undefined }));
+    return before.length === 0 ? elements : new List([...before, ...elements.segments]);
   }
 
   fill(contents: Value): void {
     const [items, { low, high }] = [itemsOf(contents), this.#form.index.span];
+    const size = minus(high, low);
+    const skipped = ite(equals(items.length, size), ZERO, greatest(low, ZERO));
     hazard(
-      "limit",
-      not(equals(items.length, minus(high, low))),
-      `a proof needs one element for each index of ${this.position.part.path}`,
+      "throws",
+      not(equals(items.length, plus(size, skipped))),
+      `${this.noun} needs one element for each index`,
     );
     iterate(this.#indices(), (index) => {
-      fill(this.child("*", index as Term), items.at(minus(index as Term, low)));
+      fill(this.child("*", index as Term), items.at(plus(minus(index as Term, low), skipped)));
       return NO_EXIT;
     });
   }
 }
+
+const OF_CELLS = methods("an array of values", instanceOf(ArrayDraft), {
+  get: ["number", (cells, at) => partAt(cells.element(at))],
+  set: ["number element", (cells, at, value) => replace(cells.element(at), value)],
+  values: ["", (cells) => cells.elements()],
+});
 
 class ListDraft extends Draft {
   get #scalar(): Scalar {
     return (this.position.part.type.form as Form & { kind: "list" }).scalar;
   }
 
-  override contents(): List {
-    return new List((this.#scalar.shape.inflate(this.terms()) as List).segments);
+  values(): List {
+    return new List((this.#scalar.shape.inflate(this.leafTerms()) as List).segments);
+  }
+
+  override contents(): Collection {
+    return new Collection("list", this.values());
   }
 
   items(): List {
-    const items = this.contents();
-    items.source = () => this.position.store.terms(this.position.part.leaf);
+    const items = this.values();
+    items.source = () => [this.position.store.terms(this.position.part.leaf)];
     return items;
   }
 
   fill(contents: Value): void {
     const { part, store, keys } = this.current;
-    store.write(part.leaf, keys, taken(this.#scalar, contents, part.path));
+    store.write(part.leaf, keys, taken(this.#scalar, itemsOf(contents), part.path));
   }
 
   /** It is a hazard if the list has no such position. */
-  #inside(position: Term): Term {
+  inside(position: Term): Term {
     hazard(
       "throws",
-      not(isIn(position, { low: ZERO, high: this.contents().length })),
+      not(isIn(position, { low: ZERO, high: this.values().length })),
       `the position is outside ${this.position.part.path}`,
     );
     return position;
   }
 
-  #at(position: Term): Value {
-    const items = this.contents();
-    return distribute(items.at(this.#inside(items.fromEnd(position))), (item) =>
+  at(position: Term): Value {
+    const items = this.values();
+    return distribute(items.at(this.inside(items.fromEnd(position))), (item) =>
       item === undefined ? NEVER : item,
     );
   }
 
+  append(segments: readonly Segment[]): void {
+    this.fill(new List([...this.values().segments, ...segments]));
+  }
+
   override read(key: Term): Value {
-    switch (key.literal) {
-      case "length":
-        return this.contents().length;
-      case "values":
-        return native(() => this.contents());
-      case "at":
-        return native((position) => this.#at(integer(position)));
-      case "set":
-        return native((position, value) =>
-          this.fill(withItem(this.contents(), this.#inside(integer(position)), value)),
-        );
-      case "push":
-      case "send":
-        return new Native((given) => {
-          this.fill(new List([...this.contents().segments, ...given.segments]));
-          return key.literal === "push" ? this.contents().length : undefined;
-        });
-      case "shift":
-        return native(() => {
-          const first = this.#at(ZERO);
-          this.fill(slice(this.contents(), ONE));
-          return first;
-        });
-      case "truncate":
-        return native((length) => {
-          hazard("throws", below(integer(length), ZERO), "a length cannot be negative");
-          this.fill(this.contents().within({ low: ZERO, high: integer(length) }));
-        });
-      default:
-        return super.read(key);
-    }
+    return key.literal === "length" ? this.values().length : lookUp(OF_LISTS, key.literal);
   }
 }
+
+const OF_LISTS = methods("a list", instanceOf(ListDraft), {
+  values: ["", (list) => list.values()],
+  at: ["number", (list, position) => list.at(integer(position))],
+  set: [
+    "number element",
+    (list, position, value) => list.fill(withItem(list.values(), list.inside(integer(position)), value)),
+  ],
+  push: [
+    "...element",
+    (list, given: List) => {
+      list.append(given.segments);
+      return list.values().length;
+    },
+  ],
+  send: ["element", (list, message) => list.append([single(message)])],
+  shift: [
+    "",
+    (list) => {
+      const first = list.at(ZERO);
+      list.fill(slice(list.values(), ONE));
+      return first;
+    },
+  ],
+  truncate: [
+    "number",
+    (list, given) => {
+      const length = integer(given);
+      hazard("throws", below(length, ZERO), "a length cannot be negative");
+      list.fill(list.values().within({ low: ZERO, high: length }));
+    },
+  ],
+});

@@ -6,7 +6,7 @@ import { plus } from "../logic/sums.ts";
 import { FALSE, FunctionSymbol, ONE, Term, TRUE, variable, ZERO } from "../logic/term.ts";
 import { execution } from "../values/execution.ts";
 import { interval } from "../values/segment.ts";
-import { orderOf, symbolsFor, type Tuple } from "./scalars.ts";
+import { symbolsFor, type Tuple } from "./scalars.ts";
 import type { Leaf } from "./store.ts";
 import type { Form, Index, Type } from "./types.ts";
 
@@ -135,7 +135,7 @@ function slotsFor(site: Site, { scalar, isBag }: Form & { kind: "set" }, count: 
   });
   const facts = slots.map(([isUsed, ...terms], i) => {
     const [wasUsed = TRUE, ...earlier] = slots[i - 1] ?? [];
-    const isInOrder = i === 0 ? TRUE : precedes(orderOf(scalar, earlier), orderOf(scalar, terms));
+    const isInOrder = i === 0 ? TRUE : precedes(scalar.keys(earlier), scalar.keys(terms));
     return and(
       scalar.allows(terms),
       implies(isUsed!, and(wasUsed, or(isInOrder, isBag && i > 0 ? allEqual(earlier, terms) : FALSE))),

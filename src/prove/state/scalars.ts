@@ -1,11 +1,13 @@
 /** The immutable types of a model, with sizes that may be symbolic. Each says which tuples of terms are its values. */
 
-import { includes } from "../code/array-methods.ts";
+import { includes } from "../code/lists.ts";
+import { blankDatum, type Datum, Sequence } from "../logic/data.ts";
 import { allEqual, and, atMost, equals, implies, ite, not, or } from "../logic/formulas.ts";
 import { forall } from "../logic/quantifiers.ts";
-import { isIn, type Span } from "../logic/sizes.ts";
-import { literalsFrom } from "../logic/sums.ts";
+import { isIn, lengthOf, type Span } from "../logic/sizes.ts";
+import { literalsFrom, plus } from "../logic/sums.ts";
 import { FALSE, FunctionSymbol, literal, ONE, Term, TRUE, variable, ZERO } from "../logic/term.ts";
+import { plainOf } from "../values/concrete.ts";
 import { execution, hazard, refuse } from "../values/execution.ts";
 import { List } from "../values/list.ts";
 import { type Binder, interval, type Segment, single } from "../values/segment.ts";
@@ -21,6 +23,7 @@ import {
   TermShape,
 } from "../values/shapes.ts";
 import { contentsOf, firstOf, integer, type Value } from "../values/value.ts";
+import { positions } from "./positions.ts";
 
 export type Tuple = readonly Term[];
 
@@ -39,18 +42,31 @@ export interface Scalar {
   isFull(terms: Tuple): Term;
   /** Whether the room of a sequence in it grows with the bounds. A proof does not limit those. */
   readonly isUnlimited: boolean;
+  /** How many values it has, for the check of the translation. */
+  count(): Term;
   /** Its values in order, if they are few. */
   readonly few: readonly Tuple[] | undefined;
-  /** Values come in the lexicographic order of these keys. `undefined` stands for a key that no term gives, and ends them. */
-  keys(terms: Tuple): readonly (Term | undefined)[];
+  /** Values come in the lexicographic order of these keys, which differ for any two. */
+  keys(terms: Tuple): Tuple;
+  /** What the terms of a real value are. `undefined` for a message of another type. */
+  encode(value: unknown): readonly Datum[] | undefined;
   /** Its values, if it has a better way than to bind all terms. */
   items?(): Segment[];
   /** Whether a crash changes a part of its values. */
   readonly isVolatile?: boolean;
 }
 
+/** A number of which the solver knows nothing. */
+export const computed = (terms: readonly Term[], compute: (numbers: number[]) => number): Term =>
+  new FunctionSymbol(
+    "count",
+    terms.map(() => "Int"),
+    "Int",
+    (_, ...given) => compute(given as number[]),
+  ).of(...terms);
+
 const MOST_FEW = 128;
-const SIMPLE = { isFull: () => FALSE, isUnlimited: false };
+const SIMPLE = { isFull: () => FALSE, isUnlimited: false, encode: (value: unknown) => [value as Datum] };
 
 export function rangeScalar(span: Span, isNode: boolean): Scalar {
   const [low, high] = [span.low.literal, span.high.literal] as (number | undefined)[];
@@ -58,6 +74,7 @@ export function rangeScalar(span: Span, isNode: boolean): Scalar {
   return {
     ...SIMPLE,
     shape: new TermShape("Int"),
+    count: () => lengthOf(span),
     columns: [{ span, isNode, values }],
     initial: () => [span.low],
     allows: ([term]) => isIn(term!, span),
@@ -70,6 +87,7 @@ export function rangeScalar(span: Span, isNode: boolean): Scalar {
 export const flagScalar: Scalar = {
   ...SIMPLE,
   shape: new TermShape("Bool"),
+  count: () => literal(2),
   columns: [{ values: [FALSE, TRUE] }],
   initial: () => [FALSE],
   allows: () => TRUE,
@@ -77,23 +95,27 @@ export const flagScalar: Scalar = {
   keys: ([term]) => [ite(term!, ONE, ZERO)],
 };
 
-export function namesScalar(names: List): Scalar {
-  const { segments } = names;
+export function namesScalar(given: List): Scalar {
+  const { segments } = given;
+  const names = new List(segments);
   const shape = new TermShape("Name");
   if (segments.some(({ item }) => shape.fits(item) !== TRUE))
     refuse("a proof needs strings as the names of oneOf");
   const isFixed = segments.every(({ when, item }) => when === TRUE && (item as Term).literal !== undefined);
   const values = isFixed ? segments.map(({ item }) => item as Term) : undefined;
+  const positionOf = positions("Name", (world, name) => [(plainOf(world, names) as Datum[]).indexOf(name)]);
   return {
     ...SIMPLE,
     shape,
+    count: () => names.length,
     columns: [{ values }],
     initial: () => shape.flatten(names.at(ZERO)),
     allows: ([term]) => includes(names, term),
     few: values?.map((value) => [value]),
     keys: ([term]) => [
-      values &&
-        integer(firstOf(values.map((value, i) => ({ when: equals(term!, value), value: literal(i) })))),
+      values
+        ? integer(firstOf(values.map((value, i) => ({ when: equals(term!, value), value: literal(i) }))))
+        : positionOf(term!),
     ],
     items: () => [...segments],
   };
@@ -115,6 +137,7 @@ export function choiceScalar(options: readonly Scalar[]): Scalar {
   ];
   return {
     shape,
+    count: () => plus(...options.map((one) => one.count())),
     columns: [...options.slice(1).flatMap(() => flagScalar.columns), ...options.flatMap(optional)],
     initial: () => chosen(0, options[0]!.initial()),
     allows: (terms) =>
@@ -137,6 +160,13 @@ export function choiceScalar(options: readonly Scalar[]): Scalar {
       );
       return [position, ...parts.flatMap((part, i) => options[i]!.keys(part.terms))];
     },
+    encode(value) {
+      const at = options.findIndex((one) => one.encode(value) !== undefined);
+      const parts = options.flatMap((one, i) =>
+        i === at ? one.encode(value)! : one.shape.sorts.map(blankDatum),
+      );
+      return [...options.slice(1).map((_, i) => at === i + 1), ...parts];
+    },
     isVolatile: options.some(({ isVolatile }) => isVolatile),
   };
 }
@@ -144,11 +174,13 @@ export function choiceScalar(options: readonly Scalar[]): Scalar {
 export const nullScalar: Scalar = {
   ...SIMPLE,
   shape: new KindShape(null),
+  count: () => ONE,
   columns: [],
   initial: () => [],
   allows: () => TRUE,
   few: [[]],
   keys: () => [],
+  encode: (value) => (value === null ? [] : undefined),
 };
 
 export function recordScalar(
@@ -168,6 +200,11 @@ export function recordScalar(
       isDeclared: true,
       tag,
     }),
+    count: () =>
+      computed(
+        all.map((field) => field.count()),
+        (counts) => counts.reduce((a, b) => a * b, 1),
+      ),
     columns: all.flatMap(({ columns }) => columns),
     initial: () => all.flatMap((field) => field.initial()),
     allows: (terms) => and(...each(terms, (field, own) => field.allows(own))),
@@ -181,6 +218,11 @@ export function recordScalar(
             [[]],
           ),
     keys: (terms) => each(terms, (field, own) => field.keys(own)).flat(),
+    encode(value) {
+      const record = value as { readonly [name: string]: unknown };
+      if (tag !== undefined && record.type !== tag) return undefined;
+      return [...fields].flatMap(([name, field]) => field.encode(record[name])!);
+    },
     isVolatile: tag === undefined && (isVolatile || all.some((field) => field.isVolatile)),
   };
 }
@@ -192,8 +234,10 @@ export function sequenceScalar(item: Scalar, most: Value): Scalar {
   const room = most instanceof Term ? (most.literal as number | undefined) : undefined;
   const common = {
     few: undefined,
+    count: () => computed([item.count()], ([count]) => (count! + 1) ** (room ?? Infinity)),
     isUnlimited: room === undefined || item.isUnlimited,
     isVolatile: item.isVolatile === true,
+    encode: (value: unknown) => [new Sequence((value as unknown[]).map((one) => item.encode(one)!))],
   };
   if (execution.isFinite) {
     const length = Math.min(room ?? Infinity, MOST_ITEMS);
@@ -213,7 +257,7 @@ export function sequenceScalar(item: Scalar, most: Value): Scalar {
           not(atMost(terms[0]!, literal(length))),
           ...shape.parts(terms).map((part) => item.isFull(part.terms)),
         ),
-      keys: (terms) => [terms[0], ...shape.parts(terms).flatMap((part) => item.keys(part.terms))],
+      keys: (terms) => [terms[0]!, ...shape.parts(terms).flatMap((part) => item.keys(part.terms))],
     };
   }
   const shape = new SequenceShape(item.shape, { isStored: true });
@@ -227,6 +271,14 @@ export function sequenceScalar(item: Scalar, most: Value): Scalar {
       implies(isIn(i, { low: ZERO, high: theory.length(sequence) }), test(theory.at(sequence, i))),
     );
   };
+  const parts = item.shape.sorts.map(variable);
+  const itemKeys = item.keys(parts);
+  const positionOf = positions(theory.sort, (world, sequence) => {
+    const { items } = sequence as Sequence;
+    const keysOf = (data: readonly Datum[]) =>
+      world.with(parts, data, () => itemKeys.map((key) => world.value(key)));
+    return [items.length, ...(items.flatMap(keysOf) as number[])];
+  });
   return {
     ...common,
     shape,
@@ -240,7 +292,7 @@ export function sequenceScalar(item: Scalar, most: Value): Scalar {
           allItems(sequence!, (terms) => not(item.isFull(terms))),
         ),
       ),
-    keys: () => [undefined],
+    keys: ([sequence]) => [positionOf(sequence!)],
   };
 }
 
@@ -258,17 +310,6 @@ export function taken(scalar: Scalar, given: Value, path: string): Tuple {
   return terms;
 }
 
-/** The order of a type's values, in terms that differ for any two. */
-export function orderOf(scalar: Scalar, terms: Tuple): Term[] {
-  const keys = scalar.keys(terms);
-  if (!keys.includes(undefined)) return keys as Term[];
-  const position = positions.get(scalar) ?? new FunctionSymbol("position", scalar.shape.sorts, "Int");
-  positions.set(scalar, position);
-  return [...(keys.slice(0, keys.indexOf(undefined)) as Term[]), position.of(...terms)];
-}
-
-const positions = new WeakMap<Scalar, FunctionSymbol>();
-
 /** The family of the values of a type whose terms pass a test. The test must allow only values of the type. */
 export function familyOf(scalar: Scalar, test: (terms: Tuple) => Term): Segment {
   const terms = scalar.shape.sorts.map(variable);
@@ -281,7 +322,7 @@ export function familyOf(scalar: Scalar, test: (terms: Tuple) => Term): Segment 
     })),
     guard: test(terms),
     item: scalar.shape.inflate(terms),
-    order: orderOf(scalar, terms),
+    order: scalar.keys(terms),
   };
 }
 

@@ -1,6 +1,7 @@
 /** Sets, sets of messages and bags in a symbolic state. A set is a relation, and a bag a function that counts copies. */
 
-import { itemsOf, readArray } from "../code/array-methods.ts";
+import { every, filter, find, some } from "../code/array-methods.ts";
+import { itemsOf } from "../code/lists.ts";
 import { allEqual, and, atMost, below, equals, ite, not } from "../logic/formulas.ts";
 import { substitution } from "../logic/quantifiers.ts";
 import { isIn } from "../logic/sizes.ts";
@@ -8,13 +9,15 @@ import { plus, shifted } from "../logic/sums.ts";
 import { FALSE, literal, ONE, Term, TRUE, variable, ZERO } from "../logic/term.ts";
 import { iterate } from "../loops/iterate.ts";
 import { NO_EXIT } from "../loops/pass.ts";
-import { call, native } from "../values/callable.ts";
+import { type Entries, instanceOf, lookUp, methods } from "../values/built-in.ts";
+import { call, maySourceBe, native } from "../values/callable.ts";
+import { Collection } from "../values/collection.ts";
 import { hazard, refuse } from "../values/execution.ts";
 import { Journal } from "../values/journal.ts";
 import { List } from "../values/list.ts";
 import { Fields } from "../values/record.ts";
 import { narrowed, type Segment, single } from "../values/segment.ts";
-import { contentsOf, distribute, is, type Value } from "../values/value.ts";
+import { contentsOf, distribute, is, merge, type Value } from "../values/value.ts";
 import { Draft } from "./draft.ts";
 import { listedElements } from "./layout.ts";
 import { familyOf, type Tuple, taken } from "./scalars.ts";
@@ -26,8 +29,12 @@ export class SetDraft extends Draft {
   }
 
   #has(element: Tuple): Term {
-    const [held] = this.terms(element);
+    const [held] = this.leafTerms(element);
     return this.#form.isBag ? atMost(ONE, held!) : held!;
+  }
+
+  has(value: Value): Term {
+    return this.#has(this.#taken(value));
   }
 
   #taken(value: Value): Tuple {
@@ -35,7 +42,7 @@ export class SetDraft extends Draft {
   }
 
   /** The elements whose terms pass a test. */
-  #elements(test: (element: Tuple) => Term = () => TRUE): List {
+  elements(test: (element: Tuple) => Term = () => TRUE): List {
     const { scalar, isBag } = this.#form;
     const { part, store, keys } = this.position;
     const slots = part.slots?.map((slot) => slot.map(substitution(part.keys, keys)));
@@ -47,7 +54,7 @@ export class SetDraft extends Draft {
     const segments = candidates.map((element, i) => {
       const repeats = slots ? candidates.slice(0, i).map((other) => allEqual(other, element)) : [];
       const isThere = isBag
-        ? below(plus(...repeats.map((one) => ite(one, ONE, ZERO))), this.terms(element)[0]!)
+        ? below(plus(...repeats.map((one) => ite(one, ONE, ZERO))), this.leafTerms(element)[0]!)
         : and(this.#has(element), ...repeats.map(not));
       return single(scalar.shape.inflate(element), and(isThere, test(element)));
     });
@@ -56,25 +63,25 @@ export class SetDraft extends Draft {
 
   #withCopies(all: Segment): Segment {
     const copy = variable("Int");
-    const [copies] = this.terms(all.binders.map((binder) => binder.variable));
+    const [copies] = this.leafTerms(all.binders.map((binder) => binder.variable));
     const guard = and(all.guard, isIn(copy, { low: ZERO, high: copies! }));
     return { ...all, binders: [...all.binders, { variable: copy }], guard, order: [...all.order, copy] };
   }
 
-  override contents(): List {
-    return this.#elements();
+  override contents(): Collection {
+    return new Collection(this.#form.isBag ? "bag" : "set", this.elements());
   }
 
   items(): List {
-    const items = this.#elements();
-    items.source = () => this.position.store.terms(this.position.part.leaf);
+    const items = this.elements();
+    items.source = () => [this.position.store.terms(this.position.part.leaf)];
     return items;
   }
 
   fill(contents: Value): void {
-    this.#clear();
+    this.clear();
     iterate(itemsOf(contents), (item) => {
-      this.#add(item);
+      this.add(item);
       return NO_EXIT;
     });
   }
@@ -84,36 +91,39 @@ export class SetDraft extends Draft {
     store.write(part.leaf, [...keys, ...element], [value]);
   }
 
-  #clear(): void {
+  clear(): void {
     this.#write([], this.position.part.leaf.initial()[0]!);
   }
 
-  #add(value: Value): void {
+  add(value: Value): this {
     const [{ isBag, capacity }, { part, store }, element] = [this.#form, this.position, this.#taken(value)];
-    this.#write(element, isBag ? shifted(this.terms(element)[0]!, 1) : TRUE);
-    if (part.slots === undefined) return;
+    this.#write(element, isBag ? shifted(this.leafTerms(element)[0]!, 1) : TRUE);
+    if (part.slots === undefined) return this;
     if (Journal.current !== undefined) refuse("this loop is too long to be written out at a small size");
     store.added.set(part.leaf, [...(store.added.get(part.leaf) ?? []), element]);
     if (capacity instanceof Term)
       hazard(
         "limit",
-        below(capacity, this.#elements().length),
+        below(capacity, this.elements().length),
         `${this.noun} has no room for another element`,
       );
+    return this;
   }
 
-  #remove(value: Value): Value {
+  take(value: Value): void {
     const element = this.#taken(value);
-    if (this.#form.isBag) {
-      hazard("throws", not(this.#has(element)), `${this.noun} has no copy of this message`);
-      return void this.#write(element, shifted(this.terms(element)[0]!, -1));
-    }
+    hazard("throws", not(this.#has(element)), `${this.noun} has no copy of this message`);
+    this.#write(element, shifted(this.leafTerms(element)[0]!, -1));
+  }
+
+  delete(value: Value): Term {
+    const element = this.#taken(value);
     const wasThere = this.#has(element);
     this.#write(element, FALSE);
     return wasThere;
   }
 
-  #match(pattern: Value): Value {
+  match(pattern: Value): Value {
     const { fields, scalar } = this.#form;
     if (!(pattern instanceof Fields) || fields === undefined)
       refuse("match takes some fields of a record or a message");
@@ -130,45 +140,50 @@ export class SetDraft extends Draft {
       if (tag instanceof Term)
         hazard("throws", not(is(pattern.get("type"), tag)), `${this.noun} has no messages of this type`);
     }
-    const fitting = this.#elements((element) =>
+    const fitting = this.elements((element) =>
       and(...sought.flatMap((term, i) => (term ? [equals(element[i]!, term)] : []))),
     );
-    return call(
-      readArray(fitting, literal("find")),
-      native(() => TRUE),
-    );
+    const first = iterate(fitting, (item) => ({ when: TRUE, value: item }));
+    return merge(first.when, first.value, undefined);
   }
 
   override read(key: Term): Value {
-    const { isBag } = this.#form;
-    switch (key.literal) {
-      case "size":
-        return this.#elements().length;
-      case "values":
-        return native(() => this.#elements());
-      case "has":
-        return native((value) => this.#has(this.#taken(value)));
-      case "some":
-      case "every":
-      case "find":
-        return readArray(this.#elements(), key);
-      case "count":
-        return native((test) => itemsOf(call(readArray(this.#elements(), literal("filter")), test)).length);
-      case "match":
-        return native((pattern) => distribute(contentsOf(pattern), (one) => this.#match(one)));
-      case "clear":
-        return native(() => this.#clear());
-      case "send":
-        return native((value) => this.#add(value));
-      case isBag ? "take" : "delete":
-        return native((value) => this.#remove(value));
-      case isBag ? "send" : "add":
-        return native((value) => {
-          this.#add(value);
-          return this;
-        });
-      default:
-        return super.read(key);
-    }
+    if (key.literal === "size") return this.elements().length;
+    return lookUp(this.#form.isBag ? OF_BAGS : OF_SETS, key.literal);
   }
 }
+
+/** The callbacks of a set get only the element. */
+const asking =
+  (query: (list: List, test: Value) => Value) =>
+  (set: SetDraft, test: Value): Value => {
+    if (maySourceBe(test, ({ length }) => length > 1))
+      refuse(`the test for ${set.noun} gets only the element: for an index, query ${set.noun}.values()`);
+    return query(
+      set.items(),
+      native((element) => call(test, element)),
+    );
+  };
+
+const COMMON: Entries<[SetDraft]> = {
+  values: ["", (set) => set.elements()],
+  has: ["element", (set, value) => set.has(value)],
+  some: ["callback", asking(some)],
+  every: ["callback", asking(every)],
+  find: ["callback", asking(find)],
+  count: ["callback", asking((list, test) => filter(list, test).length)],
+  match: ["object", (set, pattern) => distribute(contentsOf(pattern), (one) => set.match(one))],
+  clear: ["", (set) => set.clear()],
+  send: ["element", (set, value) => void set.add(value)],
+};
+
+const OF_SETS = methods("a set", instanceOf(SetDraft), {
+  ...COMMON,
+  add: ["element", (set, value) => set.add(value)],
+  delete: ["element", (set, value) => set.delete(value)],
+});
+
+const OF_BAGS = methods("a bag", instanceOf(SetDraft), {
+  ...COMMON,
+  take: ["element", (bag, value) => bag.take(value)],
+});

@@ -1,9 +1,9 @@
 /** A symbolic state. Each *leaf* of the state's type is a function from indices to terms, and a write changes it at some of them. */
 
-import { allEqual, and, ite } from "../logic/formulas.ts";
+import { allEqual, and, ite, or } from "../logic/formulas.ts";
 import { type Substitution, substitution } from "../logic/quantifiers.ts";
-import type { Term } from "../logic/term.ts";
-import { execution, refuse } from "../values/execution.ts";
+import { FALSE, type Term } from "../logic/term.ts";
+import { execution, type Place, refuse } from "../values/execution.ts";
 import { Journal } from "../values/journal.ts";
 import type { Tuple } from "./scalars.ts";
 
@@ -22,6 +22,8 @@ export class Store {
   #generations = 0;
   /** What was added to each set, anywhere. */
   readonly added: Map<Leaf, readonly Tuple[]>;
+  /** For each leaf that this copy has written: on which paths, and the last code that does. */
+  readonly written = new Map<Leaf, { readonly when: Term; readonly place: Place }>();
 
   /** @param start gives the terms of a leaf that was not written */
   constructor(start: (leaf: Leaf) => Tuple, from?: Store) {
@@ -71,14 +73,22 @@ export class Store {
 
   #writeAt(leaf: Leaf, at: Term, values: Tuple): void {
     if (!this.isWritable) refuse("only the body of an action may change the state");
-    const [old, when] = [this.terms(leaf), execution.path];
+    const [old, earlier, { path: when, place }] = [this.terms(leaf), this.written.get(leaf), execution];
+    this.written.set(leaf, { when: or(earlier?.when ?? FALSE, when), place });
     this.#changed.set(
       leaf,
       old.map((term, i) => ite(and(when, at), values[i]!, term)),
     );
     Journal.current?.writes.push({
-      ...{ target: leaf, keys: leaf.keys, at, when, values },
-      undo: () => void this.#changed.set(leaf, old),
+      target: leaf,
+      keys: leaf.keys,
+      at,
+      when,
+      values,
+      undo: () => {
+        this.#changed.set(leaf, old);
+        this.written.set(leaf, earlier ?? { when: FALSE, place });
+      },
       redo: (elsewhere, others) => this.#writeAt(leaf, elsewhere, others),
     });
   }

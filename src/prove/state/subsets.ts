@@ -1,10 +1,11 @@
 /** `subset` and `majority`: a flag for each element if those are few, and otherwise a set whose size is known. */
 
-import { slice } from "../code/array-methods.ts";
+import { slice } from "../code/lists.ts";
+import { FiniteSet, keyOf, type Literal } from "../logic/data.ts";
 import { and, atMost, ite, not } from "../logic/formulas.ts";
-import { isIn, member, type Span, setOf, size, within } from "../logic/sizes.ts";
+import { lengthOf, member, type Span, setOf, size, within } from "../logic/sizes.ts";
 import { plus } from "../logic/sums.ts";
-import { FALSE, literal, ONE, type Sort, type Term, TRUE, variable, ZERO } from "../logic/term.ts";
+import { FALSE, literal, ONE, type Sort, Term, TRUE, variable, ZERO } from "../logic/term.ts";
 import { equal } from "../values/equality.ts";
 import { refuse } from "../values/execution.ts";
 import { List } from "../values/list.ts";
@@ -12,10 +13,12 @@ import { isAtMost } from "../values/numbers.ts";
 import { family, single } from "../values/segment.ts";
 import { allItems, Shape } from "../values/shapes.ts";
 import type { Single, Value } from "../values/value.ts";
-import { allValues, flagScalar, type Scalar, type Tuple } from "./scalars.ts";
+import { positions } from "./positions.ts";
+import { allValues, computed, flagScalar, type Scalar, type Tuple } from "./scalars.ts";
 
 /** With more elements, the subsets are not listed. */
 const MOST_LISTED = 7;
+/** With more elements, subsets come in the order of their sizes first. */
 const MOST_FLAGS = 16;
 
 export function subsetScalar(of: Scalar, least: Term, most: Value): Scalar {
@@ -35,8 +38,13 @@ export function subsetScalar(of: Scalar, least: Term, most: Value): Scalar {
           flags.map((_, i) => literal((mask >> i) % 2 === 1)),
         )
       : undefined;
+  const positionOf = positions("Set", (world, set) => {
+    const elements = (set as FiniteSet).elements.toReversed() as number[];
+    return (world.value(lengthOf(span!)) as number) > MOST_FLAGS ? [elements.length, ...elements] : elements;
+  });
   return {
     shape,
+    count: () => computed([of.count(), least, most instanceof Term ? most : of.count()], subsetsOf),
     columns: flags?.flatMap(() => flagScalar.columns) ?? [{}],
     initial: () => shape.flatten(slice(allValues(of), ZERO, least)),
     allows,
@@ -45,12 +53,28 @@ export function subsetScalar(of: Scalar, least: Term, most: Value): Scalar {
     few: masks?.every((mask) => allows(mask).literal !== undefined)
       ? masks.filter((mask) => allows(mask) === TRUE)
       : undefined,
-    keys: (terms) =>
-      flags && flags.length <= MOST_FLAGS
-        ? terms.toReversed().flatMap((flag) => flagScalar.keys([flag]))
-        : [undefined],
+    keys(terms) {
+      if (flags === undefined) return [positionOf(terms[0]!)];
+      const mask = terms.toReversed().flatMap((flag) => flagScalar.keys([flag]));
+      return flags.length > MOST_FLAGS ? [count(terms), ...mask] : mask;
+    },
+    encode(value) {
+      if (flags === undefined) return [new FiniteSet(value as Literal[])];
+      const chosen = (value as unknown[]).map((element) => keyOf(of.encode(element)!));
+      return flags.map((terms) => chosen.includes(keyOf(terms.map((term) => term.literal!))));
+    },
     isVolatile: of.isVolatile === true,
   };
+}
+
+/** How many subsets there are with a size between two numbers. */
+function subsetsOf([elements, least, most]: number[]): number {
+  let [all, ofSize] = [0, 1];
+  for (let size = 0; size <= Math.min(most!, elements!); size++) {
+    if (size >= least!) all += ofSize;
+    ofSize *= (elements! - size) / (size + 1);
+  }
+  return all;
 }
 
 abstract class SubsetShape extends Shape {
@@ -110,6 +134,6 @@ class SetShape extends SubsetShape {
     const isThere = not(allItems(value as List, (item) => not(equal(item, element))));
     const [first] = (value as List).segments;
     const isWhole = first?.whole?.sort === "Set" && isThere === member(element, first.whole);
-    return [isWhole ? first.whole! : setOf(element, and(isIn(element, this.#span), isThere), this.#span)];
+    return [isWhole ? first.whole! : setOf(element, isThere, this.#span)];
   }
 }

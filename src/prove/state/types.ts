@@ -1,11 +1,11 @@
-import { below } from "../logic/formulas.ts";
+import { below, not } from "../logic/formulas.ts";
 import type { Span } from "../logic/sizes.ts";
 import { minus, shifted } from "../logic/sums.ts";
 import type { Term } from "../logic/term.ts";
-import { native } from "../values/callable.ts";
-import { hazard, refuse } from "../values/execution.ts";
+import { instanceOf, lookUp, methods } from "../values/built-in.ts";
+import { hazard, noteExtent, refuse } from "../values/execution.ts";
 import { SOME_TEXT } from "../values/texts.ts";
-import { fixed, Thing, type Value } from "../values/value.ts";
+import { contentsOf, fixed, Thing, type Value } from "../values/value.ts";
 import { allValues, rangeScalar, recordScalar, type Scalar } from "./scalars.ts";
 
 /** The indices of an array. */
@@ -62,14 +62,11 @@ export class Type extends Thing {
   }
 
   override read(key: Term): Value {
-    const span = this.form.kind === "value" ? this.form.index?.span : undefined;
+    if (key.literal === "initial") return this.scalar.shape.inflate(this.scalar.initial());
+    if (key.literal === "print") return lookUp(METHODS, "print");
+    if (this.form.kind !== "value") return super.read(key);
+    const span = this.form.index?.span;
     switch (key.literal) {
-      case "values":
-        return native(() => allValues(this.scalar));
-      case "initial":
-        return this.scalar.shape.inflate(this.scalar.initial());
-      case "print":
-        return native(() => SOME_TEXT);
       case "size":
         return span ? minus(span.high, span.low) : allValues(this.scalar).length;
       case "low":
@@ -77,10 +74,27 @@ export class Type extends Thing {
       case "high":
         return span ? shifted(span.high, -1) : super.read(key);
       default:
-        return super.read(key);
+        return lookUp(METHODS, key.literal);
     }
   }
 }
+
+const METHODS = methods("a type", instanceOf(Type), {
+  values: [
+    "",
+    ({ scalar }) => {
+      noteExtent(scalar.count());
+      return allValues(scalar);
+    },
+  ],
+  print: [
+    "value ...ignored",
+    ({ scalar }, value) => {
+      hazard("limit", not(scalar.shape.fits(contentsOf(value))), "this type cannot print that value");
+      return SOME_TEXT;
+    },
+  ],
+});
 
 export const asType = (value: Value): Type => fixed(value, "a type", (one) => one instanceof Type);
 

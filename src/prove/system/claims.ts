@@ -11,18 +11,20 @@ import {
   pullsAreAllowed,
   pushesAreAllowed,
 } from "../ado/rules.ts";
-import { itemsOf, some } from "../code/array-methods.ts";
+import { itemsOf, passesSome } from "../code/lists.ts";
 import { field } from "../code/members.ts";
 import { and, atMost, not, or, precedes } from "../logic/formulas.ts";
 import { exists } from "../logic/quantifiers.ts";
-import { FALSE, type FunctionSymbol, type Term, TRUE, ZERO } from "../logic/term.ts";
+import { FALSE, type FunctionSymbol, literal, type Term, TRUE, ZERO } from "../logic/term.ts";
 import type { Store } from "../state/store.ts";
 import { call, callWith } from "../values/callable.ts";
-import { equal } from "../values/equality.ts";
-import { execute, type Hazard, where } from "../values/execution.ts";
+import { dataOf } from "../values/data.ts";
+import { sameData } from "../values/equality.ts";
+import { execute, hazard, type Remains, where } from "../values/execution.ts";
 import { List } from "../values/list.ts";
+import { Fields } from "../values/record.ts";
 import { interval, renamed, variablesOf } from "../values/segment.ts";
-import { contentsOf, fixedText, integer, is, isNullish, truth, type Value } from "../values/value.ts";
+import { fixedText, holdsOf, integer, is, isNullish, truth, typeOf, type Value } from "../values/value.ts";
 import type { Formula, SymbolicSystem } from "./symbolic-system.ts";
 import { AdoSpecification } from "./vocabulary.ts";
 
@@ -85,7 +87,7 @@ function claimsOfProperty(system: SymbolicSystem, name: string): Partial<Claims>
     case "always": {
       const holds = (state: Store): Term =>
         not(
-          some(new List(interval({ low: ZERO, high: integer(field(property, "parts")) })), (part) =>
+          passesSome(new List(interval({ low: ZERO, high: integer(field(property, "parts")) })), (part) =>
             not(passes(system.draft(state), part)),
           ),
         );
@@ -103,12 +105,25 @@ function claimsOfProperty(system: SymbolicSystem, name: string): Partial<Claims>
       };
     default: {
       const specification = field(property, "specification");
-      const views = new Map<Store, { readonly result: Value; readonly hazards: readonly Hazard[] }>();
+      const views = new Map<Store, { readonly result: Value } & Remains>();
       const view = (state: Store) =>
         entry(views, state, () =>
-          execute(system.isFinite, () => contentsOf(call(field(property, "view"), system.draft(state)))),
+          execute(system.isFinite, () =>
+            dataOf(call(field(property, "view"), system.draft(state)), {
+              keepsStored: specification instanceof AdoSpecification,
+            }),
+          ),
         );
-      const refinement = { system, name, view: (state: Store) => view(state).result };
+      const refinement: Refinement = {
+        system,
+        name,
+        view: (state) => view(state).result,
+        formula(states, code) {
+          const [own, used] = [system.formula(code), states.flatMap((state) => (state ? [view(state)] : []))];
+          const presumed = used.flatMap(({ hazards }) => hazards);
+          return { ...own, presumed, probes: [own, ...used].flatMap(({ probes }) => probes) };
+        },
+      };
       const claims =
         specification instanceof AdoSpecification
           ? adoClaims(refinement, specification.options)
@@ -116,7 +131,7 @@ function claimsOfProperty(system: SymbolicSystem, name: string): Partial<Claims>
       const hasView: StepClaim = {
         owner: name,
         name: `${name}/view`,
-        of: (_, after) => ({ term: TRUE, hazards: view(after).hazards }),
+        of: (_, after) => ({ ...view(after), term: TRUE }),
       };
       return { ...claims, steps: [hasView, ...claims.steps] };
     }
@@ -127,33 +142,28 @@ interface Refinement {
   readonly system: SymbolicSystem;
   readonly name: string;
   view(state: Store): Value;
+  /** A formula that reads the views of these states. */
+  formula(states: readonly (Store | undefined)[], code: () => Term): Formula;
 }
 
-function adoClaims({ system, name: owner, view }: Refinement, options: Value): Claims {
+function adoClaims({ system, name: owner, view, formula }: Refinement, options: Value): Claims {
   const rounds = (state: Store): Value => field(view(state), "rounds");
-  const holds = (rule: unknown, ...given: readonly (() => Value)[]): Formula =>
-    system.formula(() => truth(system.run(rule, ...given.map((one) => one()))));
   const theorem = (name: string, rule: unknown): StateClaim => ({
     owner,
     name: `${owner}/${name}`,
     kind: "theorem",
-    of: (state) => holds(rule, () => rounds(state)),
+    of: (state) => formula([state], () => truth(system.run(rule, rounds(state)))),
   });
   const rule = (name: string, test: unknown): StepClaim => ({
     owner,
     name: `${owner}/${name}`,
     of: (before, after) =>
       before &&
-      holds(
-        test,
-        () => rounds(before),
-        () => rounds(after),
-        () => options,
-      ),
+      formula([before, after], () => truth(system.run(test, rounds(before), rounds(after), options))),
   });
   const isValid = (before: Store | undefined, after: Store): Term =>
     before === undefined
-      ? not(some(itemsOf(rounds(after)), () => TRUE))
+      ? not(passesSome(itemsOf(rounds(after)), () => TRUE))
       : and(isAscending(itemsOf(rounds(after))), truth(system.run(isWellFormed, rounds(after))));
   return {
     states: [
@@ -165,16 +175,15 @@ function adoClaims({ system, name: owner, view }: Refinement, options: Value): C
         owner,
         name: `${owner}/answers`,
         kind: "property",
-        of: (state) =>
-          holds(
-            answersAreTrue,
-            () => view(state),
-            () => options,
-          ),
+        of: (state) => formula([state], () => truth(system.run(answersAreTrue, view(state), options))),
       },
     ],
     steps: [
-      { owner, name: `${owner}/rounds`, of: (before, after) => system.formula(() => isValid(before, after)) },
+      {
+        owner,
+        name: `${owner}/rounds`,
+        of: (before, after) => formula([after], () => isValid(before, after)),
+      },
       rule("history", keepsHistory),
       rule("pull", pullsAreAllowed),
       rule("push", pushesAreAllowed),
@@ -203,14 +212,27 @@ function isAscending({ segments }: List): Term {
 }
 
 /** The claims of a specification of the user's own. */
-function specifiedClaims({ system, name: owner, view }: Refinement, specification: Value): Claims {
+function specifiedClaims({ name: owner, view, formula }: Refinement, specification: Value): Claims {
   const ask = (method: string, ...states: readonly Store[]): Value =>
     callWith(field(specification, method), specification, List.of(states.map(view)));
   const accepts = (answer: Value): Term => or(isNullish(answer), is(answer, TRUE));
   const explains = (before: Store, after: Store): Term => {
-    const isStutter = equal(view(before), view(after));
-    const isExplained = (explanation: Value): Term =>
-      and(isNullish(field(explanation, "why")), not(isNullish(field(explanation, "events"))));
+    const isStutter = sameData(view(before), view(after));
+    const isExplained = (explanation: Value): Term => {
+      const [events, why] = [field(explanation, "events"), field(explanation, "why")];
+      const isText = (value: Value): Term => holdsOf(value, (one) => literal(typeOf(one) === "string"));
+      const hasEvents = holdsOf(events, (one) => literal(one instanceof List));
+      const hasStrayText = holdsOf(explanation, (one) =>
+        one instanceof Fields
+          ? or(...one.entries().flatMap(([name, part]) => (name === "why" ? [] : isText(part))))
+          : FALSE,
+      );
+      hazard("limit", hasStrayText, "explain answers a text under another name than why");
+      return and(
+        hasEvents,
+        holdsOf(why, (one) => (typeOf(one) === "string" ? not(truth(one)) : TRUE)),
+      );
+    };
     return or(
       isStutter,
       where(not(isStutter), () => isExplained(ask("explain", before, after)), FALSE),
@@ -221,7 +243,7 @@ function specifiedClaims({ system, name: owner, view }: Refinement, specificatio
     owner,
     name: `${owner}/invariant`,
     kind: "property",
-    of: (state) => system.formula(() => accepts(ask("invariant", state))),
+    of: (state) => formula([state], () => accepts(ask("invariant", state))),
   };
   return {
     states: hasInvariant ? [invariant] : [],
@@ -230,7 +252,7 @@ function specifiedClaims({ system, name: owner, view }: Refinement, specificatio
         owner,
         name: owner,
         of: (before, after) =>
-          system.formula(() => (before ? explains(before, after) : accepts(ask("initial", after)))),
+          formula([before, after], () => (before ? explains(before, after) : accepts(ask("initial", after)))),
       },
     ],
     consequences: [],

@@ -1,25 +1,42 @@
 /** The parameters of actions. Each gets new constants, which stand for any value that it can have. */
 
-import { itemsOf } from "../code/array-methods.ts";
+import { isArray } from "../code/array-methods.ts";
+import { itemsOf } from "../code/lists.ts";
 import { field, readMember } from "../code/members.ts";
-import { and, below, equals, or } from "../logic/formulas.ts";
+import { blankDatum, type Datum } from "../logic/data.ts";
+import { and, below, equals, not, or } from "../logic/formulas.ts";
+import { itemsIn } from "../logic/loop.ts";
 import { substitution } from "../logic/quantifiers.ts";
-import { constant, literal, type Term, TRUE, ZERO } from "../logic/term.ts";
+import { constant, literal, type Term, TRUE, type World, ZERO } from "../logic/term.ts";
 import type { Draft } from "../state/draft.ts";
 import type { Part } from "../state/layout.ts";
 import { rangeScalar, type Scalar, symbolsFor } from "../state/scalars.ts";
 import { asType, type Type } from "../state/types.ts";
 import { call } from "../values/callable.ts";
-import { refuse, where as within } from "../values/execution.ts";
+import { forked, hazard, refuse, where as within } from "../values/execution.ts";
 import type { List } from "../values/list.ts";
 import { Fields } from "../values/record.ts";
-import { variablesOf } from "../values/segment.ts";
-import { distribute, firstOf, NEVER, replaced, Thing, truth, type Value } from "../values/value.ts";
+import { asFamily, family, variablesOf } from "../values/segment.ts";
+import {
+  distribute,
+  firstOf,
+  holdsOf,
+  kindOf,
+  NEVER,
+  replaced,
+  Thing,
+  truth,
+  type Value,
+} from "../values/value.ts";
 
 /** A value, and the condition under which the parameter can have it. */
 export interface Choice {
   readonly when: Term;
   readonly value: Value;
+  /** What the two are made of, besides the state. */
+  readonly constants: readonly Term[];
+  /** Its type, or else values for the constants: in the order of the real choices, and among them all that satisfy `when`. */
+  readonly source: Scalar | ((world: World) => Datum[][]);
 }
 
 class Domain extends Thing {
@@ -38,35 +55,55 @@ export function choose(domain: Value, name: string, state: Draft): Choice {
 
 function anyValue(scalar: Scalar, name: string): Choice {
   const terms = symbolsFor(scalar, name, 0).map((symbol) => symbol.of());
-  return { when: scalar.allows(terms), value: scalar.shape.inflate(terms) };
+  return { when: scalar.allows(terms), value: scalar.shape.inflate(terms), constants: terms, source: scalar };
 }
 
 function anyItem({ segments }: List, name: string): Choice {
   const which = constant(name, "Int");
   const choices = segments.map((segment, i) => {
     const binders = variablesOf(segment);
-    const replace = substitution(
-      binders,
-      binders.map(({ sort }) => constant(name, sort)),
-    );
-    const isChosen = segments.length === 1 ? TRUE : equals(which, literal(i));
+    const constants = binders.map(({ sort }) => constant(name, sort));
+    const replace = substitution(binders, constants);
     return {
-      when: isChosen,
+      when: segments.length === 1 ? TRUE : equals(which, literal(i)),
       value: binders.length === 0 ? segment.item : replaced(segment.item, replace),
       isThere: and(segment.when, replace(segment.guard)),
+      constants,
     };
   });
-  return { when: or(...choices.map(({ when, isThere }) => and(when, isThere))), value: firstOf(choices) };
+  const blanks = choices.map(({ constants }) => constants.map(({ sort }) => blankDatum(sort)));
+  return {
+    when: or(...choices.map(({ when, isThere }) => and(when, isThere))),
+    value: firstOf(choices),
+    constants: [which, ...choices.flatMap(({ constants }) => constants)],
+    source: (world) =>
+      segments.flatMap((segment, i) =>
+        world.value(segment.when)
+          ? itemsIn(world, asFamily(segment)).map((own) => [i, ...blanks.with(i, own).flat()])
+          : [],
+      ),
+  };
 }
 
 export const where = (domain: Value, test: Value): Value =>
   new Domain((name, state) => {
-    const { when, value } = choose(domain, name, state);
-    return { when: and(when, truth(within(when, () => call(test, state, value), NEVER))), value };
+    const choice = choose(domain, name, state);
+    const ask = (): Value => {
+      const answer = call(test, state, choice.value);
+      const isBoolean = holdsOf(answer, (one) => literal(kindOf(one) === "Bool"));
+      hazard("throws", not(isBoolean), "the test of where answers neither true nor false");
+      return forked(truth(answer), "the test of where");
+    };
+    return { ...choice, when: and(choice.when, truth(within(choice.when, ask, NEVER))) };
   });
 
 export const chosen = (compute: Value): Value =>
-  new Domain((name, state) => anyItem(itemsOf(call(compute, state)), name));
+  new Domain((name, state) => {
+    const values = call(compute, state);
+    const isList = holdsOf(values, (one) => literal(isArray(one)));
+    hazard("throws", not(isList), "the function given to chosen must return an array");
+    return anyItem(itemsOf(values), name);
+  });
 
 /** The elements of a set, or the first messages of channels. */
 export const drawnFrom = (type: Type): Value =>
@@ -90,9 +127,11 @@ function pathTo(part: Part, type: Type): string[] | undefined {
 function anyHead(links: Value, { form }: Type, name: string): Choice {
   if (form.kind !== "array" || form.element.form.kind !== "array")
     return refuse("received takes a network, or channels");
-  const [from, to] = [form, form.element.form].map(({ index }) =>
-    anyValue(rangeScalar(index.span, index.isNode), name),
-  ) as [Choice, Choice];
+  const indices = [form.index, form.element.form.index];
+  const [from, to] = indices.map(({ span, isNode }) => anyValue(rangeScalar(span, isNode), name)) as [
+    Choice,
+    Choice,
+  ];
   const exists = and(from.when, to.when);
   const messages = within(
     exists,
@@ -100,15 +139,14 @@ function anyHead(links: Value, { form }: Type, name: string): Choice {
     undefined,
   )!;
   const message = distribute(messages.at(ZERO), (one) => (one === undefined ? NEVER : one));
+  const [senders, receivers] = indices.map(({ span }) => asFamily(family(span, (i) => i)));
   return {
     when: and(exists, below(ZERO, messages.length)),
-    value: new Fields(
-      [
-        ["from", from.value],
-        ["to", to.value],
-        ["message", message],
-      ],
-      true,
-    ),
+    value: Fields.of({ from: from.value, to: to.value, message }).frozen(),
+    constants: [...from.constants, ...to.constants],
+    source: (world) =>
+      itemsIn(world, senders!).flatMap((one) =>
+        itemsIn(world, receivers!).map((other) => [...one, ...other]),
+      ),
   };
 }

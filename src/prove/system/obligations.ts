@@ -6,10 +6,10 @@
 import { entry } from "../../schema/plain/entry.ts";
 import { positionOf } from "../ado/branches.ts";
 import { THEOREMS } from "../ado/theorems.ts";
-import { and, not, or } from "../logic/formulas.ts";
+import { and } from "../logic/formulas.ts";
 import { constant, FALSE, FunctionSymbol, ONE, type Term, TRUE, ZERO } from "../logic/term.ts";
 import type { Store } from "../state/store.ts";
-import type { Hazard } from "../values/execution.ts";
+import { type Hazard, isDefined, seemsDefined } from "../values/execution.ts";
 import { List } from "../values/list.ts";
 import { Fields } from "../values/record.ts";
 import { family } from "../values/segment.ts";
@@ -42,56 +42,71 @@ export interface Obligation {
   readonly hypotheses: readonly Hypothesis[];
   /** The hazards that it excludes, if that is its goal. */
   readonly hazards: readonly Hazard[];
+  /** What it is about. Each formula has two obligations: that it is defined, and that it is true. */
+  readonly formula: Formula;
+  /** Whether the solver is not needed, since the goal is true by itself or a hypothesis. */
+  readonly isEvident: boolean;
 }
-
-export const isDefined = (hazards: readonly Hazard[]): Term => not(or(...hazards.map(({ when }) => when)));
 
 type Setting = Pick<Obligation, "action" | "premise" | "hypotheses">;
 
 /** The obligations for a formula to be defined and true. */
-function obligationsFor(
-  name: string,
-  claim: string,
-  { term, hazards }: Formula,
-  setting: Setting,
-): Obligation[] {
+function obligationsFor(name: string, claim: string, formula: Formula, setting: Setting): Obligation[] {
+  const { term, hazards } = formula;
   const defined = isDefined(hazards);
   const hypotheses = [...setting.hypotheses, { name: claim, term: defined, isMinor: true }];
   return [
-    { ...setting, name: `${name} without an error`, claim, goal: defined, hazards },
-    { ...setting, name, claim, goal: term, hypotheses, hazards: [] },
-  ].filter(({ goal }) => goal !== TRUE);
+    { ...setting, name: `${name} without an error`, goal: defined, hazards },
+    { ...setting, name, goal: term, hypotheses, hazards: [] },
+  ].map((one) => {
+    const isEvident = one.goal === TRUE || setting.hypotheses.some(({ term }) => term === one.goal);
+    return { ...one, claim, formula, isEvident };
+  });
 }
 
 const hypothesesOf = ({ name, isCostly = false }: StateClaim, { term, hazards }: Formula): Hypothesis[] => [
   { name, term, isCostly },
-  { name, term: isDefined(hazards), isMinor: true },
+  { name, term: seemsDefined(hazards), isMinor: true },
 ];
 
 /** The errors of a theorem are those of its view, which has an obligation of its own. */
-const formulaOf = (claim: StateClaim, state: Store): Formula =>
-  claim.kind === "theorem" ? { ...claim.of(state), hazards: [] } : claim.of(state);
+function formulaOf(claim: StateClaim, state: Store): Formula {
+  const formula = claim.of(state);
+  if (claim.kind !== "theorem") return formula;
+  return { ...formula, hazards: [], presumed: [...(formula.presumed ?? []), ...formula.hazards] };
+}
+
+/** Each claim has read a copy of the state before a step. */
+type Before = ReadonlyMap<StateClaim, { readonly state: Store; readonly formula: Formula }>;
 
 export class Obligations {
   readonly #system: SymbolicSystem;
   readonly #claims: Claims;
-  /** Each claim has read a copy of the state before a step. */
-  readonly #before: ReadonlyMap<StateClaim, { readonly state: Store; readonly formula: Formula }>;
+  #formulas: Before | undefined;
   readonly #steps = new Map<string | undefined, Step>();
 
   constructor(system: SymbolicSystem, claims: Claims) {
     this.#system = system;
     this.#claims = claims;
-    this.#before = new Map(
-      claims.states.map((claim) => {
-        const state = system.arbitrary.copy();
+  }
+
+  get #before(): Before {
+    this.#formulas ??= new Map(
+      this.#claims.states.map((claim) => {
+        const state = this.#system.arbitrary.copy();
         return [claim, { state, formula: formulaOf(claim, state) }];
       }),
     );
+    return this.#formulas;
   }
 
   get properties(): StateClaim[] {
     return this.#claims.states.filter(({ kind }) => kind === "property");
+  }
+
+  /** The formula of each claim about the state before a step. */
+  get before(): [StateClaim, Formula][] {
+    return [...this.#before].map(([claim, { formula }]) => [claim, formula]);
   }
 
   /** What holds before a step, apart from the properties in `implied`. */
@@ -107,13 +122,9 @@ export class Obligations {
 
   /** That the system is defined at all its bounds. */
   ofSetup(): Obligation[] {
-    const { term, hazards } = this.#system.setup;
-    return obligationsFor(
-      "the system is built",
-      "",
-      { term: TRUE, hazards },
-      { action: undefined, premise: term, hypotheses: [] },
-    );
+    const { setup, limits } = this.#system;
+    const setting = { action: undefined, premise: limits, hypotheses: [] };
+    return obligationsFor("the system is built", "", { ...setup, term: TRUE }, setting);
   }
 
   /** That a property follows from the conjuncts, in any state. */
@@ -134,11 +145,12 @@ export class Obligations {
   /** For an action, or for the first states.  @param implied the properties that follow from the conjuncts */
   ofStep(action: string | undefined, implied: readonly StateClaim[]): Obligation[] {
     const { setup, arbitrary } = this.#system;
-    const { term: isEnabled, hazards, after } = this.step(action);
+    const step = this.step(action);
+    const { term: isEnabled, hazards, after } = step;
     const before = action === undefined ? undefined : arbitrary;
     const hypotheses = before ? this.hypotheses(implied) : [];
     const body = { action, premise: setup.term, hypotheses: [...hypotheses] };
-    const all = obligationsFor(`${action ?? "init"} runs`, "", { term: TRUE, hazards }, body);
+    const all = obligationsFor(`${action ?? "init"} runs`, "", { ...step, term: TRUE }, body);
     if (isEnabled === FALSE) return all;
     hypotheses.push({ name: "", term: isDefined(hazards), isMinor: true });
     const demand = (claim: Claim, formula: Formula): void => {
@@ -150,7 +162,8 @@ export class Obligations {
         hypotheses: [...hypotheses],
       });
       // A step keeps what it does not touch.
-      all.push(...own.filter(({ goal }) => !hypotheses.some(({ term }) => term === goal)));
+      const isUntouched = before !== undefined && this.before.some(([, old]) => old === formula);
+      all.push(...own.map((one) => (isUntouched ? { ...one, isEvident: true } : one)));
     };
     const assume = (claim: StateClaim, formula: Formula): void =>
       void hypotheses.push(...hypothesesOf({ ...claim, name: `${claim.name}'` }, formula));

@@ -4,9 +4,9 @@ import type { Assignments } from "../../model/assignments.ts";
 import type { Model } from "../../model/model.ts";
 import type { Branches } from "../ado/branches.ts";
 import { field } from "../code/members.ts";
-import { Opaque, type Program } from "../code/program.ts";
-import { and, atMost, not } from "../logic/formulas.ts";
-import { assuming } from "../logic/quantifiers.ts";
+import type { Program } from "../code/program.ts";
+import { allEqual, and, atMost, not } from "../logic/formulas.ts";
+import { assuming, exists } from "../logic/quantifiers.ts";
 import { constant, FALSE, literal, subterms, type Term, TRUE } from "../logic/term.ts";
 import { entriesIn } from "../state/constructors.ts";
 import type { Draft } from "../state/draft.ts";
@@ -14,12 +14,22 @@ import { draftOf } from "../state/drafts.ts";
 import { arbitraryTerms, layOut, type Part } from "../state/layout.ts";
 import { Store } from "../state/store.ts";
 import { asType } from "../state/types.ts";
-import { call, callWith } from "../values/callable.ts";
-import { execute, execution, type Hazard, refuse, where } from "../values/execution.ts";
+import { Callable, call, callWith } from "../values/callable.ts";
+import {
+  apart,
+  changed,
+  execute,
+  execution,
+  type Hazard,
+  hazard,
+  type Remains,
+  refuse,
+  where,
+} from "../values/execution.ts";
 import { List } from "../values/list.ts";
 import { Fields } from "../values/record.ts";
-import { is, NEVER, type Value } from "../values/value.ts";
-import { choose } from "./domains.ts";
+import { contentsOf, holdsOf, is, NEVER, Opaque, type Value } from "../values/value.ts";
+import { type Choice, choose } from "./domains.ts";
 import { openProgram } from "./vocabulary.ts";
 
 export interface Size {
@@ -29,22 +39,38 @@ export interface Size {
   readonly slots?: number;
 }
 
-/** A formula, and what must not happen while its code runs. */
-export interface Formula {
+/** A formula, and what its code may do while it runs. */
+export interface Formula extends Remains {
   readonly term: Term;
-  readonly hazards: readonly Hazard[];
+  /** Further hazards after which it means nothing, and that another obligation excludes. */
+  readonly presumed?: readonly Hazard[];
+}
+
+/** Its hazards and probes are those of choosing it, and its value has the contents of drafts in their place. */
+export interface Parameter extends Choice, Pick<Remains, "hazards" | "probes"> {
+  readonly name: string;
 }
 
 /** Any step of an action. Its term says that the action is enabled, and only there is the state after it right. */
 export interface Step extends Formula {
   readonly after: Store;
+  /** Those that some state reaches: nothing is chosen after a parameter without a value. */
+  readonly parameters: readonly Parameter[];
 }
+
+/** The parts of a system that have named members. */
+export const PARTS = ["actions", "faults", "properties", "extraProperties", "invariant"] as const;
+export type PartName = (typeof PARTS)[number];
 
 export class SymbolicSystem {
   readonly isFinite: boolean;
   readonly bounds: ReadonlyMap<string, Term>;
-  /** Its term says that the model is defined at these bounds. */
+  /** That each bound is at least its `min`. */
+  readonly limits: Term;
+  /** Its term says that the model is defined at these bounds. Its hazards must not happen within the {@link limits}. */
   readonly setup: Formula;
+  /** Where `system` throws. A model says nothing about such bounds. */
+  readonly refusals: Hazard[] = [];
   readonly root: Part;
   /** Any state of the model's types. */
   readonly arbitrary = new Store(arbitraryTerms);
@@ -63,32 +89,31 @@ export class SymbolicSystem {
     const declared = Object.entries(model.bounds);
     this.isFinite = slots !== undefined;
     this.bounds = new Map(
-      declared.map(([name]) => [name, name in fixed ? literal(fixed[name]!) : constant(name, "Int")]),
+      declared.map(([name]) => [name, Object.hasOwn(fixed, name) ? literal(fixed[name]!) : anyBound(name)]),
     );
+    this.limits = and(...declared.map(([name, { min }]) => atMost(literal(min), this.bounds.get(name)!)));
     ({ program: this.#program, branches: this.branches } = openProgram());
-    const { result, hazards } = execute(this.isFinite, () => {
+    const { result, ...remains } = execute(this.isFinite, () => {
       const given = List.of([
         new Fields(this.bounds),
         new Opaque("the budgets of faults, which it does not limit"),
       ]);
       const parts = callWith(this.valueOf(model.system), this.valueOf(model), given);
-      if (!(parts instanceof Fields))
-        refuse("the actions of this model depend on a bound: fix it with --bound");
+      if (!(parts instanceof Fields)) refuse(dependsOnBound("parts"));
+      for (const name of PARTS)
+        if (!(parts.get(name) instanceof Fields) && parts.get(name) !== undefined)
+          refuse(dependsOnBound(name));
       return { parts, root: layOut(asType(parts.get("state")), slots ?? 0) };
     });
     [this.#parts, this.root] = [result.parts, result.root];
-    // A model says nothing about bounds for which it throws. Only an exact condition may exclude them.
-    const symbols = [...this.bounds.values()];
-    const isRefusal = ({ kind, when }: Hazard): boolean =>
-      kind === "throws" &&
-      subterms([when]).every(
-        (term) => term.operator !== "forall" && (term.operator !== "apply" || symbols.includes(term)),
-      );
-    const limits = declared.map(([name, { min }]) => atMost(literal(min), this.bounds.get(name)!));
-    this.setup = {
-      term: and(...limits, ...hazards.filter(isRefusal).map(({ when }) => not(when))),
-      hazards: hazards.filter((one) => !isRefusal(one)),
-    };
+    let [isBuilt, hazards] = [TRUE, [] as Hazard[]];
+    for (const one of remains.hazards) {
+      if (isRefusal(one)) {
+        this.refusals.push(one);
+        isBuilt = and(isBuilt, not(one.when));
+      } else hazards.push(changed(one, (when) => and(isBuilt, when)));
+    }
+    this.setup = { ...remains, term: and(this.limits, isBuilt), hazards };
   }
 
   valueOf(real: unknown): Value {
@@ -101,7 +126,7 @@ export class SymbolicSystem {
   }
 
   /** The action, property or conjunct of that name, within these parts of the system. */
-  find(name: string, ...parts: readonly string[]): Value {
+  find(name: string, ...parts: readonly PartName[]): Value {
     const found = parts
       .flatMap((part) => entriesIn(this.#parts.get(part)))
       .findLast(([other]) => other === name);
@@ -111,8 +136,13 @@ export class SymbolicSystem {
   }
 
   /** The names in these parts of the system. */
-  names(...parts: readonly string[]): string[] {
+  names(...parts: readonly PartName[]): string[] {
     return parts.flatMap((part) => entriesIn(this.#parts.get(part)).map(([name]) => name));
+  }
+
+  /** The budget that a fault declares. */
+  budgetOf(fault: string): Value {
+    return execute(this.isFinite, () => field(this.find(fault, "faults"), "budget")).result;
   }
 
   draft(store: Store): Draft {
@@ -120,35 +150,100 @@ export class SymbolicSystem {
   }
 
   formula(code: () => Term): Formula {
-    const { result, hazards } = execute(this.isFinite, code);
-    return { term: result, hazards };
+    const { result, ...remains } = execute(this.isFinite, code);
+    return { term: result, ...remains };
   }
 
   /** Any step of an action or fault from {@link arbitrary}; for `undefined`, any first state. */
   step(name: string | undefined): Step {
-    const after = (name === undefined ? this.fresh : this.arbitrary).copy();
+    const before = name === undefined ? this.fresh : this.arbitrary;
+    const [after, parameters] = [before.copy(), [] as Parameter[]];
     const action = name === undefined ? this.#parts.get("init") : this.find(name, "actions", "faults");
-    if (action === undefined) return { term: TRUE, hazards: [], after };
     const formula = this.formula(() => {
-      const choice = entriesIn(field(action, "parameters")).map(([parameter, domain]) => {
-        const { when, value } = where(TRUE, () => choose(domain, parameter, this.draft(after)), {
-          when: FALSE,
-          value: NEVER,
-        });
-        execution.path = and(execution.path, when);
-        return [parameter, value] as const;
-      });
-      const isChosen = execution.path;
+      if (action === undefined) return TRUE;
+      const values: [string, Value][] = [];
+      for (const [parameter, domain] of entriesIn(field(action, "parameters"))) {
+        if (execution.path === FALSE) return FALSE;
+        const { result: choice, hazards, probes } = apart(() => choose(domain, parameter, this.draft(after)));
+        execution.hazards.push(...hazards);
+        execution.path = and(execution.path, choice.when);
+        const value = apart(() => where(TRUE, () => contentsOf(choice.value), NEVER)).result;
+        parameters.push({ ...choice, name: parameter, value, hazards, probes });
+        values.push([parameter, choice.value]);
+      }
+      const body = field(action, "body");
+      const given = new ChosenValues(values, (other) => this.#isParameterOf(body, other));
       after.isWritable = true;
-      const answer = where(
-        TRUE,
-        () => call(field(action, "body"), this.draft(after), new Fields(choice)),
-        NEVER,
-      );
+      const answer = where(TRUE, () => call(body, this.draft(after), given), NEVER);
       after.isWritable = false;
-      return and(isChosen, not(is(answer, FALSE)));
+      requireContract(answer, before, after);
+      return and(execution.path, not(is(answer, FALSE)));
     });
     after.simplify(assuming(formula.term));
-    return { ...formula, after };
+    return { ...formula, after, parameters };
+  }
+
+  /** Actions that share a body may differ in their parameters. */
+  #isParameterOf(body: Value, name: string): boolean {
+    const keyOf = (code: Value): string | undefined =>
+      code instanceof Callable ? code.source?.key : undefined;
+    return this.names("actions", "faults")
+      .map((other) => this.find(other, "actions", "faults"))
+      .some(
+        (other) =>
+          keyOf(field(other, "body")) === keyOf(body) &&
+          entriesIn(field(other, "parameters")).some(([own]) => own === name),
+      );
+  }
+}
+
+function anyBound(name: string): Term {
+  const term = constant(name, "Int");
+  term.details.symbol!.isBound = true;
+  return term;
+}
+
+const dependsOnBound = (what: string): string =>
+  `which ${what === "invariant" ? "conjuncts" : what} this model has depends on a bound: fix it with --bound`;
+
+/** Only an exact condition on the bounds may exclude some of them. */
+const isRefusal = ({ kind, when, surely }: Hazard): boolean =>
+  kind === "throws" &&
+  when === surely &&
+  subterms([when]).every(
+    ({ operator, details }) => operator !== "forall" && (details.symbol?.isBound ?? true),
+  );
+
+/** What a body gets as its second argument. */
+class ChosenValues extends Fields {
+  readonly #isOptional: (name: string) => boolean;
+
+  constructor(values: readonly [string, Value][], isOptional: (name: string) => boolean) {
+    super(values);
+    this.#isOptional = isOptional;
+  }
+
+  override read(key: Term): Value {
+    const name = String(key.literal);
+    if (key.literal !== undefined && !this.has(name) && !this.#isOptional(name))
+      refuse(`${name} is not a parameter of this action; it has ${this.names.join(", ") || "none"}`);
+    return super.read(key);
+  }
+}
+
+/** A search fails on a body that changes the state and then returns `false`, or that returns its work as a function. */
+function requireContract(answer: Value, before: Store, after: Store): void {
+  const isFunction = holdsOf(answer, (one) => literal(one instanceof Callable));
+  hazard("limit", isFunction, "the body returns a function, which nobody calls");
+  const isDisabled = is(answer, FALSE);
+  for (const [leaf, { when, place }] of after.written) {
+    if (and(when, isDisabled) === FALSE) continue;
+    const differs = exists(leaf.keys, not(allEqual(before.terms(leaf), after.terms(leaf))));
+    execution.place = place;
+    hazard(
+      "throws",
+      and(when, isDisabled, differs),
+      "this writes to the state, and then the body returns false",
+    );
   }
 }

@@ -7,16 +7,20 @@ import type { Domain } from "../../schema/domain.ts";
 import { isBoundless } from "../../schema/drafts/boundless.ts";
 import { equal as equalValues } from "../../schema/equal.ts";
 import { elementOf, received } from "../../schema/received.ts";
+import * as schema from "../../schema/schema.ts";
 import { forget } from "../../schema/types/record.ts";
 import { Branches } from "../ado/branches.ts";
+import { field } from "../code/members.ts";
 import { Program } from "../code/program.ts";
 import { FALSE, literal, ONE } from "../logic/term.ts";
 import { CONSTRUCTORS, declaredType, entriesIn } from "../state/constructors.ts";
 import { Draft } from "../state/draft.ts";
 import { asType, recordType } from "../state/types.ts";
+import { functions } from "../values/built-in.ts";
 import { call, native } from "../values/callable.ts";
 import { equal } from "../values/equality.ts";
 import { refuse } from "../values/execution.ts";
+import { isListed } from "../values/list.ts";
 import { Fields } from "../values/record.ts";
 import { distribute, expecting, fixedText, Thing, type Value } from "../values/value.ts";
 import { chosen, drawnFrom, where } from "./domains.ts";
@@ -31,28 +35,54 @@ export class AdoSpecification extends Thing {
   }
 }
 
-const action = native((parameters, body) => Fields.of({ parameters, body }));
-const property = (kind: string, fields: { readonly [name: string]: Value } = {}): Fields =>
+/** An option, or what stands for it if it is not given. */
+const option = (options: Value, name: string, otherwise?: Value): Value =>
+  distribute(options === undefined ? undefined : field(options, name), (one) =>
+    one === undefined ? otherwise : one,
+  );
+
+const property = (kind: string, fields: { readonly [name: string]: Value }): Fields =>
   Fields.of({ kind: literal(kind), ...fields });
 
+const always = (parts: Value, test: Value, options?: Value): Fields =>
+  property("always", { parts, isStable: option(options, "isStable", FALSE), test });
+
 /** They make what the real ones do, as far as a proof reads it. */
-const words = (): Fields =>
-  Fields.of({
-    action,
-    fault: action,
-    always: native((test) => property("always", { parts: ONE, test: native((state) => call(test, state)) })),
-    alwaysEach: native((parts, test) => property("always", { parts, test })),
-    step: native((test) => property("step", { test })),
-    refines: native((specification, view) => property("refines", { specification, view })),
-    where: native(where),
-    chosen: native(chosen),
-    ...Object.fromEntries(
-      ["atEnd", "sometimes", "eventually", "leadsTo", "infinitelyOften", "stable"].map((kind) => [
-        kind,
-        native(() => property(kind)),
-      ]),
-    ),
-  });
+const WORDS = functions("system", {
+  action: [
+    "parameters callback options?",
+    (parameters, body, options) =>
+      Fields.of({
+        parameters,
+        body,
+        ...(options && { fair: option(options, "fair"), per: option(options, "per") }),
+      }),
+  ],
+  fault: [
+    "parameters callback options?",
+    (parameters, body, options) => Fields.of({ parameters, body, budget: option(options, "budget", ONE) }),
+  ],
+  always: [
+    "callback options?",
+    (test, options) =>
+      always(
+        ONE,
+        native((state) => call(test, state)),
+        options,
+      ),
+  ],
+  alwaysEach: ["number callback options?", always],
+  refines: ["specification callback", (specification, view) => property("refines", { specification, view })],
+  leadsTo: ["callback callback", (from, test) => property("leadsTo", { from, test })],
+  where: ["type callback", where],
+  chosen: ["callback ...ignored", chosen],
+  ...Object.fromEntries(
+    ["step", "atEnd", "sometimes", "eventually", "infinitelyOften", "stable"].map((kind) => [
+      kind,
+      ["callback ...ignored", (test: Value) => property(kind, { test })] as const,
+    ]),
+  ),
+});
 
 function receivedFrom(network: Value, type?: Value): Value {
   const { form } = asType(network);
@@ -62,6 +92,44 @@ function receivedFrom(network: Value, type?: Value): Value {
   );
 }
 
+const EXPORTS = functions("muchado", {
+  system: [
+    "types callback",
+    (fields, parts) => {
+      const state = recordType(entriesIn(fields));
+      return distribute(
+        call(parts, new Fields(WORDS)),
+        (made) => new Fields([["state", state], ...entriesIn(made)]),
+      );
+    },
+  ],
+  received: ["type text?", receivedFrom],
+  elementOf: ["type", (set) => drawnFrom(asType(set))],
+  forget: [
+    "part number? items?",
+    (part, ...more) => {
+      if (more.length > 0 && !(more.length === 2 && isListed(more[1])))
+        refuse("forget takes one record: call it once for each");
+      const drafts = expecting(part, "a record of the state", (one) => one instanceof Draft);
+      return distribute(drafts, (one) => void (one as Draft).forget());
+    },
+  ],
+  equal: ["value value", equal],
+  isBoundless: ["", () => FALSE],
+  adoSpecification: ["options?", (options) => new AdoSpecification(options)],
+});
+
+const REAL: { readonly [name: string]: unknown } = {
+  ...schema,
+  system,
+  received,
+  elementOf,
+  forget,
+  equal: equalValues,
+  isBoundless,
+  adoSpecification,
+};
+
 /** A program in which the engine's functions have their symbolic forms. */
 export function openProgram(): { readonly program: Program; readonly branches: Branches } {
   const known = (real: object): Value => {
@@ -69,33 +137,12 @@ export function openProgram(): { readonly program: Program; readonly branches: B
     if (options !== undefined) return new AdoSpecification(program.valueOf(options));
     const { within, isComputed } = ("loopSource" in real ? real : {}) as Partial<Domain<unknown>>;
     if (within !== undefined && !isComputed) return drawnFrom(asType(program.valueOf(within)));
-    return functions.get(real) ?? declaredType(real, (inner) => program.valueOf(inner));
+    return byReal.get(real) ?? declaredType(real, (inner) => program.valueOf(inner));
   };
   const program = new Program(known);
   const branches = new Branches(program);
-  const functions = new Map<unknown, Value>([
-    ...CONSTRUCTORS,
-    [
-      system,
-      native(
-        (fields, parts) =>
-          new Fields([["state", recordType(entriesIn(fields))], ...entriesIn(call(parts, words()))]),
-      ),
-    ],
-    [received, native(receivedFrom)],
-    [elementOf, native((set) => drawnFrom(asType(set)))],
-    [
-      forget,
-      native((part) =>
-        distribute(
-          expecting(part, "a record of the state", (one) => one instanceof Draft),
-          (one) => void (one as Draft).forget(),
-        ),
-      ),
-    ],
-    [equalValues, native(equal)],
-    [isBoundless, native(() => FALSE)],
-    [adoSpecification, native((options) => new AdoSpecification(options))],
+  const byReal = new Map<unknown, Value>([
+    ...[...CONSTRUCTORS, ...EXPORTS].map(([name, value]) => [REAL[name], value] as const),
     [branch, native((rounds, at) => branches.at(rounds, at))],
     [matchesBranch, native((rounds, held, replay) => branches.matches(rounds, held, replay))],
   ]);

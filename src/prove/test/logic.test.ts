@@ -1,11 +1,12 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import type { Literal } from "../logic/data.ts";
 import { and, atMost, equals, given, ite, not, or } from "../logic/formulas.ts";
 import { assuming, exists, forall, substitution } from "../logic/quantifiers.ts";
 import { isIn } from "../logic/sizes.ts";
 import { writeQuery } from "../logic/smt-lib.ts";
 import { modulo, plus, quotient, times } from "../logic/sums.ts";
-import { constant, type Literal, literal, type Term, variable } from "../logic/term.ts";
+import { constant, literal, type Term, variable } from "../logic/term.ts";
 
 const VARIABLES = [variable("Int"), variable("Int"), variable("Int")];
 

@@ -3,21 +3,45 @@
 import { expect, test } from "vitest";
 import { catalog } from "../../../models/catalog.ts";
 import { withInvariant } from "../../../properties/proofs.ts";
-import { explore } from "../../explore/explore.ts";
 import { type Instance, instantiate } from "../../model/instance.ts";
-import { isLong, sliced } from "../../test/fixtures/length.ts";
+import { isLong, seedsOf } from "../../test/fixtures/length.ts";
 import { discharge } from "../solver/discharge.ts";
 import type { Queries } from "../solver/queries.ts";
 import { QUICK } from "../solver/strategies.ts";
 import { AllSizes } from "../stages/all-sizes.ts";
-import { scopeOf } from "../stages/scope.ts";
 import { Unprovable } from "../values/execution.ts";
-import { randomModel } from "./fixtures/random-model.ts";
+import { settingOf } from "./fixtures/checked.ts";
+import { outcomeOf } from "./fixtures/fuzz.ts";
+import { randomProgram } from "./fixtures/random-program.ts";
 import { withQueries } from "./fixtures/solver.ts";
+
+/** `MUCHADO_TEST_PROGRAMS=100-200` tries the programs with those seeds. */
+function programSeeds(): number[] {
+  const [first, end] = process.env.MUCHADO_TEST_PROGRAMS?.split("-").map(Number) ?? [];
+  if (first === undefined) return seedsOf({ few: 80, all: 2000 });
+  return Array.from({ length: (end ?? first + 1) - first }, (_, i) => first + i);
+}
+
+test("no random program is misread, and no false one is proved", { timeout: 0 }, () =>
+  withQueries(async (queries) => {
+    const [seeds, counts] = [programSeeds(), { refused: 0, open: 0, proved: 0 }];
+    for (const seed of seeds) {
+      const program = randomProgram(seed);
+      const repeat = `repeat with MUCHADO_TEST_PROGRAMS=${seed}\n${program.source}`;
+      const outcome = await outcomeOf(program, seed, queries).catch((cause) => {
+        throw new Error(`${cause.message}\n${repeat}`, { cause });
+      });
+      expect(outcome === "proved" && program.isFalse, repeat).toBe(false);
+      counts[outcome]++;
+    }
+    if (seeds.length >= 50) expect(counts.open).toBeGreaterThan(counts.refused);
+    if (process.env.MUCHADO_TEST_PROGRAMS) console.log(counts);
+  }),
+);
 
 async function isProved(instance: Instance, queries: Queries): Promise<boolean> {
   try {
-    const all = new AllSizes(instance.model, scopeOf(instance, instance.defaultProperties, {}), queries);
+    const all = new AllSizes(instance.model, settingOf(instance, queries));
     await all.state();
     for (const obligation of all.open)
       if (!(await discharge(obligation, QUICK, queries)).isProved) return false;
@@ -27,24 +51,6 @@ async function isProved(instance: Instance, queries: Queries): Promise<boolean> 
     throw error;
   }
 }
-
-test("no random model that a search refutes is proved", () =>
-  withQueries(async (queries) => {
-    const counts = { refuted: 0, proved: 0 };
-    for (let seed = 0; seed < sliced(600, 25); seed++) {
-      const { model, source } = randomModel(seed, { actions: 2, statements: 1 });
-      const isRefuted = [1, 2, 3].some((size) => {
-        const instance = instantiate(model, { nodes: size, top: size });
-        const { ending, fault } = explore(instance, { maxStates: 2000, maxBytes: 2 ** 24 });
-        return ending === "violation" || (fault !== undefined && !/capacity/.test(fault.message));
-      });
-      const proved = await isProved(instantiate(model), queries);
-      expect(isRefuted && proved, source).toBe(false);
-      counts.refuted += Number(isRefuted);
-      counts.proved += Number(proved);
-    }
-    expect(Math.min(counts.refuted, counts.proved)).toBeGreaterThan(2);
-  }));
 
 const killed = catalog.flatMap(({ mutant }) =>
   mutant?.survives === undefined && mutant?.of.endsWith("-paxos") ? [mutant] : [],

@@ -3,7 +3,16 @@
 import { TRUE } from "../logic/term.ts";
 import { execution, hazard, refuse } from "./execution.ts";
 import { List } from "./list.ts";
-import { distribute, NEVER, nounOf, Thing, type Value } from "./value.ts";
+import { casesOf, distribute, NEVER, nounOf, Thing, type Value } from "./value.ts";
+
+/** What is known of a function that the model has written. */
+export interface Source {
+  /** That of its place. */
+  readonly key: string;
+  readonly hasStatements: boolean;
+  /** How many parameters come before the first that has a default. */
+  readonly length: number;
+}
 
 export abstract class Callable extends Thing {
   readonly noun = "a function";
@@ -11,28 +20,30 @@ export abstract class Callable extends Thing {
   /** How many arguments it looks at. */
   abstract readonly arity: number;
 
+  get source(): Source | undefined {
+    return undefined;
+  }
+
   /** A spread can make the number of arguments depend on the state. */
   abstract call(self: Value, given: List): Value;
 }
 
-/** A function of JavaScript or of Muchado, which the prover knows without reading it. */
-export class Native extends Callable {
+/** A function that the prover passes to its own loops. */
+class Native extends Callable {
   readonly arity = 1;
-  readonly #code: (given: List) => Value;
+  readonly #code: (...given: Value[]) => Value;
 
-  constructor(code: (given: List) => Value) {
+  constructor(code: (...given: Value[]) => Value) {
     super();
     this.#code = code;
   }
 
   call(_self: Value, given: List): Value {
-    return this.#code(given);
+    return this.#code(...given.fixedItems());
   }
 }
 
-/** A function with a fixed number of arguments. */
-export const native = (code: (...given: Value[]) => Value | void): Native =>
-  new Native((given) => code(...given.fixedItems()) as Value);
+export const native = (code: (...given: Value[]) => Value): Callable => new Native(code);
 
 export function callWith(callee: Value, self: Value, given: List): Value {
   const { place } = execution;
@@ -52,3 +63,9 @@ export function callWith(callee: Value, self: Value, given: List): Value {
 
 export const call = (callee: Value, ...given: readonly Value[]): Value =>
   callWith(callee, undefined, List.of(given));
+
+/** Whether a value may be a function of the model whose source passes a test. */
+export const maySourceBe = (value: Value, test: (source: Source) => boolean): boolean =>
+  casesOf(value).some(
+    (one) => one.value instanceof Callable && one.value.source !== undefined && test(one.value.source),
+  );

@@ -1,14 +1,27 @@
 /** Equality of symbolic values: by identity, as `===` has it, and by contents. */
 
-import { allEqual, and, equals, implies } from "../logic/formulas.ts";
+import { allEqual, and, equals, implies, not } from "../logic/formulas.ts";
 import { forall } from "../logic/quantifiers.ts";
 import { isIn, member } from "../logic/sizes.ts";
 import { FALSE, literal, Term, TRUE, variable, ZERO } from "../logic/term.ts";
+import { BuiltIn } from "./built-in.ts";
+import { Collection } from "./collection.ts";
 import { refuse } from "./execution.ts";
 import { List } from "./list.ts";
 import { Compound, Fields } from "./record.ts";
-import { type SequenceShape, shapeOf } from "./shapes.ts";
-import { contentsOf, holdsOf, kindOf, nounOf, type Single, Thing, termsOf, type Value } from "./value.ts";
+import { allItems, type SequenceShape, shapeOf } from "./shapes.ts";
+import {
+  contentsOf,
+  holdsOf,
+  kindOf,
+  nounOf,
+  Opaque,
+  type Single,
+  Thing,
+  termsOf,
+  typeOf,
+  type Value,
+} from "./value.ts";
 
 const pairwise = (a: Value, b: Value, test: (a: Single, b: Single) => Term): Term =>
   holdsOf(a, (one) => holdsOf(b, (other) => test(one, other)));
@@ -19,37 +32,80 @@ export function identical(a: Value, b: Value): Term {
     if (!(one instanceof Compound && other instanceof Compound) || one === other)
       return sameSimple(one, other);
     if (one instanceof List !== other instanceof List) return FALSE;
-    if (one.isStored && other.isStored) return sameContents(one, other);
+    if (one.isStored && other.isStored) return sameContents(one, other, STRICTLY);
     return refuse(
       "a proof cannot tell whether two objects are the same one: compare their contents with equal(a, b)",
     );
   });
 }
 
+/** Compares contents. It `isLenient` if a field that is `undefined` counts as absent. */
+interface Comparing {
+  readonly isLenient: boolean;
+}
+
+const STRICTLY: Comparing = { isLenient: false };
+
 /** `equal(a, b)` */
-export const equal = (a: Value, b: Value): Term => pairwise(contentsOf(a), contentsOf(b), sameContents);
+export const equal = (a: Value, b: Value): Term => same(contentsOf(a), contentsOf(b), STRICTLY);
+
+/** `isSameData(a, b)`, for two results of `dataOf`. */
+export const sameData = (a: Value, b: Value): Term => same(a, b, { isLenient: true });
+
+const same = (a: Value, b: Value, how: Comparing): Term =>
+  pairwise(a, b, (one, other) => sameContents(one, other, how));
+
+/** Whether different values stand for it, or it for different ones. */
+const isVague = (one: Single): boolean =>
+  one instanceof Thing &&
+  !one.isExact &&
+  (one instanceof Opaque || one instanceof BuiltIn || ["string", "number"].includes(one.type));
 
 function sameSimple(a: Single, b: Single): Term {
-  const typeOf = (one: Single): unknown =>
-    one instanceof Term ? { Int: "number", Name: "string" }[one.sort] : (one as Thing | undefined)?.type;
-  const inexact = [a, b].find((one) => one instanceof Thing && ["string", "number"].includes(one.type));
-  if (inexact !== undefined && typeOf(a) === typeOf(b))
-    refuse(`a proof cannot compare ${nounOf(inexact)} for equality`);
+  const isAlike = a !== null && b !== null && typeOf(a) === typeOf(b);
+  if (isAlike && (isVague(a) || isVague(b)))
+    refuse(`a proof cannot compare ${nounOf(isVague(a) ? a : b)} for equality`);
   if (a === b) return TRUE;
   if (kindOf(a) !== kindOf(b)) return FALSE;
   return a instanceof Term ? equals(a, b as Term) : allEqual(termsOf(a), termsOf(b));
 }
 
-function sameContents(a: Single, b: Single): Term {
-  if (a instanceof List && b instanceof List) return a === b ? TRUE : sameItems(a, b);
-  if (!(a instanceof Fields && b instanceof Fields)) return sameSimple(a, b);
-  if (a.names.toSorted().join() !== b.names.toSorted().join()) return FALSE;
-  return and(...a.names.map((name) => pairwise(a.get(name), b.get(name), sameContents)));
+const isIterable = (one: Single): one is List | Collection =>
+  one instanceof List || one instanceof Collection;
+const isObject = (one: Single): one is Thing => one instanceof Thing && one.type === "object";
+
+function sameContents(a: Single, b: Single, how: Comparing): Term {
+  if (!isObject(a) || !isObject(b)) return sameSimple(a, b);
+  const stray = [a, b].find((one) => !(one instanceof Fields || isIterable(one)));
+  if (stray !== undefined) refuse(`a proof cannot compare the contents of ${stray.noun}`);
+  if (isIterable(a) && isIterable(b)) return sameElements(a, b, how);
+  if (!(a instanceof Fields && b instanceof Fields)) return FALSE;
+  const names = [...new Set([...a.names, ...b.names])];
+  if (!how.isLenient && [a, b].some((one) => one.names.length < names.length)) return FALSE;
+  return and(...names.map((name) => same(a.get(name), b.get(name), how)));
 }
 
-function sameItems(a: List, b: List): Term {
+/** Order matters unless one side is a set or a bag. */
+function sameElements(a: List | Collection, b: List | Collection, how: Comparing): Term {
+  const forms = [a, b].map((one) => (one instanceof Collection ? one.form : "list"));
+  const [ours, theirs] = [a.items(), b.items()];
+  if (forms.every((form) => form === "list")) return sameItems(ours, theirs, how);
+  const isWithin = (some: List, all: List): Term =>
+    allItems(some, (one) => not(allItems(all, (other) => not(same(one, other, how)))));
+  if (forms.every((form) => form === "set")) return and(isWithin(ours, theirs), isWithin(theirs, ours));
+  const isAsLong = equals(ours.length, theirs.length);
+  if (forms.includes("set"))
+    return and(isAsLong, forms[0] === "set" ? isWithin(ours, theirs) : isWithin(theirs, ours));
+  const copies = (list: List, item: Value): Term => list.only((other) => same(item, other, how)).length;
+  return and(
+    isAsLong,
+    allItems(ours, (item) => equals(copies(ours, item), copies(theirs, item))),
+  );
+}
+
+function sameItems(a: List, b: List, how: Comparing): Term {
   const [ours, theirs] = [a.segments, b.segments];
-  const sameAt = (position: Term): Term => pairwise(a.at(position), b.at(position), sameContents);
+  const sameAt = (position: Term): Term => same(a.at(position), b.at(position), how);
   const shortest = [ours, theirs].filter((some) => some.every(({ binders }) => binders.length === 0));
   if (shortest.length > 0) {
     const most = Math.min(...shortest.map(({ length }) => length));
@@ -63,7 +119,7 @@ function sameItems(a: List, b: List): Term {
     return forall([position], equals(member(position, one), member(position, other)));
   const shape = shapeOf([a, b]) as SequenceShape;
   // Terms of sequences are equal by congruence, where items would need an induction.
-  if ([...ours, ...theirs].some(({ whole }) => whole?.sort === shape.theory.sort))
+  if (shape.isCanonical && [...ours, ...theirs].some(({ whole }) => whole?.sort === shape.theory.sort))
     return shape.theory.isSame(shape.flatten(a)[0]!, shape.flatten(b)[0]!);
   return and(
     equals(a.length, b.length),

@@ -3,22 +3,35 @@
  * in which states the current line runs, and a value need only be right where the path holds.
  */
 
-import { and, given } from "../logic/formulas.ts";
+import { and, given, not, or } from "../logic/formulas.ts";
+import type { Loop } from "../logic/loop.ts";
+import { InexactNumber } from "../logic/sums.ts";
 import { FALSE, type Term, TRUE } from "../logic/term.ts";
 
-/** Finds `file:line:column` of some code. That is slow, so it waits until a message needs it. */
-export type Place = () => string | undefined;
+/** A piece of code. */
+export interface Place {
+  /** The same in every translation of that code. */
+  readonly key: string;
+  /** Whether it is the model's, and not the engine's. */
+  isOfModel(): boolean;
+  /** Finds its `file:line:column`. That is slow, so it waits until a message needs it. Code of the engine has none. */
+  locate(): string | undefined;
+}
+
+export const NOWHERE: Place = { key: "", isOfModel: () => false, locate: () => undefined };
+
+/** A message that begins with its place. */
+export const placed = (place: Place, message: string): string =>
+  [place.locate(), message].filter(Boolean).join(": ");
 
 /** Code outside the subset that can be proved. The message begins with its place. */
 export class Unprovable extends Error {
   override readonly name = "Unprovable";
-  /** Code of the engine has no place. */
   readonly hasPlace: boolean;
 
   constructor(place: Place, message: string) {
-    const where = place();
-    super(where === undefined ? message : `${where}: ${message}`);
-    this.hasPlace = where !== undefined;
+    super(placed(place, message));
+    this.hasPlace = this.message !== message;
   }
 }
 
@@ -28,9 +41,59 @@ export class Unprovable extends Error {
  */
 export interface Hazard {
   readonly kind: "throws" | "room" | "limit";
+  /** Exactly where it happens. After a loop, the solver knows nothing of this term. */
+  readonly happens: Term;
+  /** Holds there, and after a loop perhaps in more states. So a proof may show its negation, but not assume it. */
   readonly when: Term;
+  /** Holds only where it happens. */
+  readonly surely: Term;
   readonly message: string;
   readonly place: Place;
+  /** Whether the real code may never return after it. */
+  readonly mayBeEndless?: boolean;
+}
+
+/** The same hazard, with `change` of each of its conditions. */
+export const changed = (one: Hazard, change: (condition: Term) => Term): Hazard => ({
+  ...one,
+  happens: change(one.happens),
+  when: change(one.when),
+  surely: change(one.surely),
+});
+
+/** That no hazard happens, as a goal. */
+export const isDefined = (hazards: readonly Hazard[]): Term => not(or(...hazards.map(({ when }) => when)));
+
+/** What follows if no hazard happens, as a hypothesis. */
+export const seemsDefined = (hazards: readonly Hazard[]): Term =>
+  not(or(...hazards.map(({ surely }) => surely)));
+
+/** Tells the check of the translation which way the code goes in a state. No obligation depends on it. */
+export type Probe = Branch | InLoop | Extent;
+
+/** One side of a condition, or one number of iterations. */
+export interface Branch {
+  readonly kind: "branch";
+  readonly place: Place;
+  /** What happens there, to end a sentence: "the condition is false". */
+  readonly outcome: string;
+  readonly isOfLoop: boolean;
+  when(): Term;
+}
+
+/** The probes of a loop's body, which have the variables of the loop. */
+export interface InLoop {
+  readonly kind: "loop";
+  readonly when: Term;
+  readonly loop: Loop;
+  readonly probes: readonly Probe[];
+}
+
+/** A number that says how long the real code takes for a type or an array, and the most that is quick. */
+export interface Extent {
+  readonly kind: "extent";
+  readonly amount: Term;
+  readonly most: number;
 }
 
 let clock = 0;
@@ -41,29 +104,62 @@ export interface Birth {
   readonly path: Term;
 }
 
+/** What an execution leaves besides its result. */
+export interface Remains {
+  readonly hazards: readonly Hazard[];
+  readonly probes: readonly Probe[];
+  /** The numbers that the code has mentioned, and its arrays of several. */
+  readonly constants: ReadonlySet<number | readonly number[]>;
+  /** The first few functions that it has entered. */
+  readonly entered: readonly Place[];
+}
+
+const noRemains = () => ({
+  hazards: [] as Hazard[],
+  probes: [] as Probe[],
+  constants: new Set<number | readonly number[]>(),
+  entered: [] as Place[],
+});
+
 export const execution = {
   path: TRUE,
-  place: (() => undefined) as Place,
-  hazards: [] as Hazard[],
+  place: NOWHERE,
   /** What was made before this time lies outside the state, and cannot change. */
   start: 0,
   /** Whether all bounds are fixed and small, so that formulas need no quantifiers. */
   isFinite: false,
+  ...noRemains(),
 };
 
 export const birth = (): Birth => ({ time: ++clock, path: execution.path });
 
 /** Runs a body, a property or another entry into the code of a model. */
-export function execute<T>(
-  isSmall: boolean,
-  code: () => T,
-): { readonly result: T; readonly hazards: readonly Hazard[] } {
+export function execute<T>(isSmall: boolean, code: () => T): { readonly result: T } & Remains {
   const before = { ...execution };
-  Object.assign(execution, { path: TRUE, hazards: [], start: ++clock, isFinite: isSmall });
+  Object.assign(execution, { path: TRUE, start: ++clock, isFinite: isSmall }, noRemains());
   try {
-    return { result: code(), hazards: execution.hazards };
+    const result = code();
+    const { hazards, probes, constants, entered } = execution;
+    return { result, hazards, probes, constants, entered };
+  } catch (error) {
+    if (error instanceof InexactNumber)
+      refuse("a proof cannot follow numbers beyond 2^53, which are not exact");
+    if (error instanceof RangeError && error.message.includes("call stack"))
+      refuse("a proof cannot follow an object that contains itself, or code that nests this deeply");
+    throw error;
   } finally {
     Object.assign(execution, before);
+  }
+}
+
+/** Runs `code`, and returns its hazards and probes instead of noting them. */
+export function apart<T>(code: () => T): { readonly result: T } & Pick<Remains, "hazards" | "probes"> {
+  const outer = { hazards: execution.hazards, probes: execution.probes };
+  Object.assign(execution, { hazards: [], probes: [] });
+  try {
+    return { result: code(), hazards: execution.hazards, probes: execution.probes };
+  } finally {
+    Object.assign(execution, outer);
   }
 }
 
@@ -71,19 +167,71 @@ export function refuse(message: string): never {
   throw new Unprovable(execution.place, message);
 }
 
-export function hazard(kind: Hazard["kind"], condition: Term, message: string): void {
+export function hazard(
+  kind: Hazard["kind"],
+  condition: Term,
+  message: string,
+  more: Pick<Hazard, "mayBeEndless"> = {},
+): void {
   const when = and(execution.path, condition);
-  if (when !== FALSE) execution.hazards.push({ kind, when, message, place: execution.place });
+  if (when !== FALSE)
+    execution.hazards.push({
+      kind,
+      happens: when,
+      when,
+      surely: when,
+      message,
+      place: execution.place,
+      ...more,
+    });
+}
+
+export function probe(
+  outcome: string,
+  condition: () => Term,
+  place = execution.place,
+  isOfLoop = false,
+): void {
+  const { path } = execution;
+  execution.probes.push({ kind: "branch", place, outcome, isOfLoop, when: () => and(path, condition()) });
+}
+
+/** Notes under which conditions a loop has no iteration, one, and several. */
+export function probeLoop(conditions: { readonly [count in "none" | "one" | "several"]: () => Term }): void {
+  const { place } = execution;
+  probe("the loop does not run", conditions.none, place, true);
+  probe("the loop runs once", conditions.one, place, true);
+  probe("the loop runs several times", conditions.several, place, true);
+}
+
+/** The check of the translation leaves out sizes and states with longer arrays. */
+const MOST_ITEMS_TRIED = 30_000;
+
+export function noteExtent(amount: Term, most = MOST_ITEMS_TRIED): void {
+  execution.probes.push({ kind: "extent", amount, most });
+}
+
+/** Notes both sides of a condition.  @returns the condition */
+export function forked(condition: Term, what = "the condition", place = execution.place): Term {
+  probe(`${what} is true`, () => condition, place);
+  probe(`${what} is false`, () => not(condition), place);
+  return condition;
 }
 
 /** Runs `code` where `condition` holds too.  @returns `otherwise` if that is nowhere */
 export function where<T>(condition: Term, code: () => T, otherwise: T): T {
-  const { path } = execution;
-  execution.path = and(path, condition);
+  const path = and(execution.path, condition);
+  return path === FALSE ? otherwise : along(path, code);
+}
+
+/** Runs `code` on another path. */
+export function along<T>(path: Term, code: () => T): T {
+  const outer = execution.path;
+  execution.path = path;
   try {
-    return execution.path === FALSE ? otherwise : code();
+    return code();
   } finally {
-    execution.path = path;
+    execution.path = outer;
   }
 }
 

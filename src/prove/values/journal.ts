@@ -2,7 +2,7 @@
 
 import { or } from "../logic/formulas.ts";
 import { FALSE, type Term } from "../logic/term.ts";
-import { type Birth, birth, execution, pathSince } from "./execution.ts";
+import { along, type Birth, birth, execution, pathSince, refuse } from "./execution.ts";
 import { merge, type Value } from "./value.ts";
 
 /** A read or a write of something mutable other than a variable. */
@@ -56,23 +56,38 @@ export class Journal {
   }
 }
 
+/** Runs `code`.  @throws Unprovable with `refusal` if it changes anything that was there before */
+export function withoutEffects<T>(code: () => T, refusal: string): T {
+  const journal = new Journal(execution.path);
+  const result = journal.record(code);
+  if (journal.cells.size + journal.writes.length + journal.pushes.size > 0) refuse(refusal);
+  Journal.current?.reads.push(...journal.reads);
+  return result;
+}
+
 /** A variable, or a field of an object of the model's own. */
 export class Cell {
   value: Value;
   readonly #birth: Birth;
+  readonly #guard: (() => void) | undefined;
 
-  constructor(value: Value, made = birth()) {
+  /** @param guard runs before each assignment, and may refuse it */
+  constructor(value: Value, made = birth(), guard?: () => void) {
     this.value = value;
     this.#birth = made;
+    this.#guard = guard;
   }
 
   assign(value: Value): void {
+    this.#guard?.();
     const journal = Journal.around(this.#birth);
     const { old, when } = journal?.cells.get(this) ?? { old: this.value, when: FALSE };
     journal?.cells.set(this, { old, when: or(when, execution.path) });
     // Within a pass, the value need only be right for that iteration.
     const since = journal === undefined ? this.#birth : { ...this.#birth, path: journal.birth.path };
-    this.value = merge(pathSince(since), value, this.value);
+    const isAssigned = pathSince(since);
+    // The old value must stay right outside the current path.
+    this.value = along(since.path, () => merge(isAssigned, value, this.value));
   }
 }
 

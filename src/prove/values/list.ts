@@ -5,13 +5,14 @@ import { type Substitution, substitution } from "../logic/quantifiers.ts";
 import { theoryOf } from "../logic/sequences.ts";
 import { isIn, type Span } from "../logic/sizes.ts";
 import { minus, plus, times } from "../logic/sums.ts";
-import { FALSE, type Term, TRUE, ZERO } from "../logic/term.ts";
-import { execution, pathSince, refuse } from "./execution.ts";
+import { FALSE, Term, TRUE, ZERO } from "../logic/term.ts";
+import { apart, changed, execution, pathSince, refuse, where } from "./execution.ts";
 import { Journal } from "./journal.ts";
 import { Compound } from "./record.ts";
 import {
   countOf,
   denseSpan,
+  existsFor,
   firstIn,
   narrowed,
   rankIn,
@@ -21,10 +22,22 @@ import {
   single,
   variablesOf,
 } from "./segment.ts";
-import { contentsOf, firstOf, merge, NEVER, replaced, type Single, Thing, type Value } from "./value.ts";
+import {
+  contentsOf,
+  firstOf,
+  merge,
+  NEVER,
+  replaced,
+  type Single,
+  Thing,
+  termsOf,
+  type Value,
+} from "./value.ts";
 
 /** A thing that `for … of` and spreading can go through. */
 export interface Listed {
+  /** Whether `Array.isArray` is true of it. */
+  readonly isArray?: boolean;
   items(): List;
 }
 
@@ -36,12 +49,15 @@ const guarded = (segments: readonly Segment[], condition: Term): Segment[] =>
 
 export class List extends Compound implements Listed {
   readonly noun = "an array";
+  readonly isArray = true;
   #segments: readonly Segment[];
   /** The items at the positions that {@link positioned} handed out. */
   readonly #known = new Map<Term, Value>();
 
-  /** If it shows a part of the state: something that changes when that part does. */
-  source: (() => unknown) | undefined;
+  /** If it shows something else that can change: values of which one changes when that does. */
+  source: (() => readonly unknown[]) | undefined;
+  /** If it shows an array of the state: the draft of that. */
+  draft: (Thing & Listed) | undefined;
 
   constructor(segments: readonly Segment[], isStored = false) {
     super(isStored);
@@ -50,6 +66,14 @@ export class List extends Compound implements Listed {
 
   static of(items: readonly Value[]): List {
     return new List(items.map((item) => single(item)));
+  }
+
+  /** Tells the check of the translation of an array of constants, since the state may have to equal it.  @returns the array */
+  noted(): this {
+    const numbers = this.#segments.map(({ item }) => (item instanceof Term ? item.literal : undefined));
+    if (numbers.length > 1 && numbers.every((one) => typeof one === "number"))
+      execution.constants.add(numbers);
+    return this;
   }
 
   override get kind(): string {
@@ -64,9 +88,9 @@ export class List extends Compound implements Listed {
       .filter(({ when }) => when !== FALSE);
   }
 
-  /** Changes whenever its items do. */
-  get version(): unknown {
-    return this.source?.() ?? this.#segments;
+  /** One of these values changes whenever its items do. */
+  get version(): readonly unknown[] {
+    return this.source?.() ?? [this.#segments];
   }
 
   items(): List {
@@ -82,7 +106,7 @@ export class List extends Compound implements Listed {
   }
 
   append(segments: readonly Segment[]): void {
-    this.requireMutable();
+    if (!this.mayChange()) return;
     const journal = Journal.around(this.birth);
     const path = pathSince(this.birth);
     this.#known.clear();
@@ -93,7 +117,7 @@ export class List extends Compound implements Listed {
 
   /** Replaces all items. */
   overwrite(other: List): void {
-    this.requireMutable();
+    if (!this.mayChange()) return;
     if (Journal.around(this.birth))
       refuse("in a loop, a proof can only add to an array with push: use map or filter");
     const path = pathSince(this.birth);
@@ -117,10 +141,49 @@ export class List extends Compound implements Listed {
     return new List(segments, this.isStored).frozen(this);
   }
 
+  override terms(): Term[] {
+    return this.#segments.flatMap(({ when, binders, guard, item, order }) => [
+      when,
+      ...binders.flatMap(({ span }) => (span ? [span.low, span.high] : [])),
+      guard,
+      ...termsOf(item),
+      ...order,
+    ]);
+  }
+
   override contents(): List {
-    return this.isStored
-      ? this
-      : new List(this.segments.map((segment) => ({ ...segment, item: contentsOf(segment.item) })));
+    return this.isStored ? this : this.changed(contentsOf);
+  }
+
+  /** A copy with `change(item)` for each item, which must stand for the same data. */
+  changed(change: (item: Value) => Value): List {
+    const segments = this.segments.map((segment) => {
+      const { result, hazards } = apart(() =>
+        where(and(segment.when, segment.guard), () => change(segment.item), NEVER),
+      );
+      const forSome = (term: Term): Term => existsFor(variablesOf(segment), term);
+      execution.hazards.push(...hazards.map((one) => changed(one, forSome)));
+      return result === NEVER ? single(NEVER, FALSE) : { ...segment, item: result };
+    });
+    return new List(segments);
+  }
+
+  /** The items that pass a test, which only builds a formula. */
+  only(test: (item: Value) => Term): List {
+    const segments = this.segments
+      .map(renamed)
+      .map(({ when, binders, guard, item, order }) =>
+        binders.length === 0
+          ? single(item, and(when, test(item)))
+          : narrowed({ when, binders, guard: and(guard, test(item)), item, order }),
+      );
+    return new List(segments);
+  }
+
+  /** Makes a loop over it notice when one of the arrays changes that it was made from. */
+  showing(...others: readonly List[]): this {
+    this.source = () => others.flatMap(({ version }) => version);
+    return this;
   }
 
   get length(): Term {

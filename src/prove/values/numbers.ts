@@ -54,7 +54,8 @@ class Fraction extends Thing {
 
 class Infinite extends Thing {
   readonly noun = "an infinite number";
-  override readonly type = "infinity";
+  override readonly type = "number";
+  override readonly isExact = true;
 }
 
 export const [INFINITY, MINUS_INFINITY] = [new Infinite(), new Infinite()];
@@ -63,6 +64,7 @@ export function numberValue(number: number): Single {
   if (Math.abs(number) === Infinity) return number > 0 ? INFINITY : MINUS_INFINITY;
   if (!Number.isSafeInteger(number))
     refuse(`a proof computes with whole numbers, and ${number} is none: multiply both sides`);
+  execution.constants.add(number);
   return literal(number + 0);
 }
 
@@ -128,26 +130,31 @@ export function byValue(term: Term, make: (value: Term) => Value): Value | undef
 /** A function of two integers, of which only some facts are known. */
 function partlyKnown(
   name: string,
+  compute: (a: number, b: number) => number,
   facts: (a: Term, b: Term, result: Term) => Term,
 ): (a: Term, b: Term) => Term {
   const [operation] = define({ name, terms: [], own: [] }, (declare) => {
-    const [own, a, b] = [declare("Int", "Int", "Int"), variable("Int"), variable("Int")];
+    const own = declare("Int", (_, a, b) => compute(a as number, b as number) || 0, ["Int", "Int"]);
+    const [a, b] = [variable("Int"), variable("Int")];
     own.symbol.state(forall([a, b], facts(a, b, own.of(a, b)), [[own.of(a, b)]]));
     return [own];
   });
   return operation!.of;
 }
 
-const product = partlyKnown("product", (a, b, result) =>
-  and(
-    implies(and(atMost(ONE, a), atMost(ONE, b)), atMost(shifted(plus(a, b), -1), result)),
-    ...[
-      [a, b],
-      [b, a],
-    ].flatMap(([one, other]) =>
-      [0, 1].map((factor) => implies(equals(one!, literal(factor)), equals(result, times(other!, factor)))),
+const product = partlyKnown(
+  "product",
+  (a, b) => a * b,
+  (a, b, result) =>
+    and(
+      implies(and(atMost(ONE, a), atMost(ONE, b)), atMost(shifted(plus(a, b), -1), result)),
+      ...[
+        [a, b],
+        [b, a],
+      ].flatMap(([one, other]) =>
+        [0, 1].map((factor) => implies(equals(one!, literal(factor)), equals(result, times(other!, factor)))),
+      ),
     ),
-  ),
 );
 
 export function multiply(a: Term, b: Term): Term {
@@ -169,7 +176,7 @@ const remainderFacts = (a: Term, b: Term, result: Term): Term =>
     ),
   );
 
-const unknownRemainder = partlyKnown("remainder", remainderFacts);
+const unknownRemainder = partlyKnown("remainder", (a, b) => a % b, remainderFacts);
 
 const exactRemainder = (a: Term, divisor: number): Term =>
   ite(atMost(ZERO, a), modulo(a, divisor), times(modulo(times(a, -1), divisor), -1));
@@ -180,7 +187,8 @@ function namedRemainder(a: Term, divisor: number): Term {
   const [named] = define(
     { name: "remainder", terms: [literal(divisor), literal(offset)], own: [] },
     (declare) => {
-      const [own, base] = [declare("Int", "Int"), variable("Int")];
+      const own = declare("Int", (_, given) => ((given as number) + offset) % divisor || 0, ["Int"]);
+      const base = variable("Int");
       const [whole, result] = [shifted(base, offset), own.of(base)];
       const isSmall = and(below(literal(-divisor), result), below(result, literal(divisor)));
       own.symbol.values = literalsFrom(1 - divisor, divisor - 1);

@@ -1,11 +1,12 @@
 /** Objects with named fields: those of a model's own, and the immutable records of the state. */
 
-import { equals } from "../logic/formulas.ts";
+import { equals, or } from "../logic/formulas.ts";
 import type { Substitution } from "../logic/quantifiers.ts";
+import { valuesOf } from "../logic/sums.ts";
 import { literal, type Term, TRUE } from "../logic/term.ts";
 import { type Birth, birth, hazard, pathSince, refuse } from "./execution.ts";
 import { Cell, Journal } from "./journal.ts";
-import { contentsOf, firstOf, merge, replaced, Thing, type Value } from "./value.ts";
+import { contentsOf, firstOf, merge, replaced, Thing, termsOf, type Value } from "./value.ts";
 
 /** An object or an array. A merge copies it, so from then on neither the copy nor the original may change. */
 export abstract class Compound extends Thing {
@@ -25,24 +26,33 @@ export abstract class Compound extends Thing {
     return this;
   }
 
-  protected requireMutable(): void {
+  /** It is a hazard to change a value from the state.  @throws Unprovable if it was copied */
+  protected mayChange(): boolean {
     if (this.isStored) hazard("throws", TRUE, "a value from the state cannot be changed in place");
     else if (this.#isCopied)
       refuse(
         `a proof cannot change ${this.noun} that was chosen by a condition, or is a constant: make a changed copy`,
       );
+    return !this.isStored;
   }
 }
 
+/** The names that every object has from its prototype. */
+const INHERITED = Object.getOwnPropertyNames(Object.prototype);
+
+const INHERITED_REFUSAL = "a proof cannot follow what an object inherits, such as hasOwnProperty: use `in`";
+
 export class Fields extends Compound {
   readonly noun = "an object";
-  readonly #cells: Map<string, Cell>;
+  #cells: Map<string, Cell>;
 
   constructor(entries: Iterable<readonly [string, Value]>, isStored = false) {
     super(isStored);
-    // An object orders its keys in its own way.
-    const ordered = Object.entries(Object.fromEntries(entries));
-    this.#cells = new Map(ordered.map(([name, value]) => [name, new Cell(value, this.birth)]));
+    this.#cells = inOrder([...entries].map(([name, value]) => [name, this.#cellFor(value)]));
+  }
+
+  #cellFor(value: Value): Cell {
+    return new Cell(value, this.birth, () => void this.mayChange());
   }
 
   static of(fields: { readonly [name: string]: Value }): Fields {
@@ -59,6 +69,16 @@ export class Fields extends Compound {
 
   get(name: string): Value {
     return this.#cells.get(name)?.value;
+  }
+
+  /** `name in this` */
+  has(name: string): boolean {
+    if (!this.#cells.has(name) && INHERITED.includes(name)) refuse(INHERITED_REFUSAL);
+    return this.#cells.has(name);
+  }
+
+  override terms(): Term[] {
+    return this.entries().flatMap(([, value]) => termsOf(value));
   }
 
   override entries(): [string, Value][] {
@@ -86,24 +106,42 @@ export class Fields extends Compound {
   }
 
   override read(key: Term): Value {
-    if (key.literal !== undefined) return this.get(String(key.literal));
+    if (key.literal !== undefined) {
+      const name = String(key.literal);
+      // Code that receives several types of message may ask for a field that only another one has.
+      if (!this.has(name) && this.isStored && !this.has("type") && name !== "type")
+        hazard("limit", TRUE, `${name} is not a field of the record; it has ${this.names.join(", ")}`);
+      return this.get(name);
+    }
+    if (key.sort === "Bool") return super.read(key);
+    const inherited = key.sort === "Int" ? [] : INHERITED.filter((name) => !this.#cells.has(name));
+    const mayBe = (name: string): boolean => valuesOf(key)?.includes(literal(name)) ?? true;
+    hazard(
+      "limit",
+      or(...inherited.filter(mayBe).map((name) => equals(key, literal(name)))),
+      INHERITED_REFUSAL,
+    );
     const choices = this.entries().flatMap(([name, value]) => {
       const own = key.sort === "Int" && String(Number(name)) === name ? literal(Number(name)) : literal(name);
       return own.sort === key.sort ? [{ when: equals(key, own), value }] : [];
     });
-    if (key.sort === "Bool") return super.read(key);
     return firstOf([...choices, { when: TRUE, value: undefined }]);
   }
 
   override write(key: Term, value: Value): void {
-    this.requireMutable();
-    const cell = this.#cells.get(String(key.literal));
-    const isCertain = pathSince(this.birth) === TRUE && Journal.around(this.birth) === undefined;
-    if (key.literal === undefined || (cell === undefined && !isCertain))
+    if (!this.mayChange()) return;
+    const name = String(key.literal);
+    const isCertain = (): boolean =>
+      pathSince(this.birth) === TRUE && Journal.around(this.birth) === undefined;
+    if (key.literal === undefined || (!this.has(name) && !isCertain()))
       refuse(
         "a proof cannot use an object as a table with computed keys: use an array with filter, some or every",
       );
-    if (cell === undefined) this.#cells.set(String(key.literal), new Cell(value, this.birth));
-    else cell.assign(value);
+    if (!this.has(name)) this.#cells = inOrder([...this.#cells, [name, this.#cellFor(undefined)]]);
+    this.#cells.get(name)!.assign(value);
   }
 }
+
+/** An object orders its keys in its own way. */
+const inOrder = (cells: readonly (readonly [string, Cell])[]): Map<string, Cell> =>
+  new Map(Object.entries(Object.fromEntries(cells)));

@@ -1,11 +1,13 @@
 /** The pieces of a symbolic array: single items that may be absent, and families of any number of items. */
 
+import { blankDatum, type Datum, keyOf } from "../logic/data.ts";
 import { define } from "../logic/definitions.ts";
 import { allEqual, and, atMost, below, equals, implies, ite, not, or, precedes } from "../logic/formulas.ts";
+import { type Family, itemsIn } from "../logic/loop.ts";
 import { exists, forall, type Substitution, solve, substitution } from "../logic/quantifiers.ts";
 import { existsSubset, isIn, lengthOf, type Span, setOf, size } from "../logic/sizes.ts";
 import { hullOf, minus, shifted, times } from "../logic/sums.ts";
-import { FALSE, freeIn, literal, ONE, Term, TRUE, variable, ZERO } from "../logic/term.ts";
+import { FALSE, freeIn, literal, ONE, Term, TRUE, variable, type World, ZERO } from "../logic/term.ts";
 import { execution } from "./execution.ts";
 import { replaced, type Value } from "./value.ts";
 
@@ -40,6 +42,12 @@ export const single = (item: Value, when = TRUE): Segment => ({
 });
 
 export const variablesOf = ({ binders }: Segment): Term[] => binders.map(({ variable }) => variable);
+
+export const asFamily = (segment: Segment): Family => ({
+  binders: variablesOf(segment),
+  guard: segment.guard,
+  order: segment.order,
+});
 
 /** The family of `itemAt(i)` for each i in a span. */
 export function family(span: Span, itemAt: (position: Term) => Value, isNode = false): Segment {
@@ -144,7 +152,9 @@ export function firstIn(segment: Segment): Substitution {
   const own = variablesOf(segment);
   if (own.length === 0) return (term) => term;
   const symbols = define({ name: "first", terms: [guard, ...order], own }, (declare, parameters) => {
-    const made = own.map(({ sort }) => declare(sort));
+    const items = (world: World): Datum[][] =>
+      world.remember(segment, parameters, () => itemsIn(world, asFamily(segment)));
+    const made = own.map(({ sort }, i) => declare(sort, (world) => items(world)[0]?.[i] ?? blankDatum(sort)));
     const first = substitution(
       own,
       made.map((one) => one.of()),
@@ -178,18 +188,28 @@ export function countOf(segment: Segment): Term {
   const main = binders.find(({ isNode }) => isNode) ?? binders.find(({ span }) => span !== undefined);
   const element = main?.variable ?? variable("Int");
   const rest = own.filter((one) => one !== element);
-  const hasItem = main === undefined ? and(equals(element, ZERO), exists(rest, guard)) : exists(rest, guard);
   const isOwn = freeIn(main?.span ? [main.span.low, main.span.high] : []).some((one) => own.includes(one));
-  const distinct = size(setOf(element, hasItem, isOwn ? undefined : main?.span));
-  return ite(when, rest.length === 0 ? distinct : withRepeats(distinct, guard, own, rest), ZERO);
+  const within = isOwn ? undefined : main?.span;
+  const hasItem = main === undefined ? and(equals(element, ZERO), exists(rest, guard)) : exists(rest, guard);
+  const distinct = size(setOf(element, hasItem, within));
+  if (rest.length === 0) return ite(when, distinct, ZERO);
+  const counted = and(within === undefined ? TRUE : isIn(element, within), guard);
+  return ite(when, withRepeats(distinct, counted, own, rest), ZERO);
 }
 
 /** The number of items, given how many different values the main binder has: it is more only if two differ in the `rest` alone. */
 function withRepeats(distinct: Term, guard: Term, own: readonly Term[], rest: readonly Term[]): Term {
   const [count] = define({ name: "count", terms: [guard, distinct, ...rest], own }, (declare, parameters) => {
-    const made = declare("Int");
-    const one = own.map(({ sort }) => declare(sort).of());
-    const other = own.map((binder, i) => (rest.includes(binder) ? declare(binder.sort).of() : one[i]!));
+    const all = (world: World): Datum[][] =>
+      world.remember(made, parameters, () => world.solutions(own, guard));
+    const made = declare("Int", (world) => all(world).length);
+    const witness = (side: number, i: number): Term => {
+      const { sort } = own[i]!;
+      const keys = (item: Datum[]): string => keyOf(item.filter((_, j) => !rest.includes(own[j]!)));
+      return declare(sort, (world) => twoAlike(all(world), keys)?.[side]?.[i] ?? blankDatum(sort)).of();
+    };
+    const one = own.map((_, i) => witness(0, i));
+    const other = own.map((binder, i) => (rest.includes(binder) ? witness(1, i) : one[i]!));
     const [first, second] = [one, other].map((values) => substitution(own, values)(guard));
     const hasRepeat = and(first!, second!, not(allEqual(one, other)), below(ZERO, distinct));
     const fact = and(atMost(distinct, made.of()), or(equals(distinct, made.of()), hasRepeat));
@@ -197,6 +217,17 @@ function withRepeats(distinct: Term, guard: Term, own: readonly Term[], rest: re
     return [made];
   });
   return count!.of();
+}
+
+/** Two items with the same key. */
+function twoAlike<T>(items: readonly T[], keyFor: (item: T) => string): [T, T] | undefined {
+  const seen = new Map<string, T>();
+  for (const item of items) {
+    const other = seen.get(keyFor(item));
+    if (other !== undefined) return [other, item];
+    seen.set(keyFor(item), item);
+  }
+  return undefined;
 }
 
 /** How many items of a family come before the one that its binders stand for. */

@@ -6,13 +6,15 @@ import { setOf } from "../logic/sizes.ts";
 import { FALSE, literal, type Sort, Term, TRUE, variable, ZERO } from "../logic/term.ts";
 import { List } from "./list.ts";
 import { Fields } from "./record.ts";
-import { existsFor, family, type Segment, single, variablesOf } from "./segment.ts";
+import { existsFor, family, renamed, type Segment, single, variablesOf } from "./segment.ts";
 import { casesOf, firstOf, holdsOf, is, kindOf, type Single, Thing, termsOf, type Value } from "./value.ts";
 
 export abstract class Shape {
   abstract readonly sorts: readonly Sort[];
   /** Equal for shapes that hold the same values. */
   abstract readonly key: string;
+  /** Whether values are `equal` if and only if their terms are. */
+  readonly isCanonical: boolean = true;
 
   /** Whether a value has this shape. */
   fits(value: Value): Term {
@@ -66,10 +68,12 @@ export class TermShape extends Shape {
 export class KindShape extends Shape {
   readonly sorts: readonly Sort[];
   readonly key: string;
+  override readonly isCanonical: boolean;
   readonly #sample: Single;
 
   constructor(sample: Single) {
     super();
+    this.isCanonical = sample === null;
     this.sorts = termsOf(sample).map(({ sort }) => sort);
     this.key = sample instanceof Thing ? sample.noun : String(sample);
     this.#sample = sample;
@@ -99,6 +103,9 @@ interface RecordOrigin extends Origin {
 export class RecordShape extends Shape {
   readonly sorts: readonly Sort[];
   readonly key: string;
+  override readonly isCanonical: boolean;
+  /** In alphabetical order. */
+  readonly names: string;
   readonly #fields: ReadonlyMap<string, Shape>;
   readonly #origin: RecordOrigin;
 
@@ -106,6 +113,8 @@ export class RecordShape extends Shape {
     super();
     this.sorts = [...fields.values()].flatMap(({ sorts }) => sorts);
     this.key = `${origin.isStored}{${[...fields].map(([name, { key }]) => `${name}:${key}`)}}`;
+    this.isCanonical = [...fields.values()].every((shape) => shape.isCanonical);
+    this.names = JSON.stringify([...fields.keys()].sort());
     this.#fields = fields;
     this.#origin = origin;
   }
@@ -120,6 +129,8 @@ export class RecordShape extends Shape {
   protected fitsSingle(value: Single): Term {
     if (!(value instanceof Fields)) return FALSE;
     const { tag, isDeclared } = this.#origin;
+    // A shape that is not declared keeps the order of the fields.
+    if (!isDeclared && value.kind !== JSON.stringify([...this.#fields.keys()])) return FALSE;
     const names = value.names.filter((name) => !(isDeclared && name === "type" && !this.#fields.has(name)));
     if (names.length !== this.#fields.size || names.some((name) => !this.#fields.has(name))) return FALSE;
     const hasTag =
@@ -136,12 +147,16 @@ export class RecordShape extends Shape {
 export class ChoiceShape extends Shape {
   readonly sorts: readonly Sort[];
   readonly key: string;
+  override readonly isCanonical: boolean;
   readonly #shapes: readonly Shape[];
 
   constructor(shapes: readonly Shape[]) {
     super();
     this.sorts = [...shapes.slice(1).map(() => "Bool"), ...shapes.flatMap(({ sorts }) => sorts)];
     this.key = `(${shapes.map(({ key }) => key).join("|")})`;
+    // Records that list the same fields in different orders can be equal.
+    const forms = new Set(shapes.map((shape) => (shape instanceof RecordShape ? shape.names : shape)));
+    this.isCanonical = forms.size === shapes.length && shapes.every((shape) => shape.isCanonical);
     this.#shapes = shapes;
   }
 
@@ -179,17 +194,21 @@ export class ChoiceShape extends Shape {
 /** Whether all items of an array pass a test that only builds a formula. */
 export function allItems(list: List, test: (item: Value) => Term): Term {
   return and(
-    ...list.segments.map((segment) =>
-      not(and(segment.when, existsFor(variablesOf(segment), and(segment.guard, not(test(segment.item)))))),
-    ),
+    ...list.segments
+      .map(renamed)
+      .map((segment) =>
+        not(and(segment.when, existsFor(variablesOf(segment), and(segment.guard, not(test(segment.item)))))),
+      ),
   );
 }
 
 abstract class ArrayShape extends Shape {
+  override readonly isCanonical: boolean;
   protected readonly item: Shape;
 
   constructor(item: Shape) {
     super();
+    this.isCanonical = item.isCanonical;
     this.item = item;
   }
 

@@ -4,10 +4,12 @@ import { define } from "../logic/definitions.ts";
 import { equals, not } from "../logic/formulas.ts";
 import { forall } from "../logic/quantifiers.ts";
 import { MOST_VALUES, valuesOf } from "../logic/sums.ts";
-import { literal, Term, TRUE, variable } from "../logic/term.ts";
+import { literal, type Meaning, Term, TRUE, variable } from "../logic/term.ts";
 import { refuse } from "./execution.ts";
+import { List } from "./list.ts";
 import { byValue } from "./numbers.ts";
-import { Thing, type Value } from "./value.ts";
+import { Fields } from "./record.ts";
+import { casesOf, Opaque, Thing, type Value } from "./value.ts";
 
 /** A string of which nothing is known, except perhaps that it is not empty. That suffices for a message. */
 class Message extends Thing {
@@ -19,11 +21,23 @@ class Message extends Thing {
   }
 }
 
-const FILLED = new Message();
+export const FILLED = new Message();
 export const SOME_TEXT = new Message();
+
+/** @throws Unprovable if turning a value into a string may run code of its own, or throw */
+export function requirePrintable(value: Value): void {
+  for (const { value: one } of casesOf(value)) {
+    const isOwn = one instanceof Fields && one.names.some((name) => /^(toString|toJSON|valueOf)$/.test(name));
+    if (isOwn || (one instanceof Opaque && one.type !== "number"))
+      refuse(`a proof cannot turn ${isOwn ? "an object with toString or toJSON" : one.noun} into a string`);
+    if (one instanceof Fields) for (const [, field] of one.entries()) requirePrintable(field);
+    if (one instanceof List) for (const { item } of one.segments) requirePrintable(item);
+  }
+}
 
 /** The parts as one string. */
 export function concatenated(parts: readonly Value[]): Value {
+  for (const part of parts) requirePrintable(part);
   const isFilled = parts.some(
     (part) => part === FILLED || (part instanceof Term && (part.literal ?? "") !== ""),
   );
@@ -34,8 +48,10 @@ export function concatenated(parts: readonly Value[]): Value {
     return byValue(open[0]!, (value) => concatenated(parts.map((part) => (part === open[0] ? value : part))));
   const pattern = literal(JSON.stringify(parts.map((part) => part.literal ?? [part.sort])));
   const [text] = define({ name: "text", terms: [pattern], own: [] }, (declare) => {
-    const own = declare("Name", ...open.map(({ sort }) => sort));
-    const variables = open.map(({ sort }) => variable(sort));
+    const meaning: Meaning = (_, ...given) => parts.map((part) => part.literal ?? given.shift()).join("");
+    const sorts = open.map(({ sort }) => sort);
+    const own = declare("Name", meaning, sorts);
+    const variables = sorts.map(variable);
     const made = own.of(...variables);
     if (isFilled) own.symbol.state(forall(variables, not(equals(made, literal(""))), [[made]]));
     return [own];

@@ -15,6 +15,10 @@ export abstract class Thing {
   abstract readonly noun: string;
   /** The result of `typeof`. */
   readonly type: string = "object";
+  /** Whether it is a part of the state that changes in place. */
+  readonly isDraft: boolean = false;
+  /** If it is a number, a string or {@link Opaque}: whether it is one certain value, which nothing else stands for. */
+  readonly isExact: boolean = false;
 
   /** Things of one kind merge into one thing. */
   get kind(): unknown {
@@ -29,6 +33,16 @@ export abstract class Thing {
   /** A copy with each of its terms replaced. */
   replaced(_replace: Substitution): Thing {
     return this;
+  }
+
+  /** The terms that {@link replaced} replaces, in that order. */
+  terms(): Term[] {
+    const terms: Term[] = [];
+    this.replaced((term) => {
+      terms.push(term);
+      return term;
+    });
+    return terms;
   }
 
   /** Its current contents, if it is a part of the state. */
@@ -51,6 +65,22 @@ export abstract class Thing {
   /** Its own fields. */
   entries(): (readonly [string, Value])[] {
     return refuse(`a proof cannot list the fields of ${this.noun}`);
+  }
+}
+
+/** Something that a proof can pass around, but not use. */
+export class Opaque extends Thing {
+  readonly noun: string;
+  override readonly type: string;
+
+  constructor(noun: string, type = "object") {
+    super();
+    this.noun = noun;
+    this.type = type;
+  }
+
+  override truth(): Term {
+    return this.type === "object" ? super.truth() : refuse(`a proof cannot use ${this.noun}`);
   }
 }
 
@@ -82,6 +112,11 @@ export function nounOf(value: Single): string {
   return value instanceof Thing ? value.noun : String(value);
 }
 
+export function typeOf(value: Single): string {
+  if (value instanceof Term) return { Bool: "boolean", Int: "number" }[value.sort] ?? "string";
+  return value instanceof Thing ? value.type : typeof value;
+}
+
 function union(all: readonly Case[]): Value {
   const cases = all.filter(({ when }) => when !== FALSE);
   return cases.length === 1 ? cases[0]!.value : cases.length === 0 ? NEVER : new Union(cases);
@@ -92,17 +127,14 @@ export function merge(condition: Term, yes: Value, no: Value): Value {
   if (condition === TRUE || yes === no) return yes;
   if (condition === FALSE || yes === NEVER) return no;
   if (no === NEVER) return yes;
-  const others = new Map(casesOf(no).map((one) => [kindOf(one.value), one]));
+  const others = [...casesOf(no)];
   const cases = casesOf(yes).map(({ when, value }): Case => {
-    const other = others.get(kindOf(value));
-    others.delete(kindOf(value));
+    const at = others.findIndex((one) => kindOf(one.value) === kindOf(value));
+    const [other] = at < 0 ? [] : others.splice(at, 1);
     if (other === undefined) return { when: and(condition, when), value };
     return { when: ite(condition, when, other.when), value: mergeAlike(condition, value, other.value) };
   });
-  return union([
-    ...cases,
-    ...[...others.values()].map(({ when, value }) => ({ when: and(not(condition), when), value })),
-  ]);
+  return union([...cases, ...others.map(({ when, value }) => ({ when: and(not(condition), when), value }))]);
 }
 
 function mergeAlike(condition: Term, yes: Single, no: Single): Single {
@@ -124,12 +156,8 @@ export function replaced(value: Value, replace: Substitution): Value {
 
 /** All terms of a value. */
 export function termsOf(value: Value): Term[] {
-  const terms: Term[] = [];
-  replaced(value, (term) => {
-    terms.push(term);
-    return term;
-  });
-  return terms;
+  if (value instanceof Union) return value.cases.flatMap((one) => [one.when, ...termsOf(one.value)]);
+  return value instanceof Term ? [value] : (value?.terms() ?? []);
 }
 
 /** The value without the cases that the path excludes, as after `if (x === null) return`. */

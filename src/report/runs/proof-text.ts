@@ -2,7 +2,7 @@
 
 import { assignmentsText } from "../../model/assignments.ts";
 import { NO_REASON } from "../../model/violation.ts";
-import type { InductionCounterexample, Proof } from "../../verdict/proof.ts";
+import type { InductionCounterexample, Proof, TranslationTest } from "../../verdict/proof.ts";
 import { endAt, type Run } from "../../verdict/run.ts";
 import { NO_COUNTEREXAMPLE } from "../../verdict/vacuity.ts";
 import { count, duration, plural } from "../text/figures.ts";
@@ -41,6 +41,7 @@ export function proofLines({ theorem, limit, vacuous }: Run, proof: Proof, optio
   if (verdict === "proved")
     return wrapped([
       `${free.length === 0 ? "at these bounds" : "at all these sizes"}: ${theorem ?? (properties.length > 0 ? properties : conjuncts).join(", ")}`,
+      ...items("but not where system throws:", proof.leftOut),
       ...listing("not covered, so check these", uncovered),
       ...listing("taken to have no capacity", unlimited),
       ...vacuous.map((what) =>
@@ -48,6 +49,7 @@ export function proofLines({ theorem, limit, vacuous }: Run, proof: Proof, optio
           ? `vacuous: ${what}`
           : `vacuous: ${what}, in any state that the solver found`,
       ),
+      ...(proof.translation === null ? [] : translationLines(proof.translation)),
     ]);
   const cause =
     limit === null
@@ -64,6 +66,25 @@ export function proofLines({ theorem, limit, vacuous }: Run, proof: Proof, optio
 }
 
 const MOST_OPEN = 12;
+const MOST_ITEMS = 6;
+
+/** A heading and the first of some lines, unless there are none. */
+function items(heading: string, lines: readonly string[]): string[] {
+  const more = lines.length - MOST_ITEMS;
+  const shown =
+    more > 1 ? [...lines.slice(0, MOST_ITEMS), `and ${count(more)} more, which --json lists`] : lines;
+  return lines.length === 0 ? [] : [heading, ...shown.map((line) => `- ${line}`)];
+}
+
+function translationLines({ sizes, steps, branches, untaken, uncompared }: TranslationTest): string[] {
+  const tested = `the formulas agree with the code on ${plural(steps, "step")} at ${plural(sizes, "size")}`;
+  return [
+    ...(untaken.length === 0
+      ? [branches === 0 ? tested : `${tested}, which take every branch`]
+      : items(`${tested}; no state took these branches:`, untaken)),
+    ...(uncompared.length === 0 ? [] : [`not compared in any state: ${uncompared.join(", ")}`]),
+  ];
+}
 
 function counterexampleLines(
   { obligation, bounds, name, kind, why, reads, trace }: InductionCounterexample,

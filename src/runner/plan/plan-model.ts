@@ -49,6 +49,8 @@ export interface Plan extends Reducers {
 
 export interface ProofPlan {
   readonly scope: ProofScope;
+  /** The faults whose budgets the user has set. */
+  readonly overridden: readonly string[];
   readonly solver: FoundSolver;
 }
 
@@ -126,7 +128,11 @@ function planProof(target: string, instance: Instance, options: ModelOptions): O
     throw new UsageError(message, { cause: new RangeError(message) });
   }
   try {
-    const proof = { scope, solver: findSolver(options.proving?.solver) };
+    const proof = {
+      scope,
+      overridden: Object.keys(options.faults),
+      solver: findSolver(options.proving?.solver),
+    };
     return { target, instance, properties, reductions: [], ...NO_REDUCERS, canReduce: false, proof };
   } catch (cause) {
     throw cause instanceof NoSolver ? new UsageError(cause.message, { cause }) : cause;

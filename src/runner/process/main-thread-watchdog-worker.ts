@@ -26,10 +26,19 @@ const GRACE_MILLISECONDS = 5000;
 /** For how long a signal may wait while the main thread runs many calls, or the engine's own code. */
 const MOST_DEAF_MILLISECONDS = 15_000;
 
-const { limitSeconds, hasTask, heartbeat, hasHandlers, isReady, isAttached, isExiting, signals, event } =
-  workerData as WatchdogState;
-/** Whether a signal has come, and whether the main thread has yet to handle it. */
-let [isSignalled, isUnheard] = [false, false];
+const {
+  limitSeconds,
+  hasTask,
+  heartbeat,
+  hasHandlers,
+  isUnheard,
+  isReady,
+  isAttached,
+  isExiting,
+  signals,
+  event,
+} = workerData as WatchdogState;
+let isSignalled = false;
 
 listenForSignals();
 Atomics.store(isReady, 0, 1);
@@ -65,12 +74,12 @@ async function untilHeartbeat(): Promise<Blockage | undefined> {
     while (found === undefined) {
       await wait(POLL_MILLISECONDS);
       if (Atomics.load(heartbeat, 0) !== last || Atomics.load(isExiting, 0) !== 0) {
-        isUnheard = false;
+        Atomics.store(isUnheard, 0, 0);
         return undefined;
       }
       blocked += POLL_MILLISECONDS;
       quiet += POLL_MILLISECONDS;
-      if (isUnheard) deaf += POLL_MILLISECONDS;
+      if (Atomics.load(isUnheard, 0) !== 0) deaf += POLL_MILLISECONDS;
       if (deaf > MOST_DEAF_MILLISECONDS) return { kind: "signal" };
       const [isTask, seconds] = [Atomics.load(hasTask, 0) !== 0, limitSeconds[0]!];
       if (isTask && blocked > 1000 * seconds + SPARE_MILLISECONDS) return { kind: "task" };
@@ -150,7 +159,8 @@ function listenForSignals(): void {
     for (const signal of signals) {
       const handle = new Signal();
       handle.onsignal = () => {
-        isSignalled = isUnheard = true;
+        isSignalled = true;
+        Atomics.store(isUnheard, 0, 1);
         if (Atomics.load(hasHandlers, 0) !== 0) return;
         // Without this listener, the system would have ended the process.
         handle.stop();

@@ -33,6 +33,8 @@ export interface WatchdogState {
   readonly heartbeat: Int32Array;
   /** Not 0 while the main thread has handlers for `signals`. */
   readonly hasHandlers: Int32Array;
+  /** Not 0 from when a signal comes until the main thread has had a chance to handle it. */
+  readonly isUnheard: Int32Array;
   /** Not 0 once the watchdog has started and receives signals. */
   readonly isReady: Int32Array;
   /** Not 0 while the watchdog has a debugger attached to the main thread. */
@@ -88,6 +90,11 @@ export function hasRunUserCode(): boolean {
   return latestTask !== undefined;
 }
 
+/** Whether a signal waits for this thread. Only a process that has run code of a user's file can tell. */
+export function hasUnheardSignal(): boolean {
+  return watchdog !== undefined && Atomics.load(watchdog.isUnheard, 0) !== 0;
+}
+
 /** Marks the start of a task.  @returns a function that marks its end */
 function enter(task: Task): () => void {
   watchdog ??= startThread();
@@ -125,6 +132,7 @@ function startThread(): WatchdogState & { readonly thread: Worker } {
       hasTask: one(),
       heartbeat: one(),
       hasHandlers: one(),
+      isUnheard: one(),
       isReady: one(),
       isAttached: one(),
       isExiting: one(),

@@ -1,12 +1,15 @@
 /** The stages of a proof that follow its search. */
 
 import { setMaxListeners } from "node:events";
+import { Difference } from "../../prove/check/translation.ts";
 import { Prover, type Script } from "../../prove/prove.ts";
 import { Queries } from "../../prove/solver/queries.ts";
+import { Pace } from "../../prove/stages/pace.ts";
 import { blankProof, type Proof } from "../../verdict/proof.ts";
 import type { Limit, Run } from "../../verdict/run.ts";
 import { missing } from "../../verdict/vacuity.ts";
 import type { ProofPlan } from "../plan/plan-model.ts";
+import { hasUnheardSignal } from "../process/main-thread-watchdog.ts";
 import { ProofMemory } from "./proof-memory.ts";
 import type { RunContext } from "./run-context.ts";
 
@@ -15,7 +18,7 @@ const PROGRESS_MILLISECONDS = 250;
 /** Turns the result of a search into that of a proof.  @throws Error if the solver breaks */
 export async function induce(
   search: Run,
-  { scope, solver: start }: ProofPlan,
+  { scope, overridden, solver: start }: ProofPlan,
   context: RunContext,
 ): Promise<Run> {
   const { plan, settings, resources, ending } = context;
@@ -35,7 +38,8 @@ export async function induce(
   const queries = new Queries(solver, { threads: settings.workers, memory, signal });
   const counts = Object.entries({ ...search.coverage.actions, ...search.coverage.faults });
   const seen = counts.flatMap(([name, count]) => (count > 0 ? [name] : []));
-  const prover = new Prover({ instance: plan.instance, scope, seen, queries, signal });
+  const pace = new Pace(signal, () => performance.now() > context.deadline || hasUnheardSignal());
+  const prover = new Prover({ instance: plan.instance, scope, overridden, seen, queries, signal, pace });
   const progress = setInterval(
     () => resources.line.showCount(prover.proved, "proved obligation", context.seconds),
     PROGRESS_MILLISECONDS,
@@ -56,6 +60,9 @@ export async function induce(
     // A proof that throws keeps nothing, since the solver may be what is broken.
     memory.save();
     return run;
+  } catch (error) {
+    if (!(error instanceof Difference)) throw error;
+    return { ...concluded(search, blankProof(scope)), failure: error.failure, seconds: context.seconds };
   } finally {
     clearInterval(progress);
     done.abort();

@@ -4,18 +4,24 @@
  * have no capacity.
  */
 
-let isOn = false;
+/** `unpacked` types have their ranges, but sets have no capacity. A proof takes its models to be like that. */
+let mode: "packed" | "unpacked" | "boundless" = "packed";
 
 /** Whether types are now created without limits. A model asks this to drop limits that exist only for packing. */
-export const isBoundless = (): boolean => isOn;
+export const isBoundless = (): boolean => mode === "boundless";
 
-/** Calls `make`; the types that it creates have no limits. */
-export function boundlessly<T>(make: () => T): T {
-  const before = isOn;
-  isOn = true;
+/** Whether the types that are now created can be packed. */
+export const isPacked = (): boolean => mode === "packed";
+
+/** Calls `make`; the types that it creates are of this kind. */
+export function withTypes<T>(kind: typeof mode, make: () => T): T {
+  const before = mode;
+  mode = kind;
   try {
     return make();
   } finally {
-    isOn = before;
+    mode = before;
   }
 }
+
+export const boundlessly = <T>(make: () => T): T => withTypes("boundless", make);

@@ -11,6 +11,16 @@ export class OutOfRange extends RangeError {
   }
 }
 
+/** A list or a sequence gets more items than its type has room for. */
+export class NoRoom extends OutOfRange {
+  readonly path: string;
+
+  constructor(path: string, value: unknown, domain: string) {
+    super(path, value, domain);
+    this.path = path;
+  }
+}
+
 /** Whether a caught error is an {@link OutOfRange}. The caller deals with it, so it no longer counts as swallowed. */
 export function handlesOutOfRange(error: unknown): error is OutOfRange {
   if (!(error instanceof OutOfRange)) return false;

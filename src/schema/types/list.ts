@@ -7,7 +7,7 @@ import {
   listPrototype,
   requireOneElement,
 } from "../drafts/collection.ts";
-import { OutOfRange, requireAtMost } from "../drafts/errors.ts";
+import { NoRoom, OutOfRange, requireAtMost } from "../drafts/errors.ts";
 import type { Address, Allocator, Position } from "../drafts/layout.ts";
 import { PackedCodes } from "../drafts/packed-codes.ts";
 import { methodSource, withoutSurplus } from "../drafts/surplus.ts";
@@ -282,6 +282,6 @@ export class ListPlace<V, D> extends Place<readonly V[], D> {
   }
 
   #badLength(path: string, length: number): OutOfRange {
-    return new OutOfRange(`${path}.length`, length, `0..${this.max}`);
+    return new (length > this.max ? NoRoom : OutOfRange)(`${path}.length`, length, `0..${this.max}`);
   }
 }

@@ -4,6 +4,7 @@
  * have equal bits.
  */
 
+import { isPacked } from "../drafts/boundless.ts";
 import { requireTest } from "../drafts/callbacks.ts";
 import {
   asCollection,
@@ -48,7 +49,8 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
     this.item = stored(item);
     this.isBag = isBag;
     this.hasJson = holdsJson(item);
-    this.#packed = this.item.isBoundless ? undefined : chooseStorage(this.item, capacity, isBag);
+    this.#packed =
+      isPacked() && !this.item.isBoundless ? chooseStorage(this.item, capacity, isBag) : undefined;
   }
 
   /** How elements are packed. */

@@ -1,6 +1,6 @@
 /** The basic immutable types: integers, node ids, names, flags, options and sequences. */
 
-import { OutOfRange, show } from "../drafts/errors.ts";
+import { NoRoom, OutOfRange, show } from "../drafts/errors.ts";
 import { type AnyType, Place, Scalar, type ValueOf } from "../drafts/type.ts";
 import type { Unit } from "../drafts/unit.ts";
 import { SharedLists, sharedStart } from "../plain/shared-list.ts";
@@ -230,7 +230,8 @@ export class SequenceType<V> extends Scalar<readonly V[]> {
   }
 
   encode(value: readonly V[], path: string): number {
-    if (!Array.isArray(value) || value.length > this.max) throw new OutOfRange(path, value, this.domain);
+    if (!Array.isArray(value)) throw new OutOfRange(path, value, this.domain);
+    if (value.length > this.max) throw new NoRoom(path, value, this.domain);
     let digits = 0;
     for (let i = 0; i < value.length; i++) {
       digits = digits * this.item.size + this.item.encode(value[i]!, `${path}[${i}]`);

@@ -40,6 +40,12 @@ export class WideType<V> extends InternedType<V> {
     return this.plain(super.initial);
   }
 
+  /** A plain state needs no numbers. */
+  override taken(value: V, path: string): V {
+    this.of.encode(value, path);
+    return this.plain(value);
+  }
+
   override get isVolatile(): boolean {
     return this.of.isVolatile;
   }

@@ -132,14 +132,22 @@ describe("muchado prove", () => {
     ]);
   });
 
+  test("finds a counterexample at a size that only the check of the translation tries", async () => {
+    const { verdict, counterexample } = await proof(
+      project(election({ before: 'if (from === 14) throw new Error("many");' })),
+      "election.js",
+    );
+    expect([verdict, counterexample.bounds]).toEqual(["not inductive", { nodes: 15 }]);
+  });
+
   test("names the obligation and the line that it cannot decide", async () => {
     const { exitCode, verdict, open } = await proof(
-      project(election({ before: 'if (from === 40) throw new Error("many");' })),
+      project(election({ before: 'if (from === 4000) throw new Error("many");' })),
       "election.js",
     );
     expect([exitCode, verdict]).toEqual([2, "unknown"]);
     expect(open).toEqual([
-      { name: "vote runs without an error", errors: ["election.js:16:28: this error is thrown"] },
+      { name: "vote runs without an error", errors: ["election.js:16:30: this error is thrown"] },
     ]);
   });
 
@@ -200,6 +208,23 @@ describe("muchado prove", () => {
       verdict: "unknown",
       limit: "interrupted",
     });
+  });
+
+  test("stops a long translation at a limit of time and at an interrupt", async () => {
+    // Only a proof takes this branch, and it writes out every iteration.
+    const loops = [..."abcd"].map((i) => `for (let ${i} = 0; ${i} < 250; ${i}++)`).join(" ");
+    const here = project(
+      election({ before: `if (from > 99) { ${loops} s.leaders.has(a + b + c + d + to); }` }),
+    );
+    expect(await proof(here, "election.js", "--max-seconds", "3")).toMatchObject({
+      exitCode: 2,
+      limit: "time",
+    });
+    const { exitCode, stdout } = await muchado(["prove", "election.js"], {
+      ...here,
+      meanwhile: (child) => void setTimeout(() => child.kill("SIGINT"), 4000),
+    });
+    expect([exitCode, stdout]).toEqual([130, expect.stringMatching(/^unknown .*\n.*interrupted/)]);
   });
 
   test.runIf(due.includes("watching"))("proves again when the model is saved", async () => {

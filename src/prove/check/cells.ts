@@ -1,0 +1,86 @@
+/** A plain state as the values of the symbols of a symbolic one. */
+
+import { entry } from "../../schema/plain/entry.ts";
+import type { Interpretation } from "../evaluate/interpretation.ts";
+import { type Datum, keyOf } from "../logic/data.ts";
+import { equals, not } from "../logic/formulas.ts";
+import { literal, type Term } from "../logic/term.ts";
+import { tick } from "../logic/work.ts";
+import { arbitraryTerms, type Part } from "../state/layout.ts";
+import type { Store } from "../state/store.ts";
+
+/** The terms of a leaf at some indices, or how often a set has an element. */
+interface Cell {
+  readonly keys: readonly Datum[];
+  readonly data: readonly Datum[];
+}
+
+/** For each part without children, its cells by their keys. A set has none for the elements that it lacks. */
+export type Cells = ReadonlyMap<Part, ReadonlyMap<string, Cell>>;
+
+export const leavesOf = (part: Part): Part[] =>
+  "scalar" in part.type.form ? [part] : [...part.children.values()].flatMap(leavesOf);
+
+/** The bounds must have their values in `world`. */
+export function cellsOf(world: Interpretation, root: Part, state: object): Cells {
+  const all = new Map(leavesOf(root).map((part) => [part, new Map<string, Cell>()]));
+  const visit = (part: Part, keys: readonly Datum[], value: unknown): void => {
+    tick();
+    const { form } = part.type;
+    if (form.kind === "record") {
+      for (const [name, child] of part.children) visit(child, keys, Reflect.get(value as object, name));
+    } else if (form.kind === "array") {
+      const low = world.value(form.index.span.low) as number;
+      for (const [i, item] of (value as unknown[]).entries())
+        visit(part.children.get("*")!, [...keys, low + i], item);
+    } else if (form.kind === "set") {
+      for (const element of value as unknown[]) {
+        const own = [...keys, ...form.scalar.encode(element)!];
+        const copies = (all.get(part)!.get(keyOf(own))?.data[0] as number | undefined) ?? 0;
+        all.get(part)!.set(keyOf(own), { keys: own, data: [form.isBag ? copies + 1 : true] });
+      }
+    } else if (form.kind !== "volatile")
+      all.get(part)!.set(keyOf(keys), { keys, data: form.scalar.encode(value)! });
+  };
+  visit(root, [], state);
+  return all;
+}
+
+const initialTerms = new WeakMap<Part, readonly Term[]>();
+
+/** Makes the arbitrary state this one. Outside its indices, an array has initial values. */
+export function load(world: Interpretation, cells: Cells): void {
+  for (const [part, own] of cells) {
+    const initial = entry(initialTerms, part, () => part.leaf.initial());
+    const support =
+      part.type.form.kind === "set" ? [...own.values()].map(({ keys }) => [...keys]) : undefined;
+    for (const [i, { details }] of arbitraryTerms(part.leaf).entries()) {
+      const at = (keys: readonly Datum[]): Datum => own.get(keyOf(keys))?.data[i] ?? world.value(initial[i]!);
+      world.assign(details.symbol!, { at, support });
+    }
+  }
+}
+
+/** A cell in which a symbolic state is not a plain one. */
+export interface Mismatch {
+  readonly part: Part;
+  readonly keys: readonly Datum[];
+  readonly symbolic: readonly Datum[];
+}
+
+export function mismatchOf(world: Interpretation, store: Store, cells: Cells): Mismatch | undefined {
+  for (const [part, own] of cells) {
+    const [{ leaf, type }, terms] = [part, store.terms(part.leaf)];
+    const at = (keys: readonly Datum[]): Mismatch => ({
+      part,
+      keys,
+      symbolic: world.with(leaf.keys, keys, () => terms.map((term) => world.value(term))),
+    });
+    for (const { keys, data } of own.values()) if (keyOf(at(keys).symbolic) !== keyOf(data)) return at(keys);
+    if (type.form.kind !== "set") continue;
+    const isHeld = type.form.isBag ? not(equals(terms[0]!, literal(0))) : terms[0]!;
+    const extra = world.solutions(leaf.keys, isHeld).find((keys) => !own.has(keyOf(keys)));
+    if (extra !== undefined) return at(extra);
+  }
+  return undefined;
+}

@@ -1,0 +1,163 @@
+/** Compares the formulas for all sizes with the plain implementation, in given states of one size. */
+
+import { inspect } from "node:util";
+import type { Instance, Transition } from "../../model/instance.ts";
+import { thrownText } from "../../model/thrown.ts";
+import type { Domain } from "../../schema/domain.ts";
+import { NoRoom } from "../../schema/drafts/errors.ts";
+import { isSame } from "../../schema/plain/same.ts";
+import { blankDatum, type Datum, keyOf } from "../logic/data.ts";
+import type { Parameter, Step } from "../system/symbolic-system.ts";
+import { describes, plainOf } from "../values/concrete.ts";
+import { cellsOf, load, mismatchOf } from "./cells.ts";
+import { hasLargePicks, type Picks, PlainSteps, positionOf, stepText } from "./plain-steps.ts";
+import { SameClaims } from "./same-claims.ts";
+import { type Findings, Scene } from "./scene.ts";
+import { mayBeEndless, startOf, type Translation } from "./translation.ts";
+
+/** A value that the formulas allow for a parameter. */
+interface Offer {
+  /** Of its constants. */
+  readonly data: readonly Datum[];
+  readonly value: unknown;
+}
+
+export class Comparison {
+  readonly scene: Scene;
+  readonly plain: PlainSteps;
+  readonly #translation: Translation;
+  readonly #claims: SameClaims;
+
+  /** @throws Difference, as its methods do. They also throw TooMuchWork */
+  constructor(translation: Translation, instance: Instance, findings: Findings) {
+    this.scene = new Scene(translation, instance, findings);
+    this.plain = new PlainSteps(instance);
+    this.#translation = translation;
+    this.#claims = new SameClaims(translation, this.scene);
+  }
+
+  /** Compares the claims about a state, from which the next steps start. */
+  enter(state: object): void {
+    const { scene } = this;
+    scene.enter(state);
+    load(scene.world, cellsOf(scene.world, this.#translation.system.root, state));
+    this.#claims.ofState();
+  }
+
+  /**
+   * Compares a step from the state, which for `init` is the initial one, and the claims about it.
+   * @returns the state after it, if there is one
+   */
+  step(action: string | undefined, picks: Picks): object | undefined {
+    const [{ scene, plain }, step] = [this, this.#translation.obligations.step(action)];
+    const transition = plain.transition(action);
+    scene.begin(() => `${transition.name}(…)`, hasLargePicks(transition, picks));
+    const values = this.#choose(step, transition, picks);
+    if (values === undefined) return undefined;
+    scene.stepText = () => stepText(transition, values);
+
+    const trouble = scene.troubleIn(step);
+    scene.note(step, trouble);
+    if (trouble.kind === "limit" && mayBeEndless(step)) return undefined;
+    const result = plain.run(scene.state, transition, values);
+    if ("error" in result) {
+      if (this.#isUnlimited(result.error)) return undefined;
+      if (trouble.kind === "none")
+        scene.differ(
+          startOf(step),
+          `the step throws ${thrownText(result.error)}, and the formulas have no error`,
+        );
+      this.#claims.breach(action, "the step throws");
+      return undefined;
+    }
+    const after = result.value;
+    if (trouble.kind === "throws")
+      scene.differ(
+        trouble.hazard.place,
+        `the step has no error, and the formulas say: ${trouble.hazard.message}`,
+      );
+    if (trouble.kind === "limit") return after;
+    if (scene.world.holds(step.term) !== (after !== undefined))
+      scene.differ(
+        startOf(step),
+        `the step is ${after ? "" : "not "}enabled, and the formulas say the opposite`,
+      );
+    if (after === undefined) return undefined;
+    this.#compareStates(step, after);
+    this.#claims.ofStep(action, after);
+    return after;
+  }
+
+  /** Gives the constants of a step their values.  @returns the real values, unless some parameter has none */
+  #choose(step: Step, { parameters }: Transition, picks: Picks): unknown[] | undefined {
+    const { scene } = this;
+    const differ = (what: string): never => scene.differ(startOf(step), what);
+    const all = step.parameters.flatMap(({ constants }) => constants);
+    scene.world.choose(
+      all,
+      all.map(({ sort }) => blankDatum(sort)),
+    );
+    const chosen: unknown[] = [];
+    for (const [i, [name, domain]] of parameters.entries()) {
+      const parameter = step.parameters[i] ?? differ(`the formulas have no parameter ${name}`);
+      const offers = this.#offers(parameter, domain, picks[i]);
+      if (offers === undefined) return undefined;
+      const real = this.plain.offered(scene.state, domain, picks[i]);
+      if ("error" in real)
+        return differ(`choosing ${name} throws ${thrownText(real.error)}, and the formulas have no error`);
+      const values = offers.map(({ value }) => value);
+      if (!describes(values, real.value))
+        differ(`the choices of ${name} are ${shown(real.value)}, and in the formulas ${shown(values)}`);
+      if (offers.length === 0) return undefined;
+      const position = positionOf(domain, picks[i], offers.length);
+      scene.world.choose(parameter.constants, offers[position]!.data);
+      chosen.push(real.value[position]);
+    }
+    return chosen;
+  }
+
+  /** `undefined` after a hazard. Of a type, only `pick` is tried. */
+  #offers(parameter: Parameter, { within }: Domain<unknown>, pick: unknown): Offer[] | undefined {
+    const [{ scene }, { source, constants, when, value }] = [this, parameter];
+    const isSmooth = (): boolean => {
+      const trouble = scene.troubleIn(parameter);
+      scene.note(parameter, trouble);
+      return trouble.kind === "none";
+    };
+    if (typeof source === "function" && !isSmooth()) return undefined;
+    const offers: Offer[] = [];
+    for (const data of typeof source === "function" ? source(scene.world) : [source.encode(pick)!]) {
+      scene.world.choose(constants, data);
+      if (!isSmooth()) return undefined;
+      if (!scene.world.holds(when)) continue;
+      const own = plainOf(scene.world, value);
+      // The copies in a bag are one choice.
+      if (within === undefined || !isSame(own, offers.at(-1)?.value)) offers.push({ data, value: own });
+    }
+    return offers;
+  }
+
+  /** Whether a list is full that the proof takes to have no capacity. */
+  #isUnlimited(error: unknown): boolean {
+    const path = error instanceof NoRoom ? error.path.replaceAll(/\[[^\]]*\]/g, "[*]") : undefined;
+    return this.#translation.unlimited.some((part) => path?.startsWith(part));
+  }
+
+  #compareStates(step: Step, after: object): void {
+    const { scene } = this;
+    const cells = cellsOf(scene.world, this.#translation.system.root, after);
+    const mismatch = mismatchOf(scene.world, step.after, cells);
+    if (mismatch === undefined) return;
+    const { part, keys, symbolic } = mismatch;
+    const real = cells.get(part)!.get(keyOf(keys))?.data ?? [false];
+    const what = keys.length === 0 ? part.path : `${part.path} at ${keyOf(keys)}`;
+    const place = step.after.written.get(part.leaf)?.place;
+    scene.differ(
+      place?.isOfModel() ? place : startOf(step),
+      `after the step, ${what} is ${keyOf(real)}, and in the formulas ${keyOf(symbolic)}`,
+    );
+  }
+}
+
+const shown = (value: unknown): string =>
+  inspect(value, { depth: null, breakLength: Infinity, compact: true, getters: true });

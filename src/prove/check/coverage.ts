@@ -1,0 +1,114 @@
+/** Which branches of the model's code the compared states have taken. */
+
+import { entry } from "../../schema/plain/entry.ts";
+import type { Interpretation } from "../evaluate/interpretation.ts";
+import type { Loop } from "../logic/loop.ts";
+import { dependsOnState } from "../logic/smt-lib.ts";
+import { FALSE, type Term } from "../logic/term.ts";
+import { TooMuchWork } from "../logic/work.ts";
+import type { Branch, Extent, Place, Probe } from "../values/execution.ts";
+
+/** Code that runs in a state: the tests of one, or the steps of an action, which for `undefined` is `init`. */
+export type InState = "state" | { readonly action: string | undefined };
+export type Origin = "system" | InState;
+
+/** One way that some code can go. */
+export interface Way {
+  readonly key: string;
+  readonly place: Place;
+  readonly outcome: string;
+  readonly isOfLoop: boolean;
+  /** Some conditions under which it goes that way. They may have the variables of loops. */
+  readonly visits: { readonly origin: Origin; readonly when: Term }[];
+  /** How often a comparison has gone that way, without an error. */
+  count: number;
+  /** Whether one has that ended in an error. Some ways always do. */
+  isTakenInError: boolean;
+  /** Whether the solver has found that no state goes that way. */
+  isImpossible?: boolean;
+}
+
+export const keyOfWay = ({ place, outcome }: Branch): string => `${place.key} ${outcome}`;
+
+/** A way counts as rare, and is watched, until so many comparisons have taken it. */
+const ENOUGH = 6;
+/** A function that many formulas call is only watched in some. */
+const MOST_VISITS = 24;
+
+type Watched =
+  | { readonly when: Term; readonly way: Way }
+  | { readonly when: Term; readonly loop: Loop; readonly inner: readonly Watched[] };
+
+const isRare = (one: Watched): boolean => ("way" in one ? one.way.count < ENOUGH : one.inner.some(isRare));
+
+export class Coverage {
+  readonly #ways = new Map<string, Way>();
+  readonly #watched = new Map<readonly Probe[], readonly Watched[]>();
+
+  /** Those that the formulas do not exclude at first sight. */
+  get ways(): Way[] {
+    return [...this.#ways.values()].filter(({ visits }) => visits.length > 0);
+  }
+
+  watch(origin: Origin, probes: readonly Probe[]): void {
+    const prepare = (probe: Probe): Watched[] => {
+      if (probe.kind === "extent") return [];
+      if (probe.kind === "loop") return [{ ...probe, inner: probe.probes.flatMap(prepare) }];
+      const [key, { place, outcome, isOfLoop }] = [keyOfWay(probe), probe];
+      const way = entry(this.#ways, key, () => ({
+        key,
+        place,
+        outcome,
+        isOfLoop,
+        visits: [],
+        count: 0,
+        isTakenInError: false,
+      }));
+      const when = way.visits.length < MOST_VISITS ? probe.when() : FALSE;
+      if (when === FALSE) return [];
+      way.visits.push({ origin, when });
+      return [{ when, way }];
+    };
+    entry(this.#watched, probes, () => probes.flatMap(prepare));
+  }
+
+  /** Counts the ways that some watched code takes.  @returns whether one of them is rare */
+  note(world: Interpretation, probes: readonly Probe[], isInError: boolean): boolean {
+    const taken = new Set<Way>();
+    const visit = (one: Watched): void => {
+      if (!isRare(one) || ("way" in one && taken.has(one.way)) || !world.holds(one.when)) return;
+      if ("way" in one) taken.add(one.way);
+      else
+        for (const data of one.loop.run(world).iterations)
+          world.with(one.loop.variables, data, () => one.inner.forEach(visit));
+    };
+    this.#watched.get(probes)!.forEach(visit);
+    const isNew = [...taken].some((way) => !isInError || !way.isTakenInError);
+    for (const way of taken) {
+      if (isInError) way.isTakenInError = true;
+      else way.count++;
+    }
+    return isNew;
+  }
+}
+
+/** Runs every loop of some code, before the real code is tried.  @throws TooMuchWork if that would take long */
+export function requireQuick(world: Interpretation, probes: readonly Probe[]): void {
+  for (const probe of probes) {
+    if (probe.kind === "extent" && (world.value(probe.amount) as number) > probe.most)
+      throw new TooMuchWork();
+    if (probe.kind !== "loop" || !world.holds(probe.when)) continue;
+    for (const data of probe.loop.run(world).iterations)
+      world.with(probe.loop.variables, data, () => requireQuick(world, probe.probes));
+  }
+}
+
+/** The extents that the bounds alone decide. */
+export function extentsOfBounds(probes: readonly Probe[]): Extent[] {
+  const all = (some: readonly Probe[]): Extent[] =>
+    some.flatMap((one) => (one.kind === "loop" ? all(one.probes) : one.kind === "extent" ? [one] : []));
+  const different = new Map(all(probes).map((one) => [`${one.amount.id} ${one.most}`, one]));
+  return [...different.values()].filter(
+    ({ amount }) => amount.free.length === 0 && !dependsOnState([amount]),
+  );
+}

@@ -1,0 +1,147 @@
+/** Compares the conjuncts and properties, and makes sure that the obligations say what their formulas do. */
+
+import { propertiesNamed } from "../../model/instance.ts";
+import type { StepProperty } from "../../model/property.ts";
+import { thrownText } from "../../model/thrown.ts";
+import { violationAt } from "../../model/violation.ts";
+import { not } from "../logic/formulas.ts";
+import { partsOf, skolemized } from "../logic/goals.ts";
+import type { Term } from "../logic/term.ts";
+import { withinSteps } from "../logic/work.ts";
+import type { Obligation } from "../system/obligations.ts";
+import type { Formula } from "../system/symbolic-system.ts";
+import { type PlainClaims, plainClaims } from "./plain-claims.ts";
+import { attempt } from "./plain-steps.ts";
+import type { Scene } from "./scene.ts";
+import { startOf, type Translation } from "./translation.ts";
+
+/** A formula that takes more steps is left out in that state. */
+const MOST_STEPS = 150_000;
+
+/** Whether each claim holds; `undefined` where the formulas do not say. */
+type Answers = Map<string, boolean | undefined>;
+
+export class SameClaims {
+  readonly #translation: Translation;
+  readonly #scene: Scene;
+  readonly #plain: PlainClaims;
+  #before: Answers = new Map();
+
+  /** @throws Difference, as its methods do */
+  constructor(translation: Translation, scene: Scene) {
+    this.#translation = translation;
+    this.#scene = scene;
+    this.#plain = plainClaims(scene.instance, translation.scope);
+    this.#requireAllClaims();
+  }
+
+  #requireAllClaims(): void {
+    const [{ obligations, steps, implied, system }, plain] = [this.#translation, this.#plain];
+    const lack = (what: string): never => this.#scene.differ(startOf(system.setup), what);
+    const stated = new Map(obligations.before.map(([claim]) => [claim.name, claim]));
+    const ofStates = [...plain.states.keys()].map(
+      (name) => stated.get(name) ?? lack(`there is no formula for ${name}`),
+    );
+    const inductive = ofStates.filter((one) => !plain.theorems.has(one.name) && !implied.includes(one));
+    for (const [action, all] of steps) {
+      const ofSteps = [...plain.steps.keys()].filter(
+        (name) => action !== undefined || !plain.ofLaterSteps.has(name),
+      );
+      // An action that is never enabled has only the obligations of its body.
+      const names = all.some(({ claim }) => claim !== "")
+        ? [...inductive.map(({ name }) => name), ...ofSteps]
+        : [];
+      const missing = names.find((name) => !all.some(({ claim }) => claim === name));
+      if (missing !== undefined) lack(`${action ?? "init"} has no obligation about ${missing}`);
+    }
+  }
+
+  /** Whether the state satisfies all claims. */
+  get #isAssumed(): boolean {
+    return [...this.#before.values()].every((answer) => answer === true);
+  }
+
+  ofState(): void {
+    const { state } = this.#scene;
+    this.#before = new Map(
+      this.#translation.obligations.before.map(([{ name }, formula]) => [
+        name,
+        this.#compare(name, formula, () => this.#plain.states.get(name)!(state)),
+      ]),
+    );
+  }
+
+  /** The step is enabled, and has no error. */
+  ofStep(action: string | undefined, after: object): void {
+    const [scene, { steps, obligations, scope }, plain] = [this.#scene, this.#translation, this.#plain];
+    const [all, before] = [steps.get(action)!, action === undefined ? undefined : scene.state];
+    const differ = (what: string): never => scene.differ(startOf(obligations.step(action)), what);
+    const answers: Answers = new Map();
+    for (const one of all) {
+      const { claim, formula, premise, name } = one;
+      if (!scene.world.holds(premise)) differ(`the step is enabled, and "${name}" leaves it out`);
+      if (claim === "") continue;
+      const test = () => plain.states.get(claim)?.(after) ?? plain.steps.get(claim)!(before, after);
+      if (!answers.has(claim)) answers.set(claim, this.#compare(claim, formula, test));
+      if (answers.get(claim) === false && withinSteps(MOST_STEPS, () => this.#isLost(one)))
+        differ(`"${name}" fails, and what the solver is asked does not`);
+    }
+    if (before !== undefined && !this.#isAssumed) return;
+    if ([...answers.values()].includes(undefined)) return;
+    const broken = propertiesNamed(scene.instance, [...scope.conjuncts, ...scope.properties]).find(
+      ([, property]) => {
+        const result = attempt(() =>
+          violationAt(scene.instance, property as StepProperty<unknown>, { before, after }),
+        );
+        return "error" in result || result.value !== undefined;
+      },
+    );
+    if (broken !== undefined) this.breach(action, `the step breaks ${broken[0]}`);
+    if (broken !== undefined || [...answers.values()].includes(false)) return;
+    const wrong = all.at(-1)!.hypotheses.find(({ term, isMinor }) => !isMinor && !scene.world.holds(term));
+    if (wrong !== undefined)
+      differ(`all claims hold, and a hypothesis about ${wrong.name || "the step"} does not`);
+  }
+
+  /** Notes that a step goes wrong, if the state satisfies all claims. */
+  breach(action: string | undefined, what: string): void {
+    const { instance, findings } = this.#scene;
+    const isKnown = findings.breaches.some((one) => one.instance === instance && one.action === action);
+    if (!isKnown && (action === undefined || this.#isAssumed))
+      findings.breaches.push({ instance, action, what, occasion: this.#scene.occasion });
+  }
+
+  #compare(name: string, formula: Formula, test: () => boolean): boolean | undefined {
+    const scene = this.#scene;
+    return withinSteps(MOST_STEPS, () => {
+      if (formula.presumed?.some(({ happens }) => scene.world.holds(happens))) return undefined;
+      const trouble = scene.troubleIn(formula);
+      const holds = trouble.kind === "none" && scene.world.holds(formula.term);
+      scene.note(formula, trouble);
+      if (trouble.kind === "limit") return undefined;
+      const result = attempt(test);
+      const claim = scene.stepText === undefined ? name : `after the step, ${name}`;
+      if (holds && "error" in result)
+        scene.differ(
+          startOf(formula),
+          `${claim} throws ${thrownText(result.error)}, and in the formulas it holds`,
+        );
+      if ("value" in result && result.value !== holds)
+        scene.differ(
+          trouble.kind === "throws" ? trouble.hazard.place : startOf(formula),
+          `${claim} ${holds ? "fails" : "holds"}, and the formulas say the opposite`,
+        );
+      return holds;
+    });
+  }
+
+  /** Whether a goal fails although nobody would notice. The solver gets it in parts, with constants for its variables. */
+  #isLost(obligation: Obligation): boolean {
+    const [{ world, findings }, { goal, isEvident, hypotheses }] = [this.#scene, obligation];
+    if (findings.compared.has(obligation) || world.holds(goal)) return false;
+    if (isEvident) return goal === obligation.formula.term && hypotheses.every(({ term }) => term !== goal);
+    const fails = (part: Term): boolean => world.holds(skolemized(not(part)));
+    findings.compared.add(obligation);
+    return !fails(goal) || !partsOf(goal).some(fails);
+  }
+}

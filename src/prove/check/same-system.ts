@@ -1,0 +1,113 @@
+/** Builds the real system at some bounds, and compares it with what the proof takes it to be. */
+
+import type { Assignments } from "../../model/assignments.ts";
+import { type Instance, instantiateUnpacked, systemOf } from "../../model/instance.ts";
+import { isThrownByEngine } from "../../model/stack.ts";
+import { thrownText } from "../../model/thrown.ts";
+import { adoOptionsOf } from "../../refine/refines-ado.ts";
+import { field } from "../code/members.ts";
+import { Interpretation } from "../evaluate/interpretation.ts";
+import type { Part } from "../state/layout.ts";
+import { PARTS } from "../system/symbolic-system.ts";
+import { AdoSpecification } from "../system/vocabulary.ts";
+import { plainOf } from "../values/concrete.ts";
+import { execute, type Place } from "../values/execution.ts";
+import { type Coverage, requireQuick } from "./coverage.ts";
+import { attempt } from "./plain-steps.ts";
+import { Difference, startOf, type Translation } from "./translation.ts";
+
+/** An interpretation in which the bounds have these values. */
+export function worldAt({ system }: Pick<Translation, "system">, bounds: Assignments): Interpretation {
+  const world = new Interpretation();
+  for (const [name, term] of system.bounds)
+    if (term.literal === undefined) world.assign(term.details.symbol!, { at: () => bounds[name]! });
+  return world;
+}
+
+/** The most values in a state that is compared. */
+const MOST_CELLS = 3000;
+
+/**
+ * The model at some bounds; `undefined` if it refuses them, or is too large there.
+ * @param like has the budgets that the search had.  @throws Difference, TooMuchWork
+ */
+export function sameSystemAt(
+  translation: Translation,
+  like: Instance,
+  { bounds, coverage }: { readonly bounds: Assignments; readonly coverage: Coverage },
+): Instance | undefined {
+  const { setup, refusals, root } = translation.system;
+  const world = worldAt(translation, bounds);
+  const differ = (what: string, place = startOf(setup)): never => {
+    throw new Difference(place, what, { bounds });
+  };
+  requireQuick(world, setup.probes);
+  // An obligation excludes these hazards, so the solver will fail.
+  if (setup.hazards.some(({ happens }) => world.holds(happens))) return undefined;
+  const built = attempt(() => instantiateUnpacked(like.model, bounds, like.budgets));
+  const isBuilt = world.holds(setup.term);
+  if ("error" in built) {
+    // The engine has limits of its own, and a proof may as well cover the sizes beyond them.
+    if (isBuilt && !isThrownByEngine(built.error))
+      differ(`system throws ${thrownText(built.error)}, and the formulas say that it does not`);
+    coverage.note(world, setup.probes, true);
+    return undefined;
+  }
+  if (!isBuilt) {
+    const refusal = refusals.find(({ when }) => world.holds(when));
+    differ("system builds the model, and the formulas say that it throws", refusal?.place);
+  }
+  requireSameParts(translation, built.value, world, differ);
+  coverage.note(world, setup.probes, false);
+  return cellsIn(root, world) > MOST_CELLS ? undefined : built.value;
+}
+
+function requireSameParts(
+  { system, scope, overridden, obligations, steps }: Translation,
+  instance: Instance,
+  world: Interpretation,
+  differ: (what: string, place?: Place) => never,
+): void {
+  const real = systemOf.get(instance.transitions)!;
+  const requireSame = (what: string, plain: readonly unknown[], symbolic: readonly unknown[]): void => {
+    if (JSON.stringify(plain) !== JSON.stringify(symbolic))
+      differ(
+        `its ${what} are ${plain.join(", ") || "none"}, and in the formulas ${symbolic.join(", ") || "none"}`,
+      );
+  };
+  for (const part of PARTS) requireSame(part, Object.keys(real[part] ?? {}), system.names(part));
+  requireSame("fields", real.state.names, [...system.root.children.keys()]);
+  const actions = [...steps.keys()].filter((action) => action !== undefined);
+  requireSame(
+    "possible steps",
+    instance.transitions.map(({ name }) => name),
+    actions,
+  );
+  for (const [name, { budget }] of Object.entries(real.faults ?? {}))
+    if (budget !== 0 && !actions.includes(name) && !overridden.includes(name))
+      differ(`the budget of ${name} is ${budget}, and the proof takes it to be 0`);
+  for (const { name, parameters } of [instance.init, ...instance.transitions]) {
+    const symbolic = obligations.step(parameters === instance.init.parameters ? undefined : name).parameters;
+    const names = symbolic.map((one) => one.name);
+    requireSame(
+      `parameters of ${name}`,
+      parameters.slice(0, names.length).map(([own]) => own),
+      names,
+    );
+  }
+  for (const [name, property] of instance.properties.filter(([own]) => scope.properties.includes(own))) {
+    const symbolic = system.find(name, "properties", "extraProperties");
+    const [kind, specification] = execute(false, () =>
+      ["kind", "specification"].map((own) => field(symbolic, own)),
+    ).result;
+    const isAdo = property.kind === "refines" && adoOptionsOf(property.specification) !== undefined;
+    if (property.kind !== plainOf(world, kind) || isAdo !== specification instanceof AdoSpecification)
+      differ(`the formulas take ${name} for another kind of property`);
+  }
+}
+
+function cellsIn({ type: { form }, children }: Part, world: Interpretation): number {
+  const own = [...children.values()].reduce((sum, child) => sum + cellsIn(child, world), 0) || 1;
+  if (form.kind !== "array") return own;
+  return own * ((world.value(form.index.span.high) as number) - (world.value(form.index.span.low) as number));
+}

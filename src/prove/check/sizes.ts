@@ -1,0 +1,95 @@
+/** Chooses the sizes at which a translation is checked. */
+
+import type { Assignments } from "../../model/assignments.ts";
+import type { Instance } from "../../model/instance.ts";
+import { atMost } from "../logic/formulas.ts";
+import { subterms, type Term } from "../logic/term.ts";
+import { worldAt } from "./same-system.ts";
+import type { Translation } from "./translation.ts";
+
+/** Beyond 16, subsets have another order. */
+const LARGE = { all: [7, 13], one: 17 };
+/** How many numbers of the code get sizes of their own, besides those that are compared with a bound. */
+const MOST_NUMBERS = 4;
+
+/**
+ * The default, the least, both sides of each comparison of bounds, and some large sizes; the more important ones first.
+ * @param formulas all those of the translation.  @param numbers those of the code
+ */
+export function sizesFor(
+  translation: Translation,
+  { model, bounds }: Instance,
+  { formulas, numbers }: { readonly formulas: readonly Term[]; readonly numbers: readonly number[] },
+): Assignments[] {
+  const { free } = translation.scope;
+  const at = (names: readonly string[], value: (name: string) => number): Assignments => ({
+    ...bounds,
+    ...Object.fromEntries(names.map((name) => [name, Math.max(model.bounds[name]!.min, value(name))])),
+  });
+  const eachAndAll = (value: (name: string) => number): Assignments[] => [
+    ...free.map((name) => at([name], value)),
+    at(free, value),
+  ];
+  const turns = comparisonsOfBounds(formulas).flatMap((test) =>
+    free.flatMap((name) => {
+      const holds = (value: number): boolean =>
+        worldAt(translation, { ...bounds, [name]: value }).holds(test);
+      const isUsed = subterms([test]).includes(translation.system.bounds.get(name)!);
+      const values = isUsed ? turningPoints(model.bounds[name]!.min, holds) : [];
+      return values.flatMap((value) => [at([name], () => value - 1), at([name], () => value)]);
+    }),
+  );
+  // A node or a length can only reach a number of the code if a bound is larger.
+  const beyond = numbers
+    .filter((number) => free.some((name) => number >= bounds[name]!) && number > 3)
+    .sort((a, b) => a - b);
+  const reached = [...beyond.slice(0, MOST_NUMBERS - 1), ...beyond.slice(-1)];
+  const all = [
+    bounds,
+    ...eachAndAll(() => -Infinity),
+    ...turns,
+    at(free, (name) => bounds[name]! + 1),
+    ...LARGE.all.map((size) => at(free, (name) => Math.max(size, bounds[name]!))),
+    ...free.map((name) => at([name], () => Math.max(LARGE.one, bounds[name]!))),
+    ...reached.flatMap((number) => eachAndAll((name) => Math.max(number + 2, bounds[name]!))),
+  ];
+  return [...new Map(all.map((one) => [JSON.stringify(one), one])).values()];
+}
+
+/** The inequalities in some formulas that depend only on the bounds. An equation gives two. */
+function comparisonsOfBounds(formulas: readonly Term[]): Term[] {
+  const ofBounds = new Set<Term>();
+  for (const term of subterms(formulas)) {
+    const { symbol } = term.details;
+    const isArithmetic = symbol?.isDefined && ["product", "remainder"].includes(symbol.name);
+    const isPlain = symbol === undefined ? term.free.length === 0 : symbol.isBound || isArithmetic;
+    if (isPlain && term.operands.every((one) => ofBounds.has(one))) ofBounds.add(term);
+  }
+  return [...ofBounds].flatMap((term) => {
+    const [a, b] = term.operands;
+    if (term.operator === "<=") return [term];
+    return term.operator === "=" && a!.sort === "Int" ? [atMost(a!, b!), atMost(b!, a!)] : [];
+  });
+}
+
+const MOST_TURNS = 2;
+const LARGEST = 2 ** 31;
+
+/** The first numbers above `least` at which a test changes its answer. Beyond the first few, it must change only once in a doubling. */
+function turningPoints(least: number, holds: (value: number) => boolean): number[] {
+  const points: number[] = [];
+  for (let low = least; low < LARGEST && points.length < MOST_TURNS; ) {
+    let high = low - least < 16 ? low + 1 : least + 2 * (low - least);
+    const before = holds(low);
+    if (holds(high) !== before) {
+      while (high - low > 1) {
+        const middle = Math.floor((low + high) / 2);
+        if (holds(middle) === before) low = middle;
+        else high = middle;
+      }
+      points.push(high);
+    }
+    low = high;
+  }
+  return points;
+}

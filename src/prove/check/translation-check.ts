@@ -1,0 +1,185 @@
+/**
+ * Checks a translation on the model that it was made from. It evaluates the formulas for all sizes in concrete states, and
+ * compares them with the plain implementation. That is a test: it can show that the translation is wrong, but not that it is right.
+ */
+
+import type { Assignments } from "../../model/assignments.ts";
+import type { Instance } from "../../model/instance.ts";
+import type { TranslationTest } from "../../verdict/proof.ts";
+import { subterms, type Term } from "../logic/term.ts";
+import { stepsTaken, withinSteps } from "../logic/work.ts";
+import type { Store } from "../state/store.ts";
+import type { Obligation } from "../system/obligations.ts";
+import type { Formula } from "../system/symbolic-system.ts";
+import { type Extent, placed } from "../values/execution.ts";
+import { Coverage, extentsOfBounds, type Origin, type Way } from "./coverage.ts";
+import { Facts } from "./facts.ts";
+import { Random } from "./random.ts";
+import { sameSystemAt, worldAt } from "./same-system.ts";
+import type { Breach } from "./scene.ts";
+import { sizesFor } from "./sizes.ts";
+import type { Translation } from "./translation.ts";
+import { type Bench, Trial } from "./trial.ts";
+
+/** The steps of evaluation for all sizes together. Ten million take a second or two. */
+const EFFORT = { least: 1_200_000, forEachTerm: 150, most: 20_000_000 };
+/** What one state costs besides its formulas, and what a plain step costs at least. */
+const STEPS_OF_ROUND = 2000;
+const STEPS_OF_PLAIN = 30;
+const MOST_SIZES = 64;
+const MOST_STEPS_TO_BUILD = 3_000_000;
+
+export class TranslationCheck {
+  readonly #bench: Bench;
+  readonly #instance: Instance;
+  readonly sizes: readonly Assignments[];
+  readonly #trials = new Map<string, Trial | undefined>();
+  readonly #extents: readonly Extent[];
+  readonly #stepsOfSize: number;
+
+  /** @param instance the model at the bounds of the search.  @param share of the usual effort */
+  constructor(translation: Translation, instance: Instance, share = 1) {
+    const { system, obligations, steps } = translation;
+    const [coverage, actions] = [new Coverage(), [...steps.keys()]];
+    const code: (readonly [Origin, Formula])[] = [
+      ["system", system.setup],
+      ...obligations.before.map(([, formula]) => ["state", formula] as const),
+      ...actions.map((action) => [{ action }, obligations.step(action)] as const),
+      ...actions.flatMap((action) => steps.get(action)!.map(({ formula }) => [{ action }, formula] as const)),
+    ];
+    for (const action of actions)
+      for (const { probes } of obligations.step(action).parameters) coverage.watch({ action }, probes);
+    for (const [origin, { probes }] of code) coverage.watch(origin, probes);
+    const ofStates = [
+      system.setup.term,
+      ...[system.setup, ...obligations.before.map(([, one]) => one)].flatMap(termsIn),
+    ];
+    const ofSteps = actions.map((action) => [action, steps.get(action)!.flatMap(assertedIn)] as const);
+    const formulas = [
+      ...ofStates,
+      ...ofSteps.flatMap(([, terms]) => terms),
+      ...actions.flatMap((action) => writtenIn(obligations.step(action).after)),
+      ...coverage.ways.flatMap(({ visits }) => visits.map(({ when }) => when)),
+    ];
+    const terms = subterms(formulas);
+    const folded = terms.flatMap(({ details: { value } }) => (typeof value === "number" ? [value] : []));
+    const all = [...code.flatMap(([, one]) => [...one.constants]), ...folded];
+    const constants = [...new Map(all.map((one) => [String(one), one])).values()];
+    const numbers = constants.filter((one) => typeof one === "number");
+    this.#extents = extentsOfBounds(
+      [...code.map(([, one]) => one), ...actions.flatMap((one) => obligations.step(one).parameters)].flatMap(
+        ({ probes }) => probes,
+      ),
+    );
+    const known = new Set<Term>();
+    const stateFacts = new Facts(ofStates, known);
+    this.#bench = {
+      translation,
+      coverage,
+      constants,
+      random: new Random(0),
+      facts: {
+        ofStates: stateFacts,
+        ofSteps: new Map(ofSteps.map(([action, own]) => [action, new Facts(own, known)])),
+      },
+      compared: new Set(),
+      breaches: [],
+      counts: { states: 0, steps: 0 },
+    };
+    this.#instance = instance;
+    this.sizes = sizesFor(translation, instance, { formulas, numbers }).slice(0, MOST_SIZES);
+    const effort = Math.min(EFFORT.most, EFFORT.least + EFFORT.forEachTerm * terms.length);
+    this.#stepsOfSize = (share * effort) / this.sizes.length;
+  }
+
+  /** Those of small sizes first. */
+  get breaches(): Breach[] {
+    const sizeOf = ({ instance }: Breach): number =>
+      Object.values(instance.bounds).reduce((sum, one) => sum + one, 0);
+    return this.#bench.breaches.toSorted((a, b) => sizeOf(a) - sizeOf(b));
+  }
+
+  /** Looks for a breach at smaller bounds than the least so far, by halving the distance to those of the search. */
+  narrow(): void {
+    for (const name of this.#bench.translation.scope.free) {
+      const least = (): Assignments => this.breaches[0]!.instance.bounds;
+      for (let low = this.#instance.bounds[name]!; least()[name]! - low > 1; ) {
+        const middle = Math.floor((low + least()[name]!) / 2);
+        this.sampleAt({ ...least(), [name]: middle });
+        if (least()[name]! > middle) low = middle;
+      }
+    }
+  }
+
+  /** The ways of the model's own code that no comparison has taken, or only one that ended in an error. */
+  get missed(): Way[] {
+    return this.#bench.coverage.ways.filter(({ count, place }) => count === 0 && place.isOfModel());
+  }
+
+  /** Compares random states at one size.  @throws Difference */
+  sampleAt(bounds: Assignments): void {
+    const trial = this.trialAt(bounds);
+    for (
+      let end = stepsTaken() + this.#stepsOfSize;
+      trial !== undefined && stepsTaken() < end;
+      end -= STEPS_OF_ROUND
+    )
+      trial.round();
+  }
+
+  /** `undefined` if the model refuses these bounds, or is too large there.  @throws Difference */
+  trialAt(bounds: Assignments): Trial | undefined {
+    const [key, { translation, coverage }] = [JSON.stringify(bounds), this.#bench];
+    if (!this.#trials.has(key)) {
+      const instance = withinSteps(MOST_STEPS_TO_BUILD, () =>
+        sameSystemAt(translation, this.#instance, { bounds, coverage }),
+      );
+      const world = worldAt(translation, bounds);
+      const amounts =
+        instance &&
+        withinSteps(MOST_STEPS_TO_BUILD, () =>
+          this.#extents.map(({ amount }) => world.value(amount) as number),
+        );
+      const isQuick = amounts?.every((amount, i) => amount <= this.#extents[i]!.most);
+      this.#trials.set(
+        key,
+        isQuick ? new Trial(this.#bench, instance!, Math.max(STEPS_OF_PLAIN, ...amounts!)) : undefined,
+      );
+    }
+    return this.#trials.get(key);
+  }
+
+  get summary(): TranslationTest {
+    const { coverage, counts, compared, translation } = this.#bench;
+    const { obligations, steps } = translation;
+    // A loop over a quorum cannot be empty, and nobody needs to be told.
+    const isWay = ({ isOfLoop, isImpossible }: Way): boolean => !(isOfLoop && isImpossible);
+    const untaken = this.missed.filter((way) => !way.isTakenInError && isWay(way));
+    const uncompared = [
+      ...obligations.before.flatMap(([{ name }, formula]) => (compared.has(formula) ? [] : [name])),
+      ...[...steps.keys()].flatMap((action) =>
+        compared.has(obligations.step(action)) ? [] : [action ?? "init"],
+      ),
+    ];
+    return {
+      sizes: [...this.#trials.values()].filter((trial) => trial !== undefined).length,
+      ...counts,
+      branches: coverage.ways.filter((way) => way.place.isOfModel() && isWay(way)).length,
+      untaken: [...new Set(untaken.map(({ place, outcome }) => placed(place, outcome)))],
+      uncompared,
+    };
+  }
+}
+
+const termsIn = ({ term, hazards }: Formula): Term[] => [
+  term,
+  ...hazards.flatMap(({ when, surely }) => [when, surely]),
+];
+
+const assertedIn = ({ premise, goal, hypotheses }: Obligation): Term[] => [
+  premise,
+  goal,
+  ...hypotheses.map(({ term }) => term),
+];
+
+const writtenIn = (store: Store): Term[] => [...store.written.keys()].flatMap((leaf) => store.terms(leaf));

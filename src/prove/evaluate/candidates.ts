@@ -1,0 +1,202 @@
+/**
+ * Finds the values that a quantifier has to try. Variables range over infinite sorts, but the formulas of a model guard each: by
+ * an interval, by a set of the state, or by an equation. Every range here contains all solutions, so evaluation stays exact.
+ */
+
+import type { Datum } from "../logic/data.ts";
+import type { FunctionSymbol } from "../logic/term.ts";
+import { tick } from "../logic/work.ts";
+import { binding, type Node, nodeOf } from "./node.ts";
+import { ANY, intersection, listed, NONE, type Range, sizeOf, union, valueAt } from "./ranges.ts";
+
+export interface Evaluator {
+  /** The node must be closed. */
+  evaluate(node: Node): Datum;
+  /** See `Support`. */
+  supportOf(symbol: FunctionSymbol, known: readonly (Datum | undefined)[]): readonly Datum[][] | undefined;
+}
+
+/** Trying so few values is quicker than narrowing them further. */
+const FEW = 4;
+
+/** An open variable and its range. */
+export interface Choice {
+  readonly variable: Node;
+  readonly range: Range;
+}
+
+/** The open variable that has few values for which a formula can have the `wanted` value, or else the fewest. */
+export function narrowest(
+  evaluator: Evaluator,
+  open: readonly Node[],
+  formula: Node,
+  wanted: boolean,
+): Choice {
+  let best: Choice | undefined;
+  for (const variable of open) {
+    const range =
+      variable.term.sort === "Bool" ? [false, true] : new Candidates(evaluator, variable).of(formula, wanted);
+    if (best === undefined || sizeOf(range) < sizeOf(best.range)) best = { variable, range };
+    if (sizeOf(range) <= 4 * FEW) break;
+  }
+  return best!;
+}
+
+/** An integer term as `factor * variable + offset`. */
+interface Line {
+  readonly factor: number;
+  readonly offset: number;
+}
+
+/** The value that a term has wherever the variable lies outside a finite range. */
+interface Usual {
+  readonly datum: Datum;
+  readonly except: Range;
+}
+
+/** The candidates for one variable, whatever values the other open variables get. */
+class Candidates {
+  readonly #evaluator: Evaluator;
+  readonly #variable: Node;
+
+  constructor(evaluator: Evaluator, variable: Node) {
+    this.#evaluator = evaluator;
+    this.#variable = variable;
+  }
+
+  /** Contains every value with which a formula can be `wanted`. */
+  of(node: Node, wanted: boolean): Range {
+    tick();
+    if (node.isClosed) return this.#evaluator.evaluate(node) === wanted ? ANY : NONE;
+    if (!node.free.includes(this.#variable)) return ANY;
+    const [first, second, third] = node.operands as [Node, Node, Node];
+    switch (node.operator) {
+      case "not":
+        return this.of(first, !wanted);
+      case "and":
+        return wanted ? this.#ofAll(node.operands) : this.#ofAnyFalse(node.operands);
+      case "ite":
+        return union(this.#ofBoth(first, true, second, wanted), this.#ofBoth(first, false, third, wanted));
+      case "forall":
+        return wanted ? ANY : this.#ofCounterexamples(node.term.details.bound!.map(nodeOf), first);
+      case "apply":
+        return wanted ? this.#ofSupport(node) : ANY;
+      default:
+        if (first.term.sort !== "Bool") return this.#ofComparison(node, wanted);
+        return union(this.#ofBoth(first, true, second, wanted), this.#ofBoth(first, false, second, !wanted));
+    }
+  }
+
+  #ofAll(conjuncts: readonly Node[]): Range {
+    let range = ANY;
+    for (const one of conjuncts) if (sizeOf(range) > FEW) range = intersection(range, this.of(one, true));
+    return range;
+  }
+
+  #ofAnyFalse(conjuncts: readonly Node[]): Range {
+    let range = NONE;
+    for (const one of conjuncts) if (range !== ANY) range = union(range, this.of(one, false));
+    return range;
+  }
+
+  #ofBoth(one: Node, isOne: boolean, other: Node, isOther: boolean): Range {
+    const range = this.of(one, isOne);
+    return sizeOf(range) <= FEW ? range : intersection(range, this.of(other, isOther));
+  }
+
+  /** In `exists i. … and x = f(i)`, the candidates for `x` are found by trying each `i`. */
+  #ofCounterexamples(bound: readonly Node[], body: Node): Range {
+    const split = (open: readonly Node[]): Range => {
+      const direct = this.of(body, false);
+      if (sizeOf(direct) < Infinity || open.length === 0) return direct;
+      const { variable, range } = narrowest(this.#evaluator, open, body, false);
+      if (sizeOf(range) === Infinity) return direct;
+      const others = open.filter((one) => one !== variable);
+      let all = NONE;
+      for (let i = 0; i < sizeOf(range) && all !== ANY; i++)
+        all = union(
+          all,
+          binding([variable], [valueAt(range, i)], () => split(others)),
+        );
+      return all;
+    };
+    return binding(bound, [], () => split(bound));
+  }
+
+  /** Where a symbol is neither false nor 0. */
+  #ofSupport({ term, operands }: Node): Range {
+    const known = operands.map((one) => (one.isClosed ? this.#evaluator.evaluate(one) : undefined));
+    const lines = operands.map((one) => this.#lineOf(one));
+    const at = lines.findIndex((line) => line !== undefined && line.factor !== 0);
+    const tuples = at < 0 ? undefined : this.#evaluator.supportOf(term.details.symbol!, known);
+    if (tuples === undefined) return ANY;
+    if (operands[at] === this.#variable) return listed(tuples.map((tuple) => tuple[at]!));
+    const { factor, offset } = lines[at]!;
+    return listed(tuples.map((tuple) => ((tuple[at] as number) - offset) / factor).filter(Number.isInteger));
+  }
+
+  #ofComparison({ operator, operands }: Node, wanted: boolean): Range {
+    const [left, right] = operands as [Node, Node];
+    if (left.term.sort !== "Int") {
+      const other = left === this.#variable ? right : right === this.#variable ? left : undefined;
+      return wanted && other?.isClosed ? [this.#evaluator.evaluate(other)] : ANY;
+    }
+    const [a, b] = [this.#lineOf(left), this.#lineOf(right)];
+    if (a === undefined || b === undefined) {
+      const [one, other] = [this.#usualOf(left), this.#usualOf(right)];
+      if (one === undefined || other === undefined) return ANY;
+      const holds = operator === "=" ? one.datum === other.datum : one.datum <= other.datum;
+      return holds === wanted ? ANY : union(one.except, other.except);
+    }
+    const [factor, limit] = [a.factor - b.factor, b.offset - a.offset];
+    if (factor === 0) return ANY;
+    if (operator === "=") return !wanted ? ANY : limit % factor === 0 ? [limit / factor + 0] : NONE;
+    return wanted ? atMost(factor, limit) : atMost(-factor, -limit - 1);
+  }
+
+  #lineOf(node: Node): Line | undefined {
+    if (node === this.#variable) return { factor: 1, offset: 0 };
+    if (node.isClosed) return { factor: 0, offset: this.#evaluator.evaluate(node) as number };
+    if (node.operator !== "sum") return undefined;
+    const { factors, value } = node.term.details;
+    let [factor, offset] = [0, value as number];
+    for (const [i, operand] of node.operands.entries()) {
+      if (operand === this.#variable) factor += factors![i]!;
+      else if (operand.isClosed) offset += factors![i]! * (this.#evaluator.evaluate(operand) as number);
+      else return undefined;
+    }
+    return { factor, offset };
+  }
+
+  /** For the count of a bag, which is 0 but for a few elements. */
+  #usualOf(node: Node): Usual | undefined {
+    if (node.isClosed) return { datum: this.#evaluator.evaluate(node), except: NONE };
+    if (node.operator === "apply") return finite(0, this.#ofSupport(node));
+    if (node.operator === "sum") {
+      let [datum, except] = [node.term.details.value as number, NONE];
+      for (const [i, operand] of node.operands.entries()) {
+        const part = this.#usualOf(operand);
+        if (part === undefined) return undefined;
+        datum += node.term.details.factors![i]! * (part.datum as number);
+        except = union(except, part.except);
+      }
+      return { datum, except };
+    }
+    if (node.operator !== "ite") return undefined;
+    const [condition, yes, no] = node.operands as [Node, Node, Node];
+    const test = finite(false, this.of(condition, true)) ?? finite(true, this.of(condition, false));
+    const side = test && this.#usualOf(test.datum ? yes : no);
+    if (side !== undefined) return { datum: side.datum, except: union(test!.except, side.except) };
+    const [one, other] = [this.#usualOf(yes), this.#usualOf(no)];
+    return one && one.datum === other?.datum ? finite(one.datum, union(one.except, other.except)) : undefined;
+  }
+}
+
+const finite = (datum: Datum, except: Range): Usual | undefined =>
+  sizeOf(except) < Infinity ? { datum, except } : undefined;
+
+/** The solutions of `factor * x <= limit`. */
+const atMost = (factor: number, limit: number): Range =>
+  factor > 0
+    ? { low: -Infinity, high: Math.floor(limit / factor) + 0 }
+    : { low: Math.ceil(limit / factor) + 0, high: Infinity };

@@ -1,0 +1,47 @@
+/** Sets of values that a variable may have: a list, or an interval whose ends may be infinite. */
+
+import { type Datum, keyOf } from "../logic/data.ts";
+
+export type Range = readonly Datum[] | Interval;
+
+/** Both ends are included. */
+interface Interval {
+  readonly low: number;
+  readonly high: number;
+}
+
+export const ANY: Range = { low: -Infinity, high: Infinity };
+export const NONE: Range = [];
+
+const isInterval = (range: Range): range is Interval => !Array.isArray(range);
+const keyFor = (datum: Datum): Datum => (typeof datum === "object" ? keyOf([datum]) : datum);
+
+export const sizeOf = (range: Range): number =>
+  isInterval(range) ? Math.max(0, range.high - range.low + 1) : range.length;
+
+/** The value at a position of a finite range. */
+export const valueAt = (range: Range, position: number): Datum =>
+  isInterval(range) ? range.low + position : range[position]!;
+
+export const listed = (data: readonly Datum[]): Range =>
+  data.length < 2 ? data : [...new Map(data.map((one) => [keyFor(one), one])).values()];
+
+export function intersection(a: Range, b: Range): Range {
+  if (a === ANY || b === ANY) return a === ANY ? b : a;
+  if (isInterval(a))
+    return isInterval(b)
+      ? { low: Math.max(a.low, b.low), high: Math.min(a.high, b.high) }
+      : intersection(b, a);
+  if (isInterval(b)) return a.filter((one) => b.low <= (one as number) && (one as number) <= b.high);
+  const keys = new Set(b.map(keyFor));
+  return a.filter((one) => keys.has(keyFor(one)));
+}
+
+/** It may have more values than the two. */
+export function union(a: Range, b: Range): Range {
+  if (a === ANY || sizeOf(b) === 0) return a;
+  if (b === ANY || sizeOf(a) === 0) return b;
+  if (!isInterval(a) && !isInterval(b)) return listed([...a, ...b]);
+  const ends = [a, b].flatMap((one) => (isInterval(one) ? [one.low, one.high] : (one as number[])));
+  return { low: Math.min(...ends), high: Math.max(...ends) };
+}

@@ -1,0 +1,52 @@
+/** The concrete values that terms stand for. */
+
+export type Literal = boolean | number | string;
+export type Datum = Literal | FiniteSet | Sequence;
+
+/** Equal for equal tuples of the same sorts. */
+export function keyOf(data: readonly Datum[]): string {
+  let key = "";
+  for (let i = 0; i < data.length; i++) {
+    const one = data[i]!;
+    const part = typeof one === "object" ? one.key : typeof one === "string" ? JSON.stringify(one) : `${one}`;
+    key = i === 0 ? part : `${key},${part}`;
+  }
+  return key;
+}
+
+export const isSameDatum = (a: Datum, b: Datum): boolean =>
+  a === b || (typeof a === "object" && a.key === (b as typeof a).key);
+
+export class FiniteSet {
+  /** In ascending order. */
+  readonly elements: readonly Literal[];
+  readonly key: string;
+
+  constructor(elements: readonly Literal[]) {
+    this.elements = [...new Set(elements)].sort((a, b) => (a < b ? -1 : 1));
+    this.key = `{${keyOf(this.elements)}}`;
+  }
+}
+
+export class Sequence {
+  /** Each is a tuple. */
+  readonly items: readonly (readonly Datum[])[];
+  readonly key: string;
+
+  constructor(items: readonly (readonly Datum[])[]) {
+    this.items = items;
+    this.key = `[${items.map((item) => `(${keyOf(item)})`).join()}]`;
+  }
+}
+
+const BLANKS: { readonly [sort: string]: Datum } = { Bool: false, Int: 0, Name: "", Set: new FiniteSet([]) };
+const EMPTY = new Sequence([]);
+
+/** The value of a sort that stands where any would do. */
+export const blankDatum = (sort: string): Datum => BLANKS[sort] ?? EMPTY;
+
+/** Negative if one tuple of numbers is lexicographically less than another, or a proper prefix of it. */
+export function compareNumbers(some: readonly number[], others: readonly number[]): number {
+  const at = some.findIndex((one, i) => one !== others[i]);
+  return at < 0 || at >= others.length ? some.length - others.length : some[at]! - others[at]!;
+}

@@ -1,0 +1,107 @@
+/** A loop over a family of items, as terms. Running it gives their meaning to the symbols that summarize it. */
+
+import { compareNumbers, type Datum } from "./data.ts";
+import type { Subject } from "./definitions.ts";
+import { FALSE, FunctionSymbol, freeIn, literal, type Sort, type Term, type World } from "./term.ts";
+
+/** One item for each value of the binders that satisfies the guard, in the lexicographic order of some terms. */
+export interface Family {
+  readonly binders: readonly Term[];
+  readonly guard: Term;
+  readonly order: readonly Term[];
+}
+
+/** The values of the binders, in order. */
+export function itemsIn(world: World, { binders, guard, order }: Family): Datum[][] {
+  const rankOf = (item: Datum[]): number[] =>
+    world.with(binders, item, () => order.map((term) => world.value(term) as number));
+  return world
+    .solutions(binders, guard)
+    .map((item) => ({ item, rank: rankOf(item) }))
+    .sort((a, b) => compareNumbers(a.rank, b.rank))
+    .map(({ item }) => item);
+}
+
+/** A term that each iteration hands on to the next. */
+export interface Handed {
+  /** The variable that stands for it before an iteration. */
+  readonly before: Term;
+  readonly after: Term;
+  readonly initial: Term;
+}
+
+export interface LoopRun {
+  /** For each iteration, the values of the loop's variables. The last is the one that exits, if any does. */
+  readonly iterations: readonly (readonly Datum[])[];
+  readonly hasExited: boolean;
+  /** The handed terms at the end, or before the iteration that exits. */
+  readonly finals: readonly Datum[];
+}
+
+export class Loop {
+  readonly family: Family;
+  /** Whether an iteration ends the loop. */
+  readonly exit: Term;
+  readonly handed: readonly Handed[];
+  /** The binders, and then the variables of the handed terms. */
+  readonly variables: readonly Term[];
+  /** All that a run depends on. */
+  readonly #terms: readonly Term[];
+  readonly #parameters: readonly Term[];
+
+  constructor(family: Family, exit = FALSE, handed: readonly Handed[] = []) {
+    this.family = family;
+    this.exit = exit;
+    this.handed = handed;
+    this.variables = [...family.binders, ...handed.map(({ before }) => before)];
+    const steps = handed.flatMap(({ after, initial }) => [after, initial]);
+    this.#terms = [literal(handed.length), family.guard, exit, ...steps, ...family.order];
+    this.#parameters = freeIn(this.#terms).filter((one) => !this.variables.includes(one));
+  }
+
+  /** For a definition that depends on how the loop runs. */
+  subject(name: string): Subject {
+    return { name, terms: this.#terms, own: this.variables };
+  }
+
+  /**
+   * A term of which the solver knows nothing.
+   * @param further variables of the loop on which it depends too. They have their values when `meaning` runs
+   */
+  unknown(
+    name: string,
+    sort: Sort,
+    meaning: (run: LoopRun, world: World) => Datum,
+    further: readonly Term[] = [],
+  ): Term {
+    const all = [...this.#parameters, ...further];
+    const domain = all.map((one) => one.sort);
+    return new FunctionSymbol(name, domain, sort, (world, ...given) =>
+      world.with(all, given, () => meaning(this.run(world), world)),
+    ).of(...all);
+  }
+
+  /** Whether a condition on its variables holds in some iteration. The solver knows nothing of this term. */
+  ever(condition: Term): Term {
+    const holdsIn = (world: World) => (data: readonly Datum[]) =>
+      world.with(this.variables, data, () => world.value(condition));
+    const further = condition.free.filter((one) => ![...this.variables, ...this.#parameters].includes(one));
+    return this.unknown("ever", "Bool", ({ iterations }, world) => iterations.some(holdsIn(world)), further);
+  }
+
+  run(world: World): LoopRun {
+    return world.remember(this, this.#parameters, () => {
+      const iterations: Datum[][] = [];
+      let finals = this.handed.map(({ initial }) => world.value(initial));
+      for (const item of itemsIn(world, this.family)) {
+        iterations.push([...item, ...finals]);
+        const next = world.with(this.variables, iterations.at(-1)!, () =>
+          world.value(this.exit) ? undefined : this.handed.map(({ after }) => world.value(after)),
+        );
+        if (next === undefined) return { iterations, hasExited: true, finals };
+        finals = next;
+      }
+      return { iterations, hasExited: false, finals };
+    });
+  }
+}

@@ -1,0 +1,126 @@
+/** Has the solver find sizes and states for the branches that random states have missed, and compares the translation there. */
+
+import type { Assignments } from "../../model/assignments.ts";
+import type { Instance } from "../../model/instance.ts";
+import { isSame } from "../../schema/plain/same.ts";
+import type { InState, Way } from "../check/coverage.ts";
+import { attempt, isOfType } from "../check/plain-steps.ts";
+import type { TranslationCheck } from "../check/translation-check.ts";
+import type { Sample, Trial } from "../check/trial.ts";
+import { or } from "../logic/formulas.ts";
+import { forSome, skolemized } from "../logic/goals.ts";
+import { LEVELS } from "../logic/sizes.ts";
+import { describes } from "../values/concrete.ts";
+import type { AllSizes, Setting } from "./all-sizes.ts";
+import type { Found, SmallSize } from "./small-size.ts";
+
+/** The solver's steps to find a size, and a state there. */
+const STEPS = { size: 150_000, state: 1_000_000 };
+/** For how many branches it looks for a size, how many sizes are tried, and in how many actions each branch. */
+const MOST = { branches: 48, sizes: 12, origins: 3 };
+
+/** Uses a small size, unless the model is too large to be written out there. */
+export type AtSmallSize = <T>(
+  instance: Instance,
+  use: (size: SmallSize) => Promise<T>,
+) => Promise<T | undefined>;
+
+export class MissedBranches {
+  readonly #check: TranslationCheck;
+  readonly #all: AllSizes;
+  readonly #setting: Setting;
+  readonly #at: AtSmallSize;
+
+  constructor(check: TranslationCheck, all: AllSizes, setting: Setting, at: AtSmallSize) {
+    this.#check = check;
+    this.#all = all;
+    this.#setting = setting;
+    this.#at = at;
+  }
+
+  /** @param bounds those of the search.  @throws Difference */
+  async seek(bounds: Assignments): Promise<void> {
+    const [check, { pace }] = [this.#check, this.#setting];
+    const ways = check.missed.filter((way) => !way.isTakenInError || originsOf(way).length > 0);
+    // Mostly these are loops that cannot be empty, and one question settles them all.
+    const loops = ways.filter(({ isOfLoop }) => isOfLoop);
+    if (loops.length > 1) await this.#sizeFor(loops, bounds);
+    const sizes = await Promise.all(ways.slice(0, MOST.branches).map((way) => this.#sizeFor([way], bounds)));
+    await this.#seekAt(bounds, ways);
+    const tried = [bounds];
+    for (const [i, size] of sizes.entries()) {
+      if (!isSought(ways[i]!) || tried.some((other) => isSame(other, size))) continue;
+      if (tried.push(size) > MOST.sizes) break;
+      await pace.run(() => check.sampleAt(size));
+      await this.#seekAt(size, ways);
+    }
+  }
+
+  /** Bounds at which the code may go one of some ways. If the solver cannot tell, they are somewhat larger ones. */
+  async #sizeFor(ways: readonly Way[], bounds: Assignments): Promise<Assignments> {
+    if (!ways.some(isSought)) return bounds;
+    const visits = ways.flatMap((way) => way.visits);
+    const [{ system }, { scope, queries }] = [this.#all, this.#setting];
+    const { outcome, values } = await queries.ask(
+      [system.setup.term, skolemized(or(...visits.map(({ when }) => forSome(when))))],
+      { steps: STEPS.size, level: LEVELS.counts, options: { "smt.mbqi": true } },
+      scope.free.map((name) => system.bounds.get(name)!),
+    );
+    for (const way of ways) way.isImpossible = outcome === "unsat";
+    const free = scope.free.map((name, i) => [name, outcome === "sat" ? values[i] : bounds[name]! + 2]);
+    return { ...bounds, ...Object.fromEntries(free) };
+  }
+
+  async #seekAt(bounds: Assignments, ways: readonly Way[]): Promise<void> {
+    const { pace } = this.#setting;
+    const origins = distinct(ways.filter(isSought).flatMap(originsOf));
+    const trial = origins.length === 0 ? undefined : await pace.run(() => this.#check.trialAt(bounds));
+    if (trial === undefined) return;
+    const seekIn = async (size: SmallSize, origin: InState, mayFail: boolean): Promise<void> => {
+      const isOpen = (way: Way): boolean =>
+        isSought(way) &&
+        !(mayFail && way.isTakenInError) &&
+        originsOf(way).some((one) => isSame(one, origin));
+      for (let sought = ways.filter(isOpen); sought.length > 0; ) {
+        const found = await size.seek(origin, {
+          keys: sought.map(({ key }) => key),
+          mayFail,
+          steps: STEPS.state,
+        });
+        if (found === undefined) return;
+        await pace.run(() => trial.compare(sampleOf(trial, origin, found)));
+        sought = sought.filter((way) => isOpen(way) && !found.keys.includes(way.key));
+      }
+    };
+    await this.#at(trial.instance, async (size) => {
+      for (const mayFail of [false, true]) for (const origin of origins) await seekIn(size, origin, mayFail);
+    });
+  }
+}
+
+const isSought = ({ count, isImpossible }: Way): boolean => count === 0 && !isImpossible;
+
+const distinct = <T>(all: readonly T[]): T[] =>
+  all.filter((one, i) => all.findIndex((other) => isSame(one, other)) === i);
+
+/** Where a state for a branch is sought. The tests of a state also run after each action, which adds nothing. */
+function originsOf({ visits }: Way): InState[] {
+  const all = distinct(visits.flatMap(({ origin }) => (origin === "system" ? [] : [origin])));
+  return all.includes("state") ? ["state"] : all.slice(0, MOST.origins);
+}
+
+function sampleOf({ instance, comparison: { plain } }: Trial, origin: InState, found: Found): Sample {
+  if (origin === "state") return { state: found.state };
+  const state = origin.action === undefined ? instance.root.initial : found.state;
+  const picks = plain.transition(origin.action).parameters.map(([, domain], i) => {
+    const value = attempt(() => domain.type!.taken(found.parameters[i], ""));
+    if (isOfType(domain)) return "value" in value ? value.value : domain.type!.initial;
+    const offered = plain.offered(state, domain, undefined);
+    const values = "value" in offered ? offered.value : [];
+    return Math.max(
+      0,
+      values.findIndex((real) => describes(found.parameters[i], real)),
+    );
+  });
+  return { state, step: { action: origin.action, picks } };
+}

@@ -1,0 +1,42 @@
+import { expect, test } from "vitest";
+import { type Instance, instantiate } from "../../model/instance.ts";
+import { seedsOf } from "../../test/fixtures/length.ts";
+import { Random } from "../check/random.ts";
+import { BUILT_INS } from "../values/built-in.ts";
+import { Unprovable } from "../values/execution.ts";
+import { callsOf } from "./fixtures/built-in-calls.ts";
+import { checked } from "./fixtures/checked.ts";
+import { modelFrom } from "./fixtures/random-program.ts";
+
+/** @returns whether some step was compared.  @throws Difference */
+async function isCompared(source: string): Promise<boolean> {
+  let instance: Instance;
+  try {
+    instance = instantiate(modelFrom(source));
+  } catch {
+    // The real function has refused its arguments, so there is no model.
+    return false;
+  }
+  try {
+    return (await checked(instance, { share: 0.05, sizes: 3 })).summary.steps > 0;
+  } catch (error) {
+    if (error instanceof Unprovable) return false;
+    throw new Error(`${(error as Error).message}\n${source}`, { cause: error });
+  }
+}
+
+const calls = BUILT_INS.map((one, i) => [`${one.name} of ${one.owner}`, one, i] as const);
+
+test.for(calls)("%s is read exactly, or refused", async ([, builtIn, i]) => {
+  let compared = 0;
+  const tryCall = async (seed: number): Promise<void> => {
+    for (const source of callsOf(builtIn, new Random(seed * calls.length + i)))
+      compared += Number(await isCompared(source));
+  };
+  // The methods of arrays have the most ways to go wrong.
+  const weight = builtIn.parameters.includes("callback") && builtIn.owner !== "system" ? 4 : 1;
+  for (const seed of seedsOf({ few: weight, all: 40 * weight })) await tryCall(seed);
+  if (builtIn.name === "interned") return expect(compared).toBe(0);
+  for (let seed = 0; seed < 60 && compared === 0; seed++) await tryCall(seed);
+  expect(compared).toBeGreaterThan(0);
+});

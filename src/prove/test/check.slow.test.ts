@@ -1,0 +1,92 @@
+import { describe, expect, test } from "vitest";
+import { withInvariant } from "../../../properties/proofs.ts";
+import { prove } from "../../index.ts";
+import { instantiate } from "../../model/instance.ts";
+import { sliceOf } from "../../test/fixtures/length.ts";
+import { checked } from "./fixtures/checked.ts";
+import { sourceOf } from "./fixtures/false-models.ts";
+import { modelFrom } from "./fixtures/random-program.ts";
+import { OPTIONS } from "./fixtures/solver.ts";
+
+/** A true model with these statements in its action, and these in `system`. */
+const modelWith = (statements: string, before = "") =>
+  modelFrom(
+    sourceOf({
+      before: `const value = range(0, 10 * nodes); ${before}`,
+      state: "a: value, b: value, c: value, isOn: flag()",
+      parts: `properties: { fine: always((s) => s.a >= 0) },
+        actions: { act: action({ to: value }, (s, { to }) => { ${statements} s.a = to; }) }`,
+    }),
+  );
+
+describe("the check of a translation", () => {
+  test.for(
+    sliceOf([
+      ["two-phase-commit", {}],
+      ["paxos", {}],
+      ["single-paxos", {}],
+      ["multi-paxos", { inherited: 1 }],
+      ["cas-paxos", {}],
+      ["vertical-paxos", {}],
+      ["vertical-paxos", { variant: 2 }],
+    ] as const),
+  )("finds no difference in %s %o, and compares all of it", async ([name, bounds]) => {
+    const { summary, breaches } = await checked(instantiate(withInvariant(name), bounds));
+    expect([summary.uncompared, breaches]).toEqual([[], []]);
+    expect(summary.untaken.length).toBeLessThan(summary.branches / 10);
+  });
+
+  test("tries the least size, and both sides of a number that is compared with a bound", async () => {
+    const { sizes } = await checked(instantiate(modelWith("s.isOn = 3 * nodes > 1000;")), { sizes: 0 });
+    expect(sizes).toEqual(expect.arrayContaining([{ nodes: 2 }, { nodes: 333 }, { nodes: 334 }]));
+  });
+
+  test("has the solver find a size and a state for a branch that random states miss", async () => {
+    const model = modelWith(
+      "if (s.a + 2 * s.b === 4242 && s.c - to === s.b && 7 * to === s.a) s.isOn = true;",
+    );
+    expect((await checked(instantiate(model))).summary.untaken).not.toEqual([]);
+    expect(await prove(model, OPTIONS)).toMatchObject({ verdict: "proved", translation: { untaken: [] } });
+  });
+
+  test("names a branch that no state takes", async () => {
+    const result = await prove(modelWith("if (s.b > 10 * nodes) s.isOn = true;"), OPTIONS);
+    expect(result.translation!.untaken).toEqual(["the condition is true"]);
+    expect(String(result)).toContain("no state took these branches:\n  - the condition is true\n");
+  });
+
+  test("leaves out a size at which the real code would take too long", async () => {
+    const model = modelWith("s.isOn = nodes > 60 && majority(id).values().some((all) => all.includes(0));");
+    expect((await prove(model, OPTIONS)).translation!.untaken).toContain("the left side of && is true");
+  });
+
+  test("does not run a loop that never ends in a state that no run reaches", async () => {
+    const model = modelWith("let end = s.b; for (let i = 0; i < end; i++) if (s.isOn) end = i + 2;");
+    expect((await checked(instantiate(model))).summary.steps).toBeGreaterThan(100);
+  });
+
+  test("stops a proof if a built-in function is not what it should be", async () => {
+    const { trunc } = Math;
+    Math.trunc = (number) => (number === 6.5 ? 7 : trunc(number));
+    try {
+      const { verdict, failure } = await prove(modelWith("s.b = Math.trunc(nodes / 2);"), OPTIONS);
+      expect([verdict, failure!.step, failure!.fields]).toEqual([
+        "unknown",
+        expect.stringMatching(/^act\(to: /),
+        expect.any(Array),
+      ]);
+      expect(failure!.message).toContain(
+        "misread this code at nodes=13: after the step, b is 7, and in the formulas 6",
+      );
+    } finally {
+      Math.trunc = trunc;
+    }
+  });
+});
+
+test("a proof prints the sizes that it leaves out", async () => {
+  const before = `if (2 * nodes > 15 && nodes !== 9) throw new BoundsError("no"); if (nodes > 20) throw new BoundsError("no");`;
+  const result = await prove(modelWith("", before), OPTIONS);
+  expect(result.leftOut).toEqual(["2 * nodes > 15 and nodes != 9"]);
+  expect(String(result)).toContain("but not where system throws:\n  - 2 * nodes > 15 and nodes != 9\n");
+});

@@ -1,0 +1,121 @@
+/**
+ * The functions of JavaScript and of Muchado that a proof knows without reading them. Model code gets no such function but from
+ * this table, and a test calls each of them with all kinds of arguments and compares it with the real one.
+ */
+
+import { TRUE } from "../logic/term.ts";
+import { Callable } from "./callable.ts";
+import { hazard, refuse } from "./execution.ts";
+import { List } from "./list.ts";
+import { distribute, NEVER, type Single, Thing, type Value } from "./value.ts";
+
+/**
+ * Its parameters by their kinds, as in `"number value?"`. One with `?` is optional. A last one with `...` takes the further
+ * arguments as one `List`, but those of `...ignored` are dropped. Any other number of arguments is refused.
+ */
+type Signature = string;
+
+// biome-ignore lint/suspicious/noExplicitAny: each function declares the `List` that its signature gives it
+type Arguments = any[];
+export type Entries<Before extends unknown[] = []> = {
+  readonly [name: string]: readonly [Signature, (...given: [...Before, ...Arguments]) => Value | void];
+};
+
+export const BUILT_INS: BuiltIn[] = [];
+
+export class BuiltIn extends Callable {
+  /** What has it: `Math`, `an array`. */
+  readonly owner: string;
+  readonly name: string;
+  /** The words of its signature. */
+  readonly parameters: readonly string[];
+  readonly arity: number;
+  readonly #code: (self: Value, given: readonly Value[]) => Value;
+
+  constructor(
+    { owner, name, signature }: { owner: string; name: string; signature: Signature },
+    code: (self: Value, given: readonly Value[]) => Value | void,
+  ) {
+    super();
+    this.owner = owner;
+    this.name = name;
+    this.parameters = signature.split(" ").filter(Boolean);
+    const used = this.parameters.filter((kind) => kind !== "...ignored");
+    this.arity = used.at(-1)?.startsWith("...") ? Infinity : used.length;
+    this.#code = code as (self: Value, given: readonly Value[]) => Value;
+    BUILT_INS.push(this);
+  }
+
+  call(self: Value, given: List): Value {
+    const { parameters, name } = this;
+    const rest = parameters.at(-1)?.startsWith("...") ? parameters.at(-1) : undefined;
+    const named = rest === undefined ? parameters : parameters.slice(0, -1);
+    if (named.length === 0 && rest !== undefined)
+      return this.#code(self, rest === "...ignored" ? [] : [given]);
+    const all = given.fixedItems();
+    const least = named.filter((kind) => !kind.endsWith("?")).length;
+    if (all.length < least || (all.length > named.length && rest === undefined))
+      refuse(`a proof cannot follow ${name} with ${all.length} argument${all.length === 1 ? "" : "s"}`);
+    for (const [i, kind] of named.entries()) if (kind === "callback") requireFunction(name, all[i]);
+    const more = rest === undefined || rest === "...ignored" ? [] : [List.of(all.slice(named.length))];
+    return this.#code(self, [...all.slice(0, named.length), ...more]);
+  }
+}
+
+/** It is an error even if there is nothing to call it for. */
+function requireFunction(name: string, callback: Value): void {
+  distribute(callback, (one) => {
+    if (!(one instanceof Thing && one.type === "function"))
+      hazard("throws", TRUE, `${name} needs a function`);
+    return NEVER;
+  });
+}
+
+export type Table = ReadonlyMap<string, BuiltIn>;
+
+const tableOf = (all: readonly BuiltIn[]): Table => new Map(all.map((one) => [one.name, one]));
+
+export const functions = (owner: string, entries: Entries): Table =>
+  tableOf(
+    Object.entries(entries).map(
+      ([name, [signature, code]]) => new BuiltIn({ owner, name, signature }, (_, given) => code(...given)),
+    ),
+  );
+
+/** @param receive gives what the methods take as their first argument, or `undefined` for a value that does not have them */
+export function methods<Self>(
+  owner: string,
+  receive: (self: Single) => Self | undefined,
+  entries: Entries<[Self]>,
+): Table {
+  const made = Object.entries(entries).map(([name, [signature, code]]) => {
+    const message = `a proof can only follow ${name} where it is called on ${owner}: write (x) => it.${name}(x)`;
+    return new BuiltIn({ owner, name, signature }, (self, given) =>
+      distribute(self, (one) => {
+        const receiver = receive(one);
+        if (receiver !== undefined) return code(receiver, ...given) as Value;
+        if (one === self) refuse(message);
+        hazard("limit", TRUE, message);
+        return NEVER;
+      }),
+    );
+  });
+  return tableOf(made);
+}
+
+/** For {@link methods} of a class. */
+export const instanceOf =
+  <Self>(kind: abstract new (...given: never[]) => Self) =>
+  (self: Single): Self | undefined =>
+    self instanceof kind ? self : undefined;
+
+/** The function of that name.  @throws Unprovable naming those that there are */
+export function lookUp(table: Table, name: unknown): BuiltIn {
+  const { owner } = table.values().next().value!;
+  return (
+    table.get(name as string) ??
+    refuse(
+      `a proof cannot follow ${name ?? "a computed name"} of ${owner}; it knows ${[...table.keys()].join(", ")}`,
+    )
+  );
+}

@@ -1,0 +1,43 @@
+/** Symbolic values in one concrete world. */
+
+import { elementsOf } from "../../schema/drafts/collection.ts";
+import { itemsIn } from "../logic/loop.ts";
+import { Term, type World } from "../logic/term.ts";
+import { Collection } from "./collection.ts";
+import { List } from "./list.ts";
+import { Fields } from "./record.ts";
+import { asFamily, variablesOf } from "./segment.ts";
+import { casesOf, Thing, type Value } from "./value.ts";
+
+/** Stands for what the formulas do not know exactly, such as a function or the text of a message. */
+const UNKNOWN = Symbol("unknown");
+
+/** The plain data that a value without drafts stands for. */
+export function plainOf(world: World, value: Value): unknown {
+  const one = casesOf(value).find(({ when }) => world.value(when))?.value;
+  if (one instanceof Term) return world.value(one);
+  if (one instanceof Fields)
+    return Object.fromEntries(one.entries().map(([name, field]) => [name, plainOf(world, field)]));
+  if (!(one instanceof List || one instanceof Collection)) return one instanceof Thing ? UNKNOWN : one;
+  return one
+    .items()
+    .segments.filter(({ when }) => world.value(when))
+    .flatMap((segment) =>
+      itemsIn(world, asFamily(segment)).map((data) =>
+        world.with(variablesOf(segment), data, () => plainOf(world, segment.item)),
+      ),
+    );
+}
+
+/** Whether a result of {@link plainOf} describes a real value, which may have drafts in it. */
+export function describes(data: unknown, real: unknown): boolean {
+  if (typeof data !== "object" || data === null) return data === UNKNOWN || data === real;
+  if (typeof real !== "object" || real === null || Array.isArray(data) !== Symbol.iterator in real)
+    return false;
+  const parts = Array.isArray(data) ? elementsOf(real as Iterable<unknown>) : real;
+  const names = Object.keys(parts);
+  return (
+    names.length === Object.keys(data).length &&
+    names.every((name) => name in data && describes(Reflect.get(data, name), Reflect.get(parts, name)))
+  );
+}
