@@ -25,7 +25,11 @@ export function locate(error: unknown): string | undefined {
 }
 
 /** Whether the engine has thrown an error, rather than a model. */
-export const isThrownByEngine = (error: unknown): boolean => isEngineFile(framesOf(error)[0]?.file ?? "");
+export function isThrownByEngine(error: unknown): boolean {
+  // With source maps, which test runners turn on, a stack names the sources.
+  const file = framesOf(error)[0]?.file ?? "";
+  return engineFolders.some((folder) => file.startsWith(folder + sep));
+}
 
 function isEngine(file: string): boolean {
   return ["bin", "dist", "lib", "node_modules", "src"].some((folder) =>

@@ -12,7 +12,7 @@ import { describes, plainOf } from "../values/concrete.ts";
 import { cellsOf, load, mismatchOf } from "./cells.ts";
 import { hasLargePicks, type Picks, PlainSteps, positionOf, stepText } from "./plain-steps.ts";
 import { SameClaims } from "./same-claims.ts";
-import { type Findings, Scene } from "./scene.ts";
+import { type Findings, Scene, type Trouble } from "./scene.ts";
 import { mayBeEndless, startOf, type Translation } from "./translation.ts";
 
 /** A value that the formulas allow for a parameter. */
@@ -101,13 +101,19 @@ export class Comparison {
     for (const [i, [name, domain]] of parameters.entries()) {
       const parameter = step.parameters[i] ?? differ(`the formulas have no parameter ${name}`);
       const offers = this.#offers(parameter, domain, picks[i]);
-      if (offers === undefined) return undefined;
+      if ("kind" in offers && offers.kind === "limit") return undefined;
       const real = this.plain.offered(scene.state, domain, picks[i]);
+      if ("kind" in offers)
+        return "error" in real
+          ? undefined
+          : differ(`choosing ${name} has no error, and the formulas have one`);
       if ("error" in real)
         return differ(`choosing ${name} throws ${thrownText(real.error)}, and the formulas have no error`);
       const values = offers.map(({ value }) => value);
       if (!describes(values, real.value))
         differ(`the choices of ${name} are ${shown(real.value)}, and in the formulas ${shown(values)}`);
+      if (offers.length === 0 && scene.world.holds(step.term) && !scene.world.holds(parameter.when))
+        differ(`${name} has no choice, and the formulas say that the step is enabled`);
       if (offers.length === 0) return undefined;
       const position = positionOf(domain, picks[i], offers.length);
       scene.world.choose(parameter.constants, offers[position]!.data);
@@ -116,19 +122,21 @@ export class Comparison {
     return chosen;
   }
 
-  /** `undefined` after a hazard. Of a type, only `pick` is tried. */
-  #offers(parameter: Parameter, { within }: Domain<unknown>, pick: unknown): Offer[] | undefined {
+  /** Of a type, only `pick` is tried. */
+  #offers(parameter: Parameter, { within }: Domain<unknown>, pick: unknown): Offer[] | Trouble {
     const [{ scene }, { source, constants, when, value }] = [this, parameter];
-    const isSmooth = (): boolean => {
+    const troubleNow = (): Trouble | undefined => {
       const trouble = scene.troubleIn(parameter);
       scene.note(parameter, trouble);
-      return trouble.kind === "none";
+      return trouble.kind === "none" ? undefined : trouble;
     };
-    if (typeof source === "function" && !isSmooth()) return undefined;
+    const early = typeof source === "function" ? troubleNow() : undefined;
+    if (early !== undefined) return early;
     const offers: Offer[] = [];
     for (const data of typeof source === "function" ? source(scene.world) : [source.encode(pick)!]) {
       scene.world.choose(constants, data);
-      if (!isSmooth()) return undefined;
+      const trouble = troubleNow();
+      if (trouble !== undefined) return trouble;
       if (!scene.world.holds(when)) continue;
       const own = plainOf(scene.world, value);
       // The copies in a bag are one choice.
