@@ -17,7 +17,7 @@ import { AllSizes, type Setting } from "./stages/all-sizes.ts";
 import { MissedBranches } from "./stages/missed-branches.ts";
 import { PlainInduction } from "./stages/plain-induction.ts";
 import { SmallSize, smallSizes } from "./stages/small-size.ts";
-import { Unprovable } from "./values/execution.ts";
+import { NOWHERE, Unprovable } from "./values/execution.ts";
 
 export interface ProofTask extends Setting {
   /** The model at the bounds of the search. */
@@ -113,7 +113,17 @@ export class Prover {
     if (all.open.length > 0) return { open: await Promise.all(all.open.map((one) => all.explain(one))) };
 
     await Promise.all(all.actions.map((action) => this.#requireEnabled(all, action)));
-    return { verdict: "proved", leftOut: await all.leftOut(), translation: check.summary };
+    const untested = check.uncompared.filter((name) => !this.neverEnabled.includes(name));
+    if (untested.length > 0)
+      throw new Unprovable(
+        NOWHERE,
+        `the check of the translation found no state in which to compare ${untested.join(", ")}: let the least bounds give smaller states and shorter loops`,
+      );
+    return {
+      verdict: "proved",
+      leftOut: [...(await all.leftOut()), ...check.unbuilt],
+      translation: check.summary,
+    };
   }
 
   /** Looks for a counterexample to the open obligations. */

@@ -55,8 +55,6 @@ export interface TranslationTest {
   readonly branches: number;
   /** Those that no state took, each with its place. */
   readonly untaken: readonly string[];
-  /** The actions, conjuncts and properties that were compared in no state. */
-  readonly uncompared: readonly string[];
 }
 
 export interface OpenObligation {

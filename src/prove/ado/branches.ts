@@ -27,7 +27,7 @@ import { sameData } from "../values/equality.ts";
 import { execute, execution, hazard, refuse } from "../values/execution.ts";
 import { List } from "../values/list.ts";
 import { Fields } from "../values/record.ts";
-import { SequenceShape, shapeOf } from "../values/shapes.ts";
+import { SequenceShape, type Shape, shapeOf } from "../values/shapes.ts";
 import { concatenated, SOME_TEXT } from "../values/texts.ts";
 import { branch, integer, isNullish, merge, present, truth, type Value } from "../values/value.ts";
 import { isTree, methodAt, previous } from "./rules.ts";
@@ -71,14 +71,15 @@ export class Branches {
 
   /** That the branches of `before` are those of `after`, and the symbol of which that says something. */
   stay(before: Value, after: Value): { readonly term: Term; readonly about: FunctionSymbol } | undefined {
-    const [was, now] = [before, after].map((rounds) => this.#recursion(rounds).folded);
+    const [old, next] = [this.#recursion(before), this.#recursion(after)];
+    const [was, now] = [old.folded, next.folded];
     const position = [variable("Int"), variable("Int")];
-    if (was!.symbol === now!.symbol || was!.symbol.range !== now!.symbol.range) return undefined;
+    if (was.symbol === now.symbol || !areAlike(old.item, next.item)) return undefined;
     const isSame = implies(
       truth(this.#run(exists, before, positionOf(position))),
-      equals(was!.of(...position), now!.of(...position)),
+      equals(was.of(...position), now.of(...position)),
     );
-    return { term: forall(position, isSame, [[now!.of(...position)]]), about: now!.symbol };
+    return { term: forall(position, isSame, [[now.of(...position)]]), about: now.symbol };
   }
 
   /** Two symbols for one function. The solver unfolds the definition only of the first, so it does not go on for ever. */
@@ -158,8 +159,15 @@ export class Branches {
         return [outer, inner];
       },
     );
-    return { shape, unfolded: unfolded!, folded: folded! };
+    return { item, shape, unfolded: unfolded!, folded: folded! };
   }
+}
+
+/** Whether two shapes write each value as the same terms. */
+function areAlike(one: Shape, other: Shape): boolean {
+  if (String(one.sorts) !== String(other.sorts)) return false;
+  const value = one.inflate(one.sorts.map(variable));
+  return other.fits(value) === TRUE && allEqual(one.flatten(value), other.flatten(value)) === TRUE;
 }
 
 /** The sorts of a position. */

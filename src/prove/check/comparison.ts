@@ -10,8 +10,9 @@ import { blankDatum, type Datum, keyOf } from "../logic/data.ts";
 import type { Parameter, Step } from "../system/symbolic-system.ts";
 import { describes, plainOf } from "../values/concrete.ts";
 import { cellsOf, load, mismatchOf } from "./cells.ts";
-import { hasLargePicks, type Picks, PlainSteps, positionOf, stepText } from "./plain-steps.ts";
+import { hasLargePicks, labelWith, type Picks, PlainSteps, positionOf, type Result } from "./plain-steps.ts";
 import { SameClaims } from "./same-claims.ts";
+import { SampleAudit } from "./sample-audit.ts";
 import { type Findings, Scene, type Trouble } from "./scene.ts";
 import { mayBeEndless, startOf, type Translation } from "./translation.ts";
 
@@ -27,6 +28,7 @@ export class Comparison {
   readonly plain: PlainSteps;
   readonly #translation: Translation;
   readonly #claims: SameClaims;
+  readonly #audit: SampleAudit;
 
   /** @throws Difference, as its methods do. They also throw TooMuchWork */
   constructor(translation: Translation, instance: Instance, findings: Findings) {
@@ -34,6 +36,7 @@ export class Comparison {
     this.plain = new PlainSteps(instance);
     this.#translation = translation;
     this.#claims = new SameClaims(translation, this.scene);
+    this.#audit = new SampleAudit(instance, translation.scope);
   }
 
   /** Compares the claims about a state, from which the next steps start. */
@@ -54,21 +57,33 @@ export class Comparison {
     scene.begin(() => `${transition.name}(…)`, hasLargePicks(transition, picks));
     const values = this.#choose(step, transition, picks);
     if (values === undefined) return undefined;
-    scene.stepText = () => stepText(transition, values);
+    scene.stepText = () => labelWith(transition, values).text;
 
     const trouble = scene.troubleIn(step);
+    const isEndless = trouble.kind === "limit" && mayBeEndless(step);
+    const result = isEndless ? { value: undefined } : plain.run(scene.state, transition, values);
+    if ("error" in result && this.#isUnlimited(result.error)) return undefined;
+    this.#compareResults(step, trouble, result);
+    // Only now have its branches been compared.
     scene.note(step, trouble);
-    if (trouble.kind === "limit" && mayBeEndless(step)) return undefined;
-    const result = plain.run(scene.state, transition, values);
+    if ("error" in result) this.#claims.breach(action, "the step throws");
+    const after = "error" in result ? undefined : result.value;
+    if (after === undefined || trouble.kind === "limit") return after;
+    this.#claims.ofStep(action, after);
+    if (action !== undefined && this.#claims.isAssumed)
+      this.#audit.step(scene.state, labelWith(transition, values), scene);
+    return after;
+  }
+
+  #compareResults(step: Step, trouble: Trouble, result: Result<object | undefined>): void {
+    const { scene } = this;
     if ("error" in result) {
-      if (this.#isUnlimited(result.error)) return undefined;
       if (trouble.kind === "none")
         scene.differ(
           startOf(step),
           `the step throws ${thrownText(result.error)}, and the formulas have no error`,
         );
-      this.#claims.breach(action, "the step throws");
-      return undefined;
+      return;
     }
     const after = result.value;
     if (trouble.kind === "throws")
@@ -76,16 +91,13 @@ export class Comparison {
         trouble.hazard.place,
         `the step has no error, and the formulas say: ${trouble.hazard.message}`,
       );
-    if (trouble.kind === "limit") return after;
+    if (trouble.kind === "limit") return;
     if (scene.world.holds(step.term) !== (after !== undefined))
       scene.differ(
         startOf(step),
         `the step is ${after ? "" : "not "}enabled, and the formulas say the opposite`,
       );
-    if (after === undefined) return undefined;
-    this.#compareStates(step, after);
-    this.#claims.ofStep(action, after);
-    return after;
+    if (after !== undefined) this.#compareStates(step, after);
   }
 
   /** Gives the constants of a step their values.  @returns the real values, unless some parameter has none */

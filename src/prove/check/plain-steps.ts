@@ -2,7 +2,7 @@
 
 import { BROKEN, Breach } from "../../model/audit/breach.ts";
 import type { Instance, Transition } from "../../model/instance.ts";
-import { choiceOn, labelOf, partWithin, Stage } from "../../model/plain.ts";
+import { choiceOn, labelOf, partWithin, Stage, type StepLabel } from "../../model/plain.ts";
 import type { Domain } from "../../schema/domain.ts";
 import { muted, unswallowed } from "../../schema/drafts/alarm.ts";
 import { isSame } from "../../schema/plain/same.ts";
@@ -94,6 +94,5 @@ export const positionOf = (domain: Domain<unknown>, pick: unknown, count: number
 const choiceOf = ({ parameters }: Transition, values: readonly unknown[]) =>
   Object.fromEntries(parameters.map(([name], i) => [name, values[i]]));
 
-/** `promise(ballot: 1, at: n2)` */
-export const stepText = (transition: Transition, values: readonly unknown[]): string =>
-  labelOf(transition, choiceOf(transition, values)).text;
+export const labelWith = (transition: Transition, values: readonly unknown[]): StepLabel =>
+  labelOf(transition, choiceOf(transition, values));

@@ -57,7 +57,7 @@ export class SameClaims {
   }
 
   /** Whether the state satisfies all claims. */
-  get #isAssumed(): boolean {
+  get isAssumed(): boolean {
     return [...this.#before.values()].every((answer) => answer === true);
   }
 
@@ -86,7 +86,7 @@ export class SameClaims {
       if (answers.get(claim) === false && withinSteps(MOST_STEPS, () => this.#isLost(one)))
         differ(`"${name}" fails, and what the solver is asked does not`);
     }
-    if (before !== undefined && !this.#isAssumed) return;
+    if (before !== undefined && !this.isAssumed) return;
     if ([...answers.values()].includes(undefined)) return;
     const broken = propertiesNamed(scene.instance, [...scope.conjuncts, ...scope.properties]).find(
       ([, property]) => {
@@ -107,7 +107,7 @@ export class SameClaims {
   breach(action: string | undefined, what: string): void {
     const { instance, findings } = this.#scene;
     const isKnown = findings.breaches.some((one) => one.instance === instance && one.action === action);
-    if (!isKnown && (action === undefined || this.#isAssumed))
+    if (!isKnown && (action === undefined || this.isAssumed))
       findings.breaches.push({ instance, action, what, occasion: this.#scene.occasion });
   }
 

@@ -1,6 +1,6 @@
 /** Builds the real system at some bounds, and compares it with what the proof takes it to be. */
 
-import type { Assignments } from "../../model/assignments.ts";
+import { type Assignments, assignmentsText } from "../../model/assignments.ts";
 import { type Instance, instantiateUnpacked, systemOf } from "../../model/instance.ts";
 import { isThrownByEngine } from "../../model/stack.ts";
 import { thrownText } from "../../model/thrown.ts";
@@ -24,17 +24,22 @@ export function worldAt({ system }: Pick<Translation, "system">, bounds: Assignm
   return world;
 }
 
-/** The most values in a state that is compared. */
+/** How many more values than a state of the search a state may have that is compared. */
 const MOST_CELLS = 3000;
 
 /**
  * The model at some bounds; `undefined` if it refuses them, or is too large there.
- * @param like has the budgets that the search had.  @throws Difference, TooMuchWork
+ * @param like has the budgets that the search had.  @param unbuilt gets the bounds if only the engine refuses them
+ * @throws Difference, TooMuchWork
  */
 export function sameSystemAt(
   translation: Translation,
   like: Instance,
-  { bounds, coverage }: { readonly bounds: Assignments; readonly coverage: Coverage },
+  {
+    bounds,
+    coverage,
+    unbuilt,
+  }: { readonly bounds: Assignments; readonly coverage: Coverage; readonly unbuilt: string[] },
 ): Instance | undefined {
   const { setup, refusals, root } = translation.system;
   const world = worldAt(translation, bounds);
@@ -50,6 +55,9 @@ export function sameSystemAt(
     // The engine has limits of its own, and a proof may as well cover the sizes beyond them.
     if (isBuilt && !isThrownByEngine(built.error))
       differ(`system throws ${thrownText(built.error)}, and the formulas say that it does not`);
+    // At a small size it is no limit, but a mistake such as a negative length.
+    if (isBuilt && Object.entries(bounds).every(([name, value]) => value <= like.bounds[name]! + 1))
+      unbuilt.push(`${assignmentsText(bounds)}: ${thrownText(built.error)}`);
     coverage.note(world, setup.probes, true);
     return undefined;
   }
@@ -59,7 +67,9 @@ export function sameSystemAt(
   }
   requireSameParts(translation, built.value, world, differ);
   coverage.note(world, setup.probes, false);
-  return cellsIn(root, world) > MOST_CELLS ? undefined : built.value;
+  return cellsIn(root, world) > cellsIn(root, worldAt(translation, like.bounds)) + MOST_CELLS
+    ? undefined
+    : built.value;
 }
 
 function requireSameParts(
@@ -106,7 +116,7 @@ function requireSameParts(
   }
 }
 
-function cellsIn({ type: { form }, children }: Part, world: Interpretation): number {
+export function cellsIn({ type: { form }, children }: Part, world: Interpretation): number {
   const own = [...children.values()].reduce((sum, child) => sum + cellsIn(child, world), 0) || 1;
   if (form.kind !== "array") return own;
   return own * ((world.value(form.index.span.high) as number) - (world.value(form.index.span.low) as number));

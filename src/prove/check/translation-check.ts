@@ -15,14 +15,14 @@ import { type Extent, placed } from "../values/execution.ts";
 import { Coverage, extentsOfBounds, type Origin, type Way } from "./coverage.ts";
 import { Facts } from "./facts.ts";
 import { Random } from "./random.ts";
-import { sameSystemAt, worldAt } from "./same-system.ts";
+import { cellsIn, sameSystemAt, worldAt } from "./same-system.ts";
 import type { Breach } from "./scene.ts";
 import { sizesFor } from "./sizes.ts";
 import type { Translation } from "./translation.ts";
 import { type Bench, Trial } from "./trial.ts";
 
 /** The steps of evaluation for all sizes together. Ten million take a second or two. */
-const EFFORT = { least: 1_200_000, forEachTerm: 150, most: 20_000_000 };
+const EFFORT = { least: 1_200_000, forEachTerm: 150, forEachCell: 1500, most: 20_000_000 };
 /** What one state costs besides its formulas, and what a plain step costs at least. */
 const STEPS_OF_ROUND = 2000;
 const STEPS_OF_PLAIN = 30;
@@ -33,6 +33,8 @@ export class TranslationCheck {
   readonly #bench: Bench;
   readonly #instance: Instance;
   readonly sizes: readonly Assignments[];
+  /** The small sizes at which a type or a budget is invalid, each with the reason. */
+  readonly unbuilt: string[] = [];
   readonly #trials = new Map<string, Trial | undefined>();
   readonly #extents: readonly Extent[];
   readonly #stepsOfSize: number;
@@ -88,7 +90,11 @@ export class TranslationCheck {
     };
     this.#instance = instance;
     this.sizes = sizesFor(translation, instance, { formulas, numbers }).slice(0, MOST_SIZES);
-    const effort = Math.min(EFFORT.most, EFFORT.least + EFFORT.forEachTerm * terms.length);
+    const cells = cellsIn(system.root, worldAt(translation, instance.bounds));
+    const effort = Math.min(
+      EFFORT.most,
+      EFFORT.least + EFFORT.forEachTerm * terms.length + EFFORT.forEachCell * cells,
+    );
     this.#stepsOfSize = (share * effort) / this.sizes.length;
   }
 
@@ -132,7 +138,7 @@ export class TranslationCheck {
     const [key, { translation, coverage }] = [JSON.stringify(bounds), this.#bench];
     if (!this.#trials.has(key)) {
       const instance = withinSteps(MOST_STEPS_TO_BUILD, () =>
-        sameSystemAt(translation, this.#instance, { bounds, coverage }),
+        sameSystemAt(translation, this.#instance, { bounds, coverage, unbuilt: this.unbuilt }),
       );
       const world = worldAt(translation, bounds);
       const amounts =
@@ -149,24 +155,28 @@ export class TranslationCheck {
     return this.#trials.get(key);
   }
 
-  get summary(): TranslationTest {
-    const { coverage, counts, compared, translation } = this.#bench;
+  /** The conjuncts, properties and actions that were compared in no state. */
+  get uncompared(): string[] {
+    const { compared, translation } = this.#bench;
     const { obligations, steps } = translation;
-    // A loop over a quorum cannot be empty, and nobody needs to be told.
-    const isWay = ({ isOfLoop, isImpossible }: Way): boolean => !(isOfLoop && isImpossible);
-    const untaken = this.missed.filter((way) => !way.isTakenInError && isWay(way));
-    const uncompared = [
+    return [
       ...obligations.before.flatMap(([{ name }, formula]) => (compared.has(formula) ? [] : [name])),
       ...[...steps.keys()].flatMap((action) =>
         compared.has(obligations.step(action)) ? [] : [action ?? "init"],
       ),
     ];
+  }
+
+  get summary(): TranslationTest {
+    const { coverage, counts } = this.#bench;
+    // A loop over a quorum cannot be empty, and nobody needs to be told.
+    const isWay = ({ isOfLoop, isImpossible }: Way): boolean => !(isOfLoop && isImpossible);
+    const untaken = this.missed.filter((way) => !way.isTakenInError && isWay(way));
     return {
       sizes: [...this.#trials.values()].filter((trial) => trial !== undefined).length,
       ...counts,
       branches: coverage.ways.filter((way) => way.place.isOfModel() && isWay(way)).length,
       untaken: [...new Set(untaken.map(({ place, outcome }) => placed(place, outcome)))],
-      uncompared,
     };
   }
 }

@@ -16,7 +16,7 @@ import { dependsOnState } from "../logic/smt-lib.ts";
 import { plus } from "../logic/sums.ts";
 import { FALSE, freeIn, literal, ONE, type Term, TRUE, variable, ZERO } from "../logic/term.ts";
 import { execution, probeLoop, refuse, where } from "../values/execution.ts";
-import { type Access, Journal, type Write } from "../values/journal.ts";
+import { type Access, Journal, READS_WHAT_IT_FILLS, type Write } from "../values/journal.ts";
 import type { List } from "../values/list.ts";
 import {
   asFamily,
@@ -209,8 +209,7 @@ function repeatEffects(segment: Segment, pass: Pass, { loop, exits }: { loop: Lo
     }
   }
   for (const [list, segments] of pushes) {
-    if (pass.reads.some(({ target }) => target === list))
-      refuse("this loop reads the array that it fills: use filter or map");
+    if (pass.reads.some(({ target }) => target === list)) refuse(READS_WHAT_IT_FILLS);
     const inner = asOne(segments);
     list.append(
       variants(inner.when).map(([when, { binders, guard, order }]) =>

@@ -73,7 +73,7 @@ export function rangeScalar(span: Span, isNode: boolean): Scalar {
   const values = low === undefined || high === undefined ? undefined : literalsFrom(low, high - 1);
   return {
     ...SIMPLE,
-    shape: new TermShape("Int"),
+    shape: new TermShape("Int", { isDeclared: true }),
     count: () => lengthOf(span),
     columns: [{ span, isNode, values }],
     initial: () => [span.low],
@@ -98,7 +98,7 @@ export const flagScalar: Scalar = {
 export function namesScalar(given: List): Scalar {
   const { segments } = given;
   const names = new List(segments);
-  const shape = new TermShape("Name");
+  const shape = new TermShape("Name", { isDeclared: true });
   if (segments.some(({ item }) => shape.fits(item) !== TRUE))
     refuse("a proof needs strings as the names of oneOf");
   const isFixed = segments.every(({ when, item }) => when === TRUE && (item as Term).literal !== undefined);

@@ -78,11 +78,13 @@ function subsetsOf([elements, least, most]: number[]): number {
 }
 
 abstract class SubsetShape extends Shape {
-  readonly key = "subset";
+  readonly key: string;
   protected readonly of: Scalar;
 
-  constructor(of: Scalar) {
+  /** @param domain terms that say which elements there are */
+  constructor(of: Scalar, domain: Tuple) {
     super();
+    this.key = `${this.constructor.name} ${of.shape.key} ${domain.map(({ id }) => id)}`;
     this.of = of;
   }
 
@@ -98,7 +100,7 @@ class FlagsShape extends SubsetShape {
   readonly #elements: readonly Value[];
 
   constructor(of: Scalar, elements: readonly Tuple[]) {
-    super(of);
+    super(of, elements.flat());
     this.sorts = elements.map(() => "Bool");
     this.#elements = elements.map((terms) => of.shape.inflate(terms));
   }
@@ -120,7 +122,7 @@ class SetShape extends SubsetShape {
   readonly #span: Span;
 
   constructor(of: Scalar, span: Span) {
-    super(of);
+    super(of, [span.low, span.high]);
     this.#span = span;
   }
 

@@ -31,8 +31,8 @@ describe("the check of a translation", () => {
       ["vertical-paxos", { variant: 2 }],
     ] as const),
   )("finds no difference in %s %o, and compares all of it", async ([name, bounds]) => {
-    const { summary, breaches } = await checked(instantiate(withInvariant(name), bounds));
-    expect([summary.uncompared, breaches]).toEqual([[], []]);
+    const { summary, uncompared, breaches } = await checked(instantiate(withInvariant(name), bounds));
+    expect([uncompared, breaches]).toEqual([[], []]);
     expect(summary.untaken.length).toBeLessThan(summary.branches / 10);
   });
 
@@ -89,4 +89,23 @@ test("a proof prints the sizes that it leaves out", async () => {
   const result = await prove(modelWith("", before), OPTIONS);
   expect(result.leftOut).toEqual(["2 * nodes > 15 and nodes != 9"]);
   expect(String(result)).toContain("but not where system throws:\n  - 2 * nodes > 15 and nodes != 9\n");
+});
+
+test("a proof prints a small size at which a type is invalid", async () => {
+  const { leftOut } = await prove(modelWith("", "sequence(flag(), 2 - nodes);"), OPTIONS);
+  expect(leftOut).toEqual([expect.stringMatching(/^nodes=3: /)]);
+});
+
+test("branches are not equated if a step changes which kind of method comes first", async () => {
+  const model = modelFrom(
+    sourceOf({
+      before: `const round = (round, has, method) => ({ round, owner: 0, parent: { round: 0, index: 0 }, methods: has ? [method] : [], committed: -1 });
+        const view = (s) => ({ rounds: [round(1, s.hasA, s.a), round(2, s.hasB, s.b)], answers: [] });`,
+      state: "hasA: flag(), hasB: flag(), a: option(id), b: option(id)",
+      parts: `properties: { ado: refines(adoSpecification(), view) },
+        actions: { skip: action({}, (s) => !s.hasA && void Object.assign(s, { hasA: true, a: null })) },
+        invariant: { log: (s) => !s.hasB || matchesBranch(view(s).rounds, { where: "", at: { round: 2, index: 1 }, content: [s.b] }, (all) => all) }`,
+    }),
+  );
+  expect((await checked(instantiate(model), { sizes: 1 })).uncompared).toEqual([]);
 });

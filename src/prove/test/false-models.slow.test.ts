@@ -8,7 +8,7 @@ import { FALSE_MODELS, sourceOf, WIDE_SET } from "./fixtures/false-models.ts";
 import { modelFrom } from "./fixtures/random-program.ts";
 import { OPTIONS } from "./fixtures/solver.ts";
 
-test.for(Object.entries(FALSE_MODELS))("%s is not proved", async ([, parts]) => {
+test.for(sliceOf(Object.entries(FALSE_MODELS)))("%s is not proved", async ([, parts]) => {
   const { verdict, failure } = await prove(modelFrom(sourceOf(parts)), OPTIONS);
   expect([verdict, failure]).toEqual([parts.verdict, null]);
 });
@@ -50,6 +50,11 @@ const DEFECTS: readonly (readonly [keyof typeof FALSE_MODELS, Defect, RegExp])[]
     /after the step, isDone is true, and in the formulas false/,
   ],
   ["a loop over a Set that adds to it", ["code/local-set.js", ".showing(this.#added)", ""], /acyclic fails/],
+  [
+    "a loop that reads an array as it leaves, in a large state",
+    ["values/journal.js", "refuse(READS_WHAT_IT_FILLS);", ";"],
+    /after the step, copies is 2, and in the formulas 1/,
+  ],
   [
     "an inherited method in system",
     ["values/record.js", "&& INHERITED.includes(name))", "&& false)"],

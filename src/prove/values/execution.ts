@@ -208,6 +208,8 @@ export function probeLoop(conditions: { readonly [count in "none" | "one" | "sev
 const MOST_ITEMS_TRIED = 30_000;
 
 export function noteExtent(amount: Term, most = MOST_ITEMS_TRIED): void {
+  // The search has got past what every size does.
+  if (amount.literal !== undefined && execution.path === TRUE) return;
   execution.probes.push({ kind: "extent", amount, most });
 }
 

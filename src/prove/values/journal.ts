@@ -1,7 +1,7 @@
 /** Records what one pass through the body of a loop does, so that the pass can be undone and the loop summarized. */
 
-import { or } from "../logic/formulas.ts";
-import { FALSE, type Term } from "../logic/term.ts";
+import { and, or } from "../logic/formulas.ts";
+import { FALSE, type Term, TRUE } from "../logic/term.ts";
 import { along, type Birth, birth, execution, pathSince, refuse } from "./execution.ts";
 import { merge, type Value } from "./value.ts";
 
@@ -24,6 +24,8 @@ export interface Write extends Access {
   redo(at: Term, values: readonly Term[]): void;
 }
 
+export const READS_WHAT_IT_FILLS = "this loop reads the array that it fills: use filter or map";
+
 export class Journal {
   /** The journal of the innermost loop that is being summarized. */
   static current: Journal | undefined;
@@ -34,7 +36,8 @@ export class Journal {
   readonly reads: Access[] = [];
   readonly writes: Write[] = [];
   /** What is to be appended to arrays from outside the loop. The arrays have not changed yet. */
-  readonly pushes = new Map<object, unknown[]>();
+  readonly pushes = new Map<object, readonly { readonly when: Term }[]>();
+  #outer: Journal | undefined;
 
   constructor(path: Term) {
     this.birth = { ...birth(), path };
@@ -45,13 +48,21 @@ export class Journal {
     return Journal.current !== undefined && time < Journal.current.birth.time ? Journal.current : undefined;
   }
 
+  /** Notes that an array from outside the loop is read.  @throws Unprovable if it still lacks what was appended */
+  noteRead(list: object): void {
+    this.reads.push({ target: list, keys: [], at: TRUE });
+    for (let journal: Journal | undefined = this; journal !== undefined; journal = journal.#outer)
+      if (journal.pushes.get(list)?.some(({ when }) => and(when, execution.path) !== FALSE))
+        refuse(READS_WHAT_IT_FILLS);
+  }
+
   record<T>(code: () => T): T {
-    const outer = Journal.current;
+    this.#outer = Journal.current;
     Journal.current = this;
     try {
       return code();
     } finally {
-      Journal.current = outer;
+      Journal.current = this.#outer;
     }
   }
 }

@@ -82,7 +82,7 @@ export class List extends Compound implements Listed {
 
   /** Those that the current path allows. */
   get segments(): readonly Segment[] {
-    Journal.around(this.birth)?.reads.push({ target: this, keys: [], at: TRUE });
+    Journal.around(this.birth)?.noteRead(this);
     return this.#segments
       .map((segment) => ({ ...segment, when: given(segment.when, execution.path) }))
       .filter(({ when }) => when !== FALSE);
@@ -136,7 +136,7 @@ export class List extends Compound implements Listed {
   }
 
   override replaced(replace: Substitution): List {
-    Journal.around(this.birth)?.reads.push({ target: this, keys: [], at: TRUE });
+    Journal.around(this.birth)?.noteRead(this);
     const segments = this.#segments.map((segment) => replacedIn(segment, replace));
     return new List(segments, this.isStored).frozen(this);
   }

@@ -35,20 +35,24 @@ class Fraction extends Thing {
   override readonly type = "number";
   readonly top: Term;
   readonly bottom: number;
+  /** Whether JavaScript has rounded it twice, so that it may differ from an equal fraction. */
+  readonly isBlurred: boolean;
 
-  constructor(top: Term, bottom: number) {
+  constructor(top: Term, bottom: number, isBlurred = false) {
     super();
     this.top = top;
     this.bottom = bottom;
+    this.isBlurred = isBlurred;
   }
 
   override get kind(): string {
-    return `fraction ${this.bottom}`;
+    return `fraction ${this.bottom} ${this.isBlurred}`;
   }
 
   override merged = (condition: Term, other: this): Fraction =>
-    new Fraction(ite(condition, this.top, other.top), this.bottom);
-  override replaced = (replace: Substitution): Fraction => new Fraction(replace(this.top), this.bottom);
+    new Fraction(ite(condition, this.top, other.top), this.bottom, this.isBlurred);
+  override replaced = (replace: Substitution): Fraction =>
+    new Fraction(replace(this.top), this.bottom, this.isBlurred);
   override truth = (): Term => not(equals(this.top, ZERO));
 }
 
@@ -87,6 +91,8 @@ export function isAtMost(a: Value, b: Value): Term {
     if (one instanceof Infinite || other instanceof Infinite)
       return literal(one === MINUS_INFINITY || other === INFINITY);
     const [left, right] = [fractionOf(one), fractionOf(other)];
+    if ((left.isBlurred || right.isBlurred) && left.bottom > 1 && right.bottom > 1)
+      refuse("a proof cannot compare these fractions, which JavaScript rounds: multiply both sides");
     return atMost(times(left.top, right.bottom), times(right.top, left.bottom));
   });
   return result instanceof Term ? result : literal(false);
@@ -98,14 +104,18 @@ export const maximum = (a: Value, b: Value): Value => merge(isAtMost(b, a), nume
 export function negated(value: Value): Value {
   return distribute(numeric(value), (one) => {
     if (one instanceof Infinite) return one === INFINITY ? MINUS_INFINITY : INFINITY;
-    return one instanceof Fraction ? new Fraction(times(one.top, -1), one.bottom) : times(one as Term, -1);
+    return one instanceof Fraction
+      ? new Fraction(times(one.top, -1), one.bottom, one.isBlurred)
+      : times(one as Term, -1);
   });
 }
 
 export function add(a: Value, b: Value): Value {
   return both(a, b, (one, other) => {
-    if (one instanceof Fraction)
-      return new Fraction(plus(one.top, times(integer(other), one.bottom)), one.bottom);
+    if (one instanceof Fraction) {
+      const isBlurred = !Number.isInteger(Math.log2(one.bottom));
+      return new Fraction(plus(one.top, times(integer(other), one.bottom)), one.bottom, isBlurred);
+    }
     return other instanceof Fraction ? add(other, one) : plus(integer(one), integer(other));
   });
 }

@@ -4,10 +4,22 @@ import { and, below, given, ite, not, or } from "../logic/formulas.ts";
 import { type Sequences, sequencesOf, theoryOf } from "../logic/sequences.ts";
 import { setOf } from "../logic/sizes.ts";
 import { FALSE, literal, type Sort, Term, TRUE, variable, ZERO } from "../logic/term.ts";
+import { refuse } from "./execution.ts";
 import { List } from "./list.ts";
 import { Fields } from "./record.ts";
 import { existsFor, family, renamed, type Segment, single, variablesOf } from "./segment.ts";
-import { casesOf, firstOf, holdsOf, is, kindOf, type Single, Thing, termsOf, type Value } from "./value.ts";
+import {
+  casesOf,
+  firstOf,
+  holdsOf,
+  is,
+  kindOf,
+  type Single,
+  Thing,
+  termsOf,
+  typeOf,
+  type Value,
+} from "./value.ts";
 
 export abstract class Shape {
   abstract readonly sorts: readonly Sort[];
@@ -52,16 +64,29 @@ export function split(terms: readonly Term[], shapes: readonly Shape[]): Term[][
 export class TermShape extends Shape {
   readonly sorts: readonly Sort[];
   readonly key: string;
+  readonly #isDeclared: boolean;
 
-  constructor(sort: Sort) {
+  /** @param isDeclared whether it is that of a type, which takes a fraction if that is whole */
+  constructor(sort: Sort, { isDeclared = false } = {}) {
     super();
+    this.#isDeclared = isDeclared;
     this.sorts = [sort];
     this.key = sort;
   }
 
   inflate = ([term]: readonly Term[]): Value => term;
-  protected fitsSingle = (value: Single): Term => literal(kindOf(value) === this.key);
   protected flattenSingle = (value: Single): Term[] => [value as Term];
+
+  protected fitsSingle(value: Single): Term {
+    if (
+      this.#isDeclared &&
+      value instanceof Thing &&
+      !value.isExact &&
+      typeOf(value) === typeOf(blank(this.key))
+    )
+      refuse(`a proof cannot tell whether ${value.noun} is a value of this type`);
+    return literal(kindOf(value) === this.key);
+  }
 }
 
 /** Values of the same kind as `sample` that differ only in their terms: `null`, a function, or a part of the state. */
@@ -112,7 +137,7 @@ export class RecordShape extends Shape {
   constructor(fields: ReadonlyMap<string, Shape>, origin: RecordOrigin) {
     super();
     this.sorts = [...fields.values()].flatMap(({ sorts }) => sorts);
-    this.key = `${origin.isStored}{${[...fields].map(([name, { key }]) => `${name}:${key}`)}}`;
+    this.key = `${origin.isStored}${origin.tag ?? ""}{${[...fields].map(([name, { key }]) => `${name}:${key}`)}}`;
     this.isCanonical = [...fields.values()].every((shape) => shape.isCanonical);
     this.names = JSON.stringify([...fields.keys()].sort());
     this.#fields = fields;

@@ -76,14 +76,10 @@ function items(heading: string, lines: readonly string[]): string[] {
   return lines.length === 0 ? [] : [heading, ...shown.map((line) => `- ${line}`)];
 }
 
-function translationLines({ sizes, steps, branches, untaken, uncompared }: TranslationTest): string[] {
+function translationLines({ sizes, steps, branches, untaken }: TranslationTest): string[] {
   const tested = `the formulas agree with the code on ${plural(steps, "step")} at ${plural(sizes, "size")}`;
-  return [
-    ...(untaken.length === 0
-      ? [branches === 0 ? tested : `${tested}, which take every branch`]
-      : items(`${tested}; no state took these branches:`, untaken)),
-    ...(uncompared.length === 0 ? [] : [`not compared in any state: ${uncompared.join(", ")}`]),
-  ];
+  if (untaken.length > 0) return items(`${tested}; no state took these branches:`, untaken);
+  return [branches === 0 ? tested : `${tested}, which take every branch`];
 }
 
 function counterexampleLines(

@@ -1,0 +1,40 @@
+/** Audits some of the compared steps as a search does, since a mistake may sit in a branch that only larger sizes reach. */
+
+import { assignmentsText } from "../../model/assignments.ts";
+import { watching } from "../../model/audit/built-ins/guards.ts";
+import { StateAudit } from "../../model/audit/state-audit.ts";
+import { type Instance, propertiesNamed } from "../../model/instance.ts";
+import { ActionError, type StepLabel } from "../../model/plain.ts";
+import { locate } from "../../model/stack.ts";
+import { Misread } from "../../schema/drafts/errors.ts";
+import type { ProofScope } from "../../verdict/proof.ts";
+import { NOWHERE, Unprovable } from "../values/execution.ts";
+
+/** The {@link StateAudit.work} at one size: for any steps, and for those that take a rare branch. */
+const MOST_WORK = { any: 2000, rare: 6000 };
+
+export class SampleAudit {
+  readonly #instance: Instance;
+  readonly #properties: Instance["properties"];
+  #audit: StateAudit | undefined;
+
+  constructor(instance: Instance, { conjuncts, properties }: ProofScope) {
+    this.#instance = instance;
+    this.#properties = propertiesNamed(instance, [...conjuncts, ...properties]);
+  }
+
+  /** The state must satisfy all claims: others may well make correct code look wrong.  @throws Unprovable for a mistake */
+  step(state: object, label: StepLabel, { isRare }: { readonly isRare: boolean }): void {
+    if (this.#instance.isPure) return;
+    this.#audit ??= new StateAudit(this.#instance);
+    const audit = this.#audit;
+    if (audit.work > (isRare ? MOST_WORK.rare : MOST_WORK.any)) return;
+    try {
+      watching(() => audit.auditStep(state, this.#properties, label));
+    } catch (error) {
+      if (!(error instanceof ActionError || error instanceof Misread)) throw error;
+      const place = { ...NOWHERE, locate: () => locate(error.cause ?? error) };
+      throw new Unprovable(place, `at ${assignmentsText(this.#instance.bounds)}, ${error.message}`);
+    }
+  }
+}
