@@ -86,6 +86,7 @@ export class SameClaims {
       if (answers.get(claim) === false && withinSteps(MOST_STEPS, () => this.#isLost(one)))
         differ(`"${name}" fails, and what the solver is asked does not`);
     }
+    if (before !== undefined) this.#requireConsequences(action, answers);
     if (before !== undefined && !this.isAssumed) return;
     if ([...answers.values()].includes(undefined)) return;
     const broken = propertiesNamed(scene.instance, [...scope.conjuncts, ...scope.properties]).find(
@@ -101,6 +102,17 @@ export class SameClaims {
     const wrong = all.at(-1)!.hypotheses.find(({ term, isMinor }) => !isMinor && !scene.world.holds(term));
     if (wrong !== undefined)
       differ(`all claims hold, and a hypothesis about ${wrong.name || "the step"} does not`);
+  }
+
+  /** What follows from the ADO's rules must hold whatever the conjuncts say, which few random states satisfy. */
+  #requireConsequences(action: string | undefined, answers: Answers): void {
+    const [scene, { steps, obligations }, plain] = [this.#scene, this.#translation, this.#plain];
+    const isLawful =
+      [...plain.theorems].every((name) => this.#before.get(name)) &&
+      [...plain.steps.keys()].every((name) => answers.get(name));
+    const { hypotheses } = steps.get(action)!.at(-1)!;
+    if (isLawful && hypotheses.some(({ term, about }) => about !== undefined && !scene.world.holds(term)))
+      scene.differ(startOf(obligations.step(action)), "the step obeys the ADO's rules, and changes a branch");
   }
 
   /** Notes that a step goes wrong, if the state satisfies all claims. */

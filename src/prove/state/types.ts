@@ -4,6 +4,7 @@ import { minus, shifted } from "../logic/sums.ts";
 import { type Term, variable } from "../logic/term.ts";
 import { instanceOf, lookUp, methods } from "../values/built-in.ts";
 import { hazard, noteExtent, refuse } from "../values/execution.ts";
+import { Fields } from "../values/record.ts";
 import { SOME_TEXT } from "../values/texts.ts";
 import { contentsOf, fixed, Thing, type Value } from "../values/value.ts";
 import { allValues, rangeScalar, recordScalar, type Scalar } from "./scalars.ts";
@@ -73,7 +74,7 @@ export class Type extends Thing {
   }
 
   override read(key: Term): Value {
-    if (key.literal === "initial") return this.scalar.shape.inflate(this.scalar.initial());
+    if (key.literal === "initial") return unshared(this.scalar.shape.inflate(this.scalar.initial()));
     if (key.literal === "print") return lookUp(METHODS, "print");
     if (this.form.kind !== "value") return super.read(key);
     const span = this.form.index?.span;
@@ -89,6 +90,12 @@ export class Type extends Thing {
     }
   }
 }
+
+/** The initial value of a record is a constant of its own, and not the object that the state has for it. */
+const unshared = (value: Value): Value =>
+  value instanceof Fields
+    ? new Fields(value.entries().map(([name, field]) => [name, unshared(field)])).frozen()
+    : value;
 
 const METHODS = methods("a type", instanceOf(Type), {
   values: [

@@ -5,7 +5,7 @@ import { define } from "../logic/definitions.ts";
 import { allEqual, and, atMost, below, equals, implies, ite, not, or, precedes } from "../logic/formulas.ts";
 import { type Family, itemsIn } from "../logic/loop.ts";
 import { exists, forall, type Substitution, solve, substitution } from "../logic/quantifiers.ts";
-import { existsSubset, isIn, lengthOf, type Span, setOf, size } from "../logic/sizes.ts";
+import { existsSubset, isIn, lengthOf, member, type Span, setOf, size } from "../logic/sizes.ts";
 import { hullOf, minus, shifted, times } from "../logic/sums.ts";
 import { FALSE, freeIn, literal, ONE, Term, TRUE, variable, type World, ZERO } from "../logic/term.ts";
 import { execution } from "./execution.ts";
@@ -191,9 +191,12 @@ export function countOf(segment: Segment): Term {
   const isOwn = freeIn(main?.span ? [main.span.low, main.span.high] : []).some((one) => own.includes(one));
   const within = isOwn ? undefined : main?.span;
   const hasItem = main === undefined ? and(equals(element, ZERO), exists(rest, guard)) : exists(rest, guard);
-  const distinct = size(setOf(element, hasItem, within));
+  const set = setOf(element, hasItem, within);
+  const distinct = size(set);
   if (rest.length === 0) return ite(when, distinct, ZERO);
-  const counted = and(within === undefined ? TRUE : isIn(element, within), guard);
+  // A set that was there before is counted whole, also beyond the span.
+  const isWhole = within === undefined || hasItem === member(element, set);
+  const counted = isWhole ? guard : and(isIn(element, within), guard);
   return ite(when, withRepeats(distinct, counted, own, rest), ZERO);
 }
 
