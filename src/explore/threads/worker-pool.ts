@@ -9,16 +9,19 @@ export interface PoolOptions {
   readonly threads: number;
   /** The heap limit of each thread; V8's default without it. */
   readonly heapBytes?: number;
+  /** Whether all threads wait for more tasks, and not only one. A new thread loads and compiles its code again. */
+  readonly keepsIdle?: boolean;
 }
 
 /** Imports the library on demand, so that models, which import the whole engine, do not load it. */
-export async function workerPool({ module, threads, heapBytes }: PoolOptions): Promise<Piscina> {
+export async function workerPool({ module, threads, heapBytes, keepsIdle }: PoolOptions): Promise<Piscina> {
   const { Piscina } = await import("piscina");
   return new Piscina({
     filename: module.href,
     minThreads: 1,
     maxThreads: threads,
     concurrentTasksPerWorker: 1,
+    ...(keepsIdle && { idleTimeout: Infinity }),
     ...(heapBytes !== undefined && {
       resourceLimits: {
         maxOldGenerationSizeMb: Math.floor(heapBytes / 2 ** 20),

@@ -57,7 +57,7 @@ function inThreads(name: string, module: string, threads: number): Solver {
   return {
     name,
     async run(script, signal) {
-      pool ??= workerPool({ module: new URL("./z3-worker.js", import.meta.url), threads });
+      pool ??= workerPool({ module: new URL("./z3-worker.js", import.meta.url), threads, keepsIdle: true });
       return (await pool).run({ module, script }, { signal });
     },
     close: async () => (await pool)?.destroy(),

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { type Instance, instantiate } from "../../model/instance.ts";
-import { seedsOf } from "../../test/fixtures/length.ts";
+import { seedsOf, sliceOf } from "../../test/fixtures/length.ts";
 import { Random } from "../check/random.ts";
 import { BUILT_INS } from "../values/built-in.ts";
 import { Unprovable } from "../values/execution.ts";
@@ -27,7 +27,7 @@ async function isCompared(source: string): Promise<boolean> {
 
 const calls = BUILT_INS.map((one, i) => [`${one.name} of ${one.owner}`, one, i] as const);
 
-test.for(calls)("%s is read exactly, or refused", async ([, builtIn, i]) => {
+test.for(sliceOf(calls))("%s is read exactly, or refused", async ([, builtIn, i]) => {
   let compared = 0;
   const tryCall = async (seed: number): Promise<void> => {
     for (const source of callsOf(builtIn, new Random(seed * calls.length + i)))

@@ -21,15 +21,18 @@ const modelWith = (statements: string, before = "") =>
 
 describe("the check of a translation", () => {
   test.for(
-    sliceOf([
-      ["two-phase-commit", {}],
-      ["paxos", {}],
-      ["single-paxos", {}],
-      ["multi-paxos", { inherited: 1 }],
-      ["cas-paxos", {}],
-      ["vertical-paxos", {}],
-      ["vertical-paxos", { variant: 2 }],
-    ] as const),
+    sliceOf(
+      [
+        ["two-phase-commit", {}],
+        ["paxos", {}],
+        ["single-paxos", {}],
+        ["multi-paxos", { inherited: 1 }],
+        ["cas-paxos", {}],
+        ["vertical-paxos", {}],
+        ["vertical-paxos", { variant: 2 }],
+      ] as const,
+      7,
+    ),
   )("finds no difference in %s %o, and compares all of it", async ([name, bounds]) => {
     const { summary, uncompared, breaches } = await checked(instantiate(withInvariant(name), bounds));
     expect([uncompared, breaches]).toEqual([[], []]);

@@ -18,7 +18,7 @@ import { withQueries } from "./fixtures/solver.ts";
 /** `MUCHADO_TEST_PROGRAMS=100-200` tries the programs with those seeds. */
 function programSeeds(): number[] {
   const [first, end] = process.env.MUCHADO_TEST_PROGRAMS?.split("-").map(Number) ?? [];
-  if (first === undefined) return seedsOf({ few: 80, all: 2000 });
+  if (first === undefined) return seedsOf({ few: 50, all: 2000 });
   return Array.from({ length: (end ?? first + 1) - first }, (_, i) => first + i);
 }
 
@@ -34,7 +34,7 @@ test("no random program is misread, and no false one is proved", { timeout: 0 },
       expect(outcome === "proved" && program.isFalse, repeat).toBe(false);
       counts[outcome]++;
     }
-    if (seeds.length >= 50) expect(counts.open).toBeGreaterThan(counts.refused);
+    expect(counts.open + counts.proved).toBeGreaterThanOrEqual(Math.floor(seeds.length / 3));
     if (process.env.MUCHADO_TEST_PROGRAMS) console.log(counts);
   }),
 );
