@@ -13,6 +13,9 @@ const warnings = new WeakMap<AnyType, readonly string[]>();
 /** The files from which this thread has read such code. */
 export const foreignFiles = new Set<string>();
 
+/** By the digest of such code, that of the executable which this machine has built of it. */
+export const foreignExecutables = new Map<string, string>();
+
 export function noteForeignCode(part: AnyType, digest: string): void {
   digests.set(part, digest);
 }

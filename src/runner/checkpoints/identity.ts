@@ -5,6 +5,7 @@ import type { PartitionId } from "../../explore/kernel/partition-router.ts";
 import { namesOf } from "../../explore/reduce/symmetry.ts";
 import type { Assignments } from "../../model/assignments.ts";
 import { assignmentsText } from "../../model/assignments.ts";
+import { foreignCodeIn, foreignExecutables } from "../../model/foreign-code.ts";
 import type { Instance } from "../../model/instance.ts";
 import type { Identity } from "../files/checkpoint-format.ts";
 import { changedInputs } from "../files/input.ts";
@@ -27,10 +28,12 @@ export async function identityOf(plan: PlannedRun, partition?: PartitionId): Pro
   const inputs = await inputsOf(plan);
   const { model, bounds, budgets: faults } = instance;
   const sites = groups.flatMap((group) => group.sites ?? []);
+  const executables = foreignCodeIn(instance.root).flatMap((code) => foreignExecutables.get(code) ?? []);
   return {
     version: readTool().version,
     model: model.name,
     code: await modelDigest(origin, instance),
+    ...(executables.length > 0 && { executables }),
     ...(inputs && { inputs }),
     layout: layoutDigest(instance),
     ...{ bounds, faults, properties },
@@ -61,6 +64,9 @@ function compare(then: Identity, now: Identity): string[] {
     ...(isOther || then.code === now.code
       ? []
       : ["the model's code has changed since, or it is another model of that name"]),
+    ...(then.code === now.code && then.executables && then.executables.join() !== now.executables?.join()
+      ? ["the harness's executable has changed since: by a library, a setting, its folder or the toolchain"]
+      : []),
     ...(then.code === now.code && then.inputs && now.inputs
       ? changedInputs(then.inputs, now.inputs)
       : []

@@ -30,13 +30,15 @@ export interface OpenedCheckpoint extends Recognized {
   readonly convertStates?: ConvertStates;
 }
 
+const UNKNOWN_EXECUTABLE = "an earlier version did not record which executable it ran";
+
 /** What earlier versions stored about a run, in today's terms. */
 export function oldFormatsOf(plan: PlannedRun): OldFormats {
   return {
     checkpoint: async (path, { format, identity }, now) =>
       format === 3
         ? { ...(await recognize(plan, path, identity, now)), convertStates: foldStates }
-        : { identity },
+        : { identity, doubt: now.executables && !identity.executables ? UNKNOWN_EXECUTABLE : undefined },
     ownsCertificate: (certificate) => isReleasedCertificate(plan, certificate),
     changeSince: (certificate) => changeSinceCertificate(plan, certificate),
     earlierPlan: () => releasedPlan(plan) ?? formerPlan(plan),
