@@ -3,8 +3,10 @@ package node
 import (
 	"fmt"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"testing"
+	"unsafe"
 )
 
 type cell struct {
@@ -37,6 +39,38 @@ func holding(value int) *atomic.Pointer[int] {
 	return made
 }
 
+func overlapping(from int) [][]int {
+	all := make([]int, 4)
+	return [][]int{all, all[from : from+1 : from+1]}
+}
+
+// queue is a channel with these values, through which some others have passed before.
+func queue(passed int, values ...int) chan int {
+	made := make(chan int, 3)
+	for range passed {
+		made <- 9
+		<-made
+	}
+	for _, value := range values {
+		made <- value
+	}
+	return made
+}
+
+func concurrent(keys ...int) *sync.Map {
+	made := &sync.Map{}
+	for _, key := range keys {
+		made.Store(key, key)
+	}
+	return made
+}
+
+func selfHolding() []any {
+	made := make([]any, 1)
+	made[0] = made
+	return made
+}
+
 func dumpOf(value any, omit ...string) string { return newLayouts(omit).digest(value) }
 
 func refusalOf(call func()) (text string) {
@@ -50,7 +84,10 @@ func TestEqualStatesHaveOneDump(t *testing.T) {
 		"cycles":          {ring(1, 2), ring(1, 2)},
 		"maps":            {map[int]int{1: 1, 2: 2, 3: 3, 4: 4}, map[int]int{4: 4, 3: 3, 2: 2, 1: 1}},
 		"pointer keys":    {byCell(1, 2, 3, 4), byCell(4, 3, 2, 1)},
-		"empty slices":    {[]int(nil), []int{1}[:0]},
+		"overlaps":        {overlapping(1), overlapping(1)},
+		"channels":        {queue(0, 1, 2), queue(2, 1, 2)},
+		"sync.Map":        {concurrent(1, 2, 3), concurrent(3, 2, 1)},
+		"slices in rings": {selfHolding(), selfHolding()},
 		"atomic pointers": {holding(1), holding(1)},
 		"hosts":           {&Host{ID: 1, isLast: true}, &Host{ID: 1}},
 	} {
@@ -72,6 +109,8 @@ func TestDifferentStatesHaveDifferentDumps(t *testing.T) {
 		"nil maps":          {map[int]int(nil), map[int]int{}},
 		"pointer keys":      {byCell(1, 2), byCell(1, 3)},
 		"atomic pointers":   {holding(1), holding(2)},
+		"overlaps":          {overlapping(1), overlapping(2)},
+		"channels":          {queue(2, 1, 2), queue(2, 2, 1)},
 	} {
 		if dumpOf(pair[0]) == dumpOf(pair[1]) {
 			t.Error(name)
@@ -94,12 +133,45 @@ func TestAnOmissionMustMatch(t *testing.T) {
 	}
 }
 
-func TestAChannelMustBeEmpty(t *testing.T) {
-	type mailbox struct{ queue chan int }
-	box := mailbox{make(chan int, 1)}
-	dumpOf(box)
-	box.queue <- 1
-	if text := refusalOf(func() { dumpOf(box) }); !strings.Contains(text, "mailbox.queue") {
+func TestACapacityCanBeOmitted(t *testing.T) {
+	type journal struct{ entries []int }
+	of := func(entries []int) string { return dumpOf(journal{entries}, "cap(journal.entries)") }
+	if of([]int{1, 2}[:1]) != of([]int{1}) {
+		t.Error("the capacity counts")
+	}
+	if of([]int{1}) == of([]int{2}) || of(nil) == of([]int{}) {
+		t.Error("more than the capacity is left out")
+	}
+}
+
+func TestAnUnsafePointerIsNamed(t *testing.T) {
+	type box struct{ held unsafe.Pointer }
+	if text := refusalOf(func() { dumpOf(box{unsafe.Pointer(new(int))}) }); !strings.Contains(text, "box.held") {
+		t.Error(text)
+	}
+}
+
+func TestADescriptionNamesEachPart(t *testing.T) {
+	type server struct {
+		ring  *cell
+		votes map[string]bool
+		inbox chan int
+		term  *int
+	}
+	node := server{ring(7), map[string]bool{"a": true}, queue(1, 5), nil}
+	node.term = &node.ring.value
+	expected := `node (type) = node.server
+ring.value = 7
+ring.next = the same as ring
+votes (len) = 1
+votes["a"] = true
+inbox (closed) = false
+inbox (cap) = 3
+inbox (len) = 1
+inbox[0] = 5
+term = 7
+term (address) = 0 bytes into ring`
+	if text := newLayouts(nil).describe(node); text != expected {
 		t.Error(text)
 	}
 }

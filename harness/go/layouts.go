@@ -1,6 +1,7 @@
 package node
 
 import (
+	"fmt"
 	"reflect"
 	"slices"
 	"strings"
@@ -12,16 +13,19 @@ type layouts struct {
 	// unmatched are the omissions that no type has had so far.
 	unmatched []string
 	fields    map[reflect.Type][]field
+	names     map[reflect.Type]string
 }
 
 type field struct {
 	index int
 	// name is "Type.field".
 	name string
+	// omitsCapacity is for a slice that is omitted as "cap(Type.field)".
+	omitsCapacity bool
 }
 
 func newLayouts(omissions []string) *layouts {
-	return &layouts{omissions, slices.Clone(omissions), map[reflect.Type][]field{}}
+	return &layouts{omissions, slices.Clone(omissions), map[reflect.Type][]field{}, map[reflect.Type]string{}}
 }
 
 // learn lays out a type and all that it can hold, except through interfaces.
@@ -34,7 +38,7 @@ func (l *layouts) learn(t reflect.Type) {
 	case reflect.Map:
 		l.learn(t.Key())
 		l.learn(t.Elem())
-	case reflect.Pointer, reflect.Slice, reflect.Array:
+	case reflect.Pointer, reflect.Slice, reflect.Array, reflect.Chan:
 		l.learn(t.Elem())
 	case reflect.Struct:
 		typeName, _, _ := strings.Cut(t.Name(), "[")
@@ -42,11 +46,26 @@ func (l *layouts) learn(t reflect.Type) {
 			one := t.Field(i)
 			name := typeName + "." + one.Name
 			if !l.omits(name, strings.TrimLeft(one.Type.String(), "*")) && !isBookkeeping(t, one) {
-				l.fields[t] = append(l.fields[t], field{i, name})
+				omitsCapacity := one.Type.Kind() == reflect.Slice && l.omits("cap("+name+")")
+				l.fields[t] = append(l.fields[t], field{i, name, omitsCapacity})
 				l.learn(one.Type)
 			}
 		}
 	}
+}
+
+// nameOf tells types apart that print alike: those of two packages or functions with one name.
+func (l *layouts) nameOf(t reflect.Type) string {
+	if _, isKnown := l.names[t]; !isKnown {
+		l.names[t] = t.String()
+		if place := placeInProgram(reflect.ValueOf(t).Pointer()); t.Name() != "" || isPackageVariable(place) {
+			l.names[t] = fmt.Sprint(t, place)
+		} else if t.Kind() == reflect.Pointer || t.Kind() == reflect.Slice {
+			// Package reflect can make such a type on the heap.
+			l.names[t] += l.nameOf(t.Elem())
+		}
+	}
+	return l.names[t]
 }
 
 func (l *layouts) omits(names ...string) bool {

@@ -2,6 +2,7 @@ package node
 
 import (
 	"bufio"
+	"bytes"
 	"encoding/json"
 	"maps"
 	"os"
@@ -14,8 +15,9 @@ import (
 // a crash. From then on, what the program prints to os.Stdout goes to stderr.
 //
 // The dump of a node covers all that can be reached from it, unexported fields included. Each
-// omission leaves out the fields of one type, as "raft.Logger", or one field of a struct, as
-// "MemoryStorage.callStats". Omit only what has no influence on the node's behaviour.
+// omission leaves out the fields of one type, as "raft.Logger", one field of a struct, as
+// "MemoryStorage.callStats", or the spare capacity of a slice, as "cap(MemoryStorage.ents)".
+// Omit only what has no influence on the node's behaviour.
 func Serve[Message, Request any](start func(*Host) Node[Message, Request], omit ...string) {
 	// Calls come one at a time, and each leaves a node as garbage.
 	runtime.GOMAXPROCS(1)
@@ -60,10 +62,14 @@ func (s *server[Message, Request]) answer(line []byte) (outcome reply) {
 		}
 	}()
 	s.replay(s.inputs.read(line))
+	if bytes.HasPrefix(line, []byte(`{"describe":true,`)) {
+		return reply{"description": s.layouts.describe(s.node)}
+	}
 	return reply{
-		"effects":  s.describedEffects(),
-		"observed": observed(s.node.Observe()),
-		"dump":     s.layouts.digest(s.node),
+		"effects":   s.describedEffects(),
+		"observed":  observed(s.node.Observe()),
+		"dump":      s.layouts.digest(s.node),
+		"describes": true,
 	}
 }
 

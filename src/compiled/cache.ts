@@ -67,6 +67,25 @@ export function cachedFolder(name: string, { isShielded = false } = {}): string 
   return path;
 }
 
+/** A folder in the cache that a toolchain fills. If that cannot be written, as after `sudo`, it is one that ends with this process. */
+export function toolCache(name: string): string {
+  const usual = cachedFolder(name, { isShielded: true });
+  const folder = canWrite(usual) ? usual : join(passingFolder(), name);
+  mkdirSync(folder, { recursive: true, mode: PRIVATE_FOLDER });
+  return folder;
+}
+
+/** Whether files can be put into a folder. It is made if it is missing. */
+export function canWrite(folder: string): boolean {
+  try {
+    mkdirSync(folder, { recursive: true, mode: PRIVATE_FOLDER });
+    accessSync(folder, constants.W_OK);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
 /** Takes from others the right to write what a build has made, which a lax umask gives them. */
 export function protectFiles(folder: string): void {
   for (const name of readdirSync(folder, { recursive: true, encoding: "utf8" })) {
@@ -90,7 +109,7 @@ export function cacheFolder(): string {
   return folder;
 }
 
-export const PRIVATE_FOLDER = 0o700;
+const PRIVATE_FOLDER = 0o700;
 const [GROUP_WRITES, OTHERS_WRITE, OPEN_TO_OTHERS, STICKY] = [0o020, 0o002, 0o077, 0o1000];
 
 /** A folder that is ready, or else the path that is to blame if the reason is safety. */

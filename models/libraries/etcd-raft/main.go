@@ -21,7 +21,10 @@ type server struct {
 }
 
 func main() {
-	node.Serve(start, "raft.Logger", "raft.randomizedElectionTimeout", "MemoryStorage.callStats")
+	node.Serve(start, "raft.Logger", "raft.randomizedElectionTimeout", "MemoryStorage.callStats",
+		"RawNode.stepsOnAdvance", // It is empty after Advance.
+		// Only the storage appends to its entries, nothing appends to their data, and nothing reads behind their ends.
+		"cap(MemoryStorage.ents)", "cap(Entry.Data)")
 }
 
 func start(host *node.Host) node.Node[*pb.Message, []string] {

@@ -1,20 +1,20 @@
-import { mkdirSync, readFileSync, symlinkSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { lacksCargo } from "../../nodes/test/fixtures/cargo.ts";
+import { projectOf } from "../../nodes/test/process/fixtures/project.ts";
 import { folder, muchado } from "./fixtures/command.ts";
 import { blocksOf, filesAfter } from "./fixtures/guide.ts";
 
 const root = fileURLToPath(new URL("../../../../", import.meta.url));
 
 test.skipIf(lacksCargo)("the example of docs/harness-rust.md holds, unless a node crashes", async () => {
-  const cwd = folder(filesAfter(blocksOf(readFileSync(join(root, "docs/harness-rust.md"), "utf8"))).at(-1));
-  mkdirSync(join(cwd, "node_modules"));
-  symlinkSync(root, join(cwd, "node_modules/muchado"), "junction");
+  const files = filesAfter(blocksOf(readFileSync(join(root, "docs/harness-rust.md"), "utf8"))).at(-1);
+  const cwd = projectOf({ ...files, "Cargo.toml": "[workspace]\nmembers = []\n" });
   const surroundings = { cwd, environment: { XDG_CACHE_HOME: folder() } };
   const check = (...words: string[]) =>
-    muchado(["check", "election.ts", "--quiet", "--no-types", ...words], surroundings);
+    muchado(["check", "check/election.ts", "--quiet", "--no-types", ...words], surroundings);
 
   expect(await check("--workers", "2")).toMatchObject({
     exitCode: 0,

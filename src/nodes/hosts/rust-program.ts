@@ -1,12 +1,13 @@
 /** Runs nodes in a Rust program that is written with the crate in `harness/rust`. */
 
-import { existsSync, mkdirSync, readFileSync } from "node:fs";
-import { dirname, join, resolve, sep } from "node:path";
-import { cachedFolder, PRIVATE_FOLDER } from "../../compiled/cache.ts";
+import { existsSync, readFileSync, renameSync, statSync, writeFileSync } from "node:fs";
+import { basename, dirname, join, resolve, sep } from "node:path";
 import { requireOptions } from "../../schema/arguments.ts";
 import { DUMP_IS_WHOLE, type Host, HostError } from "./host.ts";
+import { type Artifact, Cargo } from "./process/cargo.ts";
+import { isLibrary, keep } from "./process/executables.ts";
 import { type Built, ProgramHost } from "./process/program-host.ts";
-import { digestOf, filesAt, folderAt, oncePerRun, runTool } from "./process/toolchain.ts";
+import { digestOf, filesAt, folderAt, oncePerRun } from "./process/toolchain.ts";
 
 export interface RustProgramOptions {
   /** The folder with the harness's `Cargo.toml`. */
@@ -27,63 +28,66 @@ export function rustProgram(options: RustProgramOptions): Host {
   return new ProgramHost(() => oncePerRun(["rust", options], () => build(options)), options.callSeconds);
 }
 
-/** Cargo's `dev` profile, with the least optimisation that makes calls fast, and with panics that can be caught. */
-const SETTINGS = {
-  CARGO_PROFILE_DEV_OPT_LEVEL: "1",
-  CARGO_PROFILE_DEV_DEBUG: "false",
-  CARGO_PROFILE_DEV_PANIC: "unwind",
-  CARGO_TERM_COLOR: "never",
-  // The backtrace of a build script would push its message out of the lines that are shown.
-  RUST_BACKTRACE: "0",
-};
-
-/** What Cargo reports of a crate that it has built. */
-interface Artifact {
-  readonly reason: string;
-  readonly package_id: string;
-  readonly manifest_path: string;
-  readonly executable: string | null;
-}
+const ASSUMPTION =
+  "statics hold no state of a node, nor does what `Debug` leaves out: closures, channels, capacities, which `Rc` share a value, and fields behind `..`";
 
 function build({ bin, features = [], assumptions = [], ...options }: RustProgramOptions): Built {
   const folder = folderAt(options.folder);
   if (!existsSync(join(folder, "Cargo.toml"))) throw new HostError(`${folder} has no Cargo.toml`);
-  // In a shared target directory, Cargo can take the build of another folder for that of this one.
-  const target = cachedFolder(`cargo-${digestOf(folder, [], folder).slice(0, 16)}`, { isShielded: true });
-  mkdirSync(target, { recursive: true, mode: PRIVATE_FOLDER });
-  const cargo = (...words: string[]): string =>
-    runTool({
-      command: ["cargo", ...words],
-      folder,
-      env: { ...SETTINGS, CARGO_TARGET_DIR: target },
-      advice: "install Rust from https://rustup.rs",
-    });
-
-  const workspace = cargo("locate-project", "--workspace", "--message-format=plain").trim();
+  const cargo = new Cargo(folder, features);
+  const workspace = cargo.run("locate-project", "--workspace", "--message-format=plain").trim();
   const lock = join(dirname(workspace), "Cargo.lock");
   const choice = [
     ...(bin === undefined ? [] : [`--bin=${bin}`]),
     ...features.map((one) => `--features=${one}`),
   ];
-  const words = ["build", "--quiet", ...choice, ...(existsSync(lock) ? ["--locked"] : [])];
-  // The first call builds, and gives readable errors. The second only tells what was built.
-  cargo(...words, "--message-format=short");
-  const artifacts = artifactsIn(cargo(...words, "--message-format=json"));
+  const stamp = join(cargo.target, "muchado-stamp.json");
+  for (const id of missedByCargo(stamp)) cargo.clean(id);
+  const { artifacts, libraries, linking } = cargo.build([
+    ...choice,
+    ...(existsSync(lock) ? ["--locked"] : []),
+  ]);
 
   const executable = onlyExecutable(artifacts, folder);
-  const manifests = artifacts.filter(isLocal).map((artifact) => artifact.manifest_path);
-  const sources = sourcesOf(executable, folder).filter((file) => !file.startsWith(target + sep));
-  const files = [...new Set([workspace, lock, ...manifests, ...sources])].sort();
-  const digest = digestOf(folder, files, choice);
-  return { command: [executable], folder, digest, files, assumptions: [DUMP_IS_WHOLE, ...assumptions] };
+  const { path, digest: executableDigest } = keep(executable);
+  const locals = artifacts.filter(isLocal);
+  const inputs = [...sourcesOf(executable, folder), ...libraries];
+  const sources = inputs.filter((file) => !file.startsWith(cargo.target + sep));
+  const files = [...new Set([workspace, lock, ...locals.map((one) => one.manifest_path), ...sources])].sort();
+  writeStamp(stamp, [...new Set([...locals.map((one) => one.package_id), ...linking])], sources);
+  return {
+    command: [path],
+    name: basename(executable),
+    folder,
+    digest: digestOf(folder, files, choice),
+    executableDigest,
+    files,
+    assumptions: [DUMP_IS_WHOLE, ASSUMPTION, ...assumptions],
+  };
 }
 
-function artifactsIn(output: string): Artifact[] {
-  // Procedural macros can print lines of their own.
-  const lines = output.split("\n").filter((line) => line.startsWith('{"reason":'));
-  return lines
-    .map((line): Artifact => JSON.parse(line))
-    .filter(({ reason }) => reason === "compiler-artifact");
+/** The packages of the previous build that can go stale, and the digests of its files. */
+interface Stamp {
+  readonly packages: readonly string[];
+  readonly files: readonly (readonly [path: string, digest: string])[];
+}
+
+const digestOfFile = (file: string): string => digestOf(dirname(file), [file], null);
+
+function writeStamp(path: string, packages: readonly string[], files: readonly string[]): void {
+  const stamp: Stamp = { packages, files: files.map((file) => [file, digestOfFile(file)]) };
+  // Another run may read it at the same time.
+  writeFileSync(`${path}.${process.pid}`, JSON.stringify(stamp));
+  renameSync(`${path}.${process.pid}`, path);
+}
+
+/** The packages to build again, because Cargo notices neither a new library of C nor a changed file with an old time. */
+function missedByCargo(path: string): readonly string[] {
+  if (!existsSync(path)) return [];
+  const { packages, files }: Stamp = JSON.parse(readFileSync(path, "utf8"));
+  const changed = files.filter(([file, digest]) => existsSync(file) && digestOfFile(file) !== digest);
+  const builtAt = statSync(path).mtimeMs;
+  return changed.some(([file]) => isLibrary(file) || statSync(file).mtimeMs <= builtAt) ? packages : [];
 }
 
 /** Whether a crate comes from a folder. The lock file stands for the others. */

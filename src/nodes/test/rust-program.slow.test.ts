@@ -1,5 +1,5 @@
 import { execFileSync, spawnSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, readdirSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readdirSync, utimesSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterEach, describe, expect, test, vi } from "vitest";
@@ -16,11 +16,14 @@ const start: Input = { kind: "start", node: 1, nodes: 3, stored: {}, settings: {
 const timer = (name: string): Input => ({ kind: "timer", name });
 const add = (message: number | string): Input => ({ kind: "message", from: 2, message });
 
+const manifestOf = (name: string): string =>
+  `[package]\nname = "${name}"\nversion = "0.1.0"\nedition = "2021"\n`;
+
 /** A package without dependencies, in a folder whose name has a space. Its builds go when the tests end. */
 function packageOf(files: { readonly [name: string]: string }): string {
   vi.stubEnv("XDG_CACHE_HOME", process.env[TEST_FOLDER]);
   const folder = mkdtempSync(join(process.env[TEST_FOLDER]!, "a package-"));
-  const manifest = '[package]\nname = "small"\nversion = "0.1.0"\nedition = "2021"\n[features]\nmore = []\n';
+  const manifest = `${manifestOf("small")}[features]\nmore = []\n`;
   for (const [name, text] of Object.entries({ "Cargo.toml": manifest, ...files })) {
     mkdirSync(dirname(join(folder, name)), { recursive: true });
     writeFileSync(join(folder, name), text);
@@ -112,6 +115,65 @@ describe.skipIf(lacksCargo)("with Cargo", () => {
       expect(readdirSync(folder).sort()).toEqual(["Cargo.lock", "Cargo.toml", "src"]);
       writeFileSync(join(folder, "Cargo.toml"), '[package]\nname = "small"\nversion = "0.2.0"\n');
       expect(() => rustProgram({ folder }).prepare!()).toThrow(/--locked/);
+    });
+
+    /** A program that reports the value of an expression, or that it panics, as the failure of every call. */
+    const reporting = (expression: string): string => `fn main() { for _ in std::io::stdin().lines() {
+      println!("{{\\"failure\\":\\"{:?}\\"}}", std::panic::catch_unwind(|| ${expression}).ok()); } }`;
+    const reportIn = (folder: string): unknown => Object(rustProgram({ folder }).run([start])).failure;
+    const OFF = "overflow-checks = false\ndebug-assertions = false\n";
+
+    test.for([
+      ["the profile", `[profile.dev]\n${OFF}`, undefined],
+      ["the profile of a package", `[profile.dev.package.lib]\n${OFF}`, undefined],
+      ["RUSTFLAGS", "", "-C overflow-checks=off -Cdebug-assertions=no"],
+    ] as const)("has overflow checks and debug assertions whatever %s says", ([, profile, flags]) => {
+      vi.stubEnv("RUSTFLAGS", flags);
+      const folder = packageOf({
+        "Cargo.toml": `${manifestOf("small")}[dependencies]\nlib = { path = "lib" }\n[workspace]\n${profile}`,
+        "src/main.rs": reporting("(lib::ASSERTS, std::panic::catch_unwind(|| lib::before(0)).ok())"),
+        "lib/Cargo.toml": manifestOf("lib"),
+        "lib/src/lib.rs":
+          "pub const ASSERTS: bool = cfg!(debug_assertions); pub fn before(n: u8) -> u8 { n - 1 }",
+      });
+      expect(reportIn(folder)).toBe("Some((true, None))");
+    });
+
+    test("refuses a configuration whose flags turn the checks off", () => {
+      const config = '[build]\nrustflags = ["-C", "overflow-checks=off"]\n';
+      const folder = packageOf({ "src/main.rs": MAIN, ".cargo/config.toml": config });
+      expect(() => reportIn(folder)).toThrow(/config.toml has the flag overflow-checks=off/);
+    });
+
+    test("follows a file that has changed and is older than the build", () => {
+      const folder = packageOf({ "src/main.rs": reporting("1") });
+      expect(reportIn(folder)).toBe("Some(1)");
+      writeFileSync(join(folder, "src/main.rs"), reporting("2"));
+      utimesSync(join(folder, "src/main.rs"), 1, 1);
+      expect(reportIn(folder)).toBe("Some(2)");
+    });
+
+    test.skipIf(process.platform === "win32")("follows a library of C", () => {
+      const links = ["rerun-if-changed=build.rs", "rustc-link-search=native=c", "rustc-link-lib=static=term"];
+      const folder = packageOf({
+        "build.rs": `fn main() { ${links.map((line) => `println!("cargo:${line}");`).join("")} }`,
+        "src/main.rs": `extern "C" { fn term() -> i32; } ${reporting("unsafe { term() }")}`,
+        "c/term.c": "int term(void) { return TERM; }",
+      });
+      const reports = [1, 2].map((term) => {
+        const script = `cc -c -DTERM=${term} term.c && ar rcs libterm.a term.o`;
+        execFileSync("sh", ["-c", script], { cwd: join(folder, "c") });
+        return reportIn(folder);
+      });
+      expect(reports).toEqual(["Some(1)", "Some(2)"]);
+    });
+
+    test("runs what it has built, also after a later build", () => {
+      const folder = packageOf({ "src/main.rs": reporting("1") });
+      const first = rustProgram({ folder });
+      first.prepare!();
+      writeFileSync(join(folder, "src/main.rs"), reporting("2"));
+      expect([reportIn(folder), first.run([start])]).toEqual(["Some(2)", { failure: "Some(1)" }]);
     });
 
     test("shows the compiler's errors", () => {

@@ -1,12 +1,26 @@
 /** Builds and runs a harness in Go that uses the package in `harness/go`. */
 
-import { writeFileSync } from "node:fs";
+import { randomUUID } from "node:crypto";
+import { copyFileSync, existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { cacheFolder, readCached, writeCached } from "../../../compiled/cache.ts";
 import type { Replacement } from "../../../compiled/compile.ts";
 import { requireOptions } from "../../../schema/arguments.ts";
 import type { Host } from "../host.ts";
+import { type Executable, keep, keptPath } from "./executables.ts";
+import {
+  digestOfPackage,
+  filesOf,
+  isEditable,
+  librariesOf,
+  type Package,
+  refuseStaleVendor,
+  usesC,
+  watchedFilesOf,
+} from "./go-packages.ts";
+import { GoTool } from "./go-tool.ts";
 import { type Built, ProgramHost } from "./program-host.ts";
-import { buildOnce, digestOf, folderAt, oncePerRun, replacedIn, runTool } from "./toolchain.ts";
+import { digestOf, folderAt, oncePerRun, replacedIn } from "./toolchain.ts";
 
 export interface GoProgramOptions {
   /** The folder of the package `main`, within a Go module. */
@@ -25,74 +39,70 @@ export function goProgram(options: GoProgramOptions): Host {
   return new ProgramHost(() => oncePerRun(["go", options], () => built(options)), options.callSeconds);
 }
 
-const OWN_MODULE = "muchado/node";
-const EXECUTABLE = process.platform === "win32" ? "harness.exe" : "harness";
-const ASSUMPTION = "closures, package variables and the omitted fields hold no state of a node";
-/** The settings of the toolchain that change what it builds. */
-const SETTINGS = ["GOVERSION", "GOOS", "GOARCH", "GOFLAGS", "GOEXPERIMENT", "CGO_ENABLED"];
+const ASSUMPTIONS = [
+  "closures, package variables and the omitted fields hold no state of a node",
+  "goroutines, timers, files and the omitted capacities hold no state of a node, nor does which of two equal objects outside it a pointer leads to",
+];
+const ASSUMPTION_OF_C = "the memory of C holds no state of a node";
 
 function built({ replace = [], assumptions = [], ...options }: GoProgramOptions): Built {
   const folder = folderAt(options.folder);
-  const packages = packagesOf(folder);
+  const go = new GoTool(folder);
+  const packages = go.packages();
+  refuseStaleVendor(packages, go.moduleFolder);
   const editable = packages.filter(isEditable);
-  const texts = replacedIn(editable.flatMap(filesOf), replace);
-  const digests = packages.map((one) =>
-    digestOf(one.Dir, filesOf(one), [one.ImportPath, one.Module?.GoVersion]),
-  );
-  const digest = digestOf(folder, [], [digests, replace]);
-  const kept = buildOnce(digestOf(folder, [], [digest, go(folder, "env", ...SETTINGS)]), (out) => {
-    const flags = ["-buildvcs=false", "-overlay", writeOverlay(texts, out)];
-    go(folder, "build", ...flags, "-o", join(out, EXECUTABLE), ".");
-  });
+  const libraries = packages.flatMap(librariesOf);
+  const { path, digest } = build(go, packages, replacedIn(editable.flatMap(filesOf), replace));
+  const watched = editable.flatMap((one) => watchedFilesOf(one, go.moduleFolder));
   return {
-    command: [join(kept, EXECUTABLE)],
+    command: [path],
     name: packages.at(-1)!.ImportPath,
     folder,
-    digest,
-    files: [...new Set(editable.flatMap((one) => [...filesOf(one), one.Module!.GoMod]))],
-    assumptions: [ASSUMPTION, ...assumptions],
+    digest: digestOf(folder, libraries, [packages.map(digestOfPackage), replace]),
+    executableDigest: digest,
+    files: [...new Set([...watched, ...libraries])],
+    assumptions: [...ASSUMPTIONS, ...(packages.some(usesC) ? [ASSUMPTION_OF_C] : []), ...assumptions],
   };
 }
 
-const go = (folder: string, ...words: string[]): string =>
-  runTool({ command: ["go", ...words], folder, advice: "install Go from https://go.dev/dl" });
-
-const FILE_LISTS = ["GoFiles", "CgoFiles", "CFiles", "CXXFiles", "HFiles", "SFiles", "EmbedFiles"] as const;
-
-/** As `go list` prints it. */
-type Package = { readonly [list in (typeof FILE_LISTS)[number]]?: readonly string[] } & {
-  readonly ImportPath: string;
-  readonly Dir: string;
-  readonly Standard?: boolean;
-  readonly Module?: {
-    readonly Path: string;
-    readonly Main?: boolean;
-    readonly GoMod: string;
-    readonly GoVersion?: string;
-    readonly Replace?: { readonly Version?: string };
-  };
-};
-
-/** All that the package in a folder imports, except the standard library, and then that package. */
-function packagesOf(folder: string): Package[] {
-  const fields = ["ImportPath", "Dir", "Standard", "Module", ...FILE_LISTS];
-  const printed = go(folder, "list", "-deps", `-json=${fields.join()}`, ".");
-  const all: Package[] = printed.split(/^(?=\{)/m).map((text) => JSON.parse(text));
-  return all.filter((one) => !one.Standard);
+/** Has Go decide what to rebuild, except for C: Go notices neither a changed library nor a header in another folder. */
+function build(go: GoTool, packages: readonly Package[], texts: ReadonlyMap<string, string>): Executable {
+  const scratch = mkdtempSync(join(cacheFolder(), "go-"));
+  try {
+    const made = join(scratch, "harness");
+    const latest = `go-${digestOf(go.folder, [], [go.folder, [...texts]])}.txt`;
+    const hasC = packages.some(usesC);
+    // Go does not link again if it finds its output up to date.
+    if (!hasC) restore(latest, made);
+    const fresh = packages.filter((one) => isEditable(one) && usesC(one)).map(freshFileOf);
+    const overlay = writeOverlay([...texts, ...fresh], scratch);
+    // The build id would tell the fresh files apart.
+    const linking = hasC ? [`-ldflags=${go.linkerFlags} -buildid=`] : [];
+    go.run("build", "-buildvcs=false", "-overlay", overlay, ...linking, "-o", made, ".");
+    const executable = keep(made);
+    writeCached(latest, executable.digest);
+    return executable;
+  } finally {
+    rmSync(scratch, { recursive: true, force: true });
+  }
 }
 
-const filesOf = (one: Package): string[] =>
-  FILE_LISTS.flatMap((list) => one[list] ?? []).map((file) => join(one.Dir, file));
-
-/** Whether it is the user's own code, and not a downloaded module. */
-function isEditable({ Module: module }: Package): boolean {
-  if (module === undefined || module.Path === OWN_MODULE) return false;
-  return module.Main === true || (module.Replace !== undefined && module.Replace.Version === undefined);
+/** Copies the executable whose digest a cached file has, if there is one. */
+function restore(name: string, to: string): void {
+  const digest = readCached(name)?.toString();
+  const path = digest && keptPath(digest);
+  if (path && existsSync(path)) copyFileSync(path, to);
 }
+
+/** A file without code that Go has never seen, so that it compiles the package again. */
+const freshFileOf = (one: Package): [string, string] => [
+  join(one.Dir, "muchado-fresh.go"),
+  `package ${one.Name} // ${randomUUID()}\n`,
+];
 
 /** Writes the file that makes `go build` read these texts in place of their files, and returns its path. */
-function writeOverlay(texts: ReadonlyMap<string, string>, folder: string): string {
-  const copies = [...texts].map(([file, text], i) => {
+function writeOverlay(texts: readonly (readonly [string, string])[], folder: string): string {
+  const copies = texts.map(([file, text], i) => {
     const copy = join(folder, `replaced-${i}`);
     writeFileSync(copy, text);
     return [file, copy];

@@ -1,8 +1,10 @@
 /** The host of programs that speak the protocol of `docs/harness-programs.md`, however they are built. */
 
+import { foreignExecutables } from "../../../model/foreign-code.ts";
 import { type Host, HostError, type Input, type Outcome, type Prepared } from "../host.ts";
 import { brokerAddress } from "./broker.ts";
 import type { Ending } from "./broker-process.ts";
+import { linesOfDump } from "./dump-lines.ts";
 import { causeIn, tailOf } from "./last-words.ts";
 import { RunningProgram } from "./running-program.ts";
 
@@ -13,6 +15,8 @@ export interface Built extends Prepared {
   readonly folder: string;
   /** What messages call it; by default its command. */
   readonly name?: string;
+  /** SHA-256 of the executable's bytes. Unlike `digest`, it depends on the toolchain and the machine. */
+  readonly executableDigest?: string;
 }
 
 /** An outcome; with `exits`, the program cannot go on after it. */
@@ -28,6 +32,8 @@ export class ProgramHost implements Host {
   readonly #callSeconds: number;
   #built: Built | undefined;
   #running: RunningProgram | undefined;
+  /** Whether the program has said that it takes `describe`. */
+  #describes = false;
 
   /**
    * The program finds `callSeconds` in its environment as `MUCHADO_CALL_SECONDS`, for a watchdog of its own.
@@ -42,7 +48,8 @@ export class ProgramHost implements Host {
   prepare(): Prepared {
     brokerAddress();
     this.#built ??= this.#build();
-    const { digest, files, assumptions } = this.#built;
+    const { digest, executableDigest, files, assumptions } = this.#built;
+    if (executableDigest !== undefined) foreignExecutables.set(digest, executableDigest);
     return { digest, files, assumptions };
   }
 
@@ -57,11 +64,24 @@ export class ProgramHost implements Host {
     }
   }
 
+  /** The node's state after these inputs, as lines of `path = value`: in the program's own words, or else read from its dump. */
+  describe(inputs: readonly Input[]): string | undefined {
+    const outcome = this.run(inputs);
+    if ("failure" in outcome || outcome.dump === undefined) return undefined;
+    if (!this.#describes) return linesOfDump(outcome.dump);
+    const heard = this.#ask({ describe: true, inputs }, this.#callSeconds);
+    const { description } = (typeof heard === "string" && objectIn(heard)) || {};
+    if (typeof description === "string") return description;
+    // A description only adds to a message, so a program that gives none is no error.
+    this.#stop();
+    return undefined;
+  }
+
   #call(inputs: readonly Input[]): Reply {
     const isNew = this.#running === undefined;
     const failedStart = isNew ? this.#start(inputs[0]!) : undefined;
     if (failedStart !== undefined) return failedStart;
-    const heard = this.#ask(inputs, this.#callSeconds);
+    const heard = this.#ask({ inputs }, this.#callSeconds);
     if (typeof heard === "string") return this.#parse(heard);
     if (heard === undefined)
       return { failure: `the call did not return within ${this.#callSeconds} s`, exits: true };
@@ -79,7 +99,7 @@ export class ProgramHost implements Host {
     this.#running = new RunningProgram({ command, folder, env });
     const seconds = Math.max(START_SECONDS, this.#callSeconds);
     for (const when of ["", " after one reply, but must reply to every line"]) {
-      const heard = this.#ask([{ ...first, stored: {} } as Input], seconds);
+      const heard = this.#ask({ inputs: [{ ...first, stored: {} }] }, seconds);
       if (heard === undefined) {
         const advice = "It must end each reply with a newline and flush stdout";
         this.#refuse(`was silent for ${seconds} s${when}. ${advice}${tailOf(this.#running.kill())}`);
@@ -91,22 +111,18 @@ export class ProgramHost implements Host {
     return undefined;
   }
 
-  #ask(inputs: readonly Input[], seconds: number): string | Ending | undefined {
+  #ask(call: object, seconds: number): string | Ending | undefined {
     const unasked = this.#running!.read(0);
     if (typeof unasked === "string") this.#refuseLine(unasked, "follows its reply");
     if (unasked !== undefined) return unasked;
-    this.#running!.write(JSON.stringify({ inputs }));
+    this.#running!.write(JSON.stringify(call));
     return this.#running!.read(seconds);
   }
 
   #parse(line: string): Reply {
-    let reply: { readonly [name: string]: unknown };
-    try {
-      reply = Object(JSON.parse(line));
-    } catch {
-      this.#refuseLine(line, "is not JSON");
-    }
-    const { error, failure, exits, effects, observed, dump } = reply;
+    const reply = objectIn(line) ?? this.#refuseLine(line, "is not JSON");
+    const { error, failure, exits, effects, observed, dump, describes } = reply;
+    if (describes === true) this.#describes = true;
     if (typeof error === "string") this.#refuse(`reports: ${error}`);
     if (typeof failure === "string") return { failure, exits: exits === true };
     // Many languages write an empty list as null.
@@ -130,5 +146,13 @@ export class ProgramHost implements Host {
   #stop(): void {
     this.#running?.close();
     this.#running = undefined;
+  }
+}
+
+function objectIn(line: string): { readonly [name: string]: unknown } | undefined {
+  try {
+    return Object(JSON.parse(line));
+  } catch {
+    return undefined;
   }
 }

@@ -17,13 +17,11 @@ export interface ProgramOptions {
   readonly build?: readonly [string, ...string[]];
   /** How long a call may take before it counts as endless; 5 unless given. */
   readonly callSeconds?: number;
-  /** What "holds" rests on, each as a clause; by default, that the dump shows the whole state of a node. */
+  /** What "holds" rests on besides the dump, each as a clause. */
   readonly assumptions?: readonly string[];
   /** Source files and folders besides those that the commands name. Checkpoints, certificates and `--watch` notice their changes. */
   readonly files?: readonly (string | URL)[];
 }
-
-const ASSUMPTIONS = [DUMP_IS_WHOLE];
 
 /** The host for a program that speaks the protocol of `docs/harness-programs.md`. Each thread runs its own copy. */
 export function program(options: ProgramOptions): Host {
@@ -39,7 +37,7 @@ function requireCommand(given: unknown, option: string): void {
     throw new TypeError(`${option} must list a program and its arguments, such as ["python3", "node.py"]`);
 }
 
-function built({ command, build, assumptions = ASSUMPTIONS, ...options }: ProgramOptions): Built {
+function built({ command, build, assumptions = [], ...options }: ProgramOptions): Built {
   const folder = folderAt(options.folder ?? ".");
   const words = [...command, ...(build ?? [])];
   const sources = (): string[] => [
@@ -52,7 +50,8 @@ function built({ command, build, assumptions = ASSUMPTIONS, ...options }: Progra
   const portable = words.map((word) => (isAbsolute(word) ? basename(word) : word));
   const digest = digestOf(folder, sources(), portable);
   // Watching what the build writes would start it again and again.
-  return { command, folder, digest, assumptions, files: sources().filter((file) => !outputs.includes(file)) };
+  const files = sources().filter((file) => !outputs.includes(file));
+  return { command, folder, digest, files, assumptions: [...new Set([DUMP_IS_WHOLE, ...assumptions])] };
 }
 
 function namedFiles(words: readonly string[], folder: string): string[] {

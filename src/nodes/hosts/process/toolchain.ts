@@ -53,7 +53,7 @@ export function replacedIn(files: readonly string[], replace: readonly Replaceme
  * or runs twice at once does no harm, and what it builds must not depend on its own path.
  */
 export function buildOnce(digest: string, build: (folder: string) => void): string {
-  const kept = cachedFolder(`${digest}-${process.platform}-${process.arch}`);
+  const kept = keptFolder(digest);
   if (existsSync(kept)) return kept;
   const own = mkdtempSync(`${kept}.`);
   try {
@@ -67,6 +67,10 @@ export function buildOnce(digest: string, build: (folder: string) => void): stri
   }
   return kept;
 }
+
+/** The folder that `buildOnce` fills for a digest. */
+export const keptFolder = (digest: string): string =>
+  cachedFolder(`${digest}-${process.platform}-${process.arch}`);
 
 /** Calls `make` on the main thread. Worker threads that begin later get a copy of the result for the same `key`, which is JSON. */
 export function oncePerRun<Result extends object>(key: unknown, make: () => Result): Result {
@@ -99,6 +103,10 @@ export function runTool({
   const why = tailOf(`${stdout}\n${stderr}`) || ` \`${command[0]}\` ${how}`;
   throw new HostError(`the harness in ${folder} could not be built:${why}`);
 }
+
+/** Whether a tool has failed because it could not write somewhere. */
+export const isDeniedAccess = (error: unknown): boolean =>
+  /permission denied|access is denied|read-only file system|not a directory/i.test(String(error));
 
 const NOT_FOUND = "was not found";
 

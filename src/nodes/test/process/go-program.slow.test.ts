@@ -4,6 +4,7 @@ import { fileURLToPath } from "node:url";
 import { describe, expect, test, vi } from "vitest";
 import type { Input } from "../../hosts/host.ts";
 import { goProgram } from "../../hosts/process/go-program.ts";
+import type { ProgramHost } from "../../hosts/process/program-host.ts";
 import { folderAt, runTool } from "../../hosts/process/toolchain.ts";
 import { testHost } from "../fixtures/host-suite.ts";
 import { lacksGo } from "./fixtures/go.ts";
@@ -53,6 +54,12 @@ describe.skipIf(lacksGo)("with Go", () => {
 
   test("a node may print, and words its messages", () => {
     expect(host.run([...firing("print"), add(2)])).toMatchObject({ effects: [{}, { text: "the sum is 2" }] });
+  });
+
+  test("a node is described by its fields, and goes on afterwards", () => {
+    expect((host as ProgramHost).describe([START, add(2)])).toMatch(/^host.Nodes = 3\nsum = 2$/m);
+    expect(host.run([START, add(2), add(3)])).toMatchObject({ observed: { term: 5 } });
+    expect((host as ProgramHost).describe(firing("fail"))).toBeUndefined();
   });
 
   test("a nil log is an empty one", () => {

@@ -1,6 +1,7 @@
 import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
-import { HostError } from "../../hosts/host.ts";
+import { DUMP_IS_WHOLE, HostError } from "../../hosts/host.ts";
+import { linesOfDump } from "../../hosts/process/dump-lines.ts";
 import { causeIn } from "../../hosts/process/last-words.ts";
 import { program } from "../../hosts/process/program.ts";
 import { testHost } from "../fixtures/host-suite.ts";
@@ -37,6 +38,11 @@ describe("a program", () => {
     expect(() => missing.run(firing())).toThrow(new HostError("the harness `no-such-program` was not found"));
   });
 
+  test("adds its assumptions to the one about dumps", () => {
+    const { assumptions } = program({ command, assumptions: ["the disk works"] }).prepare!();
+    expect(assumptions).toEqual([DUMP_IS_WHOLE, "the disk works"]);
+  });
+
   test("is not named by one text", () => {
     expect(() => program({ command: "python3 node.py" as never })).toThrow(
       /must list a program and its arguments/,
@@ -65,4 +71,21 @@ test.for([
   ["", ""],
 ])("the last words %j give a cause without folders and addresses", ([stderr, cause]) => {
   expect(causeIn(stderr!)).toBe(cause);
+});
+
+test.for([
+  ['{"term":2,"log":["a,b"],"votes":{}}', ["dump.term = 2", 'dump.log[0] = "a,b"', "dump.votes = (empty)"]],
+  [
+    "[Peer { vote: Some(1), role: a::Leader }]",
+    [
+      "dump[0] (type) = Peer",
+      "dump[0].vote (type) = Some",
+      "dump[0].vote[0] = 1",
+      "dump[0].role = a::Leader",
+    ],
+  ],
+  ["(True, {'n': 1})) 5", ["dump[0] = True", "dump[1].n = 1", "dump = 5"]],
+  ["3f9a", undefined],
+] as const)("the dump %s is described by its fields", ([dump, lines]) => {
+  expect(linesOfDump(dump)?.split("\n")).toEqual(lines);
 });

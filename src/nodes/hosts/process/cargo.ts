@@ -1,0 +1,151 @@
+/** Runs Cargo for one harness, so that every crate has overflow checks and debug assertions. */
+
+import { existsSync, readFileSync } from "node:fs";
+import { homedir } from "node:os";
+import { dirname, join, resolve } from "node:path";
+import { toolCache } from "../../../compiled/cache.ts";
+import { HostError } from "../host.ts";
+import { librariesIn } from "./executables.ts";
+import { digestOf, isDeniedAccess, runTool } from "./toolchain.ts";
+
+/** What Cargo reports of a crate that it has built. */
+export interface Artifact {
+  readonly reason: "compiler-artifact";
+  readonly package_id: string;
+  readonly manifest_path: string;
+  readonly executable: string | null;
+  readonly profile: { readonly debug_assertions: boolean; readonly overflow_checks: boolean };
+}
+
+/** What a build script asks of the linker: `static=grant`, `native=/a/folder`. */
+interface Links {
+  readonly reason: "build-script-executed";
+  readonly package_id: string;
+  readonly linked_libs: readonly string[];
+  readonly linked_paths: readonly string[];
+}
+
+export interface CargoBuild {
+  readonly artifacts: readonly Artifact[];
+  /** The libraries of C that build scripts name. */
+  readonly libraries: readonly string[];
+  /** The ids of the packages that take such libraries from outside the build. */
+  readonly linking: readonly string[];
+}
+
+/** Cargo's `dev` profile, with the least optimisation that makes calls fast, and with panics that can be caught. */
+const SETTINGS = {
+  CARGO_PROFILE_DEV_OPT_LEVEL: "1",
+  CARGO_PROFILE_DEV_DEBUG: "false",
+  CARGO_PROFILE_DEV_PANIC: "unwind",
+  CARGO_PROFILE_DEV_OVERFLOW_CHECKS: "true",
+  CARGO_PROFILE_DEV_DEBUG_ASSERTIONS: "true",
+  CARGO_TERM_COLOR: "never",
+  // The backtrace of a build script would push its message out of the lines that are shown.
+  RUST_BACKTRACE: "0",
+};
+const CHECKS = ["overflow-checks", "debug-assertions"];
+/** A flag of rustc, which overrides any profile. */
+const TURNS_OFF =
+  /(?<=-C\s*|--codegen[\s=]|["'\p{Cc}])(overflow[-_]checks|debug[-_]assertions)=(no?|off|false)\b/gu;
+
+export class Cargo {
+  readonly target: string;
+  readonly #folder: string;
+  readonly #env: { [name: string]: string };
+
+  /** @throws HostError if a configuration file turns a check off by a flag */
+  constructor(folder: string, features: readonly string[]) {
+    this.#folder = folder;
+    // In a shared target directory, Cargo can take the build of another folder for that of this one, and other features
+    // overwrite the executable.
+    this.target = toolCache(`cargo-${digestOf(folder, [], [folder, ...features].join()).slice(0, 16)}`);
+    const flags = Object.entries(process.env).filter(([name]) => name.endsWith("RUSTFLAGS"));
+    const checking = flags.map(([name, text]) => [name, text!.replaceAll(TURNS_OFF, "$1=on")]);
+    this.#env = { ...SETTINGS, ...Object.fromEntries(checking), CARGO_TARGET_DIR: this.target };
+    // These two take the place of the flags in all files.
+    if (!("RUSTFLAGS" in this.#env || "CARGO_ENCODED_RUSTFLAGS" in this.#env)) refuseUncheckedFlags(folder);
+  }
+
+  run(...words: string[]): string {
+    const advice = "install Rust from https://rustup.rs";
+    return runTool({ command: ["cargo", ...words], folder: this.#folder, env: this.#env, advice });
+  }
+
+  /** Removes what was built of a package. */
+  clean(id: string): void {
+    try {
+      this.run("clean", "--quiet", "--package", specOf(id));
+    } catch {
+      // The package is no longer among the dependencies.
+    }
+  }
+
+  build(words: readonly string[]): CargoBuild {
+    const first = this.#build(words);
+    // The profile of a single package overrides that of all.
+    const unchecked = new Set(first.artifacts.filter(isUnchecked).map((one) => specOf(one.package_id)));
+    if (unchecked.size === 0) return first;
+    const overrides = [...unchecked].flatMap((spec) =>
+      CHECKS.map((check) => `--config=profile.dev.package."${spec.split("@")[0]}".${check}=true`),
+    );
+    return this.#build([...words, ...new Set(overrides)]);
+  }
+
+  #build(words: readonly string[]): CargoBuild {
+    const build = (format: string): string =>
+      this.run("build", "--quiet", ...words, `--message-format=${format}`);
+    // The first call builds, and gives readable errors. The second only tells what was built.
+    try {
+      build("short");
+    } catch (error) {
+      // A cache of crates that cannot be written is of use for as long as it has them all.
+      if (!isDeniedAccess(error) || "CARGO_HOME" in this.#env) throw error;
+      this.#env.CARGO_HOME = toolCache("cargo-home");
+      build("short");
+    }
+    // Procedural macros can print lines of their own.
+    const lines = build("json").split("\n");
+    const reports = lines.flatMap((line): Artifact | Links | [] =>
+      line.startsWith('{"reason":') ? JSON.parse(line) : [],
+    );
+    const links = reports.filter((one) => one.reason === "build-script-executed");
+    const withoutKind = (text: string): string => text.replace(/^[\w:+,-]+=/, "");
+    const folders = links.flatMap((one) => one.linked_paths.map(withoutKind));
+    const isOutside = (path: string): boolean => !path.includes(this.target);
+    return {
+      linking: links.filter((one) => one.linked_paths.some(isOutside)).map((one) => one.package_id),
+      artifacts: reports.filter((one) => one.reason === "compiler-artifact"),
+      libraries: librariesIn(
+        folders.map((folder) => resolve(this.#folder, folder)),
+        links.flatMap((one) => one.linked_libs.map(withoutKind)),
+      ),
+    };
+  }
+}
+
+const isUnchecked = ({ profile }: Artifact): boolean => !profile.overflow_checks || !profile.debug_assertions;
+
+/** `name@1.2.3`, of the ids `name 1.2.3 (source)`, `source#name@1.2.3` and `source/name#1.2.3`. */
+function specOf(id: string): string {
+  const parts = /^(\S+) (\S+) \(/.exec(id) ?? /#(.+)@(.+)$/.exec(id) ?? /([^/?]+)(?:\?.*)?#(.+)$/.exec(id)!;
+  return `${parts[1]}@${parts[2]}`;
+}
+
+/** Flags from elsewhere would replace all that such a file has, and so build other code than the user's. */
+function refuseUncheckedFlags(folder: string): void {
+  const folders = [process.env.CARGO_HOME || join(homedir(), ".cargo"), join(folder, ".cargo")];
+  for (let at = folder; at !== dirname(at); at = dirname(at)) folders.push(join(dirname(at), ".cargo"));
+  const files = folders.flatMap((one) => [join(one, "config"), join(one, "config.toml")]);
+  for (const file of files.filter(existsSync)) {
+    const [flag] =
+      readFileSync(file, "utf8")
+        .replaceAll(/^\s*#.*$/gm, "")
+        .replaceAll("\n", " ")
+        .match(TURNS_OFF) ?? [];
+    if (flag !== undefined)
+      throw new HostError(
+        `${file} has the flag ${flag}, which would hide failures: move it to a profile, or set RUSTFLAGS to the other flags`,
+      );
+  }
+}

@@ -1,0 +1,118 @@
+/** The packages of a harness in Go: their files, their digests, and which of them are the user's. */
+
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { join, relative, resolve } from "node:path";
+import { HostError } from "../host.ts";
+import { isLibrary, librariesIn } from "./executables.ts";
+import { digestOf } from "./toolchain.ts";
+
+const FILE_LISTS = [
+  ...["GoFiles", "CgoFiles", "CFiles", "CXXFiles", "HFiles", "SFiles", "EmbedFiles"],
+  ...["MFiles", "FFiles", "SwigFiles", "SwigCXXFiles", "SysoFiles"],
+] as const;
+
+/** What to ask of `go list`. */
+export const PACKAGE_FIELDS = [
+  "ImportPath",
+  "Name",
+  "Dir",
+  "Standard",
+  "Module",
+  "CgoLDFLAGS",
+  ...FILE_LISTS,
+];
+
+/** As `go list` prints it. */
+export type Package = { readonly [list in (typeof FILE_LISTS)[number]]?: readonly string[] } & {
+  readonly ImportPath: string;
+  readonly Name: string;
+  readonly Dir: string;
+  readonly Standard?: boolean;
+  readonly CgoLDFLAGS?: readonly string[];
+  readonly Module?: Module;
+};
+
+/** A module in a folder `vendor` has neither `Dir` nor `GoMod`. */
+export interface Module {
+  readonly Path: string;
+  readonly Main?: boolean;
+  readonly Dir?: string;
+  readonly GoMod?: string;
+  readonly GoVersion?: string;
+  readonly Replace?: { readonly Path: string; readonly Version?: string };
+}
+
+const OWN_MODULE = "muchado/node";
+
+export const filesOf = (one: Package): string[] =>
+  FILE_LISTS.flatMap((list) => one[list] ?? []).map((file) => join(one.Dir, file));
+
+export const usesC = (one: Package): boolean =>
+  [one.CgoFiles, one.SwigFiles, one.SwigCXXFiles].some((files) => files !== undefined);
+
+/** Whether it is the user's own code, and not a downloaded module. */
+export function isEditable({ Module: module }: Package): boolean {
+  if (module === undefined || module.Path === OWN_MODULE) return false;
+  return module.Main === true || (module.Replace !== undefined && module.Replace.Version === undefined);
+}
+
+/** The libraries of C that a package links, as far as it says where they are. */
+export function librariesOf({ CgoLDFLAGS: flags = [], Dir: folder }: Package): string[] {
+  const after = (option: string): string[] =>
+    flags.flatMap((flag, i) => (flag.startsWith(option) ? [flag.slice(2) || (flags[i + 1] ?? "")] : []));
+  const paths = flags.filter(isLibrary).map((path) => resolve(folder, path));
+  const folders = after("-L").map((path) => resolve(folder, path));
+  const names = after("-l").map((name) => name.replace(/^:/, ""));
+  return [...paths.filter(existsSync), ...librariesIn(folders, names)];
+}
+
+/** Muchado's own package is part of the engine, which digests do not cover. It keeps the one that certificates have for it. */
+const OWN_DIGEST = "ed7877a54a74a59d839bc85d59e26db9d9e13314494564c2092eab38c8e54469";
+/** The harness of etcd-raft omits what no dump of the releases showed, so its states are as they were. It keeps its digest too. */
+const KEPT_DIGESTS = new Map([
+  [
+    "e04f6fab9dc185bdceb77ea5f4fb18c894bf53eab9a72ddf2acc659240010afe",
+    "35f8f14581840875108dda328ba6ba386ba1f20d94461a9dea6ff09c3af43f70",
+  ],
+]);
+
+export function digestOfPackage(one: Package): string {
+  if (one.ImportPath === OWN_MODULE) return OWN_DIGEST;
+  const digest = digestOf(one.Dir, filesOf(one), [one.ImportPath, one.Module?.GoVersion]);
+  return KEPT_DIGESTS.get(digest) ?? digest;
+}
+
+/** @param root the folder that the paths of `replace` start from */
+export function watchedFilesOf(one: Package, root: string): string[] {
+  const original = originalOf(one, root);
+  const originals = original ? filesOf({ ...one, Dir: original }) : [];
+  return [...filesOf(one), ...originals, one.Module?.GoMod ?? join(root, "vendor", "modules.txt")];
+}
+
+/** Go builds the copies in `vendor` without a look at the folders that they were made of. @throws HostError if one differs */
+export function refuseStaleVendor(packages: readonly Package[], root: string): void {
+  for (const one of packages) {
+    const original = originalOf(one, root);
+    if (original === undefined) continue;
+    const sources = readdirSync(original).filter((name) => /^[^._].*(?<!_test)\.go$/.test(name));
+    const copied = filesOf(one).map((file) => relative(one.Dir, file));
+    const stale = [...copied, ...sources].find((name) => {
+      const [now, copy] = [original, one.Dir].map((folder) => textAt(join(folder, name)));
+      return now !== copy && (copy !== undefined || !/^\/\/go:build ignore\b/m.test(now!));
+    });
+    if (stale !== undefined)
+      throw new HostError(
+        `${join(original, stale)} differs from its copy in vendor, which Go would build: run \`go mod vendor\` in ${root}`,
+      );
+  }
+}
+
+const textAt = (path: string): string | undefined =>
+  existsSync(path) ? readFileSync(path, "latin1") : undefined;
+
+/** The folder that a vendored package was copied from, if `replace` names one and it is there. */
+function originalOf({ Module: module, ImportPath: path }: Package, root: string): string | undefined {
+  if (module?.Replace === undefined || (module.Replace.Version ?? module.Dir) !== undefined) return undefined;
+  const original = join(resolve(root, module.Replace.Path), path.slice(module.Path.length));
+  return existsSync(original) ? original : undefined;
+}
