@@ -4,7 +4,17 @@ export type CType =
   | CNumber
   | { readonly kind: "array"; readonly size: number; readonly item: CType; readonly length: number }
   | CStruct
-  | { readonly kind: "other"; readonly size: number; readonly what: string };
+  | COther;
+
+export interface COther {
+  readonly kind: "other";
+  readonly size: number;
+  readonly what: string;
+  /** Of a pointer: what it points to. */
+  readonly target?: () => CType;
+  /** Of a struct that its file only declares: its tag. */
+  readonly declared?: string;
+}
 
 export type CNumber = {
   readonly size: number;

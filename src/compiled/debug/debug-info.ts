@@ -20,6 +20,10 @@ export interface Variable {
   readonly name: string;
   readonly address: number;
   readonly size: number;
+  /** Where this piece lies in the variable, if the compiler has split that. */
+  readonly offset: number;
+  /** Of the whole variable. */
+  readonly type: () => CType;
 }
 
 /** A struct, and the compilation unit that defines it. */
@@ -72,12 +76,9 @@ export function debugInfoOf(module: Uint8Array): DebugInfo | undefined {
   const variables = tagged(TAG.variable).flatMap((entry) => {
     const location = entry.values.get(AT.location);
     if (!(location instanceof Uint8Array)) return [];
-    const sizeOf = (): number => types.of(entries.at(inherited(entries, entry, AT.type))).size;
-    return piecesIn(location).map(({ address, size = sizeOf() }) => ({
-      name: nameOf(entries, entry),
-      address,
-      size,
-    }));
+    const type = (): CType => types.of(entries.at(inherited(entries, entry, AT.type)));
+    const name = nameOf(entries, entry);
+    return piecesIn(location).map(({ size = type().size, ...place }) => ({ name, ...place, size, type }));
   });
   const functions = tagged(TAG.subprogram, TAG.inlinedSubroutine).flatMap((entry) => {
     const unitLow = Number(entries.units[entry.unit]!.values.get(AT.lowPc) ?? 0);
@@ -147,21 +148,24 @@ function inherited(entries: Entries, { values }: Entry, attribute: number): unkn
 }
 
 /** The places of a static variable: one `DW_OP_addr`, or several with a `DW_OP_piece` each where the compiler split it. */
-function piecesIn(location: Uint8Array): { address: number; size?: number }[] {
+function piecesIn(location: Uint8Array): { address: number; offset: number; size?: number }[] {
   const [ADDRESS, PIECE] = [0x03, 0x93];
   const reader = new ByteReader(location);
   const pieces = [];
+  let offset = 0;
   while (!reader.isAtEnd) {
     const operation = reader.u8();
     if (operation === PIECE) {
-      reader.unsigned();
+      offset += reader.unsigned();
       continue;
     }
     if (operation !== ADDRESS) break;
     const address = reader.u32();
-    if (reader.isAtEnd) pieces.push({ address });
-    else if (reader.u8() === PIECE) pieces.push({ address, size: reader.unsigned() });
-    else break;
+    if (reader.isAtEnd) return [...pieces, { address, offset }];
+    if (reader.u8() !== PIECE) break;
+    const size = reader.unsigned();
+    pieces.push({ address, offset, size });
+    offset += size;
   }
   return pieces;
 }

@@ -63,7 +63,7 @@ export class Types {
     const name = String(values.get(AT.name) ?? "");
     const size = Number(values.get(AT.byteSize) ?? 0);
     if (QUALIFIERS.includes(tag)) return inner();
-    if (POINTERS.includes(tag)) return { kind: "other", size: 4, what: "a pointer" };
+    if (POINTERS.includes(tag)) return { kind: "other", size: 4, what: "a pointer", target: inner };
     switch (tag) {
       case TAG.typedef: {
         const type = inner();
@@ -94,7 +94,8 @@ export class Types {
         );
       }
       case TAG.structureType: {
-        if (values.has(AT.declaration)) return { kind: "other", size, what: `the undefined struct ${name}` };
+        if (values.has(AT.declaration))
+          return { kind: "other", size, what: `the undefined struct ${name}`, declared: name };
         const fields = children.filter(({ tag }) => tag === TAG.member).flatMap((one) => this.#fields(one));
         const place = this.#placeOf(entry);
         return { kind: "struct", name, size, fields, ...(place && { place }) };
