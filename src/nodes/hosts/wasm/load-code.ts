@@ -10,6 +10,7 @@ import {
   sourceAt,
   sourceFiles,
 } from "../../../compiled/compile.ts";
+import { sectionsOf } from "../../../compiled/wasm/wasm-sections.ts";
 import { HostError } from "../host.ts";
 
 /** C or C++ sources, or a `.wasm` file as its bytes, URL or path. */
@@ -40,6 +41,18 @@ function readModule(path: string): LoadedCode {
   } catch {
     throw new HostError(`${path} cannot be read: build the module first`);
   }
+}
+
+/** Whether a module names Rust among its producers or in its symbols, or has a path of Rust's standard library. */
+export function isOfRust(module: Uint8Array): boolean {
+  const bytes = Buffer.from(module.buffer, module.byteOffset, module.byteLength);
+  const producers = sectionsOf(module).filter(({ name }) => name === "producers");
+  const isNamed = producers.some(({ start, end }) =>
+    /\brustc?\b/i.test(bytes.toString("latin1", start, end)),
+  );
+  return (
+    isNamed || ["/rustc/", "library/core/src/", "rust_begin_unwind"].some((text) => bytes.includes(text))
+  );
 }
 
 const FOLDER = "muchado-runtime";

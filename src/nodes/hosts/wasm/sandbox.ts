@@ -62,7 +62,7 @@ export class Sandbox {
       this.#imports[from] = { ...this.#imports[from], [name]: link(from, name) };
     this.#current = this.#instantiate();
     const { exports } = this.#current;
-    const debug = "__data_end" in exports ? undefined : this.#debugInfo();
+    const debug = "__data_end" in exports ? undefined : this.debugInfo();
     this.#image = new MemoryImage(this.memory, stackOf({ exports, outline: this.#outline, debug }));
     this.first = this.snapshot();
   }
@@ -110,7 +110,7 @@ export class Sandbox {
       return (exports[name] as WasmFunction | undefined)?.(...values);
     } catch (error) {
       const placeOf = (place: number): number => this.#blamedPlace(place);
-      throw trapOf(error, { debug: this.#debugInfo(), placeOf, rounds: rounds.value as number });
+      throw trapOf(error, { debug: this.debugInfo(), placeOf, rounds: rounds.value as number });
     } finally {
       Error.stackTraceLimit = stackTraceLimit;
     }
@@ -119,11 +119,11 @@ export class Sandbox {
   /** The place in the original code section; -1 within Muchado's runtime, so that its caller gets the blame. */
   #blamedPlace(place: number): number {
     const original = this.#instrumented.originalPlace(place) - codeStart(this.#original);
-    const line = this.#debugInfo()?.lines.findLast(({ address }) => address <= original);
+    const line = this.debugInfo()?.lines.findLast(({ address }) => address <= original);
     return line && isRuntimeFile(line.file) ? -1 : original;
   }
 
-  #debugInfo(): DebugInfo | undefined {
+  debugInfo(): DebugInfo | undefined {
     if (this.#debug === undefined) {
       const info = debugInfoOf(this.#original);
       this.#debug = { info: info && withLinesOfChecks(info) };

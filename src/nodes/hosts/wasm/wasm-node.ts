@@ -5,10 +5,12 @@ import { Halt } from "../../../compiled/trap.ts";
 import { EXPORTED } from "../../../compiled/wasm/instrument.ts";
 import type { Observation } from "../../../refine/observation.ts";
 import { type Effect, HostError, type Input } from "../host.ts";
+import { linesOfDump } from "../process/dump-lines.ts";
 import { Call, type Surroundings } from "./call.ts";
 import { HARNESS_IMPORTS } from "./harness-imports.ts";
 import { Sandbox, type Snapshot, type WasmFunction } from "./sandbox.ts";
 import { systemImport } from "./system-imports.ts";
+import { TypedMemory } from "./typed-memory.ts";
 import type { Values } from "./values.ts";
 
 export interface WasmState extends Surroundings {
@@ -24,26 +26,35 @@ const ROUNDS_PER_HOST_CALL = 100;
 export class WasmNode {
   readonly #sandbox: Sandbox;
   readonly #rounds: number;
+  readonly #omit: readonly string[];
+  #typed: TypedMemory | undefined;
   #call!: Call;
 
   /**
    * @param rounds how often the loops of one call may go round
-   * @throws HostError if the module cannot be run
+   * @param omit the names of what a dump leaves out
+   * @throws HostError if the module cannot be run, or an omission matches nothing
    */
-  constructor(module: Uint8Array, rounds: number) {
+  constructor(module: Uint8Array, rounds: number, omit: readonly string[]) {
     this.#rounds = rounds;
+    this.#omit = omit;
     try {
       this.#sandbox = new Sandbox(module, (from, name) => this.#link(from, name));
     } catch (error) {
       throw new HostError((error as Error).message);
     }
     this.#require("start");
+    if (omit.length === 0) return;
+    if (this.#sandbox.exports(FINGERPRINT))
+      throw new HostError(`omit has no effect on ${FINGERPRINT}: use one of the two`);
+    this.#typed = new TypedMemory(this.#sandbox.debugInfo(), omit);
   }
 
   get assumptions(): string[] {
     const sandbox = this.#sandbox;
     return [
       sandbox.exports(FINGERPRINT) && "the harness's fingerprint shows the whole state of a node",
+      this.#omit.length > 0 && `the omitted fields hold no state of a node: ${this.#omit.join(", ")}`,
       sandbox.imports("clock_time_get") && "a node's clock moves only when the harness advances it",
       sandbox.imports("random_get") && "other random numbers than the host's lead to no other behaviour",
     ].filter((assumption) => assumption !== false);
@@ -63,11 +74,7 @@ export class WasmNode {
     this.#sandbox.call("muchado_after_input");
     const { node, elapsedMilliseconds, effects } = call;
     const snapshot = this.#sandbox.snapshot();
-    const digest = createHash("sha256")
-      .update(`${[node, elapsedMilliseconds, snapshot.pages, ...snapshot.globals]};`)
-      .update(snapshot.changes)
-      .digest("base64");
-    return { after: { node, elapsedMilliseconds, snapshot, digest }, effects };
+    return { after: { node, elapsedMilliseconds, snapshot, digest: digestOf(call, snapshot) }, effects };
   }
 
   /** @throws Trap if the node fails */
@@ -80,9 +87,23 @@ export class WasmNode {
 
   /** @throws Trap if the node fails */
   dump(state: WasmState): string {
+    if (this.#omit.length > 0) {
+      this.#begin(state);
+      this.#typed!.clearOmitted(this.#sandbox.memory);
+      return digestOf(state, this.#sandbox.snapshot());
+    }
     if (!this.#sandbox.exports(FINGERPRINT)) return state.digest;
     const { values } = this.#begin(state);
     return JSON.stringify([state.node, values.get(this.#sandbox.call(FINGERPRINT) as number)]);
+  }
+
+  /** What the dump covers, as lines of `path = value`.  @throws Trap if the node fails */
+  describe(state: WasmState): string | undefined {
+    if (this.#sandbox.exports(FINGERPRINT)) return linesOfDump(this.dump(state));
+    this.#typed ??= new TypedMemory(this.#sandbox.debugInfo(), []);
+    this.#begin(state);
+    const lines = this.#typed.describe(this.#sandbox.memory, state.snapshot.changes);
+    return [`(clock) = ${state.elapsedMilliseconds}`, ...lines].join("\n");
   }
 
   #unstarted(node: number): Omit<WasmState, "digest"> {
@@ -115,6 +136,12 @@ export class WasmNode {
     };
   }
 }
+
+const digestOf = ({ node, elapsedMilliseconds }: Surroundings, snapshot: Snapshot): string =>
+  createHash("sha256")
+    .update(`${[node, elapsedMilliseconds, snapshot.pages, ...snapshot.globals]};`)
+    .update(snapshot.changes)
+    .digest("base64");
 
 function argumentsOf(input: Input, values: Values): number[] {
   switch (input.kind) {

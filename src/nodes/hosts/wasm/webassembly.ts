@@ -3,8 +3,8 @@
 import { Trap } from "../../../compiled/trap.ts";
 import { requireOptions } from "../../../schema/arguments.ts";
 import { type Host, HostError, type Input, type Outcome, type Prepared } from "../host.ts";
-import { KnownStates } from "./known-states.ts";
-import { type Code, loadCode } from "./load-code.ts";
+import { KnownStates, type Place } from "./known-states.ts";
+import { type Code, isOfRust, loadCode } from "./load-code.ts";
 import { WasmNode } from "./wasm-node.ts";
 
 export interface WebAssemblyOptions {
@@ -15,6 +15,11 @@ export interface WebAssemblyOptions {
    * not depend on the speed of the machine.
    */
   readonly callSeconds?: number;
+  /**
+   * What to leave out of a node's state, because it changes no behaviour: a field as `"server.ticks"`, all structs of a type as
+   * `"statistics"`, or a static variable. `"peer[].seen"` also takes a block of `malloc` for an array of that struct.
+   */
+  readonly omit?: readonly string[];
 }
 
 const ROUNDS_PER_SECOND = 20_000_000;
@@ -23,22 +28,37 @@ const MOST_ROUNDS = 2 ** 31 - 1;
 /** For the snapshots of one thread. */
 const CACHE_BYTES = 64 * 2 ** 20;
 
+/** Muchado does not build such a module, and cannot tell from it which of its crates have the checks. */
+const ASSUMPTION_OF_RUST =
+  "the Rust code was built with overflow checks and debug assertions, or none of them would fail";
+
 /** @throws HostError if `callSeconds` is not positive */
 export function webassembly(options: WebAssemblyOptions): Host {
-  const { code, callSeconds = 5 } = requireOptions("webassembly", options, ["code", "callSeconds"]);
+  const {
+    code,
+    callSeconds = 5,
+    omit = [],
+  } = requireOptions("webassembly", options, ["code", "callSeconds", "omit"]);
+  if (!Array.isArray(omit) || omit.some((one) => typeof one !== "string"))
+    throw new HostError('omit must be a list of names, such as ["server.ticks"]');
   if (!(callSeconds > 0)) throw new HostError(`callSeconds is ${callSeconds}, and must be a positive number`);
   const known = new KnownStates(CACHE_BYTES);
   let loaded: { readonly node: WasmNode; readonly prepared: Prepared } | undefined;
   const load = () => {
     if (loaded !== undefined) return loaded;
     const { module, digest, files } = loadCode(code);
-    const node = new WasmNode(module, Math.min(MOST_ROUNDS, Math.ceil(callSeconds * ROUNDS_PER_SECOND)));
-    loaded = { node, prepared: { digest, files, assumptions: node.assumptions } };
+    const node = new WasmNode(
+      module,
+      Math.min(MOST_ROUNDS, Math.ceil(callSeconds * ROUNDS_PER_SECOND)),
+      omit,
+    );
+    const assumptions = [...node.assumptions, ...(isOfRust(module) ? [ASSUMPTION_OF_RUST] : [])];
+    loaded = { node, prepared: { digest, files, assumptions } };
     return loaded;
   };
-  return {
+  const host = {
     prepare: () => load().prepared,
-    run(inputs) {
+    run(inputs: readonly Input[]): Outcome {
       try {
         return outcomeOf(load().node, known, inputs);
       } catch (error) {
@@ -46,13 +66,29 @@ export function webassembly(options: WebAssemblyOptions): Host {
         throw error;
       }
     },
+    /** The node's state after these inputs, as lines of `path = value`. */
+    describe(inputs: readonly Input[]): string | undefined {
+      const { node } = load();
+      try {
+        return node.describe(placeAfter(node, known, inputs).state!);
+      } catch (error) {
+        if (error instanceof Trap) return undefined;
+        throw error;
+      }
+    },
   };
+  return host;
+}
+
+function placeAfter(node: WasmNode, known: KnownStates, inputs: readonly Input[]): Place {
+  let place = known.begin();
+  for (const input of inputs)
+    place = known.after(place, input) ?? known.add(place, input, node.step(place.state, input).after);
+  return place;
 }
 
 function outcomeOf(node: WasmNode, known: KnownStates, inputs: readonly Input[]): Outcome {
-  let place = known.begin();
-  for (const input of inputs.slice(0, -1))
-    place = known.after(place, input) ?? known.add(place, input, node.step(place.state, input).after);
+  const place = placeAfter(node, known, inputs.slice(0, -1));
   const last = inputs.at(-1)!;
   const { after, effects } = node.step(place.state, last);
   known.add(place, last, after);

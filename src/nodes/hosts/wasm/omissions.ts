@@ -1,0 +1,81 @@
+/** The fields, structs and static variables that a harness leaves out of a node's state, by their names in the source. */
+
+import { type CType, layoutOf } from "../../../compiled/debug/c-type.ts";
+import type { DebugInfo } from "../../../compiled/debug/debug-info.ts";
+import { HostError } from "../host.ts";
+
+export class Omissions {
+  /** `server`, `server.ticks`, with the tags of structs in place of their typedefs. */
+  readonly #names = new Set<string>();
+  readonly #arrays = new Set<string>();
+
+  /** @throws HostError if a name matches nothing that the static variables lead to */
+  constructor(debug: DebugInfo | undefined, given: readonly string[]) {
+    if (given.length === 0) return;
+    if (debug === undefined)
+      throw new HostError("omit needs the module's debug information: build it with -g");
+    const reachable = namesIn(debug);
+    for (const omission of given) {
+      const [, owner, isArray, field] = /^(?:struct )?(\w*)(\[\])?(.*)$/s.exec(omission)!;
+      const owners = [owner!, ...(debug.structs.get(owner!) ?? []).map(({ struct }) => struct.name)];
+      const names = owners.map((name) => name + field).filter((name) => owner && reachable.has(name));
+      if (names.length === 0)
+        throw new HostError(`the omission "${omission}" ${whyUnmatched(debug, owner!, field!)}`);
+      for (const name of names) this.#names.add(name);
+      if (isArray) for (const name of owners) this.#arrays.add(name);
+    }
+  }
+
+  /** @param name of a struct or a static variable, or of a field of one, as `server.ticks` */
+  has(name: string): boolean {
+    return this.#names.has(name);
+  }
+
+  /** Whether the harness says that a block with this struct is an array of it. */
+  isArray(struct: string): boolean {
+    return this.#arrays.has(struct);
+  }
+}
+
+function whyUnmatched(debug: DebugInfo, owner: string, field: string): string {
+  const fields = (debug.structs.get(owner) ?? []).flatMap(({ struct }) =>
+    struct.fields.map(({ name }) => name),
+  );
+  if (fields.length === 0)
+    return 'matches nothing: write "struct.field", "struct" or the name of a static variable';
+  if (field !== "" && !fields.includes(field.slice(1)))
+    return `matches no field: ${owner} has ${[...new Set(fields)].join(", ")}`;
+  return `cannot be reached: keep a pointer of that type in a variable, as \`static struct ${owner} *volatile\``;
+}
+
+/** The static variables, the structs that they can lead to, and the fields of both. */
+function namesIn(debug: DebugInfo): Set<string> {
+  const names = new Set<string>();
+  const add = (name: string, type: CType): void => {
+    names.add(name);
+    if (type.kind === "struct") for (const field of type.fields) names.add(`${name}.${field.name}`);
+  };
+  for (const { name, type } of debug.variables) add(name, type());
+  const types = new Set(debug.variables.map(({ type }) => type()));
+  for (const type of types) {
+    if (type.kind === "array") types.add(type.item);
+    else if (type.kind === "other" && type.target) types.add(defined(debug, type.target()));
+    else if (type.kind === "struct") {
+      add(type.name, type);
+      for (const field of type.fields) types.add(field.type);
+    }
+  }
+  return names;
+}
+
+const definitions = new WeakMap<CType, CType>();
+
+/** The definition of a struct that a file only declares, if all files that have one agree. Any other type is itself. */
+export function defined(debug: DebugInfo, type: CType): CType {
+  if (type.kind !== "other" || type.declared === undefined) return type;
+  if (!definitions.has(type)) {
+    const structs = (debug.structs.get(type.declared) ?? []).map(({ struct }) => struct);
+    definitions.set(type, new Set(structs.map(layoutOf)).size === 1 ? structs[0]! : type);
+  }
+  return definitions.get(type)!;
+}

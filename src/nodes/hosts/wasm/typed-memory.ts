@@ -1,0 +1,160 @@
+/** Reads a module's memory by the types of its source: from the static variables, along all typed pointers. */
+
+import { createHash } from "node:crypto";
+import { type CType, isCNumber } from "../../../compiled/debug/c-type.ts";
+import type { DebugInfo, Variable } from "../../../compiled/debug/debug-info.ts";
+import { entry } from "../../../schema/plain/entry.ts";
+import { defined, Omissions } from "./omissions.ts";
+
+interface Part {
+  readonly path: string;
+  readonly address: number;
+  readonly type: CType;
+  readonly isOmitted: boolean;
+}
+
+/** That of a block of `muchado-allocator.c`: the next block, and the size. */
+const HEADER_BYTES = 8;
+const MOST_SHOWN_BYTES = 256;
+
+export class TypedMemory {
+  readonly #debug: DebugInfo | undefined;
+  readonly #omissions: Omissions;
+  readonly #roots: readonly Part[];
+  /** The allocator's variable that leads to the first block. */
+  readonly #heap: Variable | undefined;
+
+  /** @throws HostError if an omission matches nothing */
+  constructor(debug: DebugInfo | undefined, omit: readonly string[]) {
+    this.#debug = debug;
+    this.#omissions = new Omissions(debug, omit);
+    const variables = (debug?.variables ?? []).filter(({ name }) => name !== "");
+    this.#heap = variables.find(isHeadOfHeap);
+    this.#roots = variables.filter((one) => one !== this.#heap).flatMap((one) => this.#partsOfVariable(one));
+  }
+
+  /** Zeroes what is omitted. Bytes that another path leads to stay: the pointer to them may be a stale one. */
+  clearOmitted(memory: ArrayBuffer): void {
+    const leaves = this.#leavesIn(new DataView(memory), (struct) => this.#omissions.isArray(struct));
+    const [bytes, before] = [Buffer.from(memory), Buffer.from(memory.slice(0))];
+    for (const { address, type, isOmitted } of leaves)
+      if (isOmitted) bytes.fill(0, address, address + type.size);
+    for (const { address, type, isOmitted } of leaves)
+      if (!isOmitted) before.copy(bytes, address, address, address + type.size);
+  }
+
+  /** Lines of `path = value`. @param changes as in a snapshot; those that no path leads to are named by their address */
+  describe(memory: ArrayBuffer, changes: Int32Array): string[] {
+    const view = new DataView(memory);
+    const isNamed = new Uint8Array(memory.byteLength / 4);
+    const lines: string[] = [];
+    for (const { path, address, type, isOmitted } of this.#leavesIn(view, () => true)) {
+      isNamed.fill(1, address >>> 2, (address + type.size + 3) >>> 2);
+      if (!isOmitted) lines.push(`${path} = ${textOf(Buffer.from(memory, address, type.size), type)}`);
+    }
+    for (let i = 0; i < changes.length; i += 2)
+      if (!isNamed[changes[i]!]) lines.push(`(memory)[${4 * changes[i]!}] = ${changes[i + 1]}`);
+    return lines;
+  }
+
+  /** A variable, or the fields in one of the pieces that the compiler has split it into. */
+  #partsOfVariable({ name, address, offset, size, type }: Variable): Part[] {
+    const whole = {
+      path: name,
+      address: address - offset,
+      type: type(),
+      isOmitted: this.#omissions.has(name),
+    };
+    const inPiece = (part: Part): Part[] => {
+      if (part.address + part.type.size <= address || part.address >= address + size) return [];
+      const isInside = part.address >= address && part.address + part.type.size <= address + size;
+      return isInside ? [part] : (this.#partsOf(part) ?? []).flatMap(inPiece);
+    };
+    return (this.#partsOf(whole, name) ?? [whole]).flatMap(inPiece);
+  }
+
+  /** The fields or items; `undefined` for a leaf, which an array of numbers is. */
+  #partsOf({ path, address, type, isOmitted }: Part, variable?: string): Part[] | undefined {
+    if (type.kind === "array" && !isCNumber(type.item))
+      return Array.from({ length: type.length }, (_, i) => ({
+        ...{ path: `${path}[${i}]`, address: address + i * type.item.size },
+        ...{ type: type.item, isOmitted },
+      }));
+    if (type.kind !== "struct") return undefined;
+    const omits = (owner: string | undefined, field: string): boolean =>
+      Boolean(owner) && (this.#omissions.has(owner!) || this.#omissions.has(`${owner}.${field}`));
+    return type.fields.map(({ name, offset, type: inner }) => ({
+      ...{ path: `${path}.${name}`, address: address + offset, type: inner },
+      isOmitted: isOmitted || omits(type.name, name) || omits(variable, name),
+    }));
+  }
+
+  /** @param isArray whether a block that has room for several of a struct holds as many. It may hold one, and other data */
+  #leavesIn(memory: DataView, isArray: (struct: string) => boolean): Part[] {
+    const sizes = this.#blocksIn(memory);
+    const visited = new Map<number, Set<string>>();
+    const [parts, leaves] = [[...this.#roots], [] as Part[]];
+    for (const part of parts) {
+      const { path, address, type, isOmitted } = part;
+      if (address + type.size > memory.byteLength) continue;
+      if (type.kind === "struct") {
+        const seen = entry(visited, address, () => new Set());
+        // A struct without a name cannot point to itself.
+        if (type.name !== "" && seen.has(type.name)) continue;
+        seen.add(type.name);
+      }
+      const inner = this.#partsOf(part);
+      for (const one of inner ?? []) parts.push(one);
+      if (inner === undefined) leaves.push(part);
+      if (isOmitted || type.kind !== "other" || type.target === undefined) continue;
+
+      const [to, item] = [memory.getUint32(address, true), defined(this.#debug!, type.target())];
+      const room = sizes.get(to) ?? item.size;
+      if (to === 0 || item.size === 0 || room < item.size) continue;
+      const length = item.kind !== "struct" || isArray(item.name) ? Math.floor(room / item.size) : 1;
+      const target: CType = length > 1 ? { kind: "array", item, length, size: length * item.size } : item;
+      parts.push({
+        path: length > 1 || item.kind === "struct" ? path : `${path}[0]`,
+        address: to,
+        type: target,
+        isOmitted,
+      });
+    }
+    return leaves;
+  }
+
+  /** The sizes of the blocks that are in use, by their addresses. */
+  #blocksIn(memory: DataView): Map<number, number> {
+    const sizes = new Map<number, number>();
+    const nextAfter = (link: number): number => memory.getUint32(link, true);
+    // The list ascends, unless the node has overwritten a header.
+    for (let link = this.#heap?.address ?? 0; link > 0; link = nextAfter(link)) {
+      const block = nextAfter(link);
+      if (block <= link || block + HEADER_BYTES > memory.byteLength) break;
+      sizes.set(block + HEADER_BYTES, memory.getUint32(block + 4, true));
+    }
+    return sizes;
+  }
+}
+
+function isHeadOfHeap({ name, type }: Variable): boolean {
+  const pointer = name === "first" ? type() : undefined;
+  const block = pointer?.kind === "other" ? pointer.target?.() : undefined;
+  return block?.kind === "struct" && /\bmuchado-allocator\.c/.test(block.place ?? "");
+}
+
+function textOf(bytes: Buffer, type: CType): string {
+  const isPointer = type.kind === "other" && type.target !== undefined;
+  if (!isPointer && !isCNumber(type)) {
+    const hex = bytes.toString("hex").replace(/(00)+$/, "") || "00";
+    return hex.length > 2 * MOST_SHOWN_BYTES
+      ? createHash("sha256").update(bytes).digest("base64")
+      : `0x${hex}`;
+  }
+  const all = bytes.reduceRight((sum, byte) => (sum << 8n) | BigInt(byte), 0n);
+  if (!isCNumber(type)) return all === 0n ? "NULL" : `0x${all.toString(16)}`;
+  const { shift, width } = type.bits ?? { shift: 0, width: 8 * type.size };
+  const value = (type.isSigned ? BigInt.asIntN : BigInt.asUintN)(width, all >> BigInt(shift));
+  const named = type.kind === "enum" ? type.names.find((one) => BigInt(one.value) === value) : undefined;
+  return named?.name ?? String(value);
+}
