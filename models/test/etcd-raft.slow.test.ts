@@ -20,6 +20,12 @@ test("the harness and its model have at most 150 lines", () => {
 describe.skipIf(lacksGo)("etcd's raft", () => {
   const small: PinnedRun = { bounds: { election: 1, request: 1 }, faults: { crash: 1 } };
 
+  test("has the digest that certificates of a9bfe7f have for its sources", () => {
+    expect((options.host as Host).prepare!().digest).toBe(
+      "ae701f374ef32b4520a65215d3943b03e565fbf42dbe32709b5adc7f4ae0473f",
+    );
+  });
+
   test("reaches the same local states and views with and without dropping", () => {
     const instance = () => instantiate(etcdRaft, small.bounds, small.faults);
     const [one, other] = [instance(), instance()];

@@ -62,7 +62,7 @@ func (s *server) Timer(name string) {
 	case name == "heartbeat" && status.RaftState == raft.StateLeader:
 		s.raft.Tick()
 	case name == "snapshot" && status.Applied > s.Observe().Compacted:
-		s.storage.CreateSnapshot(status.Applied, nil, []byte(s.register))
+		s.storage.CreateSnapshot(status.Applied, nil, append([]byte(nil), s.register...)) // Nil if empty, as after a restart.
 		s.storage.Compact(status.Applied)
 		s.host.Store(s.log())
 	}

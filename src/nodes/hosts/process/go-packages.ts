@@ -71,7 +71,7 @@ const OWN_DIGEST = "ed7877a54a74a59d839bc85d59e26db9d9e13314494564c2092eab38c8e5
 /** The harness of etcd-raft omits what no dump of the releases showed, so its states are as they were. It keeps its digest too. */
 const KEPT_DIGESTS = new Map([
   [
-    "e04f6fab9dc185bdceb77ea5f4fb18c894bf53eab9a72ddf2acc659240010afe",
+    "0aeb55d5a207925fc7b2a8cf02e9aed24b1019cbeb121d06f6ad01d15d1588ee",
     "35f8f14581840875108dda328ba6ba386ba1f20d94461a9dea6ff09c3af43f70",
   ],
 ]);

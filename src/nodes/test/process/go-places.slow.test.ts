@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { explore } from "../../../explore/explore.ts";
 import { instantiate } from "../../../model/instance.ts";
+import { isLong } from "../../../test/fixtures/length.ts";
 import { judge } from "../../../verdict/judge.ts";
 import { goProgram } from "../../hosts/process/go-program.ts";
 import { folderAt } from "../../hosts/process/toolchain.ts";
@@ -31,7 +32,8 @@ describe.skipIf(lacksGo)("a counter of a node in Go", () => {
   }
 
   test.for(seen)("is seen in the place %s", (place) => {
-    expect([violatedWith(place, 2), violatedWith(place, 3)]).toEqual([[], ["one-leader"]]);
+    expect(violatedWith(place, 3)).toEqual(["one-leader"]);
+    if (isLong) expect(violatedWith(place, 2)).toEqual([]);
   });
 
   test.for(unseen)("in the place %s is named as an assumption", (place) => {
