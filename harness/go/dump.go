@@ -148,7 +148,10 @@ func (d *dump) reference(v reflect.Value) {
 		d.number(uint64(placeInProgram(v.Pointer())))
 		d.words.sayFunction(v)
 	default:
-		refuse("the dump cannot see into %s, a %s: clear it before the call returns, or omit it", d.within, v.Type())
+		// A description can include omitted fields.
+		if d.words == nil {
+			refuse("the dump cannot see into %s, a %s: clear it before the call returns, or omit it", d.within, v.Type())
+		}
 	}
 }
 

@@ -62,8 +62,11 @@ func (s *server[Message, Request]) answer(line []byte) (outcome reply) {
 		}
 	}()
 	s.replay(s.inputs.read(line))
-	if bytes.HasPrefix(line, []byte(`{"describe":true,`)) {
+	if bytes.HasPrefix(line, []byte(`{"describe":"dump",`)) {
 		return reply{"description": s.layouts.describe(s.node)}
+	}
+	if bytes.HasPrefix(line, []byte(`{"describe":"node",`)) {
+		return reply{"description": newLayouts(nil).describe(s.node)}
 	}
 	return reply{
 		"effects":   s.describedEffects(),

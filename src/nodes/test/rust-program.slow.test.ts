@@ -4,6 +4,7 @@ import { dirname, join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { TEST_FOLDER } from "../../test/fixtures/folder.ts";
+import { sliceOf } from "../../test/fixtures/length.ts";
 import type { Input } from "../hosts/host.ts";
 import { rustProgram } from "../hosts/rust-program.ts";
 import { lacksCargo } from "./fixtures/cargo.ts";
@@ -123,11 +124,13 @@ describe.skipIf(lacksCargo)("with Cargo", () => {
     const reportIn = (folder: string): unknown => Object(rustProgram({ folder }).run([start])).failure;
     const OFF = "overflow-checks = false\ndebug-assertions = false\n";
 
-    test.for([
-      ["the profile", `[profile.dev]\n${OFF}`, undefined],
-      ["the profile of a package", `[profile.dev.package.lib]\n${OFF}`, undefined],
-      ["RUSTFLAGS", "", "-C overflow-checks=off -Cdebug-assertions=no"],
-    ] as const)("has overflow checks and debug assertions whatever %s says", ([, profile, flags]) => {
+    test.for(
+      sliceOf([
+        ["the profile", `[profile.dev]\n${OFF}`, undefined],
+        ["the profile of a package", `[profile.dev.package.lib]\n${OFF}`, undefined],
+        ["RUSTFLAGS", "", "-C overflow-checks=off -Cdebug-assertions=no"],
+      ] as const),
+    )("has overflow checks and debug assertions whatever %s says", ([, profile, flags]) => {
       vi.stubEnv("RUSTFLAGS", flags);
       const folder = packageOf({
         "Cargo.toml": `${manifestOf("small")}[dependencies]\nlib = { path = "lib" }\n[workspace]\n${profile}`,

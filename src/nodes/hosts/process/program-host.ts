@@ -64,12 +64,15 @@ export class ProgramHost implements Host {
     }
   }
 
-  /** The node's state after these inputs, as lines of `path = value`: in the program's own words, or else read from its dump. */
-  describe(inputs: readonly Input[]): string | undefined {
+  /**
+   * The node's state after these inputs, as lines of `path = value`: in the program's own words, or else read from its dump.
+   * @param part with `node`, the program adds what it omits from its dump
+   */
+  describe(inputs: readonly Input[], part: "dump" | "node" = "dump"): string | undefined {
     const outcome = this.run(inputs);
     if ("failure" in outcome || outcome.dump === undefined) return undefined;
     if (!this.#describes) return linesOfDump(outcome.dump);
-    const heard = this.#ask({ describe: true, inputs }, this.#callSeconds);
+    const heard = this.#ask({ describe: part, inputs }, this.#callSeconds);
     const { description } = (typeof heard === "string" && objectIn(heard)) || {};
     if (typeof description === "string") return description;
     // A description only adds to a message, so a program that gives none is no error.

@@ -44,13 +44,14 @@ export class TypedMemory {
   }
 
   /** Lines of `path = value`. @param changes as in a snapshot; those that no path leads to are named by their address */
-  describe(memory: ArrayBuffer, changes: Int32Array): string[] {
+  describe(memory: ArrayBuffer, changes: Int32Array, { showsOmitted = false }): string[] {
     const view = new DataView(memory);
     const isNamed = new Uint8Array(memory.byteLength / 4);
     const lines: string[] = [];
     for (const { path, address, type, isOmitted } of this.#leavesIn(view, () => true)) {
       isNamed.fill(1, address >>> 2, (address + type.size + 3) >>> 2);
-      if (!isOmitted) lines.push(`${path} = ${textOf(Buffer.from(memory, address, type.size), type)}`);
+      if (showsOmitted || !isOmitted)
+        lines.push(`${path} = ${textOf(Buffer.from(memory, address, type.size), type)}`);
     }
     for (let i = 0; i < changes.length; i += 2)
       if (!isNamed[changes[i]!]) lines.push(`(memory)[${4 * changes[i]!}] = ${changes[i + 1]}`);

@@ -97,12 +97,14 @@ export class WasmNode {
     return JSON.stringify([state.node, values.get(this.#sandbox.call(FINGERPRINT) as number)]);
   }
 
-  /** What the dump covers, as lines of `path = value`.  @throws Trap if the node fails */
-  describe(state: WasmState): string | undefined {
-    if (this.#sandbox.exports(FINGERPRINT)) return linesOfDump(this.dump(state));
+  /** What the dump covers, or all of the node, as lines of `path = value`.  @throws Trap if the node fails */
+  describe(state: WasmState, part: "dump" | "node"): string | undefined {
+    if (part === "dump" && this.#sandbox.exports(FINGERPRINT)) return linesOfDump(this.dump(state));
     this.#typed ??= new TypedMemory(this.#sandbox.debugInfo(), []);
     this.#begin(state);
-    const lines = this.#typed.describe(this.#sandbox.memory, state.snapshot.changes);
+    const lines = this.#typed.describe(this.#sandbox.memory, state.snapshot.changes, {
+      showsOmitted: part === "node",
+    });
     return [`(clock) = ${state.elapsedMilliseconds}`, ...lines].join("\n");
   }
 

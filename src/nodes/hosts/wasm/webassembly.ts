@@ -67,10 +67,10 @@ export function webassembly(options: WebAssemblyOptions): Host {
       }
     },
     /** The node's state after these inputs, as lines of `path = value`. */
-    describe(inputs: readonly Input[]): string | undefined {
+    describe(inputs: readonly Input[], part: "dump" | "node" = "dump"): string | undefined {
       const { node } = load();
       try {
-        return node.describe(placeAfter(node, known, inputs).state!);
+        return node.describe(placeAfter(node, known, inputs).state!, part);
       } catch (error) {
         if (error instanceof Trap) return undefined;
         throw error;

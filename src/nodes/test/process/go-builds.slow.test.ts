@@ -6,6 +6,7 @@ import { muchado } from "../../../cli/test/fixtures/command.ts";
 import { blocksOf, filesAfter } from "../../../cli/test/fixtures/guide.ts";
 import { foreignExecutables } from "../../../model/foreign-code.ts";
 import { packageFolder } from "../../../model/stack.ts";
+import { sliceOf } from "../../../test/fixtures/length.ts";
 import { goProgram } from "../../hosts/process/go-program.ts";
 import { GoTool } from "../../hosts/process/go-tool.ts";
 import { lacksGo } from "./fixtures/go.ts";
@@ -44,10 +45,13 @@ const hostIn = (root: string) => goProgram({ folder: join(root, "check") });
 const termIn = (root: string): unknown => Object(hostIn(root).run([START])).observed.term;
 const go = (cwd: string, ...words: string[]): string => execFileSync("go", words, { cwd, encoding: "utf8" });
 
+/** Each of these links executables, which takes seconds. */
+const tried = sliceOf(["library", "workspace", "checkpoint", "vendor", "C"]);
+
 afterEach(() => void vi.unstubAllEnvs());
 
 describe.skipIf(lacksGo)("a harness in Go", () => {
-  test("follows its library, and leaves that fit to be required", () => {
+  test.runIf(tried.includes("library"))("follows its library, and leaves that fit to be required", () => {
     const root = project({
       "user/go.mod":
         "module user\ngo 1.22\nrequire example.com/vote v0.0.0\nreplace example.com/vote => ../\n",
@@ -58,13 +62,18 @@ describe.skipIf(lacksGo)("a harness in Go", () => {
     expect(go(join(root, "user"), "list", "-m", "all")).not.toContain("muchado");
   });
 
-  test("is built beside a workspace and its flags, unless that has another copy of the library", () => {
-    const root = project({ "go.work": "go 1.22\nuse .\n", "fork/go.mod": "module example.com/vote\n" });
-    vi.stubEnv("GOFLAGS", "-mod=vendor");
-    expect(termIn(root)).toBe(1);
-    writeFiles(root, { "go.work": "go 1.22\nuse ./fork\n" });
-    expect(() => termIn(root)).toThrow(/another example.com\/vote than that of .*go.work: run `go work use/);
-  });
+  test.runIf(tried.includes("workspace"))(
+    "is built beside a workspace and its flags, unless that has another copy of the library",
+    () => {
+      const root = project({ "go.work": "go 1.22\nuse .\n", "fork/go.mod": "module example.com/vote\n" });
+      vi.stubEnv("GOFLAGS", "-mod=vendor");
+      expect(termIn(root)).toBe(1);
+      writeFiles(root, { "go.work": "go 1.22\nuse ./fork\n" });
+      expect(() => termIn(root)).toThrow(
+        /another example.com\/vote than that of .*go.work: run `go work use/,
+      );
+    },
+  );
 
   test("that is bundled takes neither the user's workspace nor the flags", () => {
     vi.stubEnv("GOWORK", join(project({ "go.work": "go 1.22\nuse .\n" }), "go.work"));
@@ -73,17 +82,20 @@ describe.skipIf(lacksGo)("a harness in Go", () => {
     expect(packages.at(-1)!.ImportPath).toBe("etcd-raft");
   });
 
-  test("with a folder vendor watches the originals, and refuses a stale copy", () => {
-    const root = project();
-    go(join(root, "check"), "mod", "vendor");
-    const { files } = hostIn(root).prepare!();
-    expect([files.includes(join(root, "vote.go")), files.every((file) => file.startsWith(root))]).toEqual([
-      true,
-      true,
-    ]);
-    writeFiles(root, library(2));
-    expect(() => termIn(root)).toThrow(/vote.go differs from its copy in vendor.*go mod vendor/);
-  });
+  test.runIf(tried.includes("vendor"))(
+    "with a folder vendor watches the originals, and refuses a stale copy",
+    () => {
+      const root = project();
+      go(join(root, "check"), "mod", "vendor");
+      const { files } = hostIn(root).prepare!();
+      expect([files.includes(join(root, "vote.go")), files.every((file) => file.startsWith(root))]).toEqual([
+        true,
+        true,
+      ]);
+      writeFiles(root, library(2));
+      expect(() => termIn(root)).toThrow(/vote.go differs from its copy in vendor.*go mod vendor/);
+    },
+  );
 
   test("gets a private cache if Go's cannot be written", () => {
     const root = project();
@@ -94,7 +106,7 @@ describe.skipIf(lacksGo)("a harness in Go", () => {
     expect(new GoTool(join(root, "check")).run("env", "GOCACHE")).toContain(join(root, "user"));
   });
 
-  test("does not resume a search of another executable", async () => {
+  test.runIf(tried.includes("checkpoint"))("does not resume a search of another executable", async () => {
     const cwd = project({
       "vote.go": 'package vote\nvar Text = "a"\nfunc Term() int { return len(Text) }\n',
       "vote.ts": guide["check/vote.ts"]!.replace('"."', '"check"'),
@@ -110,28 +122,35 @@ describe.skipIf(lacksGo)("a harness in Go", () => {
   const lacksC =
     lacksGo || go(".", "env", "CGO_ENABLED").trim() !== "1" || spawnSync("cc", ["-v"]).status !== 0;
 
-  test.skipIf(lacksC)("follows a library of C and a header, which Go does not watch", () => {
-    const preamble = `// #cgo LDFLAGS: -L\${SRCDIR}/c -lterm\n// #include "c/term.h"\nimport "C"`;
-    const root = project({
-      "vote.go": `package vote\n${preamble}\nfunc Term() int { return int(C.term() + C.MORE) }\n`,
-    });
-    const built = (term?: number, more = 0) => {
-      writeFiles(root, {
-        "c/term.c": `int term(void) { return ${term}; }`,
-        "c/term.h": `int term(void);\n#define MORE ${more}`,
+  test.runIf(tried.includes("C") && !lacksC)(
+    "follows a library of C and a header, which Go does not watch",
+    () => {
+      const preamble = `// #cgo LDFLAGS: -L\${SRCDIR}/c -lterm\n// #include "c/term.h"\nimport "C"`;
+      const root = project({
+        "vote.go": `package vote\n${preamble}\nfunc Term() int { return int(C.term() + C.MORE) }\n`,
       });
-      if (term)
-        execFileSync("sh", ["-c", "cc -c term.c && ar rcs libterm.a term.o"], { cwd: join(root, "c") });
-      const host = hostIn(root);
-      const { digest, files, assumptions } = host.prepare!();
-      expect([files.at(-1), assumptions.at(-1)]).toEqual([
-        join(root, "c/libterm.a"),
-        expect.stringMatching(/memory of C/),
-      ]);
-      return { term: Object(host.run([START])).observed.term, digest, bytes: foreignExecutables.get(digest) };
-    };
-    const [first, again, linked, included] = [built(1), built(), built(2), built(undefined, 10)];
-    expect([again, linked.term, included.term]).toEqual([first, 2, 12]);
-    expect([linked.digest === first.digest, included.bytes === linked.bytes]).toEqual([false, false]);
-  });
+      const built = (term?: number, more = 0) => {
+        writeFiles(root, {
+          "c/term.c": `int term(void) { return ${term}; }`,
+          "c/term.h": `int term(void);\n#define MORE ${more}`,
+        });
+        if (term)
+          execFileSync("sh", ["-c", "cc -c term.c && ar rcs libterm.a term.o"], { cwd: join(root, "c") });
+        const host = hostIn(root);
+        const { digest, files, assumptions } = host.prepare!();
+        expect([files.at(-1), assumptions.at(-1)]).toEqual([
+          join(root, "c/libterm.a"),
+          expect.stringMatching(/memory of C/),
+        ]);
+        return {
+          term: Object(host.run([START])).observed.term,
+          digest,
+          bytes: foreignExecutables.get(digest),
+        };
+      };
+      const [first, again, linked, included] = [built(1), built(), built(2), built(undefined, 10)];
+      expect([again, linked.term, included.term]).toEqual([first, 2, 12]);
+      expect([linked.digest === first.digest, included.bytes === linked.bytes]).toEqual([false, false]);
+    },
+  );
 });

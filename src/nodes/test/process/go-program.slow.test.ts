@@ -58,6 +58,8 @@ describe.skipIf(lacksGo)("with Go", () => {
 
   test("a node is described by its fields, and goes on afterwards", () => {
     expect((host as ProgramHost).describe([START, add(2)])).toMatch(/^host.Nodes = 3\nsum = 2$/m);
+    expect((host as ProgramHost).describe([START])).not.toContain("logger");
+    expect((host as ProgramHost).describe([START], "node")).toMatch(/^logger.flag.v = \d+$/m);
     expect(host.run([START, add(2), add(3)])).toMatchObject({ observed: { term: 5 } });
     expect((host as ProgramHost).describe(firing("fail"))).toBeUndefined();
   });

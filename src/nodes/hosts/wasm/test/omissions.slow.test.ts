@@ -59,7 +59,9 @@ test.for([
 });
 
 test("a node is described by its fields, and by addresses where no type is known", () => {
-  const host = webassembly({ code, omit: ["server.ticks"] }) as Host & { describe(inputs: Input[]): string };
+  const host = webassembly({ code, omit: ["server.ticks"] }) as Host & {
+    describe(inputs: Input[], part?: "node"): string;
+  };
   const before = host.describe(after()).split("\n");
   const lines = host.describe(after("role", "ticks", "item", "term", "hidden")).split("\n");
   expect(lines.filter((line) => !before.includes(line)).sort()).toEqual([
@@ -68,6 +70,7 @@ test("a node is described by its fields, and by addresses where no type is known
     "node.role = LEADER",
     "own.term = 1",
   ]);
+  expect(host.describe(after("ticks"), "node")).toContain("node.ticks = 1");
 });
 
 test("a module of Rust is assumed to have overflow checks", () => {
