@@ -21,7 +21,10 @@ type server struct {
 }
 
 func main() {
-	node.Serve(start, "raft.Logger", "raft.randomizedElectionTimeout", "MemoryStorage.callStats")
+	node.Serve(start, "raft.Logger", "raft.randomizedElectionTimeout", "MemoryStorage.callStats",
+		"RawNode.stepsOnAdvance", // It is empty after Advance.
+		// Only the storage appends to its entries, nothing appends to their data, and nothing reads behind their ends.
+		"cap(MemoryStorage.ents)", "cap(Entry.Data)")
 }
 
 func start(host *node.Host) node.Node[*pb.Message, []string] {
@@ -59,7 +62,7 @@ func (s *server) Timer(name string) {
 	case name == "heartbeat" && status.RaftState == raft.StateLeader:
 		s.raft.Tick()
 	case name == "snapshot" && status.Applied > s.Observe().Compacted:
-		s.storage.CreateSnapshot(status.Applied, nil, []byte(s.register))
+		s.storage.CreateSnapshot(status.Applied, nil, append([]byte(nil), s.register...)) // Nil if empty, as after a restart.
 		s.storage.Compact(status.Applied)
 		s.host.Store(s.log())
 	}
