@@ -147,6 +147,16 @@ export function instantiateUnpacked(model: Model, bounds: Assignments, faults: A
   });
 }
 
+/** The type of the state, and those of the parameters. */
+export function typesOf({
+  root,
+  init,
+  transitions,
+}: Pick<Instance, "root" | "init" | "transitions">): AnyType[] {
+  const domains = [init, ...transitions].flatMap(({ parameters }) => parameters.map(([, domain]) => domain));
+  return [root, ...domains.flatMap(({ type, within }) => (within === undefined && type) || [])];
+}
+
 const noLayout = () => ({ address: {}, words: 0, isTiny: false });
 
 /** Whether these settings need {@link instantiatePlainly}. */
@@ -195,8 +205,7 @@ function build(
     ...possible.map(([name, budget]) => withBudget(transition(name, system.faults![name]!, all), budget)),
   ];
   const init = transition("init", system.init ?? { parameters: {}, body: () => {} }, all);
-  const domains = [init, ...transitions].flatMap(({ parameters }) => parameters.map(([, domain]) => domain));
-  shareOrders([root, ...domains.flatMap(({ type, within }) => (within === undefined && type) || [])]);
+  shareOrders(typesOf({ root, init, transitions }));
   const conjuncts = Object.entries(system.invariant ?? {}).map(
     ([name, test]) => [name, vocabulary.always(test)] as const,
   );

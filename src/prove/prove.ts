@@ -7,6 +7,7 @@
  */
 
 import { setImmediate } from "node:timers/promises";
+import type { Assignments } from "../model/assignments.ts";
 import type { Instance } from "../model/instance.ts";
 import { blankProof, type InductionCounterexample, type Proof } from "../verdict/proof.ts";
 import { Difference, startOf } from "./check/translation.ts";
@@ -41,6 +42,8 @@ const WRITING = { refute: 30_000_000, seek: 400_000 };
 /** How many plain steps may be tried to confirm and shrink a counterexample of a large size. */
 const MOST_PLAIN_STEPS = 200_000;
 const MOST_CONFIRMED = 4;
+/** At how many sizes, how far beyond the first, and with how many steps for an action. */
+const SECOND_OPINION = { sizes: 6, beyond: 4, steps: 500_000 };
 
 export class Prover {
   /** The actions that no state enables, as far as the solver can tell. */
@@ -108,7 +111,10 @@ export class Prover {
       await new MissedBranches(check, all, this.#task, (at, use) => this.#at(at, use, WRITING.seek)).seek(
         instance.bounds,
       );
-    const far = (await this.#confirm(check, all)) ?? (await this.#refuteOpen(all, "far"));
+    const far =
+      (await this.#confirm(check, all)) ??
+      (await this.#refuteOpen(all, "far")) ??
+      (await this.#refuteAtNumbers(check, all));
     if (far !== undefined) return refutedBy(far);
     if (all.open.length > 0) return { open: await Promise.all(all.open.map((one) => all.explain(one))) };
 
@@ -134,6 +140,27 @@ export class Prover {
       action === undefined ? size.plain.atStart() : size.refute(action, SMALL_STEPS.later, names);
     for (const other of open.length === 0 ? [] : smallSizes(instance, scope.free, reach)) {
       const found = await this.#at(other, (size) => firstFound(actions, (action) => refute(size, action)));
+      if (found !== undefined) return found;
+    }
+    return undefined;
+  }
+
+  /**
+   * A second opinion where a large number in the code hides a branch from the first size. Random states seldom satisfy all
+   * conjuncts there, and a size that is written out needs none of the facts and hypotheses for all sizes.
+   */
+  async #refuteAtNumbers(
+    check: TranslationCheck,
+    all: AllSizes,
+  ): Promise<InductionCounterexample | undefined> {
+    const { instance, scope, pace } = this.#task;
+    const isLarge = (bounds: Assignments): boolean =>
+      scope.free.some((name) => bounds[name]! > instance.bounds[name]! + SECOND_OPINION.beyond);
+    for (const bounds of check.sizesOfNumbers.filter(isLarge).slice(0, SECOND_OPINION.sizes)) {
+      const trial = await pace.run(() => check.trialAt(bounds));
+      const refute = (size: SmallSize) =>
+        firstFound(all.actions, (action) => size.refute(action, SECOND_OPINION.steps));
+      const found = trial && (await this.#at(trial.instance, refute, WRITING.seek));
       if (found !== undefined) return found;
     }
     return undefined;

@@ -22,6 +22,18 @@ export function shareOrders(roots: readonly AnyType[]): void {
   }
 }
 
+/** Whether some subset, and some record, has got another order than it declares. */
+export function reorderedIn(roots: readonly AnyType[]): {
+  readonly subset: boolean;
+  readonly record: boolean;
+} {
+  const types = roots.flatMap(typesIn);
+  return {
+    subset: types.some((type) => type instanceof SubsetType && type.isReordered),
+    record: types.some((type) => type instanceof RecordValueType && type.isReordered),
+  };
+}
+
 function shareFieldOrders(types: readonly AnyType[]): boolean {
   const first = new Map<string, readonly string[]>();
   const changes = types.map((type) => {

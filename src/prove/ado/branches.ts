@@ -163,9 +163,9 @@ export class Branches {
   }
 }
 
-/** Whether two shapes write each value as the same terms. */
+/** Whether two shapes write `equal` values as the same terms. */
 function areAlike(one: Shape, other: Shape): boolean {
-  if (String(one.sorts) !== String(other.sorts)) return false;
+  if (!one.isCanonical || !other.isCanonical || String(one.sorts) !== String(other.sorts)) return false;
   const value = one.inflate(one.sorts.map(variable));
   return other.fits(value) === TRUE && allEqual(one.flatten(value), other.flatten(value)) === TRUE;
 }

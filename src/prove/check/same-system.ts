@@ -1,17 +1,18 @@
 /** Builds the real system at some bounds, and compares it with what the proof takes it to be. */
 
 import { type Assignments, assignmentsText } from "../../model/assignments.ts";
-import { type Instance, instantiateUnpacked, systemOf } from "../../model/instance.ts";
+import { type Instance, instantiateUnpacked, systemOf, typesOf } from "../../model/instance.ts";
 import { isThrownByEngine } from "../../model/stack.ts";
 import { thrownText } from "../../model/thrown.ts";
 import { adoOptionsOf } from "../../refine/refines-ado.ts";
+import { reorderedIn } from "../../schema/common-order.ts";
 import { field } from "../code/members.ts";
 import { Interpretation } from "../evaluate/interpretation.ts";
 import type { Part } from "../state/layout.ts";
 import { PARTS } from "../system/symbolic-system.ts";
 import { AdoSpecification } from "../system/vocabulary.ts";
 import { plainOf } from "../values/concrete.ts";
-import { execute, type Place } from "../values/execution.ts";
+import { execute, NOWHERE, type Place, type Remains, Unprovable } from "../values/execution.ts";
 import { type Coverage, requireQuick } from "./coverage.ts";
 import { attempt } from "./plain-steps.ts";
 import { Difference, startOf, type Translation } from "./translation.ts";
@@ -70,6 +71,24 @@ export function sameSystemAt(
   return cellsIn(root, world) > cellsIn(root, worldAt(translation, like.bounds)) + MOST_CELLS
     ? undefined
     : built.value;
+}
+
+/** Real values that are equal have one order, that of the first type, and the formulas do not know it.  @throws Unprovable */
+export function requireOwnOrders(instance: Instance, code: readonly Pick<Remains, "listings">[]): void {
+  const [{ subset, record }, [listing]] = [
+    reorderedIn(typesOf(instance)),
+    code.flatMap(({ listings }) => listings),
+  ];
+  if (subset)
+    throw new Unprovable(
+      NOWHERE,
+      "two subsets have the same elements in different orders: declare them in one order",
+    );
+  if (record && listing !== undefined)
+    throw new Unprovable(
+      listing,
+      "this lists fields, and two records have the same ones in different orders: declare them in one order",
+    );
 }
 
 function requireSameParts(

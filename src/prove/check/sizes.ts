@@ -12,15 +12,19 @@ const LARGE = { all: [7, 13], one: 17 };
 /** How many numbers of the code get sizes of their own, besides those that are compared with a bound. */
 const MOST_NUMBERS = 4;
 
-/**
- * The default, the least, both sides of each comparison of bounds, and some large sizes; the more important ones first.
- * @param formulas all those of the translation.  @param numbers those of the code
- */
+export interface Sizes {
+  /** The default, the least, both sides of each comparison of bounds, and some large sizes; the more important ones first. */
+  readonly all: readonly Assignments[];
+  /** Those that the numbers in the code call for. */
+  readonly ofNumbers: readonly Assignments[];
+}
+
+/** @param formulas all those of the translation.  @param numbers those of the code */
 export function sizesFor(
   translation: Translation,
   { model, bounds }: Instance,
   { formulas, numbers }: { readonly formulas: readonly Term[]; readonly numbers: readonly number[] },
-): Assignments[] {
+): Sizes {
   const { free } = translation.scope;
   const at = (names: readonly string[], value: (name: string) => number): Assignments => ({
     ...bounds,
@@ -44,6 +48,7 @@ export function sizesFor(
     .filter((number) => free.some((name) => number >= bounds[name]!) && number > 3)
     .sort((a, b) => a - b);
   const reached = [...beyond.slice(0, MOST_NUMBERS - 1), ...beyond.slice(-1)];
+  const reaching = reached.flatMap((number) => eachAndAll((name) => Math.max(number + 2, bounds[name]!)));
   const all = [
     bounds,
     ...eachAndAll(() => -Infinity),
@@ -51,10 +56,30 @@ export function sizesFor(
     at(free, (name) => bounds[name]! + 1),
     ...LARGE.all.map((size) => at(free, (name) => Math.max(size, bounds[name]!))),
     ...free.map((name) => at([name], () => Math.max(LARGE.one, bounds[name]!))),
-    ...reached.flatMap((number) => eachAndAll((name) => Math.max(number + 2, bounds[name]!))),
+    ...reaching,
   ];
-  return [...new Map(all.map((one) => [JSON.stringify(one), one])).values()];
+  const withBuilt = (sizes: readonly Assignments[]): Assignments[] =>
+    distinct(sizes.flatMap((size) => [size, ...builtNear(translation, size)]));
+  return { all: withBuilt(all), ofNumbers: withBuilt([...reaching.toReversed(), ...turns.toReversed()]) };
 }
+
+const MOST_RAISE = 128;
+
+/** If `system` throws at a size, one where it does not, with one bound raised: `nodes >= 3 * faulty + 1` needs more nodes. */
+function builtNear(translation: Translation, size: Assignments): Assignments[] {
+  const { scope, system } = translation;
+  const isBuilt = (one: Assignments): boolean => worldAt(translation, one).holds(system.setup.term);
+  if (isBuilt(size)) return [];
+  for (let by = 1; by <= MOST_RAISE; by++) {
+    const found = scope.free.map((name) => ({ ...size, [name]: size[name]! + by })).find(isBuilt);
+    if (found !== undefined) return [found];
+  }
+  return [];
+}
+
+const distinct = (sizes: readonly Assignments[]): Assignments[] => [
+  ...new Map(sizes.map((one) => [JSON.stringify(one), one])).values(),
+];
 
 /** The inequalities in some formulas that depend only on the bounds. An equation gives two. */
 function comparisonsOfBounds(formulas: readonly Term[]): Term[] {

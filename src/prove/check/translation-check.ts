@@ -15,7 +15,7 @@ import { type Extent, placed } from "../values/execution.ts";
 import { Coverage, extentsOfBounds, type Origin, type Way } from "./coverage.ts";
 import { Facts } from "./facts.ts";
 import { Random } from "./random.ts";
-import { cellsIn, sameSystemAt, worldAt } from "./same-system.ts";
+import { cellsIn, requireOwnOrders, sameSystemAt, worldAt } from "./same-system.ts";
 import type { Breach } from "./scene.ts";
 import { sizesFor } from "./sizes.ts";
 import type { Translation } from "./translation.ts";
@@ -33,6 +33,8 @@ export class TranslationCheck {
   readonly #bench: Bench;
   readonly #instance: Instance;
   readonly sizes: readonly Assignments[];
+  /** Those that the numbers in the code call for. */
+  readonly sizesOfNumbers: readonly Assignments[];
   /** The small sizes at which a type or a budget is invalid, each with the reason. */
   readonly unbuilt: string[] = [];
   readonly #trials = new Map<string, Trial | undefined>();
@@ -49,6 +51,10 @@ export class TranslationCheck {
       ...actions.map((action) => [{ action }, obligations.step(action)] as const),
       ...actions.flatMap((action) => steps.get(action)!.map(({ formula }) => [{ action }, formula] as const)),
     ];
+    requireOwnOrders(
+      instance,
+      code.flatMap(([origin, formula]) => (origin === "system" ? [] : [formula])),
+    );
     for (const action of actions)
       for (const { probes } of obligations.step(action).parameters) coverage.watch({ action }, probes);
     for (const [origin, { probes }] of code) coverage.watch(origin, probes);
@@ -89,7 +95,8 @@ export class TranslationCheck {
       counts: { states: 0, steps: 0 },
     };
     this.#instance = instance;
-    this.sizes = sizesFor(translation, instance, { formulas, numbers }).slice(0, MOST_SIZES);
+    const sizes = sizesFor(translation, instance, { formulas, numbers });
+    [this.sizes, this.sizesOfNumbers] = [sizes.all.slice(0, MOST_SIZES), sizes.ofNumbers];
     const cells = cellsIn(system.root, worldAt(translation, instance.bounds));
     const effort = Math.min(
       EFFORT.most,

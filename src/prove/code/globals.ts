@@ -4,7 +4,7 @@ import { below } from "../logic/formulas.ts";
 import { literal, type Term, ZERO } from "../logic/term.ts";
 import { functions, instanceOf, lookUp, methods, type Table } from "../values/built-in.ts";
 import { Callable, call } from "../values/callable.ts";
-import { hazard, noteExtent, refuse } from "../values/execution.ts";
+import { execution, hazard, noteExtent, refuse } from "../values/execution.ts";
 import { isListed, List } from "../values/list.ts";
 import { floor, INFINITY, isAtMost, MINUS_INFINITY, maximum, minimum, negated } from "../values/numbers.ts";
 import { Compound, Fields } from "../values/record.ts";
@@ -118,11 +118,13 @@ function arrayFrom(source: Value, make?: Value): Value {
   });
 }
 
-const entriesOf = (object: Value, make: (name: Term, value: Value) => Value): Value =>
-  distribute(
+function entriesOf(object: Value, make: (name: Term, value: Value) => Value): Value {
+  execution.listings.push(execution.place);
+  return distribute(
     expecting(object, "an object", (one) => one instanceof Thing),
     (one) => List.of((one as Thing).entries().map(([name, value]) => make(literal(name), value))),
   );
+}
 
 const MATH = functions("Math", {
   abs: ["number ...ignored", (value) => maximum(value, negated(value))],

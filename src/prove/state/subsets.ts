@@ -2,7 +2,7 @@
 
 import { slice } from "../code/lists.ts";
 import { FiniteSet, keyOf, type Literal } from "../logic/data.ts";
-import { and, atMost, ite, not } from "../logic/formulas.ts";
+import { and, atMost, greatest, ite, not } from "../logic/formulas.ts";
 import { lengthOf, member, type Span, setOf, size, within } from "../logic/sizes.ts";
 import { plus } from "../logic/sums.ts";
 import { FALSE, literal, ONE, type Sort, Term, TRUE, variable, ZERO } from "../logic/term.ts";
@@ -46,7 +46,7 @@ export function subsetScalar(of: Scalar, least: Term, most: Value): Scalar {
     shape,
     count: () => computed([of.count(), least, most instanceof Term ? most : of.count()], subsetsOf),
     columns: flags?.flatMap(() => flagScalar.columns) ?? [{}],
-    initial: () => shape.flatten(slice(allValues(of), ZERO, least)),
+    initial: () => shape.flatten(slice(allValues(of), ZERO, greatest(least, ZERO))),
     allows,
     isFull: () => FALSE,
     isUnlimited: false,

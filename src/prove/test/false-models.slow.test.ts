@@ -56,6 +56,11 @@ const DEFECTS: readonly (readonly [keyof typeof FALSE_MODELS, Defect, RegExp])[]
     /after the step, copies is 2, and in the formulas 1/,
   ],
   [
+    "a subset with a negative least size, where one bound limits another",
+    ["state/subsets.js", "greatest(least, ZERO)", "least"],
+    /after the step, some is/,
+  ],
+  [
     "an inherited method in system",
     ["values/record.js", "&& INHERITED.includes(name))", "&& false)"],
     /system builds the model, and the formulas say that it throws/,

@@ -8,7 +8,7 @@ import { Fields } from "./record.ts";
 import { distribute, NEVER, nounOf, type Value } from "./value.ts";
 
 interface Copying {
-  /** Whether records and sequences of the state stay the objects that they are. */
+  /** Whether records and sequences that were read from the state stay the objects that they are. */
   readonly keepsStored: boolean;
   readonly isInState?: boolean;
 }
@@ -19,7 +19,8 @@ export function dataOf(value: Value, copying: Copying): Value {
     const inner = (part: Value): Value => dataOf(part, copying);
     if (one === null || one instanceof Term) return one;
     if (one === undefined && copying.isInState) return null;
-    if (one?.isDraft) return dataOf(one.contents(), { ...copying, isInState: true });
+    // A part of the state is copied with all that is in it.
+    if (one?.isDraft) return dataOf(one.contents(), { keepsStored: false, isInState: true });
     if ((one instanceof List || one instanceof Fields) && one.isStored && copying.keepsStored) return one;
     if (one instanceof List || one instanceof Collection) return one.items().changed(inner);
     if (one instanceof Fields) {

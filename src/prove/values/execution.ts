@@ -112,6 +112,8 @@ export interface Remains {
   readonly constants: ReadonlySet<number | readonly number[]>;
   /** The first few functions that it has entered. */
   readonly entered: readonly Place[];
+  /** Where it depends on the order of an object's fields. */
+  readonly listings: readonly Place[];
 }
 
 const noRemains = () => ({
@@ -119,6 +121,7 @@ const noRemains = () => ({
   probes: [] as Probe[],
   constants: new Set<number | readonly number[]>(),
   entered: [] as Place[],
+  listings: [] as Place[],
 });
 
 export const execution = {
@@ -139,8 +142,8 @@ export function execute<T>(isSmall: boolean, code: () => T): { readonly result: 
   Object.assign(execution, { path: TRUE, start: ++clock, isFinite: isSmall }, noRemains());
   try {
     const result = code();
-    const { hazards, probes, constants, entered } = execution;
-    return { result, hazards, probes, constants, entered };
+    const { hazards, probes, constants, entered, listings } = execution;
+    return { result, hazards, probes, constants, entered, listings };
   } catch (error) {
     if (error instanceof InexactNumber)
       refuse("a proof cannot follow numbers beyond 2^53, which are not exact");

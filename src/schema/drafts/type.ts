@@ -7,7 +7,7 @@
  * through a mutable view called its *draft*.
  */
 
-import { hashCons, registerCache } from "../plain/hash-consing.ts";
+import { hashCons, keepForGood, registerCache } from "../plain/hash-consing.ts";
 import { isBoundless } from "./boundless.ts";
 import { type Address, type Allocator, bitsFor, type Position } from "./layout.ts";
 import type { Encodable, Unit } from "./unit.ts";
@@ -53,6 +53,7 @@ export abstract class Scalar<V> implements Type<V>, Encodable<V> {
   readonly isBoundless = isBoundless();
   /** Decoded values by their codes. */
   readonly #kept: (V | undefined)[] | Map<number, V>;
+  #initial: V | undefined;
 
   constructor(size: number, domain: string) {
     this.size = size;
@@ -71,7 +72,10 @@ export abstract class Scalar<V> implements Type<V>, Encodable<V> {
   }
 
   get initial(): V {
-    return this.decode(0);
+    const value = this.decode(0);
+    if (value !== this.#initial) keepForGood(value);
+    this.#initial = value;
+    return value;
   }
 
   /** The code of a value, 0 … size−1.  @throws OutOfRange naming `path`. */

@@ -54,6 +54,13 @@ export function hashCons<V>(value: V, isLasting: boolean): V {
   return one as V;
 }
 
+/** Saves a canonical value and its parts from eviction, because a model may keep it. */
+export function keepForGood(value: unknown): void {
+  if (typeof value !== "object" || value === null || !isHashConsed(value)) return;
+  Object.values(value).forEach(keepForGood);
+  hashCons(value, true);
+}
+
 /** Hash-conses a deeply frozen JSON value and all its parts. */
 export function hashConsJson(value: unknown, isLasting: boolean): unknown {
   if (typeof value !== "object" || value === null) return value === 0 ? 0 : value;

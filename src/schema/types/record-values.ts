@@ -42,6 +42,11 @@ export class RecordValueType<V extends object> extends Scalar<V> {
     return this.#order.join() !== before;
   }
 
+  /** Whether values list their fields otherwise than they are declared. */
+  get isReordered(): boolean {
+    return this.#order.some((position, i) => position !== i);
+  }
+
   /** A message has left its sender, so no crash changes it. */
   override get isVolatile(): boolean {
     return this.tag === undefined && (this.#volatile.size > 0 || super.isVolatile);

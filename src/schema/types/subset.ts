@@ -42,6 +42,11 @@ export class SubsetType<V> extends Scalar<readonly V[]> {
     return isChange;
   }
 
+  /** Whether values list their elements otherwise than their own type does. */
+  get isReordered(): boolean {
+    return this.#order !== this.of;
+  }
+
   /** The elements without duplicates, in the order in which a value lists them. */
   listed(elements: readonly V[]): V[] {
     return ascending(this.#order, elements);
