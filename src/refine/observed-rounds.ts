@@ -28,6 +28,8 @@ export interface Holder {
   readonly log: readonly Entry[];
   /** Whether a leader's quorum accepts the adopted entries anew, as in Paxos. They can then be pushed in the leader's round. */
   readonly reaccepts: boolean;
+  /** Whether all nodes hold the entries that are committed after this step. */
+  readonly isHeldByAll: boolean;
 }
 
 /** Pulls the round of a leader, and invokes the entries that it has appended. */
@@ -44,11 +46,8 @@ export function lead(before: Observed, leader: Holder): Observed {
     committed: was?.committed ?? -1,
   };
   const rounds = [...before.rounds.filter((other) => other !== was), round].sort((a, b) => a.round - b.round);
-  const after = advance(
-    before,
-    rounds,
-    `${showOwner(owner)} leads term ${term} with the log ${showEntries(log)}`,
-  );
+  const what = `${showOwner(owner)} leads term ${term} with the log ${showEntries(log)}`;
+  const after = objectionToLack(before, log, what) ?? advance(before, rounds, what);
   const first = was ?? before.strays.find((stray) => stray.round === term);
   if (first === undefined)
     return after.rounds === rounds ? after : { ...after, strays: [...after.strays, { round: term, owner }] };
@@ -63,9 +62,14 @@ function parentOf(rounds: AdoR, adopted: readonly Entry[], { term, reaccepts }: 
   return latest ? { round: latest.round, index: 0 } : endOf(adopted);
 }
 
-/** Pushes the first `count` entries of a node's log, unless they are committed already. */
-export function push(before: Observed, { node, term, log, reaccepts }: Holder, count: number): Observed {
-  const { rounds } = before;
+/**
+ * Pushes the first `count` entries of a node's log, unless they are committed already. Entries that all nodes hold may be
+ * committed although a later round has passed them over (Ongaro & Ousterhout 2014, section 5.4.2). The ADO has no step for that,
+ * so they wait for the next push, and all leaders and commits must have them from now on.
+ */
+export function push(before: Observed, holder: Holder, count: number): Observed {
+  const { node, term, log, reaccepts, isHeldByAll } = holder;
+  const { rounds, heldByAll = 0 } = before;
   const committed = log.slice(0, count);
   const end = endOf(committed);
   const isWithin = (last: Position): boolean =>
@@ -74,11 +78,26 @@ export function push(before: Observed, { node, term, log, reaccepts }: Holder, c
   const what = `${showOwner(node)} commits ${showEntries(committed)}`;
   if (!isBranch(rounds, committed))
     return objecting(before, "refines-ado", `${what}, which is not in the tree`);
+  if (count <= heldByAll && startsWith(before.committed, committed)) return before;
+  const lacking = objectionToLack(before, committed, what);
+  if (lacking !== undefined) return lacking;
   const adopter = reaccepts && rounds.findLast(({ round, parent }) => round <= term && isWithin(parent));
   const at = adopter ? { round: adopter.round, index: 0 } : end;
   if (at.index <= roundAt(rounds, at.round)!.committed) return before;
-  return advance(before, apply(rounds, { kind: "push", ...at }), what);
+  const after = advance(before, apply(rounds, { kind: "push", ...at }), what);
+  const isExcused = after.rounds === rounds && isHeldByAll && startsWith(committed, before.committed);
+  return isExcused ? { ...before, heldByAll: committed.length } : after;
 }
+
+/** An objection if a log lacks entries that were committed without a push; else `undefined`. */
+function objectionToLack(before: Observed, log: readonly Entry[], what: string): Observed | undefined {
+  const held = before.committed.slice(0, before.heldByAll ?? 0);
+  if (startsWith(log, held)) return undefined;
+  return objecting(before, "refines-ado", `${what}, but ${showEntries(held)} was committed on all nodes`);
+}
+
+const startsWith = (log: readonly Entry[], first: readonly Entry[]): boolean =>
+  isSameData(log.slice(0, first.length), first);
 
 const ADO = adoSpecification();
 

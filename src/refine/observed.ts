@@ -9,6 +9,8 @@ export interface Observed {
   readonly strays: readonly { readonly round: number; readonly owner: number }[];
   /** The longest log that a node has reported as committed. */
   readonly committed: readonly Entry[];
+  /** How many of these were committed without a push, because all nodes held them. */
+  readonly heldByAll?: number;
   /** The longest list of applied values, from nodes that show no log. */
   readonly applied: readonly Method[];
   /** Why the last step violates a property, by the property's name. */

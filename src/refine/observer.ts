@@ -4,7 +4,7 @@ import { roundAt, showOwner } from "../ado/ado-r.ts";
 import type { Entry, Observation } from "./observation.ts";
 import { type Objections, type Observed, objecting, showEntries } from "./observed.ts";
 import { disagreeing, withApplied, withCommitted } from "./observed-commits.ts";
-import { entriesTo, isBranch, lead, push } from "./observed-rounds.ts";
+import { entriesTo, type Holder, isBranch, lead, push } from "./observed-rounds.ts";
 
 /** What the observer learns in a step. */
 export interface Sight {
@@ -13,22 +13,33 @@ export interface Sight {
   readonly wrong?: Objections;
 }
 
-/** The observer after a step.  @param reaccepts see `Holder.reaccepts` */
-export function observe(before: Observed, { nodes, wrong = {} }: Sight, reaccepts = false): Observed {
+/** What the observer must know besides a sight. */
+type Context = Pick<Holder, "reaccepts" | "isHeldByAll">;
+
+/** The observer after a step. If that {@link mayBeExcused}, ask again with `isHeldByAll`, provided that it is true. */
+export function observe(
+  before: Observed,
+  { nodes, wrong = {} }: Sight,
+  { reaccepts = false, isHeldByAll = false }: Partial<Context> = {},
+): Observed {
   // In one step of a model, followers may already hold what their leader appends.
   const leadersFirst = nodes.toSorted(([, a], [, b]) => Number(b.leads ?? false) - Number(a.leads ?? false));
   let observed = { ...before, wrong };
-  for (const [node, seen] of leadersFirst) observed = observeNode(observed, node, seen, reaccepts);
+  for (const [node, seen] of leadersFirst) observed = observeNode(observed, node, seen, { reaccepts, isHeldByAll });
   return observed;
 }
 
-function observeNode(before: Observed, node: number, seen: Observation, reaccepts: boolean): Observed {
+/** Whether the ADO has refused a step that commits more entries. */
+export const mayBeExcused = (before: Observed, after: Observed): boolean =>
+  "refines-ado" in after.wrong && after.committed.length > before.committed.length;
+
+function observeNode(before: Observed, node: number, seen: Observation, context: Context): Observed {
   const { term = 1, compacted = 0, applied } = seen;
   const who = showOwner(node);
   const log = wholeLog(before, seen);
   if (log === undefined)
     return disagreeing(before, `${who} has compacted ${compacted} entries, which no node has committed`);
-  const holder = { node, term, log, reaccepts };
+  const holder = { node, term, log, ...context };
   const count = Math.max(compacted, seen.committed ?? (typeof applied === "number" ? applied : 0));
   let observed = push(seen.leads ? lead(before, holder) : before, holder, count);
   observed = withCommitted(observed, node, log.slice(0, count));

@@ -7,8 +7,8 @@ import { asJson } from "../schema/plain/json.ts";
 import type { NodeType } from "../schema/types/values.ts";
 import { asObservation, type Observation } from "./observation.ts";
 import type { Observed } from "./observed.ts";
-import { majorityOf, withQuorumChecked } from "./observed-commits.ts";
-import { observe } from "./observer.ts";
+import { holdsLog, majorityOf, withQuorumChecked } from "./observed-commits.ts";
+import { mayBeExcused, observe } from "./observer.ts";
 import { drawObserved, type HasObserver, observerProperties, observerType } from "./observer-parts.ts";
 
 export interface ObserveOptions<D> {
@@ -34,7 +34,7 @@ export function withObserver<D, Choices>(
   options: ObserveOptions<D>,
 ): System<D, Choices> {
   requireSpelling("withObserver", options, ["nodes", "observe", "quorum", "reaccepts"]);
-  const { nodes, quorum = majorityOf(nodes.size), reaccepts } = options;
+  const { nodes, quorum = majorityOf(nodes.size), reaccepts = false } = options;
   if (inner.state.names.includes("ado"))
     throw new RangeError("the observer needs the field ado: rename yours");
   const seenIn = (state: D): Observation[] => nodes.values().map((node) => options.observe(state, node));
@@ -47,12 +47,15 @@ export function withObserver<D, Choices>(
     if (known.size > MOST_KEPT) known.clear();
     const [before, seen] = [state.ado, observations(state)];
     state.ado = entry(known, JSON.stringify([before, seen]), () =>
-      withQuorumChecked(
-        observe(asJson(before, "ado"), { nodes: [...seen.entries()] }, reaccepts),
-        seen,
-        quorum,
-      ),
+      withQuorumChecked(observeAll(asJson(before, "ado"), seen), seen, quorum),
     );
+  }
+
+  function observeAll(before: Observed, seen: readonly Observation[]): Observed {
+    const sight = { nodes: [...seen.entries()] };
+    const after = observe(before, sight, { reaccepts });
+    const isHeldByAll = mayBeExcused(before, after) && seen.every((one) => holdsLog(one, after.committed));
+    return isHeldByAll ? observe(before, sight, { reaccepts, isHeldByAll }) : after;
   }
 
   const observing = <A extends Action<D>>(action: A): A => ({

@@ -2,7 +2,7 @@
 
 import { type Observed, objecting } from "../../refine/observed.ts";
 import { holdsLog, withQuorumChecked } from "../../refine/observed-commits.ts";
-import { observe, type Sight } from "../../refine/observer.ts";
+import { mayBeExcused, observe, type Sight } from "../../refine/observer.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import type { InternedType } from "../../schema/types/interned.ts";
 import { numberIn } from "../calls/calls.ts";
@@ -11,6 +11,11 @@ import { MemoTable } from "./memo-table.ts";
 
 /** The number of the sight of a step that changes no observation. */
 export const NO_SIGHT = 0;
+
+/** Fewer nodes than before may hold what is committed. */
+const IN_DOUBT = 1;
+/** The step is refused, but may be allowed if all nodes hold what it commits. */
+const EXCUSABLE = 2;
 
 export interface ObserverRules {
   readonly quorum: number;
@@ -24,14 +29,15 @@ export class ObserverTable {
   readonly #reaccepts: boolean;
   readonly #sights: Sight[] = [];
   readonly #numbers = new Map<string, number>();
-  /** Twice the next observer, plus 1 if fewer nodes than before may hold what is committed. */
-  readonly #after = new MemoTable((ado, number) => {
+  /** Four times the next observer, plus {@link IN_DOUBT} and {@link EXCUSABLE} where they apply. */
+  readonly #after = new MemoTable((ado, number, heldByAll) => {
     const [before, sight] = [this.#type.decode(ado), this.#sights[number]!];
-    const after = observe(before, sight, this.#reaccepts);
+    const after = observe(before, sight, { reaccepts: this.#reaccepts, isHeldByAll: heldByAll === 1 });
     const { committed } = after;
     const isInDoubt =
       committed !== before.committed || sight.nodes.some(([, seen]) => !holdsLog(seen, committed));
-    return 2 * numberIn(this.#type, after) + Number(isInDoubt);
+    const flags = (isInDoubt ? IN_DOUBT : 0) | (mayBeExcused(before, after) ? EXCUSABLE : 0);
+    return 4 * numberIn(this.#type, after) + flags;
   });
   readonly #holds = new MemoTable((ado, local) =>
     Number(holdsLog(observationOf(this.#locals.decode(local)), this.#type.decode(ado).committed)),
@@ -60,14 +66,20 @@ export class ObserverTable {
 
   /** The observer after a step that has led to these local states. */
   after(before: number, sight: number, locals: Int32Array): number {
-    const found = this.#after.at(before, sight);
-    return found & 1 ? this.#withQuorumChecked(found >> 1, locals) : found >> 1;
+    const found = this.#after.at(before, sight, 0);
+    if (found & EXCUSABLE && this.#holders(found >> 2, locals) === locals.length)
+      return this.#after.at(before, sight, 1) >> 2;
+    return found & IN_DOUBT ? this.#withQuorumChecked(found >> 2, locals) : found >> 2;
+  }
+
+  #holders(ado: number, locals: Int32Array): number {
+    let holders = 0;
+    for (let at = 0; at < locals.length; at++) holders += this.#holds.at(ado, locals[at]!);
+    return holders;
   }
 
   #withQuorumChecked(ado: number, locals: Int32Array): number {
-    let holders = 0;
-    for (let at = 0; at < locals.length; at++) holders += this.#holds.at(ado, locals[at]!);
-    if (holders >= this.#quorum) return ado;
+    if (this.#holders(ado, locals) >= this.#quorum) return ado;
     const seen = Array.from(locals, (local) => observationOf(this.#locals.decode(local)));
     return numberIn(this.#type, withQuorumChecked(this.#type.decode(ado), seen, this.#quorum));
   }

@@ -97,9 +97,26 @@ describe("the observer", () => {
     expect(wrong["refines-ado"]).toMatch(/n1 commits \[2:a\]: PushPre: later owner of round 3/);
   });
 
+  test("allows that commit if all nodes hold the entry, and then refuses leaders and commits without it", () => {
+    const next = (before: Observed, node: number, seen: object, isHeldByAll = false): Observed =>
+      observe(before, { nodes: [[node, asObservation(seen)]] }, { isHeldByAll });
+    const elected = seeing(
+      [0, { term: 2, leads: true, log: log("2:a") }],
+      [4, { term: 3, leads: true, log: log("3:b") }],
+    );
+    const held = next(elected, 0, { term: 4, leads: true, log: log("2:a"), committed: 1 }, true);
+    expect(held.wrong).toEqual({});
+    expect(next(held, 1, { term: 4, log: log("2:a"), committed: 1 }).wrong).toEqual({});
+    expect(next(held, 1, { term: 5, leads: true, log: log("2:a 5:c"), committed: 2 }).wrong).toEqual({});
+    for (const seen of [{ leads: true }, { committed: 1 }])
+      expect(next(held, 4, { term: 5, log: log("3:b"), ...seen }, true).wrong["refines-ado"]).toMatch(
+        /but \[2:a\] was committed on all nodes/,
+      );
+  });
+
   test("allows that commit if adopted entries are accepted anew, and then refuses a leader without them", () => {
     const paxos = (before: Observed, node: number, seen: object): Observed =>
-      observe(before, { nodes: [[node, asObservation({ leads: true, ...seen })]] }, true);
+      observe(before, { nodes: [[node, asObservation({ leads: true, ...seen })]] }, { reaccepts: true });
     const elected = [log("1:a"), log("2:b"), log("1:a")].reduce(
       (before, log, i) => paxos(before, i, { term: i + 1, log }),
       NOTHING_OBSERVED,
