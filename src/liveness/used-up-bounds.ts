@@ -4,6 +4,7 @@
  * cut off by the bound.
  */
 
+import { blackBoxOf } from "../model/black-box.ts";
 import { type Instance, instantiate } from "../model/instance.ts";
 import { initialStates, isSameState, type PlainStep, steps, stepsOf } from "../model/plain.ts";
 import type { Lasso } from "./lasso.ts";
@@ -46,9 +47,12 @@ export class UsedUpBounds {
   in(words: Int32Array): boolean {
     const { root, address } = this.#instance;
     const state = root.load(words, address);
-    return this.#larger.some(
-      ({ instance, hasSameStates }) => hasSameStates && this.#cutOff(state, instance, state) !== undefined,
-    );
+    const nodes = blackBoxOf(this.#instance);
+    return this.#larger.some(({ instance, hasSameStates }) => {
+      if (!hasSameStates) return false;
+      const same = (nodes && blackBoxOf(instance)?.adopt(state, nodes)) ?? state;
+      return this.#cutOff(state, instance, same) !== undefined;
+    });
   }
 
   /** A fair step that only the larger instance can take; any action's step if the smaller instance is deadlocked. */

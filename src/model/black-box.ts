@@ -14,10 +14,16 @@ export interface BlackBox {
   dropIgnored(): void;
   /**
    * Checks what a complete search has assumed about the nodes. It yields often, so that it can be interrupted.
-   * @returns whether the search stands; if not, it has dropped a message that matters, and must be repeated
-   * @throws Error if nodes with equal dumps behave differently
+   * @returns whether the search stands; if not, it has dropped a message that matters or trusted a false `symmetric`, and must be repeated
+   * @throws Error if nodes with equal dumps or equal inputs behave differently
    */
   verify(): Generator<void, boolean>;
+  /** From now on, the first timer fires at any node, as in a search that has refuted `symmetric`.  @returns whether that is new */
+  forgoSymmetry(): boolean;
+  /** Names the fields of a node that have the most distinct values, if its host can. */
+  variedFields(): string | undefined;
+  /** A state of the same model at other bounds, with local states that these nodes know. */
+  adopt(state: object, from: BlackBox): object;
   /** The same steps without dropping, so that a trace shows every message and replays on a new instance. */
   withAllMessages(instance: Instance, path: Path): Path;
   /** Gives each node the inputs of a path anew, without remembered calls.  @returns what differs, if anything */

@@ -2,7 +2,14 @@
 
 import { blackBoxes } from "../model/black-box.ts";
 import { foreignFiles, noteForeignCode } from "../model/foreign-code.ts";
-import { type Model, type System, system, type Vocabulary, vocabulary } from "../model/model.ts";
+import {
+  type Account,
+  type Model,
+  type System,
+  system,
+  type Vocabulary,
+  vocabulary,
+} from "../model/model.ts";
 import { packedSteps } from "../model/packed-steps.ts";
 import { isOfRuns, type Property } from "../model/property.ts";
 import type { Observation } from "../refine/observation.ts";
@@ -13,7 +20,8 @@ import { asJson } from "../schema/plain/json.ts";
 import { InboxType } from "../schema/types/inbox.ts";
 import type { InternedType } from "../schema/types/interned.ts";
 import { checkedRun } from "./calls/checked-run.ts";
-import { type Delivery, deliveryType, LocalType, MOST_VALUES } from "./calls/values.ts";
+import { UnreadFields } from "./calls/unread-fields.ts";
+import { type Delivery, deliveryType, type Local, LocalType, MOST_VALUES } from "./calls/values.ts";
 import { DUMP_IS_WHOLE, type Host } from "./hosts/host.ts";
 import { boundsOf, checkOptions } from "./node-bounds.ts";
 import type { NodeOptions } from "./node-options.ts";
@@ -21,6 +29,7 @@ import { RunningNodes } from "./running-nodes.ts";
 import type { World } from "./steps/cluster.ts";
 import { areLinearizable, requestsType } from "./steps/requests.ts";
 import type { Draft } from "./steps/state.ts";
+import { whyRequestsAreUnseen } from "./verify/unseen-requests.ts";
 
 type Properties = { readonly [name: string]: Property<Draft> };
 type Bounds = { readonly [name: string]: number };
@@ -56,9 +65,17 @@ function nodeSystem(options: NodeOptions, host: Host, bounds: Bounds, budgets: B
     [{ kind: "start", node: 0, nodes: bounds.nodes!, stored: {}, settings }],
     bounds.nodes!,
   );
-  const properties = propertiesOf(options, vocabulary as Vocabulary<Draft>, bounds);
+  const words = vocabulary as Vocabulary<Draft>;
+  const own = options.properties?.(words as never, bounds) as Properties | undefined;
+  const properties = { ...builtInProperties(options, words, bounds), ...own };
   const world = worldOf(options, { bounds, budgets, properties }, inputs);
-  const nodes = new RunningNodes({ host, count: bounds.nodes!, settings, locals, inputs }, world);
+  const comparesEntries = COMPARING_ENTRIES.some((name) => name in properties);
+  const unread = comparesEntries ? new UnreadFields(world.requests.flat()) : undefined;
+  const nodes = new RunningNodes(
+    { host, count: bounds.nodes!, settings, locals, inputs, unread },
+    world,
+    own && ((seen) => satisfiedBy(own, seen)),
+  );
   const { actions, fields } = nodes;
   // A fault that neither the harness nor the run names would only lengthen every report.
   const faults = Object.entries(actions.faults)
@@ -67,7 +84,7 @@ function nodeSystem(options: NodeOptions, host: Host, bounds: Bounds, budgets: B
   const lacksDump = "digest" in started && started.digest === undefined;
   const assumptions = [
     ...(prepared?.assumptions ?? []).filter((one) => !lacksDump || one !== DUMP_IS_WHOLE),
-    ...(options.symmetric ? [SYMMETRIC] : []),
+    ...(host.isDeterministic ? [] : [SAME_TWICE]),
   ];
   const made = system(fields, () => ({
     init: actions.init,
@@ -78,10 +95,7 @@ function nodeSystem(options: NodeOptions, host: Host, bounds: Bounds, budgets: B
     // Bodies depend on the state alone if the harness does. `verify` tests that.
     isPure: true,
     warnings: lacksDump ? [NO_DUMP] : [],
-    account: () => ({
-      vacuous: [],
-      remarks: [...nodes.failureRemarks(), ...assumptions.map((assumption) => `assumed: ${assumption}`)],
-    }),
+    account: () => accountOf(nodes, world, assumptions),
   })) as System<Draft>;
   if (prepared !== undefined) noteForeignCode(fields.nodes, prepared.digest);
   for (const file of prepared?.files ?? []) foreignFiles.add(file);
@@ -93,6 +107,45 @@ function nodeSystem(options: NodeOptions, host: Host, bounds: Bounds, budgets: B
 const NO_DUMP =
   "a node has no dump, so it is known by its inputs so far: that is exact, but makes many more states";
 const SYMMETRIC = "the nodes differ only in their numbers, so the first timer may as well fire at n1";
+const SAME_TWICE =
+  "a node does the same whenever it gets the same inputs: no order of a hash map, clock, random number or thread has a say";
+const COMPARING_ENTRIES = ["agreement", "log-match", "committed-on-quorum", "refines-ado"];
+
+function accountOf(nodes: RunningNodes, world: World, assumptions: readonly string[]): Account {
+  const { calls } = nodes;
+  const { asymmetry } = calls;
+  const { unread } = calls.nodes;
+  const names = [...(unread?.names ?? [])].sort().join(", ");
+  const unseen = unread && world.requests.length > 0 ? whyRequestsAreUnseen(calls) : undefined;
+  const assumed = [
+    ...assumptions,
+    ...(names === "" ? [] : [`log entries with the same term and value are equal, whatever their ${names}`]),
+    ...(world.isSymmetric && asymmetry === undefined ? [SYMMETRIC] : []),
+  ];
+  return {
+    vacuous: unseen === undefined ? [] : [unseen],
+    remarks: [
+      ...nodes.failureRemarks(),
+      ...(asymmetry === undefined ? [] : [`searched without \`symmetric\`, which seems false: ${asymmetry}`]),
+      ...assumed.map((assumption) => `assumed: ${assumption}`),
+    ],
+  };
+}
+
+/** The tests of these properties that some local states pass. The state is made up, so a test may well throw. */
+function satisfiedBy(properties: Properties, seen: readonly Local[]): string[] {
+  const state = { nodes: { get: (node: number) => seen[node], values: () => seen }, requests: [] };
+  const passes = (test: unknown, property: Property<Draft>): boolean => {
+    try {
+      return typeof test === "function" && test(state, property.kind === "always" ? 0 : state) === true;
+    } catch {
+      return false;
+    }
+  };
+  return Object.entries(properties).flatMap(([name, property]) =>
+    Object.values(property ?? {}).flatMap((test) => (passes(test, property) ? name : [])),
+  );
+}
 
 function worldOf(
   options: NodeOptions,
@@ -127,7 +180,7 @@ function worldOf(
   };
 }
 
-function propertiesOf(options: NodeOptions, words: Vocabulary<Draft>, bounds: Bounds): Properties {
+function builtInProperties(options: NodeOptions, words: Vocabulary<Draft>, bounds: Bounds): Properties {
   const { object, without = [] } = options;
   const hasRequests = (bounds.request ?? 0) > 0;
   const builtIn = {
@@ -141,5 +194,5 @@ function propertiesOf(options: NodeOptions, words: Vocabulary<Draft>, bounds: Bo
       }),
   };
   const kept = Object.entries(builtIn).filter(([name]) => !(without as readonly string[]).includes(name));
-  return { ...Object.fromEntries(kept), ...(options.properties?.(words as never, bounds) as object) };
+  return Object.fromEntries(kept);
 }

@@ -8,21 +8,26 @@ import { draftOf, initialStates, type PlainStep, type StepLabel, stepsOf } from 
 import { entry } from "../schema/plain/entry.ts";
 import { isSame } from "../schema/plain/same.ts";
 import { RecordPlace } from "../schema/types/record.ts";
-import { Calls, type Nodes } from "./calls/calls.ts";
-import { inputOf } from "./calls/values.ts";
-import { verifyDrops, verifyDumps } from "./calls/verify.ts";
+import { Calls, type Nodes, numberIn } from "./calls/calls.ts";
+import { asInput, type Local } from "./calls/values.ts";
+import { variedFields } from "./calls/varied-fields.ts";
+import { HostError } from "./hosts/host.ts";
 import { Actions } from "./steps/actions.ts";
 import { Cluster, type World } from "./steps/cluster.ts";
 import { downAfter, type Move } from "./steps/moves.ts";
 import { generateSteps } from "./steps/packed-steps.ts";
 import { SiteSteps } from "./steps/site-steps.ts";
 import { type Draft, fieldsOf } from "./steps/state.ts";
+import { findAsymmetry, type SymmetryRules } from "./verify/find-asymmetry.ts";
+import { verifyCalls } from "./verify/verify-calls.ts";
+import { verifyDrops } from "./verify/verify-drops.ts";
 
 export class RunningNodes implements BlackBox {
   readonly fields: ReturnType<typeof fieldsOf>;
   readonly actions: Actions;
   readonly #nodes: Nodes;
   readonly #world: World;
+  readonly #satisfiedBy: SymmetryRules["satisfiedBy"];
   #generation = -1;
   #calls!: Calls;
   #probes = new Map<string, boolean>();
@@ -31,7 +36,8 @@ export class RunningNodes implements BlackBox {
   readonly #lists = new WeakMap<Cluster, SiteSteps>();
   #isWhole = false;
 
-  constructor(nodes: Nodes, world: World) {
+  constructor(nodes: Nodes, world: World, satisfiedBy: SymmetryRules["satisfiedBy"]) {
+    this.#satisfiedBy = satisfiedBy;
     this.#nodes = nodes;
     this.#world = world;
     this.fields = fieldsOf(nodes, world);
@@ -78,8 +84,49 @@ export class RunningNodes implements BlackBox {
       this.#clusters = {};
       return false;
     }
-    yield* verifyDumps(calls);
+    const all = [...calls.all()];
+    const { isSymmetric, canCrash, budgets } = this.#world;
+    if (isSymmetric && calls.asymmetry === undefined) {
+      const asymmetry = yield* findAsymmetry(calls, all, { canCrash, satisfiedBy: this.#satisfiedBy });
+      if (asymmetry !== undefined) return !this.forgoSymmetry(asymmetry);
+    }
+    yield* verifyCalls(calls, all, Math.max(0, ...budgets.map(([, most]) => most)));
     return true;
+  }
+
+  forgoSymmetry(why = "a trace does not begin at n1"): boolean {
+    if (!this.#world.isSymmetric || this.calls.asymmetry !== undefined) return false;
+    this.calls.noteAsymmetry(why);
+    this.#clusters = {};
+    return true;
+  }
+
+  variedFields(): string | undefined {
+    this.calls.catchUp();
+    try {
+      return variedFields(this.calls);
+    } catch (error) {
+      // Advice must not cost a run its verdict.
+      if (error instanceof HostError) return undefined;
+      throw error;
+    }
+  }
+
+  adopt(state: object, from: BlackBox): object {
+    const [own, other] = [this.calls, (from as RunningNodes).calls];
+    const { locals, inputs } = this.#nodes;
+    const nodes = (state as { readonly nodes: readonly Local[] }).nodes.map((local) => {
+      const [start, ...others] = other
+        .historyOf(other.nodes.locals.numberOf(local))
+        .map((input) => other.nodes.inputs.decode(input));
+      if (start?.kind !== "start" || local._host.identity === undefined) return local;
+      const down = own.down(start.node, start.stored);
+      let { next } = own.call(down, own.startOf(down));
+      for (const input of others)
+        if (this.cluster.moves.isUp(next)) next = own.call(next, numberIn(inputs, input)).next;
+      return locals.decode(next);
+    });
+    return { ...state, nodes };
   }
 
   /** A node that fails takes no further steps, which a run that does not check `no-trap` must still say. */
@@ -128,15 +175,19 @@ export class RunningNodes implements BlackBox {
   disagreementOn({ first, steps }: Path): string | undefined {
     const histories: number[][] = Array.from({ length: this.#nodes.count }, () => []);
     const later = steps.flatMap(({ label }, i) => this.#movesOf(steps[i - 1]?.after ?? first, label));
-    for (const { at, move } of [...this.#movesOf(), ...later]) {
-      for (const part of move.parts) {
-        const history = histories[at]!;
-        if (part === undefined) history.length = 0;
-        else if (this.calls.agrees(history, part.call)) history.push(part.call.input);
-        else return this.calls.mismatch(part.call, history).message;
+    const parts = [...this.#movesOf(), ...later].flatMap(({ at, move }) =>
+      move.parts.map((part) => ({ at, part })),
+    );
+    try {
+      for (const { at, part } of parts) {
+        if (part !== undefined) this.calls.confirm(histories[at]!, part.call);
+        histories[at] = part === undefined ? [] : [...histories[at]!, part.call.input];
       }
+      return undefined;
+    } catch (error) {
+      if (error instanceof HostError) return error.message;
+      throw error;
     }
-    return undefined;
   }
 
   inputsOf(before?: object, step?: Pick<StepLabel, "action" | "choice">): NodeInput[] {
@@ -151,7 +202,7 @@ export class RunningNodes implements BlackBox {
         const effects = part.call.effects
           .slice(0, part.effects)
           .map((one) => (typeof one === "number" ? asSend(one) : one));
-        return { node, input: inputOf(inputs.decode(part.call.input)), effects };
+        return { node, input: asInput(inputs.decode(part.call.input)), effects };
       }),
     );
   }

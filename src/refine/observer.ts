@@ -25,7 +25,8 @@ export function observe(
   // In one step of a model, followers may already hold what their leader appends.
   const leadersFirst = nodes.toSorted(([, a], [, b]) => Number(b.leads ?? false) - Number(a.leads ?? false));
   let observed = { ...before, wrong };
-  for (const [node, seen] of leadersFirst) observed = observeNode(observed, node, seen, { reaccepts, isHeldByAll });
+  for (const [node, seen] of leadersFirst)
+    observed = observeNode(observed, node, seen, { reaccepts, isHeldByAll });
   return observed;
 }
 

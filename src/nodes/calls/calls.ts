@@ -6,14 +6,15 @@
  * another's call, and each can reach any local state by replaying the calls that first led to it.
  */
 
-import { showOwner } from "../../ado/ado-r.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import { isSame } from "../../schema/plain/same.ts";
 import { DictionaryFull, type InternedType } from "../../schema/types/interned.ts";
-import { type Effect, type Host, HostError, type Input, type Json, type Stored } from "../hosts/host.ts";
-import { checkedRun, type Result, sha256Of } from "./checked-run.ts";
-import { differenceOf } from "./difference.ts";
-import { type Delivery, inputOf, type Local, type LocalType, printDelivery } from "./values.ts";
+import type { Effect, Host, HostError, Json, Stored } from "../hosts/host.ts";
+import { checkedRun } from "./checked-run.ts";
+import { explain } from "./mismatch.ts";
+import { type Outcome, outcomeOf } from "./outcome.ts";
+import type { UnreadFields } from "./unread-fields.ts";
+import { asInput, type Delivery, type LocalType } from "./values.ts";
 
 export interface Call {
   readonly local: number;
@@ -23,8 +24,12 @@ export interface Call {
   readonly effects: readonly (number | Exclude<Effect, { kind: "send" }>)[];
 }
 
-/** An entry of the journal: a call, the switch that turns dropping on, or local states that must not drop a message. */
-type Note = Call | { readonly drops: true } | { readonly keep: number; readonly at: readonly number[] };
+/** An entry of the journal: a call, the switch that turns dropping on, local states that must not drop a message, or an asymmetry. */
+type Note =
+  | Call
+  | { readonly drops: true }
+  | { readonly keep: number; readonly at: readonly number[] }
+  | { readonly asymmetry: string };
 
 export interface Nodes {
   readonly host: Host;
@@ -32,6 +37,8 @@ export interface Nodes {
   readonly settings: { readonly [name: string]: Json };
   readonly locals: LocalType;
   readonly inputs: InternedType<Delivery>;
+  /** Absent if no property compares log entries. */
+  readonly unread: UnreadFields | undefined;
 }
 
 export class Calls {
@@ -43,6 +50,7 @@ export class Calls {
   /** By message, the local states that ignore it but must not drop it. */
   readonly #kept = new Map<number, Set<number>>();
   #drops = false;
+  #asymmetry: string | undefined;
   /** The first entry of a dictionary is its initial value. */
   #read = 1;
 
@@ -82,23 +90,37 @@ export class Calls {
     return isSame(this.#run(call.local, history, call.input), this.#outcomeOf(call));
   }
 
-  /** The error for a call that has another outcome after `history`: the one that is `found`, or else that of a new run. */
-  mismatch(
-    call: Call,
-    history: readonly number[],
-    found = this.#run(call.local, history, call.input),
-  ): HostError {
+  /** Requires what {@link agrees} asks. The history must be a way along known calls.  @throws HostError */
+  confirm(history: readonly number[], call: Call): void {
+    const found = this.#run(call.local, history, call.input);
+    if (isSame(found, this.#outcomeOf(call))) return;
+    // The node may have left that way earlier.
+    let local = history.length === 0 ? call.local : this.#downBefore(history[0]!);
+    for (const [i, input] of history.entries()) {
+      const earlier = this.known.get(local)!.get(input)!;
+      const outcome = this.#run(local, history.slice(0, i), input);
+      if (!isSame(outcome, this.#outcomeOf(earlier)))
+        throw this.#mismatch(earlier, history.slice(0, i), outcome);
+      local = earlier.next;
+    }
+    throw this.#mismatch(call, history, found);
+  }
+
+  #downBefore(start: number): number {
+    const { node, stored } = this.nodes.inputs.decode(start) as Extract<Delivery, { kind: "start" }>;
+    return this.down(node, stored);
+  }
+
+  /** The error for a call that has had another outcome after `history`. */
+  #mismatch(call: Call, history: readonly number[], found: Outcome): HostError {
     const { locals, inputs } = this.nodes;
-    const print = (number: number): string => printDelivery(inputs.decode(number));
-    const list = ([, ...numbers]: readonly number[]): string => `[${numbers.map(print).join(", ")}]`;
-    const who = showOwner(locals.decode(call.local)._host.node);
-    const first = this.historyOf(call.local);
-    const how = differenceOf(this.#outcomeOf(call), found) ?? "it differs only now and then";
-    return new HostError(
-      !isSame(history, first) && this.agrees(first, call)
-        ? `the dump leaves out state that matters: ${who} has the same dump after ${list(first)} and after ${list(history)}, but then does different things with ${print(call.input)}: ${how}`
-        : `${who} does not do the same twice with ${print(call.input)} after ${list(first)}: ${how}. Does it use a variable that outlives the node, a clock, randomness, addresses or the order of a hash map, or does its dump leave something out?`,
-    );
+    const decoded = (numbers: readonly number[]): Delivery[] => numbers.map((one) => inputs.decode(one));
+    return explain(this.nodes, {
+      local: locals.decode(call.local),
+      histories: [decoded(this.historyOf(call.local)), decoded(history)],
+      input: inputs.decode(call.input),
+      outcomes: [this.#outcomeOf(call), found],
+    });
   }
 
   #outcomeOf({ next, effects }: Call): Outcome {
@@ -120,6 +142,15 @@ export class Calls {
     this.#note({ drops: true });
   }
 
+  /** Why the first timer fires at any node although the model says `symmetric`, if it does. */
+  get asymmetry(): string | undefined {
+    return this.#asymmetry;
+  }
+
+  noteAsymmetry(asymmetry: string): void {
+    this.#note({ asymmetry });
+  }
+
   /** Forbids some local states to drop a message. */
   keep(message: number, at: readonly number[]): void {
     this.#note({ keep: message, at });
@@ -135,6 +166,7 @@ export class Calls {
     while (this.#read < dictionary.size) {
       const note = JSON.parse(dictionary.textOf(this.#read++)) as Note;
       if ("drops" in note) this.#drops = true;
+      else if ("asymmetry" in note) this.#asymmetry = note.asymmetry;
       else if ("keep" in note)
         for (const local of note.at) entry(this.#kept, note.keep, () => new Set()).add(local);
       else this.#learn(note);
@@ -144,7 +176,7 @@ export class Calls {
   #learn(call: Call): void {
     const calls = entry(this.known, call.local, () => new Map<number, Call>());
     const known = calls.get(call.input);
-    if (known) throw this.mismatch(known, this.historyOf(call.local), this.#outcomeOf(call));
+    if (known) throw this.#mismatch(known, this.historyOf(call.local), this.#outcomeOf(call));
     calls.set(call.input, call);
     if (!this.#origins.has(call.next)) this.#origins.set(call.next, call);
   }
@@ -163,55 +195,16 @@ export class Calls {
   }
 
   #run(local: number, history: readonly number[], input: number): Outcome {
-    const { host, locals, inputs, count } = this.nodes;
+    const { host, locals, inputs, count, unread } = this.nodes;
     const all = [...history, input].map((number) => asInput(inputs.decode(number)));
-    return outcomeOf(locals.decode(local), all.at(-1)!, checkedRun(host, all, count));
+    const [before, result] = [locals.decode(local), checkedRun(host, all, count)];
+    unread?.check(before, all.at(-1)!, result);
+    return outcomeOf(before, all.at(-1)!, result);
   }
 }
 
-/** Hosts get the same object for the same input, so they can cache by it. */
-const asInputs = new WeakMap<Delivery, Input>();
-const asInput = (delivery: Delivery): Input => entry(asInputs, delivery, () => inputOf(delivery));
-
 /** Whether a call changes nothing and has no effect. */
 export const isIgnored = ({ local, next, effects }: Call): boolean => next === local && effects.length === 0;
-
-/** What is stored after some effects. */
-export function storedAfter(stored: Stored, effects: readonly (Effect | number)[]): Stored {
-  const writes = effects.flatMap((effect) =>
-    typeof effect !== "number" && effect.kind === "store" ? [effect.values] : [],
-  );
-  if (writes.length === 0) return stored;
-  const all = Object.entries<Json>(Object.assign({}, stored, ...writes)).filter(
-    ([, value]) => value !== null,
-  );
-  return Object.fromEntries(all.sort(([a], [b]) => (a < b ? -1 : 1)));
-}
-
-/** A call in values. A send is the input of its receiver. */
-interface Outcome {
-  readonly next: Local;
-  readonly effects: readonly (Extract<Delivery, { kind: "message" }> | Exclude<Effect, { kind: "send" }>)[];
-}
-
-function outcomeOf({ _host: before }: Local, input: Input, result: Result): Outcome {
-  const { node } = before;
-  if ("failure" in result)
-    return { next: { _host: { node, stored: {}, failure: result.failure } }, effects: [] };
-  let { stored } = before;
-  const effects = result.effects.flatMap((effect): Outcome["effects"] => {
-    if (effect.kind === "send") {
-      const { kind: _kind, ...sent } = effect;
-      return [{ kind: "message", from: node, ...sent }];
-    }
-    const was = stored;
-    stored = storedAfter(was, [effect]);
-    // Storing what is stored already is no effect, so the input may still count as ignored.
-    return effect.kind === "store" && isSame(was, stored) ? [] : [effect];
-  });
-  const identity = result.digest ?? sha256Of((before.identity ?? "") + JSON.stringify(input));
-  return { next: { ...result.observed, _host: { node, stored, identity } }, effects };
-}
 
 /** @throws DictionaryFull, which ends a search at its memory limit */
 export function numberIn<V>(type: InternedType<V>, value: V): number {

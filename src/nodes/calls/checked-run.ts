@@ -12,8 +12,13 @@ export type Result =
       readonly effects: readonly Effect[];
       readonly observed: Observation;
       readonly digest: string | undefined;
+      /** For each entry of the log, what the observation has lost; absent if that is nothing. */
+      readonly unread?: readonly Unread[];
     }
   | { readonly failure: string };
+
+/** The fields of a log entry besides `term` and `value`. */
+export type Unread = { readonly [name: string]: Json };
 
 /** @throws HostError if the outcome is malformed */
 export function checkedRun(host: Host, inputs: readonly Input[], nodes: number): Result {
@@ -25,14 +30,21 @@ export function checkedRun(host: Host, inputs: readonly Input[], nodes: number):
       throw new TypeError(`the effects are ${show(effects)}, and must be a list`);
     if (typeof (dump ?? "") !== "string")
       throw new TypeError(`the dump is ${show(dump)}, and must be a text`);
+    const given = sortedKeys((observed ?? {}) as Json);
     return {
       effects: (effects ?? []).map((effect) => asEffect(effect, nodes)),
-      observed: asObservation(sortedKeys((observed ?? {}) as Json)),
+      observed: asObservation(given),
       digest: typeof dump === "string" ? sha256Of(dump) : undefined,
+      ...unreadIn(given as { readonly log?: readonly Unread[] | null }),
     };
   } catch (cause) {
     throw new HostError(`the harness is wrong: ${(cause as Error).message}`, { cause });
   }
+}
+
+function unreadIn({ log }: { readonly log?: readonly Unread[] | null }): { unread?: Unread[] } {
+  const unread = (log ?? []).map(({ term: _term, value: _value, ...others }) => others);
+  return unread.some((fields) => Object.keys(fields).length > 0) ? { unread } : {};
 }
 
 export const sha256Of = (text: string): string => createHash("sha256").update(text).digest("base64url");

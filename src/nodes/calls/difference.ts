@@ -2,24 +2,18 @@
 
 import { show } from "../../schema/drafts/errors.ts";
 import { isSame } from "../../schema/plain/same.ts";
-import type { Local } from "./values.ts";
-
-interface Outcome {
-  readonly next: Local;
-  readonly effects: readonly object[];
-}
+import type { Outcome } from "./outcome.ts";
 
 const MOST_CHARACTERS = 120;
 
-/** `effects[0].message.id is "a1" one time and "a2" the other`; `undefined` if they do not differ. */
+/** `effects[0].message.id is "a1" one time and "a2" the other`; `undefined` if at most their dumps differ. */
 export function differenceOf(one: Outcome, other: Outcome): string | undefined {
   const [a, b] = [one, other].map(({ effects, next: { _host, ...observed } }) => ({
     failure: _host.failure,
     effects,
     observed,
   }));
-  if (!isSame(a, b)) return firstDifference(a, b, "").slice(1);
-  return isSame(one.next, other.next) ? undefined : "only its dump differs";
+  return isSame(a, b) ? undefined : firstDifference(a, b, "").slice(1);
 }
 
 function firstDifference(a: unknown, b: unknown, path: string): string {

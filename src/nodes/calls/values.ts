@@ -4,6 +4,7 @@ import { showMethod, showOwner } from "../../ado/ado-r.ts";
 import type { Observation } from "../../refine/observation.ts";
 import { showEntries } from "../../refine/observed.ts";
 import type { Scalar } from "../../schema/drafts/type.ts";
+import { entry } from "../../schema/plain/entry.ts";
 import { InternedType } from "../../schema/types/interned.ts";
 import type { Input, Json, Stored } from "../hosts/host.ts";
 
@@ -71,9 +72,14 @@ export function observationOf({
     : ({ term, leads, log, compacted, committed, applied } as Observation);
 }
 
-/** The input as its host gets it. */
-export function inputOf({ to: _to, text: _text, ...input }: Delivery): Input {
-  return input as Input;
+const asInputs = new WeakMap<Delivery, Input>();
+
+/** The input as its host gets it: the same object each time, so that hosts can cache by it. */
+export function asInput(delivery: Delivery): Input {
+  return entry(asInputs, delivery, () => {
+    const { to: _to, text: _text, ...input } = delivery;
+    return input as Input;
+  });
 }
 
 /** `term 2; leads; log [2:no-op]; committed 1`. A trace shows which of these parts a step changes. */

@@ -20,6 +20,13 @@ export interface Host {
    * @throws HostError naming the toolchain or package that is missing
    */
   prepare?(): Prepared;
+  /**
+   * The node's state after these inputs, as lines of `path = value`. Messages name fields with it, and no verdict depends on it.
+   * @param part what its dump covers, or also what the dump leaves out, as far as the host can see that
+   */
+  describe?(inputs: readonly Input[], part?: "dump" | "node"): string | undefined;
+  /** Whether the host leaves a node no source of chance, such as the order of a hash map. Calls are then repeated less often. */
+  readonly isDeterministic?: boolean;
 }
 
 export interface Prepared {

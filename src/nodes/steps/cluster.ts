@@ -66,6 +66,7 @@ export class Cluster {
   readonly world: World;
   readonly #network: Network;
   readonly #drops: boolean;
+  readonly #isSymmetric: boolean;
   /** By budget and by how much of it is used, the inputs that can come next. */
   readonly #offers: readonly (readonly (readonly number[])[])[];
   /** The index of `request` among the budgets, which is also the number of timers. */
@@ -93,6 +94,7 @@ export class Cluster {
     this.world = world;
     this.#network = new Network(world.network, types.inbox);
     this.#drops = drops;
+    this.#isSymmetric = world.isSymmetric && calls.asymmetry === undefined;
     this.#request = budgets.filter(([name]) => name !== "request").length;
     const offered = (name: string, used: number): Delivery[] =>
       name === "request"
@@ -133,7 +135,7 @@ export class Cluster {
     const local = this.state[LOCALS + at]!;
     if (!this.moves.isUp(local)) return kind === RESTART ? this.#restartOf(local) : NONE;
     if (kind < 0) return kind === RECEIVE ? this.arrivals(at) : NONE;
-    if (at > 0 && kind < this.#request && this.world.isSymmetric && !this.#hasTimerFired()) return NONE;
+    if (at > 0 && kind < this.#request && this.#isSymmetric && !this.#hasTimerFired()) return NONE;
     return this.#offers[kind]![this.state[this.used + kind]!] ?? NONE;
   }
 

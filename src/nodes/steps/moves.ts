@@ -1,7 +1,8 @@
 /** Turns calls into moves: what a step does to its node, the network, the clients and the observer, with or without a crash. */
 
 import { entry } from "../../schema/plain/entry.ts";
-import { type Call, type Calls, isIgnored, storedAfter } from "../calls/calls.ts";
+import { type Call, type Calls, isIgnored } from "../calls/calls.ts";
+import { storedAfter } from "../calls/outcome.ts";
 import { MemoTable } from "./memo-table.ts";
 import type { ObserverTable } from "./observer-table.ts";
 import type { Answered } from "./requests.ts";

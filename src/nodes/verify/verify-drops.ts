@@ -1,8 +1,8 @@
-/** Checks, after a complete search, what it has assumed: that dropped messages stay ignored, and that dumps tell all. */
+/** Checks, after a complete search, that dropped messages stay ignored. */
 
 import { withAncestors } from "../../schema/plain/ancestors.ts";
 import { entry } from "../../schema/plain/entry.ts";
-import { type Call, type Calls, isIgnored } from "./calls.ts";
+import { type Calls, isIgnored } from "../calls/calls.ts";
 
 /** The local states that a node can reach from one in a step, crashes included. */
 export type Successors = (local: number) => readonly number[];
@@ -59,29 +59,4 @@ function ignores(calls: Calls, local: number, input: number): boolean {
   return known
     ? isIgnored(known)
     : calls.agrees(calls.historyOf(local), { local, input, next: local, effects: [] });
-}
-
-/** Up to this many calls, each is tested after several other histories. */
-const [FEW_CALLS, SEVERAL] = [5000, 3];
-
-/**
- * Makes every call again, after another history with the same dump. That history ends with all inputs that the node seems to
- * ignore, because a field that the dump leaves out makes an input look ignored.
- * @throws HostError if a call has another outcome
- */
-export function* verifyDumps(calls: Calls): Generator<void, void> {
-  const all = [...calls.all()];
-  const arrivals = new Map<number, Call[]>();
-  for (const call of all) if (call.next !== call.local) entry(arrivals, call.next, () => []).push(call);
-  for (const [local, known] of calls.known) {
-    const idle = [...known.values()].flatMap(({ input, next }) => (next === local ? input : []));
-    const ways = (arrivals.get(local) ?? []).slice(all.length <= FEW_CALLS ? -SEVERAL : -1);
-    const histories = ways.map((way) => [...calls.historyOf(way.local), way.input, ...idle]);
-    for (const history of histories.length > 0 ? histories : [[]]) {
-      for (const call of known.values()) {
-        yield;
-        if (!calls.agrees(history, call)) throw calls.mismatch(call, history);
-      }
-    }
-  }
 }

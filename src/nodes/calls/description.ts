@@ -1,0 +1,30 @@
+/** The fields of a node by name, for messages. A host need not know them. */
+
+import { unwatched } from "../../model/audit/built-ins/patch.ts";
+import type { Host } from "../hosts/host.ts";
+import { asInput, type Delivery } from "./values.ts";
+
+/** Values as texts, by path. */
+export type Fields = ReadonlyMap<string, string>;
+
+const [MOST_FIELDS, MOST_CHARACTERS] = [3, 60];
+
+/** Empty if the host cannot describe the node. */
+export function fieldsAfter(host: Host, history: readonly Delivery[], part: "dump" | "node"): Fields {
+  const text = unwatched(() => host.describe?.(history.map(asInput), part)) ?? "";
+  return new Map(Array.from(text.matchAll(/^(.*?) = (.*)$/gm), ([, path, value]) => [path!, value!]));
+}
+
+/** `missed is 0 one time and 2 the other`; `undefined` if no field differs. */
+export function differentFields(one: Fields, other: Fields): string | undefined {
+  const paths = [...new Set([...one.keys(), ...other.keys()])].filter(
+    (path) => one.get(path) !== other.get(path),
+  );
+  const show = (fields: Fields, path: string): string =>
+    fields.get(path)?.slice(0, MOST_CHARACTERS) ?? "missing";
+  const told = paths
+    .slice(0, MOST_FIELDS)
+    .map((path) => `${path} is ${show(one, path)} one time and ${show(other, path)} the other`);
+  if (paths.length > MOST_FIELDS) told.push(`${paths.length - MOST_FIELDS} more differ`);
+  return told.join("; ") || undefined;
+}

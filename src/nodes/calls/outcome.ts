@@ -1,0 +1,43 @@
+/** What a node does in one call, as values. */
+
+import { isSame } from "../../schema/plain/same.ts";
+import type { Effect, Input, Json, Stored } from "../hosts/host.ts";
+import { type Result, sha256Of } from "./checked-run.ts";
+import type { Delivery, Local } from "./values.ts";
+
+/** A send is the input of its receiver. */
+export interface Outcome {
+  readonly next: Local;
+  readonly effects: readonly (Extract<Delivery, { kind: "message" }> | Exclude<Effect, { kind: "send" }>)[];
+}
+
+export function outcomeOf({ _host: before }: Local, input: Input, result: Result): Outcome {
+  const { node } = before;
+  if ("failure" in result)
+    return { next: { _host: { node, stored: {}, failure: result.failure } }, effects: [] };
+  let { stored } = before;
+  const effects = result.effects.flatMap((effect): Outcome["effects"] => {
+    if (effect.kind === "send") {
+      const { kind: _kind, ...sent } = effect;
+      return [{ kind: "message", from: node, ...sent }];
+    }
+    const was = stored;
+    stored = storedAfter(was, [effect]);
+    // Storing what is stored already is no effect, so the input may still count as ignored.
+    return effect.kind === "store" && isSame(was, stored) ? [] : [effect];
+  });
+  const identity = result.digest ?? sha256Of((before.identity ?? "") + JSON.stringify(input));
+  return { next: { ...result.observed, _host: { node, stored, identity } }, effects };
+}
+
+/** What is stored after some effects. */
+export function storedAfter(stored: Stored, effects: readonly (Effect | number)[]): Stored {
+  const writes = effects.flatMap((effect) =>
+    typeof effect !== "number" && effect.kind === "store" ? [effect.values] : [],
+  );
+  if (writes.length === 0) return stored;
+  const all = Object.entries<Json>(Object.assign({}, stored, ...writes)).filter(
+    ([, value]) => value !== null,
+  );
+  return Object.fromEntries(all.sort(([a], [b]) => (a < b ? -1 : 1)));
+}

@@ -1,0 +1,163 @@
+/**
+ * Tests `symmetric: true`, under which the first timer fires only at n1. Rotating the nodes must turn each call of the search into a
+ * call that looks alike. The runs whose first timer fires elsewhere are then rotations of those that were searched.
+ *
+ * Local states and messages are opaque, so their images are learnt on the way: from the starts on, the two calls of a pair lead to
+ * a pair of local states, and their sends to one receiver are paired in order.
+ */
+
+import { showOwner } from "../../ado/ado-r.ts";
+import { randomBelow } from "../../explore/steps/sample.ts";
+import { entry } from "../../schema/plain/entry.ts";
+import { without } from "../../schema/plain/without.ts";
+import { type Call, type Calls, numberIn } from "../calls/calls.ts";
+import { type Local, printDelivery } from "../calls/values.ts";
+import { downAfter } from "../steps/moves.ts";
+import { Likeness } from "./likeness.ts";
+import { FEW_CALLS } from "./verify-calls.ts";
+
+/** The most calls that the test makes beyond those of the search, and the most that it compares. Early calls come first. */
+const MOST_NEW_CALLS = { few: 10_000, many: 1500 };
+const MOST_PAIRS = 200_000;
+
+export interface SymmetryRules {
+  readonly canCrash: boolean;
+  /** The names of the model's own properties that a state satisfies, if it has such properties. They can read any field. */
+  readonly satisfiedBy: ((nodes: readonly Local[]) => readonly string[]) | undefined;
+}
+
+/**
+ * How the nodes differ in more than their numbers; `undefined` if no difference is found.
+ * @param all the calls of a complete search
+ */
+export function* findAsymmetry(
+  calls: Calls,
+  all: readonly Call[],
+  rules: SymmetryRules,
+): Generator<void, string | undefined> {
+  const departures = new Map<number, Call[]>();
+  for (const call of all) entry(departures, call.local, () => []).push(call);
+  const { count } = calls.nodes;
+  const most = all.length <= FEW_CALLS ? MOST_NEW_CALLS.few : MOST_NEW_CALLS.many;
+  for (let by = 1; by < count; by++) {
+    const rotation = new Rotation(calls, departures, by, rules);
+    const found = (yield* rotation.compareCalls(most / (count - 1))) ?? rotation.compareProperties();
+    if (found !== undefined) return found;
+  }
+  return undefined;
+}
+
+/** How many made-up states the properties are asked about. */
+const PROPERTY_TESTS = 2000;
+
+class Rotation {
+  readonly #calls: Calls;
+  readonly #departures: ReadonlyMap<number, readonly Call[]>;
+  readonly #rules: SymmetryRules;
+  readonly #likeness: Likeness;
+  /** The images of each local state. A dump may tell apart what behaves alike, so there can be several. */
+  readonly #locals = new Map<number, Set<number>>();
+  readonly #messages = new Map<number, number>();
+  /** Calls of the search, each with an image of its local state. */
+  readonly #queue: (readonly [Call, number])[] = [];
+  /** Those whose message has no image yet, by that message. */
+  readonly #waiting = new Map<number, (readonly [Call, number])[]>();
+
+  constructor(
+    calls: Calls,
+    departures: ReadonlyMap<number, readonly Call[]>,
+    by: number,
+    rules: SymmetryRules,
+  ) {
+    this.#calls = calls;
+    this.#departures = departures;
+    this.#rules = rules;
+    const readsAll = rules.satisfiedBy !== undefined;
+    this.#likeness = new Likeness(calls.nodes, { by, readsAll, canCrash: rules.canCrash });
+    for (let node = 0; node < calls.nodes.count; node++)
+      this.#pair(calls.down(node, {}), calls.down(this.#likeness.imageOf(node), {}));
+  }
+
+  *compareCalls(mostNew: number): Generator<void, string | undefined> {
+    let left = mostNew;
+    for (const [i, [call, local]] of this.#queue.entries()) {
+      if (i === MOST_PAIRS) break;
+      const input = this.#imageOfInput(call.input, local);
+      if (input === undefined) {
+        entry(this.#waiting, call.input, () => []).push([call, local]);
+        continue;
+      }
+      if (!this.#calls.known.get(local)?.has(input)) {
+        if (left-- <= 0) continue;
+        yield;
+      }
+      const image = this.#calls.call(local, input);
+      const how = this.#likeness.differenceOf(call, image);
+      if (how !== undefined) return `${this.#print(call)}, and ${this.#print(image)}, but ${how}`;
+      this.#learn(call, image);
+    }
+    return undefined;
+  }
+
+  /** A property may name a node. One that does not gives the same answer for any local states and their images. */
+  compareProperties(): string | undefined {
+    const { satisfiedBy } = this.#rules;
+    if (satisfiedBy === undefined) return undefined;
+    const { locals, count } = this.#calls.nodes;
+    const pairs = [...this.#locals].map(([local, [image]]) => [locals.decode(local), locals.decode(image!)]);
+    const byNode = Array.from({ length: count }, (_, at) => pairs.filter(([one]) => one!._host.node === at));
+    const below = randomBelow();
+    for (let left = PROPERTY_TESTS; left > 0; left--) {
+      const chosen = byNode.map((some) => some[below(some.length)]!);
+      const [one, other] = [0, 1].map((side) =>
+        satisfiedBy(chosen.map((pair) => pair[side]!).sort((a, b) => a._host.node - b._host.node)),
+      );
+      const [name] = [...without(one!, other!), ...without(other!, one!)];
+      if (name !== undefined) return `the property ${name} does not treat all nodes alike`;
+    }
+    return undefined;
+  }
+
+  #imageOfInput(input: number, local: number): number | undefined {
+    const { inputs } = this.#calls.nodes;
+    const given = inputs.decode(input);
+    if (given.kind === "start") return this.#calls.startOf(local);
+    if (given.kind === "message") return this.#messages.get(input);
+    return given.to === undefined
+      ? input
+      : numberIn(inputs, { ...given, to: this.#likeness.imageOf(given.to) });
+  }
+
+  #learn(call: Call, image: Call): void {
+    this.#pair(call.next, image.next);
+    for (const [message, twin] of this.#likeness.pairedSends(call, image)) {
+      if (this.#messages.has(message)) continue;
+      this.#messages.set(message, twin);
+      for (const waiting of this.#waiting.get(message) ?? []) this.#queue.push(waiting);
+    }
+    if (!this.#rules.canCrash) return;
+    const [downs, twins] = [call, image].map((one) =>
+      one.effects.flatMap((effect, i) =>
+        typeof effect !== "number" && effect.kind === "store"
+          ? downAfter(this.#calls, one.local, { call: one, effects: i + 1 })
+          : [],
+      ),
+    );
+    for (const [i, down] of downs!.entries()) this.#pair(down, twins![i]!);
+  }
+
+  #pair(local: number, image: number): void {
+    const images = entry(this.#locals, local, () => new Set());
+    if (images.has(image)) return;
+    images.add(image);
+    for (const call of this.#departures.get(local) ?? []) this.#queue.push([call, image]);
+  }
+
+  /** `n1 gets [election]` */
+  #print({ local, input }: Call): string {
+    const { locals, inputs } = this.#calls.nodes;
+    const given = [...this.#calls.historyOf(local), input].slice(1);
+    const list = given.map((one) => printDelivery(inputs.decode(one))).join(", ");
+    return `${showOwner(locals.decode(local)._host.node)} ${list ? `gets [${list}]` : "starts"}`;
+  }
+}

@@ -1,0 +1,114 @@
+/** Compares a call with its image under a rotation of the nodes. Messages and stored values are opaque, and only counted. */
+
+import { showOwner } from "../../ado/ado-r.ts";
+import { isSame } from "../../schema/plain/same.ts";
+import type { Call, Nodes } from "../calls/calls.ts";
+import { type Local, observationOf, printJson } from "../calls/values.ts";
+import type { Json } from "../hosts/host.ts";
+
+interface Options {
+  /** How many places each node moves on. */
+  readonly by: number;
+  /** Whether the harness's own fields of an observation count. */
+  readonly readsAll: boolean;
+  readonly canCrash: boolean;
+}
+
+type Fields = { readonly [name: string]: Json | undefined };
+
+export class Likeness {
+  readonly #nodes: Nodes;
+  readonly #options: Options;
+
+  constructor(nodes: Nodes, options: Options) {
+    this.#nodes = nodes;
+    this.#options = options;
+  }
+
+  imageOf(node: number): number {
+    return (node + this.#options.by) % this.#nodes.count;
+  }
+
+  /** `their term is 3 and 4`; `undefined` if the calls look alike. */
+  differenceOf(call: Call, image: Call): string | undefined {
+    const { locals, count } = this.#nodes;
+    const [one, other] = [locals.decode(call.next), locals.decode(image.next)];
+    if ((one._host.failure === undefined) !== (other._host.failure === undefined))
+      return "only one of them fails";
+    const [seen, twin] = [this.#fieldsOf(one), this.#fieldsOf(other)];
+    const name = Object.keys({ ...seen, ...twin }).find((name) =>
+      COUNTS.includes(name) ? !isSame(seen[name], twin[name]) : !this.#isRenamed(seen[name], twin[name]),
+    );
+    if (name !== undefined)
+      return `their ${name} is ${printJson(seen[name] ?? null)} and ${printJson(twin[name] ?? null)}`;
+    for (let to = 0; to < count; to++)
+      if (this.#effectsSeenBy(call, to) !== this.#effectsSeenBy(image, this.imageOf(to)))
+        return `they differ in what they store, answer, or send to ${showOwner(to)} and ${showOwner(this.imageOf(to))}`;
+    return this.#isRenamed(resultsOf(call), resultsOf(image)) ? undefined : "they give different answers";
+  }
+
+  /** The messages of a call with those of its image, which looks alike. */
+  pairedSends(call: Call, image: Call): [number, number][] {
+    const sends = ({ effects }: Call, to: number): number[] =>
+      effects.filter((one) => typeof one === "number").filter((one) => this.#receiverOf(one) === to);
+    return Array.from({ length: this.#nodes.count }, (_, to) => {
+      const twins = sends(image, this.imageOf(to));
+      return sends(call, to).map((message, i): [number, number] => [message, twins[i]!]);
+    }).flat();
+  }
+
+  #receiverOf(message: number): number {
+    return this.#nodes.inputs.decode(message).to!;
+  }
+
+  #fieldsOf(local: Local): Fields {
+    const { _host, ...all } = local;
+    const { log, applied, ...others } = this.#options.readsAll ? all : (observationOf(local) ?? {});
+    return {
+      ...others,
+      "list of terms": log?.map(({ term }) => term),
+      "list of values": log?.map(({ value = null }) => value),
+      [Array.isArray(applied) ? "list of applied values" : "applied"]: applied,
+    };
+  }
+
+  #effectsSeenBy({ effects }: Call, to: number): string {
+    const words = effects.flatMap((effect) => {
+      if (typeof effect === "number") return this.#receiverOf(effect) === to ? "send" : [];
+      if (effect.kind === "answer") return effect.id;
+      return this.#options.canCrash ? "store" : [];
+    });
+    // Only a crash can tell the order.
+    return (this.#options.canCrash ? words : words.sort()).join();
+  }
+
+  /** Whether a value may be another with the nodes renamed. They may count from 0 or 1, be part of a text, or index a list. */
+  #isRenamed(one: Json | undefined, other: Json | undefined): boolean {
+    if (isSame(one, other)) return true;
+    if (typeof one === "number")
+      return [0, 1].some(
+        (first) =>
+          one >= first && one - first < this.#nodes.count && this.imageOf(one - first) + first === other,
+      );
+    if (typeof one === "string" && typeof other === "string")
+      return withoutDigits(one) === withoutDigits(other);
+    if (typeof one !== "object" || typeof other !== "object" || one === null || other === null) return false;
+    const [items, twins] = [Object.entries(one), Object.entries(other)];
+    return (
+      items.length === twins.length &&
+      items.every(([key, item]) =>
+        twins.some(([name, twin]) => this.#isRenamed(key, name) && this.#isRenamed(item, twin)),
+      )
+    );
+  }
+}
+
+/** The fields that cannot hold the number of a node. */
+const COUNTS = ["term", "leads", "compacted", "committed", "applied", "list of terms"];
+
+const withoutDigits = (text: string): string => text.replaceAll(/\d/g, "");
+
+const resultsOf = ({ effects }: Call): Json[] =>
+  effects.flatMap((effect) =>
+    typeof effect !== "number" && effect.kind === "answer" ? [effect.result] : [],
+  );

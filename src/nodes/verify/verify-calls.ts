@@ -1,0 +1,161 @@
+/** Tests, after a complete search, that a node's dump and its input determine what it does. */
+
+import { randomBelow } from "../../explore/steps/sample.ts";
+import { entry } from "../../schema/plain/entry.ts";
+import type { Call, Calls } from "../calls/calls.ts";
+import type { Json } from "../hosts/host.ts";
+
+/** Up to this many calls, the tests are more thorough. Beyond, they would take longer than the search. */
+export const FEW_CALLS = 5000;
+
+/** How often the histories of a call repeat each idle input. A search with many calls makes only the first. */
+const IDLE_TIMES = [3, 1, 2];
+
+/** Go lists a small map in an unusual order one time in eight. So many runs miss that one time in 5000. */
+const REPEATS = 64;
+const WALK_LENGTH = 30;
+
+/** The most real calls for each further test. */
+const RUNS = {
+  few: { idling: 3000, walking: 2000, repeating: 10_000 },
+  many: { idling: 800, walking: 400, repeating: 1600 },
+};
+
+/** A call, and a history after which it must have its outcome. */
+type Test = readonly [history: readonly number[], call: Call];
+
+/**
+ * @param all the calls of the search
+ * @param mostTimes how often a run can give one input
+ * @throws HostError if a call has another outcome
+ */
+export function* verifyCalls(calls: Calls, all: readonly Call[], mostTimes: number): Generator<void, void> {
+  const graph = new CallGraph(calls, all);
+  const isFew = all.length <= FEW_CALLS;
+  const { idling, walking, repeating } = isFew ? RUNS.few : RUNS.many;
+  const suites = [
+    graph.afterOtherHistories(isFew ? IDLE_TIMES : IDLE_TIMES.slice(0, 1)),
+    graph.idling(Math.max(mostTimes, ...IDLE_TIMES), idling),
+    graph.walking(Math.min(walking, WALK_LENGTH * all.length)),
+    graph.repeating(calls.nodes.host.isDeterministic ? 0 : repeating),
+  ];
+  for (const suite of suites)
+    for (const [history, call] of suite) {
+      yield;
+      calls.confirm(history, call);
+    }
+}
+
+/** An input is *idle* in a local state if it leads back to that. A field that the dump leaves out makes inputs look idle. */
+class CallGraph {
+  readonly #calls: Calls;
+  readonly #all: readonly Call[];
+  readonly #departures = new Map<number, Call[]>();
+  readonly #arrivals = new Map<number, Call[]>();
+
+  constructor(calls: Calls, all: readonly Call[]) {
+    this.#calls = calls;
+    this.#all = all;
+    for (const call of all) {
+      entry(this.#departures, call.local, () => []).push(call);
+      if (!isIdle(call)) entry(this.#arrivals, call.next, () => []).push(call);
+    }
+  }
+
+  /** Every call, after a late way to its local state, with all idle inputs several times before and after the arriving one. */
+  *afterOtherHistories(idleTimes: readonly number[]): Generator<Test> {
+    for (const [local, departures] of this.#departures) {
+      const ways = this.#arrivals.get(local) ?? [];
+      const histories = idleTimes.map((times, i) => {
+        const way = ways.at(-1 - (i % ways.length));
+        if (way === undefined) return [];
+        const before = [...this.#calls.historyOf(way.local), ...this.#idleInputs(way.local, times)];
+        return [...before, way.input, ...this.#idleInputs(local, times)];
+      });
+      for (const history of new Map(histories.map((one) => [one.join(), one])).values()) {
+        // Hosts go on with their last node if they can, so a history that grows is cheap. The last call of it is free too.
+        const longer = [...history];
+        for (const call of departures.filter(isIdle)) {
+          yield [longer, call];
+          longer.push(call.input);
+        }
+        for (const [i, call] of departures.filter((one) => !isIdle(one)).entries())
+          yield [i === 0 ? longer : history, call];
+      }
+    }
+  }
+
+  /** Idle calls many times in a row. Each is checked, since a counter may act once and begin again. */
+  *idling(times: number, runs: number): Generator<Test> {
+    for (const call of this.#spread(this.#all.filter(isIdle), 1, runs / times)) {
+      const history = this.#calls.historyOf(call.local);
+      for (let left = times; left > 0; left--) {
+        yield [history, call];
+        history.push(call.input);
+      }
+    }
+  }
+
+  /** Random ways through the local states. They go round the circles that a hidden field may count. */
+  *walking(runs: number): Generator<Test> {
+    const below = randomBelow();
+    const starts = this.#all.filter(({ input }) => this.#calls.nodes.inputs.decode(input).kind === "start");
+    let [history, choices]: [number[], readonly Call[] | undefined] = [[], starts];
+    for (let left = runs; left > 0; left--) {
+      if (choices === undefined || history.length === WALK_LENGTH) [history, choices] = [[], starts];
+      const call: Call = choices[below(choices.length)]!;
+      yield [history, call];
+      history.push(call.input);
+      choices = this.#departures.get(call.next);
+    }
+  }
+
+  /** Calls with the very inputs that they had. */
+  *repeating(runs: number): Generator<Test> {
+    const returning = this.#all.filter(
+      ({ next }) => this.#calls.nodes.locals.decode(next)._host.failure === undefined,
+    );
+    for (const call of this.#spread(returning, REPEATS, runs))
+      yield [this.#calls.historyOf(call.local), call];
+  }
+
+  #idleInputs(local: number, times: number): number[] {
+    const idle = this.#departures.get(local)!.filter(isIdle);
+    return idle.flatMap(({ input }) => Array<number>(times).fill(input));
+  }
+
+  /** Each call `times` times, but at most `most` in all. Every kind of call has an equal share, so rare branches get their turn. */
+  *#spread(some: readonly Call[], times: number, most: number): Generator<Call> {
+    const byKind = new Map<string, Call[]>();
+    for (const call of some) entry(byKind, this.#kindOf(call), () => []).push(call);
+    let left = most;
+    const kinds = [...byKind.values()].sort((a, b) => a.length - b.length);
+    for (const [i, kind] of kinds.entries()) {
+      const share = Math.min(kind.length * times, Math.ceil(left / (kinds.length - i)));
+      for (let turn = 0; turn < share; turn++) yield kind[Math.floor((turn * kind.length) / share)]!;
+      left -= share;
+    }
+  }
+
+  /** Calls of one kind probably take one branch of the code. */
+  #kindOf(call: Call): string {
+    const { inputs, locals } = this.#calls.nodes;
+    const shapeOf = (input: number): string => {
+      const given = inputs.decode(input);
+      return given.kind === "message" ? skeletonOf(given.message) : "name" in given ? given.name : given.kind;
+    };
+    const effects = new Set(call.effects.map((one) => (typeof one === "number" ? shapeOf(one) : one.kind)));
+    const leads = [call.local, call.next].map((local) => locals.decode(local).leads);
+    return [shapeOf(call.input), isIdle(call), ...leads, ...effects].join();
+  }
+}
+
+const isIdle = ({ local, next }: Call): boolean => next === local;
+
+/** The names of a message's fields, and the value of one that tells its type. */
+function skeletonOf(message: Json): string {
+  if (typeof message !== "object" || message === null)
+    return String(message).replaceAll(/\d/g, "").slice(0, 8);
+  const fields = Object.entries(message);
+  return fields.map(([name, value]) => (/(type|kind)$/i.test(name) ? String(value) : name)).join(" ");
+}
