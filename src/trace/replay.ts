@@ -4,6 +4,7 @@ import { reasonOf } from "../liveness/describe-run.ts";
 import { Constraints } from "../liveness/fairness.ts";
 import { checkLasso } from "../liveness/lasso.ts";
 import { auditStates, guarded } from "../model/audit/audit.ts";
+import { blackBoxOf } from "../model/black-box.ts";
 import { type Instance, propertiesNamed, type Transition, wholeOf } from "../model/instance.ts";
 import type { Model } from "../model/model.ts";
 import {
@@ -103,6 +104,8 @@ export function replayOnEither(
   document: TraceDocument,
 ): { readonly answer: Replay; readonly instance: Instance } {
   const found = { answer: guarded(() => follow(instance, document)), instance };
+  if (found.answer.outcome === "diverges" && blackBoxOf(instance)?.forgoSymmetry())
+    return replayOnEither(instance, document);
   const whole = found.answer.outcome === "diverges" ? wholeOf(instance) : undefined;
   if (whole === undefined) return found;
   const answer = follow(whole, document);

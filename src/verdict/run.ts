@@ -151,7 +151,7 @@ export interface Run {
   readonly dead?: readonly string[];
   /** How often the search began again, because a value that seemed dead was not. The figures are those of the last search. */
   readonly restarts?: number;
-  /** Says that `--reduce all` may help a run that was long or inconclusive, or that it has found nothing. */
+  /** Says that `--reduce all` may help a run that was long or inconclusive, or that it has found nothing; for a library, names its most varied fields. */
   readonly reductionAdvice?: string;
   /** Whether whole states were compared; if not, the probability of a collision. */
   readonly exact: boolean;

@@ -2,6 +2,7 @@
 
 import { obstacleIn } from "../../explore/dead/find-dead-values.ts";
 import { auditBeforeSearch } from "../../explore/explore-briefly.ts";
+import { blackBoxOf } from "../../model/black-box.ts";
 import { chosenProperties } from "../../model/chosen-properties.ts";
 import { instanceAt, isPlainOnly } from "../../model/instance.ts";
 import { isSame } from "../../schema/plain/same.ts";
@@ -54,6 +55,8 @@ function withAdvice(run: Run, { instance, properties, isChosen, dead, order }: P
   const isLong =
     run.seconds > LONG_SECONDS ||
     (run.verdict === "inconclusive" && ![null, "interrupted"].includes(run.limit));
+  const varied = isLong && run.failure === null ? blackBoxOf(instance)?.variedFields() : undefined;
+  if (varied !== undefined) return { ...run, reductionAdvice: varied };
   const mayHelp =
     isLong &&
     run.growing === undefined &&
