@@ -3,6 +3,7 @@
 import { readSync, writeSync } from "node:fs";
 import { Worker } from "node:worker_threads";
 import { HostError, type Input, type Outcome } from "../host.ts";
+import { Blame } from "./blame.ts";
 import { Dumps } from "./graph/dumps.ts";
 import { ModuleObjects } from "./graph/module-objects.ts";
 import { ModuleState } from "./graph/module-state.ts";
@@ -10,7 +11,7 @@ import { loadHarness } from "./load-harness.ts";
 import type { Start } from "./node-env.ts";
 import { Places, type Position } from "./places.ts";
 import { RunningNode, type Shared, type Trouble } from "./running-node.ts";
-import type { Setup } from "./setup.ts";
+import type { Describing, Setup } from "./setup.ts";
 import type { WatchdogState } from "./watchdog-worker.ts";
 import { Wire } from "./wire.ts";
 import { watchOtherIo } from "./world/refuse-io.ts";
@@ -26,11 +27,12 @@ const places = new Places(setup);
 
 async function serve(): Promise<void> {
   const calls = startWatchdog();
-  const { harness } = await loadHarness(setup, refuseIo);
+  const { harness, modules: files } = await loadHarness(setup, refuseIo);
   const modules = new ModuleState(["node", harness]);
   const shared = {
     harness,
     places,
+    blame: new Blame(setup, places, files.length > 0),
     wire: new Wire(harness.classes),
     dumps: new Dumps(modules.numbers),
     modules,
@@ -52,10 +54,14 @@ async function serve(): Promise<void> {
 
 /** @param done the line of the inputs that the latest node has taken, if `line` begins with them */
 async function replay(line: string, done: string | undefined, shared: Shared): Promise<Outcome | Trouble> {
-  const inputs: Input[] =
+  const inputs: (Input | Describing)[] =
     done === undefined ? JSON.parse(line).inputs : JSON.parse(`[${line.slice(done.length - 1, -1)}`);
   const node = done === undefined ? new RunningNode(inputs[0] as Start, shared) : RunningNode.latest!;
-  for (const input of inputs) if (node.trouble === undefined) await node.take(input);
+  for (const input of inputs) {
+    if (node.trouble !== undefined) break;
+    if (input.kind === "describe") return { effects: [], observed: {}, dump: node.describe(input.part) };
+    await node.take(input);
+  }
   return node.outcome();
 }
 

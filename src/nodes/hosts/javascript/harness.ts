@@ -8,8 +8,8 @@ export interface Env {
   /** Its number, from 0. */
   readonly id: number;
   readonly nodes: number;
-  /** The numbers of the other nodes. */
-  readonly peers: readonly number[];
+  /** The numbers of the other nodes. Each node has a list of its own, which it may change. */
+  readonly peers: number[];
   /** The model's `settings`. */
   readonly settings: { readonly [name: string]: Json };
   /** What it has stored so far, also before a crash. */

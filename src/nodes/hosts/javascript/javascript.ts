@@ -8,7 +8,7 @@ import { requireOptions } from "../../../schema/arguments.ts";
 import { DUMP_IS_WHOLE, type Host, HostError, type Input, type Outcome } from "../host.ts";
 import { type Built, ProgramHost } from "../process/program-host.ts";
 import { oncePerRun, runTool } from "../process/toolchain.ts";
-import { type Building, HIDDEN, type Setup } from "./setup.ts";
+import { type Building, type Describing, HIDDEN, type Setup } from "./setup.ts";
 
 export interface JavaScriptOptions {
   /** How much processor time a call may take before it counts as endless; 5 unless given. */
@@ -49,7 +49,13 @@ export function javascript(file: string | URL, options: JavaScriptOptions = {}):
     2 * callSeconds + SPARE_SECONDS,
   );
   return {
+    isDeterministic: true,
     prepare: () => host.prepare(),
+    describe(inputs, part = "dump") {
+      const asked: Describing = { kind: "describe", part };
+      const outcome = runOn(host, [...inputs, asked as never]);
+      return "dump" in outcome ? outcome.dump : undefined;
+    },
     run(inputs) {
       const outcome = runOn(host, inputs);
       if (!("dump" in outcome) || !outcome.dump?.startsWith(HIDDEN)) return outcome;
@@ -120,6 +126,7 @@ function build(setup: Setup): BuiltHarness {
       hasDump ? `${DUMP_IS_WHOLE}, and ${UNSHARED}` : UNSHARED,
       "other random numbers and clock readings than the host's lead to no other behaviour",
       "immediates and timers without a delay run before a node's next input",
+      "storage that a node awaits answers before its next input, unless the harness makes it wait for a timer",
     ],
     hasTold: new Int32Array(new SharedArrayBuffer(4)),
   };

@@ -1,5 +1,6 @@
 /** The `env` of one node, which turns what the node does into effects. */
 
+import { isDeepStrictEqual } from "node:util";
 import { show } from "../../../schema/drafts/errors.ts";
 import type { Effect, Input, Json, Stored } from "../host.ts";
 import type { Env, Harness } from "./harness.ts";
@@ -37,12 +38,15 @@ export class NodeEnv {
   readonly #stored: { [key: string]: Json };
   readonly #pending = new Map<string, { readonly sent: Json; readonly resolve: (reply: unknown) => void }>();
   readonly #earlierStarts: number;
+  readonly #first: Pick<Env, "peers" | "settings">;
   #calls = 0;
 
   constructor({ node, nodes, stored, settings }: Start, around: Surroundings) {
     this.#around = around;
     this.#stored = { ...stored };
     this.#earlierStarts = startsIn(stored);
+    const peers = Array.from({ length: nodes }, (_, id) => id).filter((id) => id !== node);
+    this.#first = { peers, settings };
     const { wire, clock } = around;
     const decoded = (): Env["stored"] =>
       Object.fromEntries(
@@ -53,8 +57,7 @@ export class NodeEnv {
     this.env = Object.freeze({
       id: node,
       nodes,
-      peers: Object.freeze(Array.from({ length: nodes }, (_, id) => id).filter((id) => id !== node)),
-      settings: frozen(settings),
+      ...structuredClone(this.#first),
       get stored() {
         return decoded();
       },
@@ -82,12 +85,26 @@ export class NodeEnv {
     return JSON.stringify([
       this.env.id,
       this.env.nodes,
-      this.env.settings,
+      this.#first.settings,
       this.#storedEntries(),
       this.#earlierStarts,
       this.#calls,
       pending,
     ]);
+  }
+
+  /** The objects of `env` by name, split by whether the node has changed them. */
+  members(): { readonly [kind in "unchanged" | "changed"]: [name: string, member: unknown][] } {
+    const found: ReturnType<NodeEnv["members"]> = { unchanged: [], changed: [] };
+    for (const [name, { value }] of Object.entries(Object.getOwnPropertyDescriptors(this.env))) {
+      if (Object(value) !== value) continue;
+      const isUnchanged =
+        typeof value === "function"
+          ? Object.keys(value).length === 0
+          : isDeepStrictEqual(value, Reflect.get(this.#first, name));
+      found[isUnchanged ? "unchanged" : "changed"].push([name, value]);
+    }
+    return found;
   }
 
   /** The effect that counts this start, if that has become necessary. It must precede the other effects of the call. */
@@ -160,9 +177,4 @@ export class NodeEnv {
       throw error;
     }
   }
-}
-
-function frozen<Value>(json: Value): Value {
-  if (typeof json === "object" && json !== null) Object.values(json).forEach(frozen);
-  return Object.freeze(json);
 }

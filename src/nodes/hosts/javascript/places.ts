@@ -2,7 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import { SourceMap } from "node:module";
-import { dirname, isAbsolute, relative, sep } from "node:path";
+import { basename, dirname, isAbsolute, relative, sep } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { isEngineFile } from "../../../model/stack.ts";
 import { thrownText } from "../../../model/thrown.ts";
@@ -34,12 +34,33 @@ export class Places {
 
   /** " at node.ts:12" for the topmost frame outside of Node and Muchado, or nothing. */
   at(thrown: unknown): string {
+    const top = this.#topOf(thrown);
+    return top === undefined ? "" : ` at ${this.of(top)}`;
+  }
+
+  /** That frame as a position in the bundle, if it is in the harness's own file. */
+  inHarness(thrown: unknown): Position | undefined {
+    const top = this.#topOf(thrown);
+    return top && this.of(top)!.startsWith(`${basename(this.#setup.harness)}:`) ? top : undefined;
+  }
+
+  /** Whether the bundle has code from more than one file. */
+  get hasOtherSources(): boolean {
+    return this.#sourceMap.payload.sources.length > 1;
+  }
+
+  #topOf(thrown: unknown): Position | undefined {
     const stack = thrown instanceof Error ? String(thrown.stack) : "";
-    for (const [, url, line, column] of stack.matchAll(FRAME)) {
-      const place = this.of({ url: url!, line: Number(line) - 1, column: Number(column) - 1 });
-      if (place !== undefined) return ` at ${place}`;
-    }
-    return "";
+    return Array.from(stack.matchAll(FRAME), ([, url, line, column]) => ({
+      url: url!,
+      line: Number(line) - 1,
+      column: Number(column) - 1,
+    })).find((position) => this.of(position) !== undefined);
+  }
+
+  get #sourceMap(): SourceMap {
+    this.#map ??= new SourceMap(JSON.parse(readFileSync(`${bundleOf(this.#setup)}.map`, "utf8")));
+    return this.#map;
   }
 
   /** A path from the folder of the harness, or from `node_modules`; `undefined` for the code of Node and Muchado. */
@@ -47,8 +68,7 @@ export class Places {
     const file = url.startsWith("file:") ? fileURLToPath(url) : url;
     if (!isAbsolute(file) || isEngineFile(file)) return undefined;
     if (file !== bundleOf(this.#setup)) return this.#short(file, line);
-    this.#map ??= new SourceMap(JSON.parse(readFileSync(`${file}.map`, "utf8")));
-    const found = this.#map.findEntry(line, column);
+    const found = this.#sourceMap.findEntry(line, column);
     if (!("originalSource" in found)) return undefined;
     const { originalSource, originalLine } = found;
     return this.#short(

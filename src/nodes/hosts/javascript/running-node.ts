@@ -2,6 +2,7 @@
 
 import { didYouMean } from "../../../schema/plain/suggestion.ts";
 import type { Effect, Input, Outcome } from "../host.ts";
+import type { Blame } from "./blame.ts";
 import type { Dumps } from "./graph/dumps.ts";
 import type { ModuleObjects } from "./graph/module-objects.ts";
 import type { ModuleState } from "./graph/module-state.ts";
@@ -9,7 +10,7 @@ import { imports } from "./graph/probe.ts";
 import type { Harness } from "./harness.ts";
 import { NodeEnv, type Start, startsIn } from "./node-env.ts";
 import type { Places } from "./places.ts";
-import { HIDDEN } from "./setup.ts";
+import { type Describing, HIDDEN } from "./setup.ts";
 import { Unsendable, type Wire } from "./wire.ts";
 import { current, World } from "./world/world.ts";
 
@@ -18,6 +19,7 @@ export interface Shared {
   readonly harness: Harness<unknown>;
   readonly wire: Wire;
   readonly places: Places;
+  readonly blame: Blame;
   readonly dumps: Dumps;
   readonly modules: ModuleState;
   readonly moduleObjects: ModuleObjects;
@@ -71,12 +73,12 @@ export class RunningNode {
     this.#effects = [];
     if (input.kind === "start") this.#node = await this.#result("start", () => harness.start(this.#env.env));
     else await this.#settle(() => this.#handle(input));
-    if (this.trouble === undefined) await this.#describe();
+    if (this.trouble === undefined) await this.#observe();
     this.#effects.unshift(...this.#env.countStart(this.#world.isUsed()));
   }
 
   /** It follows every call, and not only the last, so that its side effects are the same in every replay. */
-  async #describe(): Promise<void> {
+  async #observe(): Promise<void> {
     const { harness, wire } = this.#shared;
     const count = this.#effects.length;
     const observed = await this.#result("observe", () => harness.observe(this.#node, this.#env.env));
@@ -94,21 +96,13 @@ export class RunningNode {
   /** What the last call did. */
   async outcome(): Promise<Outcome | Trouble> {
     if (this.trouble !== undefined) return this.trouble;
-    const { harness, dumps, modules, moduleObjects } = this.#shared;
+    const { harness, dumps, moduleObjects } = this.#shared;
     const variable = moduleObjects.changed();
     if (variable !== undefined)
       return {
         error: `a node changes an object in the module-level \`${variable}\`, which all nodes share; make that object in \`start\`, or keep it in the node`,
       };
-    const { env } = this.#env;
-    const graph = harness.dump
-      ? { dump: this.#dumped, timers: this.#world.clock.timers.map(({ delay }) => delay).join() }
-      : { node: this.#node, ...this.#world, modules: modules.changes(), "env.call": this.#env.waiting() };
-    const members = Object.entries(Object.getOwnPropertyDescriptors(env)).map(
-      ([name, { value }]) => [value, name] as const,
-    );
-    const given = new Map<unknown, string>([[env, "env"], ...members]);
-    const dump = await dumps.of({ ...graph, env: this.#env.state() }, given);
+    const dump = await dumps.of(...this.#graph(harness.dump ? "dump" : "node"));
     return (
       this.trouble ?? {
         effects: this.#effects,
@@ -118,9 +112,34 @@ export class RunningNode {
     );
   }
 
+  /** Its state as lines of `path = value`: what its dump covers, or all of it. */
+  describe(part: Describing["part"]): string {
+    const { harness, dumps } = this.#shared;
+    return dumps.describe(...this.#graph(harness.dump ? part : "node"));
+  }
+
+  /** The roots of its state, and the names of the objects that are not to be walked. */
+  #graph(part: Describing["part"]): [roots: object, given: ReadonlyMap<unknown, string>] {
+    const { modules } = this.#shared;
+    const graph =
+      part === "dump"
+        ? { dump: this.#dumped, timers: this.#world.clock.timers.map(({ delay }) => delay).join() }
+        : { node: this.#node, ...this.#world, modules: modules.changes(), "env.call": this.#env.waiting() };
+    const { unchanged, changed } = this.#env.members();
+    const ofEnv = Object.fromEntries(changed.map(([name, member]) => [`env.${name}`, member]));
+    const given = new Map([[this.#env.env, "env"], ...unchanged.map(([name, one]) => [one, name] as const)]);
+    return [{ ...graph, env: this.#env.state(), ...ofEnv }, given];
+  }
+
   /** Notes an exception or a rejection that nobody has handled. */
   fail(thrown: unknown): void {
-    this.trouble ??= { failure: this.#shared.places.describe(thrown) };
+    const { places, blame } = this.#shared;
+    const what = places.describe(thrown);
+    this.trouble ??= blame.isOfHarness(thrown)
+      ? {
+          error: `the harness's own code throws ${what}. To claim something about the node there, use node:assert`,
+        }
+      : { failure: what };
   }
 
   /** Notes a mistake of the harness. It stays noted if the node catches what this throws. */

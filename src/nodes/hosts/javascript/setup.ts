@@ -27,5 +27,11 @@ export type Building =
       readonly hasDump: boolean;
     };
 
+/** Asks a child, as the last of a line's inputs, to reply with a description in place of the dump. */
+export interface Describing {
+  readonly kind: "describe";
+  readonly part: "dump" | "node";
+}
+
 /** A dump that begins like this is none: the rest says what hides the state. */
 export const HIDDEN = "hidden: ";

@@ -100,6 +100,7 @@ packages: () => cached() + typeof util.parseArgs,`,
       "nodes change no module-level or global object",
       expect.stringMatching(/random numbers and clock/),
       expect.stringMatching(/immediates/),
+      expect.stringMatching(/^storage that a node awaits/),
     ]);
   });
 });

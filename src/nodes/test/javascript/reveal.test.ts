@@ -40,7 +40,7 @@ test.for([
   "(x => (() => /a/)().source + (() => x)() // end\n)(1)",
 ])("%s computes the same with the inserted code, on the same lines", (code) => {
   const revealed = reveal({ code, mappings: "" }, "file").code;
-  const $muchado = { isAsking: false, captured: "c", fields: "f", staticFields: "s" };
+  const $muchado = { isAsking: false, stamp() {}, captured: "c", fields: "f", staticFields: "s" };
   expect(revealed).not.toBe(code);
   expect(JSON.stringify(runInNewContext(revealed, { $muchado }))).toBe(JSON.stringify(runInNewContext(code)));
   expect(revealed.split("\n")).toHaveLength(code.split("\n").length);

@@ -2,8 +2,9 @@
 
 import { createHash } from "node:crypto";
 import { Constants } from "./constants.ts";
-import { GraphWalk, Hidden } from "./graph-walk.ts";
+import { GraphWalk, Hidden, type Knowledge } from "./graph-walk.ts";
 import { Kinds } from "./kinds.ts";
+import { noteLastingKeys } from "./notes.ts";
 
 /** Make it once the modules have loaded, and before any node exists. */
 export class Dumps {
@@ -16,6 +17,29 @@ export class Dumps {
   /** @param ofModules numbers the objects and symbols that modules have made */
   constructor(ofModules: ReadonlyMap<unknown, number>) {
     this.#ofModules = ofModules;
+    noteLastingKeys(
+      (key) => typeof key === "symbol" || ofModules.has(key) || this.#constants.nameOf(key) !== undefined,
+    );
+  }
+
+  /** All that `roots` lead to and that can be read, as lines of `path = value`. */
+  describe(roots: object, given: ReadonlyMap<unknown, string>): string {
+    const lines: string[] = [];
+    new GraphWalk(
+      this.#knowledge(given, () => []),
+      lines,
+    ).textOf(roots);
+    return lines.join("\n");
+  }
+
+  #knowledge(given: Knowledge["given"], settlementOf: Knowledge["settlementOf"]): Knowledge {
+    return {
+      constants: this.#constants,
+      kinds: this.#kinds,
+      ofModules: this.#ofModules,
+      given,
+      settlementOf,
+    };
   }
 
   /**
@@ -28,13 +52,7 @@ export class Dumps {
       if (!settlements.has(promise)) settlements.set(promise, watch(promise));
       return settlements.get(promise)!;
     };
-    const knowledge = {
-      constants: this.#constants,
-      kinds: this.#kinds,
-      ofModules: this.#ofModules,
-      given,
-      settlementOf,
-    };
+    const knowledge = this.#knowledge(given, settlementOf);
     try {
       for (;;) {
         const known = settlements.size;

@@ -2,10 +2,11 @@
 
 import { Writable } from "node:stream";
 import { types } from "node:util";
+import { isContext } from "node:vm";
 import { type Constants, nameOf, sourceOf } from "./constants.ts";
 import { innerValues } from "./inspect.ts";
 import type { Kinds } from "./kinds.ts";
-import { holdersOf, partsOfBound } from "./notes.ts";
+import { holdersOf, isRenamed, lastingKeysOf, partsOfBound } from "./notes.ts";
 import {
   type Accessor,
   capturedBy,
@@ -13,6 +14,7 @@ import {
   privateFields,
   readSafely,
   siteIn,
+  stampsOn,
   UNREADABLE,
 } from "./probe.ts";
 
@@ -53,10 +55,13 @@ export class GraphWalk {
   readonly #visits: Visit[] = [];
   readonly #restores: (() => void)[] = [];
   #current: Visit | undefined;
+  readonly #lines: string[] | undefined;
   #text = "";
 
-  constructor(knowledge: Knowledge) {
+  /** @param lines if given, gets the graph as `path = value`, without what is hidden */
+  constructor(knowledge: Knowledge, lines?: string[]) {
     this.#knowledge = knowledge;
+    this.#lines = lines;
   }
 
   /** @throws Hidden */
@@ -66,7 +71,9 @@ export class GraphWalk {
       for (const visit of this.#visits) {
         this.#current = visit;
         this.#text += "\n";
-        this.#object(visit.object);
+        this.#visit(visit.object);
+        if (visit === this.#visits[0])
+          for (const given of this.#knowledge.given.keys()) this.#attached(given as object, 0);
       }
       return this.#text;
     } finally {
@@ -74,8 +81,19 @@ export class GraphWalk {
     }
   }
 
+  #visit(object: object): void {
+    try {
+      this.#object(object);
+    } catch (error) {
+      if (this.#lines === undefined || !(error instanceof Hidden)) throw error;
+    }
+  }
+
   #value(value: unknown, key?: PropertyKey): void {
-    this.#text += `${this.#word(value, key)},`;
+    const word = this.#word(value, key);
+    this.#text += `${word},`;
+    if (this.#lines !== undefined && key !== undefined && !/^(new|@)/.test(word))
+      this.#lines.push(`${pathOf(this.#current, key)} = ${word}`);
   }
 
   #word(value: unknown, key: PropertyKey | undefined): string {
@@ -106,24 +124,44 @@ export class GraphWalk {
     const prototype = Object.getPrototypeOf(object);
     const { name, classes, needsInspector, opaque } = this.#knowledge.kinds.of(prototype);
     if (opaque !== undefined) this.#hide(`a native object (${opaque})`);
-    if (name === undefined) this.#value(prototype);
+    if (name === undefined) this.#value(prototype, this.#label("__proto__"));
     else this.#text += `${name}:`;
     if (typeof object === "function") this.#function(object);
-    else if (prototype !== Object.prototype && prototype !== Array.prototype) this.#builtIn(object);
-    if (!ArrayBuffer.isView(object)) this.#properties(object);
-    for (const owner of classes) this.#list("#", privateFields(owner, object).map(readSafely));
+    else if (!Array.isArray(object)) this.#builtIn(object);
+    this.#properties(object);
+    const fields = classes.map((owner) => privateFields(owner, object));
+    for (const readers of fields) this.#fields(readers);
     if (needsInspector) this.#list("#", innerValues(object));
+    this.#attached(object, fields.filter(({ length }) => length > 0).length);
+  }
+
+  /** What others keep about an object.  @param stamps how many classes' private fields have been written */
+  #attached(object: object, stamps: number): void {
+    if (stampsOn(object).length > stamps) for (const stamp of stampsOn(object)) this.#fields(stamp(object));
     for (const weak of holdersOf(object))
       if (weak.has(object)) this.#list("weak", [weak, "get" in weak && weak.get(object)]);
   }
 
+  #fields(readers: readonly (() => unknown)[]): void {
+    this.#list("#", readers.map(readSafely), readers);
+  }
+
   #properties(object: object): void {
-    if (!Object.isExtensible(object)) this.#text += "closed,";
-    for (const key of Reflect.ownKeys(object)) {
+    const keys = Reflect.ownKeys(object);
+    // The items of a view come first, and are in its buffer.
+    const first = types.isTypedArray(object) ? Reflect.apply(viewLength, object, []) : 0;
+    const isExtensible = Object.isExtensible(object);
+    if (!isExtensible) this.#text += "closed,";
+    for (let i = first; i < keys.length; i++) {
+      const key = keys[i]!;
       if (isNoState(object, key)) continue;
-      const { value, get, set, writable, enumerable } = Reflect.getOwnPropertyDescriptor(object, key)!;
+      const { value, get, set, writable, enumerable, configurable } = Reflect.getOwnPropertyDescriptor(
+        object,
+        key,
+      )!;
       this.#value(key);
       if (!writable || !enumerable) this.#text += `${writable}/${enumerable},`;
+      else if (!configurable) this.#text += "fixed,";
       if (writable === undefined) this.#list("accessor", [get, set]);
       else this.#value(value, key);
     }
@@ -132,14 +170,24 @@ export class GraphWalk {
   #builtIn(object: object): void {
     if (types.isMap(object)) this.#list("map", [...Map.prototype.entries.call(object)].flat());
     else if (types.isSet(object)) this.#list("set", Set.prototype.values.call(object));
-    else if (types.isDate(object)) this.#value(Date.prototype.getTime.call(object));
+    else if (types.isDate(object)) this.#value(Date.prototype.getTime.call(object), this.#label("time"));
     else if (types.isRegExp(object)) this.#list("pattern", [object.source, object.flags]);
-    else if (types.isBoxedPrimitive(object)) this.#value(object.valueOf());
-    else if (types.isAnyArrayBuffer(object)) this.#value(Buffer.from(object).toString("base64"));
+    else if (types.isBoxedPrimitive(object)) this.#value(object.valueOf(), this.#label("value"));
+    else if (types.isAnyArrayBuffer(object))
+      this.#value(Buffer.from(object).toString("base64"), this.#label("bytes"));
     else if (ArrayBuffer.isView(object))
       this.#list("view", [object.buffer, object.byteOffset, object.byteLength]);
+    else if (types.isWeakMap(object) || types.isWeakSet(object)) this.#lastingEntries(object);
+    else if (object instanceof DOMException) this.#list("exception", [object.name, object.message]);
+    else if (isContext(object)) this.#hide("a context of node:vm");
     // What waits for a pending promise can run only if its `resolve` or `reject` is in the graph, and these are hidden.
     else if (types.isPromise(object)) this.#list("promise", this.#knowledge.settlementOf(object));
+  }
+
+  /** The other entries are written with their keys. */
+  #lastingEntries(weak: WeakMap<object, unknown> | WeakSet<object>): void {
+    for (const key of lastingKeysOf(weak))
+      if (weak.has(key)) this.#list("entry", [key, "get" in weak && weak.get(key)]);
   }
 
   #function(code: object): void {
@@ -160,8 +208,9 @@ export class GraphWalk {
     this.#list(
       site.id,
       captured.map((accessor) => this.#variable(accessor)),
+      captured.map(([read]) => read),
     );
-    this.#list("#", privateFields(code, code).map(readSafely));
+    this.#fields(privateFields(code, code));
   }
 
   #variable([read, write]: Accessor): unknown {
@@ -175,19 +224,45 @@ export class GraphWalk {
     return cell;
   }
 
-  #list(name: string, values: Iterable<unknown>): void {
+  /** @param readers functions whose sources end with the names of the values */
+  #list(name: string, values: Iterable<unknown>, readers?: readonly object[]): void {
     this.#text += `${name}(`;
-    for (const value of values) this.#value(value);
+    let i = 0;
+    for (const value of values) {
+      this.#value(value, this.#lines && (readers ? /#?[\w$]*$/.exec(sourceOf(readers[i]!))![0] : i));
+      i++;
+    }
     this.#text += ")";
   }
 
+  /** A key for a part that is no property. Only descriptions need one. */
+  #label(name: string): string | undefined {
+    return this.#lines && name;
+  }
+
   #hide(what: string): never {
-    const keys: string[] = [];
-    for (let visit = this.#current; visit?.from !== undefined; visit = visit.from)
-      if (visit.key !== undefined && !(visit.from.object instanceof Cell)) keys.unshift(String(visit.key));
-    throw new Hidden(`${what}, in ${keys.join(".")}`);
+    throw new Hidden(`${what}, in ${keysTo(this.#current).map(String).join(".")}`);
   }
 }
+
+function keysTo(last: Visit | undefined): PropertyKey[] {
+  const keys: PropertyKey[] = [];
+  for (let visit = last; visit?.from !== undefined; visit = visit.from)
+    if (visit.key !== undefined && !(visit.from.object instanceof Cell)) keys.unshift(visit.key);
+  return keys;
+}
+
+/** `log[0].term`. The fields of the node itself need no prefix. */
+function pathOf(visit: Visit | undefined, key: PropertyKey): string {
+  const keys = [...keysTo(visit), ...(visit?.object instanceof Cell ? [] : [key])].map(String);
+  const path = keys.map((name) => (/^\d+$/.test(name) ? `[${name}]` : `.${name}`)).join("");
+  return path.replace(/^(\.node)?\./, "");
+}
+
+const viewLength = Object.getOwnPropertyDescriptor(Object.getPrototypeOf(Uint8Array.prototype), "length")!
+  .get!;
+
+const OF_TRACKING = /^((trigger_)?async_id_symbol|destroyed|kResourceStore)$/;
 
 const IMPLIED_OF_FUNCTION = new Set<PropertyKey>(["name", "length", "arguments", "caller"]);
 
@@ -195,13 +270,23 @@ const IMPLIED_OF_FUNCTION = new Set<PropertyKey>(["name", "length", "arguments",
 function isNoState(object: object, key: PropertyKey): boolean {
   if (typeof object === "function")
     return (
-      IMPLIED_OF_FUNCTION.has(key) ||
+      (IMPLIED_OF_FUNCTION.has(key) &&
+        !isRenamed(object) &&
+        !Reflect.getOwnPropertyDescriptor(object, key)!.writable) ||
       isInserted(key) ||
-      (key === "prototype" && types.isGeneratorFunction(object))
+      (key === "prototype" &&
+        types.isGeneratorFunction(object) &&
+        Reflect.ownKeys(Object(object.prototype)).length === 0)
     );
   // Node marks promises with symbols while it tracks asynchronous work.
-  if (typeof key === "symbol") return object instanceof Promise;
+  if (typeof key === "symbol") return object instanceof Promise && OF_TRACKING.test(key.description ?? "");
   // This closure of Node's own captures only the stream that the state belongs to.
   if (key === "onwrite") return object instanceof Reflect.get(Writable, "WritableState");
-  return key === "stack" && object instanceof Error;
+  if (key !== "stack" || !(object instanceof Error)) return false;
+  // From Node 22 on, a stack is a native accessor.
+  const stack: unknown = object.stack;
+  return (
+    typeof stack === "string" &&
+    (stack.includes("\n    at ") || stack.endsWith(object.message || object.name))
+  );
 }

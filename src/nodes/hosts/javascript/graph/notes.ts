@@ -1,4 +1,4 @@
-/** Keeps notes of what built-in objects hide: the parts of bound functions, and the entries of weak maps and sets. */
+/** Keeps notes of what built-in objects hide: the parts of bound functions, the entries of weak maps and sets, and new names of functions. */
 
 import { entry } from "../../../../schema/plain/entry.ts";
 
@@ -11,12 +11,25 @@ export const quietMap = <Value>(): WeakMap<object, Value> => Object.assign(new W
 const boundParts = quietMap<readonly unknown[]>();
 const weakHolders = quietMap<Set<Weak>>();
 const weakNumbers = quietMap<number>();
+const lastingKeys = quietMap<Set<object>>();
+const renamed = quietMap<true>();
+let isLasting = (_key: object): boolean => false;
 
 /** The target, `this` and the arguments of a bound function. */
 export const partsOfBound = (bound: object): readonly unknown[] | undefined => boundParts.get(bound);
 
 /** The weak maps and sets that have had an object as a key. Compilers keep private fields there for older targets. */
 export const holdersOf = (key: object): Iterable<Weak> => weakHolders.get(key) ?? [];
+
+/** The keys of a weak map or set that code can reach without the node's graph, such as classes. */
+export const lastingKeysOf = (weak: object): Iterable<object> => lastingKeys.get(weak) ?? [];
+
+export function noteLastingKeys(test: typeof isLasting): void {
+  isLasting = test;
+}
+
+/** Whether a node has defined the `name` or `length` of a function anew. */
+export const isRenamed = (code: object): boolean => renamed.has(code);
 
 /** Numbers the weak maps and sets that modules have made while they loaded, in that order. */
 export const numberOfWeak = (weak: object): number | undefined => weakNumbers.get(weak);
@@ -44,14 +57,26 @@ export function keepNotes(): () => void {
   }
   return () => {
     isLoading = false;
+    noteNames(Object);
+    noteNames(Reflect);
   };
+}
+
+function noteNames(owner: typeof Object | typeof Reflect): void {
+  const { defineProperty } = owner;
+  Reflect.set(owner, "defineProperty", (target: object, key: PropertyKey, property: PropertyDescriptor) => {
+    if (typeof target === "function" && (key === "name" || key === "length")) renamed.set(target, true);
+    return defineProperty(target, key, property);
+  });
 }
 
 function noteKeys(prototype: object, method: string): void {
   const original = Reflect.get(prototype, method);
   Reflect.set(prototype, method, function (this: Weak, key: object, value: unknown) {
     original.call(this, key, value);
-    entry(weakHolders, key, () => new Set()).add(this);
+    // A lasting key would lead to the weak maps of earlier nodes.
+    if (isLasting(key) && !weakNumbers.has(this)) entry(lastingKeys, this, () => new Set()).add(key);
+    else entry(weakHolders, key, () => new Set()).add(this);
     return this;
   });
 }

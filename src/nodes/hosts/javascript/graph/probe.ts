@@ -1,5 +1,8 @@
 /** Asks functions and classes for what they hide. `reveal.ts` has inserted the code that answers. */
 
+import { entry } from "../../../../schema/plain/entry.ts";
+import { quietMap } from "./notes.ts";
+
 /** The global variable that the inserted code uses. */
 export const PROBE = "$muchado";
 
@@ -47,7 +50,18 @@ export const modules: { readonly loaded: TopLevel[]; onLoad?: (...file: TopLevel
 
 let told: readonly Accessor[] | undefined;
 
+/** Gives readers of the private fields that one class declares. */
+type Stamp = (object: object) => readonly (() => unknown)[];
+
+const stamps = quietMap<Stamp[]>();
+
+/** One for each class that has given an object private fields. That class need not be in its chain of prototypes. */
+export const stampsOn = (object: object): readonly Stamp[] => stamps.get(object) ?? [];
+
 const probe = {
+  stamp(object: object, stamp: Stamp): void {
+    entry(stamps, object, () => []).push(stamp);
+  },
   isAsking: false,
   tell(...accessors: Accessor[]): void {
     told = accessors;

@@ -95,9 +95,12 @@ class Plan {
       ["fields", fields(false).join()],
       ["staticFields", fields(true).join()],
     ];
-    return members
-      .map(([key, list]) => (list === "" ? "" : `;static[${PROBE}.${key}]($object){return[${list}]}`))
-      .join("");
+    const own = fields(false).join();
+    const stamp = own === "" ? "" : `;#${PROBE}=${PROBE}.stamp(this,($object)=>[${own}])`;
+    const methods = members.map(([key, list]) =>
+      list === "" ? "" : `;static[${PROBE}.${key}]($object){return[${list}]}`,
+    );
+    return stamp + methods.join("");
   }
 
   #accessors(node: AnyNode): string {

@@ -1,0 +1,242 @@
+/** Each assumption of a verdict on black-box nodes, with nodes that break it. */
+
+import { describe, expect, test } from "vitest";
+import { check } from "../../embed/check.ts";
+import { instantiate } from "../../model/instance.ts";
+import { documentTrace } from "../../trace/document-trace.ts";
+import { replay } from "../../trace/replay.ts";
+import { findingsOf } from "../../verdict/run.ts";
+import {
+  type Effect,
+  type Host,
+  type Json,
+  type NodeOptions,
+  nodeModel,
+  type Observation,
+} from "../nodes.ts";
+import { type PlainNode, plainHost } from "./fixtures/plain-host.ts";
+
+const modelOf = (host: Host, options: Partial<NodeOptions>) =>
+  nodeModel({ name: "test", about: "", host, nodes: 2, ...options });
+
+const TICKS: Partial<NodeOptions> = { timers: { tick: 3 }, without: ["refines-ado"] };
+
+describe("a primary that always sends its first command", () => {
+  type Logged = { term: number; command: Json };
+  type Sent = { index: number; entry?: Logged };
+
+  function backup(show: (command: Json) => object, options: Partial<NodeOptions> = {}, isMended = false) {
+    const host = plainHost({
+      start: ({ node }) => ({ node, log: [] as Logged[], committed: 0 }),
+      step(self, input, effects) {
+        const send = (message: Sent) => effects.push({ kind: "send", to: 1 - self.node, message });
+        if (input.kind === "request" && self.node === 0) {
+          const index = self.log.push({ term: 1, command: input.request });
+          send({ index, entry: self.log.at(isMended ? -1 : 0)! });
+        }
+        if (input.kind !== "message") return;
+        const { index, entry } = input.message as Sent;
+        if (entry === undefined) self.committed = Math.max(self.committed, index);
+        else if (index === self.log.length + 1) {
+          self.committed = self.log.push(entry);
+          send({ index });
+        }
+      },
+      observe: ({ node, log, committed }) => ({
+        leads: node === 0,
+        log: log.map(({ term, command }) => ({ term, ...show(command) })),
+        committed,
+      }),
+    });
+    return check(modelOf(host, { request: 2, ...options }));
+  }
+
+  test("is found if its entries show their commands as values", async () => {
+    expect((await backup((value) => ({ value }))).verdict).toBe("violated");
+  });
+
+  test.for<[string, (command: Json) => object, RegExp]>([
+    ["in another field", (command) => ({ command }), /a log entry has command and no value/],
+    ["as JSON", (command) => ({ data: JSON.stringify({ command }) }), /has data and no value/],
+    ["encoded", (command) => ({ data: btoa(String(command)) }), /r1 and r2 differ in data and not in value/],
+    ["beside a value", (key) => ({ key, value: "put" }), /differ in key and not in value/],
+  ])("is refused if they show them %s", async ([, show, message]) => {
+    expect((await backup(show)).failure?.message).toMatch(message);
+  });
+
+  test.for<object>([{}, { value: {} }, { value: "entry" }])("is vacuous if they show %j", async (shown) => {
+    const { holds, vacuous } = await backup(() => shown);
+    expect([holds, vacuous]).toEqual([
+      false,
+      [expect.stringMatching(/^no request's value is ever observed/)],
+    ]);
+  });
+
+  test("holds once it is mended, and names the further fields of its entries", async () => {
+    const { holds, remarks } = await backup((value) => ({ value, size: 1 }), {}, true);
+    expect([holds, remarks]).toEqual([true, [expect.stringMatching(/^assumed: .* whatever their size$/)]]);
+  });
+
+  test("may have any entries if no property compares them", async () => {
+    const without = ["agreement", "log-match", "committed-on-quorum", "refines-ado"] as const;
+    expect((await backup((command) => ({ command }), { without })).holds).toBe(true);
+  });
+});
+
+describe("a counter that the dump leaves out is found", () => {
+  type Counter = { count: number; shown: number };
+
+  async function failureOf(tick: (self: Counter, effects: Effect[]) => unknown, ticks: number) {
+    const host = plainHost<Counter>({
+      start: () => ({ count: 0, shown: 0 }),
+      step: (self, input, effects) => input.kind === "timer" && tick(self, effects),
+      observe: () => ({}),
+      dump: ({ shown }) => String(shown),
+    });
+    return (await check(modelOf(host, { ...TICKS, timers: { tick: ticks } }))).failure?.message;
+  }
+
+  test.for([2, 3, 4, 9])("if it acts at tick %i, with the shortest histories", async (ticks) => {
+    expect(await failureOf((self) => (self.shown = Number(++self.count >= ticks)), ticks)).toMatch(
+      `the same dump after [] and after [tick${ticks > 2 ? ` ×${ticks - 1}` : ""}], but then does different things with tick`,
+    );
+  });
+
+  test("if it acts once and begins again", async () => {
+    const tick = (self: Counter, effects: Effect[]) =>
+      ++self.count % 3 === 0 && effects.push({ kind: "send", to: 0, message: "third" });
+    expect(await failureOf(tick, 3)).toMatch(/leaves out state.*effects\[0\] is missing one time/);
+  });
+
+  test("if it counts the rounds of a circle", async () => {
+    const tick = (self: Counter) => (self.shown = ++self.count === 8 ? 2 : self.count % 2);
+    expect(await failureOf(tick, 8)).toMatch(/leaves out state/);
+  });
+});
+
+describe("a host that leaves room for chance", () => {
+  function sometimes(period: number) {
+    let calls = 0;
+    const { run } = plainHost({
+      start: () => ({ ticks: 0 }),
+      step(self, input, effects) {
+        if (input.kind === "timer" && ++self.ticks === 2)
+          effects.push({ kind: "send", to: 0, message: ++calls % period === 0 ? "b" : "a" });
+      },
+      observe: () => ({}),
+    });
+    return check(modelOf({ run }, { ...TICKS, timers: { tick: 2 } }));
+  }
+
+  test("is caught if one run in fifty of one call differs", async () => {
+    expect((await sometimes(50)).failure?.message).toMatch(
+      /does not do the same twice with tick after \[tick\]: effects\[0\].message is "a" one time and "b"/,
+    );
+  });
+
+  test("has that assumed if none does", async () => {
+    expect((await sometimes(Infinity)).remarks).toEqual([
+      expect.stringMatching(/^assumed: a node does the same/),
+    ]);
+  });
+});
+
+describe("`symmetric: true`", () => {
+  const SYMMETRIC: Partial<NodeOptions> = { ...TICKS, nodes: 3, timers: { tick: 2 }, symmetric: true };
+
+  const ballots: PlainNode<{ node: number; round: number; promised: number }> = {
+    start: ({ node }) => ({ node, round: 0, promised: 0 }),
+    step(self, input, effects) {
+      if (input.kind === "message") self.promised = Math.max(self.promised, Number(input.message));
+      if (input.kind !== "timer") return;
+      self.promised = ++self.round * 3 + self.node;
+      for (const to of [0, 1, 2])
+        if (to !== self.node) effects.push({ kind: "send", to, message: self.promised });
+    },
+    observe: ({ promised }) => ({ term: promised }),
+  };
+
+  test("does not hide a defect of ballots that hold the node's number, and the trace replays", async () => {
+    const model = modelOf(plainHost(ballots), SYMMETRIC);
+    const finding = findingsOf((await check(model)).properties).find(
+      ({ verdict }) => verdict === "violated",
+    )!;
+    const about = { tool: { name: "muchado", version: "0" }, target: "t", repeat: "" };
+    const document = documentTrace(instantiate(model), finding, about);
+    expect(document.property.name).toBe("term-grows");
+    expect(replay(instantiate(model), document)).toMatchObject({ outcome: "fails", step: 3 });
+  });
+
+  /** The first tick starts a token, which goes round until it has made twelve hops. */
+  function ring(isWrong: (node: number, hops: number) => boolean, options: Partial<NodeOptions> = {}) {
+    const host = plainHost({
+      start: ({ node }) => ({ node, hops: 0, from: node }),
+      step(self, input, effects) {
+        if (input.kind === "message") [self.hops, self.from] = [Number(input.message), input.from];
+        if (isWrong(self.node, self.hops)) throw new Error("wrong");
+        if (self.hops < 12) effects.push({ kind: "send", to: (self.node + 1) % 3, message: self.hops + 1 });
+      },
+      observe: ({ hops, from }) => ({ term: hops, from }) as Observation,
+    });
+    return check(modelOf(host, { ...SYMMETRIC, timers: { tick: 1 }, ...options }));
+  }
+
+  test("does not hide a defect of one node after many steps", async () => {
+    expect((await ring((node, hops) => node === 2 && hops === 12)).verdict).toBe("violated");
+  });
+
+  test("does not hide the violation of a property that names a node", async () => {
+    const properties: NodeOptions["properties"] = ({ always }) => ({
+      second: always((s) => s.nodes.get(1).term !== 12),
+    });
+    expect((await ring(() => false, { properties })).verdict).toBe("violated");
+  });
+
+  test("stays an assumption if nodes and properties differ only in numbers", async () => {
+    const properties: NodeOptions["properties"] = ({ always }) => ({
+      all: always((s) => s.nodes.values().every(({ term = 0 }) => term <= 12)),
+    });
+    expect((await ring(() => false, { properties })).remarks).toEqual([
+      expect.stringMatching(/^assumed: the nodes differ only/),
+    ]);
+  });
+
+  test("is said to be false, also if all holds without it", async () => {
+    const { holds, remarks } = await check(
+      modelOf(plainHost(ballots), { ...SYMMETRIC, timers: { tick: 1 } }),
+    );
+    expect([holds, remarks]).toEqual([
+      true,
+      [
+        "searched without `symmetric`, which seems false: n1 gets [tick], and n2 gets [tick], but their term is 3 and 4",
+      ],
+    ]);
+  });
+});
+
+describe("a liveness property, with a host that needs every history to begin with a start,", () => {
+  function verdictOf(isGreeting: boolean, ticks: number) {
+    const host: Host = {
+      isDeterministic: true,
+      run([start, ...inputs]) {
+        if (start?.kind !== "start") throw new Error("the first input is no start");
+        const greeted = inputs.filter(({ kind }) => kind === "message").length;
+        const sends = isGreeting && start.node === 0 && inputs.at(-1)?.kind === "timer";
+        const effects: Effect[] = sends ? [{ kind: "send", to: 1, message: "hello" }] : [];
+        return { effects, observed: { term: greeted }, dump: `${greeted} ${inputs.length > greeted}` };
+      },
+    };
+    const properties: NodeOptions["properties"] = ({ eventually }) => ({
+      greeted: eventually((s) => s.nodes.get(1).term === 2),
+    });
+    return check(modelOf(host, { ...TICKS, timers: { tick: ticks }, properties }));
+  }
+
+  test("is undecided where a bound is used up", async () => {
+    expect(await verdictOf(true, 1)).toMatchObject({ verdict: "inconclusive", failure: null });
+  });
+
+  test("is violated where a further timer would change nothing", async () => {
+    expect(await verdictOf(false, 2)).toMatchObject({ verdict: "violated", failure: null });
+  });
+});
