@@ -19,6 +19,8 @@ import { FEW_CALLS } from "./verify-calls.ts";
 /** The most calls that the test makes beyond those of the search, and the most that it compares. Early calls come first. */
 const MOST_NEW_CALLS = { few: 10_000, many: 1500 };
 const MOST_PAIRS = 200_000;
+/** A node may count an input that its original ignores, and would then have images without end. */
+const MOST_IMAGES = 64;
 
 export interface SymmetryRules {
   readonly canCrash: boolean;
@@ -148,7 +150,7 @@ class Rotation {
 
   #pair(local: number, image: number): void {
     const images = entry(this.#locals, local, () => new Set());
-    if (images.has(image)) return;
+    if (images.has(image) || images.size === MOST_IMAGES) return;
     images.add(image);
     for (const call of this.#departures.get(local) ?? []) this.#queue.push([call, image]);
   }

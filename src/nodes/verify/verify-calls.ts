@@ -33,10 +33,11 @@ export function* verifyCalls(calls: Calls, all: readonly Call[], mostTimes: numb
   const graph = new CallGraph(calls, all);
   const isFew = all.length <= FEW_CALLS;
   const { idling, walking, repeating } = isFew ? RUNS.few : RUNS.many;
+  const times = Math.max(mostTimes, ...IDLE_TIMES);
   const suites = [
     graph.afterOtherHistories(isFew ? IDLE_TIMES : IDLE_TIMES.slice(0, 1)),
-    graph.idling(Math.max(mostTimes, ...IDLE_TIMES), idling),
-    graph.walking(Math.min(walking, WALK_LENGTH * all.length)),
+    graph.idling(times, idling),
+    graph.walking(times, Math.min(walking, WALK_LENGTH * all.length)),
     graph.repeating(calls.nodes.host.isDeterministic ? 0 : repeating),
   ];
   for (const suite of suites)
@@ -96,17 +97,21 @@ class CallGraph {
     }
   }
 
-  /** Random ways through the local states. They go round the circles that a hidden field may count. */
-  *walking(runs: number): Generator<Test> {
+  /**
+   * Random ways through the local states. They go round the circles that a hidden field may count.
+   * @param times how often a way gives one input. A counter that acts only far beyond the bounds may be left out of a dump.
+   */
+  *walking(times: number, runs: number): Generator<Test> {
     const below = randomBelow();
     const starts = this.#all.filter(({ input }) => this.#calls.nodes.inputs.decode(input).kind === "start");
-    let [history, choices]: [number[], readonly Call[] | undefined] = [[], starts];
+    let [history, choices]: [number[], readonly Call[]] = [[], starts];
     for (let left = runs; left > 0; left--) {
-      if (choices === undefined || history.length === WALK_LENGTH) [history, choices] = [[], starts];
-      const call: Call = choices[below(choices.length)]!;
+      if (choices.length === 0 || history.length === WALK_LENGTH) [history, choices] = [[], starts];
+      const call = choices[below(choices.length)]!;
       yield [history, call];
       history.push(call.input);
-      choices = this.#departures.get(call.next);
+      const isLeft = ({ input }: Call): boolean => history.filter((one) => one === input).length < times;
+      choices = this.#departures.get(call.next)?.filter(isLeft) ?? [];
     }
   }
 

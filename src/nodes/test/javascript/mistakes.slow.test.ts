@@ -105,7 +105,13 @@ export const node = {
   });
   const run = (disk: number) =>
     check(
-      nodeModel({ ...TICKS, host, nodes: 3, timers: { election: 2, disk }, settings: () => ({ isSlow: disk > 0 }) }),
+      nodeModel({
+        ...TICKS,
+        host,
+        nodes: 3,
+        timers: { election: 2, disk },
+        settings: () => ({ isSlow: disk > 0 }),
+      }),
     );
   expect((await run(0)).remarks).toContainEqual(
     expect.stringMatching(/^assumed: storage that a node awaits/),
