@@ -115,7 +115,9 @@ export class RunningNode {
   /** Its state as lines of `path = value`: what its dump covers, or all of it. */
   describe(part: Describing["part"]): string {
     const { harness, dumps } = this.#shared;
-    return dumps.describe(...this.#graph(harness.dump ? part : "node"));
+    const [roots, given] = this.#graph(harness.dump ? part : "node");
+    // What the host adds about `env` is nothing that a harness could leave out.
+    return dumps.describe({ ...roots, env: undefined }, given);
   }
 
   /** The roots of its state, and the names of the objects that are not to be walked. */
