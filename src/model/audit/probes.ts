@@ -20,12 +20,37 @@ export const seen: {
   /** Holds the stack of the latest comparison of equal objects, while `keepsStack` is set. */
   comparison: Error | undefined;
   keepsStack: boolean;
-} = { states: [], constants: new Map(), comparison: undefined, keepsStack: false };
+  /** How many branches were reached, and how many runs they have reported; see {@link watchBranches}. */
+  branches: number;
+  branchRuns: number;
+} = {
+  states: [],
+  constants: new Map(),
+  comparison: undefined,
+  keepsStack: false,
+  branches: 0,
+  branchRuns: 0,
+};
 
 const MOST_CONSTANTS = 64;
 
-/** For each probe of each loaded file, whether it was reached or how often it has seen equal objects. */
-const files: Int32Array[] = [];
+/** The probes of each loaded file. */
+const files: {
+  /** Whether a probe at a branch is silent, or how often one at a comparison has seen equal objects. */
+  readonly counts: Int32Array;
+  /** How many runs a probe at a branch has reported since it was last woken, plus 1; 0 until it is reached. */
+  readonly runs: Int32Array;
+}[] = [];
+
+/** A probe at a branch falls silent after so many runs. */
+let reportedRuns = 1;
+
+/** Lets each branch count its next `times` runs in `seen.branchRuns`. Only its very first run asks for an audit. */
+export function watchBranches(times: number): void {
+  reportedRuns = times;
+  for (const { counts, runs } of files)
+    for (const probe of runs.keys()) if (runs[probe]! > 0) [counts[probe], runs[probe]] = [0, 1];
+}
 
 /** Whether this thread has loaded a file with probes. */
 export const hasProbes = (): boolean => files.length > 0;
@@ -36,7 +61,8 @@ export const comparedConstants = (): object[] =>
 
 /** Resets all probes, so that each asks for an audit again. */
 export function resetProbes(): void {
-  for (const counts of files) counts.fill(0);
+  for (const { counts, runs } of files) for (const numbers of [counts, runs]) numbers.fill(0);
+  reportedRuns = 1;
   seen.states.length = 0;
   seen.constants.clear();
   alarm.wantsAudit = false;
@@ -45,7 +71,8 @@ export function resetProbes(): void {
 /** The functions for the `count` probes of one file. */
 export function probesOfFile(count: number) {
   const counts = new Int32Array(new ArrayBuffer(4 * count));
-  files.push(counts);
+  const runs = new Int32Array(count);
+  files.push({ counts, runs });
   const wasSame = new Uint8Array(count);
   let leftValue: unknown;
 
@@ -75,8 +102,13 @@ export function probesOfFile(count: number) {
 
   function reach(probe: number): void {
     if (alarm.isMuted) return;
-    counts[probe] = 1;
-    alarm.wantsAudit = true;
+    seen.branchRuns++;
+    if (runs[probe] === 0) {
+      runs[probe] = 1;
+      seen.branches++;
+      alarm.wantsAudit = true;
+    }
+    if (++runs[probe]! > reportedRuns) counts[probe] = 1;
   }
 
   // These are tiny, so that V8 inlines them, and drops their tests for numbers.
