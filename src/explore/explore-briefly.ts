@@ -3,11 +3,11 @@
  * and the model. If the time runs out, the work is discarded and the workers search from the start.
  */
 
-import { Script } from "node:vm";
 import { findCachedAnswers, guarded } from "../model/audit/audit.ts";
 import { type Instance, instantiate } from "../model/instance.ts";
 import { isProgram } from "../model/packed-steps.ts";
 import { type Exploration, type ExploreOptions, explore } from "./explore.ts";
+import { withinTime } from "./steps/within-time.ts";
 
 /** Most models reach this many states within the time limit. */
 const STATES = 2000;
@@ -55,7 +55,7 @@ export function exploreBriefly(
       : { states: STATES, milliseconds: MILLISECONDS / Math.max(LEAST_SHARE, shareOfProcessor()) };
   try {
     // A step may loop for ever, so V8 must be able to stop the search.
-    return withinTime(milliseconds + (canWait ? AUDITING_MILLISECONDS : ENDING_MILLISECONDS), () => {
+    return briefly(milliseconds + (canWait ? AUDITING_MILLISECONDS : ENDING_MILLISECONDS), () => {
       // Use a fresh instance, since a timeout may leave it in the middle of a step.
       const own = instantiate(instance.model, instance.bounds, instance.budgets);
       const maxBytes = Math.min(BYTES, options.maxBytes ?? BYTES);
@@ -79,7 +79,7 @@ export function auditBeforeSearch(instance: Instance): BriefExploration | undefi
   // Muchado has written the bodies of an instance with an `account`: it is a program, or has black-box nodes.
   if (instance.account !== undefined) return undefined;
   try {
-    return withinTime(LONGEST_TRIAL, () => {
+    return briefly(LONGEST_TRIAL, () => {
       const own = instantiate(instance.model, instance.bounds, instance.budgets);
       const caching = findCachedAnswers(own);
       if (caching === undefined) return undefined;
@@ -98,22 +98,16 @@ function shareOfProcessor(): number {
   return Math.min(1, (user + system) / 1000 / performance.now());
 }
 
-const TASK = Symbol.for("muchado:brief");
-const call = new Script(`globalThis[Symbol.for("muchado:brief")]()`);
-
-/** Calls `task`, and stops it after `timeout` milliseconds wherever it is.  @throws Error on a timeout */
-function withinTime<T>(timeout: number, task: () => T): T {
-  const scope = globalThis as { [TASK]?: () => unknown };
+/** Calls `task`, and stops it after `timeout` milliseconds wherever it is.  @throws TimedOut */
+function briefly<T>(timeout: number, task: () => T): T {
   const { exit } = process;
-  scope[TASK] = task;
   // A step that calls `process.exit` must not end this process. In a worker, it ends only the thread.
   process.exit = () => {
     throw new Error("a step ends the process");
   };
   try {
-    return guarded(() => call.runInThisContext({ timeout: Math.ceil(timeout) }) as T);
+    return guarded(() => withinTime(timeout, task));
   } finally {
     process.exit = exit;
-    delete scope[TASK];
   }
 }

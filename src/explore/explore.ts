@@ -5,12 +5,11 @@
 
 import { guarded } from "../model/audit/audit.ts";
 import { type Instance, internedTypes } from "../model/instance.ts";
-import type { ModelReference } from "../model/load.ts";
-import { type Snapshot, type SnapshotOptions, takeSnapshot } from "./checkpoints/snapshot.ts";
+import { type Snapshot, takeSnapshot } from "./checkpoints/snapshot.ts";
 import { SnapshotSchedule } from "./checkpoints/snapshot-schedule.ts";
+import { EndlessOnDead, PATIENCE_MILLISECONDS } from "./dead/endless-code.ts";
 import { type DeadValues, revised } from "./dead/rules.ts";
 import { stateMapOf } from "./dead/state-map.ts";
-import type { DiskOptions } from "./kernel/disk.ts";
 import {
   bytesUsed,
   Control,
@@ -22,84 +21,26 @@ import {
   Stop,
   stop,
 } from "./kernel/memory.ts";
-import type { RouterTask } from "./kernel/partition-router.ts";
 import { readState } from "./kernel/read-state.ts";
+import type { ExploreHereOptions, ExploreOptions, ParallelOptions, RunningSearch } from "./options.ts";
 import { finish, type Interruptible } from "./paths/interruptible.ts";
 import type { Finding } from "./properties/finding.ts";
 import type { Independence } from "./reduce/stubborn.ts";
 import type { IdGroup } from "./reduce/symmetry.ts";
 import { GrowthWatch } from "./search/growing.ts";
-import type { Limits } from "./search/limits.ts";
 import { type Progress, progressOf } from "./search/progress.ts";
 import { type SearchReport, unite, withOutcomes } from "./search/report.ts";
 import { Search, type SearchOptions } from "./search/search.ts";
 import { Activity } from "./steps/activity.ts";
 import type { Fault } from "./steps/fault.ts";
+import { TimedOut } from "./steps/within-time.ts";
 import { EndlessWatch } from "./threads/endless.ts";
 import { modelTask } from "./threads/model-task.ts";
-import { newThreads, type SpareThreads } from "./threads/spare-threads.ts";
+import { newThreads } from "./threads/spare-threads.ts";
 import { STEP_SECONDS } from "./threads/watchdog.ts";
 import { WorkerGroup } from "./threads/worker-group.ts";
 
-export type { Progress };
-
-/** What to search, and how. */
-export interface ExploreOptions extends Partial<Limits> {
-  /** Names of the properties to check; the model's default properties unless given. */
-  readonly properties?: readonly string[];
-  /** Interchangeable ids for symmetry reduction, as `findSymmetry` returns them; none unless given. */
-  readonly groups?: readonly IdGroup[];
-  /** The rules for dead-value reduction, as `findDeadValues` returns them. */
-  readonly dead?: DeadValues | undefined;
-  /** The dependence between steps for partial-order reduction, as `findIndependence` returns it. */
-  readonly order?: Independence | undefined;
-  /** A file for the states; memory then holds only the latest of them. */
-  readonly disk?: DiskOptions | undefined;
-}
-
-/** Options of a search on the calling thread. */
-export interface ExploreHereOptions extends ExploreOptions {
-  /** When to stop, on the clock of `performance.now()`. */
-  readonly until?: number;
-  /** @internal All states are audited if that takes at most this much work. */
-  readonly auditWork?: number;
-}
-
-/** Options of a search on worker threads. */
-export interface ParallelOptions extends ExploreOptions {
-  /** How many threads, from 1. */
-  readonly workers: number;
-  /** The threads after the first start when this resolves; without it, all start at once. */
-  readonly others?: Promise<unknown> | undefined;
-  /** @internal Threads that earlier searches have left; new ones without it. */
-  readonly spare?: SpareThreads | undefined;
-  /** Where each thread loads the model from. */
-  readonly reference: ModelReference;
-  /** Called now and then while the search runs. */
-  readonly onProgress?: (progress: Progress) => void;
-  /** Its abort ends the search; a reason of `"time"` is the time limit, anything else an interrupt. */
-  readonly signal?: AbortSignal;
-  /** How long a step or a property may take. A model that takes longer is at fault. */
-  readonly stepSeconds?: number;
-  /** Makes the search resumable: it takes periodic snapshots, and one more if a limit or an interrupt stops it. */
-  readonly snapshots?: SnapshotOptions;
-  /** Fills the memory from a snapshot of an earlier run of the same model, and returns what was found until then. */
-  readonly resume?: (instance: Instance, memory: Memory, maxBytes: number) => SearchReport;
-  /** @internal Makes the search one partition of a search on several machines. */
-  readonly partition?: {
-    readonly routers: readonly RouterTask[];
-    /** Whether snapshots will be asked for. */
-    readonly canPause: boolean;
-    onStart(search: RunningSearch): void;
-  };
-}
-
-/** @internal A search that is under way. */
-export interface RunningSearch {
-  readonly memory: Memory;
-  /** Pauses the workers for a snapshot. It never resolves if the search ends instead. */
-  snapshot(): Promise<Snapshot>;
-}
+export type { ExploreHereOptions, ExploreOptions, ParallelOptions, Progress, RunningSearch };
 
 /** Why a search ended: it saw everything, or the reason it did not. */
 export type Ending =
@@ -169,10 +110,20 @@ export function explore(instance: Instance, options: ExploreHereOptions = {}): E
 /** The form of {@link explore} that yields now and then. */
 export function* exploring(instance: Instance, options: ExploreHereOptions): Interruptible<Exploration> {
   const { until = Infinity, auditWork } = options;
-  for (let attempt = options; ; ) {
+  for (let attempt = options, patience = PATIENCE_MILLISECONDS; ; ) {
     const setting = prepare(instance, attempt, 1);
     const search = new Search(instance, { ...setting, worker: 0, until, auditWork });
-    const found = unite(instance, [yield* search.runInSlices()]);
+    let found: SearchReport;
+    try {
+      found = unite(instance, [yield* search.runInSlices(setting.dead?.rules.length ? patience : Infinity)]);
+    } catch (error) {
+      if (!(error instanceof TimedOut)) throw error;
+      const blamed = new EndlessOnDead(instance, setting).blame();
+      // The model may just be slow.
+      patience *= blamed === undefined ? 8 : 1;
+      if (blamed === undefined) continue;
+      found = { ...unite(instance, []), ...blamed };
+    }
     if (!mustRestart(setting)) return summarize(instance, setting, found);
     attempt = { ...options, ...learnt(instance, setting, found) };
   }
@@ -260,6 +211,7 @@ export async function exploreOnce(
     countOf: (worker) => memory.transitions[countOf(worker)]!,
     signal,
   });
+  const onDead = new EndlessOnDead(instance, setting);
   let watch: NodeJS.Timeout | undefined;
   let looks = 0;
   const notLoaded = new Promise<never>((_, reject) => {
@@ -272,16 +224,22 @@ export async function exploreOnce(
       if (!workerGroup.hasLoaded && ++looks > MOST_LOADING_SECONDS * LOOKS_PER_SECOND)
         reject(new Error(`some thread did not load the model within ${MOST_LOADING_SECONDS} s`));
       endless.look();
+      onDead.look(Math.min(PATIENCE_MILLISECONDS, 500 * stepSeconds) / PROGRESS_MILLISECONDS);
     }, PROGRESS_MILLISECONDS);
   });
   try {
-    const ended = await Promise.race([workerGroup.run(), endless.outcome, notLoaded]);
+    const ended = await Promise.race([
+      workerGroup.run().catch(onDead.excuse),
+      onDead.outcome,
+      endless.outcome,
+      notLoaded,
+    ]);
     if (ended === "given up") return summarize(instance, setting, all([]));
-    if ("fault" in ended) {
+    if ("worker" in ended) {
       stop(memory, Stop.fault);
       return summarize(instance, setting, { ...all([]), fault: ended.fault });
     }
-    const found = all(ended);
+    const found = Array.isArray(ended) ? all(ended) : { ...all([]), ...ended };
     if (mustRestart(setting)) return { ...found, ...learnt(instance, setting, found) };
     const isCut = !FINISHED.includes(endingOf(control));
     return summarize(

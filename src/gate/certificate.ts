@@ -36,6 +36,8 @@ export interface Certificate extends CertifiedRun {
   /** Whether whole states were compared. If not, `collisionProbability` is the chance that two were mistaken for one. */
   readonly exact: boolean;
   readonly collisionProbability: number;
+  /** What the verdict rests on that was tested and not proved. Absent if there is nothing. */
+  readonly assumptions?: readonly string[];
   readonly coverage: Coverage;
   readonly workers: number;
   readonly seconds: number;
@@ -55,7 +57,7 @@ export interface Provenance {
 /** The certificate of a run that holds. */
 export function certify(run: Run, { target, digest, tool }: Provenance): Certificate {
   const { bounds, faults, theorem, states, transitions, depth, exact, collisionProbability } = run;
-  const { reductions, coverage, workers, seconds, properties } = run;
+  const { reductions, coverage, workers, seconds, properties, assumptions } = run;
   return {
     format: CERTIFICATE_FORMAT,
     version: CERTIFICATE_VERSION,
@@ -72,6 +74,7 @@ export function certify(run: Run, { target, digest, tool }: Provenance): Certifi
     exact,
     collisionProbability,
     reductions,
+    ...(assumptions && { assumptions }),
     coverage,
     workers,
     seconds: Math.round(seconds * 100) / 100,

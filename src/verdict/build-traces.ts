@@ -30,7 +30,14 @@ export function* buildTraces(
       results.push(yield* judgeWitness(instance, exploration, paths, key, property));
     return results;
   });
-  return { ...answers, failure: (yield* explainFault(instance, exploration)) ?? answers.failure };
+  const failure = exploration.groups.length > 0 ? withDoubt(answers.failure) : answers.failure;
+  return { ...answers, failure: (yield* explainFault(instance, exploration)) ?? failure };
+}
+
+/** Under symmetry, the likeliest reason why a trace does not replay is that the model lacks it. */
+function withDoubt(failure: Failure | null): Failure | null {
+  const doubt = "some ids may not be interchangeable; check it without the reduction";
+  return failure && { ...failure, message: `${doubt}: ${failure.message}` };
 }
 
 function* judgeProperty(
@@ -121,7 +128,8 @@ function* labelsTo(
 ): Interruptible<Failure["way"]> {
   if (depth < 0) return null;
   // A property may have failed on the result of a step, before that was merged with other states.
-  const stored = exploration.dead ? new Paths(instance, exploration, []).stored(state) : state;
+  const merges = exploration.dead !== undefined || exploration.groups.length > 0;
+  const stored = merges ? new Paths(instance, exploration, []).stored(state) : state;
   for (const at of [depth, depth + 1]) {
     const goal = { depth: at, state: stored, step: undefined };
     try {

@@ -5,6 +5,7 @@ import { finish, type Interruptible } from "../explore/paths/interruptible.ts";
 import { growingFields } from "../explore/search/growing.ts";
 import { type Instance, propertiesNamed } from "../model/instance.ts";
 import { witnessesOf } from "../model/property.ts";
+import { assumptionsOf } from "./assumptions.ts";
 import { blankRun, type Circumstances } from "./blank-run.ts";
 import { buildTraces } from "./build-traces.ts";
 import { checkLiveness } from "./check-liveness.ts";
@@ -49,11 +50,13 @@ export function verdictOn(
   const verdict = overall(results, isComplete && failure === null);
   const account = accountOf(instance, exploration);
   const remarks = [...(account?.remarks ?? []), ...idsAskedAsTruth(instance)];
+  const assumptions = assumptionsOf(instance, exploration, circumstances.properties, remarks);
   const growing = verdict === "inconclusive" ? growingFields(instance, memory) : [];
   const isCut = !isComplete && ending !== "violation" && ending !== "fault";
   return {
     ...blankRun(instance, circumstances),
     ...describeReductions(instance, exploration),
+    ...(assumptions.length > 0 && failure === null && { assumptions }),
     verdict,
     limit: isCut ? ending : verdict === "holds" ? null : (liveness.limit ?? traces.limit),
     ...(growing.length > 0 && { growing }),

@@ -151,7 +151,9 @@ export interface Run {
   readonly dead?: readonly string[];
   /** How often the search began again, because a value that seemed dead was not. The figures are those of the last search. */
   readonly restarts?: number;
-  /** Says that `--reduce all` may help a run that was long or inconclusive, or that it has found nothing. */
+  /** What the verdict rests on that was tested and not proved, each as a sentence. Absent if there is nothing. */
+  readonly assumptions?: readonly string[];
+  /** Says that `--reduce all` may help a run that was long or inconclusive, that it has found nothing, or why a symmetry was given up. */
   readonly reductionAdvice?: string;
   /** Whether whole states were compared; if not, the probability of a collision. */
   readonly exact: boolean;

@@ -84,7 +84,7 @@ describe("--reduce all", () => {
     expect(alone.dead).toContain("sent.promise");
     expect(alone.states).toBeLessThan(565_837 / 30);
     const stopped = await run(`check ${target} --max-depth 12 --checkpoint early`);
-    expect(stopped.stdout).toContain("reduced by roles: n1, n2, n3 are interchangeable in nodes[*].promised");
+    expect(stopped.stdout).toContain("assumed: n1, n2, n3 are interchangeable in nodes[*].promised");
     expect(stopped.stdout).toContain("reduced by dead values: sent.promise");
     expect(figuresOf(await resultOf(`${target} --workers 2 --resume early --disk states`))).toEqual(
       figuresOf(alone),
@@ -122,7 +122,9 @@ describe("--reduce all", () => {
   test("can be certified", async () => {
     expect((await run("ci --certify --quiet")).exitCode).toBe(0);
     expect((await run("ci --fresh --quiet")).exitCode).toBe(0);
-    expect((await run("ci --quiet")).stdout).toContain("as certified");
+    const { stdout } = await run("ci --quiet");
+    expect(stdout).toContain("as certified");
+    expect(stdout).toContain("assumed: n1, n2, n3 are interchangeable in nodes[*].promised");
   });
 });
 

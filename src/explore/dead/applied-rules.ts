@@ -20,6 +20,7 @@ export interface AppliedRule {
   /** The number of the rule that this is an image of, and that rule's valuation for each of its own. */
   readonly rule: number;
   readonly origins: readonly number[];
+  readonly isDeclared: boolean;
 }
 
 type Placed = Pick<AppliedRule, "part" | "guards" | "origins">;
@@ -35,7 +36,9 @@ export function appliedRules(
     for (const image of imagesOf(one)) {
       const table = tableOf(one, image);
       const key = `${placeOf(map, image)} ${table.join("")}`;
-      if (!distinct.has(key)) distinct.set(key, { ...image, table, rule, bits: map.bitsOf(image.part) });
+      const isDeclared = one.isDeclared === true;
+      if (!distinct.has(key))
+        distinct.set(key, { ...image, table, rule, isDeclared, bits: map.bitsOf(image.part) });
     }
   return [...distinct.values()];
 }

@@ -7,6 +7,7 @@ import type { SetWatcher, Watcher } from "../../schema/drafts/watcher.ts";
 import { codeMap } from "../../schema/exchange.ts";
 import { valuesIn } from "../../schema/leaves.ts";
 import { entry } from "../../schema/plain/entry.ts";
+import type { Activity } from "../steps/activity.ts";
 import { offHeap } from "../steps/words.ts";
 import type { AppliedRule } from "./applied-rules.ts";
 import { type Codes, codeIn } from "./cells.ts";
@@ -41,6 +42,7 @@ export class DeadAccesses implements Watcher {
   ghost: Fields | undefined;
   readonly touched: Int32Array;
   readonly #map: StateMap;
+  readonly #activity: Pick<Activity, "suspect">;
   readonly #before: Int32Array;
   readonly #after: Int32Array;
   /** The bits of the dead fields. */
@@ -61,7 +63,9 @@ export class DeadAccesses implements Watcher {
     map: StateMap,
     rules: readonly AppliedRule[],
     [before, after]: readonly [Int32Array, Int32Array],
+    activity: Pick<Activity, "suspect">,
   ) {
+    this.#activity = activity;
     const masks = (): Int32Array => offHeap(before.length);
     [this.reads, this.writes, this.overwritten] = [masks(), masks(), masks()];
     [this.guessed, this.touched, this.#unknown] = [masks(), masks(), masks()];
@@ -111,7 +115,20 @@ export class DeadAccesses implements Watcher {
     while (this.guesses.length > 0) this.guesses.pop();
     this.#looks = 0;
     this.broken = undefined;
+    this.suspect(undefined);
     this.isTouched = this.#countsLooks = false;
+  }
+
+  /** Names the rule that is to blame if the call never ends. */
+  suspect(rule: AppliedRule | undefined): void {
+    this.#activity.suspect = rule?.rule;
+  }
+
+  /** A guess is refuted at once, since the call may not survive the reset value. A declaration waits for the name of the step. */
+  #break(rule: AppliedRule): void {
+    this.broken ??= rule;
+    this.suspect(this.broken);
+    if (!this.broken.isDeclared) throw new RangeError("a body has read a dead value");
   }
 
   look(word: number, mask: number): void {
@@ -129,9 +146,10 @@ export class DeadAccesses implements Watcher {
       if ((maskIn(rule.bits, word) & bits & ~this.guessed[word]!) === 0) continue;
       const codes = this.#codes[rule.part.leaf];
       if (codes === undefined || this.ghost !== undefined) {
-        this.broken ??= rule;
+        this.#break(rule);
         continue;
       }
+      this.suspect(rule);
       this.guessed[word]! |= codes.mask;
       // The content of an option begins at code 1.
       const tried = rule.part.kind === "content" ? 0 : -1;
@@ -151,6 +169,7 @@ export class DeadAccesses implements Watcher {
 
   lookAtAll(): void {
     this.broken ??= this.dead[0];
+    this.suspect(this.broken);
     this.isTouched = true;
   }
 
@@ -199,9 +218,9 @@ export class DeadAccesses implements Watcher {
       const { part } = rule;
       if (part.leaf !== leaf || part.kind !== "messages" || !concerns(rule, part.fields)) continue;
       if (this.isOverwritten(rule)) continue;
-      this.broken ??= rule;
       this.isTouched = true;
       this.#countLooks();
+      this.#break(rule);
     }
   }
 

@@ -8,8 +8,10 @@ import { type Instance, propertiesNamed } from "../../model/instance.ts";
 import { isProgram } from "../../model/packed-steps.ts";
 import { isOfRuns } from "../../model/property.ts";
 import type { IdGroup } from "../reduce/symmetry.ts";
+import { TimedOut } from "../steps/within-time.ts";
 import { withoutImages } from "./applied-rules.ts";
 import { declaredRules, WrongDeclaration } from "./declared-rules.ts";
+import { PATIENCE_MILLISECONDS } from "./endless-code.ts";
 import { guessRules } from "./guess-rules.ts";
 import type { DeadValues } from "./rules.ts";
 import { stateMapOf } from "./state-map.ts";
@@ -44,14 +46,19 @@ export function findDeadValues(
   const obstacle = obstacleIn(instance, properties);
   if (obstacle !== undefined) throw new NoDeadValues(`${name}: --reduce dead is not possible${obstacle}`);
   const map = stateMapOf(instance);
-  try {
-    const declared = declaredRules(map);
-    const evidence = gatherEvidence(map, properties, sampledStates);
-    const guessed = guessRules(map, evidence, declared).slice(declared.length);
-    const receivers = map.draws.flatMap(({ action }) => (evidence.hasFired[action] ? action : []));
-    return { rules: [...declared, ...withoutImages(map, guessed, groups)], receivers, restarts: 0 };
-  } catch (error) {
-    throw error instanceof WrongDeclaration ? new NoDeadValues(`${name}: ${error.message}`, true) : error;
+  for (let patience = PATIENCE_MILLISECONDS; ; ) {
+    try {
+      const declared = declaredRules(map);
+      const evidence = gatherEvidence(map, properties, sampledStates, patience);
+      const guessed = guessRules(map, evidence, declared).slice(declared.length);
+      const receivers = map.draws.flatMap(({ action }) => (evidence.hasFired[action] ? action : []));
+      return { rules: [...declared, ...withoutImages(map, guessed, groups)], receivers, restarts: 0 };
+    } catch (error) {
+      if (!(error instanceof TimedOut))
+        throw error instanceof WrongDeclaration ? new NoDeadValues(`${name}: ${error.message}`, true) : error;
+      // Right code may loop for ever on a value that it never gets. Real states alone give coarser guesses.
+      patience = error.busyMilliseconds > PATIENCE_MILLISECONDS / 3 ? 0 : 3 * patience;
+    }
   }
 }
 

@@ -130,6 +130,7 @@ export class Ghosts {
     this.#state.set(before);
     const writes = accesses.writes.slice();
     this.rule = rule;
+    accesses.suspect(rule);
     try {
       for (const ghost of ghosts) {
         after.set(this.#state);

@@ -79,11 +79,14 @@ export function guessRule(
   );
   const worth = ({ guards, gain }: Candidate): number =>
     guards.reduce((rest, { leaf }) => rest / (mortal?.has(leaf.pattern) ? FAR_BETTER : BETTER), gain);
-  for (const candidate of candidates.sort((a, b) => worth(b) - worth(a))) {
-    const rule = tested(map, evidence, given ? { ...candidate, gainful: new Set() } : candidate, needs);
-    if (rule !== undefined) return { rule, gain: candidate.gain };
-  }
-  return undefined;
+  const best = (): Guessed | undefined => {
+    for (const candidate of candidates.sort((a, b) => worth(b) - worth(a))) {
+      const rule = tested(map, evidence, given ? { ...candidate, gainful: new Set() } : candidate, needs);
+      if (rule !== undefined) return { rule, gain: candidate.gain };
+    }
+    return undefined;
+  };
+  return candidates.length === 0 ? undefined : evidence.inTime(best);
 }
 
 /**

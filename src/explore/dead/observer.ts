@@ -62,14 +62,15 @@ export class Observer implements Watcher, CallWatcher {
   /** While a body runs on other values, the count of reads at which it is stopped. */
   #lastLook = Infinity;
 
-  constructor(map: StateMap) {
+  /** @param triesValues whether a body may run on values that its state does not have */
+  constructor(map: StateMap, triesValues: boolean) {
     const { instance } = map;
     const masks = (): Int32Array => offHeap(instance.words);
     [this.reads, this.writes] = [masks().fill(-1), masks().fill(-1)];
     [this.#before, this.#after, this.#overwritten, this.#result] = [masks(), masks(), masks(), masks()];
     this.#map = map;
     this.log = new NeedLog(map);
-    this.#codes = map.leaves.map((_, leaf) => map.fewCodesOf(leaf));
+    this.#codes = map.leaves.map((_, leaf) => (triesValues ? map.fewCodesOf(leaf) : undefined));
     const unit = new Unit(this.#after, this, instance.accessPatterns);
     const draft = `${instance.root.accessor(unit)}("", ${unit.bind(instance.address as object, "address")})`;
     const [runs, before] = [new PlainReruns(unit, instance), unit.bind(this.#before, "before")];

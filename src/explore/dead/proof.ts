@@ -15,6 +15,7 @@ import { takeError } from "../../schema/drafts/alarm.ts";
 import { type Bits, bitsOf, differ } from "../../schema/drafts/bits.ts";
 import { Unforeseen } from "../../schema/drafts/replaced.ts";
 import type { IdGroup } from "../reduce/symmetry.ts";
+import type { Activity } from "../steps/activity.ts";
 import { WrongClaim } from "../steps/fault.ts";
 import type { View } from "../steps/view.ts";
 import { copy, offHeap } from "../steps/words.ts";
@@ -41,6 +42,8 @@ export class DeadProof implements CallWatcher {
   readonly after: Int32Array;
   readonly accesses: DeadAccesses;
   readonly ghosts: Ghosts;
+  /** The bits of all guards. */
+  readonly guards: Int32Array;
   readonly #map: StateMap;
   readonly #dead: DeadValues;
   readonly #rules: readonly AppliedRule[];
@@ -65,6 +68,7 @@ export class DeadProof implements CallWatcher {
       groups,
       properties,
     }: { dead: DeadValues; groups: readonly IdGroup[]; properties: readonly string[] },
+    activity: Activity,
   ) {
     const masks = (): Int32Array => offHeap(instance.words);
     const map = stateMapOf(instance);
@@ -76,12 +80,13 @@ export class DeadProof implements CallWatcher {
     this.#dead = dead;
     this.#rules = appliedRules(map, dead.rules, groups);
     for (const rule of this.#rules) addBits(guards, rule.guards);
+    this.guards = guards;
     this.#guards = bitsOf(guards);
     this.#reset = compileReset(map, this.#rules, after);
     [this.#wasDead, this.#isDead] = [offHeap(this.#rules.length), offHeap(this.#rules.length)];
     this.#seesEnds = kinds.includes("atEnd");
     this.#seesStutters = this.#seesEnds || kinds.includes("step");
-    const accesses = new DeadAccesses(map, this.#rules, [before, after]);
+    const accesses = new DeadAccesses(map, this.#rules, [before, after], activity);
     this.accesses = accesses;
     this.ghosts = new Ghosts({ map, accesses, before, after, guards, judge: this.#judgeGhost });
   }
@@ -225,7 +230,7 @@ export class DeadProof implements CallWatcher {
     if (accesses.broken !== undefined) this.#refute(accesses.broken, named, "reads %");
     if (step.answer === false) return;
     // The search never takes this step. Unless the action is known to occur, it would seem that it cannot.
-    const isKnown = this.#dead.receivers.includes(step.action) || this.#dead.rules[rule.rule]!.isDeclared;
+    const isKnown = this.#dead.receivers.includes(step.action) || rule.isDeclared;
     if (this.#seesStutters || !isKnown) this.#refute(rule, named, "receives %");
     if (!this.#isTwinOf(state, this.#map.spent)) this.#refute(rule, named, "receives %");
   };
@@ -258,8 +263,8 @@ export class DeadProof implements CallWatcher {
   }
 
   #note(applied: AppliedRule, state: Int32Array, what: string): void {
-    const { rule, part, guards, origins } = applied;
-    if (this.#dead.rules[rule]!.isDeclared) {
+    const { rule, part, guards, origins, isDeclared } = applied;
+    if (isDeclared) {
       const { pattern } = this.#map.leaves[part.leaf]!;
       throw new WrongClaim(`${what}, so it is not dead here: correct the declaration for ${pattern}`);
     }

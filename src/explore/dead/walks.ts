@@ -8,7 +8,9 @@ import { entry } from "../../schema/plain/entry.ts";
 import { Interner } from "../steps/interner.ts";
 import { firstStates, randomBelow } from "../steps/sample.ts";
 import { View } from "../steps/view.ts";
+import { withinTime } from "../steps/within-time.ts";
 import { codeIn } from "./cells.ts";
+import { PATIENCE_MILLISECONDS } from "./endless-code.ts";
 import type { Need } from "./need-log.ts";
 import { type ObservedStep, Observer } from "./observer.ts";
 import type { Part } from "./rules.ts";
@@ -24,6 +26,8 @@ export interface Evidence {
   readonly hasFired: readonly boolean[];
   /** The parts of a leaf that the steps of any state need. */
   neededIn(state: Int32Array, leaf: number): readonly Part[];
+  /** Runs work that asks {@link neededIn}.  @throws TimedOut */
+  readonly inTime: <T>(work: () => T) => T;
   /** Whether the walks have found all the states that they can. */
   readonly isComplete: boolean;
 }
@@ -33,17 +37,22 @@ const [MOST_STATES, MOST_READS, MOST_IN_VAIN] = [1200, 3_000_000, 40];
 const LONGEST_WALK = 200;
 const MOST_FIRST_STATES = 200;
 
+/**
+ * @param patience how many milliseconds a walk may take on which bodies also get made-up values; with 0, none are made up
+ * @throws TimedOut
+ */
 export function gatherEvidence(
   map: StateMap,
   properties: readonly string[],
   mostStates = MOST_STATES,
+  patience = PATIENCE_MILLISECONDS,
 ): Evidence {
   try {
-    return new Walks(map, properties).take(mostStates);
+    return new Walks(map, properties, patience).take(mostStates);
   } catch (error) {
     if (!(error instanceof Unforeseen)) throw error;
     map.instance.accessPatterns[error.pattern] = true;
-    return gatherEvidence(map, properties, mostStates);
+    return gatherEvidence(map, properties, mostStates, patience);
   }
 }
 
@@ -61,11 +70,13 @@ class Walks {
   readonly #seen = new Map<number, Set<number>>();
   readonly #novel: Int32Array[] = [];
   readonly #random = randomBelow();
+  readonly #patience: number;
 
-  constructor(map: StateMap, properties: readonly string[]) {
+  constructor(map: StateMap, properties: readonly string[], patience: number) {
+    this.#patience = patience;
     const { instance } = map;
     this.#map = map;
-    this.#observer = new Observer(map);
+    this.#observer = new Observer(map, patience > 0);
     this.#properties = propertiesNamed(instance, properties).map(([, property]) => property);
     this.#views = [new View(instance), new View(instance)];
     this.#numbers = new Interner(instance.words);
@@ -76,10 +87,11 @@ class Walks {
     const [observer, states] = [this.#observer, this.#states];
     const first = firstStates(this.#map.instance, MOST_FIRST_STATES);
     const goesOn = (): boolean => states.length < mostStates && observer.looks < MOST_READS;
+    const inTime = <T>(work: () => T): T => withinTime(this.#patience || Infinity, work);
     for (let walk = 0, inVain = 0; first.length > 0 && inVain < MOST_IN_VAIN && goesOn(); walk++) {
       const starts = walk % 2 === 0 || this.#novel.length === 0 ? first : this.#novel;
       const known = states.length;
-      this.#walk(starts[this.#random(starts.length)]!, goesOn);
+      inTime(() => this.#walk(starts[this.#random(starts.length)]!, goesOn));
       inVain = states.length > known ? 0 : inVain + 1;
     }
     return {
@@ -88,7 +100,8 @@ class Walks {
       needs: observer.log.needs,
       looks: this.#looks,
       hasFired: observer.hasFired,
-      neededIn: (state, leaf) => observer.neededIn(state, leaf),
+      neededIn: (state, leaf) => (this.#patience > 0 ? observer.neededIn(state, leaf) : []),
+      inTime,
       isComplete: goesOn(),
     };
   }

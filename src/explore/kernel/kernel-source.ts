@@ -133,6 +133,19 @@ export class KernelSource {
     return this.#names.proof?.ghosts.source(this.#reruns, this.s) ?? "";
   }
 
+  /** Generates an array with a function for each action, which runs it under the proof of dead values and drops its steps. */
+  trials(): string {
+    const { s, proof } = this.#names;
+    if (proof === undefined) return "[]";
+    const trials = this.#instance.transitions.map((transition, action) =>
+      choiceLoops(this.#unit, this.#instance, transition, s, (choice) => {
+        const call = watchedCall(this.#reruns, proof, { action, choice, before: s });
+        return `let given; if (${call} !== false) { ${this.#copy(s, "w")} }`;
+      }),
+    );
+    return `[${trials.map((loops) => `() => { ${loops} }`).join(",\n")}]`;
+  }
+
   /** Generates nested loops over a transition's parameters around a call of its body; index −1 is `init`. */
   loops(transition: Instance["init"], index: number, isAudited: boolean): string {
     const { listener, note, proof } = this.#names;

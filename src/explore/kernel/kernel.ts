@@ -19,6 +19,7 @@
 
 import { type Instance, pack } from "../../model/instance.ts";
 import { Unit } from "../../schema/drafts/unit.ts";
+import { type ImageProof, imageProofOf } from "../dead/image-proof.ts";
 import type { DeadProof } from "../dead/proof.ts";
 import type { StubbornSteps } from "../reduce/stubborn.ts";
 import { each } from "../steps/word-source.ts";
@@ -64,6 +65,8 @@ export interface Kernel {
   readonly stateMask: Int32Array;
   /** Steps found so far, by transition. */
   readonly fired: Float64Array;
+  /** Set under dead-value reduction. Use it only between the expansions of states. */
+  readonly imageProof: ImageProof | undefined;
   /** Loads the state at `index` into {@link before}. */
   load(index: number): void;
   /** Generates all successors of the loaded state. Some wait in parcels and are looked up later. */
@@ -197,9 +200,13 @@ export function compileKernel(
     }
     function endLevel(isWide) { blocks.fill(-1); used.fill(${BLOCK}); keepsApart = isWide; }
     function audit() { ${checkGuarded} }
-    return { load, expand, expandAudited, start, accept, clear, endLevel, audit };
+    return { load, expand, expandAudited, start, accept, clear, endLevel, audit, trials: ${source.trials()} };
   })()`;
-  const functions =
-    unit.evaluate<Omit<Kernel, "before" | "after" | "edgeMask" | "stateMask" | "fired">>(text);
-  return { before, after, edgeMask, stateMask, fired, ...functions };
+  const { trials, ...functions } = unit.evaluate<Generated>(text);
+  const imageProof = proof && imageProofOf(proof, trials);
+  return { before, after, edgeMask, stateMask, fired, imageProof, ...functions };
 }
+
+type Generated = Omit<Kernel, "before" | "after" | "edgeMask" | "stateMask" | "fired" | "imageProof"> & {
+  readonly trials: readonly (() => void)[];
+};

@@ -13,14 +13,12 @@ import { blackBoxOf } from "../../model/black-box.ts";
 import { type Instance, pack, propertiesNamed } from "../../model/instance.ts";
 import { isProgram } from "../../model/packed-steps.ts";
 import { initialStates } from "../../model/plain.ts";
-import { isFine, isOfRuns, isWitness, type Property, viewIn } from "../../model/property.ts";
-import { thrownText } from "../../model/thrown.ts";
-import { checkViewStep } from "../../model/violation.ts";
+import { isOfRuns } from "../../model/property.ts";
 import { BrokenRename } from "../../schema/types/interned.ts";
 import { EnabledSteps } from "../steps/enabled-steps.ts";
 import { sample, stepsOf } from "../steps/sample.ts";
-import { View } from "../steps/view.ts";
-import { affordable, allGroups, Canonicalizer, type IdGroup, namesOf, sortable } from "./symmetry.ts";
+import { affordable, allGroups, type IdGroup, namesOf, sortable } from "./symmetry.ts";
+import { SymmetryTest } from "./symmetry-test.ts";
 
 /** How many states from random walks are tested before a search. */
 const SAMPLES = 400;
@@ -113,6 +111,7 @@ function findInterchangeable(
   const first = initialStates(instance).map((state) => pack(instance, state));
   for (const exchange of reasons.keys()) {
     reasons[exchange] = advised(test.firstStates(exchange, first), MORE_FIRST_STATES);
+    reasons[exchange] ??= advised(test.firstViews(exchange, first), OTHER_PROPERTIES);
   }
   const steps = new EnabledSteps(instance);
   const starts = first.slice(0, SAMPLES_FOR_PROPERTIES).filter((state) => stepsOf(steps, state));
@@ -121,8 +120,9 @@ function findInterchangeable(
   for (const [i, state] of [...starts, ...states].entries()) {
     const isAsked = i < starts.length || i % interval === 0;
     for (const exchange of reasons.keys()) {
-      if (isAsked) reasons[exchange] ??= advised(test.answers([exchange], state), OTHER_PROPERTIES);
-      if (i % test.count === exchange) reasons[exchange] ??= advised(test.steps([exchange], state), WITHOUT);
+      const tour = [[exchange]];
+      if (isAsked) reasons[exchange] ??= advised(test.answers(tour, state), OTHER_PROPERTIES);
+      if (i % test.count === exchange) reasons[exchange] ??= advised(test.steps(tour, state), WITHOUT);
     }
   }
   return split(instance, groups, reasons);
@@ -152,176 +152,4 @@ function split(
     }
   }
   return { groups: kept.filter(({ size }) => size > 1), refused };
-}
-
-/**
- * Compares a state with its image under an exchange of ids. Each test returns the reason for a failure, or `undefined`.
- */
-export class SymmetryTest {
-  readonly #instance: Instance;
-  readonly #words: Int32Array;
-  readonly #canonicalizer: Canonicalizer;
-  readonly #steps: EnabledSteps;
-  readonly #properties: Instance["properties"];
-  readonly #before: View;
-  readonly #after: View;
-  readonly #lastAsked = new Map<
-    Property<unknown>,
-    { readonly before: Read; readonly after: Read; readonly result: string }
-  >();
-
-  constructor(instance: Instance, groups: readonly IdGroup[], properties: readonly string[]) {
-    this.#instance = instance;
-    this.#properties = propertiesNamed(instance, properties);
-    this.#words = new Int32Array(instance.words);
-    this.#canonicalizer = new Canonicalizer(instance, this.#words, groups);
-    this.#steps = new EnabledSteps(instance);
-    this.#before = new View(instance);
-    this.#after = new View(instance);
-  }
-
-  /** How many exchanges of neighbours there are. */
-  get count(): number {
-    return this.#canonicalizer.exchanges.length;
-  }
-
-  get #all(): number[] {
-    return [...this.#canonicalizer.exchanges.keys()];
-  }
-
-  /**
-   * Tests the steps of `state` under a sequence of exchanges.
-   * @throws what an action throws in `state` itself, or Breach
-   */
-  steps(exchanges: readonly number[], state: Int32Array): string | undefined {
-    const steps = this.#steps;
-    const mirrored = steps
-      .of(state)
-      .map(({ action, after }) => show(action, this.#exchanged(exchanges, after)));
-    const mirror = this.#exchanged(exchanges, state);
-    let found: string[];
-    try {
-      found = steps.of(mirror).map(({ action, after }) => show(action, after));
-    } catch (error) {
-      return `once they are exchanged, an action throws: ${thrownText(error)}`;
-    }
-    const different = difference(mirrored.sort(), found.sort());
-    if (different === undefined) return undefined;
-    return `${this.#instance.transitions[Number.parseInt(different, 10)]!.name} treats them differently`;
-  }
-
-  /** Tests steps and properties under each single exchange. */
-  all(state: Int32Array): string | undefined {
-    for (const exchange of this.#all) {
-      const reason = this.steps([exchange], state);
-      if (reason !== undefined) return reason;
-    }
-    return this.answers(this.#all, state);
-  }
-
-  /** Tests the steps under a sequence of exchanges that `seed` selects. */
-  some(seed: number, state: Int32Array): string | undefined {
-    const exchanges = this.#all;
-    const chosen = exchanges.filter((exchange) => Math.imul(seed * 31 + exchange + 1, 0x9e3779b1) < 0);
-    return this.steps(chosen.length > 0 ? chosen : exchanges, state);
-  }
-
-  /** Tests that an exchange maps the set of initial states to itself. */
-  firstStates(exchange: number, states: readonly Int32Array[]): string | undefined {
-    const mirrored = states.map((state) => show(0, this.#exchanged([exchange], state)));
-    const found = states.map((state) => show(0, state));
-    return difference(mirrored.sort(), found.sort()) === undefined
-      ? undefined
-      : "the initial states tell them apart";
-  }
-
-  /** Tests the properties under each single exchange, in the state only and not on its steps. */
-  answersAt(state: Int32Array): string | undefined {
-    return this.answers(this.#all, state, []);
-  }
-
-  /** Tests the properties under each of some exchanges, in a state and on its steps. */
-  answers(
-    exchanges: readonly number[],
-    state: Int32Array,
-    steps: readonly { readonly after: Int32Array }[] = this.#steps.of(state),
-  ): string | undefined {
-    const distinct = new Map(
-      [state, ...steps.map(({ after }) => after)].map((after) => [show(0, after), after]),
-    );
-    const mirrors = exchanges.map((exchange) => (words: Int32Array) => this.#exchanged([exchange], words));
-    const wrong = this.#properties.find(([, property]) =>
-      [...distinct.values()].some((after) => {
-        const own = this.#ask(property, state, after);
-        return mirrors.some((mirror) => this.#ask(property, mirror(state), mirror(after)) !== own);
-      }),
-    );
-    return wrong && `property ${wrong[0]} tells them apart`;
-  }
-
-  #ask(property: Property<unknown>, before: Int32Array, after: Int32Array): string {
-    const [earlier, later] = [this.#before, this.#after];
-    earlier.show(before);
-    later.show(after);
-    // The result is a function of the bits that the property reads, and exchanges often leave those as they are.
-    const last = this.#lastAsked.get(property);
-    if (last && agree(last.before, before) && agree(last.after, after)) return last.result;
-    let result = "throws";
-    try {
-      result = answer(property, earlier.draft, later.draft);
-    } catch {}
-    const readIn = ({ words, touched }: View): Read => ({ words: words.slice(), touched: touched.slice() });
-    this.#lastAsked.set(property, { before: readIn(earlier), after: readIn(later), result });
-    return result;
-  }
-
-  #exchanged(exchanges: readonly number[], state: Int32Array): Int32Array {
-    this.#words.set(state);
-    for (const exchange of exchanges) this.#canonicalizer.exchanges[exchange]!();
-    return this.#words.slice();
-  }
-}
-
-/**
- * The result of a property for a step and the state it leads to, as text. It omits the reason for a violation, which
- * may name ids. Liveness properties do not get here, since they rule out the reduction.
- */
-function answer(property: Property<unknown>, before: unknown, after: unknown): string {
-  switch (property.kind) {
-    case "always":
-      return String(
-        Array.from({ length: property.parts }, (_, part) => property.test(after, part)).every(isFine),
-      );
-    case "atEnd":
-      return String(isFine(property.test(after)));
-    case "sometimes":
-      return String(isWitness(property, after));
-    case "step":
-      return String(isFine(property.test(before, after)));
-    case "refines": {
-      const [was, is] = [viewIn(property, before), viewIn(property, after)];
-      const explanation = checkViewStep(property.specification, was, is);
-      return "events" in explanation ? explanation.events.join() : "unexplained";
-    }
-    default:
-      return "";
-  }
-}
-
-/** A state, and the bits that a property has read in it. */
-type Read = Pick<View, "words" | "touched">;
-
-const agree = ({ words, touched }: Read, state: Int32Array): boolean =>
-  touched.every((bits, i) => ((words[i]! ^ state[i]!) & bits) === 0);
-
-function show(action: number, words: Int32Array): string {
-  // Two characters for each word are several times quicker than its digits.
-  return `${action} ${Buffer.from(words.buffer, words.byteOffset, words.byteLength).toString("utf16le")}`;
-}
-
-/** An element of one sorted list that the other does not have. */
-function difference(a: readonly string[], b: readonly string[]): string | undefined {
-  const at = a.findIndex((element, i) => element !== b[i]);
-  if (at < 0) return b[a.length];
-  return b[at] === undefined || a[at]! < b[at] ? a[at] : b[at];
 }

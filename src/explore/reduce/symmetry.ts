@@ -16,6 +16,7 @@ import { entry } from "../../schema/plain/entry.ts";
 import { type Sort, sortsOf } from "../../schema/renaming.ts";
 import { InternedType } from "../../schema/types/interned.ts";
 import { copy } from "../steps/words.ts";
+import { allChanges, factorial, plainChanges } from "./permutations.ts";
 import { Sorter } from "./sorter.ts";
 
 /** Ids of one sort that are interchangeable with each other: `size` of them from `first` on. */
@@ -101,16 +102,13 @@ export class Canonicalizer {
   constructor(instance: Instance, words: Int32Array, groups: readonly IdGroup[]) {
     this.#words = words;
     const exchanges: (() => void)[] = [];
-    let tour: number[] = [];
-    for (const [i, group] of groups.entries()) {
+    for (const group of groups) {
       const sorter = new Sorter(idsOf(instance, group), words, group, exchanges.length);
-      if (i === 0) this.#sorted = sorter;
-      // After each change of this group, the earlier groups run through all their permutations again.
-      else tour = [...tour, ...plainChanges(group.size).flatMap((at) => [exchanges.length + at, ...tour])];
+      this.#sorted ??= sorter;
       exchanges.push(...sorter.exchanges);
     }
     this.exchanges = exchanges;
-    this.#tour = tour;
+    this.#tour = allChanges(groups, 1);
     this.#interned = renamedIn(instance);
     this.#least = words.slice();
     this.#kept = words.slice();
@@ -192,26 +190,6 @@ export class Canonicalizer {
   }
 }
 
-const knownChanges: number[][] = [];
-
-/**
- * Positions at which to exchange neighbours so that `n` items run through all permutations (Steinhaus, Johnson,
- * Trotter).
- */
-function plainChanges(n: number): readonly number[] {
-  if (n <= 1) return [];
-  const known = knownChanges[n];
-  if (known !== undefined) return known;
-  // The last item sweeps through the others and back, and the others change once between two sweeps.
-  const up = Array.from({ length: n - 1 }, (_, at) => at);
-  const down = up.toReversed();
-  const changes = [...down];
-  for (const [i, at] of plainChanges(n - 1).entries())
-    changes.push(...(i % 2 === 0 ? [at + 1, ...up] : [at, ...down]));
-  knownChanges[n] = changes;
-  return changes;
-}
-
 /** The position of an interned value's number in a state. */
 interface Interned extends Position {
   readonly type: InternedType<unknown>;
@@ -229,10 +207,6 @@ function renamedIn(instance: Instance): Interned[] {
 
 function sortNamed(instance: Instance, name: string): Sort {
   return sortsOf(instance.root).find((sort) => sort.name === name)!;
-}
-
-function factorial(n: number): number {
-  return n <= 1 ? 1 : n * factorial(n - 1);
 }
 
 function areEqual(a: Int32Array, b: Int32Array): boolean {

@@ -98,7 +98,10 @@ export class Search implements Listener {
     const { memory, limits, until = Infinity, properties, worker, groups, dead, order } = options;
     const { unsettled = [], onPause, router } = options;
     this.#instance = instance;
-    const proof = dead?.rules.length ? new DeadProof(instance, { dead, groups, properties }) : undefined;
+    this.#activity = new Activity(memory.activity, worker, instance.words);
+    const proof = dead?.rules.length
+      ? new DeadProof(instance, { dead, groups, properties }, this.#activity)
+      : undefined;
     this.#proof = proof;
     // All elements of an open array count as read, which would weaken these reductions.
     if (order ?? proof) instance.accessPatterns.readsElements = false;
@@ -122,14 +125,13 @@ export class Search implements Listener {
       ...{ groups, dead, proof },
       stubborn: this.#stubborn,
     });
-    if (groups.length > 0)
-      this.#symmetry = new SymmetryWatch(instance, groups, properties, this.#kernel.fired);
-    this.#activity = new Activity(memory.activity, worker, instance.words);
     this.#audit = new SearchAudit(instance, options, this.#kernel.fired, ({ state, depth }) => {
       this.#kernel.before.set(state);
       this.#newDepth = depth + 1;
       this.#activity.takeStepsOf(state);
     });
+    // After the audit, which resets the probes.
+    if (groups.length > 0) this.#symmetry = new SymmetryWatch(instance, options, this.#kernel);
     this.#queue = new BlockQueue(memory, worker);
     this.#barrier = new Barrier({ memory, worker, limits, dropsFrom, activity: this.#activity, router });
     this.#checks = new Checks(
@@ -164,7 +166,9 @@ export class Search implements Listener {
     return guarded(() => finish(this.#run()));
   }
 
-  runInSlices(): Interruptible<SearchReport> {
+  /** @throws TimedOut if expanding a few states takes more than `patience` milliseconds */
+  runInSlices(patience: number): Interruptible<SearchReport> {
+    this.#slices.patience = patience;
     return this.#slices.run(this.#run());
   }
 
@@ -201,6 +205,9 @@ export class Search implements Listener {
         this.#barrier.pause();
       }
     } while (Atomics.load(control, Control.finished) === 0);
+    // The audit takes its time.
+    this.#slices.patience = Infinity;
+    yield;
     this.#guard(() => this.#kernel.audit(), onPlain);
     if (
       !areProvidedFor(this.#instance.accessPatterns, this.#accessPatterns) ||
@@ -232,11 +239,13 @@ export class Search implements Listener {
   edge(action: number): void {
     const { before, after } = this.#kernel;
     this.#checks.edge(action, before, after, this.#newDepth - 1);
+    this.#symmetry?.afterStep();
     this.#noteViolation();
   }
 
   state(): void {
     this.#checks.state(this.#kernel.after, this.#newDepth);
+    this.#symmetry?.afterNewState();
     this.#noteViolation();
   }
 
@@ -334,7 +343,7 @@ export class Search implements Listener {
         else if (!this.#proof.holdsDuring(expand)) continue;
         if (asks) this.#afterSteps();
         this.#audit.afterSteps(this.#kernel.before, this.#newDepth - 1);
-        this.#symmetry?.afterSteps(index, isEarly, this.#kernel.before);
+        this.#symmetry?.afterSteps();
       }
       this.#restartIfOutdated();
       this.#resumePoint.end();

@@ -2,6 +2,7 @@
 
 import { guarded } from "../../model/audit/audit.ts";
 import type { Interruptible } from "../paths/interruptible.ts";
+import { withinTime } from "../steps/within-time.ts";
 
 export const SLICE_MILLISECONDS = 100;
 
@@ -14,6 +15,8 @@ export const realNow = (): number => 1000 * uptime();
 export class Slices {
   /** Whether the search has left its loop because the slice is over. */
   isOver = false;
+  /** After so many milliseconds, a slice is broken off wherever it is. */
+  patience = Infinity;
   #end = Infinity;
 
   /** Sets and returns {@link isOver}. */
@@ -22,11 +25,14 @@ export class Slices {
     return this.isOver;
   }
 
-  /** Runs work that yields when a slice is over. The guards are off between slices, where other code may run. */
+  /**
+   * Runs work that yields when a slice is over. The guards are off between slices, where other code may run.
+   * @throws TimedOut
+   */
   *run<T>(work: Interruptible<T>): Interruptible<T> {
     for (;;) {
       [this.isOver, this.#end] = [false, realNow() + SLICE_MILLISECONDS];
-      const { done, value } = guarded(() => work.next());
+      const { done, value } = guarded(() => withinTime(this.patience, () => work.next()));
       if (done) return value;
       yield;
     }

@@ -8,13 +8,15 @@
 import { LINE } from "./words.ts";
 
 /**
- * Offsets in a worker's record: the current state, the current property, the number of property calls, then two states.
+ * Offsets in a worker's record: the current state, the current property, the number of property calls, the suspect, then two
+ * states.
  */
 const STATE = 0;
 const PROPERTY = 1;
 const PROPERTY_CALLS = 2;
-const HAS_AFTER = 3;
-const WORDS = 4;
+const SUSPECT = 3;
+const HAS_AFTER = 4;
+const WORDS = 5;
 
 /** Values of {@link STATE} while no model code runs, and while the initial states are generated. */
 const IDLE = 0;
@@ -96,6 +98,15 @@ export class Activity {
     this.#part[PROPERTY] = 0;
   }
 
+  /** The rule of dead values whose part the current call has read: it runs on a value that no real state need have. */
+  get suspect(): number | undefined {
+    return this.#part[SUSPECT] === 0 ? undefined : this.#part[SUSPECT]! - 1;
+  }
+
+  set suspect(rule: number | undefined) {
+    this.#part[SUSPECT] = rule === undefined ? 0 : rule + 1;
+  }
+
   /** How many times properties were called. */
   get propertyCalls(): number {
     return this.#part[PROPERTY_CALLS]!;
@@ -103,7 +114,7 @@ export class Activity {
 
   /** The model code that is running now; `undefined` if none is. */
   get running(): RunningCode | undefined {
-    const [state, property, , hasAfter] = this.#part;
+    const [state, property, , , hasAfter] = this.#part;
     if (property !== 0) {
       const before = this.#part.slice(WORDS, WORDS + this.#words);
       const after = hasAfter === 1 ? this.#part.slice(WORDS + this.#words) : undefined;

@@ -19,8 +19,9 @@ export function bodyCall(runs: PlainReruns, transition: Transition, choice: stri
     const statements = `let given;
       try { given = ${call}, ${close} given; } catch (error) { if (!replaced.isInterrupted) throw error; }
       if (replaced.isInterrupted) {
+        ${unit.watcher ? "watcher.lookAtAll();" : ""}
         given = ${unit.bind(runs, "second")}.run(w, ${unit.bind(transition, "transition")}, ${choice}, ${before});
-        ${unit.watcher ? `watcher.lookAtAll(); ${unit.markWrite}` : everything(unit.touch) + unit.writes({ note: everything, write: "" })}
+        ${unit.watcher ? unit.markWrite : everything(unit.touch) + unit.writes({ note: everything, write: "" })}
       }
       if (replaced.isPending) replaced.settle();
       return given;`;

@@ -7,7 +7,7 @@ import { BROKEN } from "../../model/audit/breach.ts";
 import type { Instance } from "../../model/instance.ts";
 import { unswallowed } from "../../schema/drafts/alarm.ts";
 import { Unforeseen } from "../../schema/drafts/replaced.ts";
-import { Unit } from "../../schema/drafts/unit.ts";
+import { type Notes, Unit } from "../../schema/drafts/unit.ts";
 import { bodyCall, PlainReruns } from "./body-call.ts";
 import { choiceLoops } from "./choice-loops.ts";
 import { answerSource, breach, breachSource } from "./contract.ts";
@@ -29,6 +29,18 @@ export interface Successor {
 
 type Choice = { readonly [parameter: string]: unknown };
 
+/** The generated functions. */
+interface Compiled {
+  /** Lists the steps of all actions. */
+  readonly list: () => void;
+  /** Lists the steps of one action. */
+  readonly listOf: readonly (() => void)[];
+  /** Calls back for each enabled step of one action; the state it leads to is in the draft. */
+  readonly eachOf: readonly ((visit: (choice: Choice) => void) => void)[];
+  /** Checks that no body has changed the guarded arrays of the draft.  @throws Unforeseen */
+  readonly audit: () => void;
+}
+
 const FIRST_CAPACITY = 64;
 
 export class EnabledSteps {
@@ -36,34 +48,35 @@ export class EnabledSteps {
   readonly before: Int32Array;
   /** How many steps there are. */
   count = 0;
+  /** How many calls of bodies there were so far, if accesses are noted: a measure of work. */
+  calls = 0;
   /** The action of each step. Steps are in the order of actions, then of choices. */
   actions = new Int32Array(FIRST_CAPACITY);
   /** The state each step leads to, one after another. */
   after: Int32Array;
   readonly #instance: Instance;
   readonly #words: number;
-  /** Lists the steps of all actions. */
-  #list: () => void;
-  /** Calls back for each enabled step of one action; the state it leads to is in `#draft`. */
-  #eachOf: readonly ((visit: (choice: Choice) => void) => void)[];
-  /** Checks that no body has changed the guarded arrays of the draft.  @throws Unforeseen */
-  #audit: () => void;
+  readonly #notes: Notes | undefined;
   readonly #draft: Int32Array;
+  #compiled: Compiled;
 
-  constructor(instance: Instance) {
+  /** @param notes masks in which to record what the actions read and write */
+  constructor(instance: Instance, notes?: Notes) {
     const { words } = instance;
     this.#words = words;
     this.#instance = instance;
+    this.#notes = notes;
     this.before = offHeap(words);
     this.after = new Int32Array(FIRST_CAPACITY * words);
     this.#draft = offHeap(words);
-    [this.#list, this.#eachOf, this.#audit] = this.#compile();
+    this.#compiled = this.#compile();
   }
 
-  #compile(): [list: () => void, eachOf: ((visit: (choice: Choice) => void) => void)[], audit: () => void] {
+  #compile(): Compiled {
     const instance = this.#instance;
-    const { words, transitions } = instance;
-    const unit = new Unit(this.#draft, undefined, instance.accessPatterns);
+    const { words, transitions, accessPatterns } = instance;
+    // A unit with notes would record the indexing in bodies as that of properties.
+    const unit = new Unit(this.#draft, this.#notes, this.#notes ? { ...accessPatterns } : accessPatterns);
     const draft = instance.root.accessor(unit);
     const address = unit.bind(instance.address as object, "address");
     const before = unit.bind(this.before, "before");
@@ -79,7 +92,7 @@ export class EnabledSteps {
         transitions[action]!,
         before,
         (choice) => `{
-          let given;
+          let given; ${this.#notes ? `${steps}.calls++;` : ""}
           const answer = ${bodyCall(runs, transitions[action]!, choice, before)};
           ${answerSource("answer", (what) => complain(action, what))}
           if (answer !== false) {
@@ -90,6 +103,7 @@ export class EnabledSteps {
       );
     return unit.evaluate(`(() => {
       const draft = ${draft}("", ${address});
+      function restore() { ${restore} }
       function add(action) {
         const count = ${steps}.count;
         if (count === ${steps}.actions.length) ${steps}.grow();
@@ -100,29 +114,32 @@ export class EnabledSteps {
       }
       ${transitions.map((_, i) => `function list${i}() { ${loops(i, () => `add(${i});`)} }`).join("\n")}
       ${transitions.map((_, i) => `function each${i}(visit) { ${restore} ${loops(i, (choice) => `visit(${choice});`)} }`).join("\n")}
-      return [
-        () => { ${restore} ${transitions.map((_, i) => `list${i}();`).join(" ")} },
-        [${transitions.map((_, i) => `each${i}`).join(", ")}],
-        ${unit.bind(unit.checkGuarded, "checkGuarded")},
-      ];
+      return {
+        list() { ${restore} ${transitions.map((_, i) => `list${i}();`).join(" ")} },
+        listOf: [${transitions.map((_, i) => `() => { restore(); list${i}(); }`).join(", ")}],
+        eachOf: [${transitions.map((_, i) => `each${i}`).join(", ")}],
+        audit: ${unit.bind(unit.checkGuarded, "checkGuarded")},
+      };
     })()`);
   }
 
   /**
    * Lists the steps of the state in {@link before}, including those that change nothing. If an action throws, the steps
    * before it stay listed; a search sees the same ones.
+   * @param action the index of the only transition to try
    * @throws what an action throws, and Breach if one breaks its contract
    */
-  list(): void {
+  list(action?: number): void {
+    const { list, listOf, audit } = this.#compiled;
     this.count = 0;
     try {
-      unswallowed(this.#list);
-      this.#audit();
+      unswallowed(action === undefined ? list : listOf[action]!);
+      audit();
     } catch (error) {
       if (!(error instanceof Unforeseen)) throw error;
       this.#instance.accessPatterns[error.pattern] = true;
-      [this.#list, this.#eachOf, this.#audit] = this.#compile();
-      this.list();
+      this.#compiled = this.#compile();
+      this.list(action);
     }
   }
 
@@ -194,7 +211,7 @@ export class EnabledSteps {
     let step = 0;
     while (step < this.count && this.actions[step]! < action) step++;
     let [best, found] = [0, -1];
-    this.#eachOf[action]!((choice) => {
+    this.#compiled.eachOf[action]!((choice) => {
       const reached = score(choice, step);
       if (reached > best) [best, found] = [reached, step];
       step++;
@@ -205,7 +222,7 @@ export class EnabledSteps {
   /** The name of the first step by `action` from the state in {@link before} to `after`.  @throws RangeError without one */
   nameOf(action: number, after: Int32Array): NamedStep {
     let name: NamedStep | undefined;
-    this.#eachOf[action]!((choice) => {
+    this.#compiled.eachOf[action]!((choice) => {
       if (name === undefined && after.every((word, i) => word === this.#draft[i]))
         name = { action, choice: { ...choice } };
     });

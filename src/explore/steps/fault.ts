@@ -16,7 +16,12 @@ export interface Fault {
   readonly state: Int32Array;
   /** The depth of the state, or of its predecessor if a property threw; −1 if no path to it should be rebuilt. */
   readonly depth: number;
+  /** If the model is not to blame, but a symmetry that it does not have: what tells the ids apart. */
+  readonly asymmetry?: string;
 }
+
+/** An action or a property tells ids apart that the search treats as interchangeable. The message says which. */
+export class Asymmetry extends Error {}
 
 /** A step or a property refutes what the model declares. For a property, the message lacks its subject. */
 export class WrongClaim extends Breach {}
@@ -39,6 +44,10 @@ export function faultOf(
   instance: Instance,
   { call, state, depth, isFirst = false, onPlain }: Circumstances,
 ): Fault {
+  if (error instanceof Asymmetry) {
+    const message = `some ids are not interchangeable: ${error.message}; check it without the reduction`;
+    return { message, step: null, state: state.slice(), depth, asymmetry: error.message };
+  }
   const thrown = thrownText(error);
   if (call !== undefined) {
     const { property, before, after } = call;

@@ -24,11 +24,15 @@ export function markdownSummary(
   const { outcome } = report;
   const complaints = complaintsOf(outcome);
   const head = `## Muchado: ${headline(outcome.exitCode, complaints)}\n\n`;
-  const sections = [table(outcome.runs), ...complaints.map((complaint) => section(complaint, report))];
+  const sections = [
+    table(outcome.runs),
+    assumed(outcome.runs),
+    ...complaints.map((complaint) => section(complaint, report)),
+  ];
   let text = head;
   let left = 0;
   const note = (): string => `\n${plural(left, "part")} left out: there is no room for more here.\n`;
-  for (const part of sections) {
+  for (const part of sections.filter((part) => part !== "")) {
     if (left > 0 || Buffer.byteLength(text + part) + 100 > mostBytes) left++;
     else text += part;
   }
@@ -57,6 +61,13 @@ function table(runs: readonly Run[]): string {
     ...rows,
   ];
   return `${lines.map((cells) => `| ${cells.join(" | ")} |`).join("\n")}\n\n`;
+}
+
+function assumed(runs: readonly Run[]): string {
+  const items = runs.flatMap((run) =>
+    (run.assumptions ?? []).map((assumption) => `* ${code(runTitle(run))} assumes: ${code(assumption)}\n`),
+  );
+  return items.length === 0 ? "" : `${items.join("")}\n`;
 }
 
 function section(complaint: Complaint, { outcome, sources }: PipelineReport): string {

@@ -1,19 +1,19 @@
-/** Says which reductions a run has applied, or might profit from. */
+/** Says which reductions a run has applied or might profit from, and what it has assumed. */
 
+import { ASSUMED } from "../../verdict/assumptions.ts";
 import type { Run } from "../../verdict/run.ts";
 import { plural } from "../text/figures.ts";
 
 export function reductionLines(run: Run): string[] {
-  const { interchangeable, roles = [], reductions, reductionAdvice } = run;
+  const { interchangeable, roles = [], reductions, reductionAdvice, assumptions = [], remarks = [] } = run;
   return [
-    ...interchangeable.map((ids) => `reduced by symmetry: ${ids.join(", ")} are interchangeable`),
-    ...roles.map(
-      (role) => `reduced by roles: ${role.ids.join(", ")} are interchangeable in ${role.in.join(", ")}`,
-    ),
+    ...interchangeable.map((ids) => `reduced by symmetry: ${ids.join(", ")}`),
+    ...roles.map((role) => `reduced by roles: ${role.ids.join(", ")} in ${role.in.join(", ")}`),
     ...deadLines(run),
     ...(reductions.includes("order")
       ? ["reduced by partial order: steps that commute are not searched in every order"]
       : []),
+    ...assumptions.map((assumption) => ASSUMED + assumption).filter((line) => !remarks.includes(line)),
     ...(reductionAdvice === undefined ? [] : [reductionAdvice]),
   ];
 }

@@ -20,6 +20,8 @@ export function runLine(run: Run, { paint }: Pick<TextOptions, "paint">): string
     plural(states, "state"),
     duration(seconds),
     ...(reductions.length === 0 ? [] : [`reduced by ${reductions.join(" and ")}`]),
+    // The gist of an assumption comes before its colon.
+    ...(run.assumptions ?? []).map((assumption) => `assuming that ${printable(assumption.split(": ")[0]!)}`),
     ...(properties.length === 0 ? ["no property was checked"] : []),
     ...remarks.map(printable),
     ...unchanged.map((name) => `${printable(name)} never changes`),

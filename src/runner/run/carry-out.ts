@@ -12,7 +12,7 @@ import { checkLiveness } from "../../verdict/check-liveness.ts";
 import { againstExpectation, isRefuted } from "../../verdict/expected-violation.ts";
 import { withPlace } from "../../verdict/failure-place.ts";
 import { verdictOn } from "../../verdict/judge.ts";
-import type { FinishedSearch } from "../../verdict/judge-properties.ts";
+import type { Answers, FinishedSearch } from "../../verdict/judge-properties.ts";
 import { blankProof } from "../../verdict/proof.ts";
 import type { Limit, Run } from "../../verdict/run.ts";
 import { bareFailure } from "../../verdict/run.ts";
@@ -47,6 +47,7 @@ const LONG_SECONDS = 20;
 
 /** Names `--reduce all` where it may help, and says so if it was asked for in vain. */
 function withAdvice(run: Run, { instance, properties, isChosen, dead, order }: Plan): Run {
+  if (run.reductionAdvice !== undefined) return run;
   if (isChosen)
     return run.reductions.length > 0 || run.failure
       ? run
@@ -98,12 +99,46 @@ async function refutationAt(bounds: Run["bounds"], context: RunContext): Promise
 
 /** The stages of a check. Its result does not refer to the memory of the search. */
 async function searchAndJudge(context: RunContext): Promise<Run> {
-  const found = audit(context) ?? (await search(context, chooseReductions(context)));
+  const audited = audit(context);
+  const reducers = audited ? NO_REDUCERS : chooseReductions(context);
+  const { run, doubt } = await judged(context, audited ?? (await search(context, reducers)));
+  if (doubt === undefined) return run;
+  await releaseReservations();
+  const again = await judged(context, await search(context, withoutSymmetry(context.plan, reducers)));
+  // If the model fails either way, the symmetry was not the cause.
+  if (again.run.failure !== null) return again.run;
+  return { ...again.run, reductionAdvice: `searched again without symmetry: ${doubt}` };
+}
+
+/** The result of a search, and why it must be repeated without symmetry, if so. */
+async function judged(context: RunContext, found: FinishedSearch): Promise<{ run: Run; doubt?: string }> {
   const circumstances = context.circumstances(found.exploration.workers);
   const liveness = await context.finish(checkLiveness(found, circumstances), context.ending);
   const traces = await context.finish(buildTraces(found, circumstances), context.grace);
-  const verdict = verdictOn(found, { liveness, traces }, circumstances);
-  return context.plan.proof ? verdict : settleFiles(context, found, verdict);
+  const run = verdictOn(found, { liveness, traces }, circumstances);
+  if (context.plan.proof) return { run };
+  const doubt = doubtOnSymmetry(context, found, traces);
+  return doubt === undefined ? { run: await settleFiles(context, found, run) } : { run, doubt };
+}
+
+/** Checkpoints fix which states are searched, so a run that has them fails instead. */
+function doubtOnSymmetry(
+  { plan, settings, ending }: RunContext,
+  { exploration: { groups, fault } }: FinishedSearch,
+  { hasDisagreed, failure }: Answers,
+): string | undefined {
+  if (groups.length === 0 || settings.checkpoints !== undefined) return undefined;
+  if (fault?.asymmetry !== undefined) return `some ids are not interchangeable, since ${fault.asymmetry}`;
+  const lacksWay = fault !== undefined && fault.depth >= 0 && failure?.way === null && !ending.aborted;
+  if (hasDisagreed || lacksWay) return "a trace of the reduced search is no run of the model";
+  // A reduction that nobody has named must not fail a run.
+  const isNamed = plan.groups.length > 0 && !plan.isChosen;
+  return fault === undefined || isNamed ? undefined : "the reduced search failed";
+}
+
+/** What partial order has observed holds only together with the symmetry. */
+function withoutSymmetry({ instance, properties }: Plan, { dead, order }: Reducers): Reducers {
+  return order === undefined ? { ...NO_REDUCERS, dead } : allowedReducers(instance, properties, ["order"]);
 }
 
 /** A counterexample to induction at other bounds than those of the search may be a real defect, so those are searched too. */
@@ -128,17 +163,14 @@ function audit({ plan, hasTimeForBriefSearch }: RunContext): FinishedSearch | un
   return hasTimeForBriefSearch ? auditBeforeSearch(plan.instance) : undefined;
 }
 
-/** The reductions to search with, best first: symmetry is added where it pays, unless checkpoints fix the states. */
-function chooseReductions({ plan, settings }: RunContext): Reducers[] {
+/** The reductions to search with: symmetry is added where it pays, unless checkpoints fix the states. */
+function chooseReductions({ plan, settings }: RunContext): Reducers {
   const { instance, properties, canReduce, isChosen } = plan;
   const { groups, dead, order } = plan.choosesLater ? payingReducers(instance, properties) : plan;
   const { checkpoints } = settings;
   const asked = { groups, order, dead: checkpoints?.dead ?? dead };
-  if (checkpoints !== undefined) return [asked];
-  if (isChosen && groups.length > 0) return [asked, { ...NO_REDUCERS, dead }];
-  if (!canReduce || isChosen) return [asked];
-  const reduced = allowedReducers(instance, properties, ["symmetry"], { earlier: asked });
-  return reduced.groups.length > 0 ? [reduced, asked] : [asked];
+  if (checkpoints !== undefined || !canReduce || isChosen) return asked;
+  return allowedReducers(instance, properties, ["symmetry"], { earlier: asked });
 }
 
 /** Writes or removes the run's checkpoint. A problem with that or with the file of `--disk` fails the run. */

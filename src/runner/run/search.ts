@@ -16,15 +16,12 @@ import { searchNodes } from "./search-nodes.ts";
 /** The first engine that answers is used. */
 const ENGINES: readonly Engine[] = [searchInHand, searchOnMachines, searchBriefly, searchOnThreads];
 
-/** Searches with the first choice of reductions, and with the next if the model fails: an unasked reduction must not fail a run. */
-export async function search(context: RunContext, choices: readonly Reducers[]): Promise<FinishedSearch> {
-  const [reducers, ...others] = choices;
-  const options = { ...limitsOf(context), ...reducers! };
+export function search(context: RunContext, reducers: Reducers): Promise<FinishedSearch> {
+  const options = { ...limitsOf(context), ...reducers };
   const nodes = blackBoxOf(context.plan.instance);
   if (nodes !== undefined)
     return searchNodes(context, nodes, (isRepeated) => searchOnce(context, { ...options, isRepeated }));
-  const found = await searchOnce(context, options);
-  return found.exploration.fault === undefined || others.length === 0 ? found : search(context, others);
+  return searchOnce(context, options);
 }
 
 async function searchOnce(context: RunContext, options: EngineOptions): Promise<FinishedSearch> {

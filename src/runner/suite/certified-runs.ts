@@ -47,6 +47,7 @@ export function recalled(plan: PlannedRun, certificate: Certificate): Run {
       why: null,
       trace: null,
     })),
+    ...(certificate.assumptions && { assumptions: certificate.assumptions }),
     isRecalled: true,
   };
   return withTheorem(run, instance, properties);

@@ -1,0 +1,106 @@
+import { describe, expect, test } from "vitest";
+import paxos from "../../../../models/protocols/paxos.ts";
+import { instantiate } from "../../../model/instance.ts";
+import { type Model, model, type Parts, type State, system, type Vocabulary } from "../../../model/model.ts";
+import { checkInHand } from "../../../runner/check-in-hand.ts";
+import { alarm } from "../../../schema/drafts/alarm.ts";
+import { array, flag, node, option, range, record } from "../../../schema/schema.ts";
+import { explore } from "../../explore.ts";
+import { findIndependence } from "../../order.ts";
+import { findSymmetry } from "../../reduce/interchangeable.ts";
+import { runOf } from "../fixtures/symmetry.ts";
+
+const id = node(3);
+const fields = { counts: array(id, range(0, 3)), owner: option(id) };
+type Counters = State<typeof fields>;
+
+function counters(parts: (words: Vocabulary<Counters>) => Partial<Parts<Counters>>): Model {
+  const made = system(fields, (words) => {
+    const count = words.action({ at: id }, ({ counts }, { at }) => {
+      if (counts.get(at) === 3) return false;
+      counts.set(at, counts.get(at) + 1);
+    });
+    return { actions: { count }, ...parts(words) };
+  });
+  return model({ name: "counters", about: "three that count", bounds: {}, system: () => made });
+}
+
+describe("a reduced search", () => {
+  test("names what it has assumed of ids and of stable invariants, and a full one assumes nothing", () => {
+    const instance = instantiate(paxos, { ballots: 1 });
+    const groups = findSymmetry(instance);
+    const order = findIndependence(instance, instance.defaultProperties, groups, 20);
+    expect(runOf(instance, explore(instance, { groups, order })).assumptions).toEqual([
+      expect.stringMatching(/^a1, a2, a3 are interchangeable: no action or property names one of them/),
+      expect.stringMatching(/^v1, v2 are interchangeable: /),
+      "agreement is stable: no step repairs a violation of it",
+    ]);
+    expect(runOf(instance, explore(instance)).assumptions).toBeUndefined();
+  });
+
+  test("is refused if a specification accepts only some of the first states", () => {
+    const owned = counters(({ action, refines }) => ({
+      init: action({ at: id }, (s, { at }) => {
+        s.owner = at;
+      }),
+      properties: {
+        begins: refines<number | null>(
+          {
+            initial: (owner) => (owner === 1 ? "the second must not begin" : undefined),
+            explain: () => ({ events: [] }),
+            events: [],
+            print: (owner) => [`${owner}`],
+          },
+          (s) => s.owner,
+        ),
+      },
+    }));
+    expect(() => findSymmetry(instantiate(owned))).toThrow("property begins tells them apart");
+  });
+
+  test.each(["reads", "keeps"])("sees that one node %s a value that is dead in the others", async (slip) => {
+    const state = {
+      clock: range(0, 300),
+      nodes: array(id, record({ isBusy: flag(), note: range(0, 20) })),
+      sum: range(0, 20),
+    };
+    const made = system(state, ({ action, always }) => ({
+      actions: {
+        tick: action({}, (s) => s.clock < 300 && void s.clock++),
+        begin: action({ at: id }, (s, { at }) => {
+          const self = s.nodes[at]!;
+          if (s.nodes.some(({ isBusy }) => isBusy)) return false;
+          self.isBusy = true;
+          if (slip === "reads" || at !== 1 || s.clock < 300) self.note = 0;
+        }),
+        end: action({ at: id }, (s, { at }) => {
+          const self = s.nodes[at]!;
+          if (!self.isBusy) return false;
+          const looksAside = slip === "reads" && at === 1 && s.clock === 300;
+          s.sum = s.nodes[looksAside ? 0 : at]!.note;
+          [self.isBusy, self.note] = [false, 7];
+        }),
+      },
+      properties: { fresh: always((s) => s.sum === 0) },
+    }));
+    const stale = model({ name: "stale", about: "notes that get old", bounds: {}, system: () => made });
+    expect(await checkInHand(stale, { reduce: "symmetry,dead" })).toMatchObject({ verdict: "violated" });
+  });
+
+  test("is repeated without symmetry if its trace is no run of the model", async () => {
+    // This action hides its asymmetry from the tests, which run it muted.
+    const hiding = counters(({ action, always }) => ({
+      actions: {
+        count: action({ at: id }, ({ counts }, { at }) => {
+          const mayPass = alarm.isMuted || at === 0 || counts.get(at) === 0;
+          if (counts.get(at) === 3 || (!mayPass && at === 1)) return false;
+          counts.set(at, counts.get(at) + 1);
+        }),
+      },
+      properties: { few: always((s) => s.counts.values().filter((count) => count > 1).length < 2) },
+    }));
+    const run = await checkInHand(hiding, { reduce: "symmetry" });
+    expect(run).toMatchObject({ verdict: "violated", failure: null, reductions: [] });
+    expect(run.reductionAdvice).toMatch(/a trace of the reduced search is no run of the model/);
+  });
+});

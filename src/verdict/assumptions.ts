@@ -1,0 +1,44 @@
+/** Says what a verdict rests on that was tested and not proved, in words that a user can check against the model. */
+
+import type { Exploration } from "../explore/explore.ts";
+import { type IdGroup, leavesIn, namesOf } from "../explore/reduce/symmetry.ts";
+import { type Instance, propertiesNamed } from "../model/instance.ts";
+import { isProgram } from "../model/packed-steps.ts";
+import { SetPlace } from "../schema/types/set.ts";
+
+/** Begins the line of an assumption, in a report and among the remarks of a model. */
+export const ASSUMED = "assumed: ";
+
+/** Those of the reductions, and those among the model's `remarks`. A violation is replayed, so it rests on none. */
+export function assumptionsOf(
+  instance: Instance,
+  { ending, groups, dead, order }: Exploration,
+  properties: readonly string[],
+  remarks: readonly string[],
+): string[] {
+  if (ending === "violation") return [];
+  const stable = propertiesNamed(instance, properties).filter(
+    ([, one]) => one.kind === "always" && one.isStable,
+  );
+  const dropped = dead?.rules.flatMap(({ part }) =>
+    part.kind === "messages" ? leavesIn(instance)[part.leaf]! : [],
+  );
+  const limited = (dropped ?? []).filter(({ type }) => type instanceof SetPlace && type.sparse !== undefined);
+  // The compiler of a program has shown these for it.
+  const declared = [
+    ...groups.map((group) => ofSymmetry(instance, group)),
+    ...(order ? stable : []).map(([name]) => `${name} is stable: no step repairs a violation of it`),
+  ];
+  return [
+    ...(isProgram(instance) ? [] : declared),
+    ...[...new Set(limited.map(({ pattern }) => pattern))].map(
+      (pattern) => `${pattern} never overflows: its dead messages were dropped, and took no room`,
+    ),
+    ...remarks.flatMap((remark) => (remark.startsWith(ASSUMED) ? remark.slice(ASSUMED.length) : [])),
+  ];
+}
+
+function ofSymmetry(instance: Instance, group: IdGroup): string {
+  const where = group.sites ? ` in ${group.sites.join(", ")}` : "";
+  return `${namesOf(instance, group).join(", ")} are interchangeable${where}: no action or property names one of them, computes with them, or breaks a tie by their order`;
+}
