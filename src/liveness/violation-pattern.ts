@@ -1,6 +1,6 @@
 /** Negates a liveness property: describes the runs that violate it by tests on single states. */
 
-import { StateMemo } from "../explore/properties/memo.ts";
+import { StateMemo } from "../explore/steps/memo.ts";
 import type { Instance } from "../model/instance.ts";
 import { isFine, type RunProperty } from "../model/property.ts";
 

@@ -17,10 +17,10 @@ import {
 } from "../../model/property.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import type { Activity } from "../steps/activity.ts";
+import { PairMemo, StateMemo } from "../steps/memo.ts";
 import { type Ask, type PropertyCall, PropertyCalls } from "../steps/property-calls.ts";
 import { type View, viewsOf } from "../steps/view.ts";
 import { endsOf, type Finding, type Findings, type Found, keep, type Seen, toldAs } from "./finding.ts";
-import { PairMemo, StateMemo } from "./memo.ts";
 import type { EdgeCheck, StateCheck } from "./property-check.ts";
 import { Refinement } from "./refinement.ts";
 

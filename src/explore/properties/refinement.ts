@@ -7,9 +7,9 @@ import type { Instance } from "../../model/instance.ts";
 import { type Refines, type Specification, STUTTER, viewIn } from "../../model/property.ts";
 import { checkFirstView, checkViewStep } from "../../model/violation.ts";
 import { Interner } from "../steps/interner.ts";
+import { MOST_BYTES, StateMemo } from "../steps/memo.ts";
 import type { Ask } from "../steps/property-calls.ts";
 import type { Finding, Found, Seen } from "./finding.ts";
-import { MOST_BYTES, StateMemo } from "./memo.ts";
 import type { EdgeCheck } from "./property-check.ts";
 
 /** The events with which the specification explains a pair of views; `undefined` if it cannot. */

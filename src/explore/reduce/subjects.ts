@@ -7,7 +7,7 @@ import { checkFirstView, checkViewStep } from "../../model/violation.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import { DictionaryFull } from "../../schema/types/interned.ts";
 import type { ImageProof } from "../dead/image-proof.ts";
-import { StateMemo } from "../properties/memo.ts";
+import { StateMemo } from "../steps/memo.ts";
 import { EnabledSteps } from "../steps/enabled-steps.ts";
 import { View, viewsOf } from "../steps/view.ts";
 import { offHeap } from "../steps/words.ts";

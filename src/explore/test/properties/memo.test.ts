@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { instantiate, pack } from "../../../model/instance.ts";
 import { sliced } from "../../../test/fixtures/length.ts";
-import { PairMemo, StateMemo } from "../../properties/memo.ts";
+import { PairMemo, StateMemo } from "../../steps/memo.ts";
 import { holds, planned } from "../fixtures/models.ts";
 import { look, searchPlainly } from "../fixtures/plain-search.ts";
 import { type GuardPlan, modelPlans } from "../fixtures/plans.ts";

@@ -9,8 +9,8 @@
 
 import { Breach, KEEPS_ANSWERS } from "../../model/audit/breach.ts";
 import type { Instance } from "../../model/instance.ts";
-import { Interner } from "../steps/interner.ts";
-import { type View, viewsOf } from "../steps/view.ts";
+import { Interner } from "./interner.ts";
+import { type View, viewsOf } from "./view.ts";
 
 const KEPT = `a property looked at other parts of the state when it was asked again: ${KEEPS_ANSWERS}`;
 
