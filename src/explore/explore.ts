@@ -7,9 +7,9 @@ import { guarded } from "../model/audit/audit.ts";
 import { type Instance, internedTypes } from "../model/instance.ts";
 import { type Snapshot, takeSnapshot } from "./checkpoints/snapshot.ts";
 import { SnapshotSchedule } from "./checkpoints/snapshot-schedule.ts";
-import { EndlessOnDead, PATIENCE_MILLISECONDS } from "./dead/endless-code.ts";
 import { type DeadValues, revised } from "./dead/rules.ts";
 import { stateMapOf } from "./dead/state-map.ts";
+import { PATIENCE_MILLISECONDS } from "./dead/watched-call.ts";
 import {
   bytesUsed,
   Control,
@@ -35,6 +35,7 @@ import { Activity } from "./steps/activity.ts";
 import type { Fault } from "./steps/fault.ts";
 import { TimedOut } from "./steps/within-time.ts";
 import { EndlessWatch } from "./threads/endless.ts";
+import { EndlessOnDead } from "./threads/endless-on-dead.ts";
 import { modelTask } from "./threads/model-task.ts";
 import { newThreads } from "./threads/spare-threads.ts";
 import { STEP_SECONDS } from "./threads/watchdog.ts";

@@ -5,14 +5,13 @@ import { finish, type Interruptible } from "../explore/paths/interruptible.ts";
 import { growingFields } from "../explore/search/growing.ts";
 import { type Instance, propertiesNamed } from "../model/instance.ts";
 import { witnessesOf } from "../model/property.ts";
-import { assumptionsOf } from "./assumptions.ts";
 import { blankRun, type Circumstances } from "./blank-run.ts";
 import { buildTraces } from "./build-traces.ts";
 import { checkLiveness } from "./check-liveness.ts";
 import { cover } from "./coverage.ts";
 import { idsAskedAsTruth } from "./ids-as-truth.ts";
 import type { Answers, FinishedSearch } from "./judge-properties.ts";
-import { describeReductions } from "./reductions.ts";
+import { assumptionsOf, describeReductions } from "./reductions.ts";
 import type { PropertyResult, Run, Verdict } from "./run.ts";
 import { findVacuity } from "./vacuity.ts";
 

@@ -1,10 +1,12 @@
-/** Names the reductions of a search, and what they have merged. */
+/** Names the reductions of a search, what they have merged, and what they have assumed. */
 
 import { stateMapOf } from "../explore/dead/state-map.ts";
 import type { Exploration } from "../explore/explore.ts";
-import { namesOf } from "../explore/reduce/symmetry.ts";
-import type { Instance } from "../model/instance.ts";
-import { REDUCTIONS, type Reduction, type Run } from "./run.ts";
+import { type IdGroup, leavesIn, namesOf } from "../explore/reduce/symmetry.ts";
+import { type Instance, propertiesNamed } from "../model/instance.ts";
+import { isProgram } from "../model/packed-steps.ts";
+import { SetPlace } from "../schema/types/set.ts";
+import { ASSUMED, REDUCTIONS, type Reduction, type Run } from "./run.ts";
 
 type Reduced = Pick<Exploration, "groups" | "dead" | "order">;
 
@@ -34,4 +36,41 @@ export function describeReductions(
     ...(dead?.restarts && { restarts: dead.restarts }),
     ...(dead && { dead: [...new Set(dead.rules.map(({ part }) => stateMapOf(instance).nameOf(part)))] }),
   };
+}
+
+/**
+ * What a verdict rests on that was tested and not proved, in words that a user can check against the model: the assumptions
+ * of the reductions, and those among the model's `remarks`. A violation is replayed, so it rests on none.
+ */
+export function assumptionsOf(
+  instance: Instance,
+  { ending, groups, dead, order }: Exploration,
+  properties: readonly string[],
+  remarks: readonly string[],
+): string[] {
+  if (ending === "violation") return [];
+  const stable = propertiesNamed(instance, properties).filter(
+    ([, one]) => one.kind === "always" && one.isStable,
+  );
+  const dropped = dead?.rules.flatMap(({ part }) =>
+    part.kind === "messages" ? leavesIn(instance)[part.leaf]! : [],
+  );
+  const limited = (dropped ?? []).filter(({ type }) => type instanceof SetPlace && type.sparse !== undefined);
+  // The compiler of a program has shown these for it.
+  const declared = [
+    ...groups.map((group) => ofSymmetry(instance, group)),
+    ...(order ? stable : []).map(([name]) => `${name} is stable: no step repairs a violation of it`),
+  ];
+  return [
+    ...(isProgram(instance) ? [] : declared),
+    ...[...new Set(limited.map(({ pattern }) => pattern))].map(
+      (pattern) => `${pattern} never overflows: its dead messages were dropped, and took no room`,
+    ),
+    ...remarks.flatMap((remark) => (remark.startsWith(ASSUMED) ? remark.slice(ASSUMED.length) : [])),
+  ];
+}
+
+function ofSymmetry(instance: Instance, group: IdGroup): string {
+  const where = group.sites ? ` in ${group.sites.join(", ")}` : "";
+  return `${namesOf(instance, group).join(", ")} are interchangeable${where}: no action or property names one of them, computes with them, or breaks a tie by their order`;
 }

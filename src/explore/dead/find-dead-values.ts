@@ -11,11 +11,11 @@ import type { IdGroup } from "../reduce/symmetry.ts";
 import { TimedOut } from "../steps/within-time.ts";
 import { withoutImages } from "./applied-rules.ts";
 import { declaredRules, WrongDeclaration } from "./declared-rules.ts";
-import { PATIENCE_MILLISECONDS } from "./endless-code.ts";
 import { guessRules } from "./guess-rules.ts";
 import type { DeadValues } from "./rules.ts";
 import { stateMapOf } from "./state-map.ts";
 import { gatherEvidence } from "./walks.ts";
+import { PATIENCE_MILLISECONDS } from "./watched-call.ts";
 
 /** The analysis takes time in proportion to the words of a state, and more. */
 const MOST_WORDS = 1024;

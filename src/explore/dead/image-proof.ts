@@ -3,17 +3,8 @@
  * a dead value, or by failing to overwrite one, would pass that test: a reset value looks the same in every image.
  */
 
-import type { View } from "../steps/view.ts";
+import type { ImageProof } from "../reduce/subjects.ts";
 import type { DeadProof } from "./proof.ts";
-
-/** A failure refutes the rule, as in any state of the search. The next search then tests the real values. */
-export interface ImageProof {
-  /** The bits on which it depends what is dead. */
-  readonly guards: Int32Array;
-  ofAction(action: number, state: Int32Array): void;
-  /** Checks what a property has read. */
-  ofProperty(view: View): void;
-}
 
 /** @param trials for each action, a function that runs it in the proof's state */
 export function imageProofOf(proof: DeadProof, trials: readonly (() => void)[]): ImageProof {

@@ -10,11 +10,11 @@ import { firstStates, randomBelow } from "../steps/sample.ts";
 import { View } from "../steps/view.ts";
 import { withinTime } from "../steps/within-time.ts";
 import { codeIn } from "./cells.ts";
-import { PATIENCE_MILLISECONDS } from "./endless-code.ts";
 import type { Need } from "./need-log.ts";
 import { type ObservedStep, Observer } from "./observer.ts";
 import type { Part } from "./rules.ts";
 import type { StateMap } from "./state-map.ts";
+import { PATIENCE_MILLISECONDS } from "./watched-call.ts";
 
 export interface Evidence {
   readonly states: readonly Int32Array[];

@@ -19,9 +19,10 @@
 
 import { type Instance, pack } from "../../model/instance.ts";
 import { Unit } from "../../schema/drafts/unit.ts";
-import { type ImageProof, imageProofOf } from "../dead/image-proof.ts";
+import { imageProofOf } from "../dead/image-proof.ts";
 import type { DeadProof } from "../dead/proof.ts";
 import type { StubbornSteps } from "../reduce/stubborn.ts";
+import type { ImageProof } from "../reduce/subjects.ts";
 import { each } from "../steps/word-source.ts";
 import { offHeap } from "../steps/words.ts";
 import { fold } from "./folding.ts";

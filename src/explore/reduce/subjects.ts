@@ -6,9 +6,8 @@ import { thrownText } from "../../model/thrown.ts";
 import { checkFirstView, checkViewStep } from "../../model/violation.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import { DictionaryFull } from "../../schema/types/interned.ts";
-import type { ImageProof } from "../dead/image-proof.ts";
-import { StateMemo } from "../steps/memo.ts";
 import { EnabledSteps } from "../steps/enabled-steps.ts";
+import { StateMemo } from "../steps/memo.ts";
 import { View, viewsOf } from "../steps/view.ts";
 import { offHeap } from "../steps/words.ts";
 import type { Images } from "./images.ts";
@@ -27,6 +26,15 @@ export interface Subject {
    * @throws what an action throws in the first image
    */
   difference(images: Images): string | undefined;
+}
+
+/** Proves the rules of dead values in images. A failure refutes the rule, and the next search tests the real values. */
+export interface ImageProof {
+  /** The bits on which it depends what is dead. */
+  readonly guards: Int32Array;
+  ofAction(action: number, state: Int32Array): void;
+  /** Checks what a property has read. */
+  ofProperty(view: View): void;
 }
 
 /** The work of exchanging the ids in a state, of evaluating a property, and of computing an abstract view. */

@@ -11,13 +11,12 @@ import { seen, watchBranches } from "../../model/audit/probes.ts";
 import { type Instance, propertiesNamed } from "../../model/instance.ts";
 import { isProgram } from "../../model/packed-steps.ts";
 import { muted } from "../../schema/drafts/alarm.ts";
-import type { ImageProof } from "../dead/image-proof.ts";
 import { Asymmetry } from "../steps/fault.ts";
 import { randomBelow } from "../steps/sample.ts";
 import { Cases } from "./cases.ts";
 import { Images } from "./images.ts";
 import { allChanges, countPermutations, neighbours, randomTour, type Tour } from "./permutations.ts";
-import { actionSubjects, PropertySubject, type Subject } from "./subjects.ts";
+import { actionSubjects, type ImageProof, PropertySubject, type Subject } from "./subjects.ts";
 import type { IdGroup } from "./symmetry.ts";
 
 /** What the tests of some subjects may cost. */

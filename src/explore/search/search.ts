@@ -98,10 +98,9 @@ export class Search implements Listener {
     const { memory, limits, until = Infinity, properties, worker, groups, dead, order } = options;
     const { unsettled = [], onPause, router } = options;
     this.#instance = instance;
-    this.#activity = new Activity(memory.activity, worker, instance.words);
-    const proof = dead?.rules.length
-      ? new DeadProof(instance, { dead, groups, properties }, this.#activity)
-      : undefined;
+    const activity = new Activity(memory.activity, worker, instance.words);
+    this.#activity = activity;
+    const proof = dead?.rules.length ? new DeadProof(instance, { ...options, dead }, activity) : undefined;
     this.#proof = proof;
     // All elements of an open array count as read, which would weaken these reductions.
     if (order ?? proof) instance.accessPatterns.readsElements = false;

@@ -1,7 +1,6 @@
 /** Says which reductions a run has applied or might profit from, and what it has assumed. */
 
-import { ASSUMED } from "../../verdict/assumptions.ts";
-import type { Run } from "../../verdict/run.ts";
+import { ASSUMED, type Run } from "../../verdict/run.ts";
 import { plural } from "../text/figures.ts";
 
 export function reductionLines(run: Run): string[] {

@@ -42,11 +42,11 @@ function passes(instance: Instance, groups: readonly IdGroup[], { resetsDead }: 
   return explore(instance, { groups, dead, auditWork: 0, maxBytes: 2 ** 28 }).ending === "complete";
 }
 
-test("of 50 rare asymmetries that are planted in the bundled models, at most one passes", () => {
+test("of 50 rare asymmetries that are planted in the bundled models, none passes", () => {
   const planters = new Map<Setting, { readonly groups: readonly IdGroup[]; readonly planter: Planter }>();
   const seeds = Array.from({ length: 50 }, (_, seed) => seed);
   // The seeds of a slice have one setting, which is prepared once.
-  const passed = sliceOf(seeds, 2 * SETTINGS.length).filter((seed) => {
+  const passed = sliceOf(seeds, 3 * SETTINGS.length).filter((seed) => {
     const setting = SETTINGS[seed % SETTINGS.length]!;
     const { groups, planter } = entry(planters, setting, () => {
       const instance = instantiate(setting.model, setting.bounds);
@@ -56,5 +56,5 @@ test("of 50 rare asymmetries that are planted in the bundled models, at most one
     const shape = SHAPES[(seed + Math.floor(seed / SETTINGS.length)) % SHAPES.length]!;
     return passes(planter.plant({ seed, shape, effect: EFFECTS[seed % EFFECTS.length]! }), groups, setting);
   });
-  expect(passed.length, `the seeds ${passed} pass`).toBeLessThanOrEqual(1);
+  expect(passed).toEqual([]);
 });

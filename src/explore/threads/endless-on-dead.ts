@@ -4,18 +4,15 @@
  */
 
 import type { Instance } from "../../model/instance.ts";
+import { appliedRules } from "../dead/applied-rules.ts";
+import { valuationIn } from "../dead/cells.ts";
+import { stateMapOf } from "../dead/state-map.ts";
 import { Control, type Memory, Stop, stop } from "../kernel/memory.ts";
 import type { Merging } from "../kernel/merging.ts";
 import { readState } from "../kernel/read-state.ts";
 import type { SearchReport } from "../search/report.ts";
 import { Activity } from "../steps/activity.ts";
-import { Watchdog } from "../threads/watchdog.ts";
-import { appliedRules } from "./applied-rules.ts";
-import { valuationIn } from "./cells.ts";
-import { stateMapOf } from "./state-map.ts";
-
-/** How long code may run on a value that no real state need have. */
-export const PATIENCE_MILLISECONDS = 4000;
+import { Watchdog } from "./watchdog.ts";
 
 /** What an attempt at a search has found out, if its workers cannot tell. */
 type Blame = Pick<SearchReport, "refutations" | "fault" | "accessPatterns">;
