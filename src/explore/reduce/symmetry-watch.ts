@@ -183,9 +183,12 @@ export class SymmetryWatch {
     const payer = this.#payerFor(account, before, after);
     if (payer === undefined && code === undefined) return;
     const { work } = account.subject;
-    const whole = this.#hasFew || code === "first" ? this.#whole : undefined;
+    // One permutation of one state may be all that violates an invariant, so these spend their reserve on whole orbits too.
+    const reserve = account.subject.kind === "state" ? (payer?.reserve.left ?? 0) : 0;
+    const whole = this.#hasFew || code === "first" || reserve > 0 ? this.#whole : undefined;
     const isRich = (): boolean =>
-      payer !== undefined && payer.left - (account.subject.work - work) > LEFT_AFTER_ORBITS * payer.start;
+      payer !== undefined &&
+      payer.left + reserve - (account.subject.work - work) > LEFT_AFTER_ORBITS * payer.start;
     if (whole === undefined && isRich()) this.#testOrbit(account, payer!.tree, isRich, [before, after]);
     if (whole !== undefined || !isRich()) {
       const images = this.#images.make(whole ?? randomTour(this.#groups, this.#random), before, after);
