@@ -63,8 +63,10 @@ interface Watched {
 /** The work that further cases of a subject may take. */
 interface Purse {
   /** Its number among the {@link Cases}, and the mask of the subject that makes a case. */
-  readonly tree: number;
+  tree: number;
   readonly accessed: Int32Array;
+  /** The union of what that mask has held. */
+  readonly ever: Int32Array;
   readonly share: number;
   readonly start: number;
   left: number;
@@ -114,6 +116,7 @@ export class SymmetryWatch {
   readonly #ofState = new Branches();
   readonly #ofCall = new Branches();
   #states = 0;
+  #renewedTrees = 0;
   #renewal = FIRST_RENEWAL;
 
   constructor(
@@ -189,7 +192,7 @@ export class SymmetryWatch {
     const isRich = (): boolean =>
       payer !== undefined &&
       payer.left + reserve - (account.subject.work - work) > LEFT_AFTER_ORBITS * payer.start;
-    if (whole === undefined && isRich()) this.#testOrbit(account, payer!.tree, isRich, [before, after]);
+    if (whole === undefined && isRich()) this.#testOrbit(account, payer!, isRich, [before, after]);
     if (whole !== undefined || !isRich()) {
       const images = this.#images.make(whole ?? randomTour(this.#groups, this.#random), before, after);
       this.#test(account, images, images.count);
@@ -218,7 +221,7 @@ export class SymmetryWatch {
   /** Follows single exchanges from case to case. That covers all permutations, and is quick where many give the same case. */
   #testOrbit(
     account: Account,
-    tree: number,
+    purse: Purse,
     goesOn: () => boolean,
     first: readonly [Int32Array, Int32Array | undefined],
   ): void {
@@ -226,13 +229,21 @@ export class SymmetryWatch {
     const words = first[0].length;
     const open = [first];
     for (let next = open.pop(); next !== undefined && goesOn(); next = open.pop()) {
-      if (!this.#cases.isNew(tree, ...next)) continue;
+      if (!this.#cases.isNew(purse.tree, ...next)) continue;
       const images = this.#images.make(tour, ...next);
       this.#test(account, images, 1);
       const { all, count, length } = images;
       for (let from = length; from < count * length; from += length)
         open.push([all.slice(from, from + words), next[1] && all.slice(from + words, from + length)]);
     }
+  }
+
+  /** A permutation that a test has left out may read more. So all reads count, and a new one makes all cases new. */
+  #everAccessed(purse: Purse): Int32Array {
+    const { accessed, ever } = purse;
+    if (accessed.some((bits, i) => (bits & ~ever[i]!) !== 0)) purse.tree = -++this.#renewedTrees;
+    for (let i = 0; i < ever.length; i++) ever[i]! |= accessed[i]!;
+    return ever;
   }
 
   /** @param tested how many of the images then count as tested */
@@ -242,8 +253,10 @@ export class SymmetryWatch {
     if (difference !== undefined) throw new Asymmetry(difference);
     account.images += images.count;
     account.price = subject.work / account.images;
-    for (const { tree, accessed, left } of purses)
-      if (left >= 0) this.#cases.add(tree, images, tested, accessed);
+    for (const purse of purses) {
+      const accessed = this.#whole === undefined ? this.#everAccessed(purse) : purse.accessed;
+      if (purse.left >= 0) this.#cases.add(purse.tree, images, tested, accessed);
+    }
     const { edgeMask } = this.#kernel;
     if (subject.kind === "step") for (let i = 0; i < edgeMask.length; i++) edgeMask[i]! |= subject.reads[i]!;
   }
@@ -259,6 +272,7 @@ function accountsOf(instance: Instance, all: readonly Subject[], kind: Subject["
     const purses = allowances.map(({ work, share }, i) => ({
       tree: 2 * all.indexOf(subject) + i,
       accessed: kinds[i] === "accesses" ? subject.accesses : subject.reads,
+      ever: new Int32Array(instance.words),
       share,
       start: work / subjects.length,
       left: work / subjects.length,
