@@ -11,7 +11,7 @@ import { checkLiveness } from "./check-liveness.ts";
 import { cover } from "./coverage.ts";
 import { idsAskedAsTruth } from "./ids-as-truth.ts";
 import type { Answers, FinishedSearch } from "./judge-properties.ts";
-import { describeReductions } from "./reductions.ts";
+import { assumptionsOf, describeReductions } from "./reductions.ts";
 import type { PropertyResult, Run, Verdict } from "./run.ts";
 import { findVacuity } from "./vacuity.ts";
 
@@ -49,11 +49,13 @@ export function verdictOn(
   const verdict = overall(results, isComplete && failure === null);
   const account = accountOf(instance, exploration);
   const remarks = [...(account?.remarks ?? []), ...idsAskedAsTruth(instance)];
+  const assumptions = assumptionsOf(instance, exploration, circumstances.properties, remarks);
   const growing = verdict === "inconclusive" ? growingFields(instance, memory) : [];
   const isCut = !isComplete && ending !== "violation" && ending !== "fault";
   return {
     ...blankRun(instance, circumstances),
     ...describeReductions(instance, exploration),
+    ...(assumptions.length > 0 && failure === null && { assumptions }),
     verdict,
     limit: isCut ? ending : verdict === "holds" ? null : (liveness.limit ?? traces.limit),
     ...(growing.length > 0 && { growing }),

@@ -13,6 +13,9 @@ export type Reduction = (typeof REDUCTIONS)[number];
 /** How options and configurations ask for reductions. `all` stands for those that suit the run. */
 export type ReductionText = "none" | "all" | Reduction | `${"symmetry" | "roles"},${"dead" | "order"}`;
 
+/** Begins the line of an assumption, in a report and among the remarks of a model. */
+export const ASSUMED = "assumed: ";
+
 /** The property holds within the bounds, is violated, or was still undecided when the run stopped. */
 export type Verdict = "holds" | "violated" | "inconclusive";
 
@@ -151,7 +154,12 @@ export interface Run {
   readonly dead?: readonly string[];
   /** How often the search began again, because a value that seemed dead was not. The figures are those of the last search. */
   readonly restarts?: number;
-  /** Says that `--reduce all` may help a run that was long or inconclusive, or that it has found nothing; for a library, names its most varied fields. */
+  /** What the verdict rests on that was tested and not proved, each as a sentence. Absent if there is nothing. */
+  readonly assumptions?: readonly string[];
+  /**
+   * Says that `--reduce all` may help a run that was long or inconclusive, that it has found nothing, or why a symmetry was
+   * given up. For a library, it names the most varied fields.
+   */
   readonly reductionAdvice?: string;
   /** Whether whole states were compared; if not, the probability of a collision. */
   readonly exact: boolean;

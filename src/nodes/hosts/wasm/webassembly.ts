@@ -56,7 +56,8 @@ export function webassembly(options: WebAssemblyOptions): Host {
     loaded = { node, prepared: { digest, files, assumptions } };
     return loaded;
   };
-  const host = {
+  return {
+    isDeterministic: true,
     prepare: () => load().prepared,
     run(inputs: readonly Input[]): Outcome {
       try {
@@ -66,8 +67,7 @@ export function webassembly(options: WebAssemblyOptions): Host {
         throw error;
       }
     },
-    /** The node's state after these inputs, as lines of `path = value`. */
-    describe(inputs: readonly Input[], part: "dump" | "node" = "dump"): string | undefined {
+    describe(inputs, part = "dump") {
       const { node } = load();
       try {
         return node.describe(placeAfter(node, known, inputs).state!, part);
@@ -77,7 +77,6 @@ export function webassembly(options: WebAssemblyOptions): Host {
       }
     },
   };
-  return host;
 }
 
 function placeAfter(node: WasmNode, known: KnownStates, inputs: readonly Input[]): Place {
