@@ -62,7 +62,7 @@ export class RandomValues {
   }
 
   #length(least: number, most: number): number {
-    const limit = Math.max(least, Math.min(most, MOST_ITEMS));
+    const limit = Math.max(least, Math.min(Math.floor(most), MOST_ITEMS));
     return this.#random.oneIn(4) ? this.number(least, limit) : Math.min(limit, least + this.#random.below(4));
   }
 
@@ -143,7 +143,7 @@ export class RandomValues {
     const hasLength = type instanceof ListPlace || type instanceof SequenceType || type instanceof SetPlace;
     if (!(hasLength || type instanceof CellsPlace || type instanceof RowsPlace)) return this.of(type);
     const [items, item] = [value as readonly unknown[], itemOf(type)];
-    const hasRoom = hasLength && items.length < (type instanceof SetPlace ? MOST_ITEMS : type.max);
+    const hasRoom = hasLength && items.length + 1 <= (type instanceof SetPlace ? MOST_ITEMS : type.max);
     if (items.length === 0) return hasRoom ? [this.of(item)] : items;
     const at = this.number(0, items.length - 1);
     if (hasLength && random.oneIn(3)) return items.toSpliced(at, 1);

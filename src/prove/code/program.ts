@@ -5,7 +5,7 @@ import type { Function as FunctionNode } from "acorn";
 import type { Substitution } from "../logic/quantifiers.ts";
 import { literal, type Term } from "../logic/term.ts";
 import { Callable, type Source } from "../values/callable.ts";
-import { execution, refuse, Unprovable } from "../values/execution.ts";
+import { CHANGES_OUTSIDE, execution, refuse, Unprovable } from "../values/execution.ts";
 import { ANCIENT, Cell, Journal } from "../values/journal.ts";
 import { List } from "../values/list.ts";
 import { numberValue } from "../values/numbers.ts";
@@ -14,6 +14,7 @@ import { Opaque, type Thing, type Value } from "../values/value.ts";
 import { declare, evaluate } from "./expressions.ts";
 import { globalNamed } from "./globals.ts";
 import { slice } from "./lists.ts";
+import { outerWriteIn } from "./outer-writes.ts";
 import { type RealFunction, reflect } from "./reflection.ts";
 import { Scope, type Surroundings } from "./scope.ts";
 import { runBody } from "./statements.ts";
@@ -65,6 +66,8 @@ export class Program {
     const reflection =
       reflect(real) ??
       refuse(`a proof cannot follow ${real.name || "this function"}, which has no source in JavaScript`);
+    const write = outerWriteIn(reflection.syntax);
+    if (write !== undefined) throw new Unprovable(reflection.placeOf(write), CHANGES_OUTSIDE);
     const surroundings: Surroundings = {
       find: (name) => {
         const scope = reflection.scopes.find((one) => Object.hasOwn(one, name));

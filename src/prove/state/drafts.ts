@@ -107,7 +107,10 @@ class ArrayDraft extends Draft {
 
   /** A real array has no negative indices. */
   get isArray(): boolean {
-    return below(this.#form.index.span.low, ZERO) !== TRUE;
+    const hasNegative = below(this.#form.index.span.low, ZERO);
+    if (hasNegative !== TRUE)
+      hazard("limit", hasNegative, `${this.noun} may have negative indices: write get(index)`);
+    return hasNegative !== TRUE;
   }
 
   /** The position of an element. It is a hazard if there is none. */
@@ -126,7 +129,6 @@ class ArrayDraft extends Draft {
     const own = element.form.kind === "value" ? OF_CELLS.get(key.literal as string) : undefined;
     if (own !== undefined) return own;
     if (!this.isArray) refuse("write get(index) or values() on an array with negative indices");
-    hazard("limit", below(index.span.low, ZERO), `${this.noun} may have negative indices: write get(index)`);
     if (key.sort !== "Int") return key.literal === "length" ? index.span.high : arrayMethod(key.literal);
     return branch(
       isIn(key, index.span),

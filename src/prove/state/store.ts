@@ -2,8 +2,8 @@
 
 import { allEqual, and, ite, or } from "../logic/formulas.ts";
 import { type Substitution, substitution } from "../logic/quantifiers.ts";
-import { FALSE, type Term } from "../logic/term.ts";
-import { execution, type Place, refuse } from "../values/execution.ts";
+import { FALSE, type Term, TRUE } from "../logic/term.ts";
+import { along, execution, type Place, refuse } from "../values/execution.ts";
 import { Journal } from "../values/journal.ts";
 import type { Tuple } from "./scalars.ts";
 
@@ -45,7 +45,12 @@ export class Store {
   /** The terms of a leaf, in which its keys are free. The array stays the same until the leaf is written. */
   terms(leaf: Leaf): Tuple {
     this.#used.add(leaf);
-    if (!this.#changed.has(leaf)) this.#changed.set(leaf, this.#start(leaf));
+    // They must be right on every path, and not only on the one that asks first.
+    if (!this.#changed.has(leaf))
+      this.#changed.set(
+        leaf,
+        along(TRUE, () => this.#start(leaf)),
+      );
     return this.#changed.get(leaf)!;
   }
 

@@ -13,6 +13,16 @@ test.for(sliceOf(Object.entries(FALSE_MODELS)))("%s is not proved", async ([, pa
   expect([verdict, failure]).toEqual([parts.verdict, null]);
 });
 
+test("a value that system computes only the first time is refused", async () => {
+  const source = sourceOf({
+    before: "first ??= nodes;",
+    state: "owner: id",
+    parts: "actions: { stay: action({}, () => {}) }, properties: { small: always(() => first < 5) }",
+  });
+  const { refusal } = await prove(modelFrom(`((first) => ${source})()`), OPTIONS);
+  expect(refusal).toContain("this changes a variable or an object outside the state");
+});
+
 test("a search and a proof agree on the order of a wide set", async () => {
   const model = modelFrom(sourceOf(WIDE_SET));
   expect((await check(model, { bounds: { nodes: 12 } })).verdict).toBe("holds");

@@ -240,9 +240,11 @@ export function along<T>(path: Term, code: () => T): T {
   }
 }
 
+export const CHANGES_OUTSIDE =
+  "this changes a variable or an object outside the state: keep what changes in the state";
+
 /** The condition under which the current line runs, given that something was made.  @throws Unprovable if that cannot change */
 export function pathSince({ time, path }: Birth): Term {
-  if (time < execution.start)
-    refuse("this changes a variable or an object outside the state: keep what changes in the state");
+  if (time < execution.start) refuse(CHANGES_OUTSIDE);
   return given(execution.path, path);
 }

@@ -90,7 +90,7 @@ export class List extends Compound implements Listed {
 
   /** One of these values changes whenever its items do. */
   get version(): readonly unknown[] {
-    return this.source?.() ?? [this.#segments];
+    return this.source?.() ?? [this.#segments, Journal.current?.pushes.get(this)];
   }
 
   items(): List {
@@ -137,7 +137,8 @@ export class List extends Compound implements Listed {
 
   override replaced(replace: Substitution): List {
     Journal.around(this.birth)?.noteRead(this);
-    const segments = this.#segments.map((segment) => replacedIn(segment, replace));
+    // What a loop has collected binds the loop's own variables, which `replace` must not reach.
+    const segments = this.#segments.map((segment) => replacedIn(renamed(segment), replace));
     return new List(segments, this.isStored).frozen(this);
   }
 

@@ -100,7 +100,7 @@ export function renamed(segment: Segment): Segment {
 export function narrowed(given: Segment): Segment {
   const segment = aligned(given);
   const { left, replace } = solve(variablesOf(segment), segment.guard);
-  if (left.length === segment.binders.length && segment.guard !== FALSE) return segment;
+  if (left.length > 0 && left.length === segment.binders.length && segment.guard !== FALSE) return segment;
   const { when, binders, guard, item, order } = replacedIn(segment, replace);
   if (left.length === 0 || guard === FALSE) return single(item, and(when, guard));
   const kept = binders.filter(({ variable }) => left.includes(variable));
