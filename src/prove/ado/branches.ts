@@ -22,7 +22,6 @@ import {
   ZERO,
 } from "../logic/term.ts";
 import { call } from "../values/callable.ts";
-import { dataOf } from "../values/data.ts";
 import { sameData } from "../values/equality.ts";
 import { execute, execution, hazard, refuse } from "../values/execution.ts";
 import { List } from "../values/list.ts";
@@ -62,9 +61,7 @@ export class Branches {
   /** `matchesBranch(rounds, held, replay)` */
   matches(rounds: Value, held: Value, replay: Value): Value {
     const at = field(held, "at");
-    const data = (value: Value): Value => dataOf(value, { keepsStored: true });
-    const isSame = (): Value =>
-      sameData(data(field(held, "content")), data(call(replay, this.at(rounds, at))));
+    const isSame = (): Value => sameData(field(held, "content"), call(replay, this.at(rounds, at)));
     const holds = truth(branch(truth(this.#run(exists, rounds, at)), isSame, () => FALSE));
     return merge(holds, TRUE, concatenated([literal("the log does not match: "), SOME_TEXT]));
   }

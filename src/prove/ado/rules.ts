@@ -7,6 +7,7 @@ import { type AdoR, branch, exists, type Position, type Round, roundAt } from ".
 import type { AdoView } from "../../refine/ado-view.ts";
 import type { RefinesAdoOptions } from "../../refine/refines-ado.ts";
 import { equal } from "../../schema/equal.ts";
+import { isSameData } from "../../schema/plain/same.ts";
 
 export const isBefore = (a: Position, b: Position): boolean =>
   a.round < b.round || (a.round === b.round && a.index < b.index);
@@ -64,7 +65,7 @@ export const answersAreTrue = ({ rounds, answers }: AdoView, options: RefinesAdo
       isCommitted(rounds, at) &&
       (result === undefined ||
         options.result === undefined ||
-        equal(options.result(branch(rounds, at)), result)),
+        isSameData(options.result(branch(rounds, at)), result)),
   );
 
 export const isOrdered = (rounds: AdoR): boolean => rounds.every(({ round, parent }) => parent.round < round);

@@ -87,7 +87,7 @@ export function requireOwnOrders(instance: Instance, code: readonly Pick<Remains
   if (record && listing !== undefined)
     throw new Unprovable(
       listing,
-      "this lists fields, and two records have the same ones in different orders: declare them in one order",
+      "this depends on the order of fields, and two records have the same ones in different orders: declare them in one order",
     );
 }
 

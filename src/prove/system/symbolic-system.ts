@@ -28,7 +28,7 @@ import {
 } from "../values/execution.ts";
 import { List } from "../values/list.ts";
 import { Fields } from "../values/record.ts";
-import { contentsOf, holdsOf, is, NEVER, Opaque, type Value } from "../values/value.ts";
+import { contentsOf, holdsOf, is, NEVER, Opaque, replaced, type Value } from "../values/value.ts";
 import { type Choice, choose } from "./domains.ts";
 import { openProgram } from "./vocabulary.ts";
 
@@ -169,7 +169,8 @@ export class SymbolicSystem {
         execution.path = and(execution.path, choice.when);
         const value = apart(() => where(TRUE, () => contentsOf(choice.value), NEVER)).result;
         parameters.push({ ...choice, name: parameter, value, hazards, probes });
-        values.push([parameter, choice.value]);
+        // The next choice may share what `chosen` has made, so the body gets a copy that it cannot change.
+        values.push([parameter, replaced(choice.value, (term) => term)]);
       }
       const body = field(action, "body");
       const given = new ChosenValues(values, (other) => this.#isParameterOf(body, other));

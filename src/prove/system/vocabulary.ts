@@ -6,6 +6,7 @@ import { adoOptionsOf, adoSpecification, matchesBranch } from "../../refine/refi
 import type { Domain } from "../../schema/domain.ts";
 import { isBoundless } from "../../schema/drafts/boundless.ts";
 import { equal as equalValues } from "../../schema/equal.ts";
+import { isSameData } from "../../schema/plain/same.ts";
 import { elementOf, received } from "../../schema/received.ts";
 import * as schema from "../../schema/schema.ts";
 import { forget } from "../../schema/types/record.ts";
@@ -18,7 +19,7 @@ import { Draft } from "../state/draft.ts";
 import { asType, recordType } from "../state/types.ts";
 import { functions } from "../values/built-in.ts";
 import { call, native } from "../values/callable.ts";
-import { equal } from "../values/equality.ts";
+import { equal, sameData } from "../values/equality.ts";
 import { refuse } from "../values/execution.ts";
 import { isListed } from "../values/list.ts";
 import { Fields } from "../values/record.ts";
@@ -143,6 +144,7 @@ export function openProgram(): { readonly program: Program; readonly branches: B
   const branches = new Branches(program);
   const byReal = new Map<unknown, Value>([
     ...[...CONSTRUCTORS, ...EXPORTS].map(([name, value]) => [REAL[name], value] as const),
+    [isSameData, native(sameData)],
     [branch, native((rounds, at) => branches.at(rounds, at))],
     [matchesBranch, native((rounds, held, replay) => branches.matches(rounds, held, replay))],
   ]);

@@ -6,7 +6,8 @@ import { isIn, member } from "../logic/sizes.ts";
 import { FALSE, literal, Term, TRUE, variable, ZERO } from "../logic/term.ts";
 import { BuiltIn } from "./built-in.ts";
 import { Collection } from "./collection.ts";
-import { refuse } from "./execution.ts";
+import { dataOf } from "./data.ts";
+import { execution, refuse } from "./execution.ts";
 import { List } from "./list.ts";
 import { Compound, Fields } from "./record.ts";
 import { allItems, type SequenceShape, shapeOf } from "./shapes.ts";
@@ -32,7 +33,7 @@ export function identical(a: Value, b: Value): Term {
     if (!(one instanceof Compound && other instanceof Compound) || one === other)
       return sameSimple(one, other);
     if (one instanceof List !== other instanceof List) return FALSE;
-    if (one.isStored && other.isStored) return sameContents(one, other, STRICTLY);
+    if (one.isStored && other.isStored) return sameContents(one, other, AS_OBJECTS);
     return refuse(
       "a proof cannot tell whether two objects are the same one: compare their contents with equal(a, b)",
     );
@@ -42,15 +43,21 @@ export function identical(a: Value, b: Value): Term {
 /** Compares contents. It `isLenient` if a field that is `undefined` counts as absent. */
 interface Comparing {
   readonly isLenient: boolean;
+  /** Whether it stands for `===`, to which the order of fields matters. */
+  readonly isOfObjects?: boolean;
 }
 
 const STRICTLY: Comparing = { isLenient: false };
+const AS_OBJECTS: Comparing = { isLenient: false, isOfObjects: true };
 
 /** `equal(a, b)` */
 export const equal = (a: Value, b: Value): Term => same(contentsOf(a), contentsOf(b), STRICTLY);
 
-/** `isSameData(a, b)`, for two results of `dataOf`. */
-export const sameData = (a: Value, b: Value): Term => same(a, b, { isLenient: true });
+/** `isSameData(a, b)` */
+export function sameData(a: Value, b: Value): Term {
+  const data = (value: Value): Value => dataOf(value, { keepsStored: true });
+  return same(data(a), data(b), { isLenient: true });
+}
 
 const same = (a: Value, b: Value, how: Comparing): Term =>
   pairwise(a, b, (one, other) => sameContents(one, other, how));
@@ -82,6 +89,11 @@ function sameContents(a: Single, b: Single, how: Comparing): Term {
   if (!(a instanceof Fields && b instanceof Fields)) return FALSE;
   const names = [...new Set([...a.names, ...b.names])];
   if (!how.isLenient && [a, b].some((one) => one.names.length < names.length)) return FALSE;
+  if (how.isOfObjects) {
+    if (a.kind !== b.kind)
+      refuse("these records have their fields in different orders: compare them with equal(a, b)");
+    execution.listings.push(execution.place);
+  }
   return and(...names.map((name) => same(a.get(name), b.get(name), how)));
 }
 
