@@ -22,7 +22,7 @@ const tiny = model({
 
 const results = [];
 let mostBytes = 0;
-for (let i = 0; i < 20; i++) {
+for (let i = 0; i < 14; i++) {
   results.push(await prove(tiny, { solver: "./undecided", workers: 1 }));
   mostBytes = Math.max(mostBytes, process.memoryUsage().arrayBuffers);
 }

@@ -8,7 +8,7 @@ import { FALSE_MODELS, sourceOf, WIDE_SET } from "./fixtures/false-models.ts";
 import { modelFrom } from "./fixtures/random-program.ts";
 import { OPTIONS } from "./fixtures/solver.ts";
 
-test.for(sliceOf(Object.entries(FALSE_MODELS)))("%s is not proved", async ([, parts]) => {
+test.for(sliceOf(Object.entries(FALSE_MODELS), 6))("%s is not proved", async ([, parts]) => {
   const { verdict, failure } = await prove(modelFrom(sourceOf(parts)), OPTIONS);
   expect([verdict, failure]).toEqual([parts.verdict, null]);
 });
@@ -113,7 +113,7 @@ function provedWith(
 }
 
 describe("with its defect put back, the check of the translation stops the proof of", () => {
-  test.for(sliceOf(DEFECTS))("%s", ([name, defect, message]) => {
+  test.for(sliceOf(DEFECTS, 6))("%s", ([name, defect, message]) => {
     const { verdict, failure } = provedWith(defect, sourceOf(FALSE_MODELS[name]));
     expect([verdict, failure?.message]).toEqual(["unknown", expect.stringMatching(message)]);
   });

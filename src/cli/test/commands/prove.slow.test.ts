@@ -7,7 +7,7 @@ import { withInvariant } from "../../../../properties/proofs.ts";
 import { toBeProved } from "../../../embed/matchers.ts";
 import { prove } from "../../../index.ts";
 import { schemaErrors } from "../../../report/test/fixtures/schemas.ts";
-import { isLong, sliceOf } from "../../../test/fixtures/length.ts";
+import { isDue, isLong, sliceOf } from "../../../test/fixtures/length.ts";
 import { expectRefused, folder, muchado, type Surroundings } from "../fixtures/command.ts";
 import { CONJUNCTS, election } from "../fixtures/proofs.ts";
 
@@ -24,9 +24,6 @@ async function proof(surroundings: Surroundings, ...words: readonly string[]) {
   expect(document.exitCode).toBe(exitCode);
   return { exitCode, ...document.proofs[0] };
 }
-
-/** These long tests take turns. */
-const due = sliceOf(["throwing bounds", "watching", "seven nodes"]);
 
 describe("muchado prove", () => {
   test("proves a model, says what that covers, writes its obligations, and skips them the next time", async () => {
@@ -51,37 +48,37 @@ describe("muchado prove", () => {
     expect(stdout).toContain("at all these sizes: single\n  not covered, so check these: elects\n");
   });
 
-  test.runIf(due.includes("seven nodes"))(
-    "does not prove a defect that needs seven nodes, which a check misses",
+  test.runIf(isDue(1))("does not prove a defect that needs seven nodes, which a check misses", async () => {
+    const here = project(
+      election({ quorum: "Math.min(3, Math.floor(nodes / 2) + 1) + (nodes === 6 ? 1 : 0)" }),
+    );
+    expect((await muchado(["check", "election.js"], here)).exitCode).toBe(0);
+    const { exitCode, verdict, counterexample } = await proof(here, "election.js");
+    expect([exitCode, verdict, counterexample.obligation, counterexample.bounds]).toEqual([
+      2,
+      "not inductive",
+      "lead keeps single",
+      { nodes: 7 },
+    ]);
+    expect(await proof(here, "election.js", "--bound", "nodes=5")).toMatchObject({
+      verdict: "proved",
+      free: [],
+      fixed: { nodes: 5 },
+    });
+  });
+
+  test.runIf(isDue(0))(
+    "searches the size of a counterexample to induction, and shows a run if there is one",
     async () => {
-      const here = project(
-        election({ quorum: "Math.min(3, Math.floor(nodes / 2) + 1) + (nodes === 6 ? 1 : 0)" }),
+      const { exitCode, violation } = await proof(
+        project(election({ quorum: "Math.ceil(nodes / 2)" })),
+        "election.js",
       );
-      expect((await muchado(["check", "election.js"], here)).exitCode).toBe(0);
-      const { exitCode, verdict, counterexample } = await proof(here, "election.js");
-      expect([exitCode, verdict, counterexample.obligation, counterexample.bounds]).toEqual([
-        2,
-        "not inductive",
-        "lead keeps single",
-        { nodes: 7 },
-      ]);
-      expect(await proof(here, "election.js", "--bound", "nodes=5")).toMatchObject({
-        verdict: "proved",
-        free: [],
-        fixed: { nodes: 5 },
-      });
+      expect([exitCode, violation.name, violation.bounds]).toEqual([1, "single", { nodes: 4 }]);
     },
   );
 
-  test("searches the size of a counterexample to induction, and shows a run if there is one", async () => {
-    const { exitCode, violation } = await proof(
-      project(election({ quorum: "Math.ceil(nodes / 2)" })),
-      "election.js",
-    );
-    expect([exitCode, violation.name, violation.bounds]).toEqual([1, "single", { nodes: 4 }]);
-  });
-
-  test.runIf(due.includes("throwing bounds"))("leaves out the bounds for which a model throws", async () => {
+  test.runIf(isDue(0))("leaves out the bounds for which a model throws", async () => {
     const quorum =
       '(() => { if (nodes > 5) throw new BoundsError("too many"); return Math.min(3, nodes); })()';
     expect((await proof(project(election({ quorum })), "election.js")).verdict).toBe("proved");
@@ -102,25 +99,28 @@ describe("muchado prove", () => {
     ]);
   });
 
-  test("saves a counterexample to induction, which replays until a conjunct excludes it", async () => {
-    const here = project(election({ conjuncts: { backed: CONJUNCTS.backed } }));
-    const { stdout, exitCode } = await muchado(
-      ["prove", "election.js", "--out", "out", "--html", "page.html"],
-      here,
-    );
-    expect(exitCode).toBe(2);
-    expect(stdout).toMatch(
-      /^not inductive .*\n {2}cannot show that lead keeps single \(nodes=3\): two nodes lead\n {2}0 {2}assumed state\n/,
-    );
-    expect(stdout).not.toContain("votedFor");
-    const [, trace] = /trace: (.*)/.exec(stdout)!;
-    expect((await muchado(["show", trace!], here)).stdout).toContain("assumed state");
-    expect((await muchado(["replay", trace!], here)).exitCode).toBe(1);
-    writeFileSync(join(here.cwd, "election.js"), election());
-    expect((await muchado(["replay", trace!], here)).exitCode).toBe(3);
-  });
+  test.runIf(isDue(1))(
+    "saves a counterexample to induction, which replays until a conjunct excludes it",
+    async () => {
+      const here = project(election({ conjuncts: { backed: CONJUNCTS.backed } }));
+      const { stdout, exitCode } = await muchado(
+        ["prove", "election.js", "--out", "out", "--html", "page.html"],
+        here,
+      );
+      expect(exitCode).toBe(2);
+      expect(stdout).toMatch(
+        /^not inductive .*\n {2}cannot show that lead keeps single \(nodes=3\): two nodes lead\n {2}0 {2}assumed state\n/,
+      );
+      expect(stdout).not.toContain("votedFor");
+      const [, trace] = /trace: (.*)/.exec(stdout)!;
+      expect((await muchado(["show", trace!], here)).stdout).toContain("assumed state");
+      expect((await muchado(["replay", trace!], here)).exitCode).toBe(1);
+      writeFileSync(join(here.cwd, "election.js"), election());
+      expect((await muchado(["replay", trace!], here)).exitCode).toBe(3);
+    },
+  );
 
-  test("finds an error that a body throws only at a larger size", async () => {
+  test.runIf(isDue(1))("finds an error that a body throws only at a larger size", async () => {
     const { verdict, counterexample } = await proof(
       project(election({ before: 'if (from === 4) throw new Error("five");' })),
       "election.js",
@@ -132,15 +132,18 @@ describe("muchado prove", () => {
     ]);
   });
 
-  test("finds a counterexample at a size that only the check of the translation tries", async () => {
-    const { verdict, counterexample } = await proof(
-      project(election({ before: 'if (from === 14) throw new Error("many");' })),
-      "election.js",
-    );
-    expect(verdict).toBe("not inductive");
-    // The check narrows the size by sampling, so it need not end at the least one.
-    expect(counterexample.bounds.nodes).toBeOneOf([15, 16, 17]);
-  });
+  test.runIf(isDue(2))(
+    "finds a counterexample at a size that only the check of the translation tries",
+    async () => {
+      const { verdict, counterexample } = await proof(
+        project(election({ before: 'if (from === 14) throw new Error("many");' })),
+        "election.js",
+      );
+      expect(verdict).toBe("not inductive");
+      // The check narrows the size by sampling, so it need not end at the least one.
+      expect(counterexample.bounds.nodes).toBeOneOf([15, 16, 17]);
+    },
+  );
 
   test("refuses a model whose first size has left its mark on an object outside", async () => {
     const text = `import { model, node, system } from "muchado";
@@ -157,7 +160,7 @@ describe("muchado prove", () => {
     expect([exitCode, refusal]).toEqual([64, expect.stringMatching(/^election.js:3:\d+: .* is a constant/)]);
   });
 
-  test("names the obligation and the line that it cannot decide", async () => {
+  test.runIf(isDue(0))("names the obligation and the line that it cannot decide", async () => {
     const { exitCode, verdict, open } = await proof(
       project(election({ before: 'if (from === 4000) throw new Error("many");' })),
       "election.js",
@@ -180,7 +183,7 @@ describe("muchado prove", () => {
     expect([exitCode, verdict, refusal]).toEqual([64, "refused", expect.stringMatching(message)]);
   });
 
-  test("calls a proof vacuous if an action can never happen", async () => {
+  test.runIf(isDue(1))("calls a proof vacuous if an action can never happen", async () => {
     const here = project(election({ rest: "never: action({}, (s) => s.leaders.size > nodes)," }));
     expect(await proof(here, "election.js")).toMatchObject({
       exitCode: 3,
@@ -244,7 +247,7 @@ describe("muchado prove", () => {
     expect([exitCode, stdout]).toEqual([130, expect.stringMatching(/^unknown .*\n.*interrupted/)]);
   });
 
-  test.runIf(due.includes("watching"))("proves again when the model is saved", async () => {
+  test.runIf(isDue(2))("proves again when the model is saved", async () => {
     const here = project(election({ conjuncts: {} }));
     const { stdout, exitCode } = await muchado(["prove", "election.js", "--watch"], {
       ...here,
@@ -258,37 +261,40 @@ describe("muchado prove", () => {
   });
 });
 
-test("muchado ci certifies a proof beside a run, proves it again, and fails once it is no longer inductive", async () => {
-  const entries = [{ target: "election.js" }];
-  const here = project(election(), {
-    "muchado.config.json": JSON.stringify({ runs: entries, proofs: entries, certificates: "kept" }),
-  });
-  const ci = async (...words: string[]) => {
-    const document = JSON.parse((await muchado(["ci", "--json", ...words], here)).stdout);
-    expect(schemaErrors("ci", document)).toBeNull();
-    return document;
-  };
-  expect((await ci()).exitCode).toBe(3);
-  expect((await ci("--certify")).certified).toHaveLength(2);
-  expect(await ci()).toMatchObject({
-    exitCode: 0,
-    runs: [
-      { isRecalled: true },
-      { proof: { verdict: "proved", free: ["nodes"], solver: expect.any(String) } },
-    ],
-  });
-  writeFileSync(join(here.cwd, "election.js"), election({ conjuncts: {} }));
-  const { exitCode, runs } = await ci(
-    "--certify",
-    "--reporter",
-    "junit=report.xml",
-    "--reporter",
-    "markdown=report.md",
-  );
-  expect([exitCode, runs[1].proof.verdict]).toEqual([2, "not inductive"]);
-  expect(readFileSync(join(here.cwd, "report.xml"), "utf8")).toContain('type="not inductive"');
-  expect(readFileSync(join(here.cwd, "report.md"), "utf8")).toContain("assumed state");
-});
+test.runIf(isDue(2))(
+  "muchado ci certifies a proof beside a run, proves it again, and fails once it is no longer inductive",
+  async () => {
+    const entries = [{ target: "election.js" }];
+    const here = project(election(), {
+      "muchado.config.json": JSON.stringify({ runs: entries, proofs: entries, certificates: "kept" }),
+    });
+    const ci = async (...words: string[]) => {
+      const document = JSON.parse((await muchado(["ci", "--json", ...words], here)).stdout);
+      expect(schemaErrors("ci", document)).toBeNull();
+      return document;
+    };
+    expect((await ci()).exitCode).toBe(3);
+    expect((await ci("--certify")).certified).toHaveLength(2);
+    expect(await ci()).toMatchObject({
+      exitCode: 0,
+      runs: [
+        { isRecalled: true },
+        { proof: { verdict: "proved", free: ["nodes"], solver: expect.any(String) } },
+      ],
+    });
+    writeFileSync(join(here.cwd, "election.js"), election({ conjuncts: {} }));
+    const { exitCode, runs } = await ci(
+      "--certify",
+      "--reporter",
+      "junit=report.xml",
+      "--reporter",
+      "markdown=report.md",
+    );
+    expect([exitCode, runs[1].proof.verdict]).toEqual([2, "not inductive"]);
+    expect(readFileSync(join(here.cwd, "report.xml"), "utf8")).toContain('type="not inductive"');
+    expect(readFileSync(join(here.cwd, "report.md"), "utf8")).toContain("assumed state");
+  },
+);
 
 test("prove() takes a model in hand and a URL, and its matcher passes only for a proof", async () => {
   const proved = await prove(withInvariant("two-phase-commit"), { fresh: true });
@@ -304,7 +310,8 @@ test("prove() takes a model in hand and a URL, and its matcher passes only for a
 });
 
 describe("the bundled protocols", () => {
-  const LONG = [
+  const PROOFS = [
+    ["paxos"],
     ["single-paxos"],
     ["multi-paxos"],
     ["multi-paxos", "--bound", "inherited=1"],
@@ -312,7 +319,7 @@ describe("the bundled protocols", () => {
     ...(isLong ? [["vertical-paxos"], ["vertical-paxos", "--bound", "variant=2"]] : []),
   ];
 
-  test.for([["paxos"], ...sliceOf(LONG, LONG.length)].map((words) => [words.join(" ")]))(
+  test.for(sliceOf(PROOFS, PROOFS.length).map((words) => [words.join(" ")]))(
     "%s is proved",
     async ([words]) => {
       const result = await proof(project(""), ...words!.split(" "));

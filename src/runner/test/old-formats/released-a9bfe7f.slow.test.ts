@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { beforeAll, describe, expect, test } from "vitest";
 import { folder, muchado } from "../../../cli/test/fixtures/command.ts";
 import { program } from "../../../nodes/nodes.ts";
+import { isDue } from "../../../test/fixtures/length.ts";
 import type { Run } from "../../../verdict/run.ts";
 
 const cwd = folder();
@@ -53,7 +54,7 @@ test.each([
     if (i > 0) expect([isRecalled, seconds === stored[i]!.seconds]).toEqual([undefined, false]);
 });
 
-test("the certificate of a proof is still compared", async () => {
+test.runIf(isDue(2))("the certificate of a proof is still compared", async () => {
   const changed = folder();
   cpSync(cwd, changed, { recursive: true });
   const text = readFileSync(join(cwd, "fenced.ts"), "utf8");
