@@ -4,9 +4,10 @@
  */
 
 import type { Snapshot } from "../explore/checkpoints/snapshot.ts";
-import { exploreOnce, type ParallelOptions, type RunningSearch } from "../explore/explore.ts";
+import { exploreOnce, type ParallelOptions } from "../explore/explore.ts";
 import { Control, countStates, hasNextLevel, Stop, stop } from "../explore/kernel/memory.ts";
 import type { PartitionId } from "../explore/kernel/partition-router.ts";
+import type { RunningSearch } from "../explore/options.ts";
 import { aborted, finishUnless } from "../explore/paths/interruptible.ts";
 import { PathsBack } from "../explore/paths/paths-back.ts";
 import type { Instance } from "../model/instance.ts";

@@ -22,7 +22,7 @@ import {
   stop,
 } from "./kernel/memory.ts";
 import { readState } from "./kernel/read-state.ts";
-import type { ExploreHereOptions, ExploreOptions, ParallelOptions, RunningSearch } from "./options.ts";
+import type { ExploreHereOptions, ExploreOptions, ParallelOptions } from "./options.ts";
 import { finish, type Interruptible } from "./paths/interruptible.ts";
 import type { Finding } from "./properties/finding.ts";
 import type { Independence } from "./reduce/stubborn.ts";
@@ -41,7 +41,7 @@ import { newThreads } from "./threads/spare-threads.ts";
 import { STEP_SECONDS } from "./threads/watchdog.ts";
 import { WorkerGroup } from "./threads/worker-group.ts";
 
-export type { ExploreHereOptions, ExploreOptions, ParallelOptions, Progress, RunningSearch };
+export type { ExploreHereOptions, ExploreOptions, ParallelOptions, Progress };
 
 /** Why a search ended: it saw everything, or the reason it did not. */
 export type Ending =

@@ -9,7 +9,8 @@ import { counting, folder, muchado, type Outcome } from "./fixtures/command.ts";
 
 /** The answer of a run, without what may differ from run to run. */
 function answerOf({ stdout }: Outcome): Partial<Run> {
-  const { seconds, bytes, workers, repeat, ...answer } = (JSON.parse(stdout) as Document).runs[0]!;
+  const { seconds, bytes, workers, repeat, reductionAdvice, ...answer } = (JSON.parse(stdout) as Document)
+    .runs[0]!;
   return answer;
 }
 

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test, vi } from "vitest";
-import { isLong, sliced, sliceOf } from "../../test/fixtures/length.ts";
+import { isDue, isLong, sliced, sliceOf } from "../../test/fixtures/length.ts";
 import type { Snapshot } from "../checkpoints/snapshot.ts";
 import type { ParallelOptions } from "../explore.ts";
 import { gateFor } from "./fixtures/paced.ts";
@@ -90,7 +90,7 @@ describe("a run that was cut and is gone on with", () => {
     }
   });
 
-  test("goes on from a limit of depth and of memory, and from an interrupt", async () => {
+  test.runIf(isDue(3))("goes on from a limit of depth and of memory, and from an interrupt", async () => {
     const subject = new Subject(crowd, { counters: 5 });
     const cuts: Partial<ParallelOptions>[] = [
       { maxDepth: 0 },

@@ -120,7 +120,7 @@ describe("muchado prove", () => {
     },
   );
 
-  test.runIf(isDue(1))("finds an error that a body throws only at a larger size", async () => {
+  test.runIf(isDue(3))("finds an error that a body throws only at a larger size", async () => {
     const { verdict, counterexample } = await proof(
       project(election({ before: 'if (from === 4) throw new Error("five");' })),
       "election.js",
@@ -160,7 +160,7 @@ describe("muchado prove", () => {
     expect([exitCode, refusal]).toEqual([64, expect.stringMatching(/^election.js:3:\d+: .* is a constant/)]);
   });
 
-  test.runIf(isDue(0))("names the obligation and the line that it cannot decide", async () => {
+  test.runIf(isDue(3))("names the obligation and the line that it cannot decide", async () => {
     const { exitCode, verdict, open } = await proof(
       project(election({ before: 'if (from === 4000) throw new Error("many");' })),
       "election.js",

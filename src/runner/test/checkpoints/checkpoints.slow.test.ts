@@ -9,7 +9,8 @@ const check = ["check", "model.ts", "--bound", "top=40"];
 
 /** The answer of a run, without what differs from run to run. */
 function answerOf(stdout: string): Partial<Run> {
-  const { seconds, bytes, workers, repeat, ...answer } = (JSON.parse(stdout) as Document).runs[0]!;
+  const { seconds, bytes, workers, repeat, reductionAdvice, ...answer } = (JSON.parse(stdout) as Document)
+    .runs[0]!;
   return answer;
 }
 

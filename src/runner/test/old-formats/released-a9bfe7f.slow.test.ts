@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { beforeAll, describe, expect, test } from "vitest";
 import { folder, muchado } from "../../../cli/test/fixtures/command.ts";
 import { program } from "../../../nodes/nodes.ts";
-import { isDue } from "../../../test/fixtures/length.ts";
+import { isDue, sliceOf } from "../../../test/fixtures/length.ts";
 import type { Run } from "../../../verdict/run.ts";
 
 const cwd = folder();
@@ -35,10 +35,12 @@ test.each(["weak.trace", "weak.trace.json"])("%s is shown and replayed", async (
   expect(replayed).toMatchObject({ exitCode: 1, stdout: expect.stringMatching(/^still fails.* at step 1/) });
 });
 
-test.each([
-  ["a suite runs", "--workers 1"],
-  ["its parts merge", "--merge parts"],
-])("%s, its proofs are made again, and the certificates stand", async (_, options) => {
+test.each(
+  sliceOf([
+    ["a suite runs", "--workers 1"],
+    ["its parts merge", "--merge parts"],
+  ]),
+)("%s, its proofs are made again, and the certificates stand", async (_, options) => {
   const { stdout, stderr, exitCode } = await run(`ci ${options} --json --quiet`);
   expect(exitCode, stdout + stderr).toBe(0);
   const { gates, runs } = JSON.parse(stdout);
