@@ -47,7 +47,7 @@ const WRITING = { refute: 30_000_000, seek: 400_000 };
 const MOST_PLAIN_STEPS = 200_000;
 const MOST_CONFIRMED = 4;
 /** At how many sizes, how far beyond the first, and with how many steps for an action. */
-const SECOND_OPINION = { sizes: 6, beyond: 4, steps: 500_000 };
+const SECOND_OPINION = { sizes: 6, beyond: 16, steps: 500_000 };
 
 export class Prover {
   /** The actions that no state enables, as far as the solver can tell. */

@@ -106,7 +106,7 @@ test("what is violated over a protocol is violated on the ADO, in programs that 
       seen[found]++;
       expect(expected).toBe(found);
     }),
-    { numRuns: sliced(100), seed: 5 },
+    { numRuns: sliced(100, 3), seed: 5 },
   );
   // About one in eight is violated.
   expect(Math.min(seen.holds, seen.violated)).toBeGreaterThan(2);
