@@ -211,6 +211,6 @@ for (const [folder, part] of [
 for (const folder of ["models", "properties"]) {
   const from = join(dist, folder);
   const isNeeded = (file: string): boolean =>
-    !isTest(relative(from, file)) && /^[^.]*$|\.js(\.map)?$/.test(relative(from, file));
+    !isTest(relative(from, file)) && /^[^.]*$|\.js(on|\.map)?$/.test(relative(from, file));
   await cp(from, join(lib, folder), { recursive: true, filter: isNeeded });
 }

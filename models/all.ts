@@ -1,16 +1,19 @@
 /** Everything that comes with Muchado: the catalog, the model for etcd's traces, and the harnesses of libraries. */
 
 import type { CatalogEntry } from "../src/index.ts";
-import { entry, loadCatalog as loadModels } from "./catalog.ts";
+import { loadCatalog as loadModels } from "./catalog.ts";
+import { entry } from "./entries.ts";
 
 /** The protocols for which `properties/proofs.ts` has an invariant. */
 const PROVED = ["two-phase-commit", "paxos", "single-paxos", "multi-paxos", "cas-paxos", "vertical-paxos"];
 
 function withProof(entry: CatalogEntry): CatalogEntry {
-  const { model, mutant } = entry;
+  const { model, mutant, reference } = entry;
   if (!PROVED.includes(mutant?.of ?? model.name)) return entry;
   const module = new URL("../properties/proofs.js", import.meta.url).href;
-  return { ...entry, proof: { module, export: "withInvariant", argument: model.name } };
+  // A certificate never replaces a proof, so an invariant needs no revision of its own.
+  const identity = `${reference.identity} with its invariant`;
+  return { ...entry, proof: { module, export: "withInvariant", argument: model.name, identity } };
 }
 
 /** Entries among which `name` is; all of them without one, or if there is none. Harnesses load only where that is needed. */

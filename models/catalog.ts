@@ -1,9 +1,10 @@
 /** What comes with Muchado: every model by name, and the runs that `muchado check` does when it is given no target. */
 
-import type { AdoImplementation, CatalogEntry, Model, Mutant, Over, PinnedRun } from "../src/index.ts";
+import type { CatalogEntry, Over } from "../src/index.ts";
 import ado from "./ado/ado-21.ts";
 import adoR from "./ado/ado-r.ts";
 import adore from "./ado/adore.ts";
+import { entry, mutantsOf, over } from "./entries.ts";
 import alternatingBit from "./liveness/alternating-bit.ts";
 import duellingProposers from "./liveness/duelling-proposers.ts";
 import { mutants as livenessMutants } from "./liveness/mutants.ts";
@@ -28,44 +29,7 @@ import singlePaxos from "./protocols/single-paxos.ts";
 import twoPhaseCommit from "./protocols/two-phase-commit.ts";
 import verticalPaxos from "./protocols/vertical-paxos.ts";
 
-const here = (file: string): string => new URL(file, import.meta.url).href;
-
-export function entry(
-  kind: CatalogEntry["kind"],
-  model: Model,
-  file: string,
-  pinned: readonly PinnedRun[],
-  over?: Over,
-): CatalogEntry {
-  const reference = { module: here(`./${file}.js`), export: "default" };
-  return { kind, model, reference, pinned, ...(over && { over }) };
-}
-
-/** Programs run over a protocol as the export of that name says. */
-function overBy(implementation: AdoImplementation, name: string, file = "paxos-family"): Over {
-  const reference = { module: here(`./over/${file}.js`), export: name };
-  return { kind: "implementation", implementation, reference };
-}
-
 const refused = (why: string): Over => ({ kind: "refused", why });
-
-/** Mutants are found again by name in the list that their file exports. */
-export function mutantsOf(mutants: readonly Mutant[], file: string): CatalogEntry[] {
-  return mutants.map((mutant) => {
-    const reference = {
-      module: import.meta.url,
-      export: "mutantModel",
-      argument: { file, name: mutant.model.name },
-    };
-    return { kind: "mutant", model: mutant.model, reference, mutant };
-  });
-}
-
-/** The model of a mutant, for worker threads. */
-export async function mutantModel({ file, name }: { file: string; name: string }): Promise<Model> {
-  const { mutants } = (await import(here(`./${file}.js`))) as { mutants: readonly Mutant[] };
-  return mutants.find(({ model }) => model.name === name)!.model;
-}
 
 /** The models in TypeScript. */
 export const catalog: readonly CatalogEntry[] = [
@@ -88,15 +52,21 @@ export const catalog: readonly CatalogEntry[] = [
       { bounds: { ballots: 3, entries: 2 }, reduce: "all", isOnlyChecked: true },
       { bounds: { inherited: 1 }, faults: { crash: 0 } },
     ],
-    overBy(overMultiPaxos, "overMultiPaxos"),
+    over(multiPaxos, "over/paxos-family", { overMultiPaxos }),
   ),
-  entry("protocol", casPaxos, "protocols/cas-paxos", [{}], overBy(overCasPaxos, "overCasPaxos")),
+  entry(
+    "protocol",
+    casPaxos,
+    "protocols/cas-paxos",
+    [{}],
+    over(casPaxos, "over/paxos-family", { overCasPaxos }),
+  ),
   entry(
     "protocol",
     verticalPaxos,
     "protocols/vertical-paxos",
     [{}],
-    overBy(overVerticalPaxos, "overVerticalPaxos"),
+    over(verticalPaxos, "over/paxos-family", { overVerticalPaxos }),
   ),
   entry(
     "protocol",
@@ -107,7 +77,7 @@ export const catalog: readonly CatalogEntry[] = [
       "a round is an epoch, which the master begins and whose head takes the updates of all clients, so a client cannot become its owner by pulling; it refines a replicated log (refines-smr) that clients share",
     ),
   ),
-  entry("protocol", raft, "protocols/raft", [{ isOnlyChecked: true }], overBy(overRaft, "overRaft", "raft")),
+  entry("protocol", raft, "protocols/raft", [{ isOnlyChecked: true }], over(raft, "over/raft", { overRaft })),
   entry(
     "protocol",
     raftReconfiguration,

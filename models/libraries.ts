@@ -1,7 +1,7 @@
 /** Harnesses of published libraries. Each needs its library and its toolchain. */
 
 import type { CatalogEntry } from "../src/index.ts";
-import { entry, mutantsOf } from "./catalog.ts";
+import { entry, mutantsOf } from "./entries.ts";
 import etcdRaft from "./libraries/etcd-raft.ts";
 import { mutants as etcdRaftMutants } from "./libraries/etcd-raft-mutants.ts";
 import liferaft from "./libraries/liferaft.ts";

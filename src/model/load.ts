@@ -8,6 +8,8 @@ export interface ModelReference {
   readonly module: string;
   readonly export: string;
   readonly argument?: unknown;
+  /** `name@revision` of a built-in model. Stored files know the model by this, and not by its code. */
+  readonly identity?: string;
 }
 
 export async function loadModel({ module, export: name, argument }: ModelReference): Promise<Model> {

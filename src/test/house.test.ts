@@ -121,8 +121,6 @@ const LONGEST_FILE_LINES = 400;
 const MOST_FILES = 20;
 /** The command line only reads options and shows results. */
 const MOST_CLI_LINES = 4000;
-/** Stored files name the built-in mutants by a digest of these two files' bundle, so their code cannot move. */
-const TOLERATED_CIRCLE = ["models/catalog.ts", "models/implementations.ts"];
 
 describe("the house", () => {
   test("has only the rooms of its plan", () => {
@@ -180,7 +178,7 @@ describe("the house", () => {
       done.add(file);
     };
     for (const file of imports.keys()) visit(file, []);
-    expect(circles).toEqual([TOLERATED_CIRCLE]);
+    expect(circles).toEqual([]);
   });
 
   test("keeps its tests in test folders, which no source imports", () => {

@@ -12,7 +12,6 @@ import { runPart } from "../../runner/suite/run-part.ts";
 import { runSuite } from "../../runner/suite/run-suite.ts";
 import { fromRoot } from "../../runner/suite/source-places.ts";
 import type { SuiteListener } from "../../runner/suite/suite-settings.ts";
-import { prepareDigests } from "../../runner/targets/model-digest.ts";
 import { FAULT } from "../../verdict/exit-codes.ts";
 import type { Typed } from "../options/command-line.ts";
 import { hasColor, print, terminalWidth } from "../output/streams.ts";
@@ -24,7 +23,6 @@ export async function ci(typed: Typed, loadCatalog: LoadCatalog): Promise<number
   const startedAt = new Date();
   const { options, suite } = await preparing(async () => {
     const options = await ciOptions(typed);
-    await prepareDigests();
     return { options, suite: await planSuite(options.file, loadCatalog) };
   });
   const { reporters, file, part } = options;

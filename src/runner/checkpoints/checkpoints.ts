@@ -143,9 +143,15 @@ export async function tryToWrite(to: string, identity: Identity, snapshot: Snaps
 }
 
 /** @throws UsageError unless the file is a checkpoint of this search */
-export function openCheckpoint(path: string, identity: Identity): CheckpointReader {
+export async function openCheckpoint(
+  path: string,
+  plan: PlannedRun,
+  now: Identity,
+): Promise<CheckpointReader> {
   const reader = new CheckpointReader(path);
-  refuseOther(path, reader.identity, identity);
+  const { identity, doubt } = await oldFormatsOf(plan).checkpoint(path, reader, now);
+  refuseOther(path, identity, now);
+  if (doubt !== undefined) throw new UsageError(`${path}: this run cannot go on from there: ${doubt}`);
   return reader;
 }
 

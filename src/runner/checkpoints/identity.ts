@@ -36,7 +36,9 @@ export async function identityOf(plan: PlannedRun, partition?: PartitionId): Pro
     ...(executables.length > 0 && { executables }),
     ...(inputs && { inputs }),
     layout: layoutDigest(instance),
-    ...{ bounds, faults, properties },
+    bounds,
+    faults,
+    properties,
     interchangeable: groups.map((group) => namesOf(instance, group)),
     ...(sites.length > 0 && { sites }),
     ...(dead && { resetsDead: true }),
@@ -59,7 +61,6 @@ function compare(then: Identity, now: Identity): string[] {
   const list = (values: Assignments): string => assignmentsText(values) || "none";
   const isOther = then.model !== now.model;
   return [
-    ...differ("Muchado is version", then.version, now.version, String),
     ...differ("the model is", then.model, now.model, String),
     ...(isOther || then.code === now.code
       ? []

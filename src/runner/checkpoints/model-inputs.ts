@@ -4,7 +4,7 @@ import { Worker } from "node:worker_threads";
 import { STEP_SECONDS } from "../../explore/threads/watchdog.ts";
 import { type Input, variableInput } from "../files/input.ts";
 import type { PlannedRun } from "../plan/plan.ts";
-import { reachOf } from "../targets/model-digest.ts";
+import { reachOf } from "../targets/model-reach.ts";
 import type { InputsTask } from "./inputs-worker.ts";
 
 /**

@@ -14,8 +14,9 @@ import type { PartToFill, Snapshot, SnapshotHeader } from "../../explore/checkpo
 import { UsageError } from "../process/usage-error.ts";
 import type { Input } from "./input.ts";
 
-/** Identifies a search. A run can resume a checkpoint only if all of this is the same. */
+/** Identifies a search. A run can resume a checkpoint only if all of this but the version is the same. */
 export interface Identity {
+  /** The version of Muchado that wrote it. The number of the format decides whether another one can read it. */
   readonly version: string;
   readonly model: string;
   /** See `modelDigest`. */

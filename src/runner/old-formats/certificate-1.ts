@@ -1,19 +1,22 @@
-/** Reads certificate 1 as the first release wrote it: with a weaker digest and no seal. It never replaces a search. */
+/** Reads certificate 1 as version 0.1.0 wrote it, with an older digest. Such a certificate never replaces a search. */
 
 import type { Certificate } from "../../gate/certificate.ts";
 import type { PlannedRun } from "../plan/plan.ts";
-import { isReleasedDigest } from "./release-1-digests.ts";
+import { hasOtherBundler, isFirstDigest, OLD_VERSION, oldDigest } from "./old-digests.ts";
 import { changeSinceRelease } from "./release-1-plan.ts";
 
-/** Whether `certificate` is one of the release's, for this model. */
-export async function isReleasedCertificate(
-  { origin }: PlannedRun,
-  { seal, digest }: Certificate,
-): Promise<boolean> {
-  return seal === undefined && (await isReleasedDigest(origin, digest.replace("sha256:", "")));
+/** Whether version 0.1.0 wrote `certificate` for this model. Where its digest cannot be computed, only its figures decide. */
+export async function isOldCertificate(plan: PlannedRun, certificate: Certificate): Promise<boolean> {
+  if (certificate.tool?.version !== OLD_VERSION) return false;
+  const digest = certificate.digest.replace("sha256:", "");
+  return (
+    digest === (await oldDigest(plan)) ||
+    (certificate.seal === undefined && (await isFirstDigest(plan.origin, digest))) ||
+    hasOtherBundler(plan.origin)
+  );
 }
 
-/** Why this version cannot confirm a certificate of this model, if the release may have written it. */
-export function changeSinceCertificate(plan: PlannedRun, { seal }: Certificate): string | undefined {
-  return seal === undefined ? changeSinceRelease(plan) : undefined;
+/** Why this version cannot confirm a certificate of this model, if b0b7cbb may have written it. */
+export function changeSinceCertificate(plan: PlannedRun, { seal, tool }: Certificate): string | undefined {
+  return seal === undefined && tool?.version === OLD_VERSION ? changeSinceRelease(plan) : undefined;
 }

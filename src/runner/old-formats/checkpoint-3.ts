@@ -6,19 +6,12 @@ import { nearest } from "../../model/stack.ts";
 import type { Identity } from "../files/checkpoint-format.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import { isTheorem } from "../targets/model-digest.ts";
-import { filesBeyondRelease, isReleasedDigest, isRestatedDigest } from "./release-1-digests.ts";
+import { type Recognized, unrecognized } from "./checkpoint-4.ts";
+import { filesBeyondFirstDigest, isFirstDigest, isRestatedDigest } from "./old-digests.ts";
 import { changeSinceRelease, keptDeadLocals } from "./release-1-plan.ts";
 
-/** A checkpoint as this version sees it. */
-export interface Recognized {
-  /** Its identity, without the differences that only the new version has made. */
-  readonly identity: Identity;
-  /** Why its states may not be those of the model. */
-  readonly doubt?: string | undefined;
-}
-
 /** Judges the checkpoint that the release wrote to `path` with the identity `then`, for a run with the identity `now`. */
-export async function recognize(
+export async function recognizeFormat3(
   plan: PlannedRun,
   path: string,
   then: Identity,
@@ -30,7 +23,7 @@ export async function recognize(
       identity: { ...identity, faults: { ...now.faults, ...then.faults } },
       doubt: "an earlier version stated the theorem differently",
     };
-  if (!(await isReleasedDigest(plan.origin, then.code))) return { identity: then };
+  if (!(await isFirstDigest(plan.origin, then.code))) return unrecognized(plan, then, now);
   if (then.layout !== now.layout) return { identity, doubt: "its states are laid out in another way" };
   const { argument } = plan.origin;
   const keepsDeadLocals = isTheorem(argument) && keptDeadLocals(argument);
@@ -43,7 +36,7 @@ export async function recognize(
 /** For code that the digest of the release left out, there are only the times of files. */
 async function newerCode(origin: ModelReference, checkpoint: string): Promise<string | undefined> {
   const written = statSync(checkpoint).mtimeMs;
-  const newer = (await filesBeyondRelease(origin)).find(
+  const newer = (await filesBeyondFirstDigest(origin)).find(
     (file) => (statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? 0) > written,
   );
   return newer && `${nearest(newer)} is newer`;

@@ -1,17 +1,18 @@
 /**
- * The only entry of this folder, which holds the code that serves nothing but files of earlier versions: checkpoint 3,
- * certificate 1 without a seal, and counts pinned in a configuration. The `release-1` files rebuild what these share.
+ * The only entry of this folder, which holds the code that serves nothing but files of earlier versions: checkpoints,
+ * certificates, parts of suites, and counts pinned in a configuration. The `release-1` files rebuild the searches of b0b7cbb.
  */
 
 import type { ConvertStates } from "../../explore/checkpoints/snapshot.ts";
 import type { Certificate } from "../../gate/certificate.ts";
 import type { CheckpointReader, Identity } from "../files/checkpoint-format.ts";
 import type { PlannedRun } from "../plan/plan.ts";
-import { changeSinceCertificate, isReleasedCertificate } from "./certificate-1.ts";
-import type { Recognized } from "./checkpoint-3.ts";
-import { recognize } from "./checkpoint-3.ts";
+import { changeSinceCertificate, isOldCertificate } from "./certificate-1.ts";
+import { recognizeFormat3 } from "./checkpoint-3.ts";
 import { foldStates } from "./checkpoint-3-states.ts";
+import { type Recognized, recognizeFormat4 } from "./checkpoint-4.ts";
 import { formerPlan } from "./former-model.ts";
+import { OLD_VERSION, oldDigest } from "./old-digests.ts";
 import { releasedPlan } from "./release-1-plan.ts";
 
 export interface OldFormats {
@@ -21,6 +22,8 @@ export interface OldFormats {
   ownsCertificate(certificate: Certificate): Promise<boolean>;
   /** Why this version's figures may differ from those of a certificate. */
   changeSince(certificate: Certificate): string | undefined;
+  /** The version and the model's digest, as they went into the part of a suite at 25724b7 and a9bfe7f. */
+  partKey(): Promise<{ readonly version: string; readonly digest: string }>;
   /** The run as an earlier version searched it, if that search had other steps or states. */
   earlierPlan(): PlannedRun | undefined;
 }
@@ -30,17 +33,16 @@ export interface OpenedCheckpoint extends Recognized {
   readonly convertStates?: ConvertStates;
 }
 
-const UNKNOWN_EXECUTABLE = "an earlier version did not record which executable it ran";
-
 /** What earlier versions stored about a run, in today's terms. */
 export function oldFormatsOf(plan: PlannedRun): OldFormats {
   return {
     checkpoint: async (path, { format, identity }, now) =>
       format === 3
-        ? { ...(await recognize(plan, path, identity, now)), convertStates: foldStates }
-        : { identity, doubt: now.executables && !identity.executables ? UNKNOWN_EXECUTABLE : undefined },
-    ownsCertificate: (certificate) => isReleasedCertificate(plan, certificate),
+        ? { ...(await recognizeFormat3(plan, path, identity, now)), convertStates: foldStates }
+        : recognizeFormat4(plan, identity, now),
+    ownsCertificate: (certificate) => isOldCertificate(plan, certificate),
     changeSince: (certificate) => changeSinceCertificate(plan, certificate),
+    partKey: async () => ({ version: OLD_VERSION, digest: await oldDigest(plan) }),
     earlierPlan: () => releasedPlan(plan) ?? formerPlan(plan),
   };
 }

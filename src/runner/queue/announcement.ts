@@ -20,7 +20,8 @@ import { type PlannedRun, planRun } from "../plan/plan.ts";
 import { remark } from "../process/notices.ts";
 import { readTool } from "../process/tool.ts";
 import { UsageError } from "../process/usage-error.ts";
-import { forgetCode, moduleDigest } from "../targets/model-digest.ts";
+import { moduleDigest } from "../targets/model-digest.ts";
+import { forgetCode } from "../targets/module-code.ts";
 import { findTargets, modelFileOf } from "../targets/targets.ts";
 import type { Server } from "./server.ts";
 

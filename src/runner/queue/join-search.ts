@@ -4,7 +4,6 @@ import { keepPartition, type PartitionOptions } from "../../distribute/partition
 import type { PartitionId } from "../../explore/kernel/partition-router.ts";
 import { openCheckpoint, resuming, tryToWrite } from "../checkpoints/checkpoints.ts";
 import { identityOf } from "../checkpoints/identity.ts";
-import type { Identity } from "../files/checkpoint-format.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import { releaseMemory } from "../process/release-memory.ts";
 import type { SearchAnnouncement } from "./announcement.ts";
@@ -41,8 +40,8 @@ export async function joinSearch(
     exchange.coordinatorGone().then(end, end);
     Object.assign(instance.accessPatterns, habits);
     await keepPartition(instance, {
-      ...{ partitionId: partitionId, reference, properties, groups, workers, maxBytes, stepSeconds },
-      ...checkpointsOf(announcement, await identityOf({ ...plan, groups }, partitionId), partitionId),
+      ...{ partitionId, reference, properties, groups, workers, maxBytes, stepSeconds },
+      ...(await checkpointsOf(announcement, { ...plan, groups }, partitionId)),
       link: taken.link,
       signal: AbortSignal.any([signal, over.signal]),
     });
@@ -52,17 +51,18 @@ export async function joinSearch(
   }
 }
 
-function checkpointsOf(
+async function checkpointsOf(
   { saveTo, resumeFrom }: SearchAnnouncement,
-  identity: Identity,
+  plan: PlannedRun,
   partitionId: PartitionId,
-): Pick<PartitionOptions, "keep" | "resume"> {
+): Promise<Pick<PartitionOptions, "keep" | "resume">> {
+  const identity = await identityOf(plan, partitionId);
   const from = resumeFrom && fileOf(resumeFrom, partitionId);
   return {
     ...(saveTo && {
       keep: (snapshot) =>
         tryToWrite(fileOf(setOf(saveTo, snapshot.header.depth), partitionId), identity, snapshot),
     }),
-    ...(from && { resume: (...into) => resuming(from, openCheckpoint(from, identity))(...into) }),
+    ...(from && { resume: resuming(from, await openCheckpoint(from, plan, identity)) }),
   };
 }

@@ -14,7 +14,7 @@ import type { CheckSettings } from "../plan/settings.ts";
 import { remark } from "../process/notices.ts";
 import { UsageError } from "../process/usage-error.ts";
 import type { SearchOnMachines } from "../run/run-context.ts";
-import { reachesBeyondDigest } from "../targets/model-digest.ts";
+import { reachesBeyondDigest } from "../targets/model-reach.ts";
 import { keepAnnouncing, type NamedRun, nameRun, type SearchAnnouncement, shapeOf } from "./announcement.ts";
 import { Exchange } from "./exchange.ts";
 import { joinSearch } from "./join-search.ts";

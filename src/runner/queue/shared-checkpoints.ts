@@ -61,7 +61,7 @@ export class SharedCheckpoints {
     for (let index = 0; index < this.#partitions; index++) {
       const partitionId = { index, count: this.#partitions };
       const now = await identityOf({ ...this.#plan, groups }, partitionId);
-      const { identity } = openCheckpoint(fileOf(this.latest, partitionId), now);
+      const { identity } = await openCheckpoint(fileOf(this.latest, partitionId), this.#plan, now);
       warning ??= await inputsWarning(this.#plan, identity.inputs);
     }
     if (warning !== undefined) remark(printable(warning));

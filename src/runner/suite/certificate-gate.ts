@@ -5,35 +5,36 @@ import type { Certificate } from "../../gate/certificate.ts";
 import type { Run } from "../../verdict/run.ts";
 import { oldFormatsOf } from "../old-formats/old-formats.ts";
 import type { PlannedRun } from "../plan/plan.ts";
-import { modelDigest, reachesBeyondDigest } from "../targets/model-digest.ts";
+import { modelDigest } from "../targets/model-digest.ts";
+import { reachesBeyondDigest } from "../targets/model-reach.ts";
 import { canBeSealed, certifiedRunOf, isSealed, recalled } from "./certified-runs.ts";
 import type { Suite } from "./plan-suite.ts";
 import type { SuiteSettings } from "./suite-settings.ts";
 
 /** What is known of a run before it begins. */
 export interface Recalled {
-  readonly digest?: string | undefined;
+  readonly digest: string | undefined;
   /** Its result, if its certificate replaces the search. */
   readonly run?: Run;
 }
 
-/** Finds the runs that need no search. A proof is never among them: it must pass the checks of today's prover. */
+/**
+ * Finds the runs that need no search. A proof is never among them: it must pass the checks of today's prover. All digests are
+ * taken here, since after a search this process may have reserved too much memory to start the bundler.
+ */
 export async function recall(
   runs: Suite["runs"],
-  { certificates, isFresh, isMerging }: SuiteSettings,
+  { certificates, isCertifying, isFresh, isMerging }: SuiteSettings,
   signal: AbortSignal,
 ): Promise<readonly Recalled[]> {
   const all: Recalled[] = [];
   for (const { plan, demands, certifiedAs } of runs) {
-    const isDue = isFresh || isMerging || plan.proof !== undefined;
-    const kept = isDue ? undefined : certificates?.of(certifiedRunOf(plan, certifiedAs));
-    if (kept === undefined || !canBeSealed(demands) || !isSealed(kept)) {
-      all.push({});
-      continue;
-    }
-    const digest = await digestOf(plan, signal);
-    const isSame = digest === kept.digest && !(await reachesBeyondDigest(plan.origin));
-    all.push(isSame ? { digest, run: recalled(plan, kept) } : { digest });
+    const kept = certificates?.of(certifiedRunOf(plan, certifiedAs));
+    const digest = await digestOf(plan, signal, isCertifying ? undefined : kept);
+    const isDue = isFresh || isMerging || plan.proof !== undefined || !canBeSealed(demands);
+    const isSame = kept !== undefined && digest === kept.digest && isSealed(kept);
+    const isKnown = !isDue && isSame && !(await reachesBeyondDigest(plan.origin));
+    all.push(isKnown ? { digest, run: recalled(plan, kept) } : { digest });
   }
   return all;
 }
@@ -45,10 +46,10 @@ const INTERRUPT_MILLISECONDS = 100;
  * The digest of a run's model, or that of its `standing` certificate if an earlier version wrote that for the same model.
  * There is none after an interrupt, which also ends the program that bundles a model's code.
  */
-export async function digestOf(
+async function digestOf(
   plan: PlannedRun,
   signal: AbortSignal,
-  standing?: Certificate,
+  standing: Certificate | undefined,
 ): Promise<string | undefined> {
   try {
     if (signal.aborted) return undefined;

@@ -5,7 +5,7 @@
 
 import { createHash } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";
-import { dirname, join, sep } from "node:path";
+import { join, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import { type Certificate, type CertifiedRun, certifiedProof } from "../../gate/certificate.ts";
 import type { GateRequirements } from "../../gate/gates.ts";
@@ -70,11 +70,11 @@ function sealOf({ seal: _, ...rest }: Certificate): string {
 
 let build: string | undefined;
 
-/** A digest of all code of the engine: a version says less, since it stays the same from commit to commit. */
+/** A digest of all code of the engine and the built-in models: a version says less, since it stays the same from commit to commit. */
 export function buildDigest(): string {
   if (build !== undefined) return build;
   const hash = createHash("sha256");
-  const folder = dirname(fileURLToPath(engineFiles.get("muchado")!));
+  const folder = fileURLToPath(new URL("..", engineFiles.get("muchado")));
   const files = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter(isShipped).sort();
   for (const file of files) hash.update(file).update(readFileSync(join(folder, file)));
   build = hash.digest("hex");

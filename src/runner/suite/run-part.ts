@@ -3,8 +3,8 @@
 import { createHash } from "node:crypto";
 import { INTERRUPTED } from "../../verdict/exit-codes.ts";
 import { exitCodeOf, type Run } from "../../verdict/run.ts";
+import { oldFormatsOf } from "../old-formats/old-formats.ts";
 import { remark } from "../process/notices.ts";
-import { readTool } from "../process/tool.ts";
 import { modelDigest } from "../targets/model-digest.ts";
 import { runsIn, type Suite } from "./plan-suite.ts";
 import { runWithinBudget } from "./run-within-budget.ts";
@@ -48,7 +48,7 @@ export async function mergeParts(
   settings: SuiteSettings,
   listener: SuiteListener,
 ): Promise<AsyncIterator<Run>> {
-  const merged = readParts(settings.parts, await digestsOf(suite));
+  const merged = readParts(settings.parts, [await digestsOf(suite), await digestsOf(suite, { isOld: true })]);
   const due = runsIn(suite).filter((_, i) => merged[i] === null);
   const proofs = runWithinBudget(due, budgetOptions(settings, listener));
   async function* inOrder(): AsyncGenerator<Run> {
@@ -57,12 +57,15 @@ export async function mergeParts(
   return inOrder();
 }
 
-/** A digest of each run of a suite. It covers the model's code, the expected verdict, the settings and the version. */
-function digestsOf(suite: Suite): Promise<string[]> {
-  const { version } = readTool();
+/** A digest of each run of a suite, which covers the model, the expected verdict and the settings. Old ones cover the version too. */
+function digestsOf(suite: Suite, { isOld = false } = {}): Promise<string[]> {
   return Promise.all(
-    runsIn(suite).map(async ({ plan: { origin, instance, properties, reductions, proof }, budget }) => {
+    runsIn(suite).map(async ({ plan, budget }) => {
+      const { origin, instance, properties, reductions, proof } = plan;
       const { bounds, budgets, model } = instance;
+      const { version, digest } = isOld
+        ? await oldFormatsOf(plan).partKey()
+        : { version: null, digest: await modelDigest(origin, instance) };
       const search = [
         version,
         bounds,
@@ -72,7 +75,7 @@ function digestsOf(suite: Suite): Promise<string[]> {
         budget,
         ...(proof ? [proof.scope] : []),
       ];
-      const how = JSON.stringify([await modelDigest(origin, instance), model.expected ?? "holds", search]);
+      const how = JSON.stringify([digest, model.expected ?? "holds", search]);
       return createHash("sha256").update(how).digest("hex");
     }),
   );

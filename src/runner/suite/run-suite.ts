@@ -22,8 +22,8 @@ import type { PlannedRun } from "../plan/plan.ts";
 import { readTool } from "../process/tool.ts";
 import { startClock, withGrace } from "../run/clock.ts";
 import type { Recalled } from "./certificate-gate.ts";
-import { digestOf, recall, settle } from "./certificate-gate.ts";
-import { canBeSealed, certifiedRunOf, sealed } from "./certified-runs.ts";
+import { recall, settle } from "./certificate-gate.ts";
+import { canBeSealed, sealed } from "./certified-runs.ts";
 import type { Suite } from "./plan-suite.ts";
 import { runsIn } from "./plan-suite.ts";
 import { mergeParts } from "./run-part.ts";
@@ -112,9 +112,8 @@ async function gateSearch(
   settings: SuiteSettings,
   listener: SuiteListener,
 ): Promise<Gated> {
-  const { certificates, isCertifying } = settings;
-  const standing = isCertifying ? undefined : certificates?.of(certifiedRunOf(plan, certifiedAs));
-  const digest = searched.digest ?? (await digestOf(plan, listener.signal, standing));
+  const { isCertifying } = settings;
+  const { digest } = searched;
   const gate = (result: Run): Gated => {
     const { run, failures } = applyGates(result, demands);
     const bare =

@@ -67,9 +67,10 @@ export function writePart(
 
 /**
  * Merges the results of all parts, in the suite's order. A proof by another build of Muchado is `null`, since it does not count.
+ * @param suites the digests of the suite's runs, as each version takes them
  * @throws UsageError if a part is missing or of another suite
  */
-export function readParts(folder: string, suite: readonly string[]): (Run | null)[] {
+export function readParts(folder: string, suites: readonly (readonly string[])[]): (Run | null)[] {
   const parts = filesIn(folder).map((path) => ({ path, ...read(path) }));
   const [first] = parts;
   if (first === undefined) throw new UsageError(`${folder}: there are no parts of a suite in it`);
@@ -82,10 +83,9 @@ export function readParts(folder: string, suite: readonly string[]): (Run | null
     const twin = seen.get(number);
     if (twin !== undefined) throw new UsageError(`${path}: part ${number} is there twice, in ${twin} too`);
     seen.set(number, path);
-    const changed = suite.findIndex((digest, i) => digest !== theirs[i]);
-    if (changed >= 0 || theirs.length !== suite.length)
+    if (!suites.some((suite) => suite.join() === theirs.join()))
       throw new UsageError(
-        `${path}: it is of another suite or version of Muchado, or a model has changed since; run all parts again`,
+        `${path}: it is of another suite, or a model has changed since; run all parts again`,
       );
     for (const [i, run] of own.entries())
       runs[i * of + number - 1] = run?.proof && build !== buildDigest() ? null : run;
@@ -95,7 +95,7 @@ export function readParts(folder: string, suite: readonly string[]): (Run | null
     throw new UsageError(
       `${folder}: of ${of} parts, ${missing.map((number) => `${number}/${of}`).join(", ")} ${missing.length === 1 ? "is" : "are"} missing`,
     );
-  const absent = suite.findIndex((_, i) => runs[i] === undefined);
+  const absent = suites[0]!.findIndex((_, i) => runs[i] === undefined);
   if (absent >= 0)
     throw new UsageError(`${folder}: part ${(absent % of) + 1}/${of} lacks the results of some of its runs`);
   return runs;

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { beforeAll, expect, test } from "vitest";
 import { loadCatalog } from "../../../../models/catalog.ts";
 import { folder, muchado } from "../../../cli/test/fixtures/command.ts";
+import { RELEASED } from "../../old-formats/old-digests.ts";
 import { moduleDigest } from "../../targets/model-digest.ts";
 
 const cwd = folder();
@@ -68,10 +69,11 @@ test.each([
   });
 });
 
-test("every built-in target keeps its digest", async () => {
+test("every built-in target is known by the digest that it had", async () => {
   const digests: Record<string, string> = JSON.parse(readFileSync(join(cwd, "digests.json"), "utf8"));
   const now: Record<string, string> = {};
-  for (const { model, reference } of await loadCatalog()) now[model.name] = await moduleDigest(reference);
+  for (const { model, reference } of await loadCatalog())
+    now[model.name] = await moduleDigest(reference, RELEASED);
   expect(now).toMatchObject(digests);
 });
 

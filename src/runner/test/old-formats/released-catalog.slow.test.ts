@@ -4,7 +4,7 @@ import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { loadCatalog } from "../../../../models/catalog.ts";
 import { muchado } from "../../../cli/test/fixtures/command.ts";
-import { isReleasedDigest } from "../../old-formats/release-1-digests.ts";
+import { isFirstDigest } from "../../old-formats/old-digests.ts";
 
 const cwd = fileURLToPath(new URL("../../../../../results/released/catalog/", import.meta.url));
 
@@ -45,8 +45,8 @@ test("every model of the release is known by the digest that it had, except the 
   const unknown: string[] = [];
   for (const [name, digest] of Object.entries(digests)) {
     const { reference } = catalog.find(({ model }) => model.name === name)!;
-    if (!(await isReleasedDigest(reference, digest))) unknown.push(name);
-    expect(await isReleasedDigest(reference, "0".repeat(64))).toBe(false);
+    if (!(await isFirstDigest(reference, digest))) unknown.push(name);
+    expect(await isFirstDigest(reference, "0".repeat(64))).toBe(false);
   }
   expect(unknown).toEqual(["KV_preempted"]);
 });

@@ -35,7 +35,14 @@ test("a certificate passes the gate, and does not replace the search", async () 
   await muchado(["ci", "--certify"], { cwd });
   const path = join(cwd, "results/certificates/m.ts.json");
   const { seal: _, ...certificate } = JSON.parse(readFileSync(path, "utf8")) as Certificate;
-  writeFileSync(path, JSON.stringify({ ...certificate, digest: `sha256:${DIGEST}` }));
+  writeFileSync(
+    path,
+    JSON.stringify({
+      ...certificate,
+      tool: { name: "muchado", version: "0.1.0" },
+      digest: `sha256:${DIGEST}`,
+    }),
+  );
   expect((await muchado(["ci"], { cwd })).exitCode).toBe(0);
   writeFileSync(join(cwd, "limits.js"), "export const bad = 2;");
   expect((await muchado(["ci"], { cwd })).exitCode).toBe(1);

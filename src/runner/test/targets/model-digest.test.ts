@@ -71,3 +71,71 @@ test("code of one's own counts where it is imported by a name and not by a path"
   const [first, ...others] = await Promise.all(digests);
   expect(others.map((digest) => digest === first)).toEqual([true, false]);
 });
+
+const MODULE = `import { range } from "muchado";
+import { top } from "./limits.ts";
+export default (s: { n: number }) => {
+  return s.n < top ? [range(0, 2), "a", /a/g, null] : false;
+};`;
+
+function digestOfModule(text: string, limits = "export const top = 2;"): Promise<string> {
+  const cwd = folder({ "model.ts": text, "limits.ts": limits, "other.ts": limits });
+  return moduleDigest({ module: pathToFileURL(join(cwd, "model.ts")).href, export: "default" });
+}
+
+test("a module has the digest that stored files have, whatever the versions of the bundler and the parser", async () => {
+  expect(await digestOfModule(MODULE)).toBe(
+    "89d8363ba8513d577dbe7a5c9f809904bdc3d32c9c52c372cd557df2104a585b",
+  );
+});
+
+test.each([
+  ["a comment", "  return", "  // A remark.\r\n  return /* another */"],
+  ["quotes, brackets and commas", '"a", /a/g, null]', "('a'),\n /a/g, null,\n]"],
+  ["semicolons", '"muchado";', '"muchado"'],
+  ["a type", "(s: { n: number })", "<T,>(s: T & { n: 1 | 2 }): unknown"],
+  ["an assertion", "s.n <", "(s!.n as number) <"],
+  [
+    "a declared type",
+    "export default",
+    'import type { X } from "./x.ts";\nexport interface Y {}\nexport default',
+  ],
+  ["the name of an imported file", "./limits.ts", "./other.ts"],
+])("a module keeps its digest after a change of %s", async (_, before, after) => {
+  expect(MODULE).toContain(before);
+  expect(await digestOfModule(MODULE.replace(before, after))).toBe(await digestOfModule(MODULE));
+});
+
+test("every change of what runs changes the digest of a module", async () => {
+  const changes = [
+    ["<", "<="],
+    ["s.n <", "s?.n <"],
+    ["return ", "return\n"],
+    ["0, 2", '"0", 2'],
+    ["0, 2", "0n, 2"],
+    ['"a"', '""'],
+    ["/a/g", "/a/"],
+    ["/a/g", '"/a/g"'],
+    ["null", '"null"'],
+    ["null", "null, ,"],
+    [": false", ": true"],
+    ['"muchado"', '"muchado/nodes"'],
+    ["default (", "default async ("],
+  ] as const;
+  const digests = await Promise.all([
+    digestOfModule(MODULE),
+    digestOfModule(MODULE, "export const top = 3;"),
+    ...changes.map(([before, after]) => digestOfModule(MODULE.replace(before, after))),
+  ]);
+  expect(new Set(digests).size).toBe(changes.length + 2);
+});
+
+test("a built-in model is known by its name and revision, and not by its code", async () => {
+  const digests = [
+    { module: "file:///nowhere.js", identity: "lock@1" },
+    { module: "file:///elsewhere.js", identity: "lock@1" },
+    { module: "file:///nowhere.js", identity: "lock@2" },
+  ].map((reference) => moduleDigest({ ...reference, export: "default" }));
+  const [first, ...others] = await Promise.all(digests);
+  expect(others.map((digest) => digest === first)).toEqual([true, false]);
+});

@@ -1,0 +1,33 @@
+/** Opens checkpoint 4 as version 0.1.0 wrote it: with an older digest, and without the digests of executables. */
+
+import type { Identity } from "../files/checkpoint-format.ts";
+import type { PlannedRun } from "../plan/plan.ts";
+import { hasOtherBundler, OLD_VERSION, oldDigest } from "./old-digests.ts";
+
+/** A checkpoint as this version sees it. */
+export interface Recognized {
+  /** Its identity, without the differences that only the new version has made. */
+  readonly identity: Identity;
+  /** Why its states may not be those of the model. */
+  readonly doubt?: string | undefined;
+}
+
+/** Judges a checkpoint with the identity `then`, for a run with the identity `now`. */
+export async function recognizeFormat4(plan: PlannedRun, then: Identity, now: Identity): Promise<Recognized> {
+  if (then.version !== OLD_VERSION) return { identity: then };
+  if (then.code !== (await oldDigest(plan))) return unrecognized(plan, then, now);
+  const lacksExecutables = now.executables !== undefined && then.executables === undefined;
+  return {
+    identity: { ...then, code: now.code },
+    doubt: lacksExecutables ? "an earlier version did not record which executable it ran" : undefined,
+  };
+}
+
+/** A checkpoint whose old digest is not that of the model. It is another model's, unless the bundler has been replaced. */
+export async function unrecognized(plan: PlannedRun, then: Identity, now: Identity): Promise<Recognized> {
+  if (!(await hasOtherBundler(plan.origin))) return { identity: then };
+  return {
+    identity: { ...then, code: now.code, layout: now.layout },
+    doubt: "the model has changed, or an earlier version read it with another esbuild",
+  };
+}

@@ -1,0 +1,92 @@
+/**
+ * Writes the files of a model in a form that has only what runs: their syntax trees, without comments, layout, types and
+ * folders. No bundler's output goes into it.
+ */
+
+import { readFileSync } from "node:fs";
+import { tsPlugin } from "@sveltejs/acorn-typescript";
+import { Parser } from "acorn";
+import type { ModuleCode } from "./module-code.ts";
+
+/** The files in the order in which their imports name them. An import names a file by its place in that order. */
+export function canonicalSource({ files }: ModuleCode): string {
+  const order = [...files.keys()].slice(0, 1);
+  const textOf = (file: string): string =>
+    canonicalFile(file, (specifier) => {
+      const target = files.get(file)!.get(specifier) ?? specifier;
+      if (!files.has(target)) return target;
+      return order.includes(target) ? order.indexOf(target) : order.push(target) - 1;
+    });
+  const texts: string[] = [];
+  for (const file of order) texts.push(textOf(file));
+  // The import of a pattern, such as `./${name}.js`, brings in files that no specifier names.
+  const others = [...files.keys()].filter((file) => !order.includes(file)).sort();
+  return [...texts, ...others.map(textOf)].join("\n");
+}
+
+type NameImport = (specifier: string) => string | number;
+
+const TypeScriptParser = Parser.extend(tsPlugin());
+
+function canonicalFile(file: string, nameImport: NameImport): string {
+  const bytes = readFileSync(file);
+  const tree = parse(file, bytes.toString());
+  return JSON.stringify(tree === undefined ? bytes.toString("base64") : canonical(tree, nameImport));
+}
+
+/** `undefined` for data, and for syntax that only the bundler knows. Such a file counts byte by byte. */
+function parse(file: string, text: string): object | undefined {
+  if (!/\.([cm]?[jt]s|json)$/.test(file)) return undefined;
+  try {
+    const parser = /ts$/.test(file) ? TypeScriptParser : Parser;
+    const source = file.endsWith(".json") ? `(${text})` : text;
+    return parser.parse(source, { ecmaVersion: "latest", sourceType: "module", locations: true });
+  } catch {
+    return undefined;
+  }
+}
+
+interface SyntaxNode {
+  readonly type?: string;
+  readonly [field: string]: unknown;
+}
+
+const IGNORED_FIELDS = new Set([
+  ...["start", "end", "loc", "extra", "shorthand", "importKind", "exportKind"],
+  ...["typeAnnotation", "typeArguments", "typeParameters", "returnType", "superTypeParameters", "implements"],
+]);
+const TYPE_DECLARATION = /^TS(InterfaceDeclaration|TypeAliasDeclaration|DeclareFunction)$/;
+const TYPE_ASSERTION = /^TS(AsExpression|SatisfiesExpression|NonNullExpression|TypeAssertion)$/;
+
+const isType = (node: SyntaxNode | null): boolean =>
+  TYPE_DECLARATION.test(node?.type ?? "") || node?.importKind === "type" || node?.exportKind === "type";
+
+/** Fields are sorted, and empty ones left out, so that a parser which learns new syntax gives old code the same form. */
+function canonical(value: unknown, nameImport: NameImport): unknown {
+  if (typeof value !== "object" || value === null) return value;
+  if (Array.isArray(value))
+    return value.filter((one) => !isType(one)).map((one) => canonical(one, nameImport));
+  const node = value as SyntaxNode;
+  if (TYPE_ASSERTION.test(node.type ?? "")) return canonical(node.expression, nameImport);
+  if (node.type === "Literal") return [node.regex ? "regex" : typeof node.value, literalText(node)];
+  const specifier = specifierIn(node);
+  return Object.keys(node)
+    .filter((field) => !IGNORED_FIELDS.has(field))
+    .sort()
+    .flatMap((field) => {
+      const part =
+        field === specifier?.field ? nameImport(specifier.text) : canonical(node[field], nameImport);
+      const isEmpty = part === false || part === null || (Array.isArray(part) && part.length === 0);
+      return isEmpty || part === undefined ? [] : [field, part];
+    });
+}
+
+const literalText = (node: SyntaxNode): string => String(node.regex ? node.raw : node.value);
+
+/** The specifier of an import, an export or a call of `require`, with the field that holds it. */
+function specifierIn(node: SyntaxNode): { readonly field: string; readonly text: string } | undefined {
+  const isRequire = (node.callee as SyntaxNode | undefined)?.name === "require";
+  const literal = (isRequire ? (node.arguments as unknown[])[0] : node.source) as SyntaxNode | undefined;
+  if (literal?.type !== "Literal") return undefined;
+  return { field: isRequire ? "arguments" : "source", text: literalText(literal) };
+}

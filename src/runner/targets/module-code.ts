@@ -1,0 +1,108 @@
+/** Finds the files that a model's module is made of, by bundling it without the engine and installed packages. */
+
+import { readFileSync } from "node:fs";
+import { isAbsolute, join, resolve, sep } from "node:path";
+import { fileURLToPath } from "node:url";
+import type { Plugin } from "esbuild";
+import { engineFiles, engineNameOf } from "../../model/bundling/engine-modules.ts";
+import { isEngineFile } from "../../model/stack.ts";
+import { entry } from "../../schema/plain/entry.ts";
+
+/** A module with what it imports. */
+export interface ModuleCode {
+  /** The minified bundle. It depends on the version of the bundler. */
+  readonly text: string;
+  /** Its files, the module first. Each maps its import specifiers to other files, or to names in `externals`. */
+  readonly files: ReadonlyMap<string, ReadonlyMap<string, string>>;
+  /** What the bundle leaves out, by names that do not depend on folders: `muchado`, `node:fs`, `name@1.2.3/file.js`. */
+  readonly externals: readonly string[];
+}
+
+const cache = new Map<string, Promise<ModuleCode>>();
+
+/** Clears the cache, for a process during whose life the files may change. */
+export function forgetCode(): void {
+  cache.clear();
+}
+
+/** @param hasWorkspace whether workspace packages and aliases such as `#limits` count as the model's own files */
+export async function codeOf(module: string, hasWorkspace = true): Promise<ModuleCode> {
+  const path = fileURLToPath(module);
+  return isEngineFile(path)
+    ? { text: "", files: new Map(), externals: [] }
+    : entry(cache, `${hasWorkspace} ${path}`, () => bundle(path, hasWorkspace));
+}
+
+/** For each file, the names of the externals that it imports, by their specifiers. */
+type ExternalNames = Map<string, [specifier: string, name: string][]>;
+
+async function bundle(path: string, hasWorkspace: boolean): Promise<ModuleCode> {
+  const { build } = await import("esbuild");
+  const names: ExternalNames = new Map();
+  // Digests of version 0.1.0 are hashes of this output, so these options must stay.
+  const { outputFiles, metafile } = await build({
+    entryPoints: [path],
+    bundle: true,
+    write: false,
+    platform: "node",
+    format: "esm",
+    target: "node20",
+    minify: true,
+    legalComments: "none",
+    logLevel: "silent",
+    loader: { ".node": "base64", ".wasm": "base64" },
+    absWorkingDir: process.cwd(),
+    metafile: true,
+    plugins: [leaveOut(hasWorkspace, names)],
+  });
+  const output = Object.values(metafile.outputs)[0]!;
+  const files = [...new Set([output.entryPoint!, ...Object.keys(metafile.inputs)])].map((file) => {
+    const own = metafile.inputs[file]!.imports.flatMap(({ original, path, external }) =>
+      external || original === undefined ? [] : [[original, resolve(path)] as const],
+    );
+    return [resolve(file), new Map([...own, ...(names.get(resolve(file)) ?? [])])] as const;
+  });
+  return {
+    text: outputFiles[0]!.text,
+    files: new Map(files),
+    externals: output.imports.map((one) => one.path),
+  };
+}
+
+const leaveOut = (hasWorkspace: boolean, names: ExternalNames): Plugin => ({
+  name: "leave-out",
+  setup(build) {
+    build.onResolve({ filter: /^/ }, async ({ path, importer, kind, resolveDir, pluginData }) => {
+      if (kind === "entry-point" || pluginData === leaveOut) return undefined;
+      const external = (name: string) => {
+        entry(names, importer, () => []).push([path, name]);
+        return { path: name, external: true };
+      };
+      const isUrl = path.startsWith("file:");
+      const isLocal = isUrl || /^[./]/.test(path);
+      const named = isUrl ? fileURLToPath(path) : resolve(resolveDir, path);
+      const engine = engineFiles.has(path) ? path : engineNameOf(named);
+      if (engine !== undefined) return external(engine);
+      if (isLocal && !named.includes(NODE_MODULES)) return isUrl ? { path: named } : undefined;
+      const found = isUrl
+        ? named
+        : (await build.resolve(path, { kind, resolveDir, pluginData: leaveOut })).path;
+      if (found.includes(NODE_MODULES)) return external(versioned(found));
+      // A package of the workspace, or an alias, is the user's own code: it changes without a new version.
+      const isOwn = isLocal || (hasWorkspace && isAbsolute(found) && !isEngineFile(found));
+      return isOwn ? undefined : external(path);
+    });
+  },
+});
+
+const NODE_MODULES = `${sep}node_modules${sep}`;
+
+/** `name@1.2.3/file.js` */
+function versioned(file: string): string {
+  const at = file.lastIndexOf(NODE_MODULES) + NODE_MODULES.length;
+  const parts = file.slice(at).split(sep);
+  const name = parts.slice(0, parts[0]!.startsWith("@") ? 2 : 1);
+  const rest = parts.slice(name.length);
+  const manifest = readFileSync(join(file.slice(0, at), ...name, "package.json"), "utf8");
+  return [`${name.join("/")}@${(JSON.parse(manifest) as { version?: string }).version}`, ...rest].join("/");
+}
