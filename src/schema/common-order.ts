@@ -1,6 +1,7 @@
 /**
  * Lets equal values be the same object even if their types declare fields or names in different orders. An object has
- * only one order, so all such values take that of the first type. Codes do not change.
+ * only one order, so all such values take that of the first type, or of one whose values the model has listed
+ * already. Codes do not change.
  */
 
 import { type AnyType, Scalar } from "./drafts/type.ts";
@@ -13,12 +14,20 @@ import { RangeType } from "./types/values.ts";
 /** Subsets of larger domains keep their own order. */
 const MOST_ELEMENTS = 1024;
 
-/** Gives the records and subsets in `roots` a common order. */
+/** Gives the records and subsets in `roots` a common order.  @throws RangeError if the model has listed values in two */
 export function shareOrders(roots: readonly AnyType[]): void {
-  const types = [...new Set(roots.flatMap(typesIn))];
+  const types = [...new Set(roots.flatMap(typesIn))]
+    .filter((type) => type instanceof Scalar)
+    .toSorted((a, b) => Number(b.wasListedEarly) - Number(a.wasListedEarly));
+  for (const type of types) type.noteSharing();
   for (const share of [shareFieldOrders, shareElementOrders]) {
-    if (!share(types)) continue;
-    for (const type of types) if (type instanceof Scalar) type.forget();
+    const changed = share(types);
+    const listed = changed.find((type) => type.wasListedEarly);
+    if (listed !== undefined)
+      throw new RangeError(
+        `the model lists the values of ${listed.domain}, and of a type that has them in another order: declare both in one order`,
+      );
+    if (changed.length > 0) for (const type of types) type.forget();
   }
 }
 
@@ -34,19 +43,19 @@ export function reorderedIn(roots: readonly AnyType[]): {
   };
 }
 
-function shareFieldOrders(types: readonly AnyType[]): boolean {
+/** @returns the types whose order has changed, as the next function does */
+function shareFieldOrders(types: readonly Scalar<unknown>[]): Scalar<unknown>[] {
   const first = new Map<string, readonly string[]>();
-  const changes = types.map((type) => {
+  return types.filter((type) => {
     if (!(type instanceof RecordValueType)) return false;
     const names = type.fields.map(([name]) => name);
     return type.listFieldsAs(entry(first, JSON.stringify([type.tag, names.toSorted()]), () => names));
   });
-  return changes.includes(true);
 }
 
-function shareElementOrders(types: readonly AnyType[]): boolean {
+function shareElementOrders(types: readonly Scalar<unknown>[]): Scalar<unknown>[] {
   const first = new Map<string, { readonly of: Scalar<unknown>; readonly order: string }>();
-  const changes = types.map((type) => {
+  return types.filter((type) => {
     if (!(type instanceof SubsetType) || type.of instanceof RangeType || type.of.size > MOST_ELEMENTS)
       return false;
     if (internedIn(type).length > 0) return false;
@@ -55,5 +64,4 @@ function shareElementOrders(types: readonly AnyType[]): boolean {
     const common = entry(first, texts.toSorted().join(), () => ({ of: type.of, order }));
     return type.listElementsAs(common.order === order ? type.of : common.of);
   });
-  return changes.includes(true);
 }

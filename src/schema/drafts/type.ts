@@ -54,6 +54,7 @@ export abstract class Scalar<V> implements Type<V>, Encodable<V> {
   /** Decoded values by their codes. */
   readonly #kept: (V | undefined)[] | Map<number, V>;
   #initial: V | undefined;
+  #order: "open" | "listed" | "shared" = "open";
 
   constructor(size: number, domain: string) {
     this.size = size;
@@ -161,8 +162,25 @@ export abstract class Scalar<V> implements Type<V>, Encodable<V> {
     else this.#kept.fill(undefined);
   }
 
+  /** Whether its values were listed before it had a common order, so that a model may hold some with its own. */
+  get wasListedEarly(): boolean {
+    return this.#order === "listed";
+  }
+
+  /** Notes that it gets its common order now; see `common-order.ts`. */
+  noteSharing(): void {
+    this.#leaveOpen("shared");
+  }
+
+  #leaveOpen(order: "listed" | "shared"): void {
+    if (this.#order !== "open") return;
+    this.#order = order;
+    for (const type of this.inner) type.#leaveOpen(order);
+  }
+
   /** All values, in the order of their codes. */
   values(): V[] {
+    this.#leaveOpen("listed");
     return Array.from({ length: this.size }, (_, code) => this.decode(code));
   }
 

@@ -1,0 +1,28 @@
+import { expect, test } from "vitest";
+import { shareOrders } from "../../common-order.ts";
+import { evictIfFull, hashCons } from "../../plain/hash-consing.ts";
+import { flag, option, range, record, sequence } from "../../schema.ts";
+
+test("the initial value of a large type outlasts an eviction", () => {
+  const log = sequence(range(0, 3), 12);
+  const [empty, other] = [log.initial, log.decode(log.size - 1)];
+  hashCons(Object.freeze(["x".repeat(2 ** 24)]), false);
+  evictIfFull();
+  expect([log.decode(0) === empty, log.decode(log.size - 1) === other]).toEqual([true, false]);
+});
+
+const twoOrders = () =>
+  [option(record({ a: flag(), b: flag() })), option(record({ b: flag(), a: flag() }))] as const;
+
+test("values that were listed before the orders are shared stay those of both types", () => {
+  const types = twoOrders();
+  const early = types[1].values();
+  shareOrders(types);
+  expect(types.every((type) => type.values().every((value) => early.includes(value)))).toBe(true);
+});
+
+test("values that were listed in two orders are refused", () => {
+  const types = twoOrders();
+  for (const type of types) type.values();
+  expect(() => shareOrders(types)).toThrow("declare both in one order");
+});
