@@ -9,7 +9,6 @@
 import { setImmediate } from "node:timers/promises";
 import type { Assignments } from "../model/assignments.ts";
 import type { Instance } from "../model/instance.ts";
-import type { Model } from "../model/model.ts";
 import { blankProof, type InductionCounterexample, type Proof } from "../verdict/proof.ts";
 import { Difference, startOf } from "./check/translation.ts";
 import { TranslationCheck } from "./check/translation-check.ts";
@@ -19,14 +18,11 @@ import { AllSizes, type Setting } from "./stages/all-sizes.ts";
 import { MissedBranches } from "./stages/missed-branches.ts";
 import { PlainInduction } from "./stages/plain-induction.ts";
 import { SmallSize, smallSizes } from "./stages/small-size.ts";
-import { SymbolicSystem } from "./system/symbolic-system.ts";
 import { NOWHERE, Unprovable } from "./values/execution.ts";
 
 export interface ProofTask extends Setting {
   /** The model at the bounds of the search. */
   readonly instance: Instance;
-  /** A second copy of a model from a file, whose code has not run yet. */
-  readonly unused: Model | undefined;
   /** The actions and faults that the search has seen. Its states satisfy the hypotheses. */
   readonly seen: readonly string[];
   /** Aborted by a limit or an interrupt. */
@@ -95,10 +91,8 @@ export class Prover {
   }
 
   async #stages(): Promise<Partial<Proof>> {
-    const { instance, unused, scope, pace } = this.#task;
-    // What `system` writes only the first time, as with `options.quorum ??= …`, shows only in a copy that has not run.
-    if (unused !== undefined) await pace.run(() => new SymbolicSystem(unused, { fixed: scope.fixed }));
-    const all = await pace.run(() => new AllSizes(instance.model, this.#task));
+    const { instance, unused, pace } = this.#task;
+    const all = await pace.run(() => new AllSizes(unused ?? instance.model, this.#task));
     this.#all = all;
     const early = await this.#at(instance, (size) =>
       firstFound(all.actions, (action) => size.refute(action, SMALL_STEPS.first)),

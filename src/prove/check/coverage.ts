@@ -92,11 +92,11 @@ export class Coverage {
   }
 }
 
-/** Runs every loop of some code, before the real code is tried.  @throws TooMuchWork if that would take long */
+/** Runs every loop of some code, before the real code is tried.  @throws TooMuchWork if that would take long; Unprovable */
 export function requireQuick(world: Interpretation, probes: readonly Probe[]): void {
   for (const probe of probes) {
     if (probe.kind === "extent" && (world.value(probe.amount) as number) > probe.most)
-      throw new TooMuchWork();
+      throw probe.refusal?.() ?? new TooMuchWork();
     if (probe.kind !== "loop" || !world.holds(probe.when)) continue;
     for (const data of probe.loop.run(world).iterations)
       world.with(probe.loop.variables, data, () => requireQuick(world, probe.probes));
@@ -109,6 +109,6 @@ export function extentsOfBounds(probes: readonly Probe[]): Extent[] {
     some.flatMap((one) => (one.kind === "loop" ? all(one.probes) : one.kind === "extent" ? [one] : []));
   const different = new Map(all(probes).map((one) => [`${one.amount.id} ${one.most}`, one]));
   return [...different.values()].filter(
-    ({ amount }) => amount.free.length === 0 && !dependsOnState([amount]),
+    ({ amount, refusal }) => refusal === undefined && amount.free.length === 0 && !dependsOnState([amount]),
   );
 }

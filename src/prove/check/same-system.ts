@@ -25,11 +25,8 @@ export function worldAt({ system }: Pick<Translation, "system">, bounds: Assignm
   return world;
 }
 
-/** How many more values than a state of the search a state may have that is compared. */
-const MOST_CELLS = 3000;
-
 /**
- * The model at some bounds; `undefined` if it refuses them, or is too large there.
+ * The model at some bounds; `undefined` if it refuses them.
  * @param like has the budgets that the search had.  @param unbuilt gets the bounds if only the engine refuses them
  * @throws Difference, TooMuchWork
  */
@@ -42,7 +39,7 @@ export function sameSystemAt(
     unbuilt,
   }: { readonly bounds: Assignments; readonly coverage: Coverage; readonly unbuilt: string[] },
 ): Instance | undefined {
-  const { setup, refusals, root } = translation.system;
+  const { setup, refusals } = translation.system;
   const world = worldAt(translation, bounds);
   const differ = (what: string, place = startOf(setup)): never => {
     throw new Difference(place, what, { bounds });
@@ -68,9 +65,7 @@ export function sameSystemAt(
   }
   requireSameParts(translation, built.value, world, differ);
   coverage.note(world, setup.probes, false);
-  return cellsIn(root, world) > cellsIn(root, worldAt(translation, like.bounds)) + MOST_CELLS
-    ? undefined
-    : built.value;
+  return built.value;
 }
 
 /** Real values that are equal have one order, that of the first type, and the formulas do not know it.  @throws Unprovable */

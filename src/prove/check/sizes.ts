@@ -2,6 +2,8 @@
 
 import type { Assignments } from "../../model/assignments.ts";
 import type { Instance } from "../../model/instance.ts";
+import { entry } from "../../schema/plain/entry.ts";
+import { distinct } from "../../schema/plain/same.ts";
 import { atMost } from "../logic/formulas.ts";
 import { subterms, type Term } from "../logic/term.ts";
 import { worldAt } from "./same-system.ts";
@@ -58,8 +60,9 @@ export function sizesFor(
     ...free.map((name) => at([name], () => Math.max(LARGE.one, bounds[name]!))),
     ...reaching,
   ];
+  const near = new Map<Assignments, Assignments[]>();
   const withBuilt = (sizes: readonly Assignments[]): Assignments[] =>
-    distinct(sizes.flatMap((size) => [size, ...builtNear(translation, size)]));
+    distinct(sizes.flatMap((size) => [size, ...entry(near, size, () => builtNear(translation, size))]));
   return { all: withBuilt(all), ofNumbers: withBuilt([...reaching.toReversed(), ...turns.toReversed()]) };
 }
 
@@ -76,10 +79,6 @@ function builtNear(translation: Translation, size: Assignments): Assignments[] {
   }
   return [];
 }
-
-const distinct = (sizes: readonly Assignments[]): Assignments[] => [
-  ...new Map(sizes.map((one) => [JSON.stringify(one), one])).values(),
-];
 
 /** The inequalities in some formulas that depend only on the bounds. An equation gives two. */
 function comparisonsOfBounds(formulas: readonly Term[]): Term[] {

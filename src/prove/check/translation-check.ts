@@ -27,6 +27,8 @@ const EFFORT = { least: 1_200_000, forEachTerm: 150, forEachCell: 1500, most: 20
 const STEPS_OF_ROUND = 2000;
 const STEPS_OF_PLAIN = 30;
 const MOST_SIZES = 64;
+/** How many more values than a state of the search a state may have that is compared. */
+const MOST_CELLS = 3000;
 const MOST_STEPS_TO_BUILD = 3_000_000;
 
 export class TranslationCheck {
@@ -40,6 +42,8 @@ export class TranslationCheck {
   readonly #trials = new Map<string, Trial | undefined>();
   readonly #extents: readonly Extent[];
   readonly #stepsOfSize: number;
+  /** How many values a state of the search has. */
+  readonly #cells: number;
 
   /** @param instance the model at the bounds of the search.  @param share of the usual effort */
   constructor(translation: Translation, instance: Instance, share = 1) {
@@ -97,10 +101,10 @@ export class TranslationCheck {
     this.#instance = instance;
     const sizes = sizesFor(translation, instance, { formulas, numbers });
     [this.sizes, this.sizesOfNumbers] = [sizes.all.slice(0, MOST_SIZES), sizes.ofNumbers];
-    const cells = cellsIn(system.root, worldAt(translation, instance.bounds));
+    this.#cells = cellsIn(system.root, worldAt(translation, instance.bounds));
     const effort = Math.min(
       EFFORT.most,
-      EFFORT.least + EFFORT.forEachTerm * terms.length + EFFORT.forEachCell * cells,
+      EFFORT.least + EFFORT.forEachTerm * terms.length + EFFORT.forEachCell * this.#cells,
     );
     this.#stepsOfSize = (share * effort) / this.sizes.length;
   }
@@ -149,10 +153,11 @@ export class TranslationCheck {
       );
       const world = worldAt(translation, bounds);
       const amounts =
-        instance &&
-        withinSteps(MOST_STEPS_TO_BUILD, () =>
-          this.#extents.map(({ amount }) => world.value(amount) as number),
-        );
+        instance && cellsIn(translation.system.root, world) <= this.#cells + MOST_CELLS
+          ? withinSteps(MOST_STEPS_TO_BUILD, () =>
+              this.#extents.map(({ amount }) => world.value(amount) as number),
+            )
+          : undefined;
       const isQuick = amounts?.every((amount, i) => amount <= this.#extents[i]!.most);
       this.#trials.set(
         key,

@@ -39,6 +39,9 @@ export class LocalSet extends Thing {
   }
 
   override contents(): Collection {
+    const items = this.#added.segments.flatMap(({ item }) => casesOf(item));
+    if (items.some(({ value }) => value instanceof Thing && value.isDraft))
+      refuse("a Set keeps equal parts of the state apart, and a proof cannot use it whole: use an array");
     return new Collection("set", this.items().contents());
   }
 

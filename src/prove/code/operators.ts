@@ -1,10 +1,10 @@
 /** The unary and binary operators of JavaScript, on symbolic values. */
 
-import { and, ite, not, or } from "../logic/formulas.ts";
-import { quotient } from "../logic/sums.ts";
+import { and, greatest, ite, not, or } from "../logic/formulas.ts";
+import { minus, quotient } from "../logic/sums.ts";
 import { literal, ONE, subterms, type Term, ZERO } from "../logic/term.ts";
 import { identical } from "../values/equality.ts";
-import { hazard, refuse } from "../values/execution.ts";
+import { hazard, noteLimit, refuse } from "../values/execution.ts";
 import { add, divide, isAtMost, multiply, negated, remainder } from "../values/numbers.ts";
 import { Fields } from "../values/record.ts";
 import { concatenated } from "../values/texts.ts";
@@ -103,7 +103,7 @@ const ON_CONSTANTS: { readonly [operator: string]: (a: number, b: number) => num
   "^": (a, b) => a ^ b,
 };
 
-/** Powers and operators on bits. A shift is taken not to overflow, unless constants alone can make it. */
+/** Powers and operators on bits. A shift is taken not to overflow, unless constants or a compared state make it. */
 function onConstant(operator: string, a: Term, b: Term): Term {
   const [left, right] = [a.literal, b.literal] as (number | undefined)[];
   const result =
@@ -112,8 +112,12 @@ function onConstant(operator: string, a: Term, b: Term): Term {
   const isSmall = subterms([a]).every(({ details: { value, factors = [] } }) =>
     [value, ...factors].every((one) => typeof one !== "number" || Math.abs(one) < LARGEST_SHIFTED),
   );
-  if (operator === ">>" && isSmall && right !== undefined && right >= 0 && right < 31)
+  if (operator === ">>" && isSmall && right !== undefined && right >= 0 && right < 31) {
+    const message =
+      "the number before >> can exceed 32 bits, and then it overflows: divide, and use Math.floor";
+    noteLimit(greatest(a, minus(literal(-1), a)), 2 ** 31 - 1, message);
     return quotient(a, 2 ** right);
+  }
   return refuse(
     `a proof can follow ${operator} only on constants: use a set for bits, and + or * for arithmetic`,
   );

@@ -2,7 +2,7 @@
 
 import type { Assignments } from "../../model/assignments.ts";
 import type { Instance } from "../../model/instance.ts";
-import { isSame } from "../../schema/plain/same.ts";
+import { distinct, isSame } from "../../schema/plain/same.ts";
 import type { InState, Way } from "../check/coverage.ts";
 import { attempt, isOfType } from "../check/plain-steps.ts";
 import type { TranslationCheck } from "../check/translation-check.ts";
@@ -99,9 +99,6 @@ export class MissedBranches {
 }
 
 const isSought = ({ count, isImpossible }: Way): boolean => count === 0 && !isImpossible;
-
-const distinct = <T>(all: readonly T[]): T[] =>
-  all.filter((one, i) => all.findIndex((other) => isSame(one, other)) === i);
 
 /** Where a state for a branch is sought. The tests of a state also run after each action, which adds nothing. */
 function originsOf({ visits }: Way): InState[] {

@@ -3,6 +3,7 @@
 import type { Assignments } from "../../model/assignments.ts";
 import { type Instance, instantiateUnpacked } from "../../model/instance.ts";
 import { entry } from "../../schema/plain/entry.ts";
+import { distinct, isSame } from "../../schema/plain/same.ts";
 import type { InductionCounterexample } from "../../verdict/proof.ts";
 import { type InState, keyOfWay } from "../check/coverage.ts";
 import { and, not, or } from "../logic/formulas.ts";
@@ -60,8 +61,8 @@ export class SmallSize {
 
   /** @throws Unprovable, as its methods do */
   constructor(instance: Instance, setting: SmallSetting) {
-    const { model, bounds } = instance;
-    const { scope } = setting;
+    const { bounds } = instance;
+    const { scope, unused: model = instance.model } = setting;
     const slots = Math.max(LEAST_SLOTS, ...scope.free.map((name) => Math.min(bounds[name]!, 9) + 1));
     this.#setting = setting;
     const system = this.#writtenOut(() => new SymbolicSystem(model, { fixed: bounds, slots }));
@@ -216,9 +217,9 @@ export function* smallSizes(
     reach === "near"
       ? [bounds, ...each(1), ...each(-1), ...each(-Infinity)]
       : [...(free.length > 1 ? [moved(free, 1)] : []), ...FAR.flatMap(each)];
-  for (const [text, other] of new Map(all.map((one) => [JSON.stringify(one), one]))) {
+  for (const other of distinct(all)) {
     try {
-      yield text === JSON.stringify(bounds) ? instance : instantiateUnpacked(model, other, budgets);
+      yield isSame(other, bounds) ? instance : instantiateUnpacked(model, other, budgets);
     } catch {
       // A model throws for bounds that make no sense together.
     }

@@ -19,7 +19,7 @@ import { FALSE, type FunctionSymbol, literal, type Term, TRUE, ZERO } from "../l
 import type { Store } from "../state/store.ts";
 import { call, callWith } from "../values/callable.ts";
 import { dataOf } from "../values/data.ts";
-import { sameData } from "../values/equality.ts";
+import { sameViews } from "../values/equality.ts";
 import { execute, hazard, type Remains, where } from "../values/execution.ts";
 import { List } from "../values/list.ts";
 import { Fields } from "../values/record.ts";
@@ -217,7 +217,7 @@ function specifiedClaims({ name: owner, view, formula }: Refinement, specificati
     callWith(field(specification, method), specification, List.of(states.map(view)));
   const accepts = (answer: Value): Term => or(isNullish(answer), is(answer, TRUE));
   const explains = (before: Store, after: Store): Term => {
-    const isStutter = sameData(view(before), view(after));
+    const isStutter = sameViews(view(before), view(after));
     const isExplained = (explanation: Value): Term => {
       const [events, why] = [field(explanation, "events"), field(explanation, "why")];
       const isText = (value: Value): Term => holdsOf(value, (one) => literal(typeOf(one) === "string"));

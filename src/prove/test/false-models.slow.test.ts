@@ -1,9 +1,13 @@
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
+import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
 import { folder } from "../../cli/test/fixtures/command.ts";
 import { check, prove } from "../../index.ts";
+import { instantiate } from "../../model/instance.ts";
 import { sliceOf } from "../../test/fixtures/length.ts";
+import { AllSizes } from "../stages/all-sizes.ts";
+import { checked, settingOf } from "./fixtures/checked.ts";
 import { FALSE_MODELS, sourceOf, WIDE_SET } from "./fixtures/false-models.ts";
 import { modelFrom } from "./fixtures/random-program.ts";
 import { OPTIONS } from "./fixtures/solver.ts";
@@ -21,6 +25,64 @@ test("a value that system computes only the first time is refused", async () => 
   });
   const { refusal } = await prove(modelFrom(`((first) => ${source})()`), OPTIONS);
   expect(refusal).toContain("this changes a variable or an object outside the state");
+});
+
+const STAY = "actions: { stay: action({}, () => {}) }";
+
+const refines = (
+  result: string,
+): string => `${STAY}, properties: { ado: refines(adoSpecification({ result: ${result} }), (s) => ({
+  rounds: s.log.length < 2 ? [] : [{ round: 1, owner: 0, parent: { round: 0, index: 0 }, methods: s.log, committed: 2 }],
+  answers: s.log.length < 2 ? [] : [{ at: { round: 1, index: 2 }, result: true }] })) }`;
+
+const checkedWith = (parts: Parameters<typeof sourceOf>[0]) =>
+  checked(instantiate(modelFrom(sourceOf(parts))), { share: 0.05 });
+
+test.for([
+  [
+    "=== on the copies in a view",
+    "log: list(record({ id }), 2)",
+    refines("(all) => all[0] === all[1]"),
+    "whether two objects are the same one",
+  ],
+  [
+    "a message without its type",
+    "links: channels(1, 1, { ping: { id } }, 1)",
+    "actions: { send: action({ id }, (s, { id }) => s.links[0][0].send({ id })) }",
+    "needs its type",
+  ],
+  [
+    "a shift that overflows",
+    "clock: range(0, 2 ** 30)",
+    `${STAY}, properties: { small: always((s) => (s.clock * 1000) >> 1 >= 0) }`,
+    "can exceed 32 bits",
+  ],
+  [
+    "a Set of parts of the state",
+    "rows: array(2, record({ id }))",
+    `${STAY}, properties: { same: always((s) => equal(new Set(s.rows), [])) }`,
+    "keeps equal parts of the state apart",
+  ],
+] as const)("%s is refused", async ([, state, parts, message]) => {
+  await expect(checkedWith({ state, parts })).rejects.toThrow(message);
+});
+
+test("a Set as the result of a method is an error to exclude", () => {
+  const source = sourceOf({ state: "log: list(id, 2)", parts: refines("(all) => new Set(all)") });
+  const instance = instantiate(modelFrom(source));
+  const { before } = new AllSizes(instance.model, settingOf(instance)).obligations;
+  const messages = before.flatMap(([, { hazards }]) => hazards.map(({ message }) => message));
+  expect(messages).toContainEqual(expect.stringContaining("this has a Set in it"));
+});
+
+test("a value that a property computes only the first time is refused", () => {
+  const source = `import { model, node, system } from "muchado";
+    const [options, first] = [{}, (given, nodes) => (given.first ??= nodes)];
+    export default ${sourceOf({ state: "owner: id", parts: `${STAY}, properties: { small: always(() => first(options, nodes) < 5) }` })};`;
+  const file = join(folder({ "cache.ts": source }), "cache.ts");
+  const command = fileURLToPath(new URL("../../../../bin/muchado.js", import.meta.url));
+  const { stdout, status } = spawnSync(process.execPath, [command, "prove", file], { encoding: "utf8" });
+  expect([status, stdout]).toEqual([64, expect.stringContaining("a proof cannot change an object")]);
 });
 
 test("a search and a proof agree on the order of a wide set", async () => {

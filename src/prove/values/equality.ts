@@ -56,8 +56,11 @@ export const equal = (a: Value, b: Value): Term => same(contentsOf(a), contentsO
 /** `isSameData(a, b)` */
 export function sameData(a: Value, b: Value): Term {
   const data = (value: Value): Value => dataOf(value, { keepsStored: true });
-  return same(data(a), data(b), { isLenient: true });
+  return sameViews(data(a), data(b));
 }
+
+/** {@link sameData} for results of `dataOf`. */
+export const sameViews = (a: Value, b: Value): Term => same(a, b, { isLenient: true });
 
 const same = (a: Value, b: Value, how: Comparing): Term =>
   pairwise(a, b, (one, other) => sameContents(one, other, how));

@@ -3,10 +3,10 @@
  * in which states the current line runs, and a value need only be right where the path holds.
  */
 
-import { and, given, not, or } from "../logic/formulas.ts";
+import { and, given, ite, not, or } from "../logic/formulas.ts";
 import type { Loop } from "../logic/loop.ts";
 import { InexactNumber } from "../logic/sums.ts";
-import { FALSE, type Term, TRUE } from "../logic/term.ts";
+import { FALSE, type Term, TRUE, ZERO } from "../logic/term.ts";
 
 /** A piece of code. */
 export interface Place {
@@ -94,6 +94,8 @@ export interface Extent {
   readonly kind: "extent";
   readonly amount: Term;
   readonly most: number;
+  /** If it is no matter of time, but the formulas are wrong beyond `most`: the error for a state that gets there. */
+  readonly refusal?: () => Unprovable;
 }
 
 let clock = 0;
@@ -214,6 +216,13 @@ export function noteExtent(amount: Term, most = MOST_ITEMS_TRIED): void {
   // The search has got past what every size does.
   if (amount.literal !== undefined && execution.path === TRUE) return;
   execution.probes.push({ kind: "extent", amount, most });
+}
+
+/** Has the check of the translation refuse the model if it meets a state in which `amount` is above `most`. */
+export function noteLimit(amount: Term, most: number, message: string): void {
+  const { path, place } = execution;
+  const refusal = () => new Unprovable(place, message);
+  execution.probes.push({ kind: "extent", amount: ite(path, amount, ZERO), most, refusal });
 }
 
 /** Notes both sides of a condition.  @returns the condition */

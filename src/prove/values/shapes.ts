@@ -144,6 +144,10 @@ export class RecordShape extends Shape {
     this.#origin = origin;
   }
 
+  get isMessage(): boolean {
+    return this.#origin.tag !== undefined;
+  }
+
   inflate(terms: readonly Term[]): Fields {
     const { tag, isStored } = this.#origin;
     const parts = split(terms, [...this.#fields.values()]);
@@ -212,7 +216,13 @@ export class ChoiceShape extends Shape {
     return [...flags.slice(1), ...parts];
   }
 
-  protected fitsSingle = (value: Single): Term => or(...this.#shapes.map((shape) => shape.fits(value)));
+  protected fitsSingle(value: Single): Term {
+    const isOfMessages = this.#shapes.some((shape) => shape instanceof RecordShape && shape.isMessage);
+    if (isOfMessages && value instanceof Fields && !value.has("type"))
+      refuse("a message in a channel needs its type: write send({ type: …, … })");
+    return or(...this.#shapes.map((shape) => shape.fits(value)));
+  }
+
   protected flattenSingle = (value: Single): Term[] => this.flatten(value);
 }
 

@@ -17,6 +17,10 @@ export function isSame(a: unknown, b: unknown): boolean {
   return names.every((name) => isSame(a[name], b[name]));
 }
 
+/** The first of each group of values that have the same JSON text. */
+export const distinct = <T>(all: readonly T[]): T[] =>
+  all.filter((one, i) => all.findIndex((other) => isSame(one, other)) === i);
+
 function isSameFrom(start: number, a: readonly unknown[], b: readonly unknown[]): boolean {
   for (let i = start; i < a.length; i++) if (!isSame(a[i], b[i])) return false;
   return true;
