@@ -7,6 +7,7 @@ import (
 	"encoding/hex"
 	"encoding/json"
 	"fmt"
+	"reflect"
 	"unicode/utf8"
 )
 
@@ -74,6 +75,7 @@ type Host struct {
 	// isLast is false while earlier inputs are replayed, whose effects are known already.
 	isLast  bool
 	effects []effect
+	lost    losses
 }
 
 // Values are what a node stores, by key.
@@ -84,21 +86,21 @@ type effect = map[string]any
 // Send sends a message to the node with the number to.
 func (h *Host) Send(to int, message any) {
 	if h.isLast {
-		h.effects = append(h.effects, effect{"kind": "send", "to": to, "message": encode(message)})
+		h.effects = append(h.effects, effect{"kind": "send", "to": to, "message": h.encode(message)})
 	}
 }
 
 // Store writes all the values at once, durably. A nil value deletes its key.
 func (h *Host) Store(values Values) {
 	if h.isLast && len(values) > 0 {
-		h.effects = append(h.effects, effect{"kind": "store", "values": encode(values)})
+		h.effects = append(h.effects, effect{"kind": "store", "values": h.encode(values)})
 	}
 }
 
 // Answer gives a result to the client of the request with this id.
 func (h *Host) Answer(id int, result any) {
 	if h.isLast {
-		h.effects = append(h.effects, effect{"kind": "answer", "id": id, "result": encode(result)})
+		h.effects = append(h.effects, effect{"kind": "answer", "id": id, "result": h.encode(result)})
 	}
 }
 
@@ -129,6 +131,13 @@ type misuse string
 
 func refuse(format string, arguments ...any) {
 	panic(misuse(fmt.Sprintf(format, arguments...)))
+}
+
+// encode notes what the JSON lacks.
+func (h *Host) encode(value any) json.RawMessage {
+	text := encode(value)
+	h.lost.find(reflect.ValueOf(value), "an effect")
+	return text
 }
 
 func encode(value any) json.RawMessage {

@@ -4,8 +4,8 @@ import (
 	"bufio"
 	"bytes"
 	"encoding/json"
-	"maps"
 	"os"
+	"reflect"
 	"runtime"
 	"runtime/debug"
 	"slices"
@@ -68,12 +68,17 @@ func (s *server[Message, Request]) answer(line []byte) (outcome reply) {
 	if bytes.HasPrefix(line, []byte(`{"describe":"node",`)) {
 		return reply{"description": newLayouts(nil).describe(s.node)}
 	}
-	return reply{
+	seen := s.host.observed(s.node.Observe())
+	made := reply{
 		"effects":   s.describedEffects(),
-		"observed":  observed(s.node.Observe()),
+		"observed":  seen,
 		"dump":      s.layouts.digest(s.node),
 		"describes": true,
 	}
+	if len(s.host.lost) > 0 {
+		made["lost"] = s.host.lost
+	}
+	return made
 }
 
 // replay goes on with the previous node if the inputs extend its history.
@@ -86,7 +91,7 @@ func (s *server[Message, Request]) replay(inputs []*input) {
 		if inputs[i].Kind == "start" {
 			s.boot(inputs[i], i == len(inputs)-1)
 		} else {
-			s.host.isLast, s.host.effects = i == len(inputs)-1, nil
+			s.host.isLast, s.host.effects, s.host.lost = i == len(inputs)-1, nil, nil
 			s.give(inputs[i])
 		}
 	}
@@ -132,15 +137,18 @@ func (s *server[Message, Request]) describedEffects() []effect {
 	return s.host.effects
 }
 
-func observed(observation Observation) json.RawMessage {
+func (h *Host) observed(observation Observation) json.RawMessage {
 	// A nil slice would be written as null, and a log that is unknown passes for one with all entries.
 	if observation.Log == nil && !observation.HasNoLog {
 		observation.Log = []Entry{}
 	}
 	if len(observation.More) == 0 {
-		return encode(observation)
+		return h.encode(observation)
 	}
-	fields := decoded[map[string]any](encode(observation))
-	maps.Copy(fields, observation.More)
+	fields := decoded[map[string]json.RawMessage](encode(observation))
+	for name, value := range observation.More {
+		fields[name] = encode(value)
+	}
+	h.lost.find(reflect.ValueOf(observation), "")
 	return encode(fields)
 }

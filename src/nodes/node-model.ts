@@ -25,6 +25,7 @@ import { type Delivery, deliveryType, type Local, LocalType, MOST_VALUES } from 
 import { DUMP_IS_WHOLE, type Host } from "./hosts/host.ts";
 import { boundsOf, checkOptions } from "./node-bounds.ts";
 import type { NodeOptions } from "./node-options.ts";
+import { mayReadRequests } from "./reads-requests.ts";
 import { RunningNodes } from "./running-nodes.ts";
 import type { World } from "./steps/cluster.ts";
 import { areLinearizable, requestsType } from "./steps/requests.ts";
@@ -67,8 +68,10 @@ function nodeSystem(options: NodeOptions, host: Host, bounds: Bounds, budgets: B
   );
   const words = vocabulary as Vocabulary<Draft>;
   const own = options.properties?.(words as never, bounds) as Properties | undefined;
-  const properties = { ...builtInProperties(options, words, bounds), ...own };
-  const world = worldOf(options, { bounds, budgets, properties }, inputs);
+  const builtIn = builtInProperties(options, words, bounds);
+  const properties = { ...builtIn, ...own };
+  const replaced = Object.keys(own ?? {}).filter((name) => name in builtIn);
+  const world = worldOf(options, { bounds, budgets, properties, own }, inputs);
   const comparesEntries = COMPARING_ENTRIES.some((name) => name in properties);
   const unread = comparesEntries ? new UnreadFields(world.requests.flat()) : undefined;
   const nodes = new RunningNodes(
@@ -82,10 +85,7 @@ function nodeSystem(options: NodeOptions, host: Host, bounds: Bounds, budgets: B
     .filter(([name]) => name === "crash" || name in budgets)
     .map(([name, fault]) => [name, { ...fault, budget: budgets[name] ?? 0 }]);
   const lacksDump = "digest" in started && started.digest === undefined;
-  const assumptions = [
-    ...(prepared?.assumptions ?? []).filter((one) => !lacksDump || one !== DUMP_IS_WHOLE),
-    ...(host.isDeterministic ? [] : [SAME_TWICE]),
-  ];
+  const assumptions = [...(prepared?.assumptions ?? []), ...(host.isDeterministic ? [] : [SAME_TWICE])];
   const made = system(fields, () => ({
     init: actions.init,
     actions: actions.actions,
@@ -95,7 +95,7 @@ function nodeSystem(options: NodeOptions, host: Host, bounds: Bounds, budgets: B
     // Bodies depend on the state alone if the harness does. `verify` tests that.
     isPure: true,
     warnings: lacksDump ? [NO_DUMP] : [],
-    account: () => accountOf(nodes, world, assumptions),
+    account: () => accountOf(nodes, world, { assumptions, replaced }),
   })) as System<Draft>;
   if (prepared !== undefined) noteForeignCode(fields.nodes, prepared.digest);
   for (const file of prepared?.files ?? []) foreignFiles.add(file);
@@ -109,16 +109,31 @@ const NO_DUMP =
 const SYMMETRIC = "the nodes differ only in their numbers, so the first timer may as well fire at n1";
 const SAME_TWICE =
   "a node does the same whenever it gets the same inputs: no order of a hash map, clock, random number or thread has a say";
+const SNAPSHOTS =
+  "a node's snapshot holds just the committed entries that it replaces: only a list as `applied` would show that";
 const COMPARING_ENTRIES = ["agreement", "log-match", "committed-on-quorum", "refines-ado"];
 
-function accountOf(nodes: RunningNodes, world: World, assumptions: readonly string[]): Account {
+/** What is known before the search: the assumptions of the host, and the built-in properties whose names the model has taken. */
+interface Given {
+  readonly assumptions: readonly string[];
+  readonly replaced: readonly string[];
+}
+
+function accountOf(nodes: RunningNodes, world: World, { assumptions, replaced }: Given): Account {
   const { calls } = nodes;
   const { asymmetry } = calls;
   const { unread } = calls.nodes;
   const names = [...(unread?.names ?? [])].sort().join(", ");
   const unseen = unread && world.requests.length > 0 ? whyRequestsAreUnseen(calls) : undefined;
+  const lost = [...calls.lost].sort().join(", ");
+  const hidesSnapshots = [...calls.all()].some(({ next }) => {
+    const { compacted = 0, applied } = calls.nodes.locals.decode(next);
+    return compacted > 0 && !Array.isArray(applied);
+  });
   const assumed = [
-    ...assumptions,
+    ...assumptions.filter((one) => calls.hasDump || one !== DUMP_IS_WHOLE),
+    ...(lost === "" ? [] : [`what JSON leaves out of effects and observations does not matter: ${lost}`]),
+    ...(hidesSnapshots ? [SNAPSHOTS] : []),
     ...(names === "" ? [] : [`log entries with the same term and value are equal, whatever their ${names}`]),
     ...(world.isSymmetric && asymmetry === undefined ? [SYMMETRIC] : []),
   ];
@@ -126,6 +141,9 @@ function accountOf(nodes: RunningNodes, world: World, assumptions: readonly stri
     vacuous: unseen === undefined ? [] : [unseen],
     remarks: [
       ...nodes.failureRemarks(),
+      ...replaced.map(
+        (name) => `the built-in property ${name} is not checked: rename the model's own to have both`,
+      ),
       ...(asymmetry === undefined ? [] : [`searched without \`symmetric\`, which seems false: ${asymmetry}`]),
       ...assumed.map((assumption) => `assumed: ${assumption}`),
     ],
@@ -149,7 +167,12 @@ function satisfiedBy(properties: Properties, seen: readonly Local[]): string[] {
 
 function worldOf(
   options: NodeOptions,
-  run: { readonly bounds: Bounds; readonly budgets: Bounds; readonly properties: Properties },
+  run: {
+    readonly bounds: Bounds;
+    readonly budgets: Bounds;
+    readonly properties: Properties;
+    readonly own: Properties | undefined;
+  },
   inputs: InternedType<Delivery>,
 ): World {
   const { bounds, properties } = run;
@@ -169,6 +192,7 @@ function worldOf(
     }),
     canCrash: (run.budgets.crash ?? 0) > 0,
     isEveryMessageDue: isAboutProgress || network === "channels",
+    isEveryRequestSeen: mayReadRequests(run.own ?? {}),
     quorum: (options.quorum ?? majorityOf)(bounds.nodes!),
     reaccepts: options.reaccepts === true,
     isSymmetric: options.symmetric === true,

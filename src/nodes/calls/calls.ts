@@ -45,6 +45,9 @@ export class Calls {
   readonly nodes: Nodes;
   /** The known calls, by local state and input. */
   readonly known = new Map<number, Map<number, Call>>();
+  /** What JSON has lost in the calls that this thread has run, and whether any of them gave a dump. */
+  readonly lost = new Set<string>();
+  hasDump = false;
   /** The call that first led to each local state. */
   readonly #origins = new Map<number, Call>();
   /** By message, the local states that ignore it but must not drop it. */
@@ -199,6 +202,10 @@ export class Calls {
     const all = [...history, input].map((number) => asInput(inputs.decode(number)));
     const [before, result] = [locals.decode(local), checkedRun(host, all, count)];
     unread?.check(before, all.at(-1)!, result);
+    if ("digest" in result) {
+      this.hasDump ||= result.digest !== undefined;
+      for (const name of result.lost ?? []) this.lost.add(name);
+    }
     return outcomeOf(before, all.at(-1)!, result);
   }
 }

@@ -14,6 +14,7 @@ export type Result =
       readonly digest: string | undefined;
       /** For each entry of the log, what the observation has lost; absent if that is nothing. */
       readonly unread?: readonly Unread[];
+      readonly lost?: readonly string[];
     }
   | { readonly failure: string };
 
@@ -24,7 +25,7 @@ export type Unread = { readonly [name: string]: Json };
 export function checkedRun(host: Host, inputs: readonly Input[], nodes: number): Result {
   const outcome = unwatched(() => host.run(inputs));
   if ("failure" in outcome) return { failure: String(outcome.failure) };
-  const { effects, observed, dump } = outcome;
+  const { effects, observed, dump, lost } = outcome;
   try {
     if (!Array.isArray(effects ?? []))
       throw new TypeError(`the effects are ${show(effects)}, and must be a list`);
@@ -35,6 +36,7 @@ export function checkedRun(host: Host, inputs: readonly Input[], nodes: number):
       effects: (effects ?? []).map((effect) => asEffect(effect, nodes)),
       observed: asObservation(given),
       digest: typeof dump === "string" ? sha256Of(dump) : undefined,
+      ...(lost && { lost: lost.map(String) }),
       ...unreadIn(given as { readonly log?: readonly Unread[] | null }),
     };
   } catch (cause) {

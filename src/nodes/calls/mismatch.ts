@@ -73,6 +73,7 @@ function shrunk(nodes: Runner, mismatch: Mismatch): Mismatch {
   const resultOf = (history: History): object => ({
     ...checkedRun(nodes.host, history.map(asInput), nodes.count),
     effects: [],
+    lost: [],
   });
   for (const histories of shorter(mismatch.histories)) {
     const [one, other] = [resultOf(histories[0]), resultOf(histories[1])];

@@ -77,6 +77,8 @@ export type Outcome =
        * a dump, a node is known by its inputs so far, which is exact but makes many more states.
        */
       readonly dump?: string;
+      /** What the JSON of these effects and this observation lacks, such as private fields. The verdict names it. */
+      readonly lost?: readonly string[];
     }
   /** The node threw, trapped, panicked, exited or did not return: what happened and where, in one line. */
   | { readonly failure: string };

@@ -31,6 +31,9 @@ export function rustProgram(options: RustProgramOptions): Host {
 const ASSUMPTION =
   "statics hold no state of a node, nor does what `Debug` leaves out: closures, channels, capacities, which `Rc` share a value, and fields behind `..`";
 
+const ASSUMPTION_OF_RELEASE =
+  "the code does the same in a release build: no `debug_assert!` or `cfg(debug_assertions)` changes a node";
+
 function build({ bin, features = [], assumptions = [], ...options }: RustProgramOptions): Built {
   const folder = folderAt(options.folder);
   if (!existsSync(join(folder, "Cargo.toml"))) throw new HostError(`${folder} has no Cargo.toml`);
@@ -62,7 +65,7 @@ function build({ bin, features = [], assumptions = [], ...options }: RustProgram
     digest: digestOf(folder, files, choice),
     executableDigest,
     files,
-    assumptions: [DUMP_IS_WHOLE, ASSUMPTION, ...assumptions],
+    assumptions: [DUMP_IS_WHOLE, ASSUMPTION, ASSUMPTION_OF_RELEASE, ...assumptions],
   };
 }
 

@@ -30,6 +30,8 @@ export interface World extends ObserverRules {
    * behind stands for one that is never sent, or is received and ignored.
    */
   readonly isEveryMessageDue: boolean;
+  /** Whether a property may object to a request without an answer. Linearizability never does. */
+  readonly isEveryRequestSeen: boolean;
   readonly types: {
     readonly inbox: InboxType<Delivery>;
     readonly ado: InternedType<Observed>;
@@ -90,7 +92,7 @@ export class Cluster {
     this.state = new Int32Array(this.used + budgets.length);
     this.locals = this.state.subarray(LOCALS, this.inboxes);
     this.#observer = new ObserverTable(types.ado, calls.nodes.locals, world);
-    this.moves = new Moves(calls, this.#observer, world.isEveryMessageDue);
+    this.moves = new Moves(calls, this.#observer, world);
     this.world = world;
     this.#network = new Network(world.network, types.inbox);
     this.#drops = drops;
@@ -148,10 +150,12 @@ export class Cluster {
   moveFor(at: number, kind: number, input: number): Move | undefined {
     const { isIgnored, whole } = this.moves.of(this.state[LOCALS + at]!, input);
     if (!isIgnored) return whole;
-    const { isEveryMessageDue, requests } = this.world;
+    const { isEveryMessageDue, isEveryRequestSeen, requests } = this.world;
     // The next request may be a different one.
     if (kind === this.#request)
-      return isEveryMessageDue || this.state[this.used + kind]! + 1 < requests.length ? whole : undefined;
+      return isEveryMessageDue || isEveryRequestSeen || this.state[this.used + kind]! + 1 < requests.length
+        ? whole
+        : undefined;
     return kind === RECEIVE && isEveryMessageDue ? whole : undefined;
   }
 

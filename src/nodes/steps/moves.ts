@@ -31,6 +31,12 @@ export interface Options {
   readonly crashes: (Move | undefined)[];
 }
 
+/** What decides where a crash is worth trying, as in the `World` of a cluster. */
+interface CutRules {
+  readonly isEveryMessageDue: boolean;
+  readonly isEveryRequestSeen: boolean;
+}
+
 export const NO_ANSWERS = 0;
 
 export class Moves {
@@ -39,15 +45,15 @@ export class Moves {
   readonly #answerNumbers = new Map([["[]", NO_ANSWERS]]);
   readonly #observer: ObserverTable;
   readonly #calls: Calls;
-  readonly #cutsEverywhere: boolean;
+  readonly #rules: CutRules;
   readonly #options: Options[] = [];
   readonly #index = new MemoTable((local, input) => this.#options.push(this.#optionsOf(local, input)) - 1);
   readonly #crashes = new Map<number, Move>();
 
-  constructor(calls: Calls, observer: ObserverTable, cutsEverywhere: boolean) {
+  constructor(calls: Calls, observer: ObserverTable, rules: CutRules) {
     this.#calls = calls;
     this.#observer = observer;
-    this.#cutsEverywhere = cutsEverywhere;
+    this.#rules = rules;
   }
 
   isUp(local: number): boolean {
@@ -78,12 +84,15 @@ export class Moves {
 
   /**
    * The points within a call at which a crash can lead somewhere new. Where a message may as well stay undelivered, a crash
-   * before a send is like one after it, and only the points before stores count.
+   * before a send is like one after it, and only the points before stores count, and those before answers if a property may miss one.
    */
   cutsOf({ local, effects }: Call): number[] {
+    const { isEveryMessageDue, isEveryRequestSeen } = this.#rules;
     return effects.flatMap((effect, i) => {
-      const isStore = typeof effect !== "number" && effect.kind === "store";
-      return (this.#cutsEverywhere ? i > 0 || this.isUp(local) : i > 0 && isStore) ? i : [];
+      const kind = typeof effect === "number" ? "send" : effect.kind;
+      if (isEveryMessageDue || (isEveryRequestSeen && kind === "answer"))
+        return i > 0 || this.isUp(local) ? i : [];
+      return i > 0 && kind === "store" ? i : [];
     });
   }
 

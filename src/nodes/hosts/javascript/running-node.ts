@@ -69,8 +69,9 @@ export class RunningNode {
 
   /** Runs one call. */
   async take(input: Input): Promise<void> {
-    const { harness } = this.#shared;
+    const { harness, wire } = this.#shared;
     this.#effects = [];
+    wire.lost.clear();
     if (input.kind === "start") this.#node = await this.#result("start", () => harness.start(this.#env.env));
     else await this.#settle(() => this.#handle(input));
     if (this.trouble === undefined) await this.#observe();
@@ -96,7 +97,7 @@ export class RunningNode {
   /** What the last call did. */
   async outcome(): Promise<Outcome | Trouble> {
     if (this.trouble !== undefined) return this.trouble;
-    const { harness, dumps, moduleObjects } = this.#shared;
+    const { harness, dumps, moduleObjects, wire } = this.#shared;
     const variable = moduleObjects.changed();
     if (variable !== undefined)
       return {
@@ -108,6 +109,7 @@ export class RunningNode {
         effects: this.#effects,
         observed: this.#observed as object,
         dump: typeof dump === "string" ? dump : HIDDEN + dump.message,
+        ...(wire.lost.size > 0 && { lost: [...wire.lost] }),
       }
     );
   }

@@ -2,6 +2,7 @@
 
 import { types } from "node:util";
 import type { Json } from "../host.ts";
+import { stampsOn } from "./graph/probe.ts";
 
 type Class = { readonly name: string; readonly prototype: object };
 
@@ -12,6 +13,8 @@ const VIEWS = /^((Big)?(Int|Uint)\d+|Uint8Clamped|Float\d+)Array$/;
 const ERRORS = { Error, RangeError, SyntaxError, TypeError };
 
 export class Wire {
+  /** What has been left out since this was last cleared, as `Class.field`. */
+  readonly lost = new Set<string>();
   readonly #classes: readonly Class[];
 
   constructor(classes: readonly Class[] = []) {
@@ -74,6 +77,8 @@ export class Wire {
         : { $BigInt: String(value) };
     if (typeof value !== "object") throw new Unsendable(`${at.path} is a ${typeof value}, which is no data`);
     if (at.around.includes(value)) throw new Unsendable(`${at.path} contains itself`);
+    for (const name of lostFields(value, at.isForDisplay))
+      this.lost.add(`${value.constructor?.name ?? "Object"}.${name}`);
     return this.#encodeObject(value, { ...at, around: [...at.around, value] });
   }
 
@@ -112,6 +117,35 @@ export class Wire {
       `${at.path} is an instance of ${name}; list \`classes: [${name}]\` in the harness, or convert it to plain data`,
     );
   }
+}
+
+/** The fields of an object that its JSON lacks. Its getters are lost only for display, which drops its class. */
+function lostFields(value: object, isForDisplay: boolean): string[] {
+  if (types.isTypedArray(value) || types.isArrayBuffer(value) || value instanceof Promise) return [];
+  const keys = Reflect.ownKeys(value);
+  if (Array.isArray(value)) return keys.slice(keys.indexOf("length") + 1).map(String);
+  if (types.isMap(value) || types.isSet(value) || types.isDate(value)) return keys.map(String);
+  const kept =
+    value instanceof Error ? [...Object.keys(value), "name", "message", "stack"] : Object.keys(value);
+  const hidden =
+    keys.length === Object.keys(value).length ? [] : keys.filter((key) => !kept.includes(key as string));
+  const privates = stampsOn(value).flatMap((stamp) =>
+    stamp(value).map((read) => /#[^#]*$/.exec(String(read))![0]),
+  );
+  return [
+    ...hidden.map(String),
+    ...privates,
+    ...(isForDisplay ? gettersOf(Object.getPrototypeOf(value)) : []),
+  ];
+}
+
+function gettersOf(prototype: object | null): string[] {
+  if (prototype === null || prototype === Object.prototype) return [];
+  const members = Object.entries(Object.getOwnPropertyDescriptors(prototype));
+  return [
+    ...members.flatMap(([name, { get }]) => (get ? name : [])),
+    ...gettersOf(Object.getPrototypeOf(prototype)),
+  ];
 }
 
 interface Position {

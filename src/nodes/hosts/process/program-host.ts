@@ -1,6 +1,7 @@
 /** The host of programs that speak the protocol of `docs/harness-programs.md`, however they are built. */
 
 import { foreignExecutables } from "../../../model/foreign-code.ts";
+import { parseExactly, printExactly } from "../exact-json.ts";
 import { type Host, HostError, type Input, type Outcome, type Prepared } from "../host.ts";
 import { brokerAddress } from "./broker.ts";
 import type { Ending } from "./broker-process.ts";
@@ -118,13 +119,13 @@ export class ProgramHost implements Host {
     const unasked = this.#running!.read(0);
     if (typeof unasked === "string") this.#refuseLine(unasked, "follows its reply");
     if (unasked !== undefined) return unasked;
-    this.#running!.write(JSON.stringify(call));
+    this.#running!.write(printExactly(call));
     return this.#running!.read(seconds);
   }
 
   #parse(line: string): Reply {
     const reply = objectIn(line) ?? this.#refuseLine(line, "is not JSON");
-    const { error, failure, exits, effects, observed, dump, describes } = reply;
+    const { error, failure, exits, effects, observed, dump, describes, lost } = reply;
     if (describes === true) this.#describes = true;
     if (typeof error === "string") this.#refuse(`reports: ${error}`);
     if (typeof failure === "string") return { failure, exits: exits === true };
@@ -132,7 +133,12 @@ export class ProgramHost implements Host {
     if (!(effects === null || Array.isArray(effects)) || observed === undefined)
       this.#refuseLine(line, 'has neither "effects" and "observed", nor a text as "failure" or "error"');
     if (typeof (dump ?? "") !== "string") this.#refuse('gave a "dump" that is not a text');
-    return { effects: effects ?? [], observed, ...(typeof dump === "string" && { dump }) } as Outcome;
+    return {
+      effects: effects ?? [],
+      observed,
+      ...(typeof dump === "string" && { dump }),
+      ...(Array.isArray(lost) && { lost }),
+    } as Outcome;
   }
 
   #refuseLine(line: string, flaw: string): never {
@@ -154,7 +160,7 @@ export class ProgramHost implements Host {
 
 function objectIn(line: string): { readonly [name: string]: unknown } | undefined {
   try {
-    return Object(JSON.parse(line));
+    return Object(parseExactly(line));
   } catch {
     return undefined;
   }

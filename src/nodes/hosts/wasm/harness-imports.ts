@@ -1,13 +1,14 @@
 /** The functions that a harness imports from the module `muchado`. `harness/c/muchado.h` describes them. */
 
 import { Halt } from "../../../compiled/trap.ts";
+import { parseExactly } from "../exact-json.ts";
 import { type Effect, HostError, type Input, type Json } from "../host.ts";
 import type { Call, Imports } from "./call.ts";
-import { bytesValue, hasBytes } from "./values.ts";
+import { bytesValue, hasBytes, textValue } from "./values.ts";
 
 const VALUES: Imports = {
   bytes: (call, address, size) => call.values.add(bytesValue(call.bytesAt(address, size))),
-  text: (call, address, size) => call.values.add(call.bytesAt(address, size).toString()),
+  text: (call, address, size) => call.values.add(textValue(call.bytesAt(address, size))),
   number({ values }, number) {
     if (!Number.isFinite(number))
       throw new HostError(`the harness makes the number ${number}, which JSON lacks`);
@@ -97,7 +98,7 @@ function lookUp({ values }: Call, table: { readonly [key: string]: Json }, handl
 
 function parse(text: string): Json {
   try {
-    return JSON.parse(text);
+    return parseExactly(text);
   } catch {
     throw new HostError(`the harness gives ${text} as JSON, which it is not`);
   }

@@ -1,6 +1,8 @@
 /** The values that a harness makes and reads in one call. Its code holds only their numbers, so it needs no JSON library. */
 
+import { isUtf8 } from "node:buffer";
 import { Halt } from "../../../compiled/trap.ts";
+import { printExactly } from "../exact-json.ts";
 import { HostError, type Json } from "../host.ts";
 
 /** Characters and copied list items in one call. An endless loop would fill the host's memory before it ran out of rounds. */
@@ -53,7 +55,9 @@ export class Values {
   bytes(handle: number): Buffer {
     const value = this.get(handle) ?? "";
     if (isBytes(value)) return Buffer.from(value.$bytes, "hex");
-    return Buffer.from(typeof value === "string" ? value : JSON.stringify(value));
+    if (typeof value !== "string") return Buffer.from(printExactly(value));
+    // Latin-1 writes the low byte of each character.
+    return Buffer.from(value, ESCAPED_BYTE.test(value) ? "latin1" : "utf8");
   }
 
   /** A value that traces will show as `what`. */
@@ -67,6 +71,14 @@ export class Values {
     this.#size += size;
     if (this.#size > MOST_SIZE) throw new Halt("values without end");
   }
+}
+
+const ESCAPED_BYTE = /[\udc80-\udcff]/u;
+
+/** If the bytes are no UTF-8, those beyond ASCII become lone surrogates, so that different bytes stay different. */
+export function textValue(bytes: Buffer): string {
+  if (isUtf8(bytes)) return bytes.toString();
+  return Array.from(bytes, (byte) => String.fromCharCode(byte < 0x80 ? byte : 0xdc00 + byte)).join("");
 }
 
 /** How bytes travel as JSON. */

@@ -32,6 +32,9 @@ const CACHE_BYTES = 64 * 2 ** 20;
 const ASSUMPTION_OF_RUST =
   "the Rust code was built with overflow checks and debug assertions, or none of them would fail";
 
+const ASSUMPTION_OF_MEMORY =
+  "the code uses no memory that is unset, freed or beyond its block, and does the same without its assertions and with 64-bit pointers";
+
 /** @throws HostError if `callSeconds` is not positive */
 export function webassembly(options: WebAssemblyOptions): Host {
   const {
@@ -52,7 +55,11 @@ export function webassembly(options: WebAssemblyOptions): Host {
       Math.min(MOST_ROUNDS, Math.ceil(callSeconds * ROUNDS_PER_SECOND)),
       omit,
     );
-    const assumptions = [...node.assumptions, ...(isOfRust(module) ? [ASSUMPTION_OF_RUST] : [])];
+    const assumptions = [
+      ...node.assumptions,
+      ASSUMPTION_OF_MEMORY,
+      ...(isOfRust(module) ? [ASSUMPTION_OF_RUST] : []),
+    ];
     loaded = { node, prepared: { digest, files, assumptions } };
     return loaded;
   };

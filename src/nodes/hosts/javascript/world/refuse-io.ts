@@ -60,6 +60,7 @@ export function guardIo(onIo: OnIo): void {
   guard("child_process.", require("node:child_process"), /^(spawn|exec|fork)/);
   guard("new ", threads, /^(Worker|\w+Channel)$/);
   replace(globalThis, { MessageChannel: threads.MessageChannel, BroadcastChannel: threads.BroadcastChannel });
+  guard("crypto.subtle.", Object.getPrototypeOf(crypto.subtle), /^(?!constructor$)/);
   guard("process.", process as unknown as Members, /^kill$/);
   replace(globalThis, { fetch: () => onIo(new Error("fetch")) });
 }
@@ -68,7 +69,7 @@ export function guardIo(onIo: OnIo): void {
 const WITHIN_A_CALL = ["PROMISE", "TickObject", "Microtask", "Immediate", "MESSAGEPORT"];
 
 /**
- * Watches for any other work that ends outside of JavaScript, such as that of a native addon, of `zlib` or of `crypto.subtle`.
+ * Watches for any other work that ends outside of JavaScript, such as that of a native addon or of `zlib`.
  * It makes promises several times slower.
  * @returns a function that ends the watch
  */

@@ -77,5 +77,5 @@ test("a module of Rust is assumed to have overflow checks", () => {
   const section = [...Buffer.from("\tproducers\x01\x08language\x01\x04Rust\x00")];
   const assumed = (module: Uint8Array): string => webassembly({ code: module }).prepare!().assumptions.join();
   expect(assumed(Uint8Array.from([...code, 0, section.length, ...section]))).toContain("overflow checks");
-  expect(assumed(code)).toBe("");
+  expect(assumed(code)).not.toContain("overflow checks");
 });

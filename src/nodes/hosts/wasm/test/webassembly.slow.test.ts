@@ -148,8 +148,12 @@ describe("preparing", () => {
     expect(corners.prepare!().assumptions).toEqual([
       expect.stringMatching(/clock/),
       expect.stringMatching(/random/),
+      expect.stringMatching(/memory/),
     ]);
-    expect(cpp.prepare!().assumptions).toEqual([expect.stringMatching(/fingerprint/)]);
+    expect(cpp.prepare!().assumptions).toEqual([
+      expect.stringMatching(/fingerprint/),
+      expect.stringMatching(/memory/),
+    ]);
   });
 
   test("passes on what the compiler says", () => {

@@ -1,0 +1,95 @@
+/** What a node says reaches the others and the properties unchanged, or the verdict names what does not. */
+
+import { expect, test } from "vitest";
+import { check } from "../../embed/check.ts";
+import { parseExactly, printExactly } from "../hosts/exact-json.ts";
+import { DUMP_IS_WHOLE } from "../hosts/host.ts";
+import { Wire } from "../hosts/javascript/wire.ts";
+import { textValue, Values } from "../hosts/wasm/values.ts";
+import { type Host, type NodeOptions, nodeModel } from "../nodes.ts";
+import { mayReadRequests } from "../reads-requests.ts";
+import { type PlainNode, plainHost } from "./fixtures/plain-host.ts";
+
+const hostOf = (node: Partial<PlainNode<{ count: number }>>): Host =>
+  plainHost({
+    start: ({ stored }) => ({ count: Number(stored.count ?? 0) }),
+    step: (self) => void self.count++,
+    observe: () => ({}),
+    ...node,
+  });
+
+const run = (host: Host, options: Partial<NodeOptions> = {}) =>
+  check(
+    nodeModel({ name: "t", about: "", host, nodes: 1, request: 1, without: ["refines-ado"], ...options }),
+  );
+
+test("integers of 64 bits keep their digits, and all else is read as usual", () => {
+  const text = '[1152921504606846977,{"a":-9007199254740993},"\\" 9007199254740993",0.12345678901234568]';
+  expect(printExactly(parseExactly(text))).toBe(text);
+  expect(parseExactly("[9007199254740992]")).toEqual([2 ** 53]);
+});
+
+test("a text of C keeps bytes that are no UTF-8", () => {
+  const values = new Values();
+  for (const bytes of [Buffer.of(97, 200), Buffer.of(201), Buffer.from("é💀")])
+    expect(values.bytes(values.add(textValue(bytes)))).toEqual(bytes);
+});
+
+test("the wire names what it leaves out", () => {
+  class Status {
+    get applied(): number {
+      return 1;
+    }
+  }
+  const wire = new Wire();
+  wire.display(new Status(), "it");
+  wire.encode([Object.assign([1], { first: 5 }), new Error("a", { cause: 1 }), Buffer.of(1)], "it");
+  expect([...wire.lost]).toEqual(["Status.applied", "Array.first", "Error.cause"]);
+});
+
+test("the verdict names what JSON has lost, a dump that comes late, and snapshots", async () => {
+  const plain = hostOf({
+    dump: ({ count }) => (count > 0 ? "up" : undefined),
+    observe: ({ count }) => ({ compacted: count }),
+  });
+  const host: Host = {
+    ...plain,
+    run: (inputs) => ({ ...plain.run(inputs), lost: ["vote.term"] }),
+    prepare: () => ({ digest: "", files: [], assumptions: [DUMP_IS_WHOLE] }),
+  };
+  const { remarks } = await run(host, { without: ["refines-ado", "agreement"] });
+  expect(remarks?.join("\n")).toMatch(/dump shows the whole.*\n.*JSON.*vote\.term\n.*snapshot/);
+});
+
+test("the verdict says that a property has replaced a built-in one", async () => {
+  const { remarks } = await run(hostOf({}), {
+    properties: ({ always }) => ({ agreement: always(() => true) }),
+  });
+  expect(remarks).toEqual([expect.stringMatching(/^the built-in property agreement is not checked/)]);
+});
+
+const ANSWERED: Partial<NodeOptions> = {
+  properties: ({ always }) => ({
+    prompt: always((s) => s.requests.every(({ results }) => results.length > 0)),
+  }),
+};
+
+test("a property sees a last request that its node ignores", async () => {
+  expect((await run(hostOf({ step() {} }), ANSWERED)).verdict).toBe("violated");
+});
+
+test("a property sees a crash between a store and an answer", async () => {
+  const host = hostOf({
+    step: (self, _, effects) =>
+      void effects.push(
+        { kind: "store", values: { count: ++self.count } },
+        { kind: "answer", id: 1, result: 0 },
+      ),
+  });
+  expect((await run(host, { ...ANSWERED, faults: { crash: 1 } })).verdict).toBe("violated");
+});
+
+test("properties that read only the nodes need no such steps", () => {
+  expect(mayReadRequests({ one: { test: (s: { nodes: object }) => s.nodes } })).toBe(false);
+  expect(mayReadRequests({ one: { test: (s: object) => String(s) } })).toBe(true);
+});
