@@ -29,6 +29,8 @@ export interface Footprints {
 export interface Move {
   /** Index of the instance's transition. */
   readonly action: number;
+  /** The values of its numbered parameters. */
+  readonly choice: { readonly [parameter: string]: unknown };
   /** Bits that must be set, one for each parameter drawn from a set. If one is missing, the move reads nothing else. */
   readonly needs: readonly Position[];
   /** Whether it stands for several steps, because some of its parameters are not numbered. */
@@ -209,6 +211,7 @@ function movesOf({ words, transitions }: Instance, action: number, { numbered, d
     );
     return {
       action,
+      choice,
       needs: given.flatMap(({ numbering, address, number }) => numbering.bit?.(address, number) ?? []),
       isSeveral: drawn.length > 0,
       draws,
