@@ -1,7 +1,7 @@
 /** Computes the dependence relation between moves from the overlap of their footprints. */
 
 import type { Position } from "../../schema/drafts/layout.ts";
-import type { Moves } from "../steps/moves.ts";
+import type { Footprints, Moves } from "../steps/moves.ts";
 
 /** A set of moves, one bit each. */
 export type MoveSet = Int32Array;
@@ -17,6 +17,7 @@ export function add(set: MoveSet, move: number): void {
 /** For each move, finds the other moves that can affect it. */
 export class Dependence {
   readonly #moves: Moves;
+  readonly #footprints: Footprints;
   readonly #words: number;
   /** For each bit, the moves that need it or draw from it, read it, write it, and add it. */
   readonly #looking: readonly MoveSet[];
@@ -24,10 +25,11 @@ export class Dependence {
   readonly #writing: readonly MoveSet[];
   readonly #adding: readonly MoveSet[];
 
-  constructor(moves: Moves, words: number) {
+  constructor(moves: Moves, footprints: Footprints, words: number) {
+    this.#footprints = footprints;
     this.#moves = moves;
     this.#words = words;
-    const { read, wrote, added } = moves.footprints;
+    const { read, wrote, added } = footprints;
     this.#reading = this.#byBit((move) => this.#bits(read, move));
     this.#writing = this.#byBit((move) => this.#bits(wrote, move));
     this.#adding = this.#byBit((move) => this.#bits(added, move));
@@ -38,7 +40,7 @@ export class Dependence {
    * Moves that may not commute with a move. Adding to a set commutes with adding, and with moves that need an element.
    */
   conflicts(move: number): MoveSet {
-    const { wrote, added } = this.#moves.footprints;
+    const { wrote, added } = this.#footprints;
     const others = this.#disturbing(move);
     for (const touching of [this.#reading, this.#writing, this.#adding, this.#looking])
       this.#unite(others, touching, this.#bits(wrote, move));
@@ -61,12 +63,12 @@ export class Dependence {
 
   /** Whether moves change these bits only by adding to a set. */
   areOnlyAdded(mask: Int32Array): boolean {
-    return this.#moves.footprints.wrote.every((bits, i) => (bits & mask[i % this.#words]!) === 0);
+    return this.#footprints.wrote.every((bits, i) => (bits & mask[i % this.#words]!) === 0);
   }
 
   /** Moves that write what a move touches or depends on, or add to what it reads. */
   #disturbing(move: number): MoveSet {
-    const { read, wrote, added } = this.#moves.footprints;
+    const { read, wrote, added } = this.#footprints;
     const others = this.#none();
     for (const bits of [read, wrote, added].map((prints) => this.#bits(prints, move)))
       this.#unite(others, this.#writing, bits);
@@ -109,7 +111,8 @@ function without(set: MoveSet, move: number): MoveSet {
   return set;
 }
 
-function* bitsIn(words: Int32Array): Generator<number> {
+/** The positions of the bits that are set, ascending. */
+export function* bitsIn(words: Int32Array): Generator<number> {
   for (const [word, bits] of words.entries()) {
     for (let left = bits; left !== 0; left &= left - 1) yield 32 * word + 31 - Math.clz32(left & -left);
   }

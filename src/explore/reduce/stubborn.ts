@@ -21,6 +21,7 @@ import { NodeType, RangeType } from "../../schema/types/values.ts";
 import { type Footprints, Moves } from "../steps/moves.ts";
 import { type Bits, PartialEvaluator } from "../steps/partial-evaluator.ts";
 import { add, Dependence, has, type MoveSet } from "./dependence.ts";
+import { symmetricFootprints } from "./symmetric-footprints.ts";
 import { Canonicalizer, type IdGroup } from "./symmetry.ts";
 
 /** The input for computing stubborn sets: what was observed of a model's moves, and which bits must be preserved. */
@@ -128,7 +129,8 @@ export class StubbornSteps {
       }
       return { field, from };
     });
-    const dependence = new Dependence(this.moves, words);
+    const footprints = symmetricFootprints(instance, groups, this.moves.footprints);
+    const dependence = new Dependence(this.moves, footprints, words);
     this.growing = this.#growingSets(dependence);
     this.#conflicts = moves.map((_, move) => dependence.conflicts(move));
     this.#enablers = moves.map((_, move) => dependence.enablers(move));
