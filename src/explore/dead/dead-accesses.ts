@@ -1,7 +1,7 @@
 /** Watches one call of a body for accesses to the parts that are dead in its state. */
 
 import { muted } from "../../schema/drafts/alarm.ts";
-import { type Bits, differ } from "../../schema/drafts/bits.ts";
+import { type Bits, bitsOf, differ } from "../../schema/drafts/bits.ts";
 import type { Scalar } from "../../schema/drafts/type.ts";
 import type { SetWatcher, Watcher } from "../../schema/drafts/watcher.ts";
 import { codeMap } from "../../schema/exchange.ts";
@@ -41,6 +41,9 @@ export class DeadAccesses implements Watcher {
   /** The dead message that the call receives, and all bits that such calls have touched. */
   ghost: Fields | undefined;
   readonly touched: Int32Array;
+  /** The counts of the faults that may take a dead message, and how often they were read since the proof last asked. */
+  readonly counts: Int32Array;
+  countReads = 0;
   readonly #map: StateMap;
   readonly #activity: Pick<Activity, "suspect">;
   readonly #before: Int32Array;
@@ -74,7 +77,10 @@ export class DeadAccesses implements Watcher {
     this.#before = before;
     this.#after = after;
     this.#codes = map.leaves.map((_, leaf) => map.fewCodesOf(leaf));
-    this.#places = [...new Set(rules.flatMap(({ part }) => map.bits[part.leaf]!.map(({ word }) => word)))];
+    this.counts = masks();
+    for (const { part } of rules) for (const bits of map.countsOfFaultsOn(part)) addBits(this.counts, bits);
+    const places = [...rules.flatMap(({ part }) => map.bits[part.leaf]!), ...bitsOf(this.counts)];
+    this.#places = [...new Set(places.map(({ word }) => word))];
   }
 
   /** Begins to watch the calls in a state.  @param isDead 1 for each rule whose part is dead there */
@@ -110,7 +116,7 @@ export class DeadAccesses implements Watcher {
     if (this.#countsLooks) for (let i = 0; i < this.reads.length; i++) this.reads[i] = 0;
     for (const word of this.#places) {
       this.overwritten[word] = this.guessed[word] = 0;
-      this.reads[word] = this.#unknown[word]!;
+      this.reads[word] = this.#unknown[word]! | this.counts[word]!;
     }
     while (this.guesses.length > 0) this.guesses.pop();
     this.#looks = 0;
@@ -133,6 +139,7 @@ export class DeadAccesses implements Watcher {
 
   look(word: number, mask: number): void {
     this.touched[word]! |= mask;
+    if ((mask & this.counts[word]!) !== 0) this.countReads++;
     if (this.#countsLooks && ++this.#looks > MOST_LOOKS) throw new RangeError("a body does not end");
     const unknown = mask & this.#unknown[word]! & ~this.overwritten[word]! & ~this.guessed[word]!;
     if (unknown !== 0) this.#readDead(word, unknown);
@@ -168,6 +175,7 @@ export class DeadAccesses implements Watcher {
   }
 
   lookAtAll(): void {
+    if (this.counts.some((bits) => bits !== 0)) this.countReads = Infinity;
     this.broken ??= this.dead[0];
     this.suspect(this.broken);
     this.isTouched = true;

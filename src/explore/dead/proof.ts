@@ -5,6 +5,7 @@
  * 1. No step and no property reads a dead part. A step may read a small field, if it does the same for each of its values.
  * 2. No step makes a dead part live without overwriting it.
  * 3. No step does anything with a dead message that it could receive; see `ghosts.ts`.
+ * 4. Nothing but its budget reads the count of a fault that could take a dead message.
  *
  * `docs/design.md` has the argument.
  */
@@ -60,6 +61,8 @@ export class DeadProof implements CallWatcher {
   /** Whether a property tells terminal states from others, or sees steps that change nothing. */
   readonly #seesEnds: boolean;
   readonly #seesStutters: boolean;
+  /** For each action, whether it is a fault whose count is watched. */
+  readonly #isCounted: readonly boolean[];
 
   constructor(
     instance: Instance,
@@ -88,6 +91,7 @@ export class DeadProof implements CallWatcher {
     this.#seesStutters = this.#seesEnds || kinds.includes("step");
     const accesses = new DeadAccesses(map, this.#rules, [before, after], activity);
     this.accesses = accesses;
+    this.#isCounted = instance.transitions.map((_, action) => meets(map.countOf(action), accesses.counts));
     this.ghosts = new Ghosts({ map, accesses, before, after, guards, judge: this.#judgeGhost });
   }
 
@@ -100,7 +104,7 @@ export class DeadProof implements CallWatcher {
   }
 
   get isAlert(): boolean {
-    return this.accesses.isTouched;
+    return this.accesses.isTouched || this.accesses.countReads > 0;
   }
 
   /**
@@ -128,6 +132,7 @@ export class DeadProof implements CallWatcher {
     const suspect = accesses.broken ?? accesses.guesses.at(-1)?.rule ?? ghosts.rule;
     for (const { codes, stored } of accesses.guesses) setCode(this.before, codes, stored);
     ghosts.rule = undefined;
+    accesses.countReads = 0;
     accesses.endCall();
     if (error instanceof Unforeseen || error instanceof WrongClaim || (error !== REFUTED && !suspect))
       throw error;
@@ -139,6 +144,26 @@ export class DeadProof implements CallWatcher {
   beforeBody(_: BodyCall | undefined): void {
     const rule = this.accesses.broken ?? this.accesses.guesses[0]?.rule;
     if (rule !== undefined) this.#refute(rule, undefined, "reads %");
+    this.#requireCountsUnread(undefined, false);
+  }
+
+  /** The budget of a fault reads its count before the body, and again to raise it. Any further read is the model's. */
+  #requireCountsUnread(step: Step | undefined, answer: unknown): void {
+    const { accesses } = this;
+    const byBudget = step !== undefined && this.#isCounted[step.action] ? (answer === false ? 1 : 2) : 0;
+    const isRead = accesses.countReads > byBudget;
+    accesses.countReads = 0;
+    if (!isRead) return;
+    this.#noteReadOfCounts(`${this.#subjectOf(step)} `);
+    throw REFUTED;
+  }
+
+  /** A fault may have taken a dead message long ago, so the rules for such messages fail wherever they apply. */
+  #noteReadOfCounts(subject: string): void {
+    for (const rule of this.#rules.filter(({ part }) => this.#map.countsOfFaultsOn(part).length > 0)) {
+      const what = `${subject}reads the count of a fault that takes ${this.#nameOf(rule)}`;
+      for (const valuation of this.#dead.rules[rule.rule]!.dead) this.#noteIn(rule, valuation, what);
+    }
   }
 
   afterBody(call: BodyCall, answer: unknown, draft: unknown): unknown {
@@ -153,6 +178,7 @@ export class DeadProof implements CallWatcher {
   #judge(step: Step, answer: unknown): void {
     const { accesses, before, after } = this;
     if (accesses.broken !== undefined) this.#refute(accesses.broken, step, "reads %");
+    this.#requireCountsUnread(step, answer);
     if (answer === false) return;
     if (this.#seesEnds) this.#requireSameEnd(step);
     if (!differ(this.#guards, before, after)) return;
@@ -228,6 +254,7 @@ export class DeadProof implements CallWatcher {
     const { accesses } = this;
     const named = step.action < 0 ? undefined : step;
     if (accesses.broken !== undefined) this.#refute(accesses.broken, named, "reads %");
+    this.#requireCountsUnread(named, step.answer);
     if (step.answer === false) return;
     // The search never takes this step. Unless the action is known to occur, it would seem that it cannot.
     const isKnown = this.#dead.receivers.includes(step.action) || rule.isDeclared;
@@ -241,11 +268,8 @@ export class DeadProof implements CallWatcher {
    * @throws WrongClaim
    */
   afterProperty({ words, touched }: View): void {
-    const readsFaults = touched.some((bits, i) => (bits & this.#map.spent[i]!) !== 0);
-    const read = this.#rules.filter(
-      ({ part, bits }) => meets(bits, touched) || (readsFaults && part.kind === "messages"),
-    );
-    for (const rule of read) {
+    if (touched.some((bits, i) => (bits & this.accesses.counts[i]!) !== 0)) this.#noteReadOfCounts("");
+    for (const rule of this.#rules.filter(({ bits }) => meets(bits, touched))) {
       addBits(touched, rule.guards);
       if (rule.table[valuationIn(words, rule.guards)] === 1)
         this.#note(rule, words, `reads ${this.#nameOf(rule)}`);
@@ -254,21 +278,26 @@ export class DeadProof implements CallWatcher {
 
   /** @param deed what the step does, with `%` for the part */
   #refute(rule: AppliedRule, step: Step | undefined, deed: string): never {
-    const { transitions } = this.#map.instance;
-    const who = step
-      ? labelOf(transitions[step.action]!, step.choice).text
-      : "a function that chooses parameters";
-    this.#note(rule, this.before, `${who} ${deed.replace("%", () => this.#nameOf(rule))}`);
+    this.#note(rule, this.before, `${this.#subjectOf(step)} ${deed.replace("%", () => this.#nameOf(rule))}`);
     throw REFUTED;
   }
 
+  #subjectOf(step: Step | undefined): string {
+    if (step === undefined) return "a function that chooses parameters";
+    return labelOf(this.#map.instance.transitions[step.action]!, step.choice).text;
+  }
+
   #note(applied: AppliedRule, state: Int32Array, what: string): void {
-    const { rule, part, guards, origins, isDeclared } = applied;
+    this.#noteIn(applied, applied.origins[valuationIn(state, applied.guards)]!, what);
+  }
+
+  /** @param valuation as the original rule counts them */
+  #noteIn({ rule, part, isDeclared }: AppliedRule, valuation: number, what: string): void {
     if (isDeclared) {
       const { pattern } = this.#map.leaves[part.leaf]!;
       throw new WrongClaim(`${what}, so it is not dead here: correct the declaration for ${pattern}`);
     }
-    const refutation = [rule, origins[valuationIn(state, guards)]!] as const;
+    const refutation = [rule, valuation] as const;
     this.#refutations.set(refutation.join(), refutation);
   }
 

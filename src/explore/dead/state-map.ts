@@ -80,6 +80,18 @@ export class StateMap {
     return [];
   }
 
+  /** The bits that count each of the faults which receive the messages of a part. */
+  countsOfFaultsOn({ kind, leaf }: Part): Bits[] {
+    const draws = this.draws.filter((draw) => kind === "messages" && draw.leaf === leaf);
+    return draws.map(({ action }) => this.countOf(action)).filter((bits) => bits.length > 0);
+  }
+
+  /** The bits that count the steps of a fault; none for another action. */
+  countOf(action: number): Bits {
+    const { name } = this.instance.transitions[action]!;
+    return this.bits[this.leaves.findIndex(({ keys }) => keys[0] === SPENT && keys[1] === name)] ?? [];
+  }
+
   canBeDead(leaf: number): boolean {
     return !this.#kept.has(leaf);
   }
