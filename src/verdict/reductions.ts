@@ -52,10 +52,12 @@ export function assumptionsOf(
   const stable = propertiesNamed(instance, properties).filter(
     ([, one]) => one.kind === "always" && one.isStable,
   );
-  const dropped = dead?.rules.flatMap(({ part }) =>
-    part.kind === "messages" ? leavesIn(instance)[part.leaf]! : [],
-  );
-  const limited = (dropped ?? []).filter(({ type }) => type instanceof SetPlace && type.sparse !== undefined);
+  const limited = (dead?.rules ?? []).flatMap(({ part }) => {
+    const { type, pattern } = leavesIn(instance)[part.leaf]!;
+    if (!(type instanceof SetPlace) || type.sparse === undefined) return [];
+    const elements = part.kind === "messages" ? "messages" : "elements";
+    return `${pattern} never overflows: its dead ${elements} were dropped, and took no room`;
+  });
   // The compiler of a program has shown these for it.
   const declared = [
     ...groups.map((group) => ofSymmetry(instance, group)),
@@ -63,9 +65,7 @@ export function assumptionsOf(
   ];
   return [
     ...(isProgram(instance) ? [] : declared),
-    ...[...new Set(limited.map(({ pattern }) => pattern))].map(
-      (pattern) => `${pattern} never overflows: its dead messages were dropped, and took no room`,
-    ),
+    ...new Set(limited),
     ...remarks.flatMap((remark) => (remark.startsWith(ASSUMED) ? remark.slice(ASSUMED.length) : [])),
   ];
 }
