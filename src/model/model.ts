@@ -191,7 +191,8 @@ export const vocabulary: Vocabulary<unknown> = {
     requireNoMore("fault(parameters, body, options)", more, ONE_OBJECT);
     return { parameters, body: asBody(body), budget };
   },
-  always(test, options) {
+  always(test, options, ...more) {
+    requireNoMore("always(test, options)", more, "join tests by &&");
     requireArity(
       test,
       1,
@@ -201,7 +202,8 @@ export const vocabulary: Vocabulary<unknown> = {
     // Pass only the state: the user's test may have further parameters with defaults.
     return vocabulary.alwaysEach(1, (state) => test(state), options);
   },
-  alwaysEach(parts, test, options = {}) {
+  alwaysEach(parts, test, options = {}, ...more) {
+    requireNoMore("alwaysEach(parts, test, options)", more, "join tests by &&");
     const { isStable = false } = requireOptions("a property", options, ["isStable"]);
     if (!Number.isSafeInteger(parts) || parts < 0)
       throw new TypeError(
