@@ -3,7 +3,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { type Composition, mutants, theoremOf, theorems } from "../models/over/compositions.ts";
 import { exploreParallel, instantiate, judge, type Run } from "../src/index.ts";
-import { startCpuClock } from "./cpu-clock.ts";
+import { startCpuClock } from "./measure.ts";
 
 const root = new URL("../../", import.meta.url);
 const thousands = (value: number): string => value.toLocaleString("en");

@@ -5,7 +5,7 @@ import { catalog } from "../models/catalog.ts";
 import { implementations } from "../models/implementations.ts";
 import { withInvariant } from "../properties/proofs.ts";
 import { type CatalogEntry, exploreParallel, instantiate, prove } from "../src/index.ts";
-import { startCpuClock } from "./cpu-clock.ts";
+import { startCpuClock } from "./measure.ts";
 
 const root = new URL("../../", import.meta.url);
 
@@ -103,7 +103,7 @@ writeFileSync(
   new URL("docs/effort.md", root),
   `# Modelling effort
 
-\`npm run effort\` writes this page. It compares models with the Coq proofs of Honoré et al. (OOPSLA 2021), which cover all bounds.
+\`npm run bench -- effort\` writes this page. It compares models with the Coq proofs of Honoré et al. (OOPSLA 2021), which cover all bounds.
 Lines include comments. The proofs share about 5,000 more lines, the Paxos models ${linesOf("models/protocols/paxos-core.ts") + linesOf("models/protocols/paxos-rules.ts")}, and the Raft models ${linesOf("models/protocols/raft-core.ts")}.
 Times are CPU times of one worker, including startup.
 
@@ -130,7 +130,7 @@ ${proofRows.join("\n")}
 | raft | | not proved | – | | | |
 
 \`prove\` refuses the last two at a line: Chain Replication reads positions out of the names of updates, and Raft walks up its tree
-in a loop of unknown length. \`npm run proofs\` repeats each proof ten times; with \`-- drop\` it leaves out each conjunct, and with
-\`-- mutants\` it tries the mutants.
+in a loop of unknown length. \`npm run bench -- proofs\` repeats each proof ten times; \`proofs drop\` leaves out each conjunct, and
+\`proofs mutants\` tries the mutants.
 `,
 );

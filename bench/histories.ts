@@ -1,13 +1,13 @@
 /** Writes into README.md beside this file how long Muchado takes for a recorded history, and Porcupine for the same one. */
 
 import { spawnSync } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { root } from "./contenders.ts";
 import { type Measurement, measure } from "./measure.ts";
 import { recordedHistory } from "./recorded-history.ts";
-import { insert, machine, table } from "./report.ts";
+import { table, writeFigures } from "./report.ts";
 import { median } from "./rounds.ts";
 
 const OPERATIONS = 100_000;
@@ -64,12 +64,10 @@ try {
   const [ours, theirs] = contenders.map(({ runs }) => runs.map(({ cpuSeconds }) => cpuSeconds));
   const ratio = median(ours!.map((seconds, round) => seconds / theirs![round]!));
   const figures = [
-    machine(ROUNDS),
     table(["", "CPU s", "wall s", "peak MiB"], rows, 1),
     `Ratio of CPU time, round by round, median: ${ratio.toFixed(2)}.`,
   ].join("\n\n");
-  const file = `${root}bench/README.md`;
-  writeFileSync(file, insert(readFileSync(file, "utf8"), figures, "histories"));
+  writeFigures("histories", ROUNDS, figures);
 } finally {
   rmSync(folder, { recursive: true, force: true });
 }

@@ -1,13 +1,11 @@
 /** Writes what it takes to search compiled code into README.md beside this file: Multi-Paxos in C, and the same protocol in TypeScript. */
 
-import { readFileSync, writeFileSync } from "node:fs";
 import { loadCatalog } from "../models/catalog.ts";
 import { NodeRunner } from "../src/compiled/node-runner.ts";
 import { NodeSteps } from "../src/compiled/node-steps.ts";
 import { explore, instantiate } from "../src/index.ts";
-import { root } from "./contenders.ts";
-import { startCpuClock } from "./cpu-clock.ts";
-import { insert, machine } from "./report.ts";
+import { startCpuClock } from "./measure.ts";
+import { table, whole, writeFigures } from "./report.ts";
 
 /** How often the search asked what a handler makes of a state, and how often the code was run for that. */
 const calls = { asked: 0, made: 0 };
@@ -22,10 +20,8 @@ NodeRunner.prototype.call = function (...words) {
   return call.apply(this, words);
 };
 
-const whole = (value: number): string => Math.round(value).toLocaleString("en");
-
 /** A complete search with one worker, with all properties of the model or without any. */
-async function row(name: string, isChecked: boolean): Promise<string> {
+async function row(name: string, isChecked: boolean): Promise<string[]> {
   const { model } = (await loadCatalog(name)).find(({ model }) => model.name === name)!;
   const instance = instantiate(model);
   Object.assign(calls, { asked: 0, made: 0 });
@@ -36,15 +32,11 @@ async function row(name: string, isChecked: boolean): Promise<string> {
   const seconds = secondsSoFar();
   const asked = calls.asked === 0 ? ["", ""] : [whole(calls.asked / seconds), whole(calls.made)];
   const cells = [name, isChecked ? "all" : "none", whole(states), whole(transitions), seconds.toFixed(1)];
-  return `| ${[...cells, ...asked].join(" | ")} |`;
+  return [...cells, ...asked];
 }
 
-const rows = [
-  "| model | properties | states | steps | CPU s | calls a second | calls that ran code |",
-  "| --- | --- | ---: | ---: | ---: | ---: | ---: |",
-];
+const head = ["model", "properties", "states", "steps", "CPU s", "calls a second", "calls that ran code"];
+const rows: string[][] = [];
 for (const isChecked of [false, true])
   for (const name of ["multi-paxos-c", "multi-paxos"]) rows.push(await row(name, isChecked));
-const file = `${root}bench/README.md`;
-const figures = `${machine(1)}\n\n${rows.join("\n")}`;
-writeFileSync(file, insert(readFileSync(file, "utf8"), figures, "implementations"));
+writeFigures("implementations", 1, table(head, rows, 2));

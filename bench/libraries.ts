@@ -1,16 +1,14 @@
 /** Writes into README.md beside this file how fast black-box nodes are searched, beside an ordinary model. It needs Go. */
 
 import { once } from "node:events";
-import { readFileSync, writeFileSync } from "node:fs";
 import { parentPort, Worker } from "node:worker_threads";
 import etcdRaft from "../models/libraries/etcd-raft.ts";
 import twoPhaseCommit from "../models/protocols/two-phase-commit.ts";
 import { finish } from "../src/explore/paths/interruptible.ts";
 import { explore, type Instance, instantiate } from "../src/index.ts";
 import { blackBoxOf } from "../src/model/black-box.ts";
-import { root } from "./contenders.ts";
-import { startCpuClock } from "./cpu-clock.ts";
-import { insert, machine } from "./report.ts";
+import { startCpuClock } from "./measure.ts";
+import { table, whole, writeFigures } from "./report.ts";
 import { median } from "./rounds.ts";
 
 const ROUNDS = 9;
@@ -47,17 +45,11 @@ async function reference(): Promise<ReturnType<typeof search>> {
 const library = remembered(instantiate(etcdRaft));
 const rounds: ReturnType<typeof search>[][] = [];
 while (rounds.length < ROUNDS) rounds.push([await reference(), search(library)]);
-const whole = (value: number): string => Math.round(value).toLocaleString("en");
 const rows = ["two-phase-commit, 8 participants", "etcd-raft, calls remembered"].map((name, i) => {
   const { states, steps } = rounds[0]![i]!;
   const rate = median(rounds.map((round) => round[i]!.rate));
   const ratio = median(rounds.map((round) => round[i]!.rate / round[0]!.rate));
-  return `| ${[name, whole(states), whole(steps), (rate / 1e6).toFixed(1), ratio.toFixed(2)].join(" | ")} |`;
+  return [name, whole(states), whole(steps), (rate / 1e6).toFixed(1), ratio.toFixed(2)];
 });
-const head = [
-  "| model | states | steps | million steps a CPU second | ratio |",
-  "| --- | ---: | ---: | ---: | ---: |",
-];
-const file = `${root}bench/README.md`;
-const figures = `${machine(ROUNDS)}\n\n${[...head, ...rows].join("\n")}`;
-writeFileSync(file, insert(readFileSync(file, "utf8"), figures, "libraries"));
+const head = ["model", "states", "steps", "million steps a CPU second", "ratio"];
+writeFigures("libraries", ROUNDS, table(head, rows, 1));

@@ -1,14 +1,13 @@
 /** Writes what properties of runs cost into README.md beside this file: the same search without one, and with one. */
 
-import { readFileSync, writeFileSync } from "node:fs";
 import { root } from "./contenders.ts";
 import { type Measurement, measure } from "./measure.ts";
-import { insert, machine } from "./report.ts";
+import { table, writeFigures } from "./report.ts";
 import { median } from "./rounds.ts";
 
 /** How often each search is made, by turns; the median counts. */
 const ROUNDS = 1;
-/** Numbers of participants: `npm run liveness -- 8` measures one. */
+/** Numbers of participants: `liveness 8` measures one. */
 const SIZES = process.argv.length > 2 ? process.argv.slice(2).map(Number) : [8, 9];
 
 const command = (participants: number, workers: number, properties: readonly string[]): string[] => [
@@ -20,7 +19,7 @@ const command = (participants: number, workers: number, properties: readonly str
   ...properties.flatMap((name) => ["--property", name]),
 ];
 
-async function row(participants: number, workers: number): Promise<string> {
+async function row(participants: number, workers: number): Promise<string[]> {
   const [without, within]: [Measurement[], Measurement[]] = [[], []];
   for (let round = 0; round < ROUNDS; round++) {
     without.push(await measure(command(participants, workers, ["consistent"])));
@@ -40,15 +39,10 @@ async function row(participants: number, workers: number): Promise<string> {
     ((most! - least!) / found.states).toFixed(1),
   ];
   process.stderr.write(`${cells.join(", ")}\n`);
-  return `| ${cells.join(" | ")} |`;
+  return cells;
 }
 
-const rows: string[] = [];
+const rows: string[][] = [];
 for (const size of SIZES) for (const workers of [1, 2]) rows.push(await row(size, workers));
-const head = [
-  "| two-phase commit | states | without, wall s (CPU s) | with | ratio | bytes a state more |",
-  "| --- | ---: | ---: | ---: | ---: | ---: |",
-];
-const file = `${root}bench/README.md`;
-const figures = `${machine(ROUNDS)}\n\n${[...head, ...rows].join("\n")}`;
-writeFileSync(file, insert(readFileSync(file, "utf8"), figures, "liveness"));
+const head = ["two-phase commit", "states", "without, wall s (CPU s)", "with", "ratio", "bytes a state more"];
+writeFigures("liveness", ROUNDS, table(head, rows, 1));

@@ -1,12 +1,11 @@
-/** Writes how fast two processes search through Redis, beside two threads, into the benchmark's README: `npm run machines -- URL`. */
+/** Writes how fast two processes search through Redis, beside two threads, into the benchmark's README: `machines URL`. */
 
 import { spawn } from "node:child_process";
-import { readFileSync, writeFileSync } from "node:fs";
 import { count } from "../src/report/text/figures.ts";
 import type { Document } from "../src/verdict/document.ts";
 import { root } from "./contenders.ts";
 import { measure } from "./measure.ts";
-import { insert, machine, table } from "./report.ts";
+import { table, writeFigures } from "./report.ts";
 import { median } from "./rounds.ts";
 
 const ROUNDS = 2;
@@ -14,7 +13,7 @@ const TARGETS = ["two-phase-commit --bound participants=10", "multi-paxos --boun
 
 const [url] = process.argv.slice(2);
 if (url === undefined) {
-  process.stderr.write("say which Redis server to use: npm run machines -- redis://HOST:PORT\n");
+  process.stderr.write("say which Redis server to use: npm run bench -- machines redis://HOST:PORT\n");
   process.exit(64);
 }
 const launcher = `${root}bin/muchado.js`;
@@ -53,8 +52,4 @@ try {
   worker.kill();
 }
 const head = ["check", "states", "two threads, wall s", "two processes", "their speed", "memory of each"];
-const file = `${root}bench/README.md`;
-writeFileSync(
-  file,
-  insert(readFileSync(file, "utf8"), `${machine(ROUNDS)}\n\n${table(head, rows, 1)}`, "machines"),
-);
+writeFigures("machines", ROUNDS, table(head, rows, 1));

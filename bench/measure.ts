@@ -1,4 +1,7 @@
-/** A command as a process of its own: what it prints, and what it takes of the machine. */
+/**
+ * How every benchmark takes CPU time: the user and system time that the kernel counts for all threads of a process.
+ * `measure` takes it for a command, and `startCpuClock` for a search that needs objects of the benchmark's own process.
+ */
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -20,8 +23,20 @@ const FEWEST_LOOKS = 20;
 /** Runs its arguments as a command. Then `times` prints two lines: what the shell took, and what the command did. */
 const TIMED = '"$@"; code=$?; echo; times; exit $code';
 
-/** @throws Error if the command cannot be run or fails. */
-export async function measure(command: readonly string[]): Promise<Measurement> {
+/** Returns a function that gives the CPU seconds which this process has used since this call. */
+export function startCpuClock(): () => number {
+  const start = process.cpuUsage();
+  return () => {
+    const { user, system } = process.cpuUsage(start);
+    return (user + system) / 1e6;
+  };
+}
+
+/** Runs a command in a process of its own.  @throws Error if it cannot be run, or exits with none of `exitCodes`. */
+export async function measure(
+  command: readonly string[],
+  exitCodes: readonly number[] = [0],
+): Promise<Measurement> {
   const start = performance.now();
   const shell = spawn("bash", ["-c", TIMED, "bash", ...command], { stdio: ["ignore", "pipe", "pipe"] });
   let printed = "";
@@ -37,7 +52,7 @@ export async function measure(command: readonly string[]): Promise<Measurement> 
   const [code] = (await once(shell, "close")) as [number];
   clearInterval(poll);
   const wallSeconds = (performance.now() - start) / 1000;
-  if (code !== 0)
+  if (!exitCodes.includes(code))
     throw new Error(`${command.join(" ")}\nfailed with exit code ${code}: ${complaints || printed}`);
   const lines = printed.trimEnd().split("\n");
   const times = lines.at(-1)!.split(" ");

@@ -1,9 +1,8 @@
 /** Writes what the reductions save into README.md beside this file: states and seconds without, with each, with all that pay. */
 
 import { spawnSync } from "node:child_process";
-import { readFileSync, writeFileSync } from "node:fs";
 import { root } from "./contenders.ts";
-import { insert, machine } from "./report.ts";
+import { table, writeFigures } from "./report.ts";
 
 const targets = [
   "two-phase-commit --bound participants=9",
@@ -40,12 +39,7 @@ function run(target: string, reduce: string): string {
 
 const rows = targets.map((target) => {
   const cells = ["none", "symmetry", "roles", "dead", "order", "all"].map((reduce) => run(target, reduce));
-  return `| ${[target.replace(/^models.applications./, "").replaceAll("--bound ", ""), ...cells].join(" | ")} |`;
+  return [target.replace(/^models.applications./, "").replaceAll("--bound ", ""), ...cells];
 });
-const head = [
-  "| model | no reduction | symmetry | roles | dead | order | all |",
-  `| --- |${" ---: |".repeat(6)}`,
-];
-const file = `${root}bench/README.md`;
-const figures = `${machine(1)}\n\n${[...head, ...rows].join("\n")}`;
-writeFileSync(file, insert(readFileSync(file, "utf8"), figures, "reductions"));
+const head = ["model", "no reduction", "symmetry", "roles", "dead", "order", "all"];
+writeFigures("reductions", 1, table(head, rows, 1));

@@ -1,7 +1,8 @@
 /** The figures as Markdown, and their place in the file that explains them. */
 
+import { readFileSync, writeFileSync } from "node:fs";
 import { cpus, loadavg } from "node:os";
-import type { Answer, Case } from "./contenders.ts";
+import { type Answer, type Case, root } from "./contenders.ts";
 import type { Measurement } from "./measure.ts";
 import { median, PAIRS, type Result, ratio, type Series, title } from "./rounds.ts";
 
@@ -22,38 +23,28 @@ export interface Extras {
   };
 }
 
-/** Where figures stand in the file, by what writes them. */
-const MARKS = {
-  figures: ["<!-- figures: written by npm run bench -->", "<!-- end of figures -->"],
-  reductions: ["<!-- reductions: written by npm run reductions -->", "<!-- end of reductions -->"],
-  libraries: ["<!-- libraries: written by npm run libraries -->", "<!-- end of libraries -->"],
-  liveness: ["<!-- liveness: written by npm run liveness -->", "<!-- end of liveness -->"],
-  implementations: [
-    "<!-- implementations: written by npm run implementations -->",
-    "<!-- end of implementations -->",
-  ],
-  simulations: ["<!-- simulations: written by npm run simulations -->", "<!-- end of simulations -->"],
-  programs: ["<!-- programs: written by npm run programs -->", "<!-- end of programs -->"],
-  machines: ["<!-- machines: written by npm run machines -->", "<!-- end of machines -->"],
-  response: ["<!-- response: written by npm run response -->", "<!-- end of response -->"],
-  histories: ["<!-- histories: written by npm run histories -->", "<!-- end of histories -->"],
-} as const;
 const MEBIBYTE = 2 ** 20;
 
-export function report(series: readonly Series[], extras: Extras, rounds: number): string {
-  return [machine(rounds), figures(series), ratios(series), others(extras)].join("\n\n");
+export function report(series: readonly Series[], extras: Extras): string {
+  return [figures(series), ratios(series), others(extras)].join("\n\n");
 }
 
-/** `text` with what stands between the marks replaced.  @throws Error where the marks are missing. */
-export function insert(text: string, figures: string, kind: keyof typeof MARKS = "figures"): string {
-  const [first, last] = MARKS[kind];
-  const [begin, end] = [text.indexOf(first), text.indexOf(last)];
+/** Replaces the figures of a benchmark in README.md beside this file, and records the date and the machine above them. */
+export function writeFigures(benchmark: string, rounds: number, figures: string): void {
+  const file = `${root}bench/README.md`;
+  writeFileSync(file, insert(readFileSync(file, "utf8"), benchmark, `${machine(rounds)}\n\n${figures}`));
+}
+
+/** `page` with new figures between the marks of a benchmark.  @throws Error where the marks are missing. */
+export function insert(page: string, benchmark: string, figures: string): string {
+  const [first, last] = [`<!-- figures of ${benchmark} -->`, `<!-- end of ${benchmark} -->`];
+  const [begin, end] = [page.indexOf(first), page.indexOf(last)];
   if (begin < 0 || end < begin) throw new Error(`there is no place for the figures: ${first} … ${last}`);
-  return `${text.slice(0, begin)}${first}\n\n${figures}\n\n${text.slice(end)}`;
+  return `${page.slice(0, begin)}${first}\n\n${figures}\n\n${page.slice(end)}`;
 }
 
 /** Where and when it was measured. */
-export function machine(rounds: number): string {
+function machine(rounds: number): string {
   const processor = cpus()[0]?.model.trim() ?? "unknown processor";
   const day = new Date().toISOString().slice(0, 10);
   return `${day}, Node ${process.version}, ${cpus().length} × ${processor}; ${count(rounds, "round")}${rounds > 1 ? ", medians" : ""}. \
@@ -134,7 +125,7 @@ export function table(head: readonly string[], rows: readonly (readonly string[]
   return [line(head), line(head.map((_, i) => (i < left ? "---" : "---:"))), ...rows.map(line)].join("\n");
 }
 
-function whole(value: number): string {
+export function whole(value: number): string {
   return Math.round(value).toLocaleString("en");
 }
 

@@ -1,5 +1,5 @@
 /**
- * How soon Muchado answers: `npm run response`. The least checks there are, of a model that comes with it and of one in a file, from
+ * How soon Muchado answers. The least checks there are, of a model that comes with it and of one in a file, from
  * their start to their end; and a watched model, from the moment it is saved to the line with the
  * verdict. Writes the medians of `--rounds` into README.md beside this file.
  */
@@ -10,12 +10,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
-import { root } from "./contenders.ts";
-import { insert, machine } from "./report.ts";
-import { median } from "./rounds.ts";
+import { table, writeFigures } from "./report.ts";
+import { median, repetitions } from "./rounds.ts";
 
 const { values } = parseArgs({ options: { rounds: { type: "string", default: "15" } } });
-const rounds = Number(values.rounds);
+const rounds = repetitions("--rounds", values.rounds);
 const launcher = fileURLToPath(new URL("../../bin/muchado.js", import.meta.url));
 const readme = readFileSync(new URL("../../README.md", import.meta.url), "utf8");
 
@@ -52,20 +51,13 @@ const checks = {
   "the same of a file": [file, "--faults", "expire=0"],
 };
 const times = <T>(take: () => T): T[] => Array.from({ length: rounds }, take);
-const lines = [
-  "| | ms |",
-  "| --- | ---: |",
-  `| Node alone | ${median(times(() => startMilliseconds(["--eval", "0"]))).toFixed(0)} |`,
-];
+const rows = [["Node alone", median(times(() => startMilliseconds(["--eval", "0"]))).toFixed(0)]];
 for (const [name, words] of Object.entries(checks)) {
   const milliseconds = median(times(() => startMilliseconds([launcher, "check", ...words, "--quiet"])));
-  lines.push(`| ${name} | ${milliseconds.toFixed(0)} |`);
+  rows.push([name, milliseconds.toFixed(0)]);
 }
-lines.push(`| from save to verdict | ${(await savedMilliseconds()).toFixed(0)} |`);
+rows.push(["from save to verdict", (await savedMilliseconds()).toFixed(0)]);
 rmSync(folder, { recursive: true });
-const page = `${root}bench/README.md`;
-writeFileSync(
-  page,
-  insert(readFileSync(page, "utf8"), `${machine(rounds)}\n\n${lines.join("\n")}`, "response"),
-);
-process.stdout.write(`${lines.join("\n")}\n`);
+const figures = table(["", "ms"], rows, 1);
+writeFigures("response", rounds, figures);
+process.stdout.write(`${figures}\n`);

@@ -79,3 +79,10 @@ export function median(values: readonly number[]): number {
   const middle = ascending.length / 2;
   return (ascending[Math.ceil(middle) - 1]! + ascending[Math.floor(middle)]!) / 2;
 }
+
+/** The value of a flag that says how often to measure.  @throws RangeError if it is not a positive integer */
+export function repetitions(flag: string, text: string): number {
+  const value = Number(text);
+  if (!Number.isInteger(value) || value < 1) throw new RangeError(`${flag} takes a whole number from 1 up`);
+  return value;
+}

@@ -1,17 +1,15 @@
-/** Writes how soon random runs find the mutants of Raft into README.md beside this file: `npm run simulations`. */
+/** Writes how soon random runs find the mutants of Raft into README.md beside this file. */
 
-import { readFileSync, writeFileSync } from "node:fs";
 import { catalog } from "../models/catalog.ts";
 import { instantiate, type Mutant, simulate } from "../src/index.ts";
-import { root } from "./contenders.ts";
-import { startCpuClock } from "./cpu-clock.ts";
-import { insert, machine, table } from "./report.ts";
+import { startCpuClock } from "./measure.ts";
+import { table, writeFigures } from "./report.ts";
 import { median } from "./rounds.ts";
 
 const SEEDS = 10;
-const MOST_SECONDS = 60;
+const MAX_SECONDS = 60;
 /** As many as there are unless more are asked for, and how many between two looks at the clock. */
-const MOST_RUNS = 10_000;
+const MAX_RUNS = 10_000;
 const RUNS = 1000;
 
 /** What a seed took; `run` is the number of the run that found something, if one did in time. */
@@ -36,10 +34,10 @@ async function attempt({ model, at }: Mutant, seed: number): Promise<Attempt> {
   } as const;
   const secondsSoFar = startCpuClock();
   let seconds = 0;
-  for (let from = 0; from < MOST_RUNS && seconds <= MOST_SECONDS; from += RUNS) {
+  for (let from = 0; from < MAX_RUNS && seconds <= MAX_SECONDS; from += RUNS) {
     const { violation } = await simulate(instance, { ...options, from, to: from + RUNS });
     seconds = secondsSoFar();
-    if (violation !== undefined && seconds <= MOST_SECONDS) return { run: violation.run + 1, seconds };
+    if (violation !== undefined && seconds <= MAX_SECONDS) return { run: violation.run + 1, seconds };
   }
   return { run: undefined, seconds };
 }
@@ -64,6 +62,4 @@ for (const { mutant } of catalog) {
   ]);
 }
 const head = ["mutant", "seeds that find it", "runs, median", "CPU s, median", "CPU s, most"];
-const file = `${root}bench/README.md`;
-const figures = `${machine(1)}\n\n${table(head, rows, 1)}`;
-writeFileSync(file, insert(readFileSync(file, "utf8"), figures, "simulations"));
+writeFigures("simulations", 1, table(head, rows, 1));

@@ -1,10 +1,9 @@
-/** Writes what programs cost into the benchmark's README: `npm run programs`. */
+/** Writes what programs cost into the benchmark's README. */
 
-import { readFileSync, writeFileSync } from "node:fs";
 import { count } from "../../src/report/text/figures.ts";
 import { root } from "../contenders.ts";
 import { type Measurement, measure } from "../measure.ts";
-import { insert, machine } from "../report.ts";
+import { table, writeFigures } from "../report.ts";
 import { median } from "../rounds.ts";
 
 const ROUNDS = 3;
@@ -27,7 +26,7 @@ process.chdir(`${root}bench/programs`);
 const check = (words: string): Promise<Measurement> =>
   measure([process.execPath, `${root}bin/muchado.js`, ...`check --json --quiet ${words}`.trim().split(" ")]);
 
-async function row(words: string): Promise<string> {
+async function row(words: string): Promise<string[]> {
   const ours: Measurement[] = [];
   for (let round = 0; round < ROUNDS; round++) ours.push(await check(words));
   const { runs } = JSON.parse(ours[0]!.output) as { runs: { states: number }[] };
@@ -38,13 +37,9 @@ async function row(words: string): Promise<string> {
     median(ours.map(({ cpuSeconds }) => cpuSeconds)).toFixed(2),
   ];
   say(cells.join(", "));
-  return `| ${cells.join(" | ")} |`;
+  return cells;
 }
 
-const lines = ["| check | states | wall s | CPU s |", "| --- | ---: | ---: | ---: |"];
-for (const words of ROWS) lines.push(await row(words));
-const file = `${root}bench/README.md`;
-writeFileSync(
-  file,
-  insert(readFileSync(file, "utf8"), `${machine(ROUNDS)}\n\n${lines.join("\n")}`, "programs"),
-);
+const rows: string[][] = [];
+for (const words of ROWS) rows.push(await row(words));
+writeFigures("programs", ROUNDS, table(["check", "states", "wall s", "CPU s"], rows, 1));

@@ -1,17 +1,17 @@
 /**
- * Decides random programs with this build and with that of a commit, on the ADO and over Multi-Paxos: `npm run verdicts -- COMMIT`.
+ * Decides random programs with this build and with that of a commit, on the ADO and over Multi-Paxos: `verdicts COMMIT`.
  * It fails where a verdict or the length of a shortest trace differs.
  */
 
 import { pathToFileURL } from "node:url";
 import fc from "fast-check";
 import { checkedProgram, formedProgram, program } from "../../src/language/test/fixtures/programs.ts";
-import { buildOf } from "../against.ts";
 import { root } from "../contenders.ts";
+import { buildOf } from "../two-builds.ts";
 
 const PROGRAMS = 500;
 /** Larger searches are counted as skipped, and another program is drawn. */
-const MOST_STATES = 20_000;
+const MAX_STATES = 20_000;
 
 const say = (line: string): void => void process.stdout.write(`${line}\n`);
 
@@ -25,7 +25,7 @@ async function deciderIn(folder: string): Promise<(source: string) => string | u
     const read = theoremsOf("random.ado", source, overOf);
     if ("errors" in read) throw new Error(`${read.errors[0]!.message}\n${source}`);
     const { ending, violations, witnesses } = explore(instantiate(read.entries[0]!.model), {
-      maxStates: MOST_STATES,
+      maxStates: MAX_STATES,
       maxBytes: 2 ** 28,
     });
     const found = violations[0] ?? witnesses[0];

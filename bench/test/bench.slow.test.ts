@@ -6,7 +6,11 @@ import { measure } from "../measure.ts";
 import { insert } from "../report.ts";
 
 test("the benchmark runs, and all explorers count the same states and steps", async () => {
-  const { stdout } = await promisify(execFile)(process.execPath, [`${root}dist/bench/bench.js`, "--quick"]);
+  const { stdout } = await promisify(execFile)(process.execPath, [
+    `${root}dist/bench/bench.js`,
+    "spin",
+    "--quick",
+  ]);
   const hasCompiler = spawnSync("gcc", ["--version"]).error === undefined;
   const rows = hasCompiler
     ? ["Muchado, 1 worker", "C, plain", "C, prefetch", "C, limit"]
@@ -29,13 +33,13 @@ test("a process is measured with all its threads", async () => {
   if (process.platform === "linux") expect(peakBytes).toBeGreaterThan(10_000_000);
 });
 
-test("a process that fails is not measured", async () => {
+test("a process that fails is not measured, unless its exit code is expected", async () => {
   await expect(measure([process.execPath, "-e", "process.exit(3)"])).rejects.toThrow("exit code 3");
+  await expect(measure(["false"], [0, 1])).resolves.toMatchObject({ output: "" });
 });
 
 test("figures replace those of the last time and leave the text around them", () => {
-  const text =
-    "before\n<!-- figures: written by npm run bench -->\n\nold\n\n<!-- end of figures -->\nafter\n";
-  expect(insert(insert(text, "first"), "new")).toBe(text.replace("old", "new"));
-  expect(() => insert("no marks", "new")).toThrow("no place for the figures");
+  const text = "before\n<!-- figures of spin -->\n\nold\n\n<!-- end of spin -->\nafter\n";
+  expect(insert(insert(text, "spin", "first"), "spin", "new")).toBe(text.replace("old", "new"));
+  expect(() => insert(text, "liveness", "new")).toThrow("no place for the figures");
 });

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { buildOf, compare, type Run, rowsWith, sentence, type Turn } from "../against.ts";
 import { root } from "../contenders.ts";
+import { buildOf, compare, type Run, rowsWith, sentence, type Turn } from "../two-builds.ts";
 
 const run = (cpuSeconds: number, states = 1000): Run => ({ cpuSeconds, states });
 
