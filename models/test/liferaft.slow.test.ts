@@ -1,9 +1,10 @@
+import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { folder, muchado } from "../../src/cli/test/fixtures/command.ts";
 
-test("liferaft commits two values at one index", async () => {
+test("liferaft commits two values at one index, as the README shows", async () => {
   const { exitCode, stdout } = await muchado(
     ["check", "liferaft", "--property", "agreement", "--workers", "1"],
     {
@@ -12,6 +13,9 @@ test("liferaft commits two values at one index", async () => {
   );
   expect(stdout).toContain("agreement: two values are committed at index 1");
   expect(exitCode).toBe(1);
+  const readme = readFileSync(new URL("../../../README.md", import.meta.url), "utf8");
+  const [, shown] = /^\$ npx muchado check liferaft .*\n([^`]+)/m.exec(readme)!;
+  for (const excerpt of shown!.split(/ *…\n/)) expect(stdout).toContain(excerpt);
 });
 
 test("liferaft does so without Muchado, on LevelDB: an empty log claims the current term for its last entry", async () => {
