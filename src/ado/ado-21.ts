@@ -9,7 +9,7 @@
 
 import type { Method } from "./ado-r.ts";
 
-/** The caches from the root on as `client:time` steps, each joined by a slash; empty for the root. */
+/** The path from the root to a cache, as `client:time` steps joined by slashes. The root's id is empty. */
 export type CacheId = string;
 
 /** Marks a time that some client preempted without winning it. */
@@ -24,11 +24,11 @@ export interface Cache {
 export interface Ado21 {
   /** The committed methods in order. */
   readonly persist: readonly Cache[];
-  /** The uncommitted ones, by cache. */
+  /** The uncommitted methods, sorted by cache id. */
   readonly tree: readonly Cache[];
   /** The next cache of each client that has pulled. */
   readonly next: readonly (readonly [client: number, id: CacheId])[];
-  /** Who owns each time, or {@link NO_OWNER}. */
+  /** The owner of each time, or {@link NO_OWNER}. */
   readonly owners: readonly (readonly [time: number, owner: number])[];
 }
 
@@ -56,16 +56,16 @@ const isThere = (ado: Ado21, id: CacheId): boolean =>
 const ownerAt = ({ owners }: Ado21, time: number): number | undefined =>
   owners.find(([t]) => t === time)?.[1];
 
-/** Where a client can continue: the end of the log and every cache of the tree. */
+/** The places where a pull can continue: the end of the log and every cache of the tree. */
 export const places = (ado: Ado21): CacheId[] => [rootOf(ado), ...ado.tree.map(({ id }) => id)];
 
-/** Times that a pull by anyone can still win, up to `last`: those without an owner, then those that nobody has tried. */
+/** The times up to `last` that a pull can still win: first the preempted ones without an owner, then the untried ones. */
 export function openTimes(ado: Ado21, last: number): number[] {
   const times = ado.owners.filter(([, owner]) => owner === NO_OWNER).map(([time]) => time);
   return [...times, ...untriedTimes(ado, last)];
 }
 
-/** Times after all that were tried, up to `last`. */
+/** The times after the latest one that a pull has tried, up to `last`. */
 export function untriedTimes({ owners }: Ado21, last: number): number[] {
   const latest = owners.at(-1)?.[0] ?? 0;
   return Array.from({ length: Math.max(0, last - latest) }, (_, i) => latest + 1 + i);
@@ -106,7 +106,7 @@ export function push(ado: Ado21, client: number, at: CacheId): Ado21 | undefined
   return pushable(ado, client).includes(at) ? commit(ado, at) : undefined;
 }
 
-/** The effect of a push, whoever may do it. */
+/** Commits the branch up to `at` and prunes the tree, without checking who may push. */
 export function commit(ado: Ado21, at: CacheId): Ado21 {
   return {
     ...ado,
@@ -132,7 +132,7 @@ function put<V>(map: readonly (readonly [number, V])[], key: number, value: V): 
   return [...map.filter(([k]) => k !== key), [key, value] as const].sort(([a], [b]) => a - b);
 }
 
-/** Every time up to `time` that nobody tried is marked as without owner. */
+/** Marks every untried time up to `time` as having no owner. */
 function voteNoOwner(owners: Ado21["owners"], time: number): Ado21["owners"] {
   const marked = Array.from({ length: Math.max(0, time) }, (_, i) => i + 1).map((t) => {
     return owners.find(([known]) => known === t) ?? ([t, NO_OWNER] as const);

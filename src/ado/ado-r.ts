@@ -1,10 +1,10 @@
 /**
  * ADO-R, the atomic distributed object by rounds: the abstract machine that protocols are checked against step by step.
  *
- * A round has one owner, adopts a position as its parent, appends methods and commits a prefix of them. The two guards do
- * not depend on the order in which rounds come about, so late elections and late commits are steps of it too. With one
- * method a round they are those of LiDO (Qiu et al., PLDI 2024, Fig. 6); positions within a round are this project's
- * generalisation. All values are plain and immutable; what methods are is left to the protocol.
+ * A round has one owner, adopts a position as its parent, appends methods and commits a prefix of them. The two guards do not
+ * depend on the order in which rounds are created, so ADO-R also allows late elections and late commits. With one method a
+ * round, the guards are those of LiDO (Qiu et al., PLDI 2024, Fig. 6); positions within a round are this project's
+ * generalisation. All values are plain and immutable. The protocol decides what a method is.
  */
 
 import { isSameData } from "../schema/plain/same.ts";
@@ -17,7 +17,7 @@ export interface Position {
 
 const ROOT: Position = { round: 0, index: 0 };
 
-/** A method that was invoked, as JSON: what it means is for who looks. */
+/** Any JSON value. The ADO stores methods in this form and does not interpret them. */
 export type Method =
   | string
   | number
@@ -26,21 +26,27 @@ export type Method =
   | readonly Method[]
   | { readonly [field: string]: Method };
 
-/** What one owner did: it continued somewhere, invoked methods, and committed the first of them. Rounds and owners are whole numbers; rounds count from 1, owners from 0. */
+/**
+ * One owner's round: the position it adopted, the methods it invoked, and how many of them it committed. Rounds count from 1,
+ * owners from 0.
+ */
 export interface Round {
   readonly round: number;
   readonly owner: number;
-  /** Where the owner continued. */
+  /** The position that the owner adopted. */
   readonly parent: Position;
   readonly methods: readonly Method[];
-  /** How many of the methods are committed; −1 if not even what was adopted is known to be. */
+  /** How many of the methods are committed; −1 if the round has not even committed its parent. */
   readonly committed: number;
 }
 
 /** The rounds that exist, in ascending order. */
 export type AdoR = readonly Round[];
 
-/** A pull that won a round, a method invoked there, or a push of the methods up to `index` of a round (0: of what it adopted). */
+/**
+ * A step of the ADO: a pull wins a round, an invocation adds a method to it, and a push commits its methods up to `index`.
+ * Index 0 commits only what the round adopted.
+ */
 export type AdoEvent =
   | { readonly kind: "pull"; readonly round: number; readonly owner: number; readonly parent: Position }
   | { readonly kind: "invoke"; readonly round: number; readonly method: Method }
@@ -48,7 +54,10 @@ export type AdoEvent =
 
 /** Variants of the ADO. */
 export interface AdoROptions {
-  /** The least index a push commits: 1 if a round can only commit methods of its own; by default 0, also just what it adopted. */
+  /**
+   * The least index that a push may commit. With 1, a round must commit a method of its own. With 0, the default, it may
+   * commit only what it adopted.
+   */
   readonly leastPush?: 0 | 1;
 }
 
@@ -64,7 +73,7 @@ export function roundAt(rounds: AdoR, round: number): Round | undefined {
   return rounds.find((candidate) => candidate.round === round);
 }
 
-/** Whether a position stands in the tree. */
+/** Whether a position exists in the tree. */
 export function exists(rounds: AdoR, { round, index }: Position): boolean {
   if (round === 0) return index === 0;
   const owner = roundAt(rounds, round);
@@ -75,7 +84,7 @@ export function exists(rounds: AdoR, { round, index }: Position): boolean {
 export function branchPositions(rounds: AdoR, position: Position): Position[] {
   const path: Position[] = [];
   for (let at = position, left = rounds.length; at.round > 0; left--) {
-    // Parents that form a circle never reach the root.
+    // The count ends the loop if the parents form a cycle.
     if (!exists(rounds, at) || left === 0) throw new RangeError(`${showPosition(at)} is not in the tree`);
     for (let index = at.index; index >= 1; index--) path.push({ round: at.round, index });
     at = roundAt(rounds, at.round)!.parent;
@@ -137,7 +146,7 @@ export function refusal(rounds: AdoR, event: AdoEvent, { leastPush = 0 }: AdoROp
   }
 }
 
-/** The rounds after an event that is allowed. */
+/** Applies an event to the rounds and returns the new ones. It does not check the guards: `refusal` does. */
 export function apply(rounds: AdoR, event: AdoEvent): AdoR {
   if (event.kind === "pull") {
     const { round, owner, parent } = event;
@@ -152,7 +161,7 @@ export function apply(rounds: AdoR, event: AdoEvent): AdoR {
   });
 }
 
-/** The events that lead from some rounds to others, in an order that makes sense of them, or why none can. */
+/** The events that lead from `before` to `after`, ordered as pulls, invocations, pushes; or the reason why none do. */
 export function eventsBetween(before: AdoR, after: AdoR): readonly AdoEvent[] | string {
   const pulls: AdoEvent[] = [];
   const invokes: AdoEvent[] = [];
@@ -183,7 +192,7 @@ export function showRound({ round, owner, parent, methods, committed }: Round): 
   return `round ${round} of ${showOwner(owner)} after ${showPosition(parent)}: [${shown.join(", ")}]${commit}`;
 }
 
-/** The committed methods, or what of them is not in the tree. */
+/** The committed methods as text, or an error message if a committed position is not in the tree. */
 export function showLog(rounds: AdoR): string[] {
   try {
     return persist(rounds).map(showMethod);

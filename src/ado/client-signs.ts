@@ -1,4 +1,4 @@
-/** What condensed objects say of a client, whatever clients are called: it tells apart those that are interchangeable. */
+/** Hashes of a client's role in a condensed object. They ignore client numbers, so symmetry reduction can sort clients by them. */
 
 import { hashText } from "../schema/plain/hash-text.ts";
 import type { CacheId } from "./ado-21.ts";
@@ -6,8 +6,8 @@ import type { Method } from "./ado-r.ts";
 import { type Condensed, countOf, ownerOf } from "./condensed.ts";
 
 /**
- * The more clients it tells apart, the fewer objects a search meets that differ only in their names.
- * @param signOfState what a state of the object says of the client
+ * A hash of the client's role in the object. The more clients it tells apart, the fewer symmetric copies a search visits.
+ * @param signOfState hashes the client's role in one state of the object
  */
 export function signOf(object: Condensed, client: number, signOfState: (state: Method) => number): number {
   if (ownerOf(object) === client) return -1;
@@ -19,10 +19,10 @@ export function signOf(object: Condensed, client: number, signOfState: (state: M
   return sign | 0;
 }
 
-/** The times of the caches on the way to one, without the names of their owners. */
+/** A cache id with only its times, without the client numbers. */
 const timesOf = (id: CacheId): string => id.replaceAll(/-?\d+:/g, "");
 
-/** A number of a value in which the order of lists does not matter, since that may go by names. */
+/** A hash of a value that ignores the order of lists, since that order may depend on client numbers. */
 export function unordered(value: unknown): number {
   if (typeof value !== "object" || value === null) return hashText(String(value));
   const isList = Array.isArray(value);

@@ -1,12 +1,13 @@
 /**
- * An ADO-21 with everything forgotten that no client can ever tell: what a search of applications keeps of an object.
- * The rules are those of `ado-21.ts`, on caches that carry what their method did instead of the method. Then
+ * An ADO-21 without the details that no client can observe. A search of an application stores objects in this form. The rules
+ * are those of `ado-21.ts`, but a cache holds the result of its method instead of the method. Condensing then does this:
  *
- * - the log is its last state; times up to its end are gone, and of the others only those still open are counted;
- * - a cache that nobody can push any more is only a state to continue from: it has no owner and no answer, vanishes if
- *   it changed nothing, and is one with its equals beside it;
- * - a cache vanishes that can neither be continued from nor lead to one that can, or to one that can be pushed;
- * - a client that will not invoke or push before it has pulled again has no place in the tree.
+ * - It replaces the log by its last state. It drops the times up to the log's end, and numbers only the later ones that are
+ *   open.
+ * - It removes the owner and the answer of a cache that nobody can push, since a pull can only adopt its state. It drops such
+ *   a cache if the method changed nothing, and merges it with equal siblings.
+ * - It drops a cache that no client can continue from or push, unless the cache leads to one that is kept.
+ * - It drops the position of a client that will pull again before it invokes or pushes.
  *
  * All values are plain and canonical: equal ones have equal JSON.
  */
@@ -39,28 +40,28 @@ export interface Condensed {
   readonly committed: Method;
   /** How many times nobody has tried yet. */
   readonly left: number;
-  /** Without a log. The methods of its caches are pairs: the state after it, and its answer. */
+  /** The ADO with an empty log. The `method` of each cache is a pair: the state after the method, and its answer. */
   readonly ado: Ado21;
-  /** Clients that may still invoke where they are; others in the tree can only push. */
+  /** The clients that may still invoke at their position. Other clients in the tree can only push. */
   readonly invokers: readonly number[];
-  /** How many methods each client in the tree has invoked at its time, where that is bounded. */
+  /** How many methods each client in the tree has invoked since its pull, if a bound limits that. */
   readonly invoked: readonly (readonly [client: number, count: number])[];
 }
 
-/** What a client may still do with an object before it pulls again; a client that is `gone` does not even do that. */
+/** What a client may still do with an object before its next pull. A client that is `gone` will not pull again either. */
 export type Claim = "gone" | "none" | "push" | "invoke";
 
-/** The object before anything happened. */
+/** The initial object, with `times` untried times. */
 export function untouched(state: Method, times: number): Condensed {
   return { committed: state, left: times, ado: EMPTY, invokers: [], invoked: [] };
 }
 
-/** The object with as many times ahead as it had at first: where times never run out, a run can go round. */
+/** Refills the object's untried times, up to `times` in all. Times then never run out, so a run can have a cycle. */
 export function renewed(object: Condensed, times: number): Condensed {
   return { ...object, left: Math.max(0, times - object.ado.owners.length) };
 }
 
-/** An outcome of an operation before it is condensed: what the object is, and what the client sees. */
+/** The outcome of an operation: the object before it is condensed again, and the value that the client receives. */
 export interface Outcome {
   readonly after: Condensed;
   readonly seen: Method;
@@ -69,11 +70,11 @@ export interface Outcome {
 /** A pull that succeeds. */
 export interface Won extends Outcome {
   readonly at: CacheId;
-  /** How many times that nobody had tried it leaves behind, without an owner. */
+  /** How many untried times the pull skips. They stay open, without an owner. */
   readonly skipped: number;
 }
 
-/** Every way in which a pull succeeds; what is seen is the state adopted. */
+/** All outcomes of a successful pull. The client receives the state that it adopts. */
 export function pulls(object: Condensed, client: number): Won[] {
   const before = condense(object, client, "none");
   const { ado } = before;
@@ -89,13 +90,12 @@ export function pulls(object: Condensed, client: number): Won[] {
   );
 }
 
-/** Who owns the latest time, as far as that matters still; 0 for nobody. */
+/** The owner of the latest time; 0 if there is none, or condensing has dropped it. */
 export function ownerOf({ ado }: Condensed): number {
   return Math.max(0, ado.owners.at(-1)?.[1] ?? 0);
 }
 
-/** Every way in which a pull fails and takes the ownership of the latest time from whoever has it: it spends one time, or
- *  more. */
+/** All outcomes of a failed pull that preempts the owner of the latest time. Each uses up one or more times. */
 export function preempted(object: Condensed): Condensed[] {
   const { ado, left } = object;
   return untriedTimes(ado, latestOf(ado) + left).map((time) => triedAfter(object, preempt(ado, time)!));
@@ -108,12 +108,12 @@ export function stateForNext({ ado, ...object }: Condensed, client: number): Met
   return stateAt({ ...object, ado }, parentOf(next));
 }
 
-/** How many methods the client has invoked at its time, where that is counted. */
+/** How many methods the client has invoked since its pull; 0 if they are not counted. */
 export function countOf({ invoked }: Condensed, client: number): number {
   return invoked.find(([other]) => other === client)?.[1] ?? 0;
 }
 
-/** The client invokes a method with the given effect. */
+/** The object after the client invokes a method that leads to `state` and returns `answer`. */
 export function invokes(
   object: Condensed,
   client: number,
@@ -128,7 +128,7 @@ export function invokes(
   return { ...object, ado, invoked };
 }
 
-/** Every way in which a push succeeds, with the number of methods it commits; what is seen is the last one's answer. */
+/** All outcomes of a successful push, each with the number of methods it commits. The client receives the last one's answer. */
 export function pushes(object: Condensed, client: number): (Outcome & { readonly count: number })[] {
   return pushable(object.ado, client).map((at) => {
     const ado = push(object.ado, client, at)!;
@@ -136,7 +136,7 @@ export function pushes(object: Condensed, client: number): (Outcome & { readonly
   });
 }
 
-/** The object after an operation, when `client` may still do what `claim` says. */
+/** Condenses the object after an operation. `claim` says what `client` may still do with it. */
 export function condense(object: Condensed, client: number, claim: Claim): Condensed {
   const owners = object.ado.owners.map(([time, owner]) =>
     claim === "gone" && owner === client ? ([time, 0] as const) : ([time, owner] as const),
@@ -158,20 +158,20 @@ function stateAt({ committed, ado }: Condensed, at: CacheId): Method {
 
 const latestOf = ({ owners }: Ado21): number => owners.at(-1)?.[0] ?? 0;
 
-/** The object with `ado` in which perhaps a time was tried that nobody had tried before. */
+/** Puts `ado` into the object, and subtracts the times that it has newly tried from `left`. */
 function triedAfter(object: Condensed, ado: Ado21): Condensed {
   return { ...object, ado, left: object.left - (latestOf(ado) - latestOf(object.ado)) };
 }
 
-/** A cache with what stands on it. */
+/** A cache with its subtree. */
 interface Branch {
-  /** How many open times lie before it. */
+  /** The number of open times at or before the cache's time. */
   readonly time: number;
-  /** Who can push it; 0 for nobody. */
+  /** The client that can push it; 0 for none. */
   readonly owner: number;
   readonly state: Method;
   readonly answer: Method;
-  /** Clients whose next cache stands here, with its time. */
+  /** The clients whose next cache is a child of this one, each with that cache's time. */
   readonly next: readonly (readonly [client: number, time: number])[];
   readonly above: readonly Branch[];
 }
@@ -181,7 +181,7 @@ class Condenser {
   readonly #root: CacheId;
   /** The times that can still be won. */
   readonly #open: readonly number[];
-  /** Who can push. */
+  /** The owner of the latest time, who alone can push. */
   readonly #owner: number;
   readonly #below = new Map<CacheId, Cache[]>();
   readonly #tree: Cache[] = [];
@@ -233,7 +233,7 @@ class Condenser {
     return this.#open.filter((open) => open <= time).length;
   }
 
-  /** What stands on the cache `at`, whose state is `state`. */
+  /** The condensed children of the cache `at`, whose state is `state`, and the clients positioned at it. */
   #raise(at: CacheId, state: Method): Pick<Branch, "above" | "next"> {
     const next = this.#object.ado.next
       .filter(([client, id]) => parentOf(id) === at && this.#keeps(client, id))
@@ -258,7 +258,7 @@ class Condenser {
     return { time, owner, state, answer: owner > 0 ? answer : null, ...this.#raise(cache.id, state) };
   }
 
-  /** Who can push the cache. */
+  /** The client that can push the cache; 0 for none. */
   #pusherOf({ id }: Cache): number {
     const next = nextOf(this.#object.ado, this.#owner);
     if (this.#owner <= 0 || next === undefined) return 0;
@@ -266,7 +266,7 @@ class Condenser {
     return id === own || id.endsWith(`/${own}`) ? this.#owner : 0;
   }
 
-  /** Whether a client whose next cache stands in the tree can still do something there. */
+  /** Whether a client with the next cache `id` can still invoke or push there. */
   #keeps(client: number, id: CacheId): boolean {
     if (this.#object.invokers.includes(client)) return true;
     return (
@@ -290,14 +290,14 @@ class Condenser {
   }
 }
 
-/** Branches in a fixed order, without those beside which another one is as good. */
+/** Sorts sibling branches, and drops duplicates and those that a sibling replaces. */
 function distinct(branches: readonly Branch[]): Branch[] {
   const texts = new Map(branches.map((branch) => [JSON.stringify(branch), branch] as const));
   const sorted = [...texts].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, branch]) => branch);
   return sorted.filter((branch, i) => !sorted.some((other, j) => i !== j && replaces(other, branch)));
 }
 
-/** Whether to continue from `branch` is to continue from `other`, too. Branches are not equal. */
+/** Whether `branch` is redundant: a pull that adopts it could adopt `other`, with the same state. The two must differ. */
 function replaces(other: Branch, branch: Branch): boolean {
   const isLeaf = branch.owner === 0 && branch.next.length === 0 && branch.above.length === 0;
   if (!isLeaf || other.owner > 0 || other.time > branch.time) return false;

@@ -1,4 +1,4 @@
-/** The guards of the atomic distributed object in words: what a person is told when one of them is broken. */
+/** The guards of the atomic distributed object in plain English, for the report of a violation. */
 
 const guards: { readonly [name: string]: string } = {
   PullPre:
@@ -8,7 +8,7 @@ const guards: { readonly [name: string]: string } = {
     "A push commits methods of its round that are not committed yet, and only while no later round continues at a position below them.",
 };
 
-/** The rule that a reason such as `PullPre: …` says is broken; `undefined` where it names none. */
+/** The guard that a reason such as `PullPre: …` names, in plain English; `undefined` if it names none. */
 export function guardInWords(reason: string): string | undefined {
   const [, name = ""] = /^(\w+): /.exec(reason) ?? [];
   return Object.hasOwn(guards, name) ? guards[name] : undefined;

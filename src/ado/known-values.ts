@@ -1,7 +1,7 @@
 import { entry } from "../schema/plain/entry.ts";
 import type { Method } from "./ado-r.ts";
 
-/** A value that is the same object wherever it comes up. */
+/** An interned value: equal values share one such object. */
 export interface Known {
   readonly value: Method;
   /** Its JSON. */
@@ -9,7 +9,7 @@ export interface Known {
   readonly number: number;
 }
 
-/** The values that came up so far, each once. */
+/** A table of interned values. */
 export class KnownValues {
   readonly #byText = new Map<string, Known>();
   #byObject = new WeakMap<object, Known>();
@@ -25,7 +25,7 @@ export class KnownValues {
     return known;
   }
 
-  /** Gives up all values: what is equal to one of them will be another object. */
+  /** Empties the table. A value that is interned later gets a new object, even if it equals an earlier one. */
   forget(): void {
     this.#byText.clear();
     this.#byObject = new WeakMap();

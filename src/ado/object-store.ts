@@ -1,4 +1,4 @@
-/** Condensed objects of which there is one for all that are equal, between their plain values and what operations work on. */
+/** Interns condensed objects, and converts between their plain values and the trees that operations work on. */
 
 import { entry } from "../schema/plain/entry.ts";
 import { type CacheId, extend, NO_OWNER, parentOf, timeOf } from "./ado-21.ts";
@@ -8,7 +8,7 @@ import type { Known, KnownValues } from "./known-values.ts";
 import { type Branch, type KnownPlace, type Place, type Pruning, SharedCaches } from "./shared-caches.ts";
 import { type Spot, spotsOf, standsIn } from "./spots.ts";
 
-/** An object between an operation and what is left of it. */
+/** An object that an operation has changed and that is not condensed yet. */
 export interface Loose extends Pick<Pruning, "owner" | "open" | "canPush" | "rank"> {
   readonly committed: Known;
   readonly left: number;
@@ -17,12 +17,12 @@ export interface Loose extends Pick<Pruning, "owner" | "open" | "canPush" | "ran
   readonly invoked: Condensed["invoked"];
 }
 
-/** A condensed object; its times are as they are. */
+/** An interned condensed object. Its times are renumbered already, so `rank` is the identity. */
 export interface Shared extends Loose {
   readonly root: KnownPlace;
   readonly plain: Condensed;
   readonly spots: readonly Spot[];
-  /** What {@link ObjectStore.claimed} has answered. */
+  /** The cached results of {@link ObjectStore.claimed}, by client and claim. */
   readonly claimed: (Shared | undefined)[];
 }
 
@@ -33,7 +33,7 @@ const CLAIMS: readonly Claim[] = ["gone", "none", "push", "invoke"];
 const asItIs = (time: number): number => time;
 
 export class ObjectStore {
-  /** Whether only the owner of the latest time has a place in the tree. */
+  /** Whether only the owner of the latest time may still invoke, so that other clients' positions are dropped. */
   readonly hasOwnersOnly: boolean;
   readonly #caches = new SharedCaches();
   readonly #objects = new Map<string, Shared>();
@@ -47,14 +47,17 @@ export class ObjectStore {
     return this.#caches.values;
   }
 
-  /** Gives up all objects: what is equal to one of them will be another object. */
+  /** Empties the store. An object that is interned later is a new one, even if it equals an earlier one. */
   forget(): void {
     this.#caches.forget();
     this.#objects.clear();
     this.#known = new WeakMap();
   }
 
-  /** {@link condense} of an object that is condensed already: most operations ask for the same few. */
+  /**
+   * {@link condense} for an object that is condensed already. It caches the result, since most operations ask for the same
+   * few.
+   */
   claimed(object: Condensed, client: number, claim: Claim): Shared {
     const before = this.of(object);
     const at = (client - 1) * CLAIMS.length + CLAIMS.indexOf(claim);
@@ -65,7 +68,7 @@ export class ObjectStore {
     return before.claimed[at];
   }
 
-  /** What is left of an object when `client` may still do what `claim` says. */
+  /** Condenses and interns an object. `claim` says what `client` may still do with it. */
   condense(object: Loose, client: number, claim: Claim): Shared {
     const { committed, left, open, rank } = object;
     const isDropped = claim === "gone" || claim === "none";
@@ -120,7 +123,7 @@ export class ObjectStore {
     });
   }
 
-  /** The object of a plain value. */
+  /** The interned object for a plain value. */
   of(object: Condensed): Shared {
     const known = this.#known.get(object);
     if (known !== undefined) return known;

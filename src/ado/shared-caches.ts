@@ -1,15 +1,15 @@
 /**
- * The tree of a condensed object as branches that are the same object where they are equal, and what condensing makes of one.
- * `condensed.ts` says what may be forgotten and why; times are counted as there, by how many open ones lie at or before them.
+ * Prunes the tree of a condensed object, and interns its branches. `condensed.ts` says what may be dropped and why. As there,
+ * a time is represented by the number of open times at or before it.
  */
 
 import { entry } from "../schema/plain/entry.ts";
 import { type Known, KnownValues } from "./known-values.ts";
 
-/** Clients whose next cache stands somewhere, in ascending order, with its time. */
+/** The clients positioned at one place, in ascending order, each with the time of its next cache. */
 export type Standing = readonly (readonly [client: number, time: number])[];
 
-/** The end of the log or a cache: what stands on it. */
+/** A node of the tree, which is the end of the log or a cache: its children, and the clients positioned at it. */
 export interface Place {
   readonly above: readonly Branch[];
   readonly next: Standing;
@@ -17,18 +17,18 @@ export interface Place {
 
 export interface Branch extends Place {
   readonly time: number;
-  /** Who can push the cache; 0 for nobody. */
+  /** The client that can push the cache; 0 for none. */
   readonly owner: number;
   readonly state: Known;
-  /** `null` where nobody can push it. */
+  /** The method's answer; `null` if no client can push the cache. */
   readonly answer: Known;
 }
 
-/** A branch of which there is one. */
+/** An interned branch: equal branches share one such object. */
 export interface KnownBranch extends Branch {
   readonly above: readonly KnownBranch[];
   readonly number: number;
-  /** By which branches are put in order. */
+  /** Its JSON, by which siblings are sorted. */
   readonly text: string;
 }
 
@@ -36,21 +36,21 @@ export interface KnownPlace extends Place {
   readonly above: readonly KnownBranch[];
 }
 
-/** What decides on what is left of a tree. */
+/** The facts about an object that decide which parts of its tree are kept. */
 export interface Pruning {
-  /** Who owns the latest time; 0 for nobody that matters. */
+  /** The owner of the latest time; 0 if there is none, or it is gone. */
   readonly owner: number;
-  /** Whether the owner can push what it could push before. */
+  /** Whether the owner can still push its caches. */
   readonly canPush: boolean;
-  /** Clients that may invoke where they stand. */
+  /** The clients that may invoke at their position. */
   readonly invokers: readonly number[];
-  /** A client that has no place in the tree any more; 0 for none. */
+  /** A client whose position is dropped; 0 for none. */
   readonly dropped: number;
   /** Whether there are times that nobody has tried yet. */
   readonly hasTimesLeft: boolean;
-  /** How many times can still be won of those that were tried. */
+  /** How many of the tried times a pull can still win. */
   readonly open: number;
-  /** What a time is from now on. */
+  /** Gives the new number of a time. */
   readonly rank: (time: number) => number;
 }
 
@@ -59,7 +59,7 @@ export class SharedCaches {
   readonly #branches = new Map<string, KnownBranch>();
   #count = 0;
 
-  /** What is left of a place whose state is `state`; `isOwned` says whether it stands on a cache that the owner can push. */
+  /** Prunes the subtree of a place whose state is `state`. `isOwned`: the owner can push this cache or an ancestor. */
   prune(place: Place, state: Known, pruning: Pruning, isOwned = false): KnownPlace {
     const { owner, canPush, invokers, dropped, open, hasTimesLeft, rank } = pruning;
     const next: (readonly [number, number])[] = [];
@@ -95,7 +95,7 @@ export class SharedCaches {
     return { above: above.length > 1 ? distinct(above) : above, next };
   }
 
-  /** Gives up all branches and values: what is equal to one of them will be another object. */
+  /** Empties the tables of branches and values. Those that are interned later get new objects. */
   forget(): void {
     this.#branches.clear();
     this.values.forget();
@@ -112,13 +112,13 @@ export class SharedCaches {
   }
 }
 
-/** Branches in a fixed order, without those beside which another one is as good. */
+/** Sorts sibling branches, and drops duplicates and those that a sibling replaces. */
 function distinct(branches: readonly KnownBranch[]): KnownBranch[] {
   const sorted = [...new Set(branches)].sort((a, b) => (a.text < b.text ? -1 : 1));
   return sorted.filter((branch) => !sorted.some((other) => other !== branch && replaces(other, branch)));
 }
 
-/** Whether to continue from `branch` is to continue from `other`, too. */
+/** Whether `branch` is redundant: a pull that adopts it could adopt `other`, with the same state. */
 function replaces(other: KnownBranch, branch: KnownBranch): boolean {
   const isLeaf = branch.owner === 0 && branch.next.length === 0 && branch.above.length === 0;
   return isLeaf && other.owner === 0 && other.time <= branch.time && other.state === branch.state;

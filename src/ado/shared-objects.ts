@@ -1,6 +1,6 @@
 /**
- * What operations make of condensed objects, as `condensed.ts` has it, in a small part of the time: equal parts are the same
- * object, so that nothing is compared or written out twice. Objects go in and come out as plain values, equal ones as one.
+ * A fast implementation of the operations of `condensed.ts`. It interns all parts of an object, so it compares them by
+ * identity and serializes each once. Arguments and results are plain values, and equal results are the same object.
  */
 
 import { entry } from "../schema/plain/entry.ts";
@@ -12,7 +12,7 @@ import { type Loose, ObjectStore } from "./object-store.ts";
 import type { Branch, Place, Standing } from "./shared-caches.ts";
 import { nextAmong, replaceAt } from "./spots.ts";
 
-/** What an operation comes to, once it is known what the client may still do there. */
+/** Gives the condensed object after an operation, for what the client may still do with it. */
 export type After = (claim: Claim) => Condensed;
 
 export interface Outcome {
@@ -21,26 +21,26 @@ export interface Outcome {
 }
 
 export interface Won extends Outcome {
-  /** Where the client continues; empty for the end of the log. */
+  /** The cache that the client adopts; empty for the end of the log. */
   readonly at: CacheId;
-  /** How many times that nobody had tried it leaves behind, without an owner. */
+  /** How many untried times the pull skips. They stay open, without an owner. */
   readonly skipped: number;
-  /** Who owns the latest time. */
+  /** The owner of the latest time after the pull. */
   readonly owner: number;
 }
 
-/** Other names for clients. */
+/** A permutation of the clients. */
 export interface Renaming {
   readonly nameOf: (client: number) => number;
-  /** Gives the state of an object with the other names in it. */
+  /** Applies the permutation to the clients that a state of the object names. */
   readonly restate: (state: Method) => Method;
 }
 
 export class SharedObjects {
   readonly #store: ObjectStore;
-  /** By request, then by state. */
+  /** The cached effects of methods, by request and then by state. */
   #effects = new WeakMap<object, Map<Method, unknown>>();
-  /** By renaming: the states that were renamed. */
+  /** The cached results of each `restate`. */
   #restated = new WeakMap<Renaming["restate"], Map<Known, Known>>();
 
   constructor(hasOwnersOnly = false) {
@@ -51,31 +51,31 @@ export class SharedObjects {
     return this.#store.hasOwnersOnly;
   }
 
-  /** Gives up what was kept only so as not to make it again. */
+  /** Empties all caches. */
   forget(): void {
     this.#store.forget();
     this.#restated = new WeakMap();
     this.#effects = new WeakMap();
   }
 
-  /** The value itself, or the one that it is equal to. */
+  /** The interned value that equals `value`. */
   valueOf(value: Method): Method {
     return this.#store.values.of(value).value;
   }
 
-  /** The object itself, or the one that it is equal to. */
+  /** The interned object that equals `object`. */
   same(object: Condensed): Condensed {
     return this.#store.of(object).plain;
   }
 
-  /** The object when `client` may still do what `claim` says. */
+  /** Condenses the object. `claim` says what `client` may still do with it. */
   condense(object: Condensed, client: number, claim: Claim): Condensed {
     return this.#store.claimed(object, client, claim).plain;
   }
 
   /**
-   * Every way in which a pull succeeds that skips at least `from` of the times that nobody has tried, and less than `to`; what is
-   * seen is the state adopted.
+   * All outcomes of a successful pull that skips at least `from` untried times, and fewer than `to`. The client receives the
+   * state that it adopts.
    */
   pulls(object: Condensed, client: number, from = 0, to = Infinity): Won[] {
     const before = this.#store.claimed(object, client, "none");
@@ -83,7 +83,7 @@ export class SharedObjects {
     const latest = open + (owner > 0 ? 1 : 0);
     const invoked = before.invoked.filter(([other]) => other !== client);
     const wins: Won[] = [];
-    /** The client wins a time, and its next cache is there counted as `own`. */
+    /** Adds the outcomes in which the client wins `time`. Its next cache gets the time `own`. */
     const win = (time: number, own: number, skipped: number, change: Partial<Loose>): void => {
       for (const { id, path, time: earlier, state } of spots) {
         if (earlier >= time) continue;
@@ -108,8 +108,7 @@ export class SharedObjects {
     return wins;
   }
 
-  /** Every way in which a pull of `client` fails and takes the ownership of the latest time from whoever has it: it spends up to
-   *  `most` times. */
+  /** All outcomes of a failed pull by `client` that preempts the owner of the latest time. Each uses up 1 to `most` times. */
   preempted(object: Condensed, client: number, most = object.left): After[] {
     const before = this.#store.of(object);
     return Array.from({ length: Math.min(before.left, most) }, (_, i) => {
@@ -125,13 +124,13 @@ export class SharedObjects {
     return this.#store.of(object).spots.find(({ next }) => nextAmong(next, client))?.state.value;
   }
 
-  /** What a request makes of a state, asked for once: `run` must depend on the two alone. */
+  /** Caches the result of `run`, which must depend only on the request and the state. */
   effectOf<E>(request: object, state: Method, run: () => E): E {
     const effects = entry(this.#effects, request, () => new Map<Method, unknown>());
     return entry(effects, state, run) as E;
   }
 
-  /** The client invokes a method with the given effect. */
+  /** The client invokes a method that leads to `state` and returns `answer`. */
   invokes(object: Condensed, client: number, state: Method, answer: Method, isCounted: boolean): After {
     const before = this.#store.of(object);
     const { path, next } = before.spots.find((spot) => nextAmong(spot.next, client))!;
@@ -153,14 +152,14 @@ export class SharedObjects {
     return (claim) => this.#store.condense(loose, client, claim).plain;
   }
 
-  /** Every way in which a push succeeds, with the number of methods it commits; what is seen is the last one's answer. */
+  /** All outcomes of a successful push, each with the number of methods it commits. The client receives the last one's answer. */
   pushes(object: Condensed, client: number): (Outcome & { readonly count: number })[] {
     const before = this.#store.of(object);
     const found: (Outcome & { readonly count: number })[] = [];
     const look = ({ above }: Place, count: number): void => {
       for (const cache of above) {
         if (cache.owner === client) {
-          // Those that pulled late leave open times behind.
+          // The commit closes the open times up to this cache's. Later ones stay open, and are renumbered.
           const open = before.open - cache.time;
           const rank = (time: number): number => Math.max(0, time - cache.time);
           const loose = { ...before, committed: cache.state, root: cache, open, rank };
@@ -174,7 +173,7 @@ export class SharedObjects {
     return found;
   }
 
-  /** The object as it is where clients are called by other names. Answers must not name any. */
+  /** The object with its clients permuted. The answers in its caches must not name clients. */
   renamed(object: Condensed, { nameOf, restate }: Renaming): Condensed {
     const before = this.#store.of(object);
     const { values } = this.#store;
@@ -203,7 +202,7 @@ export class SharedObjects {
   }
 }
 
-/** The counts with one method more of `client`. */
+/** Adds one to the count of `client`. */
 function withOneMore(invoked: Condensed["invoked"], client: number): Condensed["invoked"] {
   const count = nextAmong(invoked, client)?.[1] ?? 0;
   const others = invoked.filter(([other]) => other !== client);

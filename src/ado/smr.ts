@@ -1,10 +1,10 @@
-/** State machine replication: the committed methods and nothing else, as much as its users may know of an ADO. */
+/** State machine replication: the view of an ADO that shows only its committed methods. */
 
 import type { Explanation, Specification } from "../model/property.ts";
 import { isSameData } from "../schema/plain/same.ts";
 import type { Method } from "./ado-r.ts";
 
-/** One log to which methods are appended, one or several at a time, and nothing is ever taken back. */
+/** The specification of a replicated log: a step appends one or more methods, and never removes any. */
 export const smrSpecification: Specification<readonly Method[]> = {
   initial: (log) => (log.length === 0 ? undefined : "the log is not empty at first"),
   explain: (before, after) => appended(before, after),

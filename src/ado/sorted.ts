@@ -1,14 +1,14 @@
 /**
- * From ADO-R to ADO-21. A concrete run can win and commit rounds in any order, which ADO-21 cannot follow step by step:
- * there, a later owner preempts an earlier one for good. But listed by round, the same events are a run of ADO-21 that
- * ends with the same log. The authors prove refinement by such a reordering; here it is a second opinion, independent of
- * the guards of ADO-R.
+ * Replays a state of ADO-R on ADO-21. A concrete run can win and commit rounds in any order. ADO-21 cannot follow that step by
+ * step, because there a later owner preempts an earlier one for good. Sorted by round, however, the same events are a run of
+ * ADO-21 that ends with the same log. The paper proves refinement by such a reordering. Here it is a second check, independent
+ * of the guards of ADO-R.
  */
 
 import { type Ado21, type CacheId, commit, EMPTY, invoke, nextOf, pull, push, rootOf } from "./ado-21.ts";
 import { type AdoR, type Position, persist, roundAt, showPosition } from "./ado-r.ts";
 
-/** Replays rounds in their order on ADO-21: the state it ends in, or the step that is no step of ADO-21. */
+/** Replays rounds in ascending order on ADO-21. Returns the final state, or a message about the step that ADO-21 refuses. */
 export function replaySorted(rounds: AdoR): Ado21 | string {
   const caches = new Map<string, CacheId>();
   const cacheAt = (position: Position): CacheId => {
@@ -40,7 +40,7 @@ export function replaySorted(rounds: AdoR): Ado21 | string {
   return ado;
 }
 
-/** A push of nothing but what the round adopted: no step of the published ADO-21, which commits a method of one's own. */
+/** Commits only what a round adopted. The published ADO-21 has no such step: its push commits a method of the pusher. */
 function pushInherited(ado: Ado21, target: CacheId): Ado21 | undefined {
   if (target === rootOf(ado)) return ado;
   return ado.tree.some(({ id }) => id === target) ? commit(ado, target) : undefined;

@@ -1,4 +1,4 @@
-/** Where a client can continue in a shared tree: the end of the log and its caches, with their ids. */
+/** A place that a pull can adopt, which is the end of the log or a cache, with its id and its path in the tree. */
 
 import { type CacheId, extend } from "./ado-21.ts";
 import type { Known } from "./known-values.ts";
@@ -7,7 +7,7 @@ import type { Place, Standing } from "./shared-caches.ts";
 export interface Spot extends Place {
   /** Empty for the end of the log. */
   readonly id: CacheId;
-  /** The positions that lead there from the end of the log. */
+  /** The indices of the children that lead here from the end of the log. */
   readonly path: readonly number[];
   readonly time: number;
   readonly state: Known;
@@ -20,7 +20,7 @@ export function spotsOf({ root, committed }: { readonly root: Place; readonly co
   const caches: Spot[] = [];
   const look = (at: CacheId, path: readonly number[], { above }: Place): void => {
     for (const [i, cache] of above.entries()) {
-      // A cache that nobody can push is told from those beside it only.
+      // A cache without an owner gets a negative number, which only has to differ from those of its siblings.
       const id = extend(at, cache.owner > 0 ? cache.owner : -1 - i, cache.time);
       const { time, state, answer, next } = cache;
       const way = [...path, i];
@@ -34,7 +34,7 @@ export function spotsOf({ root, committed }: { readonly root: Place; readonly co
   return [{ id: "", path: [], time: 0, state: committed, answer: undefined, above, next }, ...caches];
 }
 
-/** The tree with another place at the end of `path`. */
+/** A copy of the tree in which `change` has replaced the place at the end of `path`. */
 export function replaceAt<P extends Place>(
   place: P,
   path: readonly number[],
@@ -45,11 +45,11 @@ export function replaceAt<P extends Place>(
   return { ...place, above: place.above.with(first, replaceAt(place.above[first]!, rest, change)) };
 }
 
-/** Whether the next cache of a client stands in the tree. */
+/** Whether the client has a position in the tree. */
 export function standsIn({ above, next }: Place, client: number): boolean {
   return nextAmong(next, client) !== undefined || above.some((cache) => standsIn(cache, client));
 }
 
-/** The next cache of a client, if it is among some. */
+/** The entry of `client` in a list of pairs, if it has one. */
 export const nextAmong = (next: Standing, client: number): Standing[number] | undefined =>
   next.find((one) => one[0] === client);

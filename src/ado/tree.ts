@@ -1,4 +1,4 @@
-/** ADO-R as the tree it is read as: elections that stand on positions, methods on their elections, commits from the root. */
+/** Turns ADO-R into a tree for display. An election is a child of the position it adopted, and its methods follow it. */
 
 import type { CacheTree, DrawnCache } from "../model/property.ts";
 import {
@@ -12,7 +12,7 @@ import {
   showPosition,
 } from "./ado-r.ts";
 
-/** The caches of some rounds; index 0 of a round is its election. */
+/** The tree of the rounds. Index 0 of a round is its election. */
 export function drawTree(rounds: AdoR, answers: readonly string[] = []): CacheTree {
   const committed = new Set(
     rounds.flatMap(({ round, committed: index }) => committedUpTo(rounds, { round, index })),
@@ -44,7 +44,7 @@ export function drawTree(rounds: AdoR, answers: readonly string[] = []): CacheTr
   return { caches, log: showLog(rounds), answers };
 }
 
-/** What a commit covers: the elections and methods from the root to `position`, as far as they are in the tree. */
+/** The ids that a commit of `position` covers: all elections and methods on its branch that exist in the tree. */
 function committedUpTo(rounds: AdoR, position: Position): string[] {
   const covered = new Set<string>();
   let at = position;

@@ -1,19 +1,19 @@
 /**
- * How a theorem's steps read and replace the parts of a state. The functions are made from source, with the names of the parts
- * as constants in it: a name that varies is searched for at each access, which took a quarter of the time of a search.
+ * Generates the functions that read and write the parts of a theorem's state. Their source has the names of the parts as
+ * constants, because looking up variable names took a quarter of the time of a search.
  */
 
 import type { Cells, Move } from "./moves.ts";
 
-/** A state by the names of its parts, each of which is read and replaced whole. */
+/** Reads and writes the named parts of a state. Each part is replaced as a whole. */
 export interface Access<Draft> {
-  /** All parts, in the order of the names. */
+  /** Reads all parts, in the order of their names. */
   read(s: Draft): Cells;
-  /** Replaces what a step changes. */
+  /** Writes the parts that a step changes. */
   write(s: Draft, move: Move): void;
 }
 
-/** Access to a state with records `objects` and `clients` of these names, and `seen` if it has that. */
+/** Generates the access to a state with these objects and clients, and with the field `seen` if `hasSeen`. */
 export function accessTo<Draft>(
   objects: readonly string[],
   clients: readonly string[],
@@ -41,7 +41,7 @@ function partsOf(record: string, names: readonly string[]): string[] {
   return names.map((name) => `s.${record}[${JSON.stringify(name)}]`);
 }
 
-/** Source that puts `after` into the part of number `index`. */
+/** Source code that assigns `after` to the part with the number `index`. */
 function replace(parts: readonly string[]): string {
   return `switch (index) { ${parts.map((part, i) => `case ${i}: ${part} = after; break;`).join(" ")} }`;
 }

@@ -1,4 +1,4 @@
-/** What the steps of a theorem's system tell of its calls, and what that comes to in a complete run. */
+/** The events that a theorem's steps count, and the remarks and vacuity warnings that a complete run derives from the counts. */
 
 import type { Account } from "../../model/model.ts";
 import { count } from "../../schema/plain/count.ts";
@@ -7,12 +7,12 @@ import type { CompiledTheorem } from "../compile/compile-theorem.ts";
 import { fail, isFail, nothingValue, type Value } from "../compile/values.ts";
 import { unchangedIn } from "./readings.ts";
 
-/** What a step tells of a call that ends, or of an invocation, by what that answered. */
+/** The name of the event that a call or an invocation ends with this answer. */
 export const toldOf = (what: "call" | "invocation", name: string, answer: Value): string =>
   `${what} of ${name} ${isFail(answer) ? "failed" : "answered"}`;
-/** What a pull tells that could not succeed for want of times, ballots or whatever the bound is called. */
+/** The name of the event that a pull fails because a bound, such as `times` or `ballots`, is used up. */
 export const ranOut = (bound: string): string => `${bound} ran out`;
-/** What an invocation tells that failed because its client may invoke no more before it pulls again. */
+/** The name of the event that an invocation fails because its client has reached the limit of methods for one pull. */
 export const noRoomFor = (name: string): string => `no room for ${name}`;
 
 /** A bound that pulls use up, by its name in the plural. */
@@ -25,8 +25,8 @@ export interface Supply {
 type Told = { readonly [what: string]: number };
 
 /**
- * A theorem that holds where no call succeeds says nothing, unless it asks for no more than that something can happen.
- * Where a supply ran out, a defect may show only with more of it.
+ * Summarizes the counted events of a complete run. The run is vacuous if a procedure or method never succeeds, unless the
+ * claim is `sometimes`. If a bound was used up, a remark says that a larger one may show more.
  */
 export function accountOf(theorem: CompiledTheorem, supplies: readonly Supply[], told: Told): Account {
   const { application, workloads, claim } = theorem;
@@ -36,7 +36,7 @@ export function accountOf(theorem: CompiledTheorem, supplies: readonly Supply[],
   const futile = [...methods.keys()].flatMap((name) => {
     const { answered, failed } = countsOf("invocation", name, told);
     if (answered > 0) return [];
-    // Who has no room has pulled.
+    // A client that reached the limit has pulled, so the advice below would be wrong.
     if (told[noRoomFor(name)] !== undefined)
       return [`${name} ever succeeded: its client may invoke no more methods from one pull to the next`];
     return failed > 0 ? [`${name} ever succeeded: its client has to pull first, as ${name}(…)! does`] : [];
@@ -45,7 +45,7 @@ export function accountOf(theorem: CompiledTheorem, supplies: readonly Supply[],
     .filter(({ answered }) => answered === 0)
     .flatMap(({ name }) => {
       if (canAnswer(application.procedures.get(name)!)) return [`no call of ${name} ever succeeded`];
-      // One without a counterpart is not part of the history.
+      // The history omits a procedure that the specification lacks, so that one need not succeed.
       const isCompared = claim.kind === "implements" && claim.specification.methods.has(name);
       return isCompared
         ? [`no call of ${name} ever succeeded: each ends at \`return;\`, which answers FAIL`]
@@ -92,7 +92,7 @@ function countsOf(what: "call" | "invocation", name: string, told: Told) {
 const canAnswer = (code: Code): boolean =>
   returnsOf(code).some(({ value }) => !(value.kind === "literal" && isFail(value.value)));
 
-/** Whether a method answers nothing at a `return;`, and a value at another one. At its end it answers nothing anyway. */
+/** Whether a method has both an explicit `return;` and a return with a value. The implicit return at its end does not count. */
 function isUndecided(code: Code): boolean {
   const returns = returnsOf(code);
   const isNothing = ({ value }: (typeof returns)[number]): boolean =>
@@ -101,7 +101,7 @@ function isUndecided(code: Code): boolean {
   return !returns.every(isNothing) && returns.some((one) => one !== end && isNothing(one));
 }
 
-/** Where the code can end. */
+/** The reachable `return` instructions. */
 function returnsOf({ instructions }: Code): (Instruction & { kind: "return" })[] {
   const reachable = new Set([0]);
   for (const at of reachable) for (const next of successorsOf(instructions[at]!, at)) reachable.add(next);

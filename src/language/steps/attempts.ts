@@ -13,10 +13,10 @@ import { noRoomFor, ranOut, toldOf } from "./account.ts";
 import { type Client, type ClientState, callText, faultText, type Intent, type Progress } from "./client.ts";
 import { changesOf } from "./readings.ts";
 
-/** What sort of step something is; each is an action or a fault of the model. */
+/** The kind of a step. Each kind belongs to an action or a fault of the model. */
 export type Kind = "call" | "pull" | "pullFails" | "invoke" | "push" | "pushFails" | "lost" | "fails";
 
-/** One outcome of something that a client can do, as far as the client and the object it works on are concerned. */
+/** One outcome of a client's next step. It covers only the client and the object that the client operates on. */
 export type Attempt = {
   readonly kind: Kind;
   /** `c1: set("a", "x"): lk.pull() = OK at time 2` */
@@ -25,38 +25,38 @@ export type Attempt = {
 
 export interface Taken {
   readonly client: ClientState;
-  /** What becomes of an object; none for a call without operation. */
+  /** The object after the step; absent for a call without an operation. */
   readonly object?: { readonly index: number; readonly after: Condensed } | undefined;
-  /** What a history shows of it, if a call begins or ends. */
+  /** The event for the history, if a call begins or ends. */
   readonly event?: CallEvent | undefined;
-  /** What there is to count of it. */
+  /** The names of the events that the step counts (see `account.ts`). */
   readonly told: readonly string[];
 }
 
 /** The beginning of a call, its end, or both at once. */
 export interface CallEvent {
   readonly me: number;
-  /** Which of the client's calls it is, from 0. */
+  /** The index of the call among the client's calls, from 0. */
   readonly call: number;
   readonly procedure: string;
-  /** The arguments with which it begins. */
+  /** The arguments, if the call begins with this event. */
   readonly began?: readonly Value[];
   readonly ended?: Value;
 }
 
-/** An answer that an operation may have, or why there is none. */
+/** One possible answer of an operation, or the error that it runs into. */
 type Answer = { readonly kind: Kind; readonly how: () => string; readonly told?: string } & (
   | { readonly value: Value; readonly after: After }
   | { readonly broken: string }
 );
 
-/** What a client comes to by an answer, and what a history shows of that. */
+/** The client's progress after an answer, and the event for the history. */
 interface Reaction {
   readonly progress: Progress;
   readonly event: CallEvent;
 }
 
-/** What may come of the intents of clients. Equal parts of attempts are the same object, as long as they come from the same intent. */
+/** Computes the outcomes of clients' intents. For one intent, equal answers lead to the same client state object. */
 export class Attempts {
   readonly #theorem: CompiledTheorem;
   readonly #objects: SharedObjects;
@@ -68,8 +68,8 @@ export class Attempts {
   }
 
   /**
-   * Everything that may come of an intent of a client, whose object, if it needs one, is `object`: by kind, since some cannot
-   * happen at all.
+   * Returns a function that gives an intent's outcomes of one kind, so that kinds which cannot happen cost nothing. `object`
+   * is the object that the intent operates on, if any.
    */
   of(client: Client, intent: Intent, object: Condensed | undefined): (kind: Kind) => readonly Attempt[] {
     if (intent.kind !== "operation") {
@@ -100,7 +100,7 @@ export class Attempts {
     return attempt(kind, text, progress, { object: { index, after }, event, told, changes });
   }
 
-  /** What is told of the committed fields that are changed, where the claim has a predicate. */
+  /** The events for the committed fields that changed. Only a claim with a predicate needs them. */
   #changes(index: number, before: Condensed, after: Condensed): readonly string[] {
     const { application, claim } = this.#theorem;
     if (before.committed === after.committed || !("predicate" in claim)) return [];
@@ -118,7 +118,7 @@ export class Attempts {
   }
 }
 
-/** A call that needs no operation, or what goes wrong before there is one. */
+/** The attempt for a call that begins without an operation, or for an error before the next operation. */
 export function callAttempt(client: Client, intent: Intent & { kind: "call" | "broken" }): Attempt {
   const { me } = client;
   const { began } = intent;
@@ -138,7 +138,7 @@ export function askedText(client: Client, { began, request }: Intent & { kind: "
   return `c${client.me}: ${start}${client.operationText(request)}`;
 }
 
-/** What a history shows of a call that brings its client to `progress`, and with which it began, if it did. */
+/** The history's event for a step that leads to `progress`. `began` is the call that begins with the step, if any. */
 export function eventOf(
   { me }: Client,
   { call, procedure }: Pick<CallEvent, "call" | "procedure">,
@@ -155,7 +155,7 @@ export function eventOf(
   };
 }
 
-/** An attempt that brings the client to `progress`; `event` says so if the call ends with it. */
+/** Builds the attempt that leads the client to `progress`. It keeps `event` only if a call begins or ends. */
 export function attempt(
   kind: Kind,
   text: () => string,
@@ -169,7 +169,7 @@ export function attempt(
     event: CallEvent;
     object?: NonNullable<Taken["object"]>;
     told?: string | undefined;
-    /** What is told of the object's fields. */
+    /** The events for the object's fields that changed. */
     changes?: readonly string[];
   },
 ): Attempt {
@@ -192,7 +192,7 @@ function endText(ended: Value): string {
   return Array.isArray(ended) && ended.length === 0 ? "returns" : `returns ${printValue(ended)}`;
 }
 
-/** Of attempts of one kind that lead to the same, the first. */
+/** Drops each attempt that has the same result as an earlier one. */
 function distinct(attempts: readonly Attempt[]): readonly Attempt[] {
   return attempts.filter((one, i) => !attempts.some((other, j) => j < i && areSame(one, other)));
 }
@@ -207,7 +207,7 @@ function areSame(one: Attempt, other: Attempt): boolean {
   );
 }
 
-/** What an operation may answer, by kind. */
+/** Returns a function that gives an operation's possible answers of one kind. */
 function answersOf(
   theorem: CompiledTheorem,
   objects: SharedObjects,
@@ -224,8 +224,10 @@ function answersOf(
   return (kind) => answers.filter((answer) => answer.kind === kind);
 }
 
-/** A pull may fail though it could succeed; one that fails may still take away what others own. One that succeeds may skip
- *  times, which is as if somebody's pull had failed there, and counts as that. */
+/**
+ * A pull may fail even if it could succeed, and a failed pull may still preempt the owner. A successful pull may skip times.
+ * That is as if another pull had failed at those times, so it counts as a failure.
+ */
 function answersOfPull(
   { bounds, skipsTimes, spendsTimes }: CompiledTheorem,
   objects: SharedObjects,
@@ -276,7 +278,7 @@ function answersOfPull(
   };
 }
 
-/** An invocation fails where it must, and only there: it takes no message. */
+/** An invocation is local and sends no message. It fails only if the client has no valid position or has reached its limit. */
 function answerOfInvoke(
   theorem: CompiledTheorem,
   objects: SharedObjects,
@@ -304,7 +306,7 @@ function answerOfInvoke(
   return { kind: "invoke", value, after, how: () => answerText(value), told };
 }
 
-/** A push may fail though it could succeed, and may succeed without its client's hearing of it. */
+/** A push may fail even if it could succeed. It may also commit and lose its answer, so that the client sees a failure. */
 function answersOfPush(
   { bounds }: CompiledTheorem,
   objects: SharedObjects,

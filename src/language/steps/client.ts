@@ -17,31 +17,31 @@ import { printValue, type Value } from "../compile/values.ts";
 import { errorAt, formatError } from "../syntax/errors.ts";
 import { changesOf } from "./readings.ts";
 
-/** Where a client stands; plain and canonical. `call` counts the calls that are over. */
+/** The state of a client, as plain and canonical data. `call` counts the finished calls. */
 export type ClientState =
   | { readonly kind: "idle"; readonly call: number; readonly variables: readonly Value[] }
   | {
       readonly kind: "calling";
       readonly call: number;
       readonly procedure: string;
-      /** Position of the operation that comes next. */
+      /** The index of the instruction with the next operation. */
       readonly at: number;
       readonly frame: readonly Value[];
     }
   | { readonly kind: "crashed"; readonly variables: readonly Value[] };
 
-/** A client after some local computation: it stands somewhere, and may have ended its call, or gone wrong. */
+/** The result of a client's local computation: its new state, with the result if its call ended; or an error. */
 export type Progress =
   | {
       readonly kind: "moved";
       readonly state: ClientState;
       readonly ended?: Value;
-      /** What it tells of the variables that it changed, where the claim has a predicate. */
+      /** The events for the variables that changed. Only a claim with a predicate needs them. */
       readonly changes: readonly string[];
     }
   | { readonly kind: "broken"; readonly message: string };
 
-/** Something a client can do next: an operation, perhaps the first of a new call, or a call that needs none. */
+/** What a client can do next: an operation, which may be the first of a new call, or a step that begins a call without one. */
 export type Intent =
   | {
       readonly kind: "operation";
@@ -55,21 +55,21 @@ export type Intent =
       readonly began: CompiledCall;
       readonly progress: Progress;
     }
-  /** The program goes wrong before the client can ask for anything: in the call that it begins, or in the one it is in. */
+  /** The program has an error before its next operation, in a new call or in the current one. */
   | { readonly kind: "broken"; readonly message: string; readonly began?: CompiledCall };
 
 export interface ClientOptions {
-  /** From 1. */
+  /** The client's number, from 1. */
   readonly me: number;
   /** Whether a call begins together with its first operation, rather than in a step of its own. */
   readonly beginsLate: boolean;
-  /** Whether the variables of a client that will not run again are still looked at. */
+  /** Whether the claim can read the variables of a client that has finished or crashed. */
   readonly keepsVariables: boolean;
-  /** Whether it is looked at which of the clients that will not run again have crashed. */
+  /** Whether a client can crash after its last call. That matters only if the claim reads a client's status. */
   readonly crashesLate: boolean;
 }
 
-/** The clients of a theorem, which tell apart what its claim does. */
+/** The clients of a theorem. Their states keep only the differences that its claim can observe. */
 export function clientsOf(theorem: CompiledTheorem): Client[] {
   const { claim, workloads } = theorem;
   const isHistory = claim.kind === "implements";
@@ -82,17 +82,17 @@ export function clientsOf(theorem: CompiledTheorem): Client[] {
   );
 }
 
-/** One client of a theorem: what it does, as functions of where it stands. */
+/** One client of a theorem. Its methods are functions of a {@link ClientState}. */
 export class Client {
   readonly me: number;
   readonly #theorem: CompiledTheorem;
   readonly #workload: CompiledTheorem["workloads"][number];
   readonly #options: ClientOptions;
-  /** The variables whose changes are told: those that a predicate may read. */
+  /** The names of the variables whose changes are counted: those that a predicate may read. */
   readonly #watched: readonly string[];
   readonly #claims = new WeakMap<ClientState, readonly Claim[]>();
   readonly #uses = new Map<string, readonly (readonly Use[])[]>();
-  /** By number of calls that are over: the use of each object from there on. */
+  /** For each number of finished calls, how the remaining calls may use each object. */
   readonly #later: readonly (readonly Use[])[];
 
   constructor(theorem: CompiledTheorem, options: ClientOptions) {
@@ -120,7 +120,7 @@ export class Client {
     return state.kind === "crashed" || (state.kind === "idle" && state.call === this.#workload.length);
   }
 
-  /** Whether the client may stop for good: not where nobody could tell the difference. */
+  /** Whether the client can crash. A crash that the claim cannot observe is left out. */
   canCrash(state: ClientState): boolean {
     return this.#options.crashesLate ? state.kind !== "crashed" : !this.isOver(state);
   }
@@ -136,7 +136,7 @@ export class Client {
     }
   }
 
-  /** Where the client stands once its operation has answered. */
+  /** The client's progress after its operation returns `answer`. */
   after({ from }: Intent & { kind: "operation" }, answer: Value): Progress {
     const code = this.#code(from.procedure);
     const rest = { kind: "waiting", at: from.at, frame: from.frame } as const;
@@ -149,7 +149,7 @@ export class Client {
     return { kind: "crashed", variables: this.#options.keepsVariables ? variables : [] };
   }
 
-  /** By object: what the client may still do there before it pulls again. */
+  /** For each object, what the client may still do with it before its next pull. */
   claims(state: ClientState): readonly Claim[] {
     return entry(this.#claims, state, () => this.#claimsAt(state));
   }
@@ -212,7 +212,7 @@ export class Client {
     return requestAt(this.#code(procedure), { kind: "waiting", at, frame }, { me: this.me });
   }
 
-  /** `before` begins with the variables as they were. */
+  /** Turns the interpreter's result into progress. `before` starts with the earlier values of the client's variables. */
   #progress(
     { call, procedure }: { call: number; procedure: string },
     before: readonly Value[],
@@ -279,7 +279,7 @@ export function callText(name: string, given: readonly Value[]): string {
   return `${name}(${given.map(printValue).join(", ")})`;
 }
 
-/** A mistake of the program as its author is told. */
+/** Formats a run-time error of the program, with its place in the source. */
 export function faultText({ application }: CompiledTheorem, { span, message, hint }: Fault): string {
   return formatError(errorAt(application.source, span, message, hint));
 }

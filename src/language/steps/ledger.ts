@@ -1,4 +1,4 @@
-/** What a program keeps beside a cluster: which calls the names in the cluster's logs stand for. */
+/** The state that a program keeps beside a cluster. It maps the names in the cluster's logs to the invocations they stand for. */
 
 import type { CompiledAdo } from "../compile/flow.ts";
 import { printState } from "../compile/print-state.ts";
@@ -9,9 +9,9 @@ import type { Value } from "../compile/values.ts";
 export interface Ledger {
   /** The state of the object before any method. */
   readonly first: readonly Value[];
-  /** What was invoked, by name, in the order of the names. */
+  /** The invocations, sorted by their names in the logs. */
   readonly calls: readonly (readonly [name: string, call: Invoked])[];
-  /** The rounds that clients lead or led last. */
+  /** For each client, the round that it leads or led last. */
   readonly tenures: readonly (readonly [me: number, tenure: Tenure])[];
 }
 
@@ -19,7 +19,7 @@ export interface Tenure {
   readonly round: number;
   /** How many methods the client has invoked in the round; the last of them may not be in the cluster yet. */
   readonly invoked: number;
-  /** How many of them it was told are committed. */
+  /** How many of those methods the client knows to be committed. */
   readonly told: number;
 }
 
@@ -43,7 +43,7 @@ export function without(ledger: Ledger, names: readonly string[]): Ledger {
   return { ...ledger, calls: ledger.calls.filter(([name]) => !names.includes(name)) };
 }
 
-/** The state of an object behind a log, and the answer of the log's last method. */
+/** Runs the methods of a log. Returns the object's state after them, and the answer of the last one. */
 export function replay(
   type: CompiledAdo,
   { first, calls }: Ledger,

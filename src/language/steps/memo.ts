@@ -2,11 +2,11 @@
 
 import { entry } from "../../schema/plain/entry.ts";
 
-/** Answers that are kept by two objects, told apart as such, and a text. */
+/** Caches values under two objects, compared by identity, and a string. */
 export class Memo<V> {
   readonly #known = new Map<object, Map<object, Map<string, V>>>();
 
-  /** What `make` answered when it was asked about these first. */
+  /** The cached value for these keys. The first request calls `make`. */
   of(one: object, other: object, text: string, make: () => V): V {
     const byOther = entry(this.#known, one, () => new Map<object, Map<string, V>>());
     const byText = entry(byOther, other, () => new Map<string, V>());

@@ -8,52 +8,52 @@ import type { Client, ClientState, Intent } from "./client.ts";
 import { Memo } from "./memo.ts";
 import { Observer, type Seen } from "./observer.ts";
 
-/** A whole state. Equal parts are the same object as long as they come from the same place. */
+/** The parts of a state. Equal parts that come from the same table are the same object. */
 export interface Cells {
   readonly objects: readonly Condensed[];
   readonly clients: readonly ClientState[];
-  /** Present where a theorem compares with a specification. */
+  /** The observer's state, if the theorem compares the calls with a specification. */
   readonly seen?: Seen;
 }
 
-/** A step: what it changes. All have all fields, and so one hidden class, for they are read as often as there are steps. */
+/** The changes of one step. Every move has every field, so that V8 gives them one hidden class: each step reads one. */
 export interface Move {
   readonly text: () => string;
-  /** Why the program cannot go on, where it cannot. */
+  /** The error message, if the program has an error in this step. */
   readonly broken: string | undefined;
   readonly objects: readonly (readonly [index: number, after: Condensed])[];
   readonly client: readonly [index: number, after: ClientState];
   readonly seen: Seen | undefined;
-  /** What there is to count of it. */
+  /** The names of the events that the step counts. */
   readonly told: readonly string[];
 }
 
-/** What a client intends that stands at one place, and what may come of it, by what its object is. */
+/** One intent of a client in one state, with its cached outcomes for each value of the object. */
 interface Plan {
   readonly intent: Intent;
-  /** The object that the intent needs; −1 for none. */
+  /** The index of the object that the intent needs; −1 for none. */
   readonly object: number;
   readonly offers: Map<Condensed | undefined, Offer>;
 }
 
-/** What may come of one intent with one object; made kind by kind, when it is asked for. */
+/** The outcomes of one intent on one value of its object. Those of each kind are computed on demand. */
 interface Offer {
   readonly i: number;
   readonly make: (kind: Kind) => readonly Option[];
-  /** By the place of their sort in {@link PLACES}. */
+  /** Indexed by the number that {@link PLACES} gives the kind. */
   readonly options: (readonly Option[] | undefined)[];
 }
 
-/** A move as far as the client and its object are concerned. */
+/** The part of a move that depends only on the client and its object. */
 export interface Option {
   readonly move: Move;
-  /** What becomes of the client's claims to other objects. */
+  /** The client's claims to other objects that the move changes. */
   readonly released: readonly (readonly [index: number, claim: Claim])[];
-  /** What the observer sees of it: the beginning or end of a call, or which client crashes. */
+  /** The event for the observer: the beginning or end of a call, or the number of a client that crashes. */
   readonly event: CallEvent | number | undefined;
 }
 
-/** Numbers: objects whose fields are asked for by many names are slow. */
+/** An array index for each kind, because V8 is slow to read properties whose names vary. */
 const PLACES: { readonly [K in Kind]: number } = {
   call: 0,
   pull: 1,
@@ -65,10 +65,10 @@ const PLACES: { readonly [K in Kind]: number } = {
   fails: 7,
 };
 
-/** Offers that are kept: some states later nobody asks for them any more. */
+/** The caches are emptied beyond this many offers. The search rarely needs old ones again. */
 export const MOST_KEPT = 2 ** 17;
 
-/** The steps of a theorem's system. Everything is computed once for equal parts of states. */
+/** Computes the steps of a theorem's system, and caches them by the parts of the state that they depend on. */
 export class Moves {
   readonly clients: readonly Client[];
   readonly objects: SharedObjects;
@@ -76,12 +76,12 @@ export class Moves {
   readonly observer: Observer | undefined;
   readonly #plans: readonly Map<ClientState, readonly Plan[]>[];
   #crashed = new Memo<Option>();
-  /** How many offers are kept. */
+  /** The number of cached offers. */
   #kept = 0;
-  /** What the clients can do in the state that was looked at last: its steps are asked for sort by sort. */
+  /** The offers of the latest state, since each action asks for the steps of that state in turn. */
   #offers: { readonly cells: Cells; readonly all: readonly Offer[] } | undefined;
 
-  /** @param areCounted whether failures may happen that are counted, and with them late pulls */
+  /** @param areCounted whether failures with a budget can happen; a pull that skips times is one of them */
   constructor(theorem: CompiledTheorem, clients: readonly Client[], areCounted = true) {
     const comesLate = theorem.skipsTimes && (theorem.bounds.fails === undefined || areCounted);
     this.objects = new SharedObjects(theorem.invokesAsOwner && !comesLate);
@@ -92,7 +92,7 @@ export class Moves {
     this.#plans = clients.map(() => new Map());
   }
 
-  /** The steps of some sorts, one sort after another, each in the order of clients. */
+  /** The steps of the given kinds, ordered by kind and then by client. */
   of(kinds: readonly Kind[], cells: Cells): readonly Move[] {
     const moves: Move[] = [];
     const offers = this.#offersIn(cells);
@@ -106,7 +106,7 @@ export class Moves {
     return moves;
   }
 
-  /** What may come of an intent of client `i`, whose object, if it needs one, is `object`. */
+  /** Returns a function that gives the options of one kind for an intent of client `i`. `object` is its object, if any. */
   optionsOf(
     i: number,
     state: ClientState,
@@ -117,7 +117,7 @@ export class Moves {
     return (kind) => attempts(kind).map((attempt) => this.#option(i, state, attempt));
   }
 
-  /** Clients stop for good. */
+  /** One step for each client that can crash. */
   crashes(cells: Cells): readonly Move[] {
     const moves: Move[] = [];
     for (const [i, state] of cells.clients.entries())
@@ -125,7 +125,7 @@ export class Moves {
     return moves;
   }
 
-  /** Client `i` stops for good. */
+  /** The crash of client `i`. */
   crashOf(i: number, state: ClientState): Option {
     const client = this.clients[i]!;
     return this.#crashed.of(client, state, "", () => ({
@@ -142,7 +142,7 @@ export class Moves {
     }));
   }
 
-  /** What the observer makes of an {@link Option.event}. */
+  /** The observer's state after an {@link Option.event}. */
   seenAfter(seen: Seen, event: CallEvent | number): Seen {
     return typeof event === "number"
       ? this.observer!.crashed(seen, event)
@@ -184,7 +184,7 @@ export class Moves {
     return offer;
   }
 
-  /** Gives up all that was kept to save time. */
+  /** Empties all caches. */
   forget(): void {
     this.#kept = 0;
     this.objects.forget();
@@ -217,7 +217,7 @@ export class Moves {
     return { move, released, event: event && this.observer?.known(event) };
   }
 
-  /** The move with what depends on the rest of the state. */
+  /** Completes an option with its effects on the other objects and on the observer. */
   #move(i: number, { move, released, event }: Option, { objects, seen }: Cells): Move {
     if (released.length === 0 && event === undefined) return move;
     const client = this.clients[i]!;
@@ -236,14 +236,14 @@ export class Moves {
     };
   }
 
-  /** What becomes of an object where a client has another claim to it; the same object where that makes no difference. */
+  /** Condenses an object for a client's new claim. Returns `object` itself if that changes nothing. */
   #condense(object: Condensed, client: Client, claim: Claim): Condensed {
     const after = this.objects.condense(object, client.me, claim);
     return after === this.objects.same(object) ? object : after;
   }
 }
 
-/** Whether two states have the same objects for parts, but for what is seen. */
+/** Whether the objects and clients of two states are identical. It ignores the observer. */
 function areSame(one: Cells, other: Cells): boolean {
   return (
     one.objects.every((object, i) => object === other.objects[i]) &&

@@ -1,7 +1,7 @@
 /**
- * What clients do where each object is a cluster of a protocol. A pull begins with an election and ends when it is won or
- * given up; an invocation is the leader's own affair; a push begins when the methods are sent and ends when the leader knows
- * that some of them are committed, or gives up. In between the client waits, and everything else goes on.
+ * The steps of clients when each object is a cluster that runs a protocol. A pull starts an election, and ends when the client
+ * wins it or gives up. An invocation is local to the leader. A push sends the methods, and ends when the leader learns that
+ * some are committed, or gives up. While a client waits, the other clients and the nodes take steps.
  */
 
 import type { Cluster, Leadership } from "../../model/implementation.ts";
@@ -31,16 +31,16 @@ export interface Site extends CompiledObject {
   readonly cluster: Cluster<unknown>;
 }
 
-/** What bodies and properties hold of a state. Clusters change where they stand; the rest is replaced whole. */
+/** The draft that actions and properties receive. Clusters are mutated in place; the other parts are replaced as a whole. */
 export interface NetworkDraft extends Observed {
   readonly objects: { readonly [name: string]: unknown };
   readonly ledgers: { [name: string]: Ledger };
 }
 
-/** What sort of step something is. `answer` is a push that succeeds. */
+/** The kind of a step. `answer` ends a push successfully. */
 export type NetworkKind = "call" | "pull" | "pullFails" | "invoke" | "push" | "answer" | "pushFails";
 
-/** A step of a client: what becomes of it, and of the object that it works on. */
+/** A step of a client, with its effects on the client and on the object that it operates on. */
 export interface NetworkMove {
   readonly text: () => string;
   readonly client: number;
@@ -48,7 +48,7 @@ export interface NetworkMove {
   readonly object?: {
     readonly index: number;
     readonly ledger?: Ledger;
-    /** What the cluster does about it. */
+    /** The effect on the cluster. */
     readonly does?:
       | { readonly kind: "starts"; readonly round: number }
       | { readonly kind: "loses" }
@@ -59,7 +59,7 @@ export interface NetworkMove {
 type Operation = Intent & { readonly kind: "operation" };
 type Change = NonNullable<NetworkMove["object"]>;
 
-/** A client that is about to do something with an object, and what it finds there. */
+/** A client's next operation, with the parts of the state that decide its outcomes. */
 interface Situation {
   readonly i: number;
   readonly intent: Operation;
@@ -67,27 +67,27 @@ interface Situation {
   readonly index: number;
   readonly ledger: Ledger;
   readonly lead: Leadership | undefined;
-  /** The rounds that it may begin, where it is about to pull; `"candidate"` while it waits for an election. */
+  /** For a pull, the rounds that the client may start, or `"candidate"` while it waits for an election. */
   readonly rounds: readonly number[] | "candidate";
-  /** The bound for want of which there is no such round. */
+  /** The name of the bound that is used up, if the client can start no round. */
   readonly lacks: string | undefined;
 }
 
-/** What an operation can come to, by sort. */
+/** The outcomes of an operation, by kind. */
 type Outcomes = { readonly [K in NetworkKind]?: readonly NetworkMove[] };
 
-/** The sorts of steps by which each operation is done. */
+/** The kinds of steps that each operation consists of. */
 const kindsOf: { readonly [K in Request["kind"]]: readonly NetworkKind[] } = {
   pull: ["pull", "pullFails"],
   invoke: ["invoke"],
   push: ["push", "answer", "pushFails"],
 };
 
-/** The steps of the clients. What comes of equal situations is made once, so that equal parts of states are the same objects. */
+/** Computes the steps of the clients. It caches them by situation, so successors share their equal parts. */
 export class NetworkMoves {
   readonly #theorem: CompiledTheorem;
   readonly #clients: readonly Client[];
-  /** What the clients are called in a state. */
+  /** The clients' field names in a state. */
   readonly #names: readonly string[];
   readonly #sites: readonly Site[];
   readonly #observer: Observer | undefined;
@@ -110,12 +110,12 @@ export class NetworkMoves {
     this.#intents = parts.clients.map(() => new Map());
   }
 
-  /** What the last election that was won told: it may have ended a call. */
+  /** The events that the latest won election counted, such as the end of a call. */
   get toldOfWin(): readonly string[] {
     return this.#toldOfWin;
   }
 
-  /** The steps of some sorts, one sort after another, each in the order of clients. */
+  /** The steps of the given kinds, ordered by kind and then by client. */
   of(kinds: readonly NetworkKind[], s: NetworkDraft): readonly NetworkMove[] {
     const moves: NetworkMove[] = [];
     for (const kind of kinds) {
@@ -148,7 +148,7 @@ export class NetworkMoves {
     this.#settle(s, client, made.client, made.event);
   }
 
-  /** The client that waits for an election goes on with what it has won; `false` if it waits for none, or is only a server. */
+  /** Ends the pull of client `i` if `elect` lets it win. Returns `false` if not, or if `i` is a server or no candidate. */
   wins(s: NetworkDraft, index: number, i: number, elect: () => boolean | undefined | void): boolean {
     const { name, cluster, type } = this.#sites[index]!;
     if (i >= this.#clients.length || !cluster.isCandidate(s.objects[name], i)) return false;
@@ -172,7 +172,7 @@ export class NetworkMoves {
     return true;
   }
 
-  /** The client stops for good, and its nodes lose what is volatile; `false` if it cannot. */
+  /** Crashes the client, and its nodes lose their volatile state. Returns `false` if it cannot crash. */
   crashes(s: NetworkDraft, i: number): boolean {
     const client = this.#clients[i]!;
     const state = s.clients[this.#names[i]!]!;
@@ -191,7 +191,7 @@ export class NetworkMoves {
     if (client.isOver(after)) this.#leave(s, i);
   }
 
-  /** A client that does nothing any more leads nothing either: nobody can tell the difference. */
+  /** Crashes the nodes of a client that has finished or crashed. No claim can observe that, and it saves states. */
   #leave(s: NetworkDraft, i: number): void {
     for (const { name, cluster } of this.#sites) {
       s.ledgers[name] = this.#release(i, s.ledgers[name]!, cluster.leadership(s.objects[name], i));
@@ -316,7 +316,7 @@ export class NetworkMoves {
     };
   }
 
-  /** An operation that is under way from now on, and with it perhaps a call. */
+  /** The step that starts an operation, and perhaps a call with it. The client then waits for the answer. */
   #begins({ i, intent }: Situation, kind: Kind, how: string, object: Change): NetworkMove {
     const { me } = this.#clients[i]!;
     const { began, from } = intent;
@@ -344,7 +344,7 @@ export class NetworkMoves {
     return { text: made.text, client: situation.i, attempt: made, object };
   }
 
-  /** The operation has come to its answer. */
+  /** The attempt in which the operation returns `answer`. */
   #answered(
     { i, intent }: Pick<Situation, "i" | "intent">,
     kind: Kind,
@@ -366,18 +366,18 @@ export class NetworkMoves {
   }
 }
 
-/** What a client takes itself for; the round decides on the names of its methods. */
+/** A cache key for a client's leadership. It omits `nameOf`, which depends only on the round. */
 function standing(lead: Leadership | undefined): string {
   if (lead === undefined) return "follows";
   return `${lead.round} ${lead.log} ${lead.appended} ${lead.most} ${lead.committed}`;
 }
 
-/** The names of the methods that are invoked in a round and not in the cluster yet. */
+/** The names of the methods that the leader has invoked in its round but not yet appended to the cluster's log. */
 export function waiting({ appended, nameOf }: Leadership, invoked: number): string[] {
   return Array.from({ length: invoked - appended }, (_, i) => nameOf(appended + i + 1));
 }
 
-/** What is left when a client leads its round no more: what it has not sent is gone. */
+/** The ledger after a client stops leading: without its tenure, and without the methods that it has not sent. */
 function released(ledger: Ledger, me: number, lead: Leadership | undefined): Ledger {
   const tenure = tenureOf(ledger, me);
   if (tenure === undefined) return ledger;

@@ -20,21 +20,21 @@ import { isFail, printValue, type Value } from "../compile/values.ts";
 import type { CallEvent } from "./attempts.ts";
 import type { ClientState } from "./client.ts";
 
-/** What the specification may have done to explain the calls so far, or why nothing explains them. */
+/** The states of the specification that explain the calls so far, or a message if none does. */
 export type Seen = Possibilities<readonly Value[]> | string;
 
-/** What a claim speaks of in a state, besides objects: each part is read and replaced whole. */
+/** The parts of a state that a claim reads besides the objects. Each is replaced as a whole. */
 export interface Observed {
   readonly clients: { [name: string]: ClientState };
   seen?: Seen;
 }
 
-/** Who compares the calls of the clients with a specification. Calls that it has no method for are not looked at. */
+/** Compares the clients' calls with a specification. It ignores procedures that the specification has no method for. */
 export class Observer {
   readonly first: Seen;
   readonly #ado: CompiledAdo;
   readonly #object: SequentialObject<readonly Value[]>;
-  /** By their text, and by equal events that were met. */
+  /** The interned events, by their JSON and by the identity of equal events. */
   readonly #events = new Map<string | CallEvent, CallEvent>();
   readonly #after = new Map<Seen, Map<CallEvent | number, Seen>>();
 
@@ -48,37 +48,37 @@ export class Observer {
     return this.#ado.methods.has(procedure);
   }
 
-  /** The event itself, or the one that it is equal to; `undefined` if it is not looked at. */
+  /** The interned event that equals `event`; `undefined` if the observer ignores it. */
   known(event: CallEvent): CallEvent | undefined {
     return this.#ado.methods.has(event.procedure)
       ? entry(this.#events, event, () => entry(this.#events, JSON.stringify(event), () => event))
       : undefined;
   }
 
-  /** Gives up what was kept only so as not to ask again. */
+  /** Empties the caches. */
   forget(): void {
     this.#events.clear();
     this.#after.clear();
   }
 
-  /** What is seen after an event; one that is the same object is the same event. */
+  /** The observer's state after an event. The result is cached by the event's identity. */
   after(seen: Seen, event: CallEvent): Seen {
     return this.#memo(seen, event, (known) => this.#observe(known, event));
   }
 
-  /** What is seen after a client has crashed, in a call or between two. */
+  /** The observer's state after a client crashes, during a call or between two. */
   crashed(seen: Seen, me: number): Seen {
     return this.#memo(seen, me, (known) => abandoned(known, this.#object, me));
   }
 
-  /** What is seen where client c is called `nameOf(c)`, if no call, answer or state names a client. */
+  /** The observer's state with client c renamed to `nameOf(c)`. No argument, answer or state may name a client. */
   renamed(seen: Seen, nameOf: (client: number) => number): Seen {
     if (typeof seen === "string")
       return seen.replace(/^c(\d+)/, (_, client: string) => `c${nameOf(Number(client))}`);
     return renameClients(seen, nameOf);
   }
 
-  /** What is said of a client, in a number that does not depend on what clients are called. */
+  /** A hash of a client's role in the observer's state, independent of client numbers. */
   signOf(seen: Seen, client: number): number {
     return typeof seen === "string" ? Number(seen.startsWith(`c${client}'`)) : signOf(seen, client);
   }

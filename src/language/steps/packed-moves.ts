@@ -1,6 +1,6 @@
 /**
- * The steps of a theorem on packed states, where each object, each client and the observer is a number. `moves.ts` works out once what
- * a client can do with an object; after that, a step is a few look-ups in tables of numbers.
+ * The steps of a theorem on packed states, where each object, each client and the observer is a number. `moves.ts` computes
+ * once what a client can do with an object. After that, a step is a few look-ups in tables of numbers.
  */
 
 import type { Claim, Condensed } from "../../ado/condensed.ts";
@@ -75,19 +75,19 @@ class Table<R> {
   }
 }
 
-/** An {@link Option} in numbers. */
+/** An {@link Option} whose values are encoded as numbers. */
 interface Step {
   readonly transition: number;
   readonly broken: string | undefined;
   readonly clientAfter: number;
-  /** Of the object that the step was looked up by, if there is one. */
+  /** The new number of the object that the step operates on, if any. */
   readonly objectAfter: number | undefined;
   /** The new numbers of the other fields that it changes. */
   readonly changes: readonly Table<number>[];
   readonly told: readonly string[];
 }
 
-/** The steps of one intent, by the object that it needs. */
+/** The steps of one intent, for each value of the object that it needs. */
 type Offer = Table<readonly Step[]>;
 
 export class PackedMoves implements PackedSteps {
@@ -97,13 +97,13 @@ export class PackedMoves implements PackedSteps {
   readonly #seen: Field<Seen> | undefined;
   /** The kinds of steps that can happen. */
   readonly #kinds: readonly { readonly kind: Kind; readonly transition: number }[];
-  /** The transition; −1 where no client crashes. */
+  /** The index of the crash transition; −1 if there is none. */
   readonly #crash: number;
-  /** By transition, for those that are faults. */
+  /** For each transition that is a fault, its counter and its budget. */
   readonly #budgets: readonly ({ readonly spent: Field<number>; readonly most: number } | undefined)[];
   readonly #changes = new Map<string | CallEvent | number, Table<number>>();
   readonly #told = new Map<string, readonly string[]>();
-  /** By client. */
+  /** For each client, its offers in each of its states. */
   #plans: readonly Table<readonly Offer[]>[];
   #kept = 0;
 
@@ -129,7 +129,7 @@ export class PackedMoves implements PackedSteps {
     this.#plans = this.#newPlans();
   }
 
-  // Loops go by index: most searches are over before V8 has compiled iterators away.
+  // The loops use indices, because most searches end before V8 has optimized iterators away.
   expand(before: Int32Array, after: Int32Array, take: Parameters<PackedSteps["expand"]>[2]): void {
     if (this.#kept > MOST_KEPT) this.#forget();
     for (let i = 0; i < this.#plans.length; i++) {
@@ -207,7 +207,7 @@ export class PackedMoves implements PackedSteps {
       clientAfter: this.#clients[i]!.encode(client[1]),
       objectAfter: object && this.#objects[object[0]]!.encode(object[1]),
       changes,
-      // Equal texts are counted faster where they are the same string.
+      // The search counts events faster if equal names are the same string object.
       told: entry(this.#told, told.join(), () => told),
     };
   }

@@ -1,13 +1,16 @@
-/** What a predicate reads of the state, and which of that no step of a run changes: of that it says nothing. */
+/**
+ * Finds the variables and fields that a theorem's predicate reads but no step changes. The run does not test the claim on
+ * them.
+ */
 
 import { partsOfTerm, type Term } from "../compile/code.ts";
 import type { CompiledTheorem } from "../compile/compile-theorem.ts";
 import { sameValue, type Value } from "../compile/values.ts";
 
-/** What a step tells that changes a variable of a client, or a field of what is committed of an object. */
+/** The name of the event that a step changes a client's variable or a committed field of an object. */
 export const changeOf = (name: string): string => `${name} changed`;
 
-/** What a step tells that makes `after` of `before`, whose values have these names. */
+/** The events for the values that differ between `before` and `after`. `names` has the name of each value. */
 export function changesOf(
   names: readonly string[],
   before: readonly Value[],
@@ -19,11 +22,11 @@ export function changesOf(
 /** A variable of all clients, or a field of one object or of several that a quantifier ranges over. */
 interface Reading {
   readonly name: string;
-  /** By what names changes of it are told. */
+  /** The names under which its changes are counted. */
   readonly parts: readonly string[];
 }
 
-/** What the predicate of the theorem reads and no step changed. */
+/** The names of the variables and fields that the theorem's predicate reads and no step changed. */
 export function unchangedIn(theorem: CompiledTheorem, told: { readonly [what: string]: number }): string[] {
   if (!("predicate" in theorem.claim)) return [];
   const unchanged = readingsOf(theorem, theorem.claim.predicate.term, new Map()).filter(({ parts }) =>
@@ -32,7 +35,7 @@ export function unchangedIn(theorem: CompiledTheorem, told: { readonly [what: st
   return [...new Set(unchanged.map(({ name }) => name))];
 }
 
-/** `lists` are those over which quantifiers range, by their slots. */
+/** The variables and fields that a term reads. `lists` maps the slot of each enclosing quantifier to the list it ranges over. */
 function readingsOf(theorem: CompiledTheorem, term: Term, lists: ReadonlyMap<number, Term>): Reading[] {
   const within = (known = lists) => partsOfTerm(term).flatMap((part) => readingsOf(theorem, part, known));
   switch (term.kind) {
@@ -41,7 +44,7 @@ function readingsOf(theorem: CompiledTheorem, term: Term, lists: ReadonlyMap<num
       return [{ name, parts: [name] }];
     }
     case "object-field":
-      // Over a protocol, servers commit, and tell nothing of fields.
+      // Over a protocol, the servers commit, and their steps count no changes of fields.
       return theorem.protocol === undefined ? fieldsRead(theorem, term, lists) : [];
     case "quantifier": {
       const { domain, slot } = term;

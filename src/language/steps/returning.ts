@@ -4,37 +4,37 @@ import { ranOut } from "./account.ts";
 import type { Kind } from "./attempts.ts";
 import type { Cells, Move, Moves } from "./moves.ts";
 
-/** Steps that a call may hope for. Those that help come first. */
+/** The kinds of steps that need no budget. Those that bring a call closer to its return come first. */
 const kinds: readonly Kind[] = ["push", "invoke", "pull", "call", "pushFails", "pullFails"];
 
 const outOfTimes = ranOut("times");
 
-/** How often something may still go wrong that is counted. */
+/** The remaining budgets of the two faults. */
 export interface Budget {
   readonly fails: number;
   readonly lost: number;
 }
 
-/** One way to look for the end of a call. */
+/** One way to search for the return of a call. */
 interface Strategy {
   /** Whether only the caller takes steps. */
   readonly isAlone: boolean;
   readonly isDepthFirst: boolean;
-  /** It gives up beyond this many states. */
+  /** The search gives up beyond this many states. */
   readonly most: number;
 }
 
-/** States that one question may look at. */
+/** The limit on the states of one search. */
 const MAX_STATES = 2_000_000;
 
-/** The client is tried alone first: where that does it, few states are looked at. */
+/** Tries the caller alone first, because that visits few states if it succeeds. */
 const depthFirst = (most: number): Strategy[] =>
   [true, false].map((isAlone) => ({ isAlone, isDepthFirst: true, most }));
 
 const WITH_CLOCK = depthFirst(MAX_STATES);
 /**
- * Where times never run out, states may go on for ever. A depth-first search finds the end of a long call, but may follow a client
- * that waits and never get to the one that it waits for. So a breadth-first search follows a brief one.
+ * If times never run out, there may be infinitely many states. A depth-first search finds the end of a long call, but may
+ * follow a waiting client and never schedule the one it waits for. So a breadth-first search follows a brief depth-first one.
  */
 const WITHOUT_CLOCK: readonly Strategy[] = [
   ...depthFirst(100),
@@ -42,17 +42,17 @@ const WITHOUT_CLOCK: readonly Strategy[] = [
   ...depthFirst(20_000),
 ];
 
-/** Without a clock, a search also gives up at a state that has grown by this many characters: each further one would cost more. */
+/** Without a clock, a search gives up once a state's JSON has grown by this many characters, since larger states cost more. */
 const MOST_GROWTH = 10_000;
 
-/** One object for all parts of states that are equal, with its number and the length of its text. */
+/** An interned part of a state, with its number and the length of its JSON. */
 interface Entry<P extends object = object> {
   readonly part: P;
   readonly number: number;
   readonly size: number;
 }
 
-/** A state on a way, and the one before it. */
+/** A state on a search path, with its predecessor. */
 interface Visit {
   readonly cells: Cells;
   readonly budget: Budget;
@@ -61,15 +61,17 @@ interface Visit {
   readonly before: Visit | undefined;
 }
 
-/** Whether calls can still return, be it by failures that may still happen: a question about all that is reachable from a
- *  state, answered at once for every state looked at. */
+/**
+ * Decides whether pending calls can still return, if need be with the help of failures that the budgets allow. That is a
+ * reachability question, and one search caches the answer for many states.
+ */
 export class Returning {
   readonly #moves: Moves;
   readonly #parts = new Map<string, Entry>();
   readonly #known = new WeakMap<object, Entry>();
-  /** By client, then by state: whether its call can return. */
+  /** For each client and state key, whether the client's call can return. */
   readonly #answers: readonly Map<string, boolean>[];
-  /** The same question where times never run out: asked for those that cannot return in the times left. */
+  /** The same search with unlimited times. It decides the calls that cannot return in the times that are left. */
   readonly #withoutClock: Returning | undefined;
   /** Whether to follow failed pulls that spend times. Without a clock, they would leave ever more times open for late pulls. */
   readonly #spendsTimes: boolean;
@@ -81,8 +83,10 @@ export class Returning {
     this.#answers = moves.clients.map(() => new Map());
   }
 
-  /** `true`, or which call is stuck. States in which an object has no time left are not judged.
-   *  @throws RangeError if too many states would have to be looked at */
+  /**
+   * Returns `true`, or a message that names a stuck call. A state passes if one of its objects has no time left.
+   * @throws RangeError if the search needs too many states
+   */
   judge(cells: Cells, budget: Budget): true | string {
     if (cells.objects.some(({ left }) => left === 0)) return true;
     for (const [i, state] of cells.clients.entries()) {
@@ -95,7 +99,7 @@ export class Returning {
     return true;
   }
 
-  /** `undefined` if there are too many states. */
+  /** Whether the client's call can return; `undefined` if the search gave up. */
   #canReturn(client: number, cells: Cells, budget: Budget): boolean | undefined {
     const start = this.#visit(cells, budget);
     const answers = this.#answers[client]!;
@@ -106,7 +110,7 @@ export class Returning {
     return answers.get(start.key);
   }
 
-  /** Looks for the end of the client's call, and keeps what it finds out. */
+  /** Searches for the return of the client's call, and caches the answers that it finds. */
   #search(client: number, start: Visit, { isAlone, isDepthFirst, most }: Strategy): void {
     const answers = this.#answers[client]!;
     const seen = new Set([start.key]);
@@ -152,9 +156,9 @@ export class Returning {
       .flatMap((kind) => this.#movesOf(kind, before.cells))
       .flatMap((move) => {
         const [index, state] = move.client;
-        // That times run out is the bound's doing, and no failure that a call may hope for.
+        // Times run out only because of the bound, so a call may not rely on that failure to return.
         if ((isAlone && index !== client) || move.told.includes(outOfTimes)) return [];
-        // What a program comes to that goes wrong is not for this property to say.
+        // An error of the program is reported elsewhere. Here the client counts as crashed.
         const after = move.broken === undefined ? state : this.#moves.clients[index]!.crashed(state);
         const objects = [...before.cells.objects];
         for (const [i, object] of move.objects) objects[i] = object;
