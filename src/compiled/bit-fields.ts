@@ -1,4 +1,4 @@
-/** Reads and writes the bits of a struct that are no whole bytes. */
+/** Reads and writes the bit fields of a struct. */
 
 import { type Bits, type CType, isCNumber } from "./debug/c-type.ts";
 
@@ -15,7 +15,7 @@ export function loadBits(memory: DataView, place: number, { shift, width, isSign
   return Number(isSigned ? BigInt.asIntN(width, bits) : BigInt.asUintN(width, bits));
 }
 
-/** Leaves the other bits of those bytes as they are.  @throws TypeError where the field has no room for the value */
+/** Writes a bit field, and keeps the other bits of its bytes.  @throws TypeError if the value does not fit */
 export function storeBits(memory: DataView, place: number, field: BitField, value: number): void {
   const { shift, width, path } = field;
   const mask = BigInt.asUintN(width, -1n) << BigInt(shift);

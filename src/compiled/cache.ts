@@ -1,6 +1,7 @@
 /**
- * Keeps files between runs: compiled modules, harnesses, and the answers of the solver. Muchado runs and believes them, so it
- * uses only what no other user can have written. Root is trusted. Windows has no such modes, and its folders are per user.
+ * Keeps files between runs: compiled modules, harnesses, and the answers of the solver. Muchado executes and trusts them, so
+ * it uses only files that no other user can have written. Root is trusted. Windows has no such modes, and its folders are per
+ * user.
  */
 
 import { randomUUID } from "node:crypto";
@@ -36,7 +37,7 @@ export function readCached(name: string): Buffer | undefined {
   }
 }
 
-/** Puts a file into the cache, if it can. Others may write the same at the same time, so each renames a file of its own. */
+/** Writes a file to the cache, and ignores errors. It renames a temporary file, since other processes may write the same one. */
 export function writeCached(name: string, contents: Uint8Array | string): void {
   let own: string | undefined;
   try {
@@ -67,7 +68,7 @@ export function cachedFolder(name: string, { isShielded = false } = {}): string 
   return path;
 }
 
-/** A folder in the cache that a toolchain fills. If that cannot be written, as after `sudo`, it is one that ends with this process. */
+/** A folder in the cache for a toolchain. If it cannot be written, as after `sudo`, a temporary folder takes its place. */
 export function toolCache(name: string): string {
   const usual = cachedFolder(name, { isShielded: true });
   const folder = canWrite(usual) ? usual : join(passingFolder(), name);
@@ -86,7 +87,7 @@ export function canWrite(folder: string): boolean {
   }
 }
 
-/** Takes from others the right to write what a build has made, which a lax umask gives them. */
+/** Removes the write permission of group and others from a build's files, which a lax umask would leave. */
 export function protectFiles(folder: string): void {
   for (const name of readdirSync(folder, { recursive: true, encoding: "utf8" })) {
     const stats = lstatSync(join(folder, name));
@@ -112,7 +113,7 @@ export function cacheFolder(): string {
 const PRIVATE_FOLDER = 0o700;
 const [GROUP_WRITES, OTHERS_WRITE, OPEN_TO_OTHERS, STICKY] = [0o020, 0o002, 0o077, 0o1000];
 
-/** A folder that is ready, or else the path that is to blame if the reason is safety. */
+/** A usable folder, or a failure. `unsafe` is the path that another user can write, if that is the reason. */
 type Prepared = { readonly folder: string } | { readonly unsafe?: string };
 
 function prepared(place: () => string): Prepared {
@@ -181,7 +182,7 @@ function privateGroup(): number | undefined {
 
 const PASSING_FOLDER = "muchado:cache";
 
-/** Threads that start later share it. */
+/** A temporary folder that is removed when the process exits. Threads that start later share it. */
 function passingFolder(): string {
   const known = getEnvironmentData(PASSING_FOLDER) as string | undefined;
   if (known !== undefined && existsSync(known)) return known;
@@ -194,7 +195,7 @@ function passingFolder(): string {
 let tell: (text: string) => void = () => {};
 const told = new Set<string>();
 
-/** Names who hears that a part of the cache is not used. */
+/** Sets the function that receives notices about parts of the cache that are not used. */
 export function sendCacheNoticesTo(receiver: (text: string) => void): void {
   tell = receiver;
 }

@@ -1,9 +1,9 @@
 /**
- * What handlers made of the states that they were called for. A node is in the same state in many states of the system, and a
- * handler is a function of that and its input, so most of its calls need not be made again.
+ * Memoizes the calls of handlers. A node has the same local state in many states of the system, and a handler is a function of
+ * that state and its input, so most calls repeat an earlier one.
  */
 
-/** Outcomes that are kept; then all are forgotten, since no search comes back to many of them. */
+/** The memo is emptied beyond this many outcomes. A search needs few of the old ones again. */
 const MOST = 1_000_000;
 
 /** By handler, then by input. */
@@ -14,7 +14,7 @@ export class CallMemo<Outcome> {
   #states: Trie = new Map();
   #kept = 0;
 
-  /** The outcomes known for a state, which is given by some numbers, always as many. */
+  /** The cached outcomes for a state. Every state must be given as the same number of integers. */
   callsFor(state: readonly number[]): Calls<Outcome> {
     let level = this.#states;
     for (const number of state) {

@@ -1,4 +1,4 @@
-/** The calls that the choices of an action's parameters stand for. */
+/** Turns a choice of an action's parameters into a call of a handler. */
 
 import type { Parameters } from "../model/model.ts";
 import { show } from "../schema/drafts/errors.ts";
@@ -14,10 +14,10 @@ export type Choice = { readonly [parameter: string]: unknown };
 export type CallOf = (choice: Choice) => HandlerCall | undefined;
 
 const NO_VALUES: readonly number[] = [];
-/** What a function is taken to take where its module does not say. */
+/** The type that a parameter is assumed to have if the module does not describe it. */
 const INT: CType = { kind: "integer", size: 4, isSigned: true };
 
-/** Calls with a message; none where a node would hear what it sent to all. */
+/** Maps a choice to a call with its message. A node does not receive its own broadcast. */
 export function messageCalls(handler: string): CallOf {
   return (choice) => {
     const message = choice.message as { readonly type: string };
@@ -27,7 +27,7 @@ export function messageCalls(handler: string): CallOf {
   };
 }
 
-/** Calls with arguments.  @throws TypeError for a parameter that the function cannot be given */
+/** Maps a choice to a call with arguments.  @throws TypeError if a parameter cannot be passed to the function */
 export function argumentCalls(handler: string, parameters: Parameters, debug: DebugInfo | undefined): CallOf {
   const taken = debug && signaturesOf(debug, handler)[0]?.parameters;
   const numbers = Object.keys(parameters)
@@ -40,7 +40,7 @@ export function argumentCalls(handler: string, parameters: Parameters, debug: De
   return (choice) => ({ handler, at: choice.at as number, values: numbers.map((of) => of(choice)) });
 }
 
-/** What is `chosen` has no type, and is looked at value by value. */
+/** Encodes a parameter as a C integer. A `chosen` parameter has no type, so only its values can be checked. */
 function encoderOf(path: string, type: AnyType | undefined, c: CType): (value: unknown) => number {
   if (type && !isNumber(type))
     throw new TypeError(

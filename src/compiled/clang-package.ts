@@ -1,4 +1,4 @@
-/** A process that compiles with the package `@yowasp/clang`: a {@link Compilation} comes in as JSON, a file is written. */
+/** A child process that compiles with the package `@yowasp/clang`. It reads a task as JSON from stdin, and writes files. */
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { posix } from "node:path";
@@ -7,10 +7,10 @@ import { setFlagsFromString } from "node:v8";
 interface Task {
   readonly texts: { readonly [file: string]: string };
   readonly command: readonly string[];
-  /** The name of the file that the command makes, and where it is to be written. */
+  /** The name of the file that the command produces, and the path to copy it to. */
   readonly made: string;
   readonly out: string;
-  /** Further commands, and the files that get what they print. */
+  /** Further commands, each with the file that receives its output. */
   readonly prints: readonly { readonly command: readonly string[]; readonly out: string }[];
 }
 
@@ -18,7 +18,7 @@ type Tree = { [name: string]: Tree | string | Uint8Array };
 
 const PACKAGE = "@yowasp/clang";
 
-// The compiler is itself a module of 75 MB, and runs for a moment: to optimize it takes three times as long as that.
+// The compiler is itself a module of 75 MB. It runs only briefly, and optimizing it would take three times as long.
 setFlagsFromString("--wasm-lazy-compilation");
 setFlagsFromString("--liftoff-only");
 

@@ -1,4 +1,4 @@
-/** Compiles C to WebAssembly, with a compiler of the machine's or the one that npm has, and keeps what came of it. */
+/** Compiles C to WebAssembly with the machine's clang or the one from npm, and caches the result. */
 
 import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
@@ -11,28 +11,28 @@ import { readCached, writeCached } from "./cache.ts";
 import { type WidthFindings, widthFindings } from "./widths/width-warnings.ts";
 
 export interface Sources {
-  /** C files, as URLs or paths; what they include in quotes is found beside them. */
+  /** C files, as URLs or paths. Headers in quotes are looked up beside the file that includes them. */
   readonly files: readonly (string | URL)[];
   /** Macros: `{ NODES: 3 }` is `-DNODES=3`. */
   readonly defines?: { readonly [name: string]: string | number };
-  /** Text to be replaced before it is compiled: how the same code is tried with a defect. */
+  /** Text to replace before compiling, for instance to make a mutant of the code. */
   readonly replace?: readonly Replacement[];
   /** More options for the compiler: `["-std=c99"]`. The folder of an `-I` is written as `files` are. */
   readonly options?: readonly string[];
 }
 
-/** Text that stands in one place of the sources, and what is to stand there. */
+/** Replaces `text`, which must occur exactly once in the sources, with `by`. */
 export interface Replacement {
   readonly text: string;
   readonly by: string;
 }
 
-/** Code that does not compile, or that there is no compiler for; the message has what the compiler said. */
+/** The code does not compile, or there is no compiler. The message has the compiler's output. */
 export class CompileError extends Error {
   override readonly name = "CompileError";
 }
 
-/** What the compiler is given. Names of files are relative to `folder`. */
+/** The input of the compiler. File names are relative to `folder`. */
 export interface Compilation {
   readonly folder: string;
   readonly texts: { readonly [file: string]: string };
@@ -44,7 +44,7 @@ export interface Compilation {
 const SUPPORT = "muchado-support.c";
 const OUT = "muchado-out.wasm";
 
-/** A failed assertion tells the host what it asserted. */
+/** Makes a failed assertion pass its text to the host. */
 const SUPPORT_TEXT = `
 __attribute__((import_module("muchado"), import_name("failed_assertion")))
 void muchado_failed_assertion(const char *text);
@@ -58,15 +58,16 @@ void __assert_fail(const char *text, const char *file, int line, const char *fun
 export interface Runtime {
   /** By file name. */
   readonly texts: { readonly [file: string]: string };
-  /** What the command ends with: the files to compile, and options. */
+  /** The last arguments of the command: the files to compile, and options. */
   readonly command: readonly string[];
 }
 
 const ASSERTIONS: Runtime = { texts: { [SUPPORT]: SUPPORT_TEXT }, command: [SUPPORT] };
 
 /**
- * Checks that a build for tests has anyway; the stack comes first in memory, so that what overflows it traps. The level of optimization
- * is for the compiler alone: clang would have `wasm-opt` do more, if that is in the PATH, and no line would be where it says.
+ * The options turn on the sanitizer of undefined behaviour. The stack comes first in memory, so that an overflow traps. `-O2`
+ * goes only to the compiler proper: the driver would also run `wasm-opt` if that is on the PATH, which invalidates the line
+ * numbers.
  */
 const COMPILER_OPTIONS = [
   "-mmutable-globals",
@@ -86,7 +87,7 @@ const OPTIONS = [
   ...["__stack_pointer", "__data_end", "__heap_base"].map((name) => `-Wl,--export-if-defined=${name}`),
 ];
 
-/** Each check has an instruction of its own, which says what failed in which line; older compilers have one for a function. */
+/** Gives each check its own trap, so the report can name its reason and line. Older compilers have one trap for a function. */
 const PRECISE = ["-fno-sanitize-merge"];
 
 /** Prints the syntax tree of a file, with the type of each expression. */
@@ -102,11 +103,11 @@ const FINDINGS_VERSION = 3;
 
 export interface CompiledCode {
   readonly module: Uint8Array;
-  /** Where the code may do something else on the machine that it is written for. */
+  /** The places where the code may behave differently on a 64-bit machine. */
   readonly findings: WidthFindings;
 }
 
-/** What a compiler made: the module, and the syntax tree of each file in JSON. A tree that it could not print is empty. */
+/** The compiler's output: the module, and each file's syntax tree in JSON. A tree that it could not print is empty. */
 interface Made {
   readonly module: Uint8Array;
   readonly trees: readonly Buffer[];
@@ -176,7 +177,7 @@ function compilationOf(sources: Sources, runtime = ASSERTIONS): Compilation {
   const { folders, headers, others } = splitOptions(options);
   const searched = folders.map(({ path }) => path);
   for (const path of [...paths, ...headers.map(({ path }) => path)]) readWithIncludes(path, searched, found);
-  // The compiler sees copies of what was read and no other headers, so nothing is compiled that the digest leaves out.
+  // The compiler sees only copies of the files that were read here, so the digest covers everything that is compiled.
   const used = folders.filter(({ path }) => [...found.keys()].some((file) => file.startsWith(path + sep)));
   const folder = commonFolder([...[...found.keys()].map(dirname), ...used.map(({ path }) => path)]);
   const named = (path: string): string => relative(folder, path).split(sep).join("/") || ".";
@@ -205,7 +206,7 @@ interface PathOption {
 const FOLDER_FLAGS = ["-I", "-iquote", "-isystem", "-idirafter"];
 const HEADER_FLAGS = ["-include", "-imacros"];
 
-/** Tells the options that lead to headers from the others. The C library's own headers are left to the compiler. */
+/** Separates the options that name headers or their folders from the rest. The compiler finds the C library's headers itself. */
 function splitOptions(options: readonly string[]) {
   const given: PathOption[] = [];
   const others: string[] = [];
@@ -229,7 +230,7 @@ function splitOptions(options: readonly string[]) {
 
 const isFile = (path: string): boolean => existsSync(path) && statSync(path).isFile();
 
-/** A model that was built into `dist` or `lib` finds its sources where they were written. */
+/** The path of a source file. For a model that was built into `dist` or `lib`, it also looks in the original folder. */
 export function sourceAt(file: string | URL): string {
   const path = String(file).startsWith("file:") ? fileURLToPath(file) : resolve(String(file));
   // The package itself may be below such a folder, as in /usr/lib/node_modules.
@@ -239,7 +240,7 @@ export function sourceAt(file: string | URL): string {
   return [path, ...written].find((one) => existsSync(one)) ?? path;
 }
 
-/** Reads a file and what it includes, as far as that is beside it or in the `searched` folders: the rest is the compiler's. */
+/** Reads a file, and the headers that it includes from its own folder or from `searched`. The compiler provides the others. */
 function readWithIncludes(path: string, searched: readonly string[], found: Map<string, string>): void {
   if (found.has(path)) return;
   foreignFiles.add(path);
@@ -257,7 +258,7 @@ function readWithIncludes(path: string, searched: readonly string[], found: Map<
   }
 }
 
-/** @throws CompileError if the text does not stand in just one place */
+/** @throws CompileError unless the text occurs exactly once */
 export function replaceIn(texts: Map<string, string>, { text, by }: Replacement): void {
   const places = [...texts].flatMap(([path, whole]) =>
     whole
@@ -284,7 +285,7 @@ function commonFolder(folders: readonly string[]): string {
   return first!.slice(0, count).join(sep) || sep;
 }
 
-/** With the `clang` of the machine; `undefined` if there is none that makes WebAssembly with a C library. */
+/** Compiles with the machine's `clang`; `undefined` if there is none that targets WebAssembly with a C library. */
 function compileWithClang({ texts, command, treeCommands }: Compilation): Made | undefined {
   return inFolder((folder) => {
     const clang = (options: readonly string[]) =>
@@ -310,7 +311,7 @@ function compileWithClang({ texts, command, treeCommands }: Compilation): Made |
   });
 }
 
-/** With `@yowasp/clang`, in a process of its own: a model is made at once, and the package cannot be waited for. */
+/** Compiles with `@yowasp/clang`. That needs a child process: the package is asynchronous, but models are built synchronously. */
 function compileWithPackage({ texts, command, treeCommands }: Compilation): Made {
   return inFolder((folder) => {
     const script = fileURLToPath(new URL("./clang-package.js", import.meta.url));

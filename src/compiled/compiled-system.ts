@@ -46,56 +46,56 @@ import { fieldWarnings, sourceWarnings } from "./widths/width-warnings.ts";
 
 export type { Replacement, Sources } from "./compile.ts";
 
-/** What a system of compiled nodes is made of. */
+/** The code, the state and the network of a system of compiled nodes. */
 export interface CompiledNodes<F extends Fields, M extends MessageTypes> {
   /** C sources, or a module of another language. */
   readonly code: Sources | Uint8Array;
   readonly nodes: NodeType;
-  /** The name of the struct that is the state of a node; `node` without it. */
+  /** The name of the struct that holds a node's state; `node` by default. */
   readonly struct?: string;
   /** Its fields. Those marked `volatile` are lost in a crash. */
   readonly state: F;
-  /** Fields that are the same all the time: `{ id: (node) => node }`. */
+  /** Fields that are constant for each node: `{ id: (node) => node }`. */
   readonly fixed?: { readonly [field: string]: (node: number) => number };
   /**
-   * Messages by the names of their structs. A field `to` that the struct does not have is the first argument of the function
-   * that sends; a field `from` that it does not have is told to the handler after the message.
+   * The messages, named after their structs. If the struct lacks the field `to`, it is the first argument of the sending
+   * function. If it lacks the field `from`, the handler gets it after the message.
    */
   readonly network: Messages<M> | Bags<M>;
-  /** By the name of a function that the code calls to send: what it sends. Without it, `send_vote` sends a `vote`. */
+  /** The message type that each imported function sends. By default, `send_vote` sends a `vote`. */
   readonly senders?: { readonly [name: string]: keyof M & string };
-  /** The function that stores part of the state, given its place and size; `persist` without it. */
+  /** The imported function that stores part of the state, given its address and size; `persist` by default. */
   readonly persist?: string;
-  /** Other functions that the code calls: of their arguments alone. */
+  /** Other functions that the code imports. They may depend only on their arguments. */
   readonly host?: Host;
 }
 
 /** The fields of a state of compiled nodes. */
 export type CompiledFields<F extends Fields, M extends MessageTypes> = {
   readonly nodes: ReturnType<typeof array<RecordPlace<object, State<F>>>>;
-  /** What is stored of each node. */
+  /** The durable state of each node. */
   readonly disk: ReturnType<typeof array<RecordPlace<object, State<F>>>>;
   readonly network: Messages<M>;
-  /** What the code did that it must not; no text before that. */
+  /** The message of the code's trap; empty until there is one. */
   readonly trap: ReturnType<typeof interned<string>>;
 };
 
 type CompiledState<F extends Fields, M extends MessageTypes> = State<CompiledFields<F, M>>;
 
-/** The words of an ordinary system, and those for functions of the code. The action has the name of the function. */
+/** The usual vocabulary, with builders of actions that call the code. An action calls the function of the same name. */
 export interface CompiledVocabulary<D, M extends MessageTypes> extends Vocabulary<D> {
   /** Called with each message of a type that arrives. */
   receives(type: keyof M & string): Action<D>;
   /** Called at any time, for any node and with any of the given arguments. */
   called<const P extends Parameters>(parameters?: P): Action<D>;
-  /** A crash at any point, after which the node begins again with a call of `restart`. By default once in a run. */
+  /** A crash at any point, after which the node restarts with a call of `restart`. The default budget is 1. */
   crash(restart: string, options?: { budget?: number }): Fault<D>;
 }
 
-/** An action that is a call; its body is made when its name is known. */
+/** An action that calls a function. Its body is built later, once its name is known. */
 interface Call extends Action<never> {
   callsOf(name: string): CallOf;
-  /** What the function is called with after the state. */
+  /** The names of the function's arguments after the state. */
   readonly given: readonly string[];
   /** The type of the message that it receives, if any. */
   readonly receives: string | undefined;
@@ -135,13 +135,13 @@ class CompiledNodeActions {
   /** The names of faults, by their parameter `point`. */
   readonly #faultNames = new Map<unknown, string>();
   readonly #nodes: NodeType;
-  /** What is stored of a node. */
+  /** The type of a node's durable fields. */
   readonly #durable: RecordPlace<object, unknown>;
   /** Crashes between two calls. */
   readonly #idlePoints: readonly CrashPoint[];
   readonly #network: Messages<MessageTypes>;
   readonly #messages: { readonly [type: string]: { readonly [field: string]: AnyType } };
-  /** Whether a message that was received is gone. */
+  /** Whether receiving a message removes it from the network. */
   readonly #isTaken: boolean;
   readonly #calls: { readonly parameters: Parameters; readonly callOf: CallOf }[] = [];
 
@@ -265,7 +265,7 @@ class CompiledNodeActions {
     };
   }
 
-  /** Gives calls their bodies, and adds the property that the code does nothing that it must not. */
+  /** Builds the bodies of the calls, and adds the property `no-trap`. */
   complete(made: Parts<unknown>, { always }: Vocabulary<unknown>): Parts<unknown> {
     for (const [name, { parameters }] of Object.entries(made.faults ?? {}))
       this.#faultNames.set(parameters.point, name);
@@ -297,7 +297,7 @@ class CompiledNodeActions {
     };
   }
 
-  /** Takes a step of a node, and sends what it sends. Where the code traps, the state says so. */
+  /** Calls a handler and sends its messages. If the code traps, it records that in the state. */
   #settle(s: Draft, call: HandlerCall, isRestart: boolean): boolean {
     const { handler, message } = call;
     try {
@@ -323,8 +323,8 @@ class CompiledNodeActions {
   }
 
   /**
-   * Where nodes can crash so that it matters: between two calls, and within one before it has stored everything that it stores,
-   * once it has sent or stored something. A crash after that is one between calls whose last messages were lost.
+   * The crash points that matter: between two calls, and inside a call after its first effect and before its last store. A
+   * later crash is the same as one between calls in which the last messages are lost.
    */
   #crashPoints(s: Draft): readonly CrashPoint[] {
     if (s.trap !== "") return [];
@@ -372,7 +372,7 @@ class CompiledNodeActions {
     return this.#settle(s, call, true) || during !== undefined || restarts !== undefined;
   }
 
-  /** Leaves what a call had done when its node crashed.  @throws Trap */
+  /** Applies the effects that a call had before its node crashed.  @throws Trap */
   #cutShort(s: Draft, { handler, at, message }: HandlerCall, effects: readonly Effect[]): void {
     if (message && this.#isTaken) s.network[message.type]!.take(message);
     for (const effect of effects) if (effect.kind === "send") this.#send(s, handler, effect);
@@ -387,5 +387,5 @@ class CompiledNodeActions {
 
 const draftsOf = ({ nodes, disk }: Draft, at: number): NodeDrafts => ({ node: nodes[at]!, disk: disk?.[at] });
 
-/** Whether a draft is one of plain data, on which few steps are taken: each can be looked at closely. */
+/** Whether a draft is plain data. Few steps run on plain data, so those can skip the shortcuts. */
 const isPlain = ({ nodes }: Draft): boolean => bitsBehind(nodes[0]!) === undefined;

@@ -5,19 +5,22 @@ import type { Effect, HandlerCall } from "./node-runner.ts";
 export interface CrashPoint {
   readonly at: number;
   readonly node: string;
-  /** In the middle of a call: what it had done by then. */
+  /** For a crash during a call: the call, and its effects up to the crash. */
   readonly during?: {
     readonly call: HandlerCall;
     readonly message: string;
     readonly effects: readonly Effect[];
   };
-  /** Further crashes, each in the middle of the restart after the one before: what that had done by then. */
+  /** Further crashes, each during the restart after the previous one, with the effects of that restart so far. */
   readonly restarts?: Restarts;
 }
 
 export type Restarts = readonly (readonly Effect[])[];
 
-/** What a call can have done when it crashes. What is sent after everything was stored may as well be lost: that is a crash between calls. */
+/**
+ * The prefixes of a call's effects at which it can crash. A crash after the last store equals one between calls, with lost
+ * messages.
+ */
 export function cutsOf(effects: readonly Effect[]): (readonly Effect[])[] {
   const last = effects.findLastIndex(({ kind }) => kind === "persist");
   const cuts = [];

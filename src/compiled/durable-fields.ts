@@ -4,7 +4,7 @@ import type { AnyType } from "../schema/drafts/type.ts";
 import type { Fields } from "../schema/schema.ts";
 import { Volatile } from "../schema/types/values.ts";
 
-/** @throws TypeError where only part of a field is volatile: a field is stored whole or not at all */
+/** The fields that are not volatile.  @throws TypeError if only part of a field is volatile */
 export function durableFields(state: Fields): Fields {
   const durable = Object.entries(state).filter(([, type]) => !(type instanceof Volatile));
   const [mixed] = durable.find(([, type]) => (type as AnyType).isVolatile) ?? [];

@@ -2,12 +2,12 @@
 
 import { FailedAssertion, ImpureCode } from "./trap.ts";
 
-/** What the host does for the code, by the name of the function that it calls. */
+/** The functions that the code can import, by name. */
 export interface Host {
   readonly [name: string]: (...values: number[]) => number | void;
 }
 
-/** What the code imports: the host's functions, and of the system only what changes nothing that code can see. */
+/** The module's imports: the host's functions, and stubs for WASI that keep the code deterministic. */
 export function importsOf(
   module: WebAssembly.Module,
   host: Host,
@@ -28,7 +28,7 @@ export function importsOf(
   return imports;
 }
 
-/** `printf` may print, to nowhere; clocks, randomness and files are no part of a state. */
+/** A stub for a WASI call. Output is discarded, other file calls fail, and the rest, such as clocks and randomness, throw. */
 function systemCall(name: string, memory: () => DataView): Host[string] {
   if (name === "fd_write")
     return (_file, parts, count, written) => {

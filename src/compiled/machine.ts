@@ -1,6 +1,6 @@
 /**
- * Compiled code as a function: a handler is given the state of a node and its input, and what it leaves is the state after,
- * what it stored and what it sent. Whatever else it leaves changed in its memory is a fault of the code.
+ * Runs compiled code as a pure function. A handler gets a node's state and an input. Its results are the new state, the bytes
+ * it stored and the messages it sent. Any other lasting change to its memory is an error in the code.
  */
 
 import { markBits } from "./bit-fields.ts";
@@ -14,9 +14,9 @@ import { ImpureCode, TRACED_FRAMES, Trap, trapOf } from "./trap.ts";
 import { EXPORTED, installHook, instrument } from "./wasm/instrument.ts";
 import { outlineOf } from "./wasm/outline.ts";
 
-/** Rounds that all loops of one call may go together. */
+/** How many iterations all loops of one call may take together. */
 const MOST_ROUNDS = 10_000_000;
-/** What unset memory holds in each of the two runs of a call. */
+/** The bytes that fill uninitialized memory in the two runs of a call. */
 const FILLINGS = [0x00, 0xa5];
 
 type Handler = (...values: number[]) => unknown;
@@ -35,7 +35,7 @@ export class Machine {
   readonly #rounds: WebAssembly.Global;
   readonly #heap: Heap;
   readonly #hidden: HiddenState;
-  /** The bits of the struct of a node that are no padding. */
+  /** A mask of the bits of the node's struct that are not padding. */
   readonly #significant: Uint8Array;
   /** The bytes at the end of the memory that hold the input, the state before the call, and the state. */
   readonly #frameSize: number;
@@ -76,17 +76,17 @@ export class Machine {
     this.#grow(this.#frameSize / PAGE);
   }
 
-  /** Where the state of the node in hand stands: at the end of the memory, so that what runs over it traps. A call can move it. */
+  /** The address of the node's state. It is at the end of the memory, so that an overrun traps. A call can move it. */
   get self(): number {
     return this.#bytes.length - roundUp(this.#selfSize, 8);
   }
 
-  /** Where the input of a call is to be written. */
+  /** The address at which the caller writes the input of a call. */
   get input(): number {
     return this.#bytes.length - this.#frameSize;
   }
 
-  /** Where the state before the last call stands. */
+  /** The address of the copy of the state before the last call. */
   get #before(): number {
     return this.input + this.#inputSize;
   }
@@ -95,7 +95,7 @@ export class Machine {
     return this.#significant.length;
   }
 
-  /** The bytes of the state in hand, in whole words. */
+  /** The bytes of the node's state, rounded up to whole words. */
   get state(): Uint8Array {
     return this.#bytes.subarray(this.self, this.self + this.stateSize);
   }
@@ -116,7 +116,7 @@ export class Machine {
     return roundUp(this.#selfSize, 4);
   }
 
-  /** The state before the last call and behind it the one after, if they differ. */
+  /** The state before the last call, followed by the state after it; `undefined` if they are equal. */
   change(): DataView | undefined {
     const size = this.stateSize;
     const before = this.#bytes.subarray(this.#before, this.#before + size);
@@ -128,9 +128,9 @@ export class Machine {
   }
 
   /**
-   * Looks for the exported function of that name. Its first argument is the state of the node; `given` are the others that it is
-   * called with, the last `optional` ones of which it need not take.
-   * @throws TypeError where there is none, or it takes others: what it is not given would be 0
+   * Checks that the module exports this handler. Its first argument is the node's state. `given` names the further arguments,
+   * of which it may omit the last `optional` ones.
+   * @throws TypeError if it is missing or takes another number of arguments; WebAssembly would pass 0 for a missing one
    */
   requireHandler(name: string, given: readonly string[] = [], optional = 0): void {
     const handler = this.#exports[name];
@@ -151,9 +151,9 @@ export class Machine {
   }
 
   /**
-   * Calls a handler for the state at {@link self}, which it may change.
-   * @param onRepeat told before each further run of the call; the last two runs count
-   * @throws Trap where the code does what it must not; ImpureCode where it is no function of its state and input
+   * Calls a handler on the state at {@link self}, which it may change.
+   * @param onRepeat called before each repetition of the call; only the last two runs count
+   * @throws Trap if the code traps; ImpureCode if it depends on more than its state and input
    */
   call(call: MachineCall, onRepeat: () => void): void {
     this.#bytes.copyWithin(this.#before, this.self, this.self + this.#selfSize);
@@ -183,7 +183,7 @@ export class Machine {
     this.#bytes = new Uint8Array(this.#memory.buffer);
   }
 
-  /** Unset memory holds something else each time: what depends on that was never set. */
+  /** Runs a call twice, with different bytes in uninitialized memory. Different results show that it reads such memory. */
   #callTwice(call: MachineCall, again: () => void): void {
     const firstTrap = this.#run(call, FILLINGS[0]!);
     const first = this.withoutPadding(0, this.#selfSize);
@@ -195,13 +195,13 @@ export class Machine {
         `${call.handler} does not do the same twice: it reads ${this.#heap.isUsed ? "allocated memory or " : ""}a local variable that was never set, or keeps one outside of the state`,
       );
     if (secondTrap) throw secondTrap;
-    // A change to the padding alone is no step, so the padding gets what it held before.
+    // Restore the padding, so that a change to it alone does not count as a step.
     const [bytes, self, before] = [this.#bytes, this.self, this.#before];
     for (let i = 0; i < second.length; i++)
       bytes[self + i] = second[i]! | (bytes[before + i]! & ~this.#significant[i]!);
   }
 
-  /** Runs a handler once, and puts back whatever it changed outside of the state. */
+  /** Runs a handler once, and undoes its changes outside the state. */
   #run({ handler, hasInput, values }: MachineCall, filling: number): Trap | undefined {
     this.#rounds.value = MOST_ROUNDS;
     this.#hidden.prepare(this.#bytes, filling);
@@ -210,7 +210,7 @@ export class Machine {
     try {
       (this.#exports[handler] as Handler)(this.self, ...(hasInput ? [this.input] : []), ...values);
     } catch (error) {
-      // Code that traps had no chance to put things back.
+      // Code that traps cannot clean up after itself.
       this.#hidden.restore(this.#bytes);
       const trap = trapOf(error, {
         debug: this.debug,
@@ -228,5 +228,5 @@ export class Machine {
   }
 }
 
-/** The state of a node takes whole words, and ends where the memory does. */
+/** Rounds a size up to a multiple of `to`. */
 const roundUp = (size: number, to: number): number => Math.ceil(size / to) * to;

@@ -1,6 +1,6 @@
 /**
- * The fields of a state and the bytes of a C struct: sources of functions that write the ones and read the others. What the
- * schema says and what the compiler made of the struct are compared once, and the error names the field.
+ * Generates the functions that copy between a model's fields and the bytes of a C struct. The schema and the compiler's layout
+ * are compared once, and an error names the field that does not match.
  */
 
 import { OutOfRange } from "../schema/drafts/errors.ts";
@@ -14,27 +14,24 @@ import { unwrapped } from "../schema/types/wide.ts";
 import { loadBits, markBits, storeBits } from "./bit-fields.ts";
 import { type CField, type CStruct, type CType, isCNumber } from "./debug/c-type.ts";
 
-/** What stands past the end of a buffer's contents: no code is to look at it. */
+/** Fills a buffer beyond its length. Correct code never reads those bytes. */
 const STALE = 0xa5;
 
 /** Writes a value as the struct at `place`; all its bytes are set. */
 export type Write = (memory: DataView, place: number, value: unknown) => void;
-/** The value that the struct at `place` has. Ranges are looked at by whoever stores it. */
+/** Reads the struct at `place`. The ranges of its numbers are checked later, when the value is stored. */
 export type Read = (memory: DataView, place: number) => unknown;
-/**
- * Gives a draft the fields that differ between the structs at `place` and at `before`.
- * @throws OutOfRange
- */
+/** Copies into a draft the fields in which the struct at `place` differs from that at `before`.  @throws OutOfRange */
 export type Update = (memory: DataView, place: number, before: number, draft: unknown) => void;
 
-/** Fields of a struct that the schema leaves out, or any. */
+/** The fields of a struct that the schema may leave out, or `"any"`. */
 export type Omitted = readonly string[] | "any";
 
 interface Pair {
   readonly path: string;
   readonly type: AnyType;
   readonly c: CType;
-  /** For a sequence: the field that says how long it is. */
+  /** For a sequence, the field that holds its length. */
   readonly length?: CField;
   readonly offset: number;
 }
@@ -67,11 +64,11 @@ export class Marshal {
     return this.#evaluate(`(m, p, before, draft) => { ${source.join("\n")} }`);
   }
 
-  /** The bits of the fields of a record, in a struct that has more. */
+  /** A mask of the bits that a record's fields occupy in a struct, which may have further fields. */
   mask(type: AnyType, struct: CStruct): Uint8Array {
     const mask = new Uint8Array(struct.size);
     for (const { offset, c, length } of this.#pairs(type, struct, "any")) {
-      // With its padding, a stored field comes back from a crash as the very bytes that it was.
+      // The mask includes inner padding, so that a stored field has exactly the same bytes after a crash.
       if (isCNumber(c)) markBits(mask, offset, c);
       else mask.fill(0xff, offset, offset + c.size);
       if (length) markBits(mask, length.offset, length.type);
@@ -79,12 +76,12 @@ export class Marshal {
     return mask;
   }
 
-  /** The number that stands for a value, as it would in a field.  @throws TypeError */
+  /** Generates the function that encodes a value as the number that a field would hold.  @throws TypeError */
   number(path: string, type: AnyType, c: CType): (value: unknown) => number {
     return this.#evaluate(`(value) => ${this.#number(path, type, c, "value")}`);
   }
 
-  /** Writes one number. */
+  /** Generates the function that writes one numeric field. */
   writeField(struct: CStruct, name: string): Write {
     const field = struct.fields.find((one) => one.name === name);
     if (field === undefined) throw new TypeError(`struct ${struct.name} has no field ${name}`);
@@ -97,7 +94,7 @@ export class Marshal {
     );
   }
 
-  /** @throws TypeError that names a field which only one side has, or has otherwise */
+  /** Pairs the model's fields with the struct's.  @throws TypeError naming a field that only one of them has */
   #pairs(
     type: AnyType,
     struct: CStruct,
@@ -157,7 +154,7 @@ export class Marshal {
     return store({ path, c: asHeld(type, c) }, place, this.#number(path, type, c, value));
   }
 
-  /** Source of a value as the number that stands for it. */
+  /** The source of an expression that encodes a value as a number. */
   #number(path: string, type: AnyType, c: CType, value: string): string {
     requireNumber(path, type, c);
     if (type instanceof FlagType) return `(${value} ? 1 : 0)`;
@@ -192,7 +189,7 @@ export class Marshal {
     return number;
   }
 
-  /** Source that gives the part `draft` of a draft what is at `place`. */
+  /** The source of statements that copy the value at `place` into `draft`. */
   #assign(pair: Pair, place: string, draft: string): string {
     const { path, type, c } = pair;
     if (type instanceof CellsPlace || type instanceof RowsPlace) {
@@ -247,7 +244,7 @@ export class Marshal {
   }
 }
 
-/** What generated functions call. */
+/** The functions that the generated code calls. */
 const SUPPORT = {
   loadBits,
   storeBits,
@@ -290,7 +287,7 @@ function fieldsOf(type: AnyType): readonly (readonly [string, AnyType])[] {
   throw new TypeError("only a record can be a struct");
 }
 
-/** The names under which C has the length of the buffer `name`. */
+/** The names that the length field of the buffer `name` may have. */
 const lengthNames = (name: string): string[] => [
   ...["length", "count", "size", "len"].map((word) => `${name}_${word}`),
   ...["n", "num"].map((word) => `${word}_${name}`),
@@ -323,11 +320,11 @@ function nameOf(c: CType): string {
   return c.kind === "enum" ? "an enum" : c.what;
 }
 
-/** Whether one number stands for a value of the type. */
+/** Whether a value of the type is encoded as one number. */
 export const isNumber = (type: AnyType): boolean =>
   [FlagType, EnumerationType, SubsetType, RangeType].some((kind) => type instanceof kind);
 
-/** @throws TypeError where a value of the type is no number in the code, or one that does not fit. */
+/** @throws TypeError unless both types are numbers, and the model's range fits into the C type */
 function requireNumber(path: string, type: AnyType, c: CType): void {
   if (!isNumber(type) || !(type instanceof Scalar))
     throw new TypeError(
@@ -342,7 +339,7 @@ function requireNumber(path: string, type: AnyType, c: CType): void {
     throw new TypeError(`${path} is ${type.domain} in the model, and the code has room for ${low}..${high}`);
 }
 
-/** The names of an enumeration with their numbers; those of a plain number are counted from 0. */
+/** The names of an enumeration with their numbers. If the C type is a plain integer, they count from 0. */
 function namesOf(path: string, { names }: EnumerationType<string>, c: CType): [string, number][] {
   if (c.kind !== "enum") return names.map((name, i) => [name, i]);
   const stray = [...names].find((name) => !c.names.some((one) => one.name === name));

@@ -1,10 +1,10 @@
-/** The state of a node as a record whose bits can be read and written all at once, as the key of what is known of it. */
+/** A record type for a node's state whose packed bits can be read and written at once. They are the key for memoized calls. */
 
 import type { Address } from "../schema/drafts/layout.ts";
 import type { Unit } from "../schema/drafts/unit.ts";
 import { part, RecordPlace } from "../schema/types/record.ts";
 
-/** Where the bits of a record stand in the words of a state. */
+/** The positions of a record's bits in the words of a state. */
 export interface NodeBits {
   readonly words: readonly number[];
   readonly masks: readonly number[];
@@ -15,7 +15,7 @@ export interface NodeBits {
 
 const bitsOf = new WeakMap<object, NodeBits>();
 
-/** The bits behind the draft of a {@link NodePlace}; `undefined` if it is one of plain data. */
+/** The packed bits of a draft of a {@link NodePlace}; `undefined` if the draft is plain data. */
 export const bitsBehind = (draft: object): NodeBits | undefined => bitsOf.get(draft);
 
 export class NodePlace extends RecordPlace<object, unknown> {
@@ -57,7 +57,7 @@ export class NodePlace extends RecordPlace<object, unknown> {
     );
   }
 
-  /** The words that have bits of the record at `address`, and which. */
+  /** The words that hold the record at `address`, each with a mask of the record's bits. */
   spans(address: Address, length: number): Pick<NodeBits, "words" | "masks"> {
     const mask = new Int32Array(length);
     for (const [name, type] of this.fields) type.mark(mask, part(address, name));

@@ -1,4 +1,4 @@
-/** Nodes whose steps are calls of compiled code: takes a node's fields to its struct, calls, and takes them back. */
+/** Runs a node's step in compiled code: writes its fields into the struct, calls the handler, and reads the fields back. */
 
 import { handlesOutOfRange } from "../schema/drafts/errors.ts";
 import type { AnyType } from "../schema/drafts/type.ts";
@@ -11,23 +11,23 @@ import { Marshal, type Read, type Update, type Write } from "./marshal.ts";
 import { chooseStruct, type WantedStruct } from "./struct-choice.ts";
 import { ImpureCode, Trap } from "./trap.ts";
 
-/** What code did besides changing its state, in order. */
+/** A side effect of a call. */
 export type Effect =
   | { readonly kind: "send"; readonly type: string; readonly message: object }
-  /** Bytes of the struct that are stored from then on. */
+  /** The call stores these bytes of the struct durably. */
   | { readonly kind: "persist"; readonly offset: number; readonly bytes: Uint8Array };
 
-/** What a handler makes of a state and an input. */
+/** The result of running a handler. */
 interface Made {
-  /** The struct before and after, one behind the other, if it changed. */
+  /** The struct before the call, followed by the struct after it, if it changed. */
   readonly change: DataView | undefined;
   readonly effects: readonly Effect[];
-  /** What the code did that it must not. */
+  /** The trap, if the code ran into one. */
   readonly trap: Trap | undefined;
 }
 
 export interface MessageType {
-  /** Fields of the struct, and what the host knows of the message: `from` and `to`, where the struct has none. */
+  /** The fields of the struct, plus `from` and `to` if the host supplies them. */
   readonly fields: { readonly [name: string]: AnyType };
   /** The functions that the code calls to send it. */
   readonly senders: readonly string[];
@@ -39,11 +39,11 @@ export interface RunnerOptions {
   readonly module: Uint8Array;
   /** The functions that the model calls. */
   readonly handlers: readonly string[];
-  /** The struct of a node, and its fields; those that outlive a crash among them. */
+  /** The name of a node's struct, the type of its fields, and the type of those that survive a crash. */
   readonly struct: string;
   readonly state: RecordPlace<object, unknown>;
   readonly durable: RecordPlace<object, unknown> | undefined;
-  /** Fields that each node has as they are, which the state leaves out. */
+  /** Fields that are constant for each node. The state leaves them out. */
   readonly fixed: { readonly [field: string]: (node: number) => number };
   readonly messages: { readonly [type: string]: MessageType };
   /** The functions that the code calls to store part of the state. */
@@ -51,7 +51,7 @@ export interface RunnerOptions {
   readonly host: Host;
 }
 
-/** A draft of a node, and one of what is stored of it. */
+/** The drafts of a node and of its durable state. */
 export interface NodeDrafts {
   readonly node: object;
   readonly disk: object | undefined;
@@ -74,7 +74,7 @@ interface MessageStruct {
   readonly isFrom: boolean;
 }
 
-/** A field that each node has as it is. */
+/** A field that is constant for each node. */
 interface FixedField {
   readonly name: string;
   readonly write: Write;
@@ -93,17 +93,17 @@ export class NodeRunner {
   readonly #writeDisk: Write | undefined;
   readonly #updateDisk: Update | undefined;
   readonly #messages = new Map<string, MessageStruct>();
-  /** Of the struct, in whole words. */
+  /** The size of the node's struct in bytes, rounded up to whole words. */
   readonly #size: number;
   /** The bits of the struct that outlive a crash. */
   readonly #durable: Uint8Array;
   readonly #fixed: readonly FixedField[];
-  /** What is stored, and behind it what was stored before. */
+  /** A buffer for two structs: the durable state after a store, and then the one before it. */
   readonly #disk: DataView;
   readonly #diskBytes: Uint8Array;
   /** The struct of a node that has never run. */
   readonly #initial: Uint8Array;
-  /** Of the call in hand. */
+  /** The effects of the current call. */
   #effects: Effect[] = [];
   #at = 0;
 
@@ -165,21 +165,21 @@ export class NodeRunner {
     this.#write(new DataView(this.#initial.buffer), 0, first);
   }
 
-  /** Whether a handler is told who sent a message of that type, since its struct does not say it. */
+  /** Whether a handler gets the sender of this message type as an argument, because the struct has no such field. */
   tellsSender(type: string): boolean {
     return this.#messages.get(type)!.isFrom;
   }
 
   /**
-   * Calls a handler; the drafts are given what it leaves. Messages are the caller's to send.
-   * @throws Trap, with the drafts perhaps changed in part
+   * Calls a handler and writes its results into the drafts. The caller must send the messages.
+   * @throws Trap, possibly after changing part of the drafts
    */
   call(drafts: NodeDrafts, call: HandlerCall): readonly Effect[] {
     this.#place(drafts.node, call.at);
     return this.#apply(drafts, call.handler, this.#run(call));
   }
 
-  /** The same for a node that crashed, and begins again with what is stored. */
+  /** Like {@link call}, for a node that crashed and restarts from its durable state. */
   restart(drafts: NodeDrafts, call: HandlerCall): readonly Effect[] {
     const size = this.#size;
     this.#place(drafts.node, call.at);
@@ -196,19 +196,19 @@ export class NodeRunner {
     });
   }
 
-  /** What a handler does, in order; the drafts stay as they are. */
+  /** The effects that a handler would have, in order. It changes no draft. */
   probe(node: unknown, call: HandlerCall): readonly Effect[] {
     this.#place(node, call.at);
     return this.#run(call).effects;
   }
 
-  /** The same for a node that begins again with what is stored. */
+  /** Like {@link probe}, for a node that restarts from its durable state. */
   probeRestart(disk: unknown, call: HandlerCall): readonly Effect[] {
     this.#placeStored(disk, call.at);
     return this.#run(call).effects;
   }
 
-  /** Gives a draft of what is stored what some effects store. */
+  /** Applies the stores among the effects to a draft of the durable state. */
   store(disk: unknown, effects: readonly Effect[]): void {
     if (!effects.some(({ kind }) => kind === "persist")) return;
     this.#writeDisk!(this.#disk, 0, disk);
@@ -218,7 +218,7 @@ export class NodeRunner {
     this.#updateDisk!(this.#disk, 0, this.#size, disk);
   }
 
-  /** Puts the struct of a node where handlers find it. */
+  /** Writes a node's struct to the address that handlers receive. */
   #place(node: unknown, at: number): void {
     const { memory, self } = this.machine;
     this.#write(memory, self, node);
@@ -315,7 +315,7 @@ export class NodeRunner {
   }
 }
 
-/** The effects of a call that changed nothing either. */
+/** The effects of a call that neither had effects nor changed the state. Callers compare it by identity. */
 export const NOTHING: readonly Effect[] = Object.freeze([]);
 
 function messageStruct(

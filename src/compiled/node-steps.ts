@@ -1,4 +1,4 @@
-/** Steps of nodes, each made by the code the first time and remembered after that. */
+/** Memoizes the steps of nodes: the compiled code runs only the first time for each state and input. */
 
 import { CallMemo, type Calls } from "./call-memo.ts";
 import { cutsOf } from "./crash-point.ts";
@@ -6,9 +6,9 @@ import { bitsBehind, type NodeBits } from "./node-place.ts";
 import { type Effect, type HandlerCall, NOTHING, type NodeDrafts, type NodeRunner } from "./node-runner.ts";
 import { Trap } from "./trap.ts";
 
-/** What a handler makes of the state of a node and an input. */
+/** The result of a handler for one state and input. */
 interface Outcome {
-  /** The bits of the node, then of what is stored of it, if they changed. */
+  /** The packed bits of the node and of its durable state, if they changed. */
   readonly after: readonly number[] | undefined;
   readonly effects: readonly Effect[];
   readonly trap: Trap | undefined;
@@ -18,26 +18,26 @@ const IDLE: Outcome = { after: undefined, effects: NOTHING, trap: undefined };
 
 export class NodeSteps {
   /**
-   * Whether some call has ever stored something after it did something else. Where actions are tried before faults, as they are
-   * in each state, this says in time whether a crash in the middle of a call matters.
+   * Whether any call so far has stored something after another effect. Only then does a crash during a call matter. The search
+   * tries a state's actions before its faults, so the flag is set before a crash needs it.
    */
   storesLate = false;
   readonly #runner: NodeRunner;
   readonly #memo = new CallMemo<Outcome>();
-  /** By node, the bits of the state that it was in last, and what is known of that: most calls come in a row. */
+  /** For each node, the bits of its latest state and the cached calls for them. Most calls follow one on the same state. */
   readonly #last: { bits: number[]; calls: Calls<Outcome> }[] = [];
-  /** Where the bits of the state in hand go. */
+  /** A spare array for the bits of the current state. */
   #free: number[] = [];
 
   constructor(runner: NodeRunner) {
     this.#runner = runner;
   }
 
-  /** Calls a handler, or has a node that crashed begin again with one.  @throws Trap, with the drafts perhaps changed in part */
+  /** Calls a handler, or restarts a crashed node with it.  @throws Trap, possibly after changing part of the drafts */
   take(drafts: NodeDrafts, call: HandlerCall, isRestart: boolean): readonly Effect[] {
     const node = bitsBehind(drafts.node);
     const disk = drafts.disk && bitsBehind(drafts.disk);
-    // On plain data few steps are taken, to be sure of them: each call is made.
+    // Plain data serves to confirm a few steps, so it bypasses the memo.
     if (node === undefined) return this.#make(drafts, call, isRestart);
     const before = this.#free;
     load(before, call.at, node, disk);
@@ -69,7 +69,7 @@ export class NodeSteps {
     return effects;
   }
 
-  /** What a handler does, in order; the drafts stay as they are. */
+  /** The effects that a handler would have, in order. It changes no draft. */
   probe(drafts: NodeDrafts, call: HandlerCall): readonly Effect[] {
     const node = bitsBehind(drafts.node);
     if (node === undefined) return this.#runner.probe(drafts.node, call);

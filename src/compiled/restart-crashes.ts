@@ -1,6 +1,6 @@
 /**
- * Crashes in the middle of a restart. They are one step with the crash before them, so that no state has a node which is half
- * begun, and each is charged to the budget.
+ * Crashes during a restart. They form one step with the crash before them, so that no state has a half-restarted node. Each of
+ * them counts against the budget.
  */
 
 import { handlesOutOfRange } from "../schema/drafts/errors.ts";
@@ -10,13 +10,13 @@ import { type CrashPoint, cutsOf, type Restarts } from "./crash-point.ts";
 import { bitsBehind } from "./node-place.ts";
 import type { Effect, NodeRunner } from "./node-runner.ts";
 
-/** Restarts in a row that are cut short. One more is listed, so that a budget which reaches it is refused. */
+/** The most consecutive crashes in restarts. One more is listed, so that `charge` can refuse a budget that reaches it. */
 const MOST_IN_A_ROW = 4;
 
 export class RestartCrashes {
   readonly #runner: NodeRunner;
   readonly #durable: RecordPlace<object, unknown>;
-  /** Whether a message that is sent twice is there twice. */
+  /** Whether the network keeps duplicates of a message. */
   readonly #isCounted: boolean;
   readonly #memo = new CallMemo<readonly Restarts[]>();
 
@@ -26,7 +26,7 @@ export class RestartCrashes {
     this.#isCounted = isCounted;
   }
 
-  /** The points, and behind them each with the crashes that can follow it in the function `restart`. */
+  /** The given crash points, followed by each of them with every sequence of further crashes in the function `restart`. */
   after(
     points: readonly CrashPoint[],
     restart: string,
@@ -55,7 +55,7 @@ export class RestartCrashes {
     return found;
   }
 
-  /** Breadth first: of those that store and send the same, the one with the fewest crashes. */
+  /** Searches breadth first. Among sequences that store and send the same, it keeps the one with the fewest crashes. */
   #find({ at, during }: CrashPoint, handler: string, disk: object): readonly Restarts[] {
     const first = this.#stored(disk, during?.effects ?? []);
     const found = [{ disk: first, restarts: [] as Restarts }];
@@ -73,7 +73,7 @@ export class RestartCrashes {
     return found.slice(1).map(({ restarts }) => restarts);
   }
 
-  /** A draft of a copy of `disk` after the effects; none if that is out of range, which the step reports. */
+  /** A draft of a copy of `disk` after the effects; `undefined` if a value is out of range, which the step itself reports. */
   #stored(disk: unknown, effects: readonly Effect[]): unknown {
     let value = this.#durable.from(disk, "disk");
     const set = (next: object): void => {
@@ -91,8 +91,8 @@ export class RestartCrashes {
 }
 
 /**
- * Charges the crashes in restarts to a fault; whether its budget has room for them and for the step itself.
- * @throws TypeError where the state does not count the fault; RangeError where the budget reaches beyond what is listed
+ * Charges the crashes in restarts to a fault. Returns whether its budget covers them and the step itself.
+ * @throws TypeError if the state does not count the fault; RangeError if the budget allows more crashes than are listed
  */
 export function charge(state: object, fault: string | undefined, { restarts }: CrashPoint): boolean {
   if (restarts === undefined) return true;
@@ -102,7 +102,7 @@ export function charge(state: object, fault: string | undefined, { restarts }: C
       "a crash in a restart cannot be counted: put crash(…) under the `faults` of the whole system",
     );
   try {
-    // A body is not told its budget, but the count has that as its range.
+    // A body cannot read its budget, but the counter's range ends there, so an overflow shows that it is used up.
     spent[fault] += restarts.length + 1;
   } catch (error) {
     if (handlesOutOfRange(error)) return false;

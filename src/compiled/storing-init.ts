@@ -1,4 +1,4 @@
-/** What nodes are given at first, they have stored too, unless `init` writes that part of the disk itself. */
+/** Wraps `init` so that the nodes' initial state is also on their disks, except for the parts of a disk that `init` writes. */
 
 import type { Action } from "../model/model.ts";
 import type { AnyType } from "../schema/drafts/type.ts";
@@ -7,7 +7,7 @@ import { RecordPlace } from "../schema/types/record.ts";
 
 type Draft = { [key: string | symbol]: unknown };
 
-/** @param disk the type of what all nodes have stored */
+/** @param disk the type of the durable state of all nodes */
 export function storingInit(init: Action<unknown>, disk: AnyType): Action<unknown> {
   const root = new RecordPlace({ disk });
   return {
@@ -29,7 +29,7 @@ export function storingInit(init: Action<unknown>, disk: AnyType): Action<unknow
   };
 }
 
-/** A draft that notes the paths which are written: no value tells whether it was left as it was, or set to the same. */
+/** Wraps a draft to record the paths that are written. Comparing values would miss a write of the same value. */
 function watched(draft: Draft, type: AnyType, path: string, written: Set<string>): Draft {
   const parts = partsOf(type);
   if (parts.size === 0) return draft;

@@ -45,7 +45,7 @@ export function chooseStruct(debug: DebugInfo | undefined, wanted: WantedStruct)
   return { struct, warnings: others.flatMap((other) => mismatchOf(other, struct)) };
 }
 
-/** The definitions of a function, weak ones included, or else what each file declares that calls it. */
+/** The signatures of a function's definitions, weak ones included. If it has none, those of its declarations. */
 export function signaturesOf({ signatures }: DebugInfo, name: string): readonly Signature[] {
   const all = signatures.get(name) ?? [];
   const defined = all.filter(({ isDefinition }) => isDefinition);
@@ -66,7 +66,7 @@ function agreedStruct([first, ...rest]: readonly Taken[], name: string): CStruct
   );
 }
 
-/** Where no function tells, the fields of the model may. */
+/** Chooses among the structs by the model's fields, if no function's signature decides. */
 function onlyStruct(structs: readonly CStruct[], { name, fields }: WantedStruct): CStruct {
   if (structs.length === 1) return structs[0]!;
   const fitting = structs.filter((one) =>
@@ -78,7 +78,7 @@ function onlyStruct(structs: readonly CStruct[], { name, fields }: WantedStruct)
   );
 }
 
-/** The calling convention passes a struct by its address, unless it holds a single number. */
+/** The calling convention passes a struct by address, unless it holds a single number. This refuses that case. */
 function requirePassedByPlace(by: string, struct: CStruct): void {
   const [only, second] = leavesOf(struct);
   if (only?.type.size === struct.size && second === undefined)

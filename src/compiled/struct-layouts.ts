@@ -1,9 +1,9 @@
-/** The structs of a module: as its compiler described them, or as it tells itself where its language has no debug information. */
+/** Finds the layouts of a module's structs: in its debug information, or else from a function that the module exports. */
 
 import type { CField, CType } from "./debug/c-type.ts";
 import type { DebugInfo, Definition } from "./debug/debug-info.ts";
 
-/** The function that tells them: it returns the place of a text in JSON that ends in 0, `{"node": {"count": "u32 @ 4"}}`. */
+/** That function's name. It returns the address of zero-terminated JSON such as `{"node": {"count": "u32 @ 4"}}`. */
 const TELLS = "structs";
 
 /** @throws TypeError where the code has no such struct */
@@ -29,7 +29,7 @@ export function definitionsOf(debug: DebugInfo | undefined, name: string): reado
   throw new TypeError(`the code uses no struct ${name}; it has ${known || "none"}`);
 }
 
-/** What a module tells of its structs; `undefined` if it tells nothing.  @throws TypeError */
+/** The layouts that a module's own function reports; `undefined` if it exports none.  @throws TypeError */
 export function toldStructs(
   exports: { readonly [name: string]: unknown },
   textAt: (place: number) => string,
@@ -51,7 +51,7 @@ export function toldStructs(
   return { structs: new Map(structs), signatures: new Map(), variables: [], functions: [], lines: [] };
 }
 
-/** A number, `i16 @ 2`, or some of them, `u8[3] @ 4`. */
+/** Parses the description of a number, `i16 @ 2`, or of an array, `u8[3] @ 4`. */
 function fieldOf(path: string, name: string, text: string): CField {
   const [, sign, bits, count, offset] = /^([iu])(8|16|32|64)(?:\[(\d+)\])? @ (\d+)$/.exec(text) ?? [];
   if (offset === undefined)

@@ -1,21 +1,21 @@
-/** What compiled code does wrong, with the function and the line in which it does it. */
+/** The errors of compiled code, and how to find the function and line where one happened. */
 
 import type { DebugInfo } from "./debug/debug-info.ts";
 
-/** The stack of a trap tells its line, and a panic of Rust is a dozen calls away from that. */
+/** A trap's line comes from the stack trace, and a Rust panic is about a dozen calls below that line. */
 export const TRACED_FRAMES = 40;
 
-/** The code did what it must not. The message says what and where. */
+/** The code trapped, or produced a value out of range. The message says what happened and where. */
 export class Trap extends Error {
   override readonly name = "Trap";
 }
 
-/** Code that is no function of the state of a node and its input. The message names the variable. */
+/** The code depends on more than its node's state and input, or keeps state elsewhere. The message names the cause. */
 export class ImpureCode extends Error {
   override readonly name = "ImpureCode";
 }
 
-/** `assert` failed; thrown out of the host, through the code. */
+/** An `assert` failed. The host throws this through the code. */
 export class FailedAssertion extends Error {
   override readonly name = "FailedAssertion";
 }
@@ -27,13 +27,13 @@ export class Halt extends Error {
 
 export interface TrapSite {
   readonly debug: DebugInfo | undefined;
-  /** Where in the code section, as the compiler wrote it, an instruction of the running module is. */
+  /** Maps an offset in the instrumented module to the offset in the original code section. */
   placeOf(place: number): number;
-  /** The rounds that were left to loops. */
+  /** The loop iterations that were left. */
   readonly rounds: number;
 }
 
-/** How engines call it, and what it is. */
+/** Patterns of the engines' messages, each with our description. */
 const KINDS: readonly (readonly [RegExp, string])[] = [
   [/out of bounds memory|memory access out of bounds/i, "an access outside of memory"],
   [/divide by zero|division by zero|remainder by zero/i, "a division by zero"],
@@ -45,7 +45,7 @@ const KINDS: readonly (readonly [RegExp, string])[] = [
 /** The functions with which clang names the reason of a check: `__clang_trap_msg$Undefined Behavior Sanitizer$Array index out of bounds`. */
 const REASON = /^__clang_trap_msg\$[^$]*\$/;
 
-/** Adds the line of each check of clang's. The table has none for it, so a trap would get the line of the code before. */
+/** Adds a line for each of clang's checks. The line table has none, so a trap would get the line of the preceding code. */
 export function withLinesOfChecks(debug: DebugInfo): DebugInfo {
   const checks = debug.functions.flatMap(({ name, low, calledAt }) =>
     REASON.test(name) && calledAt ? [{ address: low, ...calledAt, isInLibrary: false }] : [],
@@ -56,7 +56,7 @@ export function withLinesOfChecks(debug: DebugInfo): DebugInfo {
 /** The functions through which Rust panics. */
 const PANIC = /^panic_(?:nounwind_)?fmt$/;
 
-/** What was thrown, as a {@link Trap} if the code is to blame. */
+/** Converts an error to a {@link Trap} if the code caused it. Returns any other error as it is. */
 export function trapOf(error: unknown, { debug, placeOf, rounds }: TrapSite): unknown {
   const isTrap =
     error instanceof WebAssembly.RuntimeError ||

@@ -1,4 +1,4 @@
-/** A model explored by hand: what a way through it tells, and which steps are enabled at its end. */
+/** The server side of the explorer: it describes a path through a model, and lists the steps that are enabled at its end. */
 
 import type { Path } from "../explore/paths/find-paths.ts";
 import { assignmentsText } from "../model/assignments.ts";
@@ -18,17 +18,17 @@ import type { DocumentedStep } from "../trace/trace.ts";
 import type { TraceDocument } from "../trace/trace-document.ts";
 import type { ChoicePath, Enabled, Mark, PathStory, Retraced } from "./page-data.ts";
 
-/** A way that the model does not have; the message says where it ends. */
+/** The model does not have this path. The message says how far it exists. */
 export class NoSuchWay extends RangeError {
   override readonly name = "NoSuchWay";
 }
 
-/** Places that are remembered, so that walking on does not begin at the first state each time. */
+/** How many paths' end states are cached, so that a further step need not replay the path from its first state. */
 const MOST_PLACES = 20_000;
 
 interface Place {
   readonly state: object;
-  /** The step to it; none for a first state. */
+  /** The step that leads to it; none for a first state. */
   readonly step: PlainStep | undefined;
 }
 
@@ -48,7 +48,7 @@ export class Explorer {
     return this.#instance.properties.map(([name]) => name);
   }
 
-  /** The story of a way; `watched` names a property, or is empty.  @throws NoSuchWay */
+  /** Describes a path. `watched` names a property, or is empty.  @throws NoSuchWay */
   story(way: ChoicePath, watched: string): PathStory {
     const places = way.map((_, i) => this.#placeAt(way.slice(0, i + 1)));
     const path: Path = {
@@ -70,7 +70,7 @@ export class Explorer {
     };
   }
 
-  /** The enabled steps at the end of a way, in the order that ways number them.  @throws NoSuchWay */
+  /** The enabled steps at the end of a path, in the order in which paths number them.  @throws NoSuchWay */
   moves(way: ChoicePath, watched: string): Enabled {
     const { state } = this.#placeAt(way);
     const { steps, fault } = this.#stepsAt(state);
@@ -84,7 +84,7 @@ export class Explorer {
     return { moves, fault };
   }
 
-  /** The steps of a state: of an action that throws those before that, and all of the others. */
+  /** The steps from a state. An action that throws contributes its steps up to the error; `fault` is the first such error. */
   #stepsAt(state: object): { readonly steps: readonly PlainStep[]; readonly fault: string | null } {
     const steps: PlainStep[] = [];
     let fault: string | null = null;
@@ -100,7 +100,7 @@ export class Explorer {
     return { steps, fault };
   }
 
-  /** The way that a trace goes by the names of its steps, as far as the model goes with it. */
+  /** Finds the path of a trace by the labels of its steps, as far as the model can follow it. */
   retrace(document: TraceDocument): Retraced {
     const { first, steps: recorded } = document.trace;
     const start = this.#firsts.findIndex((state) => isSameState(state, first.state));
@@ -118,7 +118,7 @@ export class Explorer {
     return { way, remark: differsAt === 0 ? this.#otherwise(document) : otherwise };
   }
 
-  /** The enabled step of the name of another; the one that leads to the same state, if there are several. */
+  /** The index of the enabled step with the same label. Among several, it prefers the one that leads to the same state. */
   #follow({ label, state }: DocumentedStep, way: ChoicePath): number | undefined {
     const enabled = this.#stepsAt(this.#placeAt(way).state).steps;
     const named = [...enabled.entries()].filter(([, step]) => step.label.text === label);

@@ -1,4 +1,4 @@
-/** Fields of a state put into tables: what all nodes have stands side by side. */
+/** Arranges the fields of a state in tables, so that the same field of all nodes is in one row. */
 
 import { entry } from "../schema/plain/entry.ts";
 
@@ -9,15 +9,15 @@ export interface FieldTable {
 }
 
 export interface FieldRow {
-  /** The array that the row is of; rows of one array follow each other. */
+  /** The array that the row belongs to. The rows of one array are adjacent. */
   readonly group: string;
-  /** What is below the index: empty for an array of plain values. */
+  /** The rest of the path after the index; empty for an array of plain values. */
   readonly label: string;
   readonly paths: readonly (string | undefined)[];
 }
 
 export interface Tables {
-  /** One for each set of indices: `n1`, `n2`, `n3`. */
+  /** One table for each set of indices, such as `n1`, `n2`, `n3`. */
   readonly arrays: readonly FieldTable[];
   /** The paths of the fields that are not in an array. */
   readonly single: readonly string[];

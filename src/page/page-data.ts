@@ -1,48 +1,48 @@
-/** What a page is given when it is written, and what the explorer answers later: plain data, the contract of both sides. */
+/** The contract between a page and its producer: the data that is embedded in the page, and the explorer's responses. */
 
 import type { StoredTrace } from "../trace/stored-trace.ts";
 import type { DocumentedTrace } from "../trace/trace.ts";
 import type { TraceDocument } from "../trace/trace-document.ts";
 
-/** The element that holds the data of a page, as JSON. */
+/** The id of the element that holds a page's data as JSON. */
 export const DATA_ID = "muchado-data";
 
-/** Traces to look at, the first of them first; where there are none, what is said of the runs. */
+/** The traces to show, starting with the first. If there are none, the page shows `answer`, the report of the runs. */
 export interface TracePage {
   readonly traces: readonly StoredTrace[];
   readonly answer: string;
-  /** What the runs of the traces did not decide or never saw, a line for each. */
+  /** One line for each thing that the runs left undecided or never saw. */
   readonly undecided: readonly string[];
 }
 
-/** A model to walk through. */
+/** The model that the explorer shows. */
 export interface ExplorerPage extends Pick<TraceDocument, "tool" | "target" | "bounds" | "faults"> {
   readonly about: string;
   /** The properties that can be watched. */
   readonly properties: readonly string[];
-  /** The one to watch at first; empty for none. */
+  /** The property that is watched initially; empty for none. */
   readonly watched: string;
 }
 
 /**
- * A way from a first state, as numbers: which first state, then which of the enabled steps, each time. The order of
- * both is a contract of the engine, so a way means the same again as long as the model is the same.
+ * A path as indices: that of the first state, and then that of each step among the enabled ones. The engine keeps both orders
+ * fixed, so a path keeps its meaning as long as the model does not change.
  */
 export type ChoicePath = readonly number[];
 
-/** What a property says of a step and of the state it leads to. */
+/** The result of a property for a step and the state that it leads to. */
 export interface Mark {
-  /** `plain` where something that should happen sometimes has not. */
+  /** `plain` is neutral: a state that is no witness, or one that a liveness property cannot judge alone. */
   readonly tone: "good" | "bad" | "plain" | "loop";
   readonly text: string;
   /** The verdict of a bad mark, if that is not `violated`. */
   readonly verdict?: "not inductive";
 }
 
-/** The story of a way. */
+/** The description of a path. */
 export interface PathStory extends DocumentedTrace {
   readonly nodes: readonly string[];
-  /** One for each state, where a property is watched. */
+  /** One for each state if a property is watched; otherwise empty. */
   readonly marks: readonly Mark[];
   /** How many first states there are. */
   readonly firstStates: number;
@@ -54,20 +54,20 @@ export interface Move {
   readonly action: string;
   readonly isFault: boolean;
   readonly changes: readonly string[];
-  /** What the watched property would say of it. */
+  /** The watched property's result if the step is taken. */
   readonly mark: Mark | null;
 }
 
-/** What can be done in a state. */
+/** The enabled steps of a state. */
 export interface Enabled {
   readonly moves: readonly Move[];
-  /** What an action threw here, whose steps end there; `null` if none did. */
+  /** The error of an action that threw in this state, so that its later steps are missing; `null` if none did. */
   readonly fault: string | null;
 }
 
-/** A trace found again in the model: as far as it goes. */
+/** The path of a trace in the model, as far as the model can follow it. */
 export interface Retraced {
   readonly way: ChoicePath;
-  /** Why it goes no further, or leads elsewhere; `null` if all of it is there. */
+  /** Why the path ends early or reaches other states; `null` if it matches the whole trace. */
   readonly remark: string | null;
 }

@@ -1,4 +1,4 @@
-/** A page as one file: no part of it comes from anywhere else, and its policy forbids that any should. */
+/** Writes a page as one self-contained file. Its Content Security Policy forbids loading parts from elsewhere. */
 
 import { createHash } from "node:crypto";
 import { DATA_ID } from "./page-data.ts";
@@ -8,11 +8,11 @@ export interface PageParts {
   readonly title: string;
   readonly script: string;
   readonly style: string;
-  /** Whether the page asks the server it came from. */
+  /** Whether the page sends requests to the server that it came from. */
   readonly asksServer: boolean;
 }
 
-/** The text of a page. Its script and style are allowed by their digests, so text of a model can never run. */
+/** The HTML of a page. The policy allows its script and style by their digests, so a model's text can never run as code. */
 export function pageHtml(data: object, { title, script, style, asksServer }: PageParts): string {
   const policy = [
     "default-src 'none'",
@@ -44,7 +44,7 @@ export function pageHtml(data: object, { title, script, style, asksServer }: Pag
 `;
 }
 
-/** A circle, so that no browser asks for an icon. */
+/** An inline icon, so that the browser requests none. */
 const ICON =
   "data:image/svg+xml,%3Csvg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 16 16'%3E%3Ccircle cx='8' cy='8' r='6' fill='%235b5bd6'/%3E%3C/svg%3E";
 
@@ -56,7 +56,7 @@ function escapeText(text: string): string {
   return text.replaceAll("&", "&amp;").replaceAll("<", "&lt;");
 }
 
-/** JSON that no parser of HTML takes for the end of a script, or for the beginning of a comment in one. */
+/** Escapes JSON so that an HTML parser finds no `</script>` or `<!--` in it. */
 function scriptSafe(json: string): string {
   return json.replaceAll("<", "\\u003c").replaceAll("\u2028", "\\u2028").replaceAll("\u2029", "\\u2029");
 }

@@ -1,13 +1,13 @@
-/** Where the caches of a tree stand in a drawing: the root at the left, branches below each other. */
+/** Assigns a column and a row to each cache of a tree: the root at the left, and branches below each other. */
 
 import type { CacheTree, DrawnCache } from "../model/property.ts";
 
 export interface PlacedCache {
   readonly cache: DrawnCache;
-  /** Steps from the root, which is at column 0 and row 0. */
+  /** The distance from the root, which is at column 0 and row 0. */
   readonly column: number;
   readonly row: number;
-  /** Where the line to it comes from; `null` where its parent is not in the tree. */
+  /** The position of its parent; `null` if the parent is not in the tree. */
   readonly from: { readonly column: number; readonly row: number } | null;
 }
 
@@ -17,7 +17,7 @@ export interface TreeLayout {
   readonly rows: number;
 }
 
-/** The first child of a cache stands beside it and the others below; later rounds stand below earlier ones. */
+/** Puts the first child of a cache in the same row, and its other children below. Later rounds are below earlier ones. */
 export function treeLayout({ caches }: CacheTree): TreeLayout {
   const ids = new Set(caches.map(({ id }) => id));
   const isAstray = ({ id, parent }: DrawnCache): boolean =>

@@ -1,4 +1,4 @@
-/** The types of a compiled program, as far as they can stand in the state of a node or in a message. */
+/** The types of a compiled program. Those that a node's state or a message cannot hold have the kind `other`. */
 
 export type CType =
   | CNumber
@@ -10,16 +10,16 @@ export interface COther {
   readonly kind: "other";
   readonly size: number;
   readonly what: string;
-  /** Of a pointer: what it points to. */
+  /** For a pointer, the type that it points to. */
   readonly target?: () => CType;
-  /** Of a struct that its file only declares: its tag. */
+  /** For a struct that its file declares but does not define, its tag. */
   readonly declared?: string;
 }
 
 export type CNumber = {
   readonly size: number;
   readonly isSigned: boolean;
-  /** Of a bit field. Its `size` counts the bytes that hold any of its bits. */
+  /** Present for a bit field. Its `size` then counts the bytes that hold any of its bits. */
   readonly bits?: Bits;
 } & (
   | { readonly kind: "integer" /** The name of the built-in type. */; readonly name?: string }
@@ -62,7 +62,7 @@ export function leavesOf(type: CType, name = "", offset = 0): CField[] {
   return type.fields.flatMap((field) => leavesOf(field.type, `${name}.${field.name}`, offset + field.offset));
 }
 
-/** A text that two types share if the same bytes mean the same in both. */
+/** A text that is equal for two types if they have the same layout. */
 export function layoutOf(type: CType): string {
   if (type.kind === "array") return `${layoutOf(type.item)}[${type.length}]`;
   if (type.kind === "other") return `${type.what} ${type.size}`;

@@ -1,4 +1,4 @@
-/** The entries of `.debug_info`: what a compiler says of the types, functions and variables of a program (DWARF 4, section 7). */
+/** Parses the entries of `.debug_info`, which describe a program's types, functions and variables (DWARF 4, section 7). */
 
 import { ByteReader } from "../wasm/byte-reader.ts";
 

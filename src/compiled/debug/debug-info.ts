@@ -1,4 +1,4 @@
-/** What the code of a module is made of, by the names that its author gave: from the debug information of its compiler. */
+/** Reads a module's structs, function signatures, variables and source lines from its DWARF debug information. */
 
 import { ByteReader } from "../wasm/byte-reader.ts";
 import { SECTION, type Section, sectionsOf } from "../wasm/wasm-sections.ts";
@@ -7,7 +7,7 @@ import { AT, type Entries, type Entry, entriesOf, TAG } from "./debug-entries.ts
 import { type Line, lineTableOf } from "./debug-lines.ts";
 import { type NamedType, Types } from "./debug-types.ts";
 
-/** Code of a function, from `low` to before `high`, counted from the contents of the code section. */
+/** The code of a function, from `low` up to but excluding `high`. Both are offsets in the code section. */
 export interface CodeRange {
   readonly name: string;
   readonly low: number;
@@ -20,9 +20,9 @@ export interface Variable {
   readonly name: string;
   readonly address: number;
   readonly size: number;
-  /** Where this piece lies in the variable, if the compiler has split that. */
+  /** The offset of this piece in the variable, if the compiler has split the variable. */
   readonly offset: number;
-  /** Of the whole variable. */
+  /** The type of the whole variable. */
   readonly type: () => CType;
 }
 
@@ -32,7 +32,7 @@ export interface Definition {
   readonly unit: number;
 }
 
-/** What a function takes, as one compilation unit defines or declares it. */
+/** The parameters of a function, as one compilation unit defines or declares it. */
 export interface Signature {
   readonly unit: number;
   readonly isDefinition: boolean;
@@ -42,10 +42,10 @@ export interface Signature {
 export interface DebugInfo {
   /** By their tags and typedefs. */
   readonly structs: ReadonlyMap<string, readonly Definition[]>;
-  /** Of the functions that are not `static`, by their symbols. */
+  /** The signatures of the functions that are not `static`, by symbol. */
   readonly signatures: ReadonlyMap<string, readonly Signature[]>;
   readonly variables: readonly Variable[];
-  /** Functions, and those that were compiled into them after them. */
+  /** The code ranges of functions. An inlined function comes after the one that contains it. */
   readonly functions: readonly CodeRange[];
   readonly lines: readonly Line[];
 }
@@ -140,7 +140,7 @@ export const codeStart = (module: Uint8Array): number =>
 
 const nameOf = (entries: Entries, entry: Entry): string => String(inherited(entries, entry, AT.name) ?? "");
 
-/** An attribute of an entry, or of what it is an instance of. */
+/** An attribute of an entry, or else of its abstract origin or its specification. */
 function inherited(entries: Entries, { values }: Entry, attribute: number): unknown {
   if (values.has(attribute)) return values.get(attribute);
   const origin = entries.at(values.get(AT.abstractOrigin) ?? values.get(AT.specification));
@@ -173,7 +173,7 @@ function piecesIn(location: Uint8Array): { address: number; offset: number; size
 function rangesOf({ values }: Entry, ranges: Uint8Array, unitLow: number): [low: number, high: number][] {
   const low = values.get(AT.lowPc);
   if (low !== undefined) {
-    // The linker leaves what it removed at an address that no code has.
+    // The linker gives removed functions an address of 2^31 or more.
     const isThere = Number(low) < 2 ** 31;
     return isThere ? [[Number(low), Number(low) + Number(values.get(AT.highPc))]] : [];
   }

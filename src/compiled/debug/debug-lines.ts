@@ -1,11 +1,11 @@
-/** Which line of which file an instruction comes from: the program of `.debug_line` (DWARF 4, section 6.2). */
+/** Maps instructions to source lines, by running the program in `.debug_line` (DWARF 4, section 6.2). */
 
 import { ByteReader } from "../wasm/byte-reader.ts";
 
 export interface Line {
   /** Where its code begins, counted from the contents of the code section. */
   readonly address: number;
-  /** Without its folder. */
+  /** The file's name, without its folder. */
   readonly file: string;
   readonly line: number;
   /** Whether the file belongs to the standard library of Rust. */
@@ -55,7 +55,7 @@ function readUnit(reader: ByteReader, end: number, lines: Line[]): string[] {
   reader.at = program;
 
   let [address, file, line] = [0, 1, 1];
-  // Code that the linker removed has addresses that no code has.
+  // The linker gives removed code an address of 2^31 or more.
   const add = (): void => {
     if (address < 2 ** 31)
       lines.push({ address, file: files[file] ?? "", line, isInLibrary: areInLibrary[file] ?? false });

@@ -1,6 +1,6 @@
 /**
- * The heap of compiled code, which starts empty in each call. A memory cannot shrink, so the code does not grow it: it gets
- * pages from a room that the host keeps behind the first memory, and the next call gets the same pages.
+ * The heap of compiled code, which starts empty in each call. A WebAssembly memory cannot shrink, so the code does not really
+ * grow it. It gets pages from the *room*, a reserve that the host keeps after the initial memory and reuses for the next call.
  */
 
 import { ImpureCode } from "../trap.ts";
@@ -10,7 +10,7 @@ export const PAGE = 65536;
 /** What one call may add to the memory: 256 MiB. */
 const MOST_PAGES = 4096;
 
-/** Thrown through the code. The host widens the room and makes the call again. */
+/** Thrown through the code when it needs more pages than the room has. The host enlarges the room and repeats the call. */
 export class NeedsRoom {
   readonly pages: number;
 
@@ -39,13 +39,13 @@ export function allocatorOf(names: ReadonlyMap<number, string>): Map<number, All
 }
 
 export class Heap {
-  /** Of this run: the blocks that were allocated, less those that were freed. */
+  /** The blocks that this run allocated, minus those that it freed. */
   blockCount = 0;
-  /** Of this run: whether the code grew the memory by itself, without the allocator. */
+  /** Whether this run grew the memory without the allocator. */
   hasGrownDirectly = false;
   /** Whether this run has called the allocator. */
   isUsed = false;
-  /** Whether the code allocated before its first handler. Those blocks are variables, so its heap has to stay as it is. */
+  /** Whether blocks remain from the module's initialization. They act as variables, so the heap must then stay unchanged. */
   isOccupied = false;
   /** The lowest block that was ever allocated. All memory above it is heap. */
   start = Number.POSITIVE_INFINITY;
@@ -76,7 +76,7 @@ export class Heap {
     this.#filling = filling;
   }
 
-  /** Takes more room, and returns the pages that the host has to add to the memory for it. */
+  /** Enlarges the room, and returns how many pages the host must add to the memory. */
   widen({ pages }: NeedsRoom): number {
     const more = Math.min(MOST_PAGES, Math.max(pages, 2 * this.#roomPages)) - this.#roomPages;
     this.#roomPages += more;

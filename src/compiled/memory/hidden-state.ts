@@ -1,4 +1,4 @@
-/** Detects what a handler leaves outside of the state of its node: in variables, in globals of the module, or on the heap. */
+/** Detects state that a handler leaves outside its node's struct: in variables, in the module's globals, or on the heap. */
 
 import type { DebugInfo } from "../debug/debug-info.ts";
 import { EXPORTED } from "../wasm/instrument.ts";
@@ -21,7 +21,7 @@ export class HiddenState {
   /** The memory before the first call. */
   readonly #image: Uint8Array;
   readonly #stack: Stack;
-  /** All of that memory but the stack. */
+  /** The address ranges of that memory, without the stack. */
   readonly #watched: readonly (readonly [from: number, to: number])[];
   readonly #globals: readonly WatchedGlobal[];
   readonly #heap: Heap;
@@ -54,7 +54,7 @@ export class HiddenState {
     this.#heap.begin(filling);
   }
 
-  /** Ends a run: puts everything back, and says what the handler should not have left. */
+  /** Ends a run and restores the memory. Returns a message if the handler left state behind. */
   settle(memory: Uint8Array): string | undefined {
     if (this.#heap.isUsed && !this.#heap.isOccupied) this.#resetAllocator(memory);
     const left = this.#whatIsLeft(memory);
@@ -67,7 +67,7 @@ export class HiddenState {
     for (const { global, first } of this.#globals) global.value = first;
   }
 
-  /** No later call can reach the heap, unless a variable that is compared points to it. */
+  /** Resetting is safe: a later call could reach the heap only through a variable, and changes to variables are detected. */
   #resetAllocator(memory: Uint8Array): void {
     const { start, bookkeeping } = this.#heap;
     const image = this.#image;
@@ -98,7 +98,7 @@ export class HiddenState {
     return `changes ${isOnHeap ? "memory that it allocated" : "a variable of a library (as `printf`, `rand` and Rust's `HashMap` do)"}, ${KEEP}`;
   }
 
-  /** The first place at which the memory is not what it was at first. */
+  /** The first address at which the memory differs from its initial image. */
   #difference(memory: Uint8Array): number | undefined {
     for (const [from, to] of this.#watched) {
       const now = memory.subarray(from, to);

@@ -4,7 +4,7 @@ import type { DebugInfo } from "../debug/debug-info.ts";
 import { EXPORTED } from "../wasm/instrument.ts";
 import type { Outline } from "../wasm/outline.ts";
 
-/** It grows down from `top`. */
+/** The addresses of the stack, which grows down from `top`. */
 export interface Stack {
   readonly bottom: number;
   readonly top: number;
@@ -17,18 +17,18 @@ export interface LoadedModule {
 }
 
 const POINTER = "__stack_pointer";
-/** What the linker gives a stack unless it is told otherwise. */
+/** The linker's default stack size. */
 const USUAL_SIZE = 65536;
 
-/** An empty one where the code has none. The linker puts the stack either before all variables or behind them. */
+/** The module's stack; empty if it has none. The linker puts it either before all variables or after them. */
 export function stackOf(module: LoadedModule): Stack {
   const { exports, outline, debug } = module;
   const top = pointerOf(module) ?? 0;
   const told = numberOf(exports.__data_end);
-  // A module without variables has their end at the top of the stack.
+  // In a module without variables, `__data_end` is the top of the stack.
   if (told !== undefined) return { bottom: told < top ? told : 0, top };
   const ends = [...outline.dataEnds, ...(debug?.variables ?? []).map(({ address, size }) => address + size)];
-  // The linker leaves the variables that it removed at an address that no memory has.
+  // The linker gives removed variables an address of 2^31 or more.
   if (ends.some((end) => end > top && end < 2 ** 31)) return { bottom: 0, top };
   return {
     bottom: ends.reduce(

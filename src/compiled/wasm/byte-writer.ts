@@ -2,7 +2,7 @@
 
 import { ByteReader } from "./byte-reader.ts";
 
-/** A section of many items with some more. */
+/** The contents of a section that is a vector, with `items` appended. */
 export function appended(contents: Uint8Array, items: readonly (readonly number[])[]): number[] {
   const reader = new ByteReader(contents);
   const count = reader.unsigned();

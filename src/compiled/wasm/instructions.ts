@@ -23,7 +23,7 @@ export const OP = {
 
 export const TYPE = { i32: 0x7f, i64: 0x7e, f64: 0x7c, funcref: 0x70, function: 0x60, none: 0x40 } as const;
 
-/** What follows an instruction: https://webassembly.github.io/spec/core/binary/instructions.html */
+/** Skips the operands of an instruction: https://webassembly.github.io/spec/core/binary/instructions.html */
 export function skipOperands(reader: ByteReader, code: number): void {
   for (let left = operandsAfter(reader, code); left > 0; left--) reader.unsigned();
 }

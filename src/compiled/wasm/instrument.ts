@@ -1,6 +1,7 @@
 /**
- * Rewrites a module so that the host can watch it. No thread can stop a call into WebAssembly, so all loops share a counter:
- * where it comes to 0, the code traps. The module also exports its globals, and tells a hook what it does with the heap.
+ * Rewrites a module so that the host can watch it. No thread can interrupt a call into WebAssembly, so all loops decrement one
+ * counter, and the code traps when it reaches 0. The module also exports its globals, and reports its use of the heap to a
+ * hook.
  */
 
 import { ByteReader } from "./byte-reader.ts";
@@ -11,7 +12,7 @@ import { SECTION, type Section } from "./wasm-sections.ts";
 
 /** The exports that are added. */
 export const EXPORTED = {
-  /** The rounds that loops may still go. Whoever calls the code sets it first. */
+  /** The remaining loop iterations. The caller sets it before each call. */
   rounds: "muchado_rounds",
   /** The start function, if there is one. The host calls it, once the hook is installed. */
   start: "muchado_start",
@@ -19,16 +20,19 @@ export const EXPORTED = {
   global: (index: number): string => `muchado_global_${index}`,
 } as const;
 
-/** What the hook is told, with what its first two arguments are. It returns the first, unless it stands for an instruction. */
+/**
+ * The events that the hook receives, with the meaning of its arguments. It returns the first, unless it replaces an
+ * instruction.
+ */
 export const EVENT = {
-  /** Stands for `memory.size`. */
+  /** Replaces `memory.size`. */
   size: 0,
-  /** Stands for `memory.grow`: the pages. */
+  /** Replaces `memory.grow`. The argument is the number of pages. */
   grow: 1,
   allocating: 2,
-  /** The block, or 0. */
+  /** The argument is the new block's address, or 0. */
   allocated: 3,
-  /** 0 where there is nothing to free. */
+  /** The argument is the block's address, or 0 if there is nothing to free. */
   freeing: 4,
   /** The allocator stores at an address plus an offset. The size of the store is added to this event. */
   storing: 8,
@@ -36,16 +40,16 @@ export const EVENT = {
 
 export type Hook = (first: number, second: number, event: number) => number;
 
-/** What a function is to the allocator. */
+/** The role of a function in the allocator. */
 export type AllocatorRole = "allocates" | "frees" | "helps";
 
 export interface InstrumentedCode {
   readonly module: Uint8Array<ArrayBuffer>;
-  /** Where an instruction stood before that is now at a place in the module. */
+  /** Maps an offset in the new module to the instruction's offset in the original one. */
   originalPlace(place: number): number;
 }
 
-/** Bytes that stand for those from `from` to before `to`. */
+/** Replaces the bytes from `from` up to but excluding `to`. */
 interface Edit {
   readonly from: number;
   readonly to: number;
@@ -53,7 +57,7 @@ interface Edit {
 }
 
 interface Shift {
-  /** In the new module, after an edit. */
+  /** The offset in the new module at which the code after an edit starts. */
   readonly at: number;
   /** How many bytes the code there has moved. */
   readonly moved: number;
@@ -74,7 +78,7 @@ const STORES = new Map([
   [0x3e, { size: 4, isWide: true }],
 ]);
 
-/** @param allocator its functions by index */
+/** @param allocator the roles of the allocator's functions, by function index */
 export function instrument(
   original: Uint8Array,
   outline: Outline,

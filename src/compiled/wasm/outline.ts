@@ -71,7 +71,7 @@ function skipExpression(reader: ByteReader): void {
   for (let code = reader.u8(); code !== OP.end; code = reader.u8()) skipOperands(reader, code);
 }
 
-/** Nothing for a segment that has no fixed address. */
+/** The end address of a data segment; none if it has no fixed address. */
 function endOfSegment(reader: ByteReader): number[] {
   const mode = reader.unsigned();
   if (mode === 2) reader.unsigned();

@@ -4,7 +4,7 @@ import { ByteReader } from "./byte-reader.ts";
 
 export interface Section {
   readonly id: number;
-  /** Of a custom section. */
+  /** The name of a custom section; empty for others. */
   readonly name: string;
   /** Where its contents begin and end in the module, after its name. */
   readonly start: number;

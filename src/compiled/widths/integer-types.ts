@@ -4,11 +4,14 @@ import { type Interval, roomOf } from "./intervals.ts";
 import { partsOf, type Syntax, type SyntaxType } from "./syntax-tree.ts";
 
 export interface IntegerType {
-  /** As the code writes it. */
+  /** The name that the code uses. */
   readonly name: string;
-  /** What it holds in WebAssembly. */
+  /** The range of its values in WebAssembly. */
   readonly room: Interval;
-  /** `long` and `size` have 32 bits here and 64 there; `size` is `size_t` or a relative. A plain `char` may be unsigned there. */
+  /**
+   * `long` and `size` have 32 bits in WebAssembly and 64 on servers; `size` is `size_t` or similar. `char` may be unsigned
+   * there.
+   */
   readonly family: "long" | "size" | "char" | "fixed";
 }
 
@@ -65,7 +68,7 @@ export class IntegerTypes {
     );
   }
 
-  /** A name, and what it stands for in turn. */
+  /** A type's name, followed by each name that its typedefs resolve to. */
   #namesOf(written: string): string[] {
     const names = [unqualified(written)];
     for (

@@ -5,7 +5,7 @@ export interface Interval {
   readonly high: number;
 }
 
-/** Stands for all that is larger, so that products stay finite. */
+/** Stands for every larger number, so that products stay finite. */
 export const HUGE = 2 ** 64;
 
 export const between = (...ends: number[]): Interval => ({
@@ -64,7 +64,7 @@ function allBitsOf(a: Interval, b: Interval): Interval {
   return between(Math.min(a.low, b.low) < 0 ? -limit : 0, limit - 1);
 }
 
-/** Where a loop takes a variable in so many rounds, given where three rounds in a row left it. */
+/** Extrapolates a variable's interval over `rounds` iterations of a loop, from its intervals after three consecutive ones. */
 export function extrapolate(
   [first, second, third]: readonly [Interval, Interval, Interval],
   rounds: number,

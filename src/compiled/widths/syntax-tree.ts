@@ -17,11 +17,11 @@ interface Location {
 
 export interface Syntax {
   readonly id?: string;
-  /** An absent part, such as the condition of `for (;;)`, has none. */
+  /** Missing for an absent part, such as the condition of `for (;;)`. */
   readonly kind?: string;
   readonly name?: string;
   readonly type?: SyntaxType;
-  /** Of `sizeof (TYPE)`. */
+  /** The type in `sizeof (TYPE)`. */
   readonly argType?: SyntaxType;
   /** The type in which `+=` and the like compute. */
   readonly computeResultType?: SyntaxType;

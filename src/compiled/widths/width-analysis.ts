@@ -1,7 +1,7 @@
 /**
- * Finds where C code can behave otherwise on a 64-bit machine, by an interval analysis of its syntax tree. A `long` that wraps
- * still has the same low 32 bits on both machines, so only a use that sees the other bits counts: a comparison, a division, a
- * wider type, a store. The analysis ignores conditions and aliases: it gives hints, and proves nothing.
+ * Finds where C code can behave differently on a 64-bit machine, by an interval analysis of its syntax tree. A `long` that
+ * wraps has the same low 32 bits on both machines, so only a use that sees the other bits counts: a comparison, a division, a
+ * wider type or a store. The analysis ignores conditions and aliases, so it gives hints and proves nothing.
  */
 
 import { type IntegerType, IntegerTypes, isWide } from "./integer-types.ts";
@@ -31,7 +31,7 @@ interface Operand {
 
 /** How far arguments and results are followed from function to function. */
 const PASSES = 4;
-/** The rounds of a loop, and the bytes of a struct, that the analysis reckons with. */
+/** The analysis assumes at most this many iterations of a loop, and bytes of a struct. */
 const ROUNDS = 4096;
 const ANY_SIZE = between(1, 4096);
 const ASCII = between(0, 127);
@@ -61,7 +61,7 @@ export function findingsIn(files: readonly (readonly Syntax[])[], largestInput: 
 }
 
 class WidthAnalysis {
-  /** One of each kind for a line. */
+  /** At most one finding of each kind for each line. */
   readonly findings = new Map<string, Finding>();
   readonly #largestInput: number;
   /** What is passed to functions and what they return, by their names. */
@@ -93,7 +93,7 @@ class WidthAnalysis {
     if (place && !this.findings.has(kind + place)) this.findings.set(kind + place, { kind, place, what });
   }
 
-  /** A value from outside. Whoever writes `long` wants all of its room. */
+  /** The interval of a value from outside the code. A `long` is assumed to use its whole range. */
   #input(syntax: Syntax): Value {
     const type = this.#types.of(syntax.type);
     if (type === undefined) return between(0);
@@ -227,14 +227,14 @@ class WidthAnalysis {
     return between(0);
   }
 
-  /** The code uses all the bits of a value. */
+  /** Records a finding, if need be, for a use that sees all bits of a value. */
   #observe({ syntax, type, value }: Operand): void {
     if (value.size) this.#note(syntax, `the code depends on ${value.size}`);
     if (isWide(type) && !isWithin(value, between(-(2 ** 31), type.room.high)))
       this.#note(syntax, `a value of type ${type.name} may need more than 32 bits`);
   }
 
-  /** The code also tells the largest numbers of 32 bits from those of 64. */
+  /** Like `#observe`, for a use that also sees the difference when a negative value wraps to 32 or to 64 bits. */
   #observeTop(operand: Operand): void {
     const { syntax, type, value } = operand;
     this.#observe(operand);
@@ -256,7 +256,7 @@ class WidthAnalysis {
     }
     const isHighChar = value.isHighChar && type.room.high > 255;
     if (isWithin(value, type.room)) return { ...value, isHighChar };
-    // A counter that could go below 0 is taken not to: the condition that guards it is not seen here.
+    // Assume that a counter never goes below 0, since the analysis does not see the condition that guards it.
     const isCounter = value.high >= 0 && value.high <= type.room.high && type.room.low === 0;
     return { ...(isCounter ? between(0, value.high) : type.room), size: value.size, isHighChar };
   }

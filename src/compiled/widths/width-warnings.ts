@@ -4,7 +4,7 @@ import { type CStruct, leavesOf } from "../debug/c-type.ts";
 import { declarationsOf } from "./syntax-tree.ts";
 import { type Finding, findingsIn } from "./width-analysis.ts";
 
-/** Most models give their code only numbers up to this, and so less can overflow. */
+/** Most models pass only numbers up to this to their code, and then fewer expressions can overflow. */
 const SMALL_INPUT = 2 ** 16 - 1;
 
 /** Where C sources depend on the machine. */
@@ -27,7 +27,7 @@ const ADVICE = {
   sign: "char is signed in the checked code, and unsigned on Linux for ARM, where the result may differ: use int8_t or uint8_t",
 };
 
-/** The preprocessor leaves no trace of these in the tree. */
+/** Macros that depend on the machine. The preprocessor removes them from the tree, so they are searched in the text. */
 const MACHINE_MACROS =
   /\b(?:__SIZEOF_(?:LONG|POINTER|SIZE_T)__|__WORDSIZE|_?_LP64_?_?|LONG_BIT|(?:U?LONG|SIZE|U?INTPTR)_WIDTH)\b/;
 const MACHINE_CONDITIONS = /(?<=^\s*#\s*(?:el)?if\b.*)\b(?:U?LONG|SIZE|U?INTPTR|PTRDIFF)_MAX\b/;
@@ -64,7 +64,7 @@ export function sourceWarnings(findings: WidthFindings, largestInput: number): s
   );
 }
 
-/** For a module without its sources, of which only the structs are known. */
+/** Warnings for a module without sources, from the types of its structs' fields alone. */
 export function fieldWarnings(structs: readonly CStruct[]): string[] {
   const fields = structs.flatMap((struct) =>
     leavesOf(struct, struct.name).flatMap(({ name, type }) =>

@@ -1,4 +1,4 @@
-/** The abstract level: the tree of caches, the log that is committed, and the abstract state in words. */
+/** The panel for the abstract level: the tree of caches, the committed log, and the abstract state as text. */
 
 import type { CacheTree, DrawnObject } from "../../model/property.ts";
 import { type PlacedCache, treeLayout } from "../tree-layout.ts";
@@ -53,7 +53,7 @@ export class AbstractPanel {
   }
 }
 
-/** One of the objects of a program: who owns it, what is committed, and what stands on that. */
+/** Draws one object of a program: its owner, its committed state, and its uncommitted caches. */
 function objectPart({ name, owner, tree }: DrawnObject, before: DrawnObject): HTMLElement {
   const owned = owner === null ? "nobody owns it" : `owned by ${owner}`;
   return h(
@@ -185,7 +185,7 @@ function draw(
   return group;
 }
 
-/** From one cache to another: level first, then over to the other row. */
+/** The SVG path of an edge. It is straight within a row, and otherwise curves to the child's row. */
 function branch(from: { x: number; y: number }, to: { x: number; y: number }): string {
   if (from.y === to.y) return `M${from.x},${from.y} H${to.x}`;
   const bend = from.x + 22;

@@ -1,4 +1,4 @@
-/** The lanes, steps and messages of the rows in view, as SVG. */
+/** Draws the lanes, steps and messages of the visible rows as SVG. */
 
 import type { Arrow, Point, Row } from "../../trace/space-time.ts";
 import { type DiagramLayout, ROOMY_LANE } from "./diagram-layout.ts";
@@ -10,20 +10,20 @@ export interface View {
   readonly layout: DiagramLayout;
   /** The rows to draw, both included. */
   readonly rows: { readonly first: number; readonly last: number };
-  /** The step that is looked at. */
+  /** The selected step. */
   readonly at: number;
 }
 
-/** Sizes in pixels: of a step, of an arrowhead, of a cross where a message is lost, of the mark of a copy. */
+/** Sizes in pixels: a step's dot, an arrowhead, the cross of a lost message, and the mark of a copy. */
 const DOT = 5.5;
 const TIP = 8;
 const CROSS = 4.5;
 const COPY = 3.2;
-/** How far a message to its sender goes out of its lane, at most. */
+/** How far the arrow of a message to its own sender curves out of the lane, at most. */
 const BULGE = 26;
-/** How far from the end of a line its name stands. */
+/** The distance between a message's name and the end of its arrow. */
 const FROM_END = 60;
-/** Height of a name, and about what a letter of it is wide. */
+/** The height of a name, and the approximate width of a letter. */
 const NAME = 13;
 const LETTER = 6.6;
 
@@ -32,7 +32,7 @@ export function drawRows(view: View): SVGElement[] {
   const inView = layout.arrows.filter(
     ({ sentAt, endsAt }) => sentAt <= rows.last && endsAt + 1 >= rows.first,
   );
-  // What is looked at is drawn over the rest.
+  // The messages of the selected step come last, so that they are drawn on top.
   const ordered = [...inView].sort((a, b) => Number(touches(a, at)) - Number(touches(b, at)));
   return [
     ...drawLanes(view),
@@ -104,14 +104,14 @@ function drawMessage(arrow: Arrow, { layout, at }: View): SVGElement {
     },
     svg("title", {}, `${WORDS[kind]}${isCopy ? "copy of " : ""}${message}`),
     svg("path", { class: "line", d }),
-    // A line that is wide enough to be pointed at.
+    // A wider copy of the line, which is easier to hover over.
     svg("path", { class: "reach", d }),
     ...(isCopy ? copyMark(from) : []),
     endMark(arrow, isLoop ? { x: to.x + bulge, y: to.y - 12 } : from),
   );
 }
 
-/** @param before where the line comes from when it ends. */
+/** @param before the point from which the line approaches its end */
 function endMark({ kind, to }: Arrow, before: Point): SVGElement {
   switch (kind) {
     case "received":
@@ -145,7 +145,7 @@ function cross({ x, y }: Point, size: number): string {
   return `M${x - size},${y - size} L${x + size},${y + size} M${x - size},${y + size} L${x + size},${y - size}`;
 }
 
-/** How far a message goes out of its lane on the way back into it. */
+/** How far an arrow curves out of its lane; 0 unless it returns to the same lane. */
 function bulgeOf({ kind, from, to }: Arrow, { laneWidth }: DiagramLayout): number {
   return kind !== "waiting" && from.x === to.x ? Math.min(BULGE, laneWidth * 0.36) : 0;
 }
@@ -155,7 +155,7 @@ interface Name extends Point {
   readonly anchor: "start" | "middle" | "end";
 }
 
-/** The names of messages, one above another where they would lie on each other. */
+/** Draws the names of messages, and stacks those that would overlap. */
 function drawNames(arrows: readonly Arrow[], layout: DiagramLayout): SVGElement[] {
   if (layout.laneWidth < ROOMY_LANE) return [];
   const names: Name[] = [];
@@ -170,7 +170,7 @@ function drawNames(arrows: readonly Arrow[], layout: DiagramLayout): SVGElement[
   );
 }
 
-/** The name of a message: beside where it waits, or near the end of its line. */
+/** Places a message's name: beside its end if it is not received, and otherwise near the end of its arrow. */
 function nameOf({ kind, message, from, to }: Arrow, bulge: number): Name {
   const [text = message] = message.split(/[{(]/);
   if (kind === "waiting") return { text, x: to.x - 8, y: to.y + 7, anchor: "end" };
@@ -181,7 +181,7 @@ function nameOf({ kind, message, from, to }: Arrow, bulge: number): Name {
   return { text, x, y, anchor: bulge > 0 ? "start" : "middle" };
 }
 
-/** Which part of a name is to the left of its place. */
+/** For each anchor, the fraction of a name that lies to the left of its position. */
 const BEFORE = { start: 0, middle: 0.5, end: 1 } as const;
 
 function overlap(a: Name, b: Name): boolean {

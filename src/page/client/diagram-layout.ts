@@ -1,4 +1,4 @@
-/** The space-time diagram at a width: lanes as wide as the words beside them allow, and rows as high as their words. */
+/** Lays out the space-time diagram for a given width. The lanes leave room for the steps' text, and rows fit their text. */
 
 import { layOut, type SpaceTime } from "../../trace/space-time.ts";
 import type { Story } from "./story.ts";
@@ -7,19 +7,19 @@ import type { Story } from "./story.ts";
 export const ROW = 46;
 const LEAST_LANE = 16;
 const MOST_LANE = 104;
-/** Width of a lane that has room for the names of messages. Lanes give way to long words down to this. */
+/** The width at which a lane has room for the names of messages. Long labels shrink the lanes down to this. */
 export const ROOMY_LANE = 60;
-/** What the words beside the lanes need at least: pixels, and a share of the width. */
+/** The minimum width of the text beside the lanes, in pixels and as a share of the whole. */
 const LEAST_WORDS = 224;
 const LEAST_SHARE = 0.42;
-/** About what a letter or a digit is wide, and the room around the number of a step. */
+/** The approximate width of a character, and the padding around a step's number. */
 const LETTER = 7;
 const AROUND_NUMBER = 20;
 
-/** What the lane is called of whatever is not told to happen at a node. */
+/** The name of the lane for steps that belong to no node. */
 export const NOBODY = "model";
 
-/** Widths: of the numbers of steps, of one lane, of all lanes. */
+/** The widths of the step numbers, of one lane, and of all lanes. */
 export interface Columns {
   readonly gutter: number;
   readonly laneWidth: number;
@@ -31,7 +31,7 @@ export interface DiagramLayout extends SpaceTime, Columns {
   readonly tops: readonly number[];
 }
 
-/** @param width of all of the diagram. */
+/** @param width the width of the whole diagram */
 export function columnsOf({ nodes, first, steps }: Story, width: number): Columns {
   const { lanes } = layOut({ nodes, trace: { first, steps } }, { lane: 1, row: 1 });
   const gutter = AROUND_NUMBER + LETTER * Math.max(2, String(steps.length).length);
@@ -45,7 +45,7 @@ export function columnsOf({ nodes, first, steps }: Story, width: number): Column
   return { gutter, laneWidth, width: laneWidth * lanes.length };
 }
 
-/** @param heights of each row. */
+/** @param heights the height of each row */
 export function diagramLayout(
   { nodes, first, steps }: Story,
   columns: Columns,
@@ -57,7 +57,7 @@ export function diagramLayout(
     { nodes, trace: { first, steps } },
     { lane: columns.laneWidth, row: ROW },
   );
-  /** From a row of the usual height to the row of a step as it is. */
+  /** Moves a point from the layout with uniform rows into the actual row of its step. */
   const moved = <T extends { readonly y: number }>(one: T, step: number): T => ({
     ...one,
     y: one.y - (step + 0.5) * ROW + tops[step]! + heights[step]! / 2,
@@ -76,7 +76,7 @@ export function diagramLayout(
   };
 }
 
-/** The step whose row is at a height, or the nearest one. */
+/** The step whose row contains `y`, or the nearest one. */
 export function stepAt({ tops, rows }: DiagramLayout, y: number): number {
   return Math.max(
     0,

@@ -1,15 +1,15 @@
-/** The space-time diagram with the steps in words beside it: a list of which only the rows in view are made. */
+/** The space-time diagram, with the text of each step beside it. It is a virtual list: only visible rows are rendered. */
 
 import { drawRows } from "./diagram-drawing.ts";
 import { columnsOf, type DiagramLayout, diagramLayout, NOBODY, ROW, stepAt } from "./diagram-layout.ts";
 import { classes, h, svg } from "./dom.ts";
 import type { Story } from "./story.ts";
 
-/** Rows made above and below those in view. */
+/** How many rows are rendered above and below the visible ones. */
 const MARGIN_ROWS = 6;
-/** So many rows are measured, those with most words; the others are as high as the highest. */
+/** Only this many rows are measured, those with the most text. The others get the largest measured height. */
 const MEASURED_ROWS = 200;
-/** Fits A4 and Letter. The page does not learn how wide the paper is. */
+/** A width that fits A4 and Letter. A page cannot find out how wide the paper is. */
 const PAPER_WIDTH = 680;
 const BETWEEN_NAMES = 4;
 
@@ -55,7 +55,7 @@ export class Diagram {
       this.#measure();
       this.select(this.#at);
     }).observe(this.#scroller);
-    // On paper, all rows are in view.
+    // Printing needs all rows.
     const print = (isPrinted: boolean) => () => {
       this.#isPrinted = isPrinted;
       this.element.classList.toggle("printed", isPrinted);
@@ -72,12 +72,12 @@ export class Diagram {
     this.#measure();
   }
 
-  /** Marks a step, and brings it into view. */
+  /** Selects a step, and scrolls it into view. */
   select(step: number): void {
     this.#at = step;
     const { scrollTop, clientHeight } = this.#scroller;
     const [top = 0, bottom = 0] = this.#layout?.tops.slice(step, step + 2) ?? [];
-    // A row is left on both sides, so that one sees where the next key leads.
+    // One more row stays visible on each side, so the user sees where the next key press leads.
     if (top - ROW < scrollTop) this.#scroller.scrollTop = Math.max(0, top - ROW);
     else if (bottom + ROW > scrollTop + clientHeight) this.#scroller.scrollTop = bottom + ROW - clientHeight;
     this.#draw();
@@ -95,7 +95,7 @@ export class Diagram {
     this.#turnHeads(columns.laneWidth);
   }
 
-  /** How high each row has to be for its words. */
+  /** The height that each row needs for its text. */
   #heights(story: Story): number[] {
     const letters = [0, ...story.steps.map(({ label, events }) => label.length + events.join().length)];
     const wordiest = [...letters.keys()].sort((a, b) => letters[b]! - letters[a]!).slice(0, MEASURED_ROWS);
@@ -138,7 +138,7 @@ export class Diagram {
     for (let step = first; step <= last; step++) {
       const row = this.#row(story, step);
       row.style.height = `${tops[step + 1]! - tops[step]!}px`;
-      // On paper each row has its own slice of the drawing, so that a sheet can end behind any of them.
+      // In print, each row has its own slice of the drawing, so that a page can break after any row.
       if (this.#isPrinted) row.append(drawing(step, step));
       place(row, step);
     }
@@ -169,7 +169,7 @@ export class Diagram {
     this.#heads.replaceChildren(...heads);
   }
 
-  /** Names that would run into each other stand upright. */
+  /** Turns the lanes' names upright if they would overlap. */
   #turnHeads(laneWidth: number): void {
     const heads = [...this.#heads.children];
     const length = this.#heads.classList.contains("upright") ? "clientHeight" : "clientWidth";
@@ -182,7 +182,7 @@ export class Diagram {
     const step = story.stepAt(number);
     const mark = story.markAt(number);
     const isCurrent = number === this.#at;
-    // A client's move says by itself what it is.
+    // The label of a client's move is clear without the parameter's name.
     const parameters = step?.label.slice(step.action.length).replace(/^\((move: )?|\)$/g, "") ?? "";
     return h(
       "div",
@@ -231,7 +231,7 @@ export class Diagram {
   }
 }
 
-/** What a mark looks like beside its step. */
+/** The sign that shows a mark beside its step. */
 const signs = { good: "✓", bad: "violated", plain: "·", loop: "↻ here" } as const;
 
 const rowId = (step: number): string => `step-${step}`;

@@ -13,7 +13,7 @@ export type Difference =
       readonly come: readonly string[];
     };
 
-/** The differences that the step to state `at` makes; none for the first state. */
+/** The changes of the step that leads to state `at`; none for the first state. */
 export function differences(story: Story, at: number): Difference[] {
   const step = story.stepAt(at);
   if (step === undefined) return [];
@@ -33,7 +33,7 @@ function difference(before: PrintedField, after: PrintedField): Difference {
   return { kind: "elements", path, gone: without(was, is), come: without(is, was) };
 }
 
-/** What two texts have in common around the part in which they differ. */
+/** The part in which two texts differ, with their common prefix and suffix. */
 export interface ChangedPart {
   readonly start: string;
   readonly before: string;
@@ -44,7 +44,7 @@ export interface ChangedPart {
 const wordsOf = (text: string): readonly string[] =>
   text.match(/[\p{L}\p{N}_.]+|\s+|[^\p{L}\p{N}_.\s]/gu) ?? [];
 
-/** Compares whole words, and shorter texts whole: `idle → holding` says more than what the two words share. */
+/** Finds the changed part by words, not letters, so that `idle → holding` stays readable. */
 export function changedPart(before: string, after: string): ChangedPart {
   const [was, is] = [wordsOf(before), wordsOf(after)];
   const shorter = Math.min(was.length, is.length);
@@ -54,7 +54,7 @@ export function changedPart(before: string, after: string): ChangedPart {
   while (end < shorter - start && was.at(-1 - end) === is.at(-1 - end)) end++;
   const excess = (): number =>
     excessOf(was.slice(start, was.length - end)) || excessOf(is.slice(start, is.length - end));
-  // Nothing is cut at a bracket that opens or closes in one part alone: `Some(1)` is a value, and `1)` is none.
+  // Widen the part until its brackets balance: `Some(1)` is a value, but `1)` is not.
   while (start > 0 && excess() < 0) start--;
   while (end > 0 && excess() > 0) end--;
   while (start > 0 && was[start] === "(" && /[\p{L}\p{N}]$/u.test(was[start - 1]!)) start--;
@@ -67,7 +67,7 @@ export function changedPart(before: string, after: string): ChangedPart {
   };
 }
 
-/** Less than 0 where a bracket closes that did not open, more where one opens that does not close. */
+/** The balance of brackets: negative if one closes without having opened, positive if one stays open. */
 function excessOf(words: readonly string[]): number {
   let depth = 0;
   for (const word of words) {

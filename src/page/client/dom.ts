@@ -1,4 +1,4 @@
-/** Elements made in one expression. Text is always set as text, so nothing a model says is taken for markup. */
+/** Builds DOM elements in one expression. Strings become text nodes, so a model's output is never parsed as markup. */
 
 export type Child = Node | string | null;
 export interface Attributes {
@@ -35,7 +35,7 @@ function filled<E extends Element>(element: E, attributes: Attributes, children:
   return element;
 }
 
-/** Words as the value of `class`; those that do not apply are left out. */
+/** Joins class names, and skips the falsy ones. */
 export function classes(...words: readonly (string | false | null | undefined)[]): string {
   return words.filter((word) => word).join(" ");
 }

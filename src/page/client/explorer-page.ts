@@ -1,4 +1,7 @@
-/** The explorer: a way through a model, made step by step. Where one is stands in the address, so a link leads there. */
+/**
+ * The explorer's page, where the user builds a path through a model step by step. The URL encodes the path, so it can be
+ * shared.
+ */
 
 import { type ChoicePath, DATA_ID, type ExplorerPage } from "../page-data.ts";
 import { h } from "./dom.ts";
@@ -9,22 +12,22 @@ import { Story } from "./story.ts";
 import { themeButton } from "./theme.ts";
 import { Viewer } from "./viewer.ts";
 
-/** Where one is: a way, how many of its steps are looked at, and the property that is watched. */
+/** The page's state: the path, the selected step, and the watched property. */
 interface Position {
   readonly way: ChoicePath;
   readonly at: number;
   readonly watched: string;
 }
 
-/** How long one stays at a state before it is asked what is enabled there. */
+/** How long the selection must rest on a state before the page requests its enabled steps. */
 const PAUSE_MILLISECONDS = 60;
 
 const model = JSON.parse(document.getElementById(DATA_ID)!.textContent!) as ExplorerPage;
 
 let position: Position = readAddress();
-/** Where the steps on show are enabled. */
+/** The path to the state whose enabled steps are shown. */
 let enabledAt: ChoicePath = position.way;
-/** Questions are answered in any order; only the last one counts. */
+/** Numbers the requests. Responses can arrive in any order, and only the latest request counts. */
 let lastQuestion = 0;
 
 const notice = h("p", { class: "notice", role: "alert", hidden: true });
@@ -106,7 +109,7 @@ addEventListener("hashchange", () => {
 });
 void arrive(position);
 
-/** Goes to a position, which the button of the browser leads back from. */
+/** Goes to a position, and adds it to the browser's history. */
 function go(next: Position): Promise<void> {
   if (addressOf(next) !== location.hash) history.pushState(null, "", addressOf(next));
   return arrive(next);
@@ -117,7 +120,7 @@ function take(move: number): void {
   void go({ ...position, way, at: way.length - 1 });
 }
 
-/** Takes the last step back. */
+/** Undoes the last step. */
 function back(): void {
   const way = position.way.length > 1 ? position.way.slice(0, -1) : position.way;
   void go({ ...position, way, at: way.length - 1 });
@@ -144,7 +147,7 @@ async function arrive(next: Position): Promise<void> {
   }
 }
 
-/** Looks at a state of the way. The one that one has arrived at is asked for at once, others when the slider rests. */
+/** Selects a state of the path. Requests its enabled steps at once after a navigation, and otherwise when the slider rests. */
 function lookAt(at: number): void {
   moves.wait();
   if (at === position.at) {
@@ -211,7 +214,7 @@ function addressOf({ way, at, watched }: Position): string {
   return `#way=${way.join(".")}${isAtEnd ? "" : `&at=${at}`}&watch=${encodeURIComponent(watched)}`;
 }
 
-/** What the address says, where it says something that makes sense. */
+/** Reads the position from the URL. Missing or invalid parts get their defaults. */
 function readAddress(): Position {
   const address = new URLSearchParams(location.hash.slice(1));
   const written = address.get("way") ?? "0";

@@ -1,11 +1,11 @@
-/** The steps that are enabled, to be taken with a click. */
+/** The list of enabled steps. A click takes one. */
 
 import type { Move } from "../page-data.ts";
 import { classes, h } from "./dom.ts";
 
-/** From this many on, there is a field to look for one. */
+/** With this many steps or more, the panel shows a search field. */
 const MANY = 10;
-/** Changes that are shown with a step. */
+/** How many changes are shown for each step. */
 const MOST_CHANGES = 3;
 
 export class MovesPanel {
@@ -15,7 +15,7 @@ export class MovesPanel {
   readonly #list = h("ol", { class: "move-list", "aria-labelledby": "moves-title" });
   readonly #onTake: (move: number) => void;
   #moves: readonly Move[] = [];
-  /** The step that was taken from here, if one was. */
+  /** The step that the path takes from this state, if any. */
   #taken: number | undefined;
 
   constructor(onTake: (move: number) => void) {
@@ -34,7 +34,7 @@ export class MovesPanel {
     );
   }
 
-  /** What is shown is of another state: nothing of it can be taken until the right ones are shown. */
+  /** Disables the list until `show` is called, because it still has the steps of another state. */
   wait(): void {
     this.#list.setAttribute("aria-busy", "true");
   }

@@ -1,9 +1,9 @@
-/** The way through the steps: a slider, buttons, and keys that work wherever the focus is. */
+/** The controls that select a step: a slider, buttons, and keyboard shortcuts for the whole page. */
 
 import { h, svg } from "./dom.ts";
 import type { Story } from "./story.ts";
 
-/** Steps that Page Up and Page Down go. */
+/** How many steps Page Up and Page Down move. */
 const PAGE = 10;
 
 export class Player {
@@ -64,7 +64,7 @@ export class Player {
       `${at} of ${story.length}: ${story.stepAt(at)?.label ?? story.firstLabel}`,
     );
     this.#count.textContent = `${at} / ${story.length}`;
-    // A button that is disabled would lose the focus.
+    // `disabled` would take the focus from the button.
     for (const button of this.#back) button.setAttribute("aria-disabled", String(at === 0));
     for (const button of this.#forth) button.setAttribute("aria-disabled", String(at === story.length));
   }
@@ -104,7 +104,7 @@ export class Player {
   }
 }
 
-/** Whether what has the focus has a use of its own for a key: text is edited, lists are chosen from, panels scroll. */
+/** Whether the focused element needs the key itself, to edit text, choose an option or scroll. */
 function isTakenBy({ target, key }: KeyboardEvent): boolean {
   if (!(target instanceof Element)) return false;
   if (target.matches("input:not([type=range]), select, textarea")) return true;

@@ -1,8 +1,8 @@
-/** What the explorer's page asks its server. */
+/** The requests that the explorer's page sends to its server. */
 
 import type { ChoicePath, Enabled, PathStory, Retraced } from "../page-data.ts";
 
-/** A question that was refused; the message is the server's. */
+/** A request failed. The message is the server's, if it answered. */
 export class Refused extends Error {
   override readonly name = "Refused";
 }

@@ -1,4 +1,4 @@
-/** The whole concrete state as tables, what the step changed marked. */
+/** Shows the whole concrete state as tables, and highlights what the step changed. */
 
 import type { PrintedField } from "../../schema/fields.ts";
 import { type FieldTable, fieldTables } from "../field-tables.ts";
@@ -39,7 +39,7 @@ export class StatePanel {
   }
 }
 
-/** What the columns of an array share of the width of its table. */
+/** The share of a table's width that the columns of an array get together. */
 const NODES_PERCENT = 72;
 
 type Fields = ReadonlyMap<string, PrintedField>;
@@ -84,7 +84,7 @@ function singleTable(paths: readonly string[], fields: Fields, changes: Changes)
   return wide(h("table", { class: "single" }, h("tbody", {}, ...rows)), "other fields");
 }
 
-/** A table that scrolls by itself where it is wider than the page. */
+/** Wraps a table so that it scrolls if it is wider than the page. */
 function wide(table: HTMLElement, name: string): HTMLElement {
   return h("div", { class: "wide", tabindex: 0, role: "group", "aria-label": `State: ${name}` }, table);
 }

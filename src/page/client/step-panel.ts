@@ -1,4 +1,4 @@
-/** The step that is looked at: who did what, what it is on the abstract level, what is wrong with it, what it changed. */
+/** The panel for the selected step: its nodes and action, its abstract events, its violation, and its changes. */
 
 import { guardInWords } from "../../ado/guards.ts";
 import { type ChangedPart, type Difference, differences } from "./differences.ts";
@@ -9,9 +9,9 @@ import type { Story } from "./story.ts";
 export class StepPanel {
   readonly element: HTMLElement;
   readonly #content = h("div", {});
-  /** Says the current step to those who do not see it. */
+  /** Announces the selected step to screen readers. */
   readonly #spoken = h("p", { class: "visually-hidden", "aria-live": "polite", "aria-atomic": "true" });
-  /** Nobody wants to hear every step of a slider. */
+  /** Debounced, so that dragging the slider does not announce every step. */
   readonly #speak = settled(200, (text: string) => {
     this.#spoken.textContent = text;
   });
@@ -75,7 +75,7 @@ function beginningOf({ first: { isAssumed, chosen = [] } }: Story): string {
   return `No run need reach this state.${fields}`;
 }
 
-/** What is wrong, with the rule that is broken in words. */
+/** Shows a violation, with the broken guard in plain English if it names one. */
 export function complaint(why: string): HTMLElement {
   const rule = guardInWords(why);
   return h(
@@ -86,7 +86,7 @@ export function complaint(why: string): HTMLElement {
   );
 }
 
-/** A value with the part of it that changed, before and after. */
+/** Shows a value, with its changed part before and after the step. */
 export function valueChange({ start, before, after, end }: ChangedPart): Child[] {
   return [
     start,

@@ -1,4 +1,4 @@
-/** What a page tells: a way through the state space, and what is to be said of each state on it. */
+/** The data that a page shows: a path through the state space, and a mark for each of its states. */
 
 import type { PrintedField } from "../../schema/fields.ts";
 import { returnTo } from "../../trace/describe-loop.ts";
@@ -9,12 +9,12 @@ import type { Mark } from "../page-data.ts";
 export class Story {
   readonly first: DocumentedState & Pick<FirstState, "isAssumed" | "chosen">;
   readonly steps: readonly DocumentedStep[];
-  /** The nodes that the state knows of. */
+  /** The names of the nodes. */
   readonly nodes: readonly string[];
   readonly #marks: readonly (Mark | null)[];
   #fields: { at: number; byPath: Map<string, PrintedField> };
 
-  /** @param marks by number of steps taken; missing ones say nothing. */
+  /** @param marks indexed by the number of steps taken; a state need not have one */
   constructor(
     { first, steps }: { first: DocumentedState; steps: readonly DocumentedStep[] },
     nodes: readonly string[],
@@ -27,7 +27,7 @@ export class Story {
     this.#fields = { at: 0, byPath: fieldsOf(first) };
   }
 
-  /** The story of a trace: all is well until its last step, if that violates a property. */
+  /** The story of a trace. It marks the last state with the violation or witness, and the start of a loop. */
   static of({ trace, nodes, property }: TraceDocument): Story {
     const last: Mark = {
       tone: property.verdict === "holds" ? "good" : "bad",
@@ -63,7 +63,7 @@ export class Story {
     return this.#marks[at] ?? null;
   }
 
-  /** All fields after `at` steps, by path. Cheap for the step after the one asked for last. */
+  /** All fields after `at` steps, by path. It continues from the previous call, so moving forward is cheap. */
   fieldsAt(at: number): ReadonlyMap<string, PrintedField> {
     const known = this.#fields;
     if (known.at > at) this.#fields = { at: 0, byPath: fieldsOf(this.first) };

@@ -1,4 +1,4 @@
-/** Dark or light: as the system has it, until the button is pressed. */
+/** The button for the dark theme. The page follows the system's setting until the button is pressed. */
 
 import { h } from "./dom.ts";
 

@@ -1,4 +1,4 @@
-/** The page of a trace: it begins where the trace ends, for that is what one came to see. */
+/** The page that shows traces. It opens at the last step, where the violation is. */
 
 import { ASSUMPTION, unshownBy } from "../../trace/assumed-state.ts";
 import { fairnessOf } from "../../trace/describe-loop.ts";
@@ -11,7 +11,7 @@ import { Story } from "./story.ts";
 import { themeButton } from "./theme.ts";
 import { Viewer } from "./viewer.ts";
 
-/** Browsers take only so many changes of the address in a while. */
+/** Browsers limit how often a page may change its URL. */
 const ADDRESS_MILLISECONDS = 300;
 
 const { traces, answer, undecided } = JSON.parse(document.getElementById(DATA_ID)!.textContent!) as TracePage;
@@ -77,14 +77,14 @@ function show(trace: StoredTrace, step: number | undefined): void {
   viewer.show(story, Math.min(step ?? story.length, story.length));
 }
 
-/** What a counterexample to induction shows, and what it does not. */
+/** The note on what a counterexample to induction does and does not show. */
 function assumption(story: Story, property: string): HTMLElement {
   const sentences = [unshownBy(story, property), ASSUMPTION, "if none does, add a conjunct that excludes it"];
   const text = sentences.map((sentence) => `${sentence[0]!.toUpperCase()}${sentence.slice(1)}.`).join(" ");
   return h("p", { class: "assumption" }, text);
 }
 
-/** A line as the terminal has it, which wraps with an indent. Verdicts stand at the margin. */
+/** Renders a line of terminal output with a hanging indent. The first word of an unindented line is a verdict. */
 function answerLine(text: string): HTMLElement {
   const indent = text.length - text.trimStart().length;
   const [verdict = ""] = text.split(" ");

@@ -1,4 +1,4 @@
-/** All views of one story, kept at the same step. */
+/** Combines the diagram, the panels and the controls of one story, and keeps them at the same step. */
 
 import { AbstractPanel } from "./abstract-panel.ts";
 import { Diagram } from "./diagram.ts";
@@ -11,12 +11,12 @@ import type { Story } from "./story.ts";
 export interface ViewerOptions {
   /** Shown below the current step. */
   readonly beside?: HTMLElement;
-  /** Called whenever another step is looked at. */
+  /** Called whenever a step is selected. */
   onSelect?(step: number): void;
 }
 
 export class Viewer {
-  /** What stands in the middle of the page. */
+  /** The main element, with the diagram and the panels. */
   readonly main: HTMLElement;
   /** The slider and its buttons. */
   readonly player: HTMLElement;
