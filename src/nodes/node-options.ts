@@ -12,6 +12,7 @@ type Bounds = { readonly [name: string]: number };
 /** How often an input can come in a run, at all nodes together: the default, or the defaults for searches and random runs. */
 export type Budget = number | { readonly default: number; readonly simulated: number };
 
+/** The options of `nodeModel`. */
 export interface NodeOptions<Observed extends Observation = Observation> {
   readonly name: string;
   /** What it checks, in one line. */

@@ -29,6 +29,7 @@ export interface Rule {
   readonly isDeclared?: true;
 }
 
+/** The rules that say when a part of the state is dead, for the dead-value reduction. */
 export interface DeadValues {
   readonly rules: readonly Rule[];
   /** Actions that receive messages, and are known to occur. Only they may take steps for a dead message. */

@@ -8,6 +8,7 @@ import type { Observation } from "../../refine/observation.ts";
 
 export type { Json };
 
+/** Runs the nodes of a harness. */
 export interface Host {
   /**
    * Starts a new node with the first input, gives it the others in order, and tells what the last one did. The same inputs
@@ -29,6 +30,7 @@ export interface Host {
   readonly isDeterministic?: boolean;
 }
 
+/** What a host reports about the code that it has built. */
 export interface Prepared {
   /** A digest of the code, for checkpoints and certificates. It does not depend on folders. */
   readonly digest: string;
@@ -56,6 +58,7 @@ export type Input =
   | { readonly kind: "timer"; readonly name: string }
   | { readonly kind: "request"; readonly id: number; readonly request: Json };
 
+/** The durable values of a node, by key. */
 export type Stored = { readonly [key: string]: Json };
 
 /** What a node does to the world. A crash can come between any two effects. */
@@ -66,6 +69,7 @@ export type Effect =
   | { readonly kind: "store"; readonly values: Stored }
   | { readonly kind: "answer"; readonly id: number; readonly result: Json };
 
+/** What a node did with its last input, or how it failed. */
 export type Outcome =
   | {
       /** The effects of the last input, in order. */

@@ -9,6 +9,7 @@ import { isLibrary, keep } from "./process/executables.ts";
 import { type Built, ProgramHost } from "./process/program-host.ts";
 import { digestOf, filesAt, folderAt, oncePerRun } from "./process/toolchain.ts";
 
+/** The options of `rustProgram`. */
 export interface RustProgramOptions {
   /** The folder with the harness's `Cargo.toml`. */
   readonly folder: string | URL;

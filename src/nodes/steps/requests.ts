@@ -9,6 +9,7 @@ import { InternedType } from "../../schema/types/interned.ts";
 import { MOST_VALUES, printJson } from "../calls/values.ts";
 import type { Json } from "../hosts/host.ts";
 
+/** A client's request, with the results that it has received. */
 export interface Request {
   readonly request: Json;
   /** The ids of the requests that had been answered when this one was made. */

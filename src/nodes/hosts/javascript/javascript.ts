@@ -10,6 +10,7 @@ import { type Built, ProgramHost } from "../process/program-host.ts";
 import { oncePerRun, runTool } from "../process/toolchain.ts";
 import { type Building, type Describing, HIDDEN, type Setup } from "./setup.ts";
 
+/** The options of `javascript`. */
 export interface JavaScriptOptions {
   /** How much processor time a call may take before it counts as endless; 5 unless given. */
   readonly callSeconds?: number;

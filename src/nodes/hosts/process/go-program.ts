@@ -22,6 +22,7 @@ import { GoTool } from "./go-tool.ts";
 import { type Built, ProgramHost } from "./program-host.ts";
 import { digestOf, folderAt, oncePerRun, replacedIn } from "./toolchain.ts";
 
+/** The options of `goProgram`. */
 export interface GoProgramOptions {
   /** The folder of the package `main`, within a Go module. */
   readonly folder: string | URL;

@@ -8,6 +8,7 @@ import { DUMP_IS_WHOLE, type Host, HostError } from "../host.ts";
 import { type Built, ProgramHost } from "./program-host.ts";
 import { digestOf, filesAt, folderAt, oncePerRun, runTool } from "./toolchain.ts";
 
+/** The options of `program`. */
 export interface ProgramOptions {
   /** The program and its arguments. No shell reads them. */
   readonly command: readonly [string, ...string[]];

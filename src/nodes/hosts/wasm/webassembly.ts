@@ -7,6 +7,7 @@ import { KnownStates, type Place } from "./known-states.ts";
 import { type Code, isOfRust, loadCode } from "./load-code.ts";
 import { WasmNode } from "./wasm-node.ts";
 
+/** The options of `webassembly`. */
 export interface WebAssemblyOptions {
   /** The harness with its library: C or C++ sources, which can include `muchado.h`, or a `.wasm` file. */
   readonly code: Code;
@@ -32,7 +33,10 @@ const CACHE_BYTES = 64 * 2 ** 20;
 const ASSUMPTION_OF_RUST =
   "the Rust code was built with overflow checks and debug assertions, or none of them would fail";
 
-/** @throws HostError if `callSeconds` is not positive */
+/**
+ * The host for a harness that is compiled to WebAssembly.
+ * @throws HostError if `callSeconds` is not positive
+ */
 export function webassembly(options: WebAssemblyOptions): Host {
   const {
     code,
