@@ -10,6 +10,7 @@ import { foreignFiles } from "../model/foreign-code.ts";
 import { readCached, writeCached } from "./cache.ts";
 import { type WidthFindings, widthFindings } from "./widths/width-warnings.ts";
 
+/** C sources, with the macros and options to compile them with. */
 export interface Sources {
   /** C files, as URLs or paths. Headers in quotes are looked up beside the file that includes them. */
   readonly files: readonly (string | URL)[];

@@ -111,6 +111,7 @@ interface Draft {
   trap: string;
 }
 
+/** Builds a system whose nodes run compiled code, and whose actions call its functions. */
 export function compiledSystem<const F extends Fields, const M extends MessageTypes>(
   compiled: CompiledNodes<F, M>,
   parts: (words: CompiledVocabulary<CompiledState<F, M>, M>) => Parts<CompiledState<F, M>>,

@@ -8,6 +8,7 @@ import type { Trace } from "../trace/trace.ts";
 import type { PropertyResult, Run } from "../verdict/run.ts";
 import { holdsFully } from "../verdict/run.ts";
 
+/** The result of `check`: a run, with its first counterexample and its report as text. */
 export interface CheckResult extends Run {
   /** Whether the search was complete, nothing is violated, and the run is not vacuous. `verdict` ignores vacuity. */
   readonly holds: boolean;
@@ -17,12 +18,14 @@ export interface CheckResult extends Run {
   toString(): string;
 }
 
+/** A violated property, with the trace that violates it. */
 export interface Counterexample extends PropertyResult {
   readonly verdict: "violated";
   /** `null` only if a limit stopped the run before the trace was built. */
   readonly trace: Trace | null;
 }
 
+/** The result of `prove`, with the fields of a proof in `--json`. */
 export interface ProofResult extends ProofReport {
   /** Whether every obligation is proved, and every action can happen. */
   readonly isProved: boolean;

@@ -15,6 +15,7 @@ export interface ProgramCall {
   readonly arguments: readonly Recorded[];
 }
 
+/** The application of a theorem, for clients that run it on real replicated logs. */
 export class RunnableProgram {
   /** The names of its objects. */
   readonly objects: readonly string[];

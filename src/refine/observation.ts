@@ -19,6 +19,7 @@ export interface Observation {
   readonly applied?: number | readonly Method[];
 }
 
+/** An entry of a node's replicated log. */
 export interface Entry {
   /** The term of the leader that first appended it. */
   readonly term: number;

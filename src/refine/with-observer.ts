@@ -11,6 +11,7 @@ import { holdsLog, majorityOf, withQuorumChecked } from "./observed-commits.ts";
 import { mayBeExcused, observe } from "./observer.ts";
 import { drawObserved, type HasObserver, observerProperties, observerType } from "./observer-parts.ts";
 
+/** The options of `withObserver`: the nodes, and how to observe each. */
 export interface ObserveOptions<D> {
   readonly nodes: NodeType;
   observe(state: D, node: number): Observation;

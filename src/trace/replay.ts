@@ -90,7 +90,10 @@ export type Refusal =
 /** The number of leading steps to inspect for invalid reads of the state. */
 const INSPECTED_STEPS = 64;
 
-/** @throws ActionError where a body throws; Misread where the property misreads a state; RangeError if the model has no such property. */
+/**
+ * Takes the steps of a stored trace on an instance, and reports whether its property still fails.
+ * @throws ActionError where a body throws; Misread where the property misreads a state; RangeError if the model has no such property.
+ */
 export function replay(instance: Instance, document: TraceDocument): Replay {
   return replayOnEither(instance, document).answer;
 }

@@ -41,7 +41,10 @@ export function encodeTrace(document: TraceDocument, encoding: TraceEncoding): U
   return new TextEncoder().encode(jsonText(stored(document)));
 }
 
-/** @throws UnreadableTrace */
+/**
+ * Reads the bytes of a trace file, in either encoding.
+ * @throws UnreadableTrace
+ */
 export function decodeTrace(bytes: Uint8Array): TraceDocument {
   if (bytes.length === 0) throw new UnreadableTrace("the file is empty");
   const decoded = decode(bytes);

@@ -19,6 +19,7 @@ import { type EventRefusal, refusalsOf } from "./refusals.ts";
 import { changesBack, type Place, Search, wayBack } from "./search.ts";
 import { survey } from "./survey.ts";
 
+/** The bounds, fault budgets and limits of `validate`. */
 export interface ValidateOptions extends Partial<SearchLimits> {
   /** Bounds of the model. They default to those that the mapping derives from the log, and then to the model's own. */
   readonly bounds?: { readonly [name: string]: number };

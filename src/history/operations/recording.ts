@@ -36,6 +36,7 @@ export interface RecordedMethod {
   readonly returns?: string;
 }
 
+/** How a log records the arguments and the result of one method. */
 export type Shape = Omit<RecordedMethod, "method">;
 
 /** Takes nothing and returns a value. */
