@@ -3,7 +3,7 @@ import { defineConfig } from "vitest/config";
 import { BaseSequencer } from "vitest/node";
 
 /** The compiled tests, by their sources: what was compiled from a file that is gone is left out. */
-const tests = ["src", "models", "properties", "bench"].flatMap((folder) =>
+const tests = ["src", "models", "properties", "bench", "build"].flatMap((folder) =>
   readdirSync(folder, { recursive: true, encoding: "utf8" })
     .filter((file) => file.endsWith(".test.ts"))
     .map((file) => `dist/${folder}/${file.replaceAll("\\", "/").replace(/\.ts$/, ".js")}`),
