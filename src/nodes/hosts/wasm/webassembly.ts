@@ -7,6 +7,7 @@ import { KnownStates, type Place } from "./known-states.ts";
 import { type Code, isOfRust, loadCode } from "./load-code.ts";
 import { WasmNode } from "./wasm-node.ts";
 
+/** The options of `webassembly`. */
 export interface WebAssemblyOptions {
   /** The harness with its library: C or C++ sources, which can include `muchado.h`, or a `.wasm` file. */
   readonly code: Code;
@@ -35,7 +36,10 @@ const ASSUMPTION_OF_RUST =
 const ASSUMPTION_OF_MEMORY =
   "the code uses no memory that is unset, freed or beyond its block, and does the same without its assertions and with 64-bit pointers";
 
-/** @throws HostError if `callSeconds` is not positive */
+/**
+ * The host for a harness that is compiled to WebAssembly.
+ * @throws HostError if `callSeconds` is not positive
+ */
 export function webassembly(options: WebAssemblyOptions): Host {
   const {
     code,
