@@ -205,6 +205,7 @@ export const vocabulary: Vocabulary<unknown> = {
   alwaysEach(parts, test, options = {}, ...more) {
     requireNoMore("alwaysEach(parts, test, options)", more, "join tests by &&");
     const { isStable = false } = requireOptions("a property", options, ["isStable"]);
+    if (typeof isStable === "string") throw new TypeError("isStable is a text: write true or false");
     if (!Number.isSafeInteger(parts) || parts < 0)
       throw new TypeError(
         "alwaysEach takes the number of its parts: write alwaysEach(3, …) or alwaysEach(client.size, …)",
@@ -239,6 +240,9 @@ export const vocabulary: Vocabulary<unknown> = {
   },
   refines(specification, view, ...more) {
     requireArity(view, 1, "a view", "the state");
+    requireArity(specification?.explain, 2, "explain", "the views before and after", "explain");
+    for (const name of ["initial", "invariant"] as const)
+      requireArity(specification?.[name], 1, `a specification's ${name}`, "one view", name);
     return only("refines(specification, view)", more, { kind: "refines", specification, view });
   },
 };

@@ -1,4 +1,5 @@
 import { spawnSync } from "node:child_process";
+import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
@@ -27,6 +28,7 @@ test("a value that system computes only the first time is refused", async () => 
   expect(refusal).toContain("this changes a variable or an object outside the state");
 });
 
+const COMMAND = fileURLToPath(new URL("../../../../bin/muchado.js", import.meta.url));
 const STAY = "actions: { stay: action({}, () => {}) }";
 
 const refines = (
@@ -80,9 +82,29 @@ test("a value that a property computes only the first time is refused", () => {
     const [options, first] = [{}, (given, nodes) => (given.first ??= nodes)];
     export default ${sourceOf({ state: "owner: id", parts: `${STAY}, properties: { small: always(() => first(options, nodes) < 5) }` })};`;
   const file = join(folder({ "cache.ts": source }), "cache.ts");
-  const command = fileURLToPath(new URL("../../../../bin/muchado.js", import.meta.url));
-  const { stdout, status } = spawnSync(process.execPath, [command, "prove", file], { encoding: "utf8" });
+  const { stdout, status } = spawnSync(process.execPath, [COMMAND, "prove", file], { encoding: "utf8" });
   expect([status, stdout]).toEqual([64, expect.stringContaining("a proof cannot change an object")]);
+});
+
+test("a proof names the package that it could not load a second time", () => {
+  const source = `import { model, node, system } from "muchado"; import { least } from "quorums";
+    export default ${sourceOf({ state: "owner: id", parts: `${STAY}, properties: { big: always(() => nodes >= least) }` })};`;
+  const cwd = folder({ "model.ts": source });
+  const installed = join(cwd, "node_modules/quorums");
+  mkdirSync(installed, { recursive: true });
+  writeFileSync(
+    join(installed, "package.json"),
+    '{ "name": "quorums", "version": "1.0.0", "type": "module" }',
+  );
+  writeFileSync(join(installed, "index.js"), "export const least = 0;");
+  const { stdout, status } = spawnSync(process.execPath, [COMMAND, "prove", "model.ts"], {
+    cwd,
+    encoding: "utf8",
+  });
+  expect([status, stdout]).toEqual([
+    0,
+    expect.stringContaining("assumed: the package quorums keeps nothing"),
+  ]);
 });
 
 test("a search and a proof agree on the order of a wide set", async () => {

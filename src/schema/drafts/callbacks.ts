@@ -9,12 +9,13 @@ import { Misread } from "./errors.ts";
 /**
  * Checks a function that gets `count` arguments.
  * @param what names the function, and `gets` its arguments
+ * @param member the name that the function gets from the field in which it is written
  * @throws Misread if it needs more
  */
-export function requireArity(code: unknown, count: number, what: string, gets: string): void {
+export function requireArity(code: unknown, count: number, what: string, gets: string, member = ""): void {
   if (typeof code !== "function") return;
   for (let position = count; position < code.length; position++) {
-    if (needs(code as AnyFunction, position))
+    if (needs(code as AnyFunction, position, member))
       throw new Misread(`${what} has ${code.length} parameters, but gets only ${gets}`);
   }
 }
@@ -39,8 +40,8 @@ const known = new Map<string, boolean>();
  * Whether a function cannot do without an argument. One that has a name may have other callers, for which the parameter
  * is there, so it gets the benefit of the doubt.
  */
-function needs(code: AnyFunction, position: number): boolean {
-  const isNamed = code.name !== "";
+function needs(code: AnyFunction, position: number, member: string): boolean {
+  const isNamed = code.name !== "" && code.name !== member;
   return entry(known, `${position} ${isNamed} ${Function.prototype.toString.call(code)}`, () => {
     const parameter = parameterOf(code, position);
     if (parameter === undefined) return false;

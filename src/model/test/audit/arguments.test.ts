@@ -39,6 +39,10 @@ test.each([
   ["sometimes((s, at) => at === 0)", "the test of sometimes has 2 parameters"],
   ["leadsTo((s) => true, (s, at) => at === 0)", "a test of leadsTo has 2 parameters"],
   ["step((was, now, action) => action !== 'crash')", "the test of step has 3 parameters"],
+  ["refines({ explain(a, b, step) { return step === 'crash'; } }, (s) => 0)", "explain has 3 parameters"],
+  ["refines({ invariant: (now, was) => now === was }, (s) => 0)", "invariant has 2 parameters"],
+  ["always((s) => true, { isStable: 'false' })", "isStable is a text"],
+  ["always((s) => true, {}, (s) => false)", "join tests by &&"],
   ["refines(smrSpecification, (s, at) => [at])", "a view has 2 parameters"],
   [
     "system({}, () => ({ actions: {} }), { properties: {} })",
