@@ -5,7 +5,6 @@ const { readFileSync, renameSync, statSync, writeFileSync } = require("node:fs")
 const { dirname, join } = require("node:path");
 const { cachedDataVersionTag } = require("node:v8");
 const { Script } = require("node:vm");
-const { isMainThread } = require("node:worker_threads");
 
 const file = join(__dirname, "../lib/src/engine.cjs");
 const text = readFileSync(file, "latin1");
@@ -23,8 +22,8 @@ function compile() {
   const source = `(function (${parameters}) {${text}\n})`;
   const script = new Script(source, { filename: file, cachedData });
   const isKept = cachedData !== undefined && !script.cachedDataRejected;
-  // These two run under different flags, so each has a file of its own.
-  const keeps = isMainThread && ["check", "linearize"].includes(process.argv[2]);
+  // These two run under different flags, so each has a file of its own. Workers get no arguments.
+  const keeps = ["check", "linearize"].includes(process.argv[2]);
   if (!isKept && keeps) process.on("exit", () => keep(script));
   return script.runInThisContext();
 }

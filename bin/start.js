@@ -1,26 +1,12 @@
 // Starts a process of Muchado: sets the flags of V8, loads a module of the engine, and calls its `main`.
 
-// Node's own modules come precompiled, but only for unchanged flags: so those that every command needs are loaded first.
-for (const name of [
-  "assert",
-  "fs/promises",
-  "module",
-  "net",
-  "os",
-  "perf_hooks",
-  "timers/promises",
-  "vm",
-  "worker_threads",
-])
-  require(`node:${name}`);
-import("node:os"); // brings in the loader of ES modules
-require("./engine-flags.js");
 const { statSync } = require("node:fs");
 const { join } = require("node:path");
 const { pathToFileURL } = require("node:url");
+const { isMainThread } = require("node:worker_threads");
 
 // Node 21 and others of its age lack this.
-if (process.availableMemory === undefined) {
+if (isMainThread && process.availableMemory === undefined) {
   process.stderr.write(`muchado: it needs Node 20.19, or 22.12 or later; this is ${process.version}\n`);
 }
 
@@ -28,8 +14,37 @@ const built = (file) => join(__dirname, "..", file);
 const timeOf = (file) => statSync(built(file), { throwIfNoEntry: false })?.mtimeMs;
 const load = (file) => import(pathToFileURL(built(file)).href);
 
-/** @param entry the path of the module in `src` */
-module.exports = async function start(entry) {
+/** A user's script, also within the JSON of a request. */
+const SCRIPT = /\.[cm]?[jt]s([:"]|$)/i;
+/** The commands that may find a script in a configuration, a trace or a queue, or that always need one. */
+const FINDING_SCRIPTS = ["ci", "replay", "worker", "validate"];
+
+/** Other commands stay on the main thread: their models cannot loop, and a thread would add a quarter to the least check. */
+const mayRunUserCode = (words) => words.some((word) => SCRIPT.test(word) || FINDING_SCRIPTS.includes(word));
+
+function setFlags() {
+  // Node's own modules come precompiled, but only for unchanged flags: so those that every command needs are loaded first.
+  for (const name of [
+    "assert",
+    "fs/promises",
+    "module",
+    "net",
+    "os",
+    "perf_hooks",
+    "timers/promises",
+    "tty",
+    "vm",
+  ])
+    require(`node:${name}`);
+  import("node:os"); // brings in the loader of ES modules
+  require("./engine-flags.js");
+}
+
+/**
+ * @param entry the path of the module in `src`
+ * @param script the caller, which a supervisor runs again on another thread
+ */
+module.exports = async function start(entry, script) {
   // What was compiled after the modules were joined is newer than they are.
   const [joined, compiled] = [timeOf("lib/src/engine.cjs"), timeOf("dist/.tsbuildinfo")];
   const isJoined = joined !== undefined && !(compiled > joined);
@@ -38,9 +53,16 @@ module.exports = async function start(entry) {
     process.exitCode = 70;
     return;
   }
+  const folder = isJoined ? "lib" : "dist";
+  const words = process.argv.slice(2);
+  if (isMainThread && mayRunUserCode(words)) {
+    const { canInspect, supervise } = await load(`${folder}/src/runner/process/supervisor.js`);
+    if (canInspect) return supervise(script);
+  }
+  setFlags();
   const { main } = isJoined ? require("./load-engine.js")[entry]() : await load(`dist/src/${entry}`);
-  await main(process.argv.slice(2), async (...wanted) => {
-    const { loadCatalog } = await load(`${isJoined ? "lib" : "dist"}/models/all.js`);
+  await main(words, async (...wanted) => {
+    const { loadCatalog } = await load(`${folder}/models/all.js`);
     return loadCatalog(...wanted);
   });
 };

@@ -28,7 +28,9 @@ async function modulesBelow(folder: string): Promise<string[]> {
 
 /** Modules that need next to nothing of the engine: a thread that begins soon, and what waits for packages that can only be imported. */
 const ALONE = [
-  "runner/process/main-thread-watchdog-worker.js",
+  "runner/process/supervisor.js",
+  "verdict/exit-codes.js",
+  "explore/calls/watch-threads.js",
   "explore/calls/follow-call.js",
   "nodes/hosts/javascript/watchdog-worker.js",
   "compiled/clang-package.js",

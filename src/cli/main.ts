@@ -3,9 +3,9 @@
 import type { LoadCatalog } from "../model/catalog.ts";
 import { MOST_SECONDS } from "../runner/plan/defaults.ts";
 import { limitCalls } from "../runner/process/call-limit.ts";
+import { joinSupervisor } from "../runner/process/command-thread.ts";
 import { end, reportUnexpectedExit } from "../runner/process/exit.ts";
 import { preparing } from "../runner/process/interrupts.ts";
-import { expectTargets } from "../runner/process/main-thread-watchdog.ts";
 import { explain, remark } from "../runner/process/notices.ts";
 import { readTool } from "../runner/process/tool.ts";
 import { FAULT } from "../verdict/exit-codes.ts";
@@ -19,6 +19,7 @@ import { flush, guardStreams, print, terminalWidth } from "./output/streams.ts";
 
 /** Runs the command in `words`, and ends the process. */
 export async function main(words: readonly string[], loadCatalog: LoadCatalog): Promise<never> {
+  joinSupervisor();
   reportUnexpectedExit();
   guardStreams(({ code, message }) => {
     remark(`the output cannot be written (${code ?? message})`);
@@ -85,7 +86,6 @@ async function loadCommand(
   words: readonly string[],
   loadCatalog: LoadCatalog,
 ): Promise<() => number | Promise<number>> {
-  expectTargets(words);
   const { readCommandLine } = await import("./options/command-line.ts");
   const { kind, typed } = readCommandLine(words);
   const step = typed.value("step-seconds");

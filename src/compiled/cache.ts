@@ -23,7 +23,8 @@ import {
 } from "node:fs";
 import { homedir, tmpdir, userInfo } from "node:os";
 import { dirname, join, resolve } from "node:path";
-import { getEnvironmentData, isMainThread, setEnvironmentData } from "node:worker_threads";
+import { getEnvironmentData, setEnvironmentData } from "node:worker_threads";
+import { isLeadingThread } from "../schema/plain/leading-thread.ts";
 
 /** The contents of a file in the cache; `undefined` if there is none that can be trusted. */
 export function readCached(name: string): Buffer | undefined {
@@ -200,6 +201,6 @@ export function sendCacheNoticesTo(receiver: (text: string) => void): void {
 }
 
 function notice(text: string): void {
-  if (isMainThread && !told.has(text)) tell(text);
+  if (isLeadingThread && !told.has(text)) tell(text);
   told.add(text);
 }

@@ -9,10 +9,10 @@ import { INTERRUPTED } from "../verdict/exit-codes.ts";
 import { checkTargets } from "./check.ts";
 import type { CheckRequest } from "./plan/request.ts";
 import { settingsOf } from "./plan/request.ts";
+import { joinSupervisor } from "./process/command-thread.ts";
 import { end, reportUnexpectedExit } from "./process/exit.ts";
 import { interrupt } from "./process/interrupts.ts";
 import { PROGRESS_PIPE, REPLY_PIPE } from "./process/launch.ts";
-import { expectTargets } from "./process/main-thread-watchdog.ts";
 import { explain, sendNoticesTo } from "./process/notices.ts";
 import type { ProgressDisplay } from "./run/progress.ts";
 
@@ -21,9 +21,9 @@ export async function main(
   loadCatalog: LoadCatalog,
 ): Promise<never> {
   const request = JSON.parse(json!) as CheckRequest;
+  joinSupervisor();
   reportUnexpectedExit();
   sendNoticesTo({ noAnswer: (_, error) => reply({ error }) });
-  expectTargets([request.target]);
   // An interrupt is lost while the model still loads, so it is repeated.
   if (wholeSeconds) setInterval(() => process.uptime() > Number(wholeSeconds) && interrupt(), 250);
   end(await answer(request, loadCatalog).catch(explain));

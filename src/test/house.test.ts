@@ -280,7 +280,6 @@ describe("the house", () => {
       "src/compiled/clang-package.ts",
       "src/explore/threads/worker.ts",
       "src/runner/histories/history-worker.ts",
-      "src/runner/process/main-thread-watchdog-worker.ts",
       "src/simulate/worker.ts",
       "src/prove/solver/z3-worker.ts",
       "src/page/client/trace-page.ts",

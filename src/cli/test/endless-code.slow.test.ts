@@ -33,7 +33,7 @@ export default model({
 }
 
 /** No other thread repeats this: the first steps of the same state end. */
-const late = { body: "if (!isMainThread && ++calls === 50) loop()", top: 5000 };
+const late = { body: "if (!isCommandThread && ++calls === 50) loop()", top: 5000 };
 
 function filesOf(model: string, loop = SPIN): { [name: string]: string } {
   return {

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Document } from "../../verdict/document.ts";
-import { folder, muchado } from "./fixtures/command.ts";
+import { folder, knowingThreads, muchado } from "./fixtures/command.ts";
 
 /** Only if `init`, the action and the view all see plain records does the view leap, in the third step. */
 const spreading = `
@@ -41,7 +41,7 @@ test.each(["check", "simulate"])("%s shows plain records to init, actions and vi
 
 /** The main thread makes the trace. There each step takes 50 ms, so that all would take minutes. */
 const slowToTrace = `
-import { isMainThread } from "node:worker_threads";
+${knowingThreads}
 import { model, range, system } from "muchado";
 
 export default model({
@@ -52,7 +52,7 @@ export default model({
     actions: {
       up: action({}, (s) => {
         if (s.n === 10000) return false;
-        if (isMainThread && s.n > 5000) {
+        if (isCommandThread && s.n > 5000) {
           console.error("tracing");
           Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 50);
         }

@@ -6,7 +6,7 @@
  * While the frames below stay the same and the breakpoint is not hit, the thread is still in the same call. Stepping
  * out would tell the same, but V8 would then interpret the model's code, and a slow step would look endless.
  *
- * The thread that watches the main thread loads this file alone, so the file imports nothing of the engine.
+ * The supervisor loads this file before the engine, so the file imports nothing of it.
  */
 
 import type { Debugger, Runtime } from "node:inspector";

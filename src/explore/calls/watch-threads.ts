@@ -1,4 +1,4 @@
-/** Lets the main thread find endless calls of model code in worker threads, whatever the engine called the code for. */
+/** Finds endless calls of model code in worker threads, whatever the engine called the code for. */
 
 import type { Runtime, Session } from "node:inspector";
 import { setTimeout as wait } from "node:timers/promises";
@@ -12,11 +12,9 @@ import {
   watchMemory,
 } from "./follow-call.ts";
 
-/** Only the main thread can inspect workers. Under `--inspect`, a long pause may be the user's own breakpoint. */
+/** Under `--inspect`, a long pause may be the user's own breakpoint. */
 export const canInspect =
-  isMainThread &&
-  process.features.inspector &&
-  !/--inspect/.test([...process.execArgv, process.env.NODE_OPTIONS].join(" "));
+  process.features.inspector && !/--inspect/.test([...process.execArgv, process.env.NODE_OPTIONS].join(" "));
 
 const REST_MILLISECONDS = 100;
 const LABEL = "muchado:thread";
@@ -54,15 +52,29 @@ async function watchThread(
   label: string,
   options: FollowOptions,
 ): Promise<EndlessCall> {
-  const expression = `globalThis[Symbol.for("${LABEL}")]`;
   for (;;) {
-    const answer = (await inspector.post("Runtime.evaluate", { expression })) as
-      | Runtime.EvaluateReturnType
-      | undefined;
-    const call = answer?.result.value === label ? await followCall(inspector, options) : undefined;
+    const call = (await hasLabel(inspector, label)) ? await followCall(inspector, options) : undefined;
     if (call !== undefined) return call;
     await rest(options);
   }
+}
+
+async function hasLabel({ post }: Inspector, label: string): Promise<boolean> {
+  const answer = await post("Runtime.evaluate", { expression: `globalThis[Symbol.for("${LABEL}")]` });
+  return (answer as Runtime.EvaluateReturnType | undefined)?.result.value === label;
+}
+
+/** Makes the thread that has `label` evaluate `expression`, even in the middle of other code. */
+export async function interruptThread(label: string, expression: string): Promise<void> {
+  const session = new (await import("node:inspector")).Session();
+  return new Promise((resolve) => {
+    const detach = attachToWorkers(session, async (inspector) => {
+      if (!(await hasLabel(inspector, label))) return;
+      await inspector.post("Runtime.evaluate", { expression });
+      detach();
+      resolve();
+    });
+  });
 }
 
 /** Waits until the next inspection is due.  @throws on abort */
@@ -85,7 +97,9 @@ interface Message {
  * @returns a function that detaches from them all
  */
 function attachToWorkers(session: Session, onWorker: (inspector: Inspector) => void): () => void {
-  session.connect();
+  // Only the inspector of the main thread knows the workers.
+  if (isMainThread) session.connect();
+  else session.connectToMainThread();
   const receivers = new Map<string, (message: Message) => void>();
   session.on("NodeWorker.receivedMessageFromWorker", ({ params }) =>
     receivers.get(params.sessionId)?.(JSON.parse(params.message)),

@@ -12,7 +12,7 @@ export function end(exitCode: number): never {
   process.exit(exitCode);
 }
 
-/** Lets any code end the process from now on. A language server exits when its client asks it to. */
+/** Lets any code end the process from now on. A language server exits when its client asks it to, and the supervisor ends a blocked command. */
 export function allowAnyExit(): void {
   isExpected = true;
 }

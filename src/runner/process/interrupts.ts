@@ -4,8 +4,7 @@ import { setImmediate } from "node:timers/promises";
 import { INTERRUPTED } from "../../verdict/exit-codes.ts";
 import { end } from "./exit.ts";
 import { noAnswer, remark } from "./notices.ts";
-
-export const SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
+import { SIGNALS } from "./supervisor.ts";
 
 /** Runs `prepare`. An interrupt meanwhile ends the process at once, since there are no results yet. */
 export async function preparing<T>(prepare: () => Promise<T>): Promise<T> {

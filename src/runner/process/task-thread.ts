@@ -5,7 +5,7 @@ import { callText } from "../../explore/calls/call-text.ts";
 import { INTERRUPTED_SECONDS } from "../../explore/calls/follow-call.ts";
 import { labelThread, rest, watchThreads } from "../../explore/calls/watch-threads.ts";
 import { callSeconds } from "./call-limit.ts";
-import { hasRunUserCode } from "./main-thread-watchdog.ts";
+import { hasRunUserCode } from "./command-thread.ts";
 
 /** Such a thread calls this first, so that {@link faultOfThread} finds it. */
 export function labelOwnThread(): void {

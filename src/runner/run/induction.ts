@@ -11,7 +11,7 @@ import { blankProof, type Proof } from "../../verdict/proof.ts";
 import type { Limit, Run } from "../../verdict/run.ts";
 import { missing } from "../../verdict/vacuity.ts";
 import type { ProofPlan } from "../plan/plan-model.ts";
-import { hasUnheardSignal } from "../process/main-thread-watchdog.ts";
+import { hasUnheardSignal } from "../process/command-thread.ts";
 import { ProofMemory } from "./proof-memory.ts";
 import type { RunContext } from "./run-context.ts";
 

@@ -12,7 +12,7 @@ import type { ModelReference } from "../../model/load.ts";
 import type { Bound, Model } from "../../model/model.ts";
 import { locate } from "../../model/stack.ts";
 import { thrownText } from "../../model/thrown.ts";
-import { type Task, withWatchdog } from "../process/main-thread-watchdog.ts";
+import { type Task, withWatchdog } from "../process/command-thread.ts";
 import { UsageError } from "../process/usage-error.ts";
 
 /** A model that was found in a file, and the export it was found under. */

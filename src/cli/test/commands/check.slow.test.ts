@@ -148,7 +148,7 @@ theorem few: always Counter count < 2 given clients = 1, each add(), times = 2;`
   });
 
   test("ends at once on a second Ctrl-C, even in a body that never ends", async () => {
-    const actions = 'loop: action({}, () => { if (!isMainThread) console.log("looping"); for (;;); })';
+    const actions = 'loop: action({}, () => { if (!isCommandThread) console.log("looping"); for (;;); })';
     const { exitCode, stdout } = await muchado(["check", "model.ts"], {
       cwd: folder({ "model.ts": counting({ actions, first: knowingThreads }) }),
       meanwhile: interruptAt("looping", "a second interrupt ends at once"),

@@ -64,7 +64,7 @@ describe("muchado linearize", () => {
   });
 
   test("says what it knows when it is interrupted; compares with an export of a module", async () => {
-    const register = `${knowingThreads} ${registerInTypeScript} if (!isMainThread) console.log("judging");`;
+    const register = `${knowingThreads} ${registerInTypeScript} if (!isCommandThread) console.log("judging");`;
     const cwd = folder({ "hard.jsonl": hard, "register.ts": register });
     const words = [
       "linearize",

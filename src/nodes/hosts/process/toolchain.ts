@@ -4,9 +4,10 @@ import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { existsSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, statSync } from "node:fs";
 import { join, relative, sep } from "node:path";
-import { getEnvironmentData, isMainThread, setEnvironmentData } from "node:worker_threads";
+import { getEnvironmentData, setEnvironmentData } from "node:worker_threads";
 import { cachedFolder, protectFiles } from "../../../compiled/cache.ts";
 import { type Replacement, replaceIn, sourceAt } from "../../../compiled/compile.ts";
+import { isLeadingThread } from "../../../schema/plain/leading-thread.ts";
 import { HostError } from "../host.ts";
 import type { Ending, Launch } from "./broker-process.ts";
 import { tailOf } from "./last-words.ts";
@@ -72,10 +73,10 @@ export function buildOnce(digest: string, build: (folder: string) => void): stri
 export const keptFolder = (digest: string): string =>
   cachedFolder(`${digest}-${process.platform}-${process.arch}`);
 
-/** Calls `make` on the main thread. Worker threads that begin later get a copy of the result for the same `key`, which is JSON. */
+/** Calls `make` on the leading thread. Worker threads that begin later get a copy of the result for the same `key`, which is JSON. */
 export function oncePerRun<Result extends object>(key: unknown, make: () => Result): Result {
   const name = `muchado:${JSON.stringify(key)}`;
-  if (isMainThread || getEnvironmentData(name) === undefined) setEnvironmentData(name, make());
+  if (isLeadingThread || getEnvironmentData(name) === undefined) setEnvironmentData(name, make());
   return getEnvironmentData(name) as Result;
 }
 

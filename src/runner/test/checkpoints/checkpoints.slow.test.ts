@@ -55,7 +55,7 @@ async function cutRun(): Promise<string> {
 describe("muchado check --checkpoint", () => {
   test("leaves one when it is interrupted", async () => {
     const properties =
-      'fine: always((s) => { if (!isMainThread && s.hands.get(0) === 99) console.error("far"); return true; })';
+      'fine: always((s) => { if (!isCommandThread && s.hands.get(0) === 99) console.error("far"); return true; })';
     const cwd = folder({ "model.ts": counting({ top: 50_000, properties, first: knowingThreads }) });
     const { exitCode, stderr } = await muchado(["check", "model.ts", "--checkpoint", "runs/", "--quiet"], {
       cwd,
