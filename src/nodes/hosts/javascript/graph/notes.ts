@@ -1,6 +1,7 @@
 /** Keeps notes of what built-in objects hide: the parts of bound functions, the entries of weak maps and sets, and new names of functions. */
 
 import { entry } from "../../../../schema/plain/entry.ts";
+import { bindOnceListeners } from "./once-listeners.ts";
 
 type Weak = WeakMap<object, unknown> | WeakSet<object>;
 
@@ -42,6 +43,7 @@ export function keepNotes(): () => void {
     boundParts.set(bound, [this, ...parts]);
     return bound;
   };
+  bindOnceListeners();
   noteKeys(WeakMap.prototype, "set");
   noteKeys(WeakSet.prototype, "add");
   let [count, isLoading] = [0, true];
