@@ -1,9 +1,9 @@
 /** Formats the message for a call of model code that does not return. */
 
-import { findSourceMap, type SourceMapping } from "node:module";
-import { relative, sep } from "node:path";
 import { fileURLToPath } from "node:url";
+import { nearest } from "../../model/stack.ts";
 import type { EndlessCall } from "./follow-call.ts";
+import { sourcePosition } from "./source-position.ts";
 
 /** For instance `lease.ts:12:5: print did not end within 30 s; does it loop for ever?` */
 export function callText(call: EndlessCall): string {
@@ -12,12 +12,10 @@ export function callText(call: EndlessCall): string {
   return `${placeOfCall(call)}: ${name || "the model's code"} ${what}; does it loop for ever?`;
 }
 
-/** The `file:line:column` in the author's source. This thread has the source map, because it loaded the model first. */
+/** The `file:line:column` in the author's source. */
 export function placeOfCall({ url, line, column }: EndlessCall): string {
   if (!url.startsWith("file:")) return "compiled code";
-  const entry: Partial<SourceMapping> = findSourceMap(url)?.findEntry(line, column) ?? {};
-  const { originalSource: source = url, originalLine: row = line, originalColumn: offset = column } = entry;
-  const file = source.startsWith("file:") ? fileURLToPath(source) : source;
-  const near = relative(process.cwd(), file);
-  return `${near.split(sep)[0] === ".." ? file : near}:${row + 1}:${offset + 1}`;
+  const inScript = { file: fileURLToPath(url), line, column };
+  const at = sourcePosition(inScript) ?? inScript;
+  return `${nearest(at.file)}:${at.line + 1}:${at.column + 1}`;
 }

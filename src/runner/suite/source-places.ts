@@ -1,10 +1,10 @@
 /** Finds the source positions of a model and its actions, for the annotations of CI reports. */
 
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { Session } from "node:inspector";
-import { SourceMap, type SourceMapPayload } from "node:module";
 import { dirname, isAbsolute, join, relative, resolve, sep } from "node:path";
 import { fileURLToPath } from "node:url";
+import { sourcePosition } from "../../explore/calls/source-position.ts";
 import type { Instance } from "../../model/instance.ts";
 import { isEngineFile } from "../../model/stack.ts";
 import type { Place } from "../../report/pipeline/pipeline-report.ts";
@@ -14,9 +14,7 @@ import type { PlannedRun } from "../plan/plan.ts";
 export function fileOf({ file, origin }: PlannedRun): string | undefined {
   const script = fileURLToPath(origin.module);
   if (file !== undefined || isEngineFile(script)) return file && fromRoot(file);
-  const entry = sourceMapOf(script)?.findEntry(0, 0);
-  const isMapped = entry !== undefined && "originalSource" in entry;
-  return fromRoot(isMapped ? originalFile(entry.originalSource, script) : script);
+  return fromRoot(sourcePosition({ file: script, line: 0, column: 0 })?.file ?? script);
 }
 
 /** A temporary global through which V8's inspector reaches a function. */
@@ -76,18 +74,9 @@ function sourcePlace(url: string | undefined, line: number, column: number): Pla
   if (url === undefined || !url.startsWith("file:")) return undefined;
   const script = fileURLToPath(url);
   if (isEngineFile(script)) return undefined;
-  const map = sourceMapOf(script);
-  const entry = map?.findEntry(line, column);
-  const isMapped = entry !== undefined && "originalSource" in entry;
-  const file = isMapped ? originalFile(entry.originalSource, script) : script;
-  const name = fromRoot(file);
-  if (name === undefined || (map !== undefined && !isMapped)) return undefined;
-  const at = isMapped ? { line: entry.originalLine, column: entry.originalColumn } : { line, column };
-  return { file: name, line: at.line + 1, column: at.column + 1 };
-}
-
-function originalFile(source: string, script: string): string {
-  return source.startsWith("file:") ? fileURLToPath(source) : resolve(dirname(script), source);
+  const at = sourcePosition({ file: script, line, column });
+  const file = at && fromRoot(at.file);
+  return at && file ? { file, line: at.line + 1, column: at.column + 1 } : undefined;
 }
 
 /**
@@ -107,23 +96,4 @@ function rootAbove(folder: string): string {
     if (existsSync(join(at, ".git"))) return at;
     if (dirname(at) === at) return folder;
   }
-}
-
-const maps = new Map<string, SourceMap | undefined>();
-
-function sourceMapOf(script: string): SourceMap | undefined {
-  if (!maps.has(script)) maps.set(script, readSourceMap(script));
-  return maps.get(script);
-}
-
-function readSourceMap(script: string): SourceMap | undefined {
-  const text = readFileSync(script, "utf8");
-  const url = /\n\/\/# sourceMappingURL=(\S+)\s*$/.exec(text)?.[1];
-  if (url === undefined) return undefined;
-  const [, inline] = /^data:application\/json;base64,(.*)$/.exec(url) ?? [];
-  const beside = resolve(dirname(script), url);
-  if (inline === undefined && !existsSync(beside)) return undefined;
-  const json =
-    inline === undefined ? readFileSync(beside, "utf8") : Buffer.from(inline, "base64").toString("utf8");
-  return new SourceMap(JSON.parse(json) as SourceMapPayload);
 }
