@@ -28,7 +28,7 @@ static void successors(State state);
 static bool is_allowed(State state);
 
 static const uint32_t NONE = 0; /* the index of no state: an empty slot, the initial state's parent */
-static const uint64_t MOST_STATES = UINT32_MAX;
+static const uint64_t MAX_STATES = UINT32_MAX;
 
 static struct {
   State *arena;         /* by index, from 1 */
@@ -91,7 +91,7 @@ static inline void visit(State state, uint32_t tag, uint32_t parent) {
 }
 
 static void make_room(uint64_t new_states) {
-  if (search.states + new_states > MOST_STATES) { fputs("too many states\n", stderr); exit(2); }
+  if (search.states + new_states > MAX_STATES) { fputs("too many states\n", stderr); exit(2); }
   while (search.states + new_states > table_room()) grow_table();
 }
 
@@ -154,8 +154,8 @@ static inline void step(State next) {
 static void explore(const char *model, const char *size, State initial) {
   struct timespec start, end;
   clock_gettime(CLOCK_MONOTONIC, &start);
-  search.arena = reserve((MOST_STATES + 1) * sizeof(State));
-  search.parents = reserve((MOST_STATES + 1) * sizeof(uint32_t));
+  search.arena = reserve((MAX_STATES + 1) * sizeof(State));
+  search.parents = reserve((MAX_STATES + 1) * sizeof(uint32_t));
   begin_table();
   visit(initial, tag_of(initial), NONE);
   begin(initial);

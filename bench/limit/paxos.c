@@ -15,7 +15,7 @@
 #define WORDS 4
 #include "explore.h"
 
-enum { ACCEPTORS = 3, LEADERS = 3, MOST_BALLOTS = 4 };
+enum { ACCEPTORS = 3, LEADERS = 3, MAX_BALLOTS = 4 };
 enum { LAST = 3, ONE_B = 7, TWO_B = 23, TWO_A = 4 }; /* the first bit of a field */
 
 static unsigned ballots;
@@ -79,8 +79,8 @@ static inline bool is_allowed(State state) {
 
 int main(int count, char **arguments) {
   ballots = count == 2 ? atoi(arguments[1]) : 0;
-  if (ballots < 1 || ballots > MOST_BALLOTS) {
-    fprintf(stderr, "usage: %s BALLOTS, 1 to %d\n", arguments[0], MOST_BALLOTS);
+  if (ballots < 1 || ballots > MAX_BALLOTS) {
+    fprintf(stderr, "usage: %s BALLOTS, 1 to %d\n", arguments[0], MAX_BALLOTS);
     return 2;
   }
   explore("paxos", arguments[1], (State){{0}});

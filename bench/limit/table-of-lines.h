@@ -8,7 +8,7 @@ enum { SLOTS = 8, SLOTS_IN_USE = 5 };
 /* Its slots are used from the first on. A tag of 0 is an empty slot's. */
 typedef struct { uint32_t tags[SLOTS], indices[SLOTS]; } Line;
 
-enum { FIRST_LINE_BITS = 13, MOST_LINE_BITS = 29 };
+enum { FIRST_LINE_BITS = 13, MAX_LINE_BITS = 29 };
 
 static struct {
   Line *lines;
@@ -56,7 +56,7 @@ static inline void fill_slot(Line *line, uint32_t tag, uint32_t index) {
 static void grow_table(void) {
   Line *old = table.lines;
   uint64_t old_lines = table.mask + 1;
-  if (32 - table.shift == MOST_LINE_BITS) { fputs("too many states\n", stderr); exit(2); }
+  if (32 - table.shift == MAX_LINE_BITS) { fputs("too many states\n", stderr); exit(2); }
   reserve_table(33 - table.shift);
   for (Line *line = old; line < old + old_lines; line++)
     for (int i = 0; i < SLOTS && line->tags[i] != 0; i++)

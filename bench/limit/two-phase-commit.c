@@ -7,7 +7,7 @@
 #define WORDS 2
 #include "explore.h"
 
-enum { MOST_RMS = 15, HIGH = MOST_RMS, RECEIVED = MOST_RMS, TM = 30 };
+enum { MAX_RMS = 15, HIGH = MAX_RMS, RECEIVED = MAX_RMS, TM = 30 };
 static const uint32_t INIT = 0, COMMITTED = 1, ABORTED = 2; /* the TM's states */
 static const uint32_t COMMIT = 1u << 30, ABORT = 1u << 31;  /* messages */
 
@@ -48,8 +48,8 @@ static inline bool is_allowed(State state) {
 
 int main(int count, char **arguments) {
   int rms = count == 2 ? atoi(arguments[1]) : 0;
-  if (rms < 1 || rms > MOST_RMS) {
-    fprintf(stderr, "usage: %s RMS, 1 to %d\n", arguments[0], MOST_RMS);
+  if (rms < 1 || rms > MAX_RMS) {
+    fprintf(stderr, "usage: %s RMS, 1 to %d\n", arguments[0], MAX_RMS);
     return 2;
   }
   all = (1u << rms) - 1;

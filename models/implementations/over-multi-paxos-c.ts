@@ -46,7 +46,10 @@ function clusterOf(
 ): Cluster<Servers> {
   const requests = ballots * entries;
   const { state, actions, faults } = multiPaxosSystem({
-    ...{ nodes, ballots, clients, requests },
+    nodes,
+    ballots,
+    clients,
+    requests,
     capacity: requests + ballots - 1,
   });
   const { on_promise, on_prepare, on_accept, on_accepted, on_election_timeout, on_request } =

@@ -43,12 +43,12 @@ export function eventIn(line: TraceLine): TraceEvent | undefined {
   return event.nid === undefined ? undefined : (event as TraceEvent);
 }
 
-const MOST_SERVERS = 64;
+const MAX_SERVERS = 64;
 
 /** etcd counts servers from 1, and the model from 0. */
 export function serverOf(nid: string): number {
-  if (Number(nid) >= 1 && Number(nid) <= MOST_SERVERS) return Number(nid) - 1;
-  throw new Error(`there is a server ${nid}; number the servers from 1 to at most ${MOST_SERVERS}`);
+  if (Number(nid) >= 1 && Number(nid) <= MAX_SERVERS) return Number(nid) - 1;
+  throw new Error(`there is a server ${nid}; number the servers from 1 to at most ${MAX_SERVERS}`);
 }
 
 /** The last log of the leader of a term; empty if the term has none. */

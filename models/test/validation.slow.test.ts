@@ -31,7 +31,10 @@ describe("the log of a cluster", () => {
     const { verdict, filled, violations, asked } = validate(multiPaxos, logOf(events), serverMapping);
     expect(Math.max(...events.map(({ ballot }) => ballot))).toBeGreaterThan(2);
     expect({ verdict, filled, violations, asked }).toEqual({
-      ...{ verdict: "explained", filled: 0, violations: [], asked: 61 },
+      verdict: "explained",
+      filled: 0,
+      violations: [],
+      asked: 61,
     });
   });
 

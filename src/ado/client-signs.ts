@@ -9,7 +9,11 @@ import { type Condensed, countOf, ownerOf } from "./condensed.ts";
  * A hash of the client's role in the object. The more clients it tells apart, the fewer symmetric copies a search visits.
  * @param signOfState hashes the client's role in one state of the object
  */
-export function signOf(object: Condensed, client: number, signOfState: (state: Method) => number): number {
+export function clientHash(
+  object: Condensed,
+  client: number,
+  signOfState: (state: Method) => number,
+): number {
   if (ownerOf(object) === client) return -1;
   const { ado, committed, invokers } = object;
   let sign =

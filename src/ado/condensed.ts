@@ -49,7 +49,7 @@ export interface Condensed {
 }
 
 /** What a client may still do with an object before its next pull. A client that is `gone` will not pull again either. */
-export type Claim = "gone" | "none" | "push" | "invoke";
+export type RemainingUse = "gone" | "none" | "push" | "invoke";
 
 /** The initial object, with `times` untried times. */
 export function untouched(state: Method, times: number): Condensed {
@@ -62,13 +62,13 @@ export function renewed(object: Condensed, times: number): Condensed {
 }
 
 /** The outcome of an operation: the object before it is condensed again, and the value that the client receives. */
-export interface Outcome {
+export interface OperationOutcome {
   readonly after: Condensed;
   readonly seen: Method;
 }
 
 /** A pull that succeeds. */
-export interface Won extends Outcome {
+export interface Won extends OperationOutcome {
   readonly at: CacheId;
   /** How many untried times the pull skips. They stay open, without an owner. */
   readonly skipped: number;
@@ -129,7 +129,7 @@ export function invokes(
 }
 
 /** All outcomes of a successful push, each with the number of methods it commits. The client receives the last one's answer. */
-export function pushes(object: Condensed, client: number): (Outcome & { readonly count: number })[] {
+export function pushes(object: Condensed, client: number): (OperationOutcome & { readonly count: number })[] {
   return pushable(object.ado, client).map((at) => {
     const ado = push(object.ado, client, at)!;
     return { after: { ...object, ado }, seen: answerOf(ado.persist.at(-1)!), count: ado.persist.length };
@@ -137,7 +137,7 @@ export function pushes(object: Condensed, client: number): (Outcome & { readonly
 }
 
 /** Condenses the object after an operation. `claim` says what `client` may still do with it. */
-export function condense(object: Condensed, client: number, claim: Claim): Condensed {
+export function condense(object: Condensed, client: number, claim: RemainingUse): Condensed {
   const owners = object.ado.owners.map(([time, owner]) =>
     claim === "gone" && owner === client ? ([time, 0] as const) : ([time, owner] as const),
   );

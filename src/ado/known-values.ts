@@ -2,7 +2,7 @@ import { entry } from "../schema/plain/entry.ts";
 import type { Method } from "./ado-r.ts";
 
 /** An interned value: equal values share one such object. */
-export interface Known {
+export interface InternedValue {
   readonly value: Method;
   /** Its JSON. */
   readonly text: string;
@@ -10,12 +10,12 @@ export interface Known {
 }
 
 /** A table of interned values. */
-export class KnownValues {
-  readonly #byText = new Map<string, Known>();
-  #byObject = new WeakMap<object, Known>();
+export class ValueInterner {
+  readonly #byText = new Map<string, InternedValue>();
+  #byObject = new WeakMap<object, InternedValue>();
   #count = 0;
 
-  of(value: Method): Known {
+  of(value: Method): InternedValue {
     const object = typeof value === "object" && value !== null ? value : undefined;
     const seen = object && this.#byObject.get(object);
     if (seen !== undefined) return seen;

@@ -3,32 +3,38 @@
 import { entry } from "../schema/plain/entry.ts";
 import { type CacheId, extend, NO_OWNER, parentOf, timeOf } from "./ado-21.ts";
 import type { Method } from "./ado-r.ts";
-import type { Claim, Condensed } from "./condensed.ts";
-import type { Known, KnownValues } from "./known-values.ts";
-import { type Branch, type KnownPlace, type Place, type Pruning, SharedCaches } from "./shared-caches.ts";
-import { type Spot, spotsOf, standsIn } from "./spots.ts";
+import type { Condensed, RemainingUse } from "./condensed.ts";
+import type { InternedValue, ValueInterner } from "./known-values.ts";
+import {
+  type Branch,
+  type InternedTreeNode,
+  type Pruning,
+  SharedCaches,
+  type TreeNode,
+} from "./shared-caches.ts";
+import { hasPosition, type PullTarget, pullTargetsOf } from "./spots.ts";
 
 /** An object that an operation has changed and that is not condensed yet. */
-export interface Loose extends Pick<Pruning, "owner" | "open" | "canPush" | "rank"> {
-  readonly committed: Known;
+export interface UncondensedObject extends Pick<Pruning, "owner" | "open" | "canPush" | "rank"> {
+  readonly committed: InternedValue;
   readonly left: number;
-  readonly root: Place;
+  readonly root: TreeNode;
   readonly invokers: readonly number[];
   readonly invoked: Condensed["invoked"];
 }
 
 /** An interned condensed object. Its times are renumbered already, so `rank` is the identity. */
-export interface Shared extends Loose {
-  readonly root: KnownPlace;
+export interface Shared extends UncondensedObject {
+  readonly root: InternedTreeNode;
   readonly plain: Condensed;
-  readonly spots: readonly Spot[];
+  readonly spots: readonly PullTarget[];
   /** The cached results of {@link ObjectStore.claimed}, by client and claim. */
   readonly claimed: (Shared | undefined)[];
 }
 
 type Parts = Omit<Shared, "plain" | "spots" | "claimed" | "canPush" | "rank">;
 
-const CLAIMS: readonly Claim[] = ["gone", "none", "push", "invoke"];
+const CLAIMS: readonly RemainingUse[] = ["gone", "none", "push", "invoke"];
 
 const asItIs = (time: number): number => time;
 
@@ -43,7 +49,7 @@ export class ObjectStore {
     this.hasOwnersOnly = hasOwnersOnly;
   }
 
-  get values(): KnownValues {
+  get values(): ValueInterner {
     return this.#caches.values;
   }
 
@@ -58,18 +64,18 @@ export class ObjectStore {
    * {@link condense} for an object that is condensed already. It caches the result, since most operations ask for the same
    * few.
    */
-  claimed(object: Condensed, client: number, claim: Claim): Shared {
+  claimed(object: Condensed, client: number, claim: RemainingUse): Shared {
     const before = this.of(object);
     const at = (client - 1) * CLAIMS.length + CLAIMS.indexOf(claim);
     before.claimed[at] ??=
-      before.owner === client || standsIn(before.root, client)
+      before.owner === client || hasPosition(before.root, client)
         ? this.condense(before, client, claim)
         : before;
     return before.claimed[at];
   }
 
   /** Condenses and interns an object. `claim` says what `client` may still do with it. */
-  condense(object: Loose, client: number, claim: Claim): Shared {
+  condense(object: UncondensedObject, client: number, claim: RemainingUse): Shared {
     const { committed, left, open, rank } = object;
     const isDropped = claim === "gone" || claim === "none";
     const owner = claim === "gone" && object.owner === client ? 0 : object.owner;
@@ -85,15 +91,15 @@ export class ObjectStore {
       hasTimesLeft: left > 0,
       rank,
     });
-    const isOwned = owner > 0 && (open > 0 || standsIn(root, owner));
+    const isOwned = owner > 0 && (open > 0 || hasPosition(root, owner));
     return this.#shared({
       committed,
       left,
       open,
       owner: isOwned ? owner : 0,
       root,
-      invokers: invokers.filter((other) => standsIn(root, other)),
-      invoked: object.invoked.filter(([other]) => standsIn(root, other)),
+      invokers: invokers.filter((other) => hasPosition(root, other)),
+      invoked: object.invoked.filter(([other]) => hasPosition(root, other)),
     });
   }
 
@@ -102,7 +108,7 @@ export class ObjectStore {
     const above = root.above.map(({ number }) => number).join();
     const key = `${committed.number} ${left} ${open} ${owner} ${above} ${root.next.join()} ${invokers.join()} ${invoked.join()}`;
     return entry(this.#objects, key, () => {
-      const spots = spotsOf(parts);
+      const spots = pullTargetsOf(parts);
       const plain = plainOf(parts, spots);
       const shared = {
         committed,
@@ -129,7 +135,7 @@ export class ObjectStore {
     if (known !== undefined) return known;
     const { committed, left, ado, invokers, invoked } = object;
     const { values } = this.#caches;
-    const placeAt = (at: CacheId): Place => ({
+    const placeAt = (at: CacheId): TreeNode => ({
       above: ado.tree
         .filter(({ id }) => id !== "" && parentOf(id) === at)
         .map(({ id, method }): Branch => {
@@ -149,7 +155,7 @@ export class ObjectStore {
   }
 }
 
-function plainOf(object: Parts, spots: readonly Spot[]): Condensed {
+function plainOf(object: Parts, spots: readonly PullTarget[]): Condensed {
   const { committed, left, open, owner, invokers, invoked } = object;
   const next: (readonly [number, CacheId])[] = [];
   for (const spot of spots)

@@ -4,36 +4,36 @@
  */
 
 import { entry } from "../schema/plain/entry.ts";
-import { type Known, KnownValues } from "./known-values.ts";
+import { type InternedValue, ValueInterner } from "./known-values.ts";
 
 /** The clients positioned at one place, in ascending order, each with the time of its next cache. */
-export type Standing = readonly (readonly [client: number, time: number])[];
+export type ClientPositions = readonly (readonly [client: number, time: number])[];
 
 /** A node of the tree, which is the end of the log or a cache: its children, and the clients positioned at it. */
-export interface Place {
+export interface TreeNode {
   readonly above: readonly Branch[];
-  readonly next: Standing;
+  readonly next: ClientPositions;
 }
 
-export interface Branch extends Place {
+export interface Branch extends TreeNode {
   readonly time: number;
   /** The client that can push the cache; 0 for none. */
   readonly owner: number;
-  readonly state: Known;
+  readonly state: InternedValue;
   /** The method's answer; `null` if no client can push the cache. */
-  readonly answer: Known;
+  readonly answer: InternedValue;
 }
 
 /** An interned branch: equal branches share one such object. */
-export interface KnownBranch extends Branch {
-  readonly above: readonly KnownBranch[];
+export interface InternedBranch extends Branch {
+  readonly above: readonly InternedBranch[];
   readonly number: number;
   /** Its JSON, by which siblings are sorted. */
   readonly text: string;
 }
 
-export interface KnownPlace extends Place {
-  readonly above: readonly KnownBranch[];
+export interface InternedTreeNode extends TreeNode {
+  readonly above: readonly InternedBranch[];
 }
 
 /** The facts about an object that decide which parts of its tree are kept. */
@@ -55,19 +55,19 @@ export interface Pruning {
 }
 
 export class SharedCaches {
-  readonly values = new KnownValues();
-  readonly #branches = new Map<string, KnownBranch>();
+  readonly values = new ValueInterner();
+  readonly #branches = new Map<string, InternedBranch>();
   #count = 0;
 
   /** Prunes the subtree of a place whose state is `state`. `isOwned`: the owner can push this cache or an ancestor. */
-  prune(place: Place, state: Known, pruning: Pruning, isOwned = false): KnownPlace {
+  prune(place: TreeNode, state: InternedValue, pruning: Pruning, isOwned = false): InternedTreeNode {
     const { owner, canPush, invokers, dropped, open, hasTimesLeft, rank } = pruning;
     const next: (readonly [number, number])[] = [];
     for (const [client, time] of place.next) {
       const keeps = invokers.includes(client) || (isOwned && client === owner);
       if (keeps && client !== dropped) next.push([client, rank(time)]);
     }
-    const above: KnownBranch[] = [];
+    const above: InternedBranch[] = [];
     for (const cache of place.above) {
       const isPushed = canPush && cache.owner > 0;
       const left = this.prune(cache, cache.state, pruning, isOwned || isPushed);
@@ -101,7 +101,14 @@ export class SharedCaches {
     this.values.forget();
   }
 
-  #known({ time, owner, state, answer, above, next }: KnownBranch | (Branch & KnownPlace)): KnownBranch {
+  #known({
+    time,
+    owner,
+    state,
+    answer,
+    above,
+    next,
+  }: InternedBranch | (Branch & InternedTreeNode)): InternedBranch {
     const numbers = above.map(({ number }) => number).join();
     const key = `${time} ${owner} ${state.number} ${answer.number} ${numbers} ${next.join()}`;
     return entry(this.#branches, key, () => {
@@ -113,13 +120,13 @@ export class SharedCaches {
 }
 
 /** Sorts sibling branches, and drops duplicates and those that a sibling replaces. */
-function distinct(branches: readonly KnownBranch[]): KnownBranch[] {
+function distinct(branches: readonly InternedBranch[]): InternedBranch[] {
   const sorted = [...new Set(branches)].sort((a, b) => (a.text < b.text ? -1 : 1));
   return sorted.filter((branch) => !sorted.some((other) => other !== branch && replaces(other, branch)));
 }
 
 /** Whether `branch` is redundant: a pull that adopts it could adopt `other`, with the same state. */
-function replaces(other: KnownBranch, branch: KnownBranch): boolean {
+function replaces(other: InternedBranch, branch: InternedBranch): boolean {
   const isLeaf = branch.owner === 0 && branch.next.length === 0 && branch.above.length === 0;
   return isLeaf && other.owner === 0 && other.time <= branch.time && other.state === branch.state;
 }

@@ -6,21 +6,21 @@
 import { entry } from "../schema/plain/entry.ts";
 import type { CacheId } from "./ado-21.ts";
 import type { Method } from "./ado-r.ts";
-import type { Claim, Condensed } from "./condensed.ts";
-import type { Known } from "./known-values.ts";
-import { type Loose, ObjectStore } from "./object-store.ts";
-import type { Branch, Place, Standing } from "./shared-caches.ts";
+import type { Condensed, RemainingUse } from "./condensed.ts";
+import type { InternedValue } from "./known-values.ts";
+import { ObjectStore, type UncondensedObject } from "./object-store.ts";
+import type { Branch, ClientPositions, TreeNode } from "./shared-caches.ts";
 import { nextAmong, replaceAt } from "./spots.ts";
 
 /** Gives the condensed object after an operation, for what the client may still do with it. */
-export type After = (claim: Claim) => Condensed;
+export type CondenseResult = (claim: RemainingUse) => Condensed;
 
-export interface Outcome {
-  readonly after: After;
+export interface InternedOutcome {
+  readonly after: CondenseResult;
   readonly seen: Method;
 }
 
-export interface Won extends Outcome {
+export interface Won extends InternedOutcome {
   /** The cache that the client adopts; empty for the end of the log. */
   readonly at: CacheId;
   /** How many untried times the pull skips. They stay open, without an owner. */
@@ -41,7 +41,7 @@ export class SharedObjects {
   /** The cached effects of methods, by request and then by state. */
   #effects = new WeakMap<object, Map<Method, unknown>>();
   /** The cached results of each `restate`. */
-  #restated = new WeakMap<Renaming["restate"], Map<Known, Known>>();
+  #restated = new WeakMap<Renaming["restate"], Map<InternedValue, InternedValue>>();
 
   constructor(hasOwnersOnly = false) {
     this.#store = new ObjectStore(hasOwnersOnly);
@@ -69,7 +69,7 @@ export class SharedObjects {
   }
 
   /** Condenses the object. `claim` says what `client` may still do with it. */
-  condense(object: Condensed, client: number, claim: Claim): Condensed {
+  condense(object: Condensed, client: number, claim: RemainingUse): Condensed {
     return this.#store.claimed(object, client, claim).plain;
   }
 
@@ -84,15 +84,15 @@ export class SharedObjects {
     const invoked = before.invoked.filter(([other]) => other !== client);
     const wins: Won[] = [];
     /** Adds the outcomes in which the client wins `time`. Its next cache gets the time `own`. */
-    const win = (time: number, own: number, skipped: number, change: Partial<Loose>): void => {
+    const win = (time: number, own: number, skipped: number, change: Partial<UncondensedObject>): void => {
       for (const { id, path, time: earlier, state } of spots) {
         if (earlier >= time) continue;
-        const root = replaceAt(before.root as Place, path, ({ above, next }) => ({
+        const root = replaceAt(before.root as TreeNode, path, ({ above, next }) => ({
           above,
           next: [...next, [client, own]],
         }));
-        const loose: Loose = { ...before, invoked, ...change, root };
-        const after: After = (claim) => this.#store.condense(loose, client, claim).plain;
+        const loose: UncondensedObject = { ...before, invoked, ...change, root };
+        const after: CondenseResult = (claim) => this.#store.condense(loose, client, claim).plain;
         wins.push({ after, seen: state.value, at: id, skipped, owner: loose.owner });
       }
     };
@@ -109,7 +109,7 @@ export class SharedObjects {
   }
 
   /** All outcomes of a failed pull by `client` that preempts the owner of the latest time. Each uses up 1 to `most` times. */
-  preempted(object: Condensed, client: number, most = object.left): After[] {
+  preempted(object: Condensed, client: number, most = object.left): CondenseResult[] {
     const before = this.#store.of(object);
     return Array.from({ length: Math.min(before.left, most) }, (_, i) => {
       const spent = i + 1;
@@ -131,7 +131,13 @@ export class SharedObjects {
   }
 
   /** The client invokes a method that leads to `state` and returns `answer`. */
-  invokes(object: Condensed, client: number, state: Method, answer: Method, isCounted: boolean): After {
+  invokes(
+    object: Condensed,
+    client: number,
+    state: Method,
+    answer: Method,
+    isCounted: boolean,
+  ): CondenseResult {
     const before = this.#store.of(object);
     const { path, next } = before.spots.find((spot) => nextAmong(spot.next, client))!;
     const { values } = this.#store;
@@ -144,7 +150,7 @@ export class SharedObjects {
       above: [],
       next: [own],
     };
-    const root = replaceAt(before.root as Place, path, (place) => ({
+    const root = replaceAt(before.root as TreeNode, path, (place) => ({
       above: [...place.above, cache],
       next: place.next.filter((one) => one !== own),
     }));
@@ -153,17 +159,17 @@ export class SharedObjects {
   }
 
   /** All outcomes of a successful push, each with the number of methods it commits. The client receives the last one's answer. */
-  pushes(object: Condensed, client: number): (Outcome & { readonly count: number })[] {
+  pushes(object: Condensed, client: number): (InternedOutcome & { readonly count: number })[] {
     const before = this.#store.of(object);
-    const found: (Outcome & { readonly count: number })[] = [];
-    const look = ({ above }: Place, count: number): void => {
+    const found: (InternedOutcome & { readonly count: number })[] = [];
+    const look = ({ above }: TreeNode, count: number): void => {
       for (const cache of above) {
         if (cache.owner === client) {
           // The commit closes the open times up to this cache's. Later ones stay open, and are renumbered.
           const open = before.open - cache.time;
           const rank = (time: number): number => Math.max(0, time - cache.time);
           const loose = { ...before, committed: cache.state, root: cache, open, rank };
-          const after: After = (claim) => this.#store.condense(loose, client, claim).plain;
+          const after: CondenseResult = (claim) => this.#store.condense(loose, client, claim).plain;
           found.push({ after, seen: cache.answer.value, count });
         }
         look(cache, count + 1);
@@ -178,10 +184,12 @@ export class SharedObjects {
     const before = this.#store.of(object);
     const { values } = this.#store;
     const rename = (client: number): number => (client > 0 ? nameOf(client) : 0);
-    const renameAll = (next: Standing): Standing => next.map(([client, of]) => [rename(client), of] as const);
-    const states = entry(this.#restated, restate, () => new Map<Known, Known>());
-    const stateOf = (state: Known): Known => entry(states, state, () => values.of(restate(state.value)));
-    const place = ({ above, next }: Place): Place => ({
+    const renameAll = (next: ClientPositions): ClientPositions =>
+      next.map(([client, of]) => [rename(client), of] as const);
+    const states = entry(this.#restated, restate, () => new Map<InternedValue, InternedValue>());
+    const stateOf = (state: InternedValue): InternedValue =>
+      entry(states, state, () => values.of(restate(state.value)));
+    const place = ({ above, next }: TreeNode): TreeNode => ({
       above: above.map((cache) => ({
         ...cache,
         ...place(cache),

@@ -1,24 +1,30 @@
 /** A place that a pull can adopt, which is the end of the log or a cache, with its id and its path in the tree. */
 
 import { type CacheId, extend } from "./ado-21.ts";
-import type { Known } from "./known-values.ts";
-import type { Place, Standing } from "./shared-caches.ts";
+import type { InternedValue } from "./known-values.ts";
+import type { ClientPositions, TreeNode } from "./shared-caches.ts";
 
-export interface Spot extends Place {
+export interface PullTarget extends TreeNode {
   /** Empty for the end of the log. */
   readonly id: CacheId;
   /** The indices of the children that lead here from the end of the log. */
   readonly path: readonly number[];
   readonly time: number;
-  readonly state: Known;
+  readonly state: InternedValue;
   /** `undefined` for the end of the log. */
-  readonly answer: Known | undefined;
+  readonly answer: InternedValue | undefined;
 }
 
 /** The end of the log, then all caches in the order of their ids. */
-export function spotsOf({ root, committed }: { readonly root: Place; readonly committed: Known }): Spot[] {
-  const caches: Spot[] = [];
-  const look = (at: CacheId, path: readonly number[], { above }: Place): void => {
+export function pullTargetsOf({
+  root,
+  committed,
+}: {
+  readonly root: TreeNode;
+  readonly committed: InternedValue;
+}): PullTarget[] {
+  const caches: PullTarget[] = [];
+  const look = (at: CacheId, path: readonly number[], { above }: TreeNode): void => {
     for (const [i, cache] of above.entries()) {
       // A cache without an owner gets a negative number, which only has to differ from those of its siblings.
       const id = extend(at, cache.owner > 0 ? cache.owner : -1 - i, cache.time);
@@ -35,10 +41,10 @@ export function spotsOf({ root, committed }: { readonly root: Place; readonly co
 }
 
 /** A copy of the tree in which `change` has replaced the place at the end of `path`. */
-export function replaceAt<P extends Place>(
+export function replaceAt<P extends TreeNode>(
   place: P,
   path: readonly number[],
-  change: (place: Place) => Place,
+  change: (place: TreeNode) => TreeNode,
 ): P {
   const [first, ...rest] = path;
   if (first === undefined) return { ...place, ...change(place) };
@@ -46,10 +52,10 @@ export function replaceAt<P extends Place>(
 }
 
 /** Whether the client has a position in the tree. */
-export function standsIn({ above, next }: Place, client: number): boolean {
-  return nextAmong(next, client) !== undefined || above.some((cache) => standsIn(cache, client));
+export function hasPosition({ above, next }: TreeNode, client: number): boolean {
+  return nextAmong(next, client) !== undefined || above.some((cache) => hasPosition(cache, client));
 }
 
 /** The entry of `client` in a list of pairs, if it has one. */
-export const nextAmong = (next: Standing, client: number): Standing[number] | undefined =>
+export const nextAmong = (next: ClientPositions, client: number): ClientPositions[number] | undefined =>
   next.find((one) => one[0] === client);

@@ -32,14 +32,14 @@ import type { NodeType } from "../schema/types/values.ts";
 import { unwrapped } from "../schema/types/wide.ts";
 import { argumentCalls, type CallOf, type Choice, messageCalls } from "./choice-calls.ts";
 import { codeDigest, compile, type Sources } from "./compile.ts";
-import { type CrashPoint, cutsOf, showPoint } from "./crash-point.ts";
+import { type CrashPoint, crashPrefixesOf, showPoint } from "./crash-point.ts";
 import { durableFields } from "./durable-fields.ts";
 import type { Host } from "./host.ts";
-import { bitsBehind, NodePlace } from "./node-place.ts";
+import { NodePlace, packedBitsOf } from "./node-place.ts";
 import { type Effect, type HandlerCall, NOTHING, type NodeDrafts, NodeRunner } from "./node-runner.ts";
 import { NodeSteps } from "./node-steps.ts";
 import { charge, RestartCrashes } from "./restart-crashes.ts";
-import { storingInit } from "./storing-init.ts";
+import { withInitialDisk } from "./storing-init.ts";
 import { Trap } from "./trap.ts";
 import { largestNumberIn } from "./widths/largest-number.ts";
 import { fieldWarnings, sourceWarnings } from "./widths/width-warnings.ts";
@@ -289,7 +289,7 @@ class CompiledNodeActions {
     return {
       ...made,
       ...(made.init &&
-        this.#durable.fields.length > 0 && { init: storingInit(made.init, this.fields.disk as AnyType) }),
+        this.#durable.fields.length > 0 && { init: withInitialDisk(made.init, this.fields.disk as AnyType) }),
       actions: { ...made.actions, ...Object.fromEntries(calls) },
       properties: {
         "no-trap": always((s) => (s as Draft).trap === "" || (s as Draft).trap),
@@ -335,7 +335,7 @@ class CompiledNodeActions {
       for (const choice of this.#choices(s, Object.entries(parameters))) {
         const call = callOf(choice);
         if (call === undefined) continue;
-        for (const effects of cutsOf(this.#steps.probe(draftsOf(s, call.at), call))) {
+        for (const effects of crashPrefixesOf(this.#steps.probe(draftsOf(s, call.at), call))) {
           const during = { call, message: this.#print(call), effects };
           points.push({ at: call.at, node: this.#nodes.print(call.at), during });
         }
@@ -389,4 +389,4 @@ class CompiledNodeActions {
 const draftsOf = ({ nodes, disk }: Draft, at: number): NodeDrafts => ({ node: nodes[at]!, disk: disk?.[at] });
 
 /** Whether a draft is plain data. Few steps run on plain data, so those can skip the shortcuts. */
-const isPlain = ({ nodes }: Draft): boolean => bitsBehind(nodes[0]!) === undefined;
+const isPlain = ({ nodes }: Draft): boolean => packedBitsOf(nodes[0]!) === undefined;

@@ -21,7 +21,7 @@ export type Restarts = readonly (readonly Effect[])[];
  * The prefixes of a call's effects at which it can crash. A crash after the last store equals one between calls, with lost
  * messages.
  */
-export function cutsOf(effects: readonly Effect[]): (readonly Effect[])[] {
+export function crashPrefixesOf(effects: readonly Effect[]): (readonly Effect[])[] {
   const last = effects.findLastIndex(({ kind }) => kind === "persist");
   const cuts = [];
   for (let done = 1; done <= last; done++) cuts.push(effects.slice(0, done));

@@ -9,13 +9,13 @@ import { codeStart, type DebugInfo, debugInfoOf } from "./debug/debug-info.ts";
 import { type Host, importsOf, textAt } from "./host.ts";
 import { allocatorOf, Heap, NeedsRoom, PAGE } from "./memory/heap.ts";
 import { HiddenState } from "./memory/hidden-state.ts";
-import { toldStructs } from "./struct-layouts.ts";
+import { selfDescribedStructs } from "./struct-layouts.ts";
 import { ImpureCode, TRACED_FRAMES, Trap, trapOf } from "./trap.ts";
 import { EXPORTED, installHook, instrument } from "./wasm/instrument.ts";
 import { outlineOf } from "./wasm/outline.ts";
 
 /** How many iterations all loops of one call may take together. */
-const MOST_ROUNDS = 10_000_000;
+const MAX_ROUNDS = 10_000_000;
 /** The bytes that fill uninitialized memory in the two runs of a call. */
 const FILLINGS = [0x00, 0xa5];
 
@@ -64,9 +64,9 @@ export class Machine {
     this.#heap = new Heap(this.#memory);
     installHook(exports, (first, second, event) => this.#heap.notice(event, first, second));
     this.#rounds = exports[EXPORTED.rounds] as WebAssembly.Global;
-    this.#rounds.value = MOST_ROUNDS;
+    this.#rounds.value = MAX_ROUNDS;
     for (const name of [EXPORTED.start, "_initialize"]) (exports[name] as Handler | undefined)?.();
-    this.debug = debugInfoOf(module) ?? toldStructs(exports, (place) => textAt(view(), place));
+    this.debug = debugInfoOf(module) ?? selfDescribedStructs(exports, (place) => textAt(view(), place));
     this.#hidden = new HiddenState({ exports, outline, debug: this.debug, heap: this.#heap });
     this.#heap.seal();
     const { struct, inputSize } = layout(this.debug);
@@ -203,7 +203,7 @@ export class Machine {
 
   /** Runs a handler once, and undoes its changes outside the state. */
   #run({ handler, hasInput, values }: MachineCall, filling: number): Trap | undefined {
-    this.#rounds.value = MOST_ROUNDS;
+    this.#rounds.value = MAX_ROUNDS;
     this.#hidden.prepare(this.#bytes, filling);
     const { stackTraceLimit } = Error;
     Error.stackTraceLimit = TRACED_FRAMES;

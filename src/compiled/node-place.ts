@@ -16,7 +16,7 @@ export interface NodeBits {
 const bitsOf = new WeakMap<object, NodeBits>();
 
 /** The packed bits of a draft of a {@link NodePlace}; `undefined` if the draft is plain data. */
-export const bitsBehind = (draft: object): NodeBits | undefined => bitsOf.get(draft);
+export const packedBitsOf = (draft: object): NodeBits | undefined => bitsOf.get(draft);
 
 export class NodePlace extends RecordPlace<object, unknown> {
   override accessor(unit: Unit): string {

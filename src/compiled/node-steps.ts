@@ -1,8 +1,8 @@
 /** Memoizes the steps of nodes: the compiled code runs only the first time for each state and input. */
 
 import { CallMemo, type Calls } from "./call-memo.ts";
-import { cutsOf } from "./crash-point.ts";
-import { bitsBehind, type NodeBits } from "./node-place.ts";
+import { crashPrefixesOf } from "./crash-point.ts";
+import { type NodeBits, packedBitsOf } from "./node-place.ts";
 import { type Effect, type HandlerCall, NOTHING, type NodeDrafts, type NodeRunner } from "./node-runner.ts";
 import { Trap } from "./trap.ts";
 
@@ -35,8 +35,8 @@ export class NodeSteps {
 
   /** Calls a handler, or restarts a crashed node with it.  @throws Trap, possibly after changing part of the drafts */
   take(drafts: NodeDrafts, call: HandlerCall, isRestart: boolean): readonly Effect[] {
-    const node = bitsBehind(drafts.node);
-    const disk = drafts.disk && bitsBehind(drafts.disk);
+    const node = packedBitsOf(drafts.node);
+    const disk = drafts.disk && packedBitsOf(drafts.disk);
     // Plain data serves to confirm a few steps, so it bypasses the memo.
     if (node === undefined) return this.#make(drafts, call, isRestart);
     const before = this.#free;
@@ -71,9 +71,9 @@ export class NodeSteps {
 
   /** The effects that a handler would have, in order. It changes no draft. */
   probe(drafts: NodeDrafts, call: HandlerCall): readonly Effect[] {
-    const node = bitsBehind(drafts.node);
+    const node = packedBitsOf(drafts.node);
     if (node === undefined) return this.#runner.probe(drafts.node, call);
-    load(this.#free, call.at, node, drafts.disk && bitsBehind(drafts.disk));
+    load(this.#free, call.at, node, drafts.disk && packedBitsOf(drafts.disk));
     const known = this.#callsFor(this.#free)
       .get(call.handler)
       ?.get(call.message ?? call.values.join());
@@ -99,7 +99,7 @@ export class NodeSteps {
 
   #make(drafts: NodeDrafts, call: HandlerCall, isRestart: boolean): readonly Effect[] {
     const effects = isRestart ? this.#runner.restart(drafts, call) : this.#runner.call(drafts, call);
-    this.storesLate ||= cutsOf(effects).length > 0;
+    this.storesLate ||= crashPrefixesOf(effects).length > 0;
     return effects;
   }
 }

@@ -6,12 +6,12 @@
 import { handlesOutOfRange } from "../schema/drafts/errors.ts";
 import type { RecordPlace } from "../schema/types/record.ts";
 import { CallMemo } from "./call-memo.ts";
-import { type CrashPoint, cutsOf, type Restarts } from "./crash-point.ts";
-import { bitsBehind } from "./node-place.ts";
+import { type CrashPoint, crashPrefixesOf, type Restarts } from "./crash-point.ts";
+import { packedBitsOf } from "./node-place.ts";
 import type { Effect, NodeRunner } from "./node-runner.ts";
 
 /** The most consecutive crashes in restarts. One more is listed, so that `charge` can refuse a budget that reaches it. */
-const MOST_IN_A_ROW = 4;
+const MAX_IN_A_ROW = 4;
 
 export class RestartCrashes {
   readonly #runner: NodeRunner;
@@ -40,7 +40,7 @@ export class RestartCrashes {
   }
 
   #recall(point: CrashPoint, handler: string, disk: object): readonly Restarts[] {
-    const bits = bitsBehind(disk);
+    const bits = packedBitsOf(disk);
     if (bits === undefined) return this.#find(point, handler, disk);
     const key = [point.at];
     bits.load(key, 1);
@@ -61,8 +61,10 @@ export class RestartCrashes {
     const found = [{ disk: first, restarts: [] as Restarts }];
     const seen = new Set([JSON.stringify([first, []])]);
     for (const before of found) {
-      if (before.disk === undefined || before.restarts.length > MOST_IN_A_ROW) continue;
-      for (const cut of cutsOf(this.#runner.probeRestart(before.disk, { handler, at, values: [] }))) {
+      if (before.disk === undefined || before.restarts.length > MAX_IN_A_ROW) continue;
+      for (const cut of crashPrefixesOf(
+        this.#runner.probeRestart(before.disk, { handler, at, values: [] }),
+      )) {
         const next = { disk: this.#stored(before.disk, cut), restarts: [...before.restarts, cut] };
         const sent = next.restarts.flat().flatMap((one) => (one.kind === "send" ? JSON.stringify(one) : []));
         const key = JSON.stringify([next.disk, (this.#isCounted ? sent : [...new Set(sent)]).sort()]);
@@ -109,9 +111,9 @@ export function charge(state: object, fault: string | undefined, { restarts }: C
     throw error;
   }
   spent[fault]--;
-  if (restarts.length > MOST_IN_A_ROW)
+  if (restarts.length > MAX_IN_A_ROW)
     throw new RangeError(
-      `a restart still stores or sends something new after ${MOST_IN_A_ROW} crashes in it, and more are not tried: give ${fault} a budget of ${MOST_IN_A_ROW + 1} at most`,
+      `a restart still stores or sends something new after ${MAX_IN_A_ROW} crashes in it, and more are not tried: give ${fault} a budget of ${MAX_IN_A_ROW + 1} at most`,
     );
   return true;
 }

@@ -8,7 +8,7 @@ import { RecordPlace } from "../schema/types/record.ts";
 type Draft = { [key: string | symbol]: unknown };
 
 /** @param disk the type of the durable state of all nodes */
-export function storingInit(init: Action<unknown>, disk: AnyType): Action<unknown> {
+export function withInitialDisk(init: Action<unknown>, disk: AnyType): Action<unknown> {
   const root = new RecordPlace({ disk });
   return {
     ...init,

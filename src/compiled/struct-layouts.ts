@@ -30,7 +30,7 @@ export function definitionsOf(debug: DebugInfo | undefined, name: string): reado
 }
 
 /** The layouts that a module's own function reports; `undefined` if it exports none.  @throws TypeError */
-export function toldStructs(
+export function selfDescribedStructs(
   exports: { readonly [name: string]: unknown },
   textAt: (place: number) => string,
 ): DebugInfo | undefined {

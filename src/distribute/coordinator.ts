@@ -9,7 +9,7 @@ import { addCounts, addEvents, uniteAccessPatterns } from "../explore/search/rep
 import { type Instance, internedTypes, propertiesNamed } from "../model/instance.ts";
 import { isOfRuns } from "../model/property.ts";
 import { gatherPaths } from "./gather-paths.ts";
-import type { CoordinatorLink, Order, Outcome, Report, Settled } from "./messages.ts";
+import type { CoordinatorLink, Order, PartitionFindings, Report, Settled } from "./messages.ts";
 import { type Observers, PartitionReports, sumOf } from "./partition-reports.ts";
 
 export interface CoordinatorOptions
@@ -104,7 +104,11 @@ function endingAfter(
 /** The endings that a partition can reach without an order, the most serious first. */
 const UNORDERED: readonly Ending[] = ["fault", "memory", "depth"];
 
-function uniteOutcomes(instance: Instance, all: readonly Outcome[], ordered: Ending): Outcome {
+function uniteOutcomes(
+  instance: Instance,
+  all: readonly PartitionFindings[],
+  ordered: Ending,
+): PartitionFindings {
   const [fault] = all.flatMap(({ fault }) => fault ?? []).sort((a, b) => a.depth - b.depth);
   // Endless code has no depth, and rebuilding paths would run it again.
   const least = (kind: "violations" | "witnesses") =>

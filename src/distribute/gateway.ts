@@ -13,7 +13,7 @@ import {
 import { shared } from "../explore/steps/words.ts";
 
 /** Pieces that may wait for each worker; the rest stays in the inbox, which slows the senders down. */
-const MOST_WAITING = 8;
+const MAX_WAITING = 8;
 
 export class Gateway {
   /** One for each worker. */
@@ -52,7 +52,7 @@ export class Gateway {
     this.#channels[this.#read("given") % workers]!.port1.postMessage(piece, [piece.buffer as ArrayBuffer]);
     Atomics.add(this.#traffic, Traffic.given, 1);
     this.wakeWorkers();
-    await this.#until(() => this.#read("given") - this.#read("taken") < MOST_WAITING * workers);
+    await this.#until(() => this.#read("given") - this.#read("taken") < MAX_WAITING * workers);
   }
 
   /** Waits until the level is expanded and all its successors are sent; `false` if the search has ended instead. */

@@ -5,7 +5,7 @@
 
 import { BLOCK, type Memory, reserve } from "../explore/kernel/memory.ts";
 import { compareStates, type Instance } from "../model/instance.ts";
-import type { Outcome } from "./messages.ts";
+import type { PartitionFindings } from "./messages.ts";
 
 /** Predecessors of `targets` at a depth, each with the position of its target; `undefined` if time is up. */
 type FindPredecessors = (
@@ -15,7 +15,7 @@ type FindPredecessors = (
 
 export async function gatherPaths(
   instance: Instance,
-  { violations, witnesses, fault }: Outcome,
+  { violations, witnesses, fault }: PartitionFindings,
   findPredecessors: FindPredecessors,
 ): Promise<Memory> {
   // A fault is in a state that was being expanded, or in one of its successors.

@@ -38,12 +38,12 @@ export interface Settled {
 }
 
 /** What a partition has found. */
-export type Outcome = Omit<Exploration, "memory" | "snapshot" | "groups" | "order">;
+export type PartitionFindings = Omit<Exploration, "memory" | "snapshot" | "groups" | "order">;
 
 export interface Ended {
   readonly kind: "ended";
   /** Missing if the search must restart with these `accessPatterns`. */
-  readonly outcome: Outcome | undefined;
+  readonly outcome: PartitionFindings | undefined;
   readonly accessPatterns: AccessPatterns;
 }
 

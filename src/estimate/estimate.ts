@@ -56,7 +56,7 @@ export interface EstimateOptions {
 const SHARE = 1 / 2;
 
 /** Stands for any larger count, and stays finite when it is multiplied by the cost of a state. */
-const MOST_STATES = 1e300;
+const MAX_STATES = 1e300;
 
 /** The model failed, so there is no estimate. The message describes the error. */
 export class FaultyModel extends Error {
@@ -85,7 +85,7 @@ export function estimateCost(instance: Instance, options: EstimateOptions): Cost
 function mostStates({ root, address, words }: Instance): number {
   const mask = new Int32Array(words);
   root.mark(mask, address);
-  return Math.min(MOST_STATES, 2 ** mask.reduce((bits, word) => bits + bitCount(word), 0));
+  return Math.min(MAX_STATES, 2 ** mask.reduce((bits, word) => bits + bitCount(word), 0));
 }
 
 function exactly(value: number): Estimate {

@@ -10,10 +10,10 @@ interface Guess {
 }
 
 /** The maximum number of steps to extrapolate. */
-const MOST_STEPS = 4;
+const MAX_STEPS = 4;
 /** There is no guess if the methods differ by more than this factor, or if no machine could reach the count. */
 const WIDEST = 1000;
-const MOST_COUNTED = 1e15;
+const MAX_COUNTED = 1e15;
 
 /**
  * Extrapolates `measured` to a larger point by every method that the smaller neighbours allow. Along one bound, it uses
@@ -29,7 +29,7 @@ export function extrapolate(
 ): number | undefined {
   const known = new Map<string, Guess | undefined>();
   const found = at(point);
-  return found && found.value <= MOST_COUNTED ? found.value : undefined;
+  return found && found.value <= MAX_COUNTED ? found.value : undefined;
 
   function at(here: Point): Guess | undefined {
     if (here.some((value) => value < 0)) return undefined;
@@ -41,7 +41,7 @@ export function extrapolate(
         key,
         exact !== undefined
           ? { value: exact, steps: 0 }
-          : height(point) - height(here) < MOST_STEPS
+          : height(point) - height(here) < MAX_STEPS
             ? fromBelow(here)
             : undefined,
       );

@@ -12,10 +12,10 @@ export interface Size {
 }
 
 /** A bound with fewer values than this is a switch rather than a size. */
-const LEAST_SIZES = 3;
+const MIN_SIZES = 3;
 /** The maximum number of values per bound, and of points in total. */
-const MOST_VALUES = 10;
-const MOST_POINTS = 10_000;
+const MAX_VALUES = 10;
+const MAX_POINTS = 10_000;
 /** How far back an extrapolation looks. */
 const REACH = 3;
 
@@ -23,7 +23,7 @@ const REACH = 3;
 export function sizesOf({ model, bounds, budgets }: Instance): Size[] {
   const ofBounds = Object.entries(bounds).flatMap(([name, value]) => {
     const { min, max } = model.bounds[name]!;
-    return value > min && max - min + 1 >= LEAST_SIZES ? [{ name, isFault: false, value, min }] : [];
+    return value > min && max - min + 1 >= MIN_SIZES ? [{ name, isFault: false, value, min }] : [];
   });
   const ofFaults = Object.entries(budgets).flatMap(([name, value]) =>
     value > 0 ? [{ name, isFault: true, value, min: 0 }] : [],
@@ -38,9 +38,9 @@ export function sizesOf({ model, bounds, budgets }: Instance): Size[] {
         values: Array.from({ length: count }, (_, i) => value - (count - 1 - i) * stride),
       };
     });
-  let most = MOST_VALUES;
+  let most = MAX_VALUES;
   const points = (): number => spread(most).reduce((product, { values }) => product * values.length, 1);
-  while (most > 2 && points() > MOST_POINTS) most--;
+  while (most > 2 && points() > MAX_POINTS) most--;
   return spread(most);
 }
 

@@ -17,13 +17,13 @@ const MILLISECONDS = 80;
  * On a busy machine, workers start slowly too, so the time limit grows. This is the smallest share of a core that it
  * allows for.
  */
-const LEAST_SHARE = 0.4;
+const MIN_SHARE = 0.4;
 /** Extra time for the current step, and for the checks that follow a search. */
 const ENDING_MILLISECONDS = 200;
 /** The extra time if the run has no time limit: the audit of all states can take longer than their search. */
 const AUDITING_MILLISECONDS = 1500;
 /** The longest that a brief search takes, unless it `canWait`. */
-export const BRIEF_SECONDS = (MILLISECONDS / LEAST_SHARE + ENDING_MILLISECONDS) / 1000;
+export const BRIEF_SECONDS = (MILLISECONDS / MIN_SHARE + ENDING_MILLISECONDS) / 1000;
 /**
  * The limits for programs. A worker starts later, since it compiles the program again, and most programs have few
  * states.
@@ -52,7 +52,7 @@ export function exploreBriefly(
   const { states, milliseconds } =
     canWait && isProgram(instance)
       ? OF_PROGRAM
-      : { states: STATES, milliseconds: MILLISECONDS / Math.max(LEAST_SHARE, shareOfProcessor()) };
+      : { states: STATES, milliseconds: MILLISECONDS / Math.max(MIN_SHARE, shareOfProcessor()) };
   try {
     // A step may loop for ever, so V8 must be able to stop the search.
     return briefly(milliseconds + (canWait ? AUDITING_MILLISECONDS : ENDING_MILLISECONDS), () => {

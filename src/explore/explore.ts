@@ -30,7 +30,8 @@ import type { IdGroup } from "./reduce/symmetry.ts";
 import { GrowthWatch } from "./search/growing.ts";
 import { type Progress, progressOf } from "./search/progress.ts";
 import { type SearchReport, unite, withOutcomes } from "./search/report.ts";
-import { Search, type SearchOptions } from "./search/search.ts";
+import { Search } from "./search/search.ts";
+import type { SearchOptions } from "./search/search-options.ts";
 import { Activity } from "./steps/activity.ts";
 import type { Fault } from "./steps/fault.ts";
 import { TimedOut } from "./steps/within-time.ts";
@@ -93,12 +94,12 @@ export interface Exploration {
 const GIBIBYTE = 2 ** 30;
 const PROGRESS_MILLISECONDS = 100;
 /** The bounds for a worker's heap limit. */
-const LEAST_HEAP_BYTES = GIBIBYTE / 2;
-const MOST_HEAP_BYTES = 4 * GIBIBYTE;
+const MIN_HEAP_BYTES = GIBIBYTE / 2;
+const MAX_HEAP_BYTES = 4 * GIBIBYTE;
 const LOOKS_PER_SECOND = 1000 / PROGRESS_MILLISECONDS;
 const SECONDS_BETWEEN_GROWTH = 10;
 /** On a busy machine, loading can take long. */
-const MOST_LOADING_SECONDS = 120;
+const MAX_LOADING_SECONDS = 120;
 
 /**
  * Explores synchronously on this thread: for small models and for tests.
@@ -164,7 +165,7 @@ export async function exploreOnce(
     earlier === undefined ? [] : [{ ...earlier, settled: { ...earlier.settled, unsettled: [] } }];
   if (control[Control.depth]! >= limits.maxDepth) stop(memory, Stop.depth);
   const task = modelTask(instance, options.reference);
-  const heapBytes = Math.min(MOST_HEAP_BYTES, Math.max(LEAST_HEAP_BYTES, limits.maxBytes / (2 * workers)));
+  const heapBytes = Math.min(MAX_HEAP_BYTES, Math.max(MIN_HEAP_BYTES, limits.maxBytes / (2 * workers)));
   const workerGroup = await WorkerGroup.start(task, {
     heapBytes,
     ...setting,
@@ -222,8 +223,8 @@ export async function exploreOnce(
         restarts: setting.dead?.restarts,
       });
       schedule?.look();
-      if (!workerGroup.hasLoaded && ++looks > MOST_LOADING_SECONDS * LOOKS_PER_SECOND)
-        reject(new Error(`some thread did not load the model within ${MOST_LOADING_SECONDS} s`));
+      if (!workerGroup.hasLoaded && ++looks > MAX_LOADING_SECONDS * LOOKS_PER_SECOND)
+        reject(new Error(`some thread did not load the model within ${MAX_LOADING_SECONDS} s`));
       endless.look();
       onDead.look(Math.min(PATIENCE_MILLISECONDS, 500 * stepSeconds) / PROGRESS_MILLISECONDS);
     }, PROGRESS_MILLISECONDS);

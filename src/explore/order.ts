@@ -20,7 +20,7 @@ const SAMPLES = 1000;
 const STATES_TRIED = 20_000;
 const BYTES_TRIED = 2 ** 28;
 /** On a slow machine, or for a slow model, the trial ends earlier. */
-const MOST_MILLISECONDS = 3000;
+const MAX_MILLISECONDS = 3000;
 /** The most violations of a stable invariant whose steps are tested for a repair. */
 const VIOLATIONS = 200;
 
@@ -82,8 +82,13 @@ export function findIndependence(
   stubborn.addVisible(view.touched);
   // What the first levels reveal should not restart a long search.
   const { order } = explore(instance, {
-    ...{ properties, groups, order: stubborn.order, auditWork: 0 },
-    ...{ maxStates: statesTried, maxBytes: BYTES_TRIED, until: performance.now() + MOST_MILLISECONDS },
+    properties,
+    groups,
+    order: stubborn.order,
+    auditWork: 0,
+    maxStates: statesTried,
+    maxBytes: BYTES_TRIED,
+    until: performance.now() + MAX_MILLISECONDS,
   });
   return order!;
 }

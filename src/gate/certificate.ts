@@ -86,7 +86,11 @@ function ofProof(proof: Proof, faults: Run["faults"]): Partial<Certificate> {
   const { free, conjuncts, unlimited, obligations, solver } = proof;
   return {
     ...certifiedProof(proof, faults),
-    ...{ states: 0, transitions: 0, depth: 0, exact: true, collisionProbability: 0 },
+    states: 0,
+    transitions: 0,
+    depth: 0,
+    exact: true,
+    collisionProbability: 0,
     coverage: { actions: {}, faults: {}, events: {} },
     proof: { free, conjuncts, unlimited, obligations, solver },
   };

@@ -5,7 +5,7 @@ import { shortfallOf } from "../verdict/proof.ts";
 import { endAt } from "../verdict/run.ts";
 import type { Gate } from "./gates.ts";
 import { mutantResultOf } from "./mutants.ts";
-import type { Outcome } from "./outcome.ts";
+import type { SuiteOutcome } from "./outcome.ts";
 
 export type Rule = "failure" | "violated" | Gate | "inconclusive";
 
@@ -36,7 +36,7 @@ export interface Complaint {
 }
 
 /** All complaints, the most severe first. Those of one rule are in the order of the runs. */
-export function complaintsOf({ runs, mutants, failures }: Outcome): Complaint[] {
+export function complaintsOf({ runs, mutants, failures }: SuiteOutcome): Complaint[] {
   const complaints: Complaint[] = failures.map(({ gate, run, message }) => ({
     rule: gate,
     run,

@@ -5,7 +5,7 @@ import { exitCodeOf, type Run, type Verdict, verdictOf } from "../verdict/run.ts
 import type { GateFailure } from "./gates.ts";
 import { mutantResultOf, type TriedMutant } from "./mutants.ts";
 
-export interface Outcome {
+export interface SuiteOutcome {
   readonly tool: { readonly name: string; readonly version: string };
   readonly verdict: Verdict;
   readonly exitCode: number;
@@ -22,7 +22,7 @@ export function outcomeCode({
   runs,
   mutants,
   failures,
-}: Pick<Outcome, "runs" | "mutants"> & { readonly failures: readonly unknown[] }): number {
+}: Pick<SuiteOutcome, "runs" | "mutants"> & { readonly failures: readonly unknown[] }): number {
   const fates = mutants.flatMap((tried) => tried.runs.map(({ run }) => mutantResultOf(run)));
   const codes = [exitCodeOf(runs)];
   if (fates.includes("failed")) codes.push(FAULT);
@@ -32,13 +32,13 @@ export function outcomeCode({
 }
 
 /** The verdict of all runs and mutants. A killed mutant does not count as a violation. */
-export function outcomeVerdict({ runs, mutants }: Pick<Outcome, "runs" | "mutants">): Verdict {
+export function outcomeVerdict({ runs, mutants }: Pick<SuiteOutcome, "runs" | "mutants">): Verdict {
   const verdict = verdictOf(runs);
   const isCut = runsOf({ runs: [], mutants }).some((run) => run.verdict === "inconclusive");
   return verdict === "holds" && isCut ? "inconclusive" : verdict;
 }
 
 /** All runs, those of mutants included. */
-export function runsOf({ runs, mutants }: Pick<Outcome, "runs" | "mutants">): Run[] {
+export function runsOf({ runs, mutants }: Pick<SuiteOutcome, "runs" | "mutants">): Run[] {
   return [...runs, ...mutants.flatMap((tried) => tried.runs.map(({ run }) => run))];
 }

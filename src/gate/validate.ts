@@ -72,7 +72,7 @@ const NOUNS: { readonly [type: string]: string } = {
   boolean: "true or false",
 };
 
-const MOST_SHOWN = 60;
+const MAX_SHOWN = 60;
 
 function shown(value: unknown): string {
   if (Array.isArray(value)) return "a list";
@@ -80,5 +80,5 @@ function shown(value: unknown): string {
   if (typeof value === "object") return "an object";
   if (typeof value === "function") return "a function";
   const text = typeof value === "string" ? JSON.stringify(value) : String(value);
-  return text.length > MOST_SHOWN ? `${text.slice(0, MOST_SHOWN)}…` : text;
+  return text.length > MAX_SHOWN ? `${text.slice(0, MAX_SHOWN)}…` : text;
 }

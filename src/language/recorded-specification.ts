@@ -11,7 +11,7 @@ import { callOf, specificationOf } from "./compile/specification.ts";
 import type { Value } from "./compile/values.ts";
 import { parseWithImports, type ReadFile } from "./parser/join-imports.ts";
 import { readProgram } from "./read-program.ts";
-import { formsOf, type MethodForms, type RecordedForm, recordedForm } from "./recorded-value.ts";
+import { type MethodForms, methodFormsOf, type RecordedForm, recordedForm } from "./recorded-value.ts";
 import type { Ado } from "./syntax/ast.ts";
 import { fileAt, formatErrors } from "./syntax/errors.ts";
 import type { TypedProgram } from "./types/typed.ts";
@@ -57,7 +57,7 @@ export function specificationIn(
   }
   const substitution = new Map(open.map((key) => [key, typed.unifier.fresh()]));
   const ado = compileAdo(typed, { ado: chosen, substitution }, withDeclared(typed, new Map()));
-  const forms = new Map([...methods].map(([method, signature]) => [method, formsOf(typed, signature)]));
+  const forms = new Map([...methods].map(([method, signature]) => [method, methodFormsOf(typed, signature)]));
   const object = recordedObject(ado, forms);
   const fieldForms = [...fields].map(([field, type]) => [field, recordedForm(typed, type)] as const);
   return {

@@ -22,7 +22,7 @@ export interface MethodForms {
   readonly result: RecordedForm;
 }
 
-export function formsOf(typed: TypedProgram, { parameters, result }: Signature): MethodForms {
+export function methodFormsOf(typed: TypedProgram, { parameters, result }: Signature): MethodForms {
   return {
     parameters: parameters.map((parameter) => recordedForm(typed, parameter)),
     result: recordedForm(typed, result),

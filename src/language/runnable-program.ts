@@ -4,7 +4,7 @@ import { canonicalText, type Value as Recorded } from "../history/operations/val
 import { type CompiledTheorem, trustsPushesOnly } from "./compile/compile-theorem.ts";
 import { beginCall, type Fault, requestAt, resume } from "./compile/run-procedure.ts";
 import { isFail, type Value } from "./compile/values.ts";
-import { formsOf, type MethodForms } from "./recorded-value.ts";
+import { type MethodForms, methodFormsOf } from "./recorded-value.ts";
 import { type ReplicatedLog, ReplicatedObject } from "./replicated-object.ts";
 import { faultText } from "./steps/client.ts";
 import type { TypedProgram } from "./types/typed.ts";
@@ -71,7 +71,7 @@ export class RunnableProgram {
   #formsOf(procedure: string): MethodForms {
     const { name } = this.#theorem.application;
     const signatures = this.#typed.dapps.get(name)?.procedures ?? this.#typed.ados.get(name)!.methods;
-    return formsOf(this.#typed, signatures.get(procedure)!);
+    return methodFormsOf(this.#typed, signatures.get(procedure)!);
   }
 }
 

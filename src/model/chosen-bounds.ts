@@ -3,7 +3,7 @@
 import { BoundsError, type Fault, type Model } from "./model.ts";
 
 /** The largest fault budget. */
-export const MOST_BUDGET = 255;
+export const MAX_BUDGET = 255;
 
 /** @param most the maximum of a bound whose declared maximum is smaller */
 export function chooseBounds(
@@ -36,7 +36,7 @@ export function chooseBudgets(
   model: Model,
   known: { readonly [name: string]: Fault<never> },
   faults: { readonly [name: string]: number },
-  most = MOST_BUDGET,
+  most = MAX_BUDGET,
 ): { [name: string]: number } {
   const unknown = Object.keys(faults).find((name) => !Object.hasOwn(known, name));
   if (unknown !== undefined) {

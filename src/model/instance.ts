@@ -14,7 +14,7 @@ import { RangeType } from "../schema/types/values.ts";
 import type { Assignments } from "./assignments.ts";
 import { checkDeclarations } from "./audit/declarations.ts";
 import { choiceMaker, type MakeChoice } from "./choice.ts";
-import { chooseBounds, chooseBudgets, MOST_BUDGET } from "./chosen-bounds.ts";
+import { chooseBounds, chooseBudgets, MAX_BUDGET } from "./chosen-bounds.ts";
 import { declarationOf } from "./declared.ts";
 import { foreignWarningsIn } from "./foreign-code.ts";
 import { type Action, BoundsError, type Fairness, type Model, type System, vocabulary } from "./model.ts";
@@ -80,10 +80,10 @@ export function wholeOf({ model, bounds, budgets }: Instance): Instance | undefi
 }
 
 /** The largest packed state, in words. Every step copies a state. */
-const MOST_WORDS = 2 ** 16;
+const MAX_WORDS = 2 ** 16;
 
 /** The maximum number of parameter choices with separate fairness. */
-const MOST_FAIR_CHOICES = 1024;
+const MAX_FAIR_CHOICES = 1024;
 
 export { SPENT };
 
@@ -101,9 +101,9 @@ export function instantiate(
   checkDeclarations(model, system);
   const budgets = chooseBudgets(model, system.faults ?? {}, faults);
   const instance = build(model, { chosen, system, budgets }, layOut);
-  if (instance.words > MOST_WORDS) {
+  if (instance.words > MAX_WORDS) {
     throw new BoundsError(
-      `${model.name}: a state takes ${instance.words} words of 32 bits, and the limit is ${MOST_WORDS}: choose smaller bounds`,
+      `${model.name}: a state takes ${instance.words} words of 32 bits, and the limit is ${MAX_WORDS}: choose smaller bounds`,
     );
   }
   return instance;
@@ -165,7 +165,7 @@ export function isPlainOnly(
   { bounds, faults }: { readonly bounds: Assignments; readonly faults: Assignments },
 ): boolean {
   const isLarge = ([name, value]: [string, number]): boolean => value > (model.bounds[name]?.max ?? value);
-  return Object.entries(bounds).some(isLarge) || Object.values(faults).some((budget) => budget > MOST_BUDGET);
+  return Object.entries(bounds).some(isLarge) || Object.values(faults).some((budget) => budget > MAX_BUDGET);
 }
 
 /** The same model at other bounds, which may lie beyond those of a search.  @throws as {@link instantiate} does */
@@ -295,7 +295,7 @@ function checkParameters(instance: Instance): void {
     for (const [parameter, { within, numbering }] of parameters) {
       const where = `${instance.model.name}: parameter ${parameter} of ${name}`;
       if (fairness?.per.includes(parameter)) fairChoices *= numbering?.count ?? Infinity;
-      if (fairChoices > MOST_FAIR_CHOICES)
+      if (fairChoices > MAX_FAIR_CHOICES)
         throw new RangeError(
           `${where} has too many values for the action to be fair to each: choose one with few, such as a node`,
         );

@@ -30,7 +30,7 @@ const NETWORKS = ["bags", "messages", "channels"];
 /** The names of the other actions, faults and bounds. */
 const TAKEN = ["receive", "request", "restart", "nodes", ...FAULTS];
 
-const [MOST_NODES, MOST_TIMERS, MOST_BUDGET] = [16, 16, 255];
+const [MAX_NODES, MAX_TIMERS, MAX_BUDGET] = [16, 16, 255];
 
 /** @throws TypeError */
 export function checkOptions(options: NodeOptions): void {
@@ -56,7 +56,7 @@ export function checkOptions(options: NodeOptions): void {
   if (network === "messages" && (faults.duplicate || faults.lose))
     refuse("the network `messages` already repeats and loses any message: leave out duplicate and lose");
   if (Array.isArray(timers)) refuse("timers is a list: give each timer its budget, as in { election: 2 }");
-  if (Object.keys(timers).length > MOST_TIMERS) refuse(`it has more than ${MOST_TIMERS} timers`);
+  if (Object.keys(timers).length > MAX_TIMERS) refuse(`it has more than ${MAX_TIMERS} timers`);
   for (const timer of Object.keys(timers)) {
     if (!/^[a-z]\w*$/i.test(timer)) refuse(`the timer ${show(timer)} needs a name of letters, digits and _`);
     if (TAKEN.includes(timer) || timer in bounds)
@@ -75,13 +75,13 @@ export function boundsOf({ nodes = 3, timers = {}, request, bounds }: NodeOption
     ...rest,
   });
   const budgetOf = (budget: Budget, about: string): Bound =>
-    boundOf(budget, { min: 0, max: MOST_BUDGET, about, runsOut: true });
+    boundOf(budget, { min: 0, max: MAX_BUDGET, about, runsOut: true });
   const ofTimers = Object.entries(timers).map(([name, budget]) => [
     name,
     budgetOf(budget, `how often the timer ${name} fires`),
   ]);
   return {
-    nodes: boundOf(nodes, { min: 1, max: MOST_NODES, about: "nodes" }),
+    nodes: boundOf(nodes, { min: 1, max: MAX_NODES, about: "nodes" }),
     ...Object.fromEntries(ofTimers),
     ...(request !== undefined && { request: budgetOf(request, "how many requests clients make") }),
     ...bounds,

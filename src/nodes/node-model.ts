@@ -21,7 +21,7 @@ import { InboxType } from "../schema/types/inbox.ts";
 import type { InternedType } from "../schema/types/interned.ts";
 import { checkedRun } from "./calls/checked-run.ts";
 import { UnreadFields } from "./calls/unread-fields.ts";
-import { type Delivery, deliveryType, type Local, LocalType, MOST_VALUES } from "./calls/values.ts";
+import { type Delivery, deliveryType, type Local, LocalType, MAX_VALUES } from "./calls/values.ts";
 import { DUMP_IS_WHOLE, type Host } from "./hosts/host.ts";
 import { boundsOf, checkOptions } from "./node-bounds.ts";
 import type { NodeOptions } from "./node-options.ts";
@@ -48,7 +48,10 @@ export function nodeModel<Observed extends Observation = Observation>(given: Nod
   const hostAt = (bounds: Bounds): Host =>
     typeof host === "function" ? entry(hosts, JSON.stringify(bounds), () => host(bounds)) : host;
   return {
-    ...{ name, about, ...(theorem && { theorem }), ...(expected && { expected }) },
+    name,
+    about,
+    ...(theorem && { theorem }),
+    ...(expected && { expected }),
     bounds: boundsOf(options),
     ...(typeof host !== "function" && { prepare: () => void host.prepare?.() }),
     system: (bounds, budgets = {}) =>
@@ -197,8 +200,8 @@ function worldOf(
     reaccepts: options.reaccepts === true,
     isSymmetric: options.symmetric === true,
     types: {
-      inbox: new InboxType(inputs, { capacity: MOST_VALUES, isSet: network === "messages" }),
-      ado: observerType(MOST_VALUES),
+      inbox: new InboxType(inputs, { capacity: MAX_VALUES, isSet: network === "messages" }),
+      ado: observerType(MAX_VALUES),
       requests: requestsType(),
     },
   };

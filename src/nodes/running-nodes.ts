@@ -14,7 +14,7 @@ import { variedFields } from "./calls/varied-fields.ts";
 import { HostError } from "./hosts/host.ts";
 import { Actions } from "./steps/actions.ts";
 import { Cluster, type World } from "./steps/cluster.ts";
-import { downAfter, type Move } from "./steps/moves.ts";
+import { downAfter, type NodeMove } from "./steps/moves.ts";
 import { generateSteps } from "./steps/packed-steps.ts";
 import { SiteSteps } from "./steps/site-steps.ts";
 import { type Draft, fieldsOf } from "./steps/state.ts";
@@ -208,7 +208,7 @@ export class RunningNodes implements BlackBox {
   }
 
   /** The moves of the nodes in a step, or at their first start. */
-  #movesOf(before?: object, step?: Pick<StepLabel, "action" | "choice">): { at: number; move: Move }[] {
+  #movesOf(before?: object, step?: Pick<StepLabel, "action" | "choice">): { at: number; move: NodeMove }[] {
     if (before === undefined) return this.cluster.start().map((move, at) => ({ at, move }));
     const draft = draftOf({ root: new RecordPlace(this.fields) }, { state: before }) as Draft;
     const found = this.actions.stepOf(draft, step!);

@@ -16,15 +16,15 @@ import { documentTrace, type Origin, propertyNamed } from "../trace/document-tra
 import { replay } from "../trace/replay.ts";
 import type { DocumentedStep } from "../trace/trace.ts";
 import type { TraceDocument } from "../trace/trace-document.ts";
-import type { ChoicePath, Enabled, Mark, PathStory, Retraced } from "./page-data.ts";
+import type { ChoicePath, Enabled, Mark, PathStory, TracePath } from "./page-data.ts";
 
 /** The model does not have this path. The message says how far it exists. */
-export class NoSuchWay extends RangeError {
+export class NoSuchPath extends RangeError {
   override readonly name = "NoSuchWay";
 }
 
 /** How many paths' end states are cached, so that a further step need not replay the path from its first state. */
-const MOST_PLACES = 20_000;
+const MAX_PLACES = 20_000;
 
 interface Place {
   readonly state: object;
@@ -101,7 +101,7 @@ export class Explorer {
   }
 
   /** Finds the path of a trace by the labels of its steps, as far as the model can follow it. */
-  retrace(document: TraceDocument): Retraced {
+  retrace(document: TraceDocument): TracePath {
     const { first, steps: recorded } = document.trace;
     const start = this.#firsts.findIndex((state) => isSameState(state, first.state));
     if (start < 0 && this.#firsts.length > 1) return { way: [0], remark: this.#otherwise(document) };
@@ -145,7 +145,7 @@ export class Explorer {
     const known = this.#places.get(key);
     if (known !== undefined) return known;
     const place = this.#walkTo(way);
-    if (this.#places.size >= MOST_PLACES) this.#places.clear();
+    if (this.#places.size >= MAX_PLACES) this.#places.clear();
     this.#places.set(key, place);
     return place;
   }
@@ -155,7 +155,7 @@ export class Explorer {
     if (way.length <= 1) {
       const state = this.#firsts[choice];
       if (state === undefined)
-        throw new NoSuchWay(`the model has only ${plural(this.#firsts.length, "first state")}`);
+        throw new NoSuchPath(`the model has only ${plural(this.#firsts.length, "first state")}`);
       return { state, step: undefined };
     }
     const { state } = this.#placeAt(way.slice(0, -1));
@@ -163,7 +163,7 @@ export class Explorer {
     const step = steps[choice];
     if (step !== undefined) return { state: step.after, step };
     const taken = plural(way.length - 2, "step");
-    throw new NoSuchWay(
+    throw new NoSuchPath(
       `after ${taken}, only ${plural(steps.length, "step")} can be taken: is it a way through another model?`,
     );
   }

@@ -49,7 +49,7 @@ export interface PathStory extends DocumentedTrace {
 }
 
 /** An enabled step. */
-export interface Move {
+export interface EnabledStep {
   readonly label: string;
   readonly action: string;
   readonly isFault: boolean;
@@ -60,13 +60,13 @@ export interface Move {
 
 /** The enabled steps of a state. */
 export interface Enabled {
-  readonly moves: readonly Move[];
+  readonly moves: readonly EnabledStep[];
   /** The error of an action that threw in this state, so that its later steps are missing; `null` if none did. */
   readonly fault: string | null;
 }
 
 /** The path of a trace in the model, as far as the model can follow it. */
-export interface Retraced {
+export interface TracePath {
   readonly way: ChoicePath;
   /** Why the path ends early or reaches other states; `null` if it matches the whole trace. */
   readonly remark: string | null;

@@ -40,8 +40,8 @@ const SMALL_STEPS = { first: 2_000_000, later: 4_000_000 };
 /** The steps for writing out a small size: to refute an obligation, and to seek a state for a branch. */
 const WRITING = { refute: 30_000_000, seek: 400_000 };
 /** How many plain steps may be tried to confirm and shrink a counterexample of a large size. */
-const MOST_PLAIN_STEPS = 200_000;
-const MOST_CONFIRMED = 4;
+const MAX_PLAIN_STEPS = 200_000;
+const MAX_CONFIRMED = 4;
 /** At how many sizes, how far beyond the first, and with how many steps for an action. */
 const SECOND_OPINION = { sizes: 6, beyond: 16, steps: 500_000 };
 
@@ -175,10 +175,10 @@ export class Prover {
       throw new Difference(place, `${first.what}, and all obligations are proved`, first.occasion);
     }
     await pace.run(() => check.narrow());
-    for (const { instance, action, occasion } of check.breaches.slice(0, MOST_CONFIRMED)) {
+    for (const { instance, action, occasion } of check.breaches.slice(0, MAX_CONFIRMED)) {
       const plain = new PlainInduction(instance, scope);
       const confirm = () => (action === undefined ? plain.atStart() : plain.from(occasion.state!, action));
-      const found = await pace.run(() => withinSteps(MOST_PLAIN_STEPS, confirm));
+      const found = await pace.run(() => withinSteps(MAX_PLAIN_STEPS, confirm));
       if (found !== undefined) return found;
     }
     return undefined;

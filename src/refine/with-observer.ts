@@ -21,9 +21,9 @@ export interface ObserveOptions<D> {
   readonly reaccepts?: boolean;
 }
 
-const MOST_TREES = 2 ** 20;
+const MAX_TREES = 2 ** 20;
 /** The most results of the observer that are remembered. */
-const MOST_KEPT = 2 ** 18;
+const MAX_KEPT = 2 ** 18;
 
 /**
  * Adds the field `ado` to a system, updates it after every step, and adds the properties `one-leader`, `agreement`,
@@ -41,11 +41,11 @@ export function withObserver<D, Choices>(
   const seenIn = (state: D): Observation[] => nodes.values().map((node) => options.observe(state, node));
   const observations = (state: D): Observation[] =>
     asJson(seenIn(state), "the observations").map(asObservation);
-  const ado = observerType(MOST_TREES);
+  const ado = observerType(MAX_TREES);
   const known = new Map<string, Observed>();
 
   function update(state: D & HasObserver): void {
-    if (known.size > MOST_KEPT) known.clear();
+    if (known.size > MAX_KEPT) known.clear();
     const [before, seen] = [state.ado, observations(state)];
     state.ado = entry(known, JSON.stringify([before, seen]), () =>
       withQuorumChecked(observeAll(asJson(before, "ado"), seen), seen, quorum),

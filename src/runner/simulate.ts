@@ -68,7 +68,10 @@ async function simulateOne(
   const elapsed = (): number => (performance.now() - start) / 1000;
   const simulation = { seed, strategy, maxSteps: steps };
   const circumstances = (how: string) => ({
-    ...{ target, workers, properties, simulation },
+    target,
+    workers,
+    properties,
+    simulation,
     seconds: elapsed(),
     repeat: `${repeat} ${how}`,
   });
@@ -79,7 +82,15 @@ async function simulateOne(
     let result: SimulationResult;
     if (share === undefined)
       result = await (isBlackBox ? simulateInRounds : simulateParallel)(instance, {
-        ...{ properties, strategy, steps, seed, from, to, workers, reference, stepSeconds },
+        properties,
+        strategy,
+        steps,
+        seed,
+        from,
+        to,
+        workers,
+        reference,
+        stepSeconds,
         signal: ending,
         onProgress: ({ runs }) => show(runs),
       });

@@ -12,7 +12,7 @@ import { SubsetType } from "./types/subset.ts";
 import { RangeType } from "./types/values.ts";
 
 /** Subsets of larger domains keep their own order. */
-const MOST_ELEMENTS = 1024;
+const MAX_ELEMENTS = 1024;
 
 /** Gives the records and subsets in `roots` a common order.  @throws RangeError if the model has listed values in two */
 export function shareOrders(roots: readonly AnyType[]): void {
@@ -56,7 +56,7 @@ function shareFieldOrders(types: readonly Scalar<unknown>[]): Scalar<unknown>[] 
 function shareElementOrders(types: readonly Scalar<unknown>[]): Scalar<unknown>[] {
   const first = new Map<string, { readonly of: Scalar<unknown>; readonly order: string }>();
   return types.filter((type) => {
-    if (!(type instanceof SubsetType) || type.of instanceof RangeType || type.of.size > MOST_ELEMENTS)
+    if (!(type instanceof SubsetType) || type.of instanceof RangeType || type.of.size > MAX_ELEMENTS)
       return false;
     if (internedIn(type).length > 0) return false;
     const texts = type.of.values().map((value) => JSON.stringify(value));

@@ -15,10 +15,10 @@ import { WideType } from "./types/wide.ts";
 /** Up to this many entries, a function of codes is computed beforehand as a table. */
 const LARGEST_TABLE = 2 ** 12;
 /** Otherwise it is memoized, and forgets its results when it has this many. */
-const MOST_MEMOIZED = 2 ** 18;
+const MAX_MEMOIZED = 2 ** 18;
 
 /** Copies bits from one position to another. With a table, it maps the code that they hold on the way. */
-export interface Move {
+export interface BitMove {
   readonly from: Position;
   readonly to: Position;
   readonly bits: number;
@@ -27,7 +27,7 @@ export interface Move {
 
 /** The changes that swap two ids. All other bits stay as they are. */
 export interface Exchange {
-  readonly moves: readonly Move[];
+  readonly moves: readonly BitMove[];
   /** Sources of statements that rewrite parts without fixed positions, such as list elements, from `words` to `w`. */
   readonly rewrites: readonly ((unit: Unit, words: string) => string)[];
 }
@@ -39,7 +39,7 @@ export type CodeMap = Int32Array | ((code: number) => number);
 export function exchangeOf(ids: MovedIds, a: number, b: number): Exchange {
   const image = exchanging(ids.sort, a, b);
   const maps = new Map<ValueIds, CodeMap>();
-  const moves: Move[] = [];
+  const moves: BitMove[] = [];
   const rewrites: Exchange["rewrites"][number][] = [];
   for (const leaf of ids.leaves) {
     const [target, values] = [ids.targetOf(leaf, image), ids.valuesOf(leaf)];
@@ -123,7 +123,7 @@ export function codeMap(type: Scalar<unknown>, compute: (code: number) => number
   return (code) => {
     let result = known.get(code);
     if (result === undefined) {
-      if (known.size === MOST_MEMOIZED) known.clear();
+      if (known.size === MAX_MEMOIZED) known.clear();
       result = compute(code);
       known.set(code, result);
     }

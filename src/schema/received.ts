@@ -4,7 +4,7 @@ import { requireNoMore } from "./arguments.ts";
 import type { Domain, Numbering } from "./domain.ts";
 import { kindOf } from "./drafts/errors.ts";
 import type { Address, Position } from "./drafts/layout.ts";
-import { type AnyType, MOST_CODES, type Scalar } from "./drafts/type.ts";
+import { type AnyType, MAX_CODES, type Scalar } from "./drafts/type.ts";
 import type { Unit } from "./drafts/unit.ts";
 import { type Head, Heads } from "./heads.ts";
 import type { AnyMessage, Bags, Channels, Message, Messages, MessageTypes } from "./schema.ts";
@@ -312,7 +312,7 @@ export function asDomain(domain: Domain<unknown> | AnyType, what = "a domain"): 
 
 /** Returns `type`.  @throws RangeError if it has too many values to enumerate */
 function few<V>(type: Scalar<V>): Scalar<V> {
-  if (type.size <= MOST_CODES) return type;
+  if (type.size <= MAX_CODES) return type;
   throw new RangeError(
     `${type.domain} has ${type.size} values, which are too many for a parameter: draw it from what is in the state, by received(), elementOf() or chosen()`,
   );

@@ -19,7 +19,8 @@ export async function simulateInRounds(
     const before = total?.runs ?? 0;
     const round = await simulateParallel(instantiate(model, bounds, budgets), {
       ...options,
-      ...{ from, to: Math.min(options.to, from + runs) },
+      from,
+      to: Math.min(options.to, from + runs),
       witnessed: total?.witnesses.map(({ property }) => property) ?? [],
       onProgress: (progress) => options.onProgress?.({ ...progress, runs: before + progress.runs }),
     });

@@ -90,7 +90,7 @@ function compare(walker: Walker, a: PackedPath, b: PackedPath): number {
 }
 
 /** Counts steps, faults and switches between agents. */
-export function rate({ instance, agents }: Walker, { states, actions }: PackedPath): number[] {
+function rate({ instance, agents }: Walker, { states, actions }: PackedPath): number[] {
   const { words, transitions } = instance;
   const turns = Array.from(actions, (action, i) =>
     agents.of(action, states.subarray(i * words, (i + 1) * words), states, (i + 1) * words),

@@ -20,13 +20,13 @@ export const CountAt = { runs: 0, taken: 1, longest: 2, run: 3, length: 4 } as c
 /** The runs per batch. A batch has one fast-check seed and runs on one thread. */
 export const BATCH_RUNS = 64;
 /** The maximum number of runs. */
-export const MOST_RUNS = 2 ** 30;
+export const MAX_RUNS = 2 ** 30;
 
 /** The initial control block for a simulation that starts at run `from`. */
 export function startControl(from: number): Int32Array {
   const control = new Int32Array(new SharedArrayBuffer(4 * SharedAt.length));
   control[SharedAt.nextBatch] = Math.floor(from / BATCH_RUNS);
-  control[SharedAt.leastRun] = MOST_RUNS;
+  control[SharedAt.leastRun] = MAX_RUNS;
   return control;
 }
 

@@ -21,7 +21,7 @@ type Strategy = (random: Random, walk: { readonly steps: number; readonly agents
 /** One step in this many switches agents without being forced to. */
 const STEPS_WITHOUT_SWITCH = 12;
 /** The number of levels of preference for newly enabled steps: half of the turns, three quarters, … */
-const MOST_PATIENCE = 4;
+const MAX_PATIENCE = 4;
 /** The number of weight levels for actions, and the ratio between levels. */
 const RAREST = 3;
 const RARER = 4;
@@ -40,7 +40,7 @@ const actions: Strategy = (random) => (candidates) => among(random, candidates, 
  * drawn per walk.
  */
 const consequences: Strategy = (random, { agents }) => {
-  const patience = 1 - 2 ** -(1 + any(random, MOST_PATIENCE));
+  const patience = 1 - 2 ** -(1 + any(random, MAX_PATIENCE));
   const odds = new Map<number, number>();
   const oddsOf = (action: number): number => {
     const known = odds.get(action) ?? RARER ** -any(random, RAREST);

@@ -31,7 +31,14 @@ export function reportOf({ from, to }: RunRange, result: SimulationResult): RunR
       ? { run: violation.run, why: `${violation.property} is violated` }
       : null;
   return {
-    ...{ from, to, runs, taken, longest, fired, events, failing },
+    from,
+    to,
+    runs,
+    taken,
+    longest,
+    fired,
+    events,
+    failing,
     witnesses: witnesses.map(({ property, run }) => [property, run] as const),
   };
 }

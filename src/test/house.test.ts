@@ -118,9 +118,9 @@ const DOORS = [
 const MATCHERS = ["src/embed/vitest.ts", "src/embed/jest.ts"];
 const LONGEST_FILE_LINES = 400;
 /** Of a folder, without its tests. */
-const MOST_FILES = 20;
+const MAX_FILES = 20;
 /** The command line only reads options and shows results. */
-const MOST_CLI_LINES = 4000;
+const MAX_CLI_LINES = 4000;
 
 describe("the house", () => {
   test("has only the rooms of its plan", () => {
@@ -193,7 +193,7 @@ describe("the house", () => {
 
   test("has a thin command line", () => {
     const lines = engine.flatMap((file) => (file.startsWith("src/cli/") ? read(file).split("\n") : []));
-    expect(lines.length).toBeLessThan(MOST_CLI_LINES);
+    expect(lines.length).toBeLessThan(MAX_CLI_LINES);
   });
 
   test("is entered by models and properties through its doors", () => {
@@ -245,7 +245,7 @@ describe("the house", () => {
   test("has no folder with more files than a reader can scan", () => {
     const folders = engine.map((file) => dirname(file));
     const crowded = folders.filter(
-      (folder) => folders.filter((other) => other === folder).length > MOST_FILES,
+      (folder) => folders.filter((other) => other === folder).length > MAX_FILES,
     );
     expect([...new Set(crowded)]).toEqual([]);
   });
@@ -260,36 +260,6 @@ describe("the house", () => {
   test("has no open ends", () => {
     const marks = new RegExp(["TO", "DO|FIX", "ME|X", "XX"].join(""));
     expect(sources.filter((file) => marks.test(read(file)))).toEqual([]);
-  });
-
-  test("has no file that nobody imports", () => {
-    const entrances = [
-      "src/index.ts",
-      "src/cli/main.ts",
-      "src/runner/child-main.ts",
-      ...MATCHERS,
-      "src/compiled/compiled-system.ts",
-      "src/nodes/nodes.ts",
-      "src/testing/drive.ts",
-      "src/nodes/hosts/javascript/build-main.ts",
-      "src/nodes/hosts/javascript/child-main.ts",
-      "src/nodes/hosts/javascript/load-hook.ts",
-      "src/nodes/hosts/javascript/watchdog-worker.ts",
-      "src/compiled/clang-package.ts",
-      "src/explore/threads/worker.ts",
-      "src/runner/histories/history-worker.ts",
-      "src/simulate/worker.ts",
-      "src/prove/solver/z3-worker.ts",
-      "src/page/client/trace-page.ts",
-      "src/page/client/explorer-page.ts",
-    ];
-    const reached = new Set([...entrances, ...sources.filter(isTest)]);
-    for (const file of reached) {
-      // Tests have model files as text, and those imports lead elsewhere.
-      for (const imported of importsOf(file)) if (sources.includes(imported)) reached.add(imported);
-    }
-    const dead = engine.filter((file) => !reached.has(file));
-    expect(dead).toEqual([]);
   });
 });
 

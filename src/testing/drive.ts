@@ -40,7 +40,8 @@ export async function drive<S, M extends Model>(
     fc.nat().map((pick) => new DrivenStep<S>(instance, transition, pick)),
   );
   const runs = fc.commands(drawnSteps, {
-    ...{ maxCommands: steps, size: "max" },
+    maxCommands: steps,
+    size: "max",
     ...(replayPath !== undefined && { replayPath }),
   });
   const seen = { isAsked: false, isCompared: false, audited: new Set<string>() };

@@ -44,11 +44,11 @@ export function* describing(
 }
 
 /** The maximum number of first states to compare with. */
-const MOST_FIRST_STATES = 64;
+const MAX_FIRST_STATES = 64;
 
 /** See {@link FirstState.chosen}. */
 function chosenIn(instance: Instance, first: object): string[] {
-  const others = [instance.root.initial, ...initialStates(instance, MOST_FIRST_STATES)];
+  const others = [instance.root.initial, ...initialStates(instance, MAX_FIRST_STATES)];
   const [own, ...lines] = [first, ...others].map((state) =>
     printedFields(instance.root, state).map(fieldLine),
   );

@@ -66,8 +66,10 @@ export function* documenting(
   let before = trace.first.state;
   const { state, ...start } = trace.first;
   const first = {
-    ...{ state: copyState(state), ...copy(start) },
-    ...{ fields: printedFields(root, before), tree: copy(treeOf(before)) },
+    state: copyState(state),
+    ...copy(start),
+    fields: printedFields(root, before),
+    tree: copy(treeOf(before)),
     ...objectsOf(before),
     ...inputsOf(),
   };
@@ -81,8 +83,13 @@ export function* documenting(
     before = state;
     steps.push({
       ...copy({ action, choice, label }),
-      ...{ state: copyState(state), ...copy(told) },
-      ...{ fields, tree: copy(treeOf(state)), ...objectsOf(state), ...inputs, ...passage },
+      state: copyState(state),
+      ...copy(told),
+      fields,
+      tree: copy(treeOf(state)),
+      ...objectsOf(state),
+      ...inputs,
+      ...passage,
     });
   }
   return {
@@ -94,7 +101,10 @@ export function* documenting(
     faults: copy(budgets),
     seed: origin.seed ?? null,
     property: {
-      ...{ name, kind, verdict, why },
+      name,
+      kind,
+      verdict,
+      why,
       ...(isExpected && { isExpected }),
     },
     repeat: origin.repeat,

@@ -4,8 +4,8 @@ import { type Operation, patched, patchOf } from "../schema/plain/json-patch.ts"
 import type { Trace } from "./trace.ts";
 
 /** A trace keeps whole states up to this many steps, and this many values in all states together. */
-const MOST_STEPS = 1000;
-const MOST_VALUES = 4_000_000;
+const MAX_STEPS = 1000;
+const MAX_VALUES = 4_000_000;
 
 /** A step with a patch instead of its state. */
 export type Patched<S, P extends keyof S> = Omit<S, P> & {
@@ -17,12 +17,12 @@ export type PatchedTrace<F, S, P extends keyof S> = Trace<F, Patched<S, P>>;
 
 /** Whether a trace is too large to store with whole states. */
 export function isLong({ first, steps }: Trace): boolean {
-  if (steps.length > MOST_STEPS) return true;
+  if (steps.length > MAX_STEPS) return true;
   const sizes = new WeakMap<object, number>();
   let values = 0;
   for (const { state } of [first, ...steps]) {
     values += sizeOf(state, sizes);
-    if (values > MOST_VALUES) return true;
+    if (values > MAX_VALUES) return true;
   }
   return false;
 }

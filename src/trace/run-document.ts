@@ -24,7 +24,9 @@ export function documentRun(
     ANY_STATE;
   const trace = describePath(instance, run, property);
   const finding = {
-    ...{ name, kind: property.kind, why: violation?.why ?? null },
+    name,
+    kind: property.kind,
+    why: violation?.why ?? null,
     verdict: violation === undefined ? ("holds" as const) : ("violated" as const),
     trace: run.isFirstLogged ? { ...trace, first: { ...trace.first, isLogged: true as const } } : trace,
   };

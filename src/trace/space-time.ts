@@ -141,8 +141,15 @@ function arrowsOf(steps: readonly DocumentedStep[], { pointOf, stub }: Grid): Ar
       departure.hasArrived = true;
       const from = pointOf(departure.transfer.node, departure.step);
       arrows.push({
-        ...{ kind, id, network, message, isCopy: departure.isCopy, from, to: pointOf(node, step) },
-        ...{ sentAt: departure.step, endsAt: step },
+        kind,
+        id,
+        network,
+        message,
+        isCopy: departure.isCopy,
+        from,
+        to: pointOf(node, step),
+        sentAt: departure.step,
+        endsAt: step,
       });
     }
   }

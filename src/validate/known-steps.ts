@@ -29,7 +29,7 @@ export function partsOf(step: PlainStep): readonly PlainStep[] {
   return step.label === NO_STEP ? [] : ((step.label as Partial<SequenceLabel>).parts ?? [step]);
 }
 
-const MOST_TRAILS = 10_000;
+const MAX_TRAILS = 10_000;
 
 /** Steps in a row, from the last to the first. */
 interface Trail {
@@ -124,9 +124,9 @@ export class KnownSteps {
       if (longer.length === 0) return { trails: [], stuck: { index, state: trails[0]!.state } };
       const seen = longer.length > 1 ? new SeenPlaces() : undefined;
       trails = longer.filter((trail) => seen?.add({ cut: [], state: trail.state }) ?? true);
-      if (trails.length > MOST_TRAILS)
+      if (trails.length > MAX_TRAILS)
         throw new MappingError(
-          `${place}: the mapping's steps can go more than ${MOST_TRAILS} ways: say more of each, in \`with\``,
+          `${place}: the mapping's steps can go more than ${MAX_TRAILS} ways: say more of each, in \`with\``,
         );
     }
     return { trails };

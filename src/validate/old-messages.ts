@@ -72,7 +72,10 @@ export function withRecent(
 /** A copy of a domain with other choices. It works only on plain data. */
 export function onPlainData(domain: Domain<unknown>, choices: Domain<unknown>["choices"]): Domain<unknown> {
   return {
-    ...{ within: domain.within, type: domain.type, numbering: undefined, choices },
+    within: domain.within,
+    type: domain.type,
+    numbering: undefined,
+    choices,
     loopSource: () => {
       throw new TypeError("a domain that is known in part is for plain data");
     },

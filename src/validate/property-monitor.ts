@@ -7,7 +7,7 @@ import { type Arrival, violationAt } from "../model/violation.ts";
 import { partsOf } from "./known-steps.ts";
 import type { ModelEvent } from "./log.ts";
 import { MappingError } from "./mapping.ts";
-import { type Place, wayBack } from "./search.ts";
+import { type SearchNode, wayBack } from "./search.ts";
 
 /** A property that the run of a log violates. */
 export interface LoggedViolation {
@@ -37,7 +37,7 @@ export class PropertyMonitor {
   readonly #properties: Instance["properties"];
   readonly #isFirstLogged: boolean;
   /** Keyed by place, so that backtracking discards the findings of an abandoned path. */
-  readonly #findings = new WeakMap<Place, Findings>();
+  readonly #findings = new WeakMap<SearchNode, Findings>();
 
   /** @throws MappingError if a name is not that of a property which a log can violate */
   constructor(instance: Instance, named: readonly string[] | undefined, { isFirstLogged = false } = {}) {
@@ -48,9 +48,9 @@ export class PropertyMonitor {
   }
 
   /** Checks the steps on the path to `place` that earlier calls have not covered. */
-  look(place: Place): Findings {
+  look(place: SearchNode): Findings {
     const gap = place.count <= ALL_UP_TO ? 0 : 10 * (place.count / ALL_UP_TO) ** 2;
-    const since: Place[] = [];
+    const since: SearchNode[] = [];
     let findings = NOTHING;
     for (const at of wayBack(place)) {
       findings = this.#findings.get(at) ?? NOTHING;
@@ -65,14 +65,14 @@ export class PropertyMonitor {
   }
 
   /** The findings of the whole run. The last place is always checked. */
-  end(place: Place): Pick<Findings, "violations" | "asked"> {
+  end(place: SearchNode): Pick<Findings, "violations" | "asked"> {
     const findings = this.look(place);
     const isAsked = findings.count === place.count && findings.filled === place.filled;
     const { violations, asked } = isAsked ? findings : this.#ask(place, findings);
     return { violations, asked };
   }
 
-  #ask(place: Place, before: Findings): Findings {
+  #ask(place: SearchNode, before: Findings): Findings {
     const violations = [...before.violations];
     for (const [name, property] of this.#properties) {
       if (violations.some((violation) => violation.property === name)) continue;
@@ -98,7 +98,7 @@ export class PropertyMonitor {
   }
 
   /** The steps of the model that led to a place. A first state from the log need not be a first one of a specification. */
-  #arrivalsAt({ step, before, state }: Place, { kind }: Property): Arrival[] {
+  #arrivalsAt({ step, before, state }: SearchNode, { kind }: Property): Arrival[] {
     const parts = step === undefined ? [] : partsOf(step);
     if (parts.length > 0)
       return parts.map(({ after }, i) => ({ before: parts[i - 1]?.after ?? before?.state, after }));

@@ -14,7 +14,7 @@ import type { ModelEvent, Streams } from "./log.ts";
 import { type CutState, SeenPlaces } from "./seen-places.ts";
 
 /** A node of the search: a state, the part of the log that is explained there, and the path that led to it. */
-export interface Place extends CutState {
+export interface SearchNode extends CutState {
   /** How many events are explained. */
   readonly count: number;
   /** How many steps were filled in on the whole path. */
@@ -22,20 +22,20 @@ export interface Place extends CutState {
   /** The step that led here, and the event that it explains. A filled-in step has no event. */
   readonly step: PlainStep | undefined;
   readonly event: ModelEvent | undefined;
-  readonly before: Place | undefined;
+  readonly before: SearchNode | undefined;
 }
 
 /** Yields a place and then its predecessors. */
-export function* wayBack(place: Place): Generator<Place> {
-  for (let at: Place | undefined = place; at !== undefined; at = at.before) yield at;
+export function* wayBack(place: SearchNode): Generator<SearchNode> {
+  for (let at: SearchNode | undefined = place; at !== undefined; at = at.before) yield at;
 }
 
 /** Limits backtracking over events that change nothing: this many events count as at least one change. */
 const IDLE = 20;
 
 /** The path back from a place, over `events` events that changed the state. */
-export function changesBack(place: Place, events: number): Place[] {
-  const way: Place[] = [];
+export function changesBack(place: SearchNode, events: number): SearchNode[] {
+  const way: SearchNode[] = [];
   let changes = 0;
   for (const at of wayBack(place)) {
     way.push(at);
@@ -66,7 +66,7 @@ interface Region {
   readonly most: number;
   readonly places: number;
   /** Places reached by steps that were filled in earlier. The search repeats each such step at the same cut. */
-  readonly usual: readonly Place[];
+  readonly usual: readonly SearchNode[];
   /** Whether to try omitting those steps too, which can be slow if there are many. */
   readonly isWithout?: boolean;
 }
@@ -99,7 +99,7 @@ export class Search {
   }
 
   /** The places that the next events lead to. */
-  *onwards(place: Place): Generator<Place> {
+  *onwards(place: SearchNode): Generator<SearchNode> {
     for (const event of this.next(place)) {
       for (const step of this.#known.of(event, place.state)) yield this.#arrive(place, step, event);
     }
@@ -109,7 +109,7 @@ export class Search {
    * Gets past a dead end: finds a place that explains more events than `stuck`. Cheap attempts come first. They fill in
    * up to `fill` steps at the dead end or one further back, or try other orders and choices of the recent events.
    */
-  *beyond(stuck: Place, starts: readonly Place[]): Interruptible<Place | DeadEnd> {
+  *beyond(stuck: SearchNode, starts: readonly SearchNode[]): Interruptible<SearchNode | DeadEnd> {
     const { fill, back, places } = this.#limits;
     const goal = stuck.count;
     const way = changesBack(stuck, back);
@@ -141,7 +141,7 @@ export class Search {
   }
 
   /** A last, brief try beyond `back`: other choices and orders on all of the path that is kept, with no new step filled in. */
-  *#anew(stuck: Place, starts: readonly Place[]): Interruptible<Place | undefined> {
+  *#anew(stuck: SearchNode, starts: readonly SearchNode[]): Interruptible<SearchNode | undefined> {
     const way = [...wayBack(stuck)];
     const first = way.at(-1)!;
     const usual = way.filter(isFilledIn);
@@ -155,9 +155,9 @@ export class Search {
    * anywhere.
    */
   *#widely(
-    stuck: Place,
-    { from, usual, isShort }: { from: readonly Place[]; usual: readonly Place[]; isShort: boolean },
-  ): Interruptible<Place | DeadEnd> {
+    stuck: SearchNode,
+    { from, usual, isShort }: { from: readonly SearchNode[]; usual: readonly SearchNode[]; isShort: boolean },
+  ): Interruptible<SearchNode | DeadEnd> {
     const { fill, places } = this.#limits;
     const goal = stuck.count;
     const far = yield* this.#from(from, { goal, most: Math.min(fill, 1), places, usual });
@@ -182,7 +182,7 @@ export class Search {
    * Replays the path with one change: another choice, another event first, or up to `most` filled-in steps, each of
    * which enables the next. It tries the latest changes first, and skips those that could equally be made later.
    */
-  *#detour(way: readonly Place[], most: number): Interruptible<Place | undefined> {
+  *#detour(way: readonly SearchNode[], most: number): Interruptible<SearchNode | undefined> {
     const goal = way[0]!.count;
     const seen = new SeenPlaces();
     for (const [i, place] of way.entries()) {
@@ -198,8 +198,12 @@ export class Search {
   }
 
   /** For each alternative first step from `place`, yields where the rest of the path then ends. */
-  *#detoursFrom(place: Place, rest: readonly Place[], most: number): Generator<Place | undefined> {
-    const [taken, ...later] = rest as [Place, ...Place[]];
+  *#detoursFrom(
+    place: SearchNode,
+    rest: readonly SearchNode[],
+    most: number,
+  ): Generator<SearchNode | undefined> {
+    const [taken, ...later] = rest as [SearchNode, ...SearchNode[]];
     if (taken.event === undefined) {
       // A filled-in step may have been another step, or none.
       yield this.#follow(place, later);
@@ -209,12 +213,12 @@ export class Search {
   }
 
   /** The successors by steps that the log does not show, with recently used kinds of step first. */
-  #hidden(place: Place): Place[] {
-    const rank = ({ step }: Place): number => {
+  #hidden(place: SearchNode): SearchNode[] {
+    const rank = ({ step }: SearchNode): number => {
       const at = this.#usual.indexOf(kindOf(step!.label));
       return at < 0 ? this.#usual.length : at;
     };
-    const all: Place[] = [];
+    const all: SearchNode[] = [];
     for (const step of this.#known.hidden(place.state, this.#older))
       if (!isSameState(step.after, place.state)) all.push(this.#arrive(place, step, undefined));
     return all
@@ -224,8 +228,8 @@ export class Search {
   }
 
   /** The successors of `place` other than `taken`, except those whose steps commute with the step to `taken`. */
-  *#others(place: Place, taken: Place, most: number): Generator<Place> {
-    const isOther = (other: Place, ...labels: readonly StepLabel[]): boolean => {
+  *#others(place: SearchNode, taken: SearchNode, most: number): Generator<SearchNode> {
+    const isOther = (other: SearchNode, ...labels: readonly StepLabel[]): boolean => {
       if (isSameState(other.state, taken.state)) return false;
       const later = labels.reduce<object | undefined>(
         (state, label) => state && this.#known.again(label, state),
@@ -239,7 +243,7 @@ export class Search {
     const possible = this.#hidden(place);
     for (const other of possible) if (isOther(other, other.step!.label)) yield other;
     if (most === 1) return;
-    const isPossible = ({ step }: Place): boolean =>
+    const isPossible = ({ step }: SearchNode): boolean =>
       possible.some((other) => isSameStep(other.step!.label, step!.label));
     for (const first of possible)
       for (const second of this.#hidden(first))
@@ -247,7 +251,7 @@ export class Search {
   }
 
   /** Replays a path from another place: all its events, and those of its filled-in steps that are still enabled. */
-  #follow(from: Place, rest: readonly Place[]): Place | undefined {
+  #follow(from: SearchNode, rest: readonly SearchNode[]): SearchNode | undefined {
     let place = from;
     for (const { event, step, before } of rest) {
       const { label } = step!;
@@ -267,11 +271,11 @@ export class Search {
 
   /** Visits the places reachable from `from`, fewest filled-in steps first, until one explains more than `goal` events. */
   *#from(
-    from: readonly Place[],
+    from: readonly SearchNode[],
     { goal, most, places, usual, isWithout = false }: Region,
-  ): Interruptible<Place | "limit" | undefined> {
+  ): Interruptible<SearchNode | "limit" | undefined> {
     const seen = new SeenPlaces();
-    let level: Place[] = from.filter((place) => seen.add(place));
+    let level: SearchNode[] = from.filter((place) => seen.add(place));
     for (let filled = 0; ; filled++) {
       // Follow events as far as they lead without filling in another step.
       const open = [...level].sort((a, b) => a.count - b.count);
@@ -290,7 +294,7 @@ export class Search {
         if (seen.size > places) return "limit";
       }
       if (filled === most) return undefined;
-      const nextLevel: Place[] = [];
+      const nextLevel: SearchNode[] = [];
       for (const place of level.sort((a, b) => b.count - a.count)) {
         for (const next of this.#hidden(place)) {
           for (const beyond of this.onwards(next)) if (beyond.count > goal) return beyond;
@@ -304,7 +308,7 @@ export class Search {
   }
 
   /** Repeats a step that was filled in earlier at the same cut, if it still changes the state. */
-  #again(usual: readonly Place[], place: Place): Place | undefined {
+  #again(usual: readonly SearchNode[], place: SearchNode): SearchNode | undefined {
     for (const { cut, step } of usual) {
       if (!isSame(cut, place.cut)) continue;
       const { label } = step!;
@@ -319,7 +323,7 @@ export class Search {
    * Whether a filled-in step comes as late as it can. If it commutes with the event after it, the search skips this
    * order, because it also visits the other one.
    */
-  #isLate({ event, before, state }: Place): boolean {
+  #isLate({ event, before, state }: SearchNode): boolean {
     if (event === undefined || before?.event !== undefined || before?.before === undefined) return true;
     const { label } = before.step!;
     for (const step of this.#known.of(event, before.before.state)) {
@@ -329,17 +333,22 @@ export class Search {
     return true;
   }
 
-  #arrive(before: Place, step: PlainStep, event: ModelEvent | undefined): Place {
+  #arrive(before: SearchNode, step: PlainStep, event: ModelEvent | undefined): SearchNode {
     const cut = event === undefined ? before.cut : before.cut.with(event.node, before.cut[event.node]! + 1);
     const [count, filled] = event === undefined ? [0, 1] : [1, 0];
     return {
-      ...{ cut, state: step.after, step, event, before },
-      ...{ count: before.count + count, filled: before.filled + filled },
+      cut,
+      state: step.after,
+      step,
+      event,
+      before,
+      count: before.count + count,
+      filled: before.filled + filled,
     };
   }
 }
 
-const isFilledIn = ({ event, step }: Place): boolean => event === undefined && step !== undefined;
+const isFilledIn = ({ event, step }: SearchNode): boolean => event === undefined && step !== undefined;
 
 const isSameStep = (a: StepLabel, b: StepLabel): boolean =>
   a.action === b.action && isSame(a.choice, b.choice);

@@ -16,7 +16,7 @@ import { type Mapping, MappingError, UnbuiltModel } from "./mapping.ts";
 import { type Network, withoutOld } from "./old-messages.ts";
 import { type LoggedViolation, PropertyMonitor } from "./property-monitor.ts";
 import { type EventRefusal, refusalsOf } from "./refusals.ts";
-import { changesBack, type Place, Search, wayBack } from "./search.ts";
+import { changesBack, Search, type SearchNode, wayBack } from "./search.ts";
 import { survey } from "./survey.ts";
 
 /** The bounds, fault budgets and limits of `validate`. */
@@ -77,7 +77,7 @@ export interface LoggedRun {
 }
 
 /** Runs of logs with up to this many events are kept whole. */
-const MOST_STEPS = 2000;
+const MAX_STEPS = 2000;
 /** How many steps are kept of a longer run, whose states can each be as large as the log. */
 const LAST_STEPS = 30;
 
@@ -146,7 +146,7 @@ function* following(
   const isFirstLogged = mapping.first !== undefined;
   const monitor = new PropertyMonitor(instance, properties, { isFirstLogged });
   const cut = streams.names.map(() => 0);
-  const starts = firstStates(instance, mapping, log).map((state): Place => {
+  const starts = firstStates(instance, mapping, log).map((state): SearchNode => {
     return { cut, state, count: 0, filled: 0, step: undefined, event: undefined, before: undefined };
   });
   if (starts.length === 0) throw new MappingError(`${model.name} has no first state`);
@@ -168,7 +168,7 @@ function* following(
     refusals: isStuck ? refusalsOf(instance, place.state, search.next(place)) : [],
     ...{
       ...monitor.end(place),
-      run: { ...runTo(instance, place, found.events > MOST_STEPS ? LAST_STEPS : Infinity), isFirstLogged },
+      run: { ...runTo(instance, place, found.events > MAX_STEPS ? LAST_STEPS : Infinity), isFirstLogged },
       instance,
       limits,
     },
@@ -193,9 +193,9 @@ function* following(
       monitor.look(place);
       if (place.count % PAUSE_EVENTS === 0) {
         onProgress?.(place.count, found.events);
-        if (found.events > MOST_STEPS) forget(place, streams, limits.back);
+        if (found.events > MAX_STEPS) forget(place, streams, limits.back);
       }
-      if (found.events > MOST_STEPS && thinned !== undefined && place.count - marked.count >= OLD_EVENTS) {
+      if (found.events > MAX_STEPS && thinned !== undefined && place.count - marked.count >= OLD_EVENTS) {
         // Change the place itself: the monitor keys its findings by identity.
         (place as { state: object }).state = withoutOld(instance, place.state, marked.state, { thinned });
         marked = { ...place, before: undefined };
@@ -221,12 +221,12 @@ function built(build: () => Instance): Instance {
 }
 
 /** The steps of the model that led to a place. */
-const stepsTo = ({ step, state }: Place): readonly PlainStep[] =>
+const stepsTo = ({ step, state }: SearchNode): readonly PlainStep[] =>
   partsOf({ label: step!.label, after: state });
 
 /** @throws ActionError if the audit finds a mistake in the model's code on the last steps to `place` */
-function auditLastSteps(instance: Instance, place: Place): void {
-  const places: Place[] = [];
+function auditLastSteps(instance: Instance, place: SearchNode): void {
+  const places: SearchNode[] = [];
   for (const at of wayBack(place)) if (places.push(at) > LAST_STEPS) break;
   const [first, ...rest] = places.reverse();
   auditPath(instance, { first: first!.state, steps: rest.flatMap(stepsTo) }, []);
@@ -239,10 +239,10 @@ const OLD_EVENTS = 2000;
 const PAUSE_EVENTS = 256;
 
 /** Drops the places and events that backtracking can no longer reach. */
-function forget(place: Place, streams: Streams, back: number): void {
+function forget(place: SearchNode, streams: Streams, back: number): void {
   const last = changesBack(place, 2 * back).at(-1)!;
   if (last.before === undefined) return;
-  (last as { before: Place | undefined }).before = undefined;
+  (last as { before: SearchNode | undefined }).before = undefined;
   streams.forget(last.cut);
 }
 
@@ -250,10 +250,10 @@ function forget(place: Place, streams: Streams, back: number): void {
  * The run to a place, at most `most` steps of it. A shortened run keeps only those older messages that its steps
  * receive.
  */
-function runTo(instance: Instance, place: Place, most: number): Omit<LoggedRun, "isFirstLogged"> {
-  const places: Place[] = [];
+function runTo(instance: Instance, place: SearchNode, most: number): Omit<LoggedRun, "isFirstLogged"> {
+  const places: SearchNode[] = [];
   for (const at of wayBack(place)) if (places.push(at) > most) break;
-  const [first, ...rest] = places.reverse() as [Place, ...Place[]];
+  const [first, ...rest] = places.reverse() as [SearchNode, ...SearchNode[]];
   const forgotten = first.count + first.filled;
   const received = new Set(rest.flatMap(stepsTo).flatMap(({ label }) => Object.values(label.choice)));
   const known = new WeakMap<object, unknown>();
@@ -267,7 +267,8 @@ function runTo(instance: Instance, place: Place, most: number): Omit<LoggedRun, 
     first: told(first.state),
     steps: rest.flatMap((reached) =>
       stepsTo(reached).map(({ label, after }) => ({
-        ...{ label, event: reached.event },
+        label,
+        event: reached.event,
         // Computed on demand: most runs are never read, and states can be large.
         get after() {
           return told(after);

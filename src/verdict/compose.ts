@@ -21,14 +21,14 @@ export interface Composed {
 }
 
 /** A run, and its model's role in a composed theorem. */
-export interface Part {
+export interface ComposedRun {
   readonly run: Run;
   readonly composes: Model["composes"];
   /** Names of the properties that say that it refines the ADO. */
   readonly refinements: readonly string[];
 }
 
-export function partOf({ model, properties }: Instance, run: Run): Part {
+export function partOf({ model, properties }: Instance, run: Run): ComposedRun {
   const refinements = properties.flatMap(([name, property]) =>
     property.kind === "refines" && isAdoSpecification(property.specification) ? [name] : [],
   );
@@ -36,7 +36,7 @@ export function partOf({ model, properties }: Instance, run: Run): Part {
 }
 
 /** Pairs every program with every protocol, in run order. Skips runs that prove nothing on their own. */
-export function composedTheorems(parts: readonly Part[]): Composed[] {
+export function composedTheorems(parts: readonly ComposedRun[]): Composed[] {
   const sound = parts.filter(({ run }) => isComplete(run));
   const programs = sound.filter(({ composes }) => composes === "program");
   const protocols = sound.filter((part) => part.composes === "protocol" && isRefinement(part));
@@ -57,6 +57,6 @@ function isComplete({ verdict, expected, vacuous, failure, theorem, simulation }
 }
 
 /** Does not require that the rounds sort to the published ADO; a separate property checks that. */
-function isRefinement({ run, refinements }: Part): boolean {
+function isRefinement({ run, refinements }: ComposedRun): boolean {
   return run.properties.some(({ name, verdict }) => refinements.includes(name) && verdict === "holds");
 }

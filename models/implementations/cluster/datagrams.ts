@@ -65,7 +65,8 @@ export function readReply(bytes: Buffer): Reply {
   const log = Array.from({ length: length! }, (_, i) => entryAt(bytes, BODY + 12 + i * ENTRY_SIZE));
   return {
     type: TYPES[bytes.readUInt32LE(0)] as Reply["type"],
-    ...{ number: number!, ballot: ballot! },
+    number: number!,
+    ballot: ballot!,
     // A new leader appends what is nobody's.
     log: log.filter(({ number }) => number > 0),
     isFull: length === LOG_CAPACITY,

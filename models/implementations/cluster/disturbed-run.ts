@@ -10,7 +10,7 @@ import { History, type Subject } from "./history.ts";
 import { ServerGroup } from "./server-group.ts";
 import { ServerLog } from "./server-log.ts";
 
-const LEAST_SERVERS = 3;
+const MIN_SERVERS = 3;
 /** In milliseconds. */
 const HEARTBEAT = 50;
 const LONGEST_DELAY = 10;
@@ -64,7 +64,10 @@ class DisturbedRun {
     const { program, seconds, out } = this.#disturbance;
     const { objects, workloads } = program;
     const servers = await ServerGroup.open({
-      ...{ count: Math.max(LEAST_SERVERS, workloads.length), objects, folder: out, heartbeat: HEARTBEAT },
+      count: Math.max(MIN_SERVERS, workloads.length),
+      objects,
+      folder: out,
+      heartbeat: HEARTBEAT,
       fate: (_, deliver) => this.#disturb(deliver),
     });
     const timer = setTimeout(() => this.#isOver.abort(), seconds * 1000);
@@ -118,7 +121,11 @@ class DisturbedRun {
 
   async #open(client: number, port: number): Promise<ServerLog> {
     const log = await ServerLog.open({
-      ...{ client, port, patience: PATIENCE, tries: TRIES, signal: this.#isOver.signal },
+      client,
+      port,
+      patience: PATIENCE,
+      tries: TRIES,
+      signal: this.#isOver.signal,
       disturb: (deliver) => this.#disturb(deliver),
       random: this.#random,
     });

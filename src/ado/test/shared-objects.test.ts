@@ -1,7 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { Method } from "../ado-r.ts";
 import {
-  type Claim,
   type Condensed,
   condense,
   invokes,
@@ -9,12 +8,13 @@ import {
   preempted,
   pulls,
   pushes,
+  type RemainingUse,
   stateForNext,
   untouched,
 } from "../condensed.ts";
 import { SharedObjects } from "../shared-objects.ts";
 
-const claims: readonly Claim[] = ["gone", "none", "push", "invoke"];
+const claims: readonly RemainingUse[] = ["gone", "none", "push", "invoke"];
 /** Effects of methods: two write, one changes nothing. */
 const effects = (state: Method): [state: Method, answer: Method][] => [
   [[1], state],
@@ -38,7 +38,7 @@ function outcomes(shared: SharedObjects, object: Condensed, client: number) {
     ),
   ].map(({ after, ...rest }) => [rest, claims.map((claim) => condense(after, client, claim))]);
   const quick = [
-    { what: "nothing", after: (claim: Claim) => shared.condense(object, client, claim) },
+    { what: "nothing", after: (claim: RemainingUse) => shared.condense(object, client, claim) },
     ...shared.pulls(object, client).map(({ after, owner, ...what }) => ({ what, owner, after })),
     ...shared.preempted(object, client).map((after) => ({ what: "preempted", after })),
     ...shared.pushes(object, client).map(({ after, ...what }) => ({ what, after })),

@@ -3,13 +3,13 @@
 import type { LoadCatalog } from "../../model/catalog.ts";
 import type { Queue } from "../../runner/check.ts";
 import { checkTargets } from "../../runner/check.ts";
-import { MACHINES, MOST_MACHINES } from "../../runner/plan/defaults.ts";
+import { MACHINES, MAX_MACHINES } from "../../runner/plan/defaults.ts";
 import { remark } from "../../runner/process/notices.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
 import { type CheckOptions, checkOptions } from "../options/check-options.ts";
 import type { Typed } from "../options/command-line.ts";
 import { wholeNumber } from "../options/option-values.ts";
-import { MOST_SEED } from "../options/simulate-options.ts";
+import { MAX_SEED } from "../options/simulate-options.ts";
 import { printRuns } from "../output/print-runs.ts";
 
 /** @returns the exit code.  @throws UsageError */
@@ -17,7 +17,7 @@ export async function check(typed: Typed, loadCatalog: LoadCatalog): Promise<num
   const options = checkOptions(typed);
   const seed = typed.value("seed");
   if (seed !== undefined) {
-    wholeNumber("seed", seed, { min: 0, max: MOST_SEED });
+    wholeNumber("seed", seed, { min: 0, max: MAX_SEED });
     remark("--seed changes nothing: an exhaustive search makes no random choices");
   }
   if (typed.has("watch")) return (await import("./watch.ts")).watch(options, typed, loadCatalog);
@@ -31,7 +31,7 @@ export async function check(typed: Typed, loadCatalog: LoadCatalog): Promise<num
 function queueOf(url: string, typed: Typed, options: CheckOptions): Queue {
   const machines = wholeNumber("machines", typed.value("machines") ?? `${MACHINES}`, {
     min: 2,
-    max: MOST_MACHINES,
+    max: MAX_MACHINES,
   });
   if (options.targets.length === 0)
     throw new UsageError("--queue needs a target; `muchado ci --shard` splits a suite");

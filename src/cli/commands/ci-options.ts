@@ -7,7 +7,7 @@ import { STANDARD_PARTS } from "../../runner/plan/defaults.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
 import { CertificateFolder } from "../../runner/suite/certificate-folder.ts";
 import { type ConfigFile, readConfig } from "../../runner/suite/config-file.ts";
-import { type Part, partOf } from "../../runner/suite/suite-parts.ts";
+import { type Shard, shardOf } from "../../runner/suite/suite-parts.ts";
 import type { SuiteSettings } from "../../runner/suite/suite-settings.ts";
 import { workersOf } from "../options/check-options.ts";
 import type { Typed } from "../options/command-line.ts";
@@ -16,7 +16,7 @@ import { type Asked, Reporters } from "../output/reporters.ts";
 export interface CiOptions extends SuiteSettings {
   readonly reporters: Reporters;
   /** The shard to run; `undefined` for the whole suite. */
-  readonly part: Part | undefined;
+  readonly part: Shard | undefined;
   readonly isQuiet: boolean;
   readonly isPlain: boolean;
 }
@@ -45,7 +45,7 @@ export async function ciOptions(typed: Typed): Promise<CiOptions> {
     reporters: new Reporters(reportersAsked(typed, file), process.env.GITHUB_STEP_SUMMARY),
     certificates: openCertificates(file, isCertifying),
     isCertifying,
-    part: shard === undefined ? undefined : partOf(shard),
+    part: shard === undefined ? undefined : shardOf(shard),
     parts: merged ?? typed.value("parts") ?? STANDARD_PARTS,
     isMerging: merged !== undefined,
     isFresh: typed.has("fresh"),

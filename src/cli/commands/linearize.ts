@@ -8,7 +8,7 @@ import { historyFiles, readStandardInput, STANDARD_INPUT } from "../../runner/hi
 import type { HistoryReply, HistoryTask } from "../../runner/histories/history-worker.ts";
 import { judgeHistories } from "../../runner/histories/judge-histories.ts";
 import { byteCount } from "../../runner/plan/amounts.ts";
-import { MOST_SECONDS } from "../../runner/plan/defaults.ts";
+import { MAX_SECONDS } from "../../runner/plan/defaults.ts";
 import { watchForInterrupts } from "../../runner/process/interrupts.ts";
 import { noAnswer, remark } from "../../runner/process/notices.ts";
 import { readTool } from "../../runner/process/tool.ts";
@@ -21,9 +21,9 @@ import { hasColor, print, terminalWidth } from "../output/streams.ts";
 import { TerminalProgress } from "../output/terminal-progress.ts";
 
 const MEBIBYTE = 2 ** 20;
-const MOST_BYTES = 2 ** 40;
+const MAX_BYTES = 2 ** 40;
 /** The capacity of an index of configurations. */
-const MOST_CONFIGURATIONS = 2 ** 30;
+const MAX_CONFIGURATIONS = 2 ** 30;
 
 /** @returns the exit code.  @throws UsageError */
 export async function linearizeHistory(typed: Typed): Promise<number> {
@@ -111,18 +111,18 @@ function limitsOf(typed: Typed): Pick<HistoryTask, "maxConfigurations" | "maxByt
   const configurations = typed.value("max-configurations");
   const time = typed.value("max-seconds");
   const memory = typed.value("max-memory");
-  const standard = time === undefined ? defaultLimits.maxConfigurations : MOST_CONFIGURATIONS;
+  const standard = time === undefined ? defaultLimits.maxConfigurations : MAX_CONFIGURATIONS;
   return {
     maxConfigurations:
       configurations === undefined
         ? standard
-        : wholeNumber("max-configurations", configurations, { min: 1, max: MOST_CONFIGURATIONS }),
+        : wholeNumber("max-configurations", configurations, { min: 1, max: MAX_CONFIGURATIONS }),
     maxSeconds:
-      time === undefined ? Number.POSITIVE_INFINITY : seconds("max-seconds", time, { max: MOST_SECONDS }),
+      time === undefined ? Number.POSITIVE_INFINITY : seconds("max-seconds", time, { max: MAX_SECONDS }),
     maxBytes:
       memory === undefined
         ? defaultLimits.maxBytes
-        : byteCount("--max-memory", memory, { min: MEBIBYTE, max: MOST_BYTES }),
+        : byteCount("--max-memory", memory, { min: MEBIBYTE, max: MAX_BYTES }),
   };
 }
 

@@ -12,7 +12,7 @@ import { INTERRUPTED } from "../../verdict/exit-codes.ts";
 import { TOOLS, type Tool } from "../servers/mcp-tools.ts";
 
 /** Longer answers are shortened, so that an assistant can read them at once. */
-const MOST_CHARACTERS = 20_000;
+const MAX_CHARACTERS = 20_000;
 const PROGRESS_MILLISECONDS = 1000;
 
 /** The part of the SDK that is used here: it is an optional dependency, and the project compiles without it. */
@@ -84,12 +84,12 @@ async function call(tool: Tool, fields: never, folder: string, request: Request)
   const { text, isError, isWhole } = await tool
     .call(fields, { folder, signal, onProgress })
     .finally(() => clearInterval(timer));
-  const rest = text.length - MOST_CHARACTERS;
+  const rest = text.length - MAX_CHARACTERS;
   // Keep the end too: it has the path of the trace file and the summary of several runs.
   const told =
     rest <= 0 || isWhole
       ? text
-      : `${text.slice(0, MOST_CHARACTERS / 2)}\n… ${rest} more characters: ask for fewer steps, or for one field\n${text.slice(-MOST_CHARACTERS / 2)}`;
+      : `${text.slice(0, MAX_CHARACTERS / 2)}\n… ${rest} more characters: ask for fewer steps, or for one field\n${text.slice(-MAX_CHARACTERS / 2)}`;
   return { content: [{ type: "text", text: told }], isError };
 }
 

@@ -33,7 +33,10 @@ export async function mutants(typed: Typed, loadCatalog: LoadCatalog): Promise<n
     .map(({ plan }): Job => ({ plan, carryOut: (resources) => carryOut(plan, options, resources) }));
   const { workers, isSequential, limits } = options;
   const answers = schedule(jobs, {
-    ...{ workers, isSequential, maxBytes: limits.maxBytes, signal: interrupts.signal },
+    workers,
+    isSequential,
+    maxBytes: limits.maxBytes,
+    signal: interrupts.signal,
     display: new TerminalProgress(process.stderr, options.isQuiet),
   });
   const tried: TriedMutant[] = [];

@@ -66,9 +66,8 @@ function targetOf({ target }: TraceDocument): string {
 
 async function open(name: string, document: TraceDocument, loadCatalog: LoadCatalog): Promise<Instance> {
   const found = await findTargets(name, loadCatalog);
-  const [target, ...more] = document.repeat.startsWith("muchado prove")
-    ? await Promise.all(found.map(withInvariant))
-    : found;
+  // The trace may be about a conjunct of the invariant.
+  const [target, ...more] = await Promise.all(found.map(withInvariant));
   if (more.length > 0) {
     throw new UsageError(
       `${name}: it has several models; say which with --target, for instance ${target!.name}`,

@@ -18,7 +18,7 @@ import { isFolder } from "../../runner/files/folder-files.ts";
 import { checkWritable } from "../../runner/files/writable.ts";
 import { type PlannedLog, planLogs } from "../../runner/logs/planned-logs.ts";
 import { nameOfLog, validateFiles } from "../../runner/logs/validate-files.ts";
-import { MOST_SECONDS } from "../../runner/plan/defaults.ts";
+import { MAX_SECONDS } from "../../runner/plan/defaults.ts";
 import { watchForInterrupts } from "../../runner/process/interrupts.ts";
 import { noAnswer, remark } from "../../runner/process/notices.ts";
 import { readTool } from "../../runner/process/tool.ts";
@@ -159,7 +159,7 @@ async function planTyped(typed: Typed, loadCatalog: LoadCatalog): Promise<Planne
     { files: typed.targets, target, mapping },
     {
       options,
-      seconds: time === undefined ? undefined : seconds("max-seconds", time, { max: MOST_SECONDS }),
+      seconds: time === undefined ? undefined : seconds("max-seconds", time, { max: MAX_SECONDS }),
     },
     { loadCatalog },
   );

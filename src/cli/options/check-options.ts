@@ -5,10 +5,10 @@ import { STEP_SECONDS } from "../../explore/threads/watchdog.ts";
 import { shellWord } from "../../report/text/shell-word.ts";
 import type { DiskLimits } from "../../runner/files/disk-file.ts";
 import { byteCount } from "../../runner/plan/amounts.ts";
-import { CHECKPOINT_SECONDS, MOST_SECONDS } from "../../runner/plan/defaults.ts";
+import { CHECKPOINT_SECONDS, MAX_SECONDS } from "../../runner/plan/defaults.ts";
 import { reductionsNamed } from "../../runner/plan/reductions.ts";
 import type { CheckLimits, CheckSettings } from "../../runner/plan/settings.ts";
-import { defaultBytes, LEAST_BYTES, usableWorkers } from "../../runner/plan/settings.ts";
+import { defaultBytes, MIN_BYTES, usableWorkers } from "../../runner/plan/settings.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
 import type { TraceEncoding } from "../../trace/trace-bytes.ts";
 import type { Typed } from "./command-line.ts";
@@ -23,8 +23,8 @@ export interface CheckOptions extends CheckSettings {
   readonly isVerbose: boolean;
 }
 
-const MOST_DISK_BYTES = 2 ** 50;
-const MOST_WORKERS = 256;
+const MAX_DISK_BYTES = 2 ** 50;
+const MAX_WORKERS = 256;
 
 /** @throws UsageError */
 export function checkOptions(typed: Typed): CheckOptions {
@@ -34,7 +34,7 @@ export function checkOptions(typed: Typed): CheckOptions {
   };
   const time = (option: string): number | undefined => {
     const text = typed.value(option);
-    return text === undefined ? undefined : seconds(option, text, { max: MOST_SECONDS });
+    return text === undefined ? undefined : seconds(option, text, { max: MAX_SECONDS });
   };
   for (const [option, needed] of NEEDS)
     if (typed.value(option) !== undefined && typed.value(needed) === undefined)
@@ -96,7 +96,7 @@ function diskLimits(typed: Typed): DiskLimits | undefined {
   const [folder, size] = [typed.value("disk"), typed.value("max-disk")];
   if (folder === undefined) return undefined;
   if (folder === "") throw new UsageError("--disk needs the name of a folder");
-  const range = { min: LEAST_BYTES, max: MOST_DISK_BYTES };
+  const range = { min: MIN_BYTES, max: MAX_DISK_BYTES };
   return { folder, maxBytes: size === undefined ? undefined : byteCount("--max-disk", size, range) };
 }
 
@@ -105,14 +105,14 @@ export function memoryOf(typed: Typed): number {
   const text = typed.value("max-memory");
   return text === undefined
     ? defaultBytes()
-    : byteCount("--max-memory", text, { min: LEAST_BYTES, max: totalmem() });
+    : byteCount("--max-memory", text, { min: MIN_BYTES, max: totalmem() });
 }
 
 /** The workers that `--workers` asks for, or else `standard`. */
 export function workersOf(typed: Typed, standard?: number): number {
   const text = typed.value("workers");
   return usableWorkers(
-    text === undefined ? standard : wholeNumber("workers", text, { min: 1, max: MOST_WORKERS }),
+    text === undefined ? standard : wholeNumber("workers", text, { min: 1, max: MAX_WORKERS }),
   );
 }
 

@@ -5,7 +5,7 @@ import { DEFAULT_RUNS, DEFAULT_STEPS } from "../../runner/plan/defaults.ts";
 import type { SimulationSettings } from "../../runner/plan/settings.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
 import { didYouMean } from "../../schema/plain/suggestion.ts";
-import { MOST_RUNS } from "../../simulate/shared.ts";
+import { MAX_RUNS } from "../../simulate/shared.ts";
 import { STRATEGIES, type StrategyName } from "../../simulate/strategy.ts";
 import { type CheckOptions, checkOptions } from "./check-options.ts";
 import type { Typed } from "./command-line.ts";
@@ -13,8 +13,8 @@ import { wholeNumber } from "./option-values.ts";
 
 export interface SimulateOptions extends CheckOptions, SimulationSettings {}
 
-const MOST_STEPS = 1_000_000;
-export const MOST_SEED = 2 ** 31 - 1;
+const MAX_STEPS = 1_000_000;
+export const MAX_SEED = 2 ** 31 - 1;
 
 /** @throws UsageError */
 export function simulateOptions(typed: Typed): SimulateOptions {
@@ -23,11 +23,11 @@ export function simulateOptions(typed: Typed): SimulateOptions {
     const text = typed.value(option);
     return text === undefined ? undefined : wholeNumber(option, text, { min, max });
   };
-  const seed = number("seed", 0, MOST_SEED) ?? randomInt(MOST_SEED);
-  const steps = number("steps", 1, MOST_STEPS) ?? DEFAULT_STEPS;
+  const seed = number("seed", 0, MAX_SEED) ?? randomInt(MAX_SEED);
+  const steps = number("steps", 1, MAX_STEPS) ?? DEFAULT_STEPS;
   const strategy = strategyNamed(typed.value("strategy"));
-  const runs = number("runs", 1, MOST_RUNS);
-  const path = number("path", 0, MOST_RUNS - 1);
+  const runs = number("runs", 1, MAX_RUNS);
+  const path = number("path", 0, MAX_RUNS - 1);
   if (path !== undefined && runs !== undefined)
     throw new UsageError("--path names one run, so --runs makes no sense beside it");
   if (path !== undefined && typed.value("seed") === undefined)
@@ -52,7 +52,7 @@ export function simulateOptions(typed: Typed): SimulateOptions {
     strategy,
     steps,
     from: path ?? 0,
-    to: path === undefined ? (runs ?? (time === undefined ? DEFAULT_RUNS : MOST_RUNS)) : path + 1,
+    to: path === undefined ? (runs ?? (time === undefined ? DEFAULT_RUNS : MAX_RUNS)) : path + 1,
     hasDefaultRuns: (runs ?? path ?? time) === undefined,
     budget: budget.join(" "),
     queue,

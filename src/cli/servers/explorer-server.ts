@@ -2,14 +2,14 @@
 
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
-import { type Explorer, NoSuchWay } from "../../page/explorer.ts";
+import { type Explorer, NoSuchPath } from "../../page/explorer.ts";
 import type { ChoicePath } from "../../page/page-data.ts";
 import { decodeTrace, UnreadableTrace } from "../../trace/trace-bytes.ts";
 
 /** The server listens only here, so other machines cannot connect. */
 const LOOPBACK = "127.0.0.1";
 /** The size limit for an uploaded trace file. */
-const MOST_BYTES = 256 * 2 ** 20;
+const MAX_BYTES = 256 * 2 ** 20;
 const LONGEST_WAY = 100_000;
 /** The URL of a request holds a whole path through the model, so it can be long. */
 const LONGEST_QUESTION_BYTES = 2 ** 20;
@@ -95,9 +95,9 @@ export function isFromHere(
 /** @throws NoSuchWay unless `written` is numbers with dots between them. */
 function readWay(written: string): number[] {
   if (!/^\d{1,9}(\.\d{1,9})*$/.test(written))
-    throw new NoSuchWay("a way is written as numbers with dots between them");
+    throw new NoSuchPath("a way is written as numbers with dots between them");
   const way = written.split(".").map(Number);
-  if (way.length > LONGEST_WAY) throw new NoSuchWay(`a way has ${LONGEST_WAY} steps at most`);
+  if (way.length > LONGEST_WAY) throw new NoSuchPath(`a way has ${LONGEST_WAY} steps at most`);
   return way;
 }
 
@@ -106,7 +106,7 @@ async function bodyOf(request: IncomingMessage): Promise<Uint8Array> {
   let bytes = 0;
   for await (const part of request as AsyncIterable<Uint8Array>) {
     bytes += part.length;
-    if (bytes > MOST_BYTES) throw new UnreadableTrace("the file is too large for a trace");
+    if (bytes > MAX_BYTES) throw new UnreadableTrace("the file is too large for a trace");
     parts.push(part);
   }
   return Buffer.concat(parts);
@@ -120,7 +120,7 @@ const json = (answer: object): Reply => ({
 });
 
 function explain(error: unknown): Reply {
-  if (error instanceof NoSuchWay) return text(404, error.message);
+  if (error instanceof NoSuchPath) return text(404, error.message);
   if (error instanceof UnreadableTrace) return text(400, error.message);
   return text(500, error instanceof Error ? error.message : String(error));
 }

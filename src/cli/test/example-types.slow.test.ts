@@ -33,8 +33,13 @@ function examplesOf(page: string): [path: string, text: string][] {
 /** What the compiler says of some files in a strict project that has Muchado installed. */
 function typeErrorsIn(files: readonly (readonly [path: string, text: string])[]): string {
   const compilerOptions = {
-    ...{ strict: true, noEmit: true, skipLibCheck: true, allowImportingTsExtensions: true },
-    ...{ module: "nodenext", target: "es2023", types: ["node"] },
+    strict: true,
+    noEmit: true,
+    skipLibCheck: true,
+    allowImportingTsExtensions: true,
+    module: "nodenext",
+    target: "es2023",
+    types: ["node"],
   };
   const cwd = folder({
     "package.json": JSON.stringify({ type: "module" }),

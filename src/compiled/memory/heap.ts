@@ -8,7 +8,7 @@ import { type AllocatorRole, EVENT } from "../wasm/instrument.ts";
 
 export const PAGE = 65536;
 /** What one call may add to the memory: 256 MiB. */
-const MOST_PAGES = 4096;
+const MAX_PAGES = 4096;
 
 /** Thrown through the code when it needs more pages than the room has. The host enlarges the room and repeats the call. */
 export class NeedsRoom {
@@ -78,7 +78,7 @@ export class Heap {
 
   /** Enlarges the room, and returns how many pages the host must add to the memory. */
   widen({ pages }: NeedsRoom): number {
-    const more = Math.min(MOST_PAGES, Math.max(pages, 2 * this.#roomPages)) - this.#roomPages;
+    const more = Math.min(MAX_PAGES, Math.max(pages, 2 * this.#roomPages)) - this.#roomPages;
     this.#roomPages += more;
     return more;
   }
@@ -119,9 +119,9 @@ export class Heap {
     if (this.#firstPages === undefined) return this.#memory.grow(pages);
     const before = this.#firstPages + this.#addedPages;
     const added = this.#addedPages + pages;
-    if (added > MOST_PAGES)
+    if (added > MAX_PAGES)
       throw new ImpureCode(
-        `the code asks for more than ${(MOST_PAGES * PAGE) / 2 ** 20} MiB in one call: have it allocate less`,
+        `the code asks for more than ${(MAX_PAGES * PAGE) / 2 ** 20} MiB in one call: have it allocate less`,
       );
     if (added > this.#roomPages) throw new NeedsRoom(added);
     new Uint8Array(this.#memory.buffer, before * PAGE, pages * PAGE).fill(0);

@@ -1,6 +1,6 @@
 /** Tells from the names of C's types which of them differ between WebAssembly and the usual 64-bit machines. */
 
-import { type Interval, roomOf } from "./intervals.ts";
+import { type Interval, rangeOfInteger } from "./intervals.ts";
 import { partsOf, type Syntax, type SyntaxType } from "./syntax-tree.ts";
 
 export interface IntegerType {
@@ -52,7 +52,7 @@ export class IntegerTypes {
     const builtIn = unqualified(type.desugaredQualType ?? names.at(-1)!);
     const bits = BITS.get(builtIn.replace(/^(?:un)?signed /, "").replace(/^enum [^*[]*$/, "int"));
     if (bits === undefined) return undefined;
-    const room = roomOf(bits, bits > 1 && !builtIn.startsWith("unsigned"));
+    const room = rangeOfInteger(bits, bits > 1 && !builtIn.startsWith("unsigned"));
     const name = names[0]!.replace(/^__(?=\w+_t$)/, "");
     if (!/^(?:unsigned )?long$/.test(builtIn))
       return { name, room, family: builtIn === "char" ? "char" : "fixed" };

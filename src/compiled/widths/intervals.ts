@@ -6,7 +6,7 @@ export interface Interval {
 }
 
 /** Stands for every larger number, so that products stay finite. */
-export const HUGE = 2 ** 64;
+const HUGE = 2 ** 64;
 
 export const between = (...ends: number[]): Interval => ({
   low: Math.min(HUGE, Math.max(-HUGE, Math.min(...ends))),
@@ -19,7 +19,7 @@ export const isWithin = (inner: Interval, outer: Interval): boolean =>
 export const isDisjoint = (a: Interval, b: Interval): boolean => a.high < b.low || b.high < a.low;
 
 /** What a type of that many bits can hold. */
-export const roomOf = (bits: number, isSigned: boolean): Interval =>
+export const rangeOfInteger = (bits: number, isSigned: boolean): Interval =>
   isSigned ? between(-(2 ** (bits - 1)), 2 ** (bits - 1) - 1) : between(0, 2 ** bits - 1);
 
 /** The interval of `a operator b`; 0..1 for comparisons and logic. */

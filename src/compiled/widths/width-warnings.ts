@@ -20,7 +20,7 @@ export interface SourceCode {
   readonly options: readonly string[];
 }
 
-const MOST_PLACES = 3;
+const MAX_PLACES = 3;
 const ADVICE = {
   width:
     "long, size_t and pointers have 32 bits in the checked code, and 64 on most servers, where the result may differ: use int32_t, uint64_t or another type of fixed width",
@@ -81,8 +81,8 @@ export function fieldWarnings(structs: readonly CStruct[]): string[] {
 
 function warningOf(facts: readonly string[], advice: string): string[] {
   if (facts.length === 0) return [];
-  const more = facts.length > MOST_PLACES ? ` (and ${facts.length - MOST_PLACES} more)` : "";
-  return [`${facts.slice(0, MOST_PLACES).join("; ")}${more}; ${advice}`];
+  const more = facts.length > MAX_PLACES ? ` (and ${facts.length - MAX_PLACES} more)` : "";
+  return [`${facts.slice(0, MAX_PLACES).join("; ")}${more}; ${advice}`];
 }
 
 function machineMacrosIn(texts: SourceCode["texts"]): Finding[] {

@@ -44,7 +44,7 @@ const LOOK_MILLISECONDS = 100;
 /** A pause takes many milliseconds, because V8 describes every scope. */
 const LOOKS_BETWEEN_PAUSES = 10;
 /** How much one call may add to the heap. V8 ends the whole process when an array takes about twice as much. */
-const MOST_GROWTH_BYTES = 2 ** 29;
+const MAX_GROWTH_BYTES = 2 ** 29;
 
 /**
  * Follows the call of model code that a thread is in. Resolves to `undefined` if there is none, if it returns, or on
@@ -87,7 +87,7 @@ async function follow(
   for (;;) {
     // Time is counted in polls, so it stands still while the thread is paused or the process is suspended.
     const { frames, isOutOfMemory } = await thread.runUntil(async () => {
-      isGreedy = (await thread.heapBytes()) - heapBytes > MOST_GROWTH_BYTES;
+      isGreedy = (await thread.heapBytes()) - heapBytes > MAX_GROWTH_BYTES;
       return ++looks % LOOKS_BETWEEN_PAUSES === 0 || isGreedy || isLate();
     });
     const moved = first.frames.findIndex(({ location }, i) => !isSame(location, frames[i]?.location));

@@ -8,11 +8,11 @@ import { type Image, type MovedIds, renamedCode } from "../../schema/moved-ids.t
 import { exchanging } from "../../schema/renaming.ts";
 import { type IdGroup, idsOf } from "../reduce/symmetry.ts";
 import { type Cell, codesOf, countValuations, valuationOf } from "./cells.ts";
-import { type Fields, type Part, type Rule, revived } from "./rules.ts";
+import { type Fields, type ResetPart, type Rule, revived } from "./rules.ts";
 import type { StateMap } from "./state-map.ts";
 
 export interface AppliedRule {
-  readonly part: Part;
+  readonly part: ResetPart;
   readonly bits: Bits;
   readonly guards: readonly Cell[];
   /** 1 for each valuation in which the part is dead. */
@@ -136,7 +136,7 @@ function withGuards(
   return { part: placed.part, guards: sorted, origins };
 }
 
-function partImage(map: StateMap, part: Part, ids: MovedIds, image: Image): Part {
+function partImage(map: StateMap, part: ResetPart, ids: MovedIds, image: Image): ResetPart {
   const from = map.leaves[part.leaf]!;
   const [leaf, values] = [map.leaves.indexOf(ids.targetOf(from, image)), ids.valuesOf(from)];
   if (part.kind !== "messages" || values === undefined) return { ...part, leaf };

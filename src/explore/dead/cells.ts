@@ -19,14 +19,14 @@ export interface Cell extends Codes {
   readonly element: number | undefined;
 }
 
-const MOST_CODES = 4096;
+const MAX_CODES = 4096;
 
 /** The cells of a leaf. Interned values have none, since their numbers differ from run to run. */
 export function cellsOf(leaf: Leaf): Cell[] {
   const { type, address } = leaf;
   if (internedIn(type).length > 0) return [];
   if (type instanceof Scalar)
-    return type.size > 1 && type.size <= MOST_CODES
+    return type.size > 1 && type.size <= MAX_CODES
       ? [{ ...codesAt(address as Position, type.size), leaf, element: undefined }]
       : [];
   if (!(type instanceof SetPlace) || type.sparse !== undefined) return [];

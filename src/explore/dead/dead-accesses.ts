@@ -13,7 +13,7 @@ import type { AppliedRule } from "./applied-rules.ts";
 import { type Codes, codeIn } from "./cells.ts";
 import type { Fields } from "./rules.ts";
 import { addBits, isWithin, meets, overlap, type StateMap } from "./state-map.ts";
-import { isHarmless, MOST_LOOKS, MOST_TESTED } from "./watched-call.ts";
+import { isHarmless, MAX_LOOKS, MAX_TESTED } from "./watched-call.ts";
 
 /** A dead field that a call has read, and whose other values the proof will try. */
 export interface Guess {
@@ -140,7 +140,7 @@ export class DeadAccesses implements Watcher {
   look(word: number, mask: number): void {
     this.touched[word]! |= mask;
     if ((mask & this.counts[word]!) !== 0) this.countReads++;
-    if (this.#countsLooks && ++this.#looks > MOST_LOOKS) throw new RangeError("a body does not end");
+    if (this.#countsLooks && ++this.#looks > MAX_LOOKS) throw new RangeError("a body does not end");
     const unknown = mask & this.#unknown[word]! & ~this.overwritten[word]! & ~this.guessed[word]!;
     if (unknown !== 0) this.#readDead(word, unknown);
   }
@@ -234,7 +234,7 @@ export class DeadAccesses implements Watcher {
 
   #mayPass(rule: AppliedRule, test: (element: never) => unknown, sought: boolean): boolean {
     const { part } = rule;
-    if (part.kind !== "messages" || !this.#map.messagesOf(part.leaf, MOST_TESTED) || !isHarmless(test))
+    if (part.kind !== "messages" || !this.#map.messagesOf(part.leaf, MAX_TESTED) || !isHarmless(test))
       return true;
     const messages = entry(this.#messages, rule, () => this.#map.messagesIn(part));
     return muted(() => {

@@ -8,14 +8,14 @@ import { didYouMean } from "../../schema/plain/suggestion.ts";
 import { View } from "../steps/view.ts";
 import { type Cell, codesOf, countValuations, setCode } from "./cells.ts";
 import { resetsGuard } from "./guess-rules.ts";
-import type { Fields, Part, Rule } from "./rules.ts";
+import type { Fields, ResetPart, Rule } from "./rules.ts";
 import { meets, type StateMap } from "./state-map.ts";
 
 /** A declaration cannot be made a rule: the message says why. */
 export class WrongDeclaration extends Error {}
 
 /** The fields that a declaration reads may have so many values together. */
-const MOST_VALUATIONS = 2 ** 14;
+const MAX_VALUATIONS = 2 ** 14;
 
 /** @throws WrongDeclaration */
 export function declaredRules(map: StateMap): Rule[] {
@@ -111,13 +111,13 @@ class Declaration {
   }
 
   /** Begins without guards, and begins again whenever the declaration reads another cell. */
-  #ruleFor(part: Part, guards: readonly Cell[] = []): Rule[] {
+  #ruleFor(part: ResetPart, guards: readonly Cell[] = []): Rule[] {
     const { instance, cells, leaves, bits } = this.#map;
     const count = countValuations(guards);
-    if (count > MOST_VALUATIONS)
+    if (count > MAX_VALUATIONS)
       refuse(
         this.#path,
-        `the fields that it reads have more than ${MOST_VALUATIONS} values together: ask fewer`,
+        `the fields that it reads have more than ${MAX_VALUATIONS} values together: ask fewer`,
       );
     const state = pack(instance, instance.root.initial);
     const dead: number[] = [];
@@ -142,7 +142,7 @@ class Declaration {
   }
 
   /** Where the declaration throws, the message or the values of its guards may be impossible, so the part counts as live. */
-  #answer(state: Int32Array, part: Part): boolean {
+  #answer(state: Int32Array, part: ResetPart): boolean {
     const { indices } = this.#map.leaves[this.#leaf]!;
     const place: unknown[] = indices
       .slice(0, this.#path.split("[*]").length - 1)

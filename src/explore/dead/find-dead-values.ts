@@ -18,7 +18,7 @@ import { gatherEvidence } from "./walks.ts";
 import { PATIENCE_MILLISECONDS } from "./watched-call.ts";
 
 /** The analysis takes time in proportion to the words of a state, and more. */
-const MOST_WORDS = 1024;
+const MAX_WORDS = 1024;
 
 /** Dead-value reduction is not possible: the message says why. */
 export class NoDeadValues extends Error {
@@ -70,5 +70,5 @@ export function obstacleIn(instance: Instance, properties: readonly string[]): s
   if (blackBoxOf(instance) !== undefined)
     return ": black-box nodes drop their ignored messages in every search";
   if (isProgram(instance)) return ": a program forgets its dead variables in every search";
-  return instance.words > MOST_WORDS ? `: a state has more than ${MOST_WORDS} words` : undefined;
+  return instance.words > MAX_WORDS ? `: a state has more than ${MAX_WORDS} words` : undefined;
 }

@@ -41,7 +41,7 @@ export interface GhostOptions {
   ): void;
 }
 
-const MOST_BYTES = 2 ** 24;
+const MAX_BYTES = 2 ** 24;
 
 function nothingKnown(mask: Int32Array): Pick<Known, "bits" | "states" | "isProved"> {
   const bits = bitsOf(mask);
@@ -103,7 +103,8 @@ export class Ghosts {
     const { part } = rule;
     if (part.kind !== "messages" || !this.#isReceived[part.leaf]) return;
     const known = entry(this.#known, rule, () => ({
-      ...{ ghosts: map.messagesIn(part), mask: guards.slice() },
+      ghosts: map.messagesIn(part),
+      mask: guards.slice(),
       ...nothingKnown(guards),
     }));
     for (let i = 0; i < known.bits.length; i++)
@@ -117,7 +118,7 @@ export class Ghosts {
     if (set.load(before, address).length === set.capacity) return;
     const touched = this.#tryEach(rule, known.ghosts);
     known.isProved[id] = true;
-    if (touched.every((bits, i) => (bits & ~known.mask[i]!) === 0) && known.states.bytes < MOST_BYTES) return;
+    if (touched.every((bits, i) => (bits & ~known.mask[i]!) === 0) && known.states.bytes < MAX_BYTES) return;
     for (const [i, bits] of touched.entries()) known.mask[i]! |= bits;
     Object.assign(known, nothingKnown(known.mask));
   }

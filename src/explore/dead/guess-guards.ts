@@ -7,7 +7,7 @@ import { type Bits, bitsOf, differ } from "../../schema/drafts/bits.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import { type Cell, codesOf, countValuations, setCode, valuationIn } from "./cells.ts";
 import { concerns, type Needs, needsOf } from "./needs.ts";
-import { type Part, type Rule, revived } from "./rules.ts";
+import { type ResetPart, type Rule, revived } from "./rules.ts";
 import { addBits, isWithin, type StateMap } from "./state-map.ts";
 import type { Evidence } from "./walks.ts";
 
@@ -18,7 +18,7 @@ export interface Guessed {
 }
 
 /** A rule has at most so many guards and valuations. */
-const [MOST_GUARDS, MOST_VALUATIONS] = [3, 256];
+const [MAX_GUARDS, MAX_VALUATIONS] = [3, 256];
 /** A finer rule must gain this much more than a coarser one, since it more easily fits the sample by chance. */
 export const BETTER = 1.1;
 const FAR_BETTER = 3;
@@ -54,21 +54,21 @@ interface Candidate extends Guessed {
 export function guessRule(
   map: StateMap,
   evidence: Evidence,
-  part: Part,
+  part: ResetPart,
   held: readonly number[],
   { given, mortal }: GuessOptions = {},
 ): Guessed | undefined {
   const needs = needsOf(map, evidence, part);
   const [needed, cells] = [needs.needed, given ?? needs.cells];
   if (held.every((count, state) => count === 0 || needed.has(state))) return undefined;
-  if (given && countValuations(given) > MOST_VALUATIONS) return undefined;
+  if (given && countValuations(given) > MAX_VALUATIONS) return undefined;
   const whole = project(evidence, cells, { needed, held, bits: map.bitsOf(part) });
   const nodes = new Set([...whole.live, ...whole.held.keys(), ...whole.edges.flat()]);
   const codes = [...nodes].map((valuation) => [valuation, codesOf(valuation, cells)] as const);
-  const candidates = (given ? [[...cells.keys()]] : subsets([...cells.keys()], MOST_GUARDS)).flatMap(
+  const candidates = (given ? [[...cells.keys()]] : subsets([...cells.keys()], MAX_GUARDS)).flatMap(
     (chosen): Candidate[] => {
       const guards = chosen.map((i) => cells[i]!);
-      if (countValuations(guards) > MOST_VALUATIONS) return [];
+      if (countValuations(guards) > MAX_VALUATIONS) return [];
       const coarsen = (all: readonly number[]): number =>
         chosen.reduce((sum, i) => sum * cells[i]!.size + all[i]!, 0);
       const coarse = new Map(codes.map(([fine, all]) => [fine, coarsen(all)]));

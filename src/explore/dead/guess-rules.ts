@@ -10,9 +10,9 @@ import { meets, type StateMap } from "./state-map.ts";
 import type { Evidence } from "./walks.ts";
 
 /** The messages of a set are told apart by at most so many of its first so many simple fields. */
-const [MOST_KEYS, FIRST_KEYS] = [2, 5];
+const [MAX_KEYS, FIRST_KEYS] = [2, 5];
 /** Related rules are worth their proof if they reset so many values for each sampled state. */
-const LEAST_GAIN = 0.02;
+const MIN_GAIN = 0.02;
 
 /** The `declared` rules and the guessed ones that fit in with them. No rule resets what another has as a guard. */
 export function guessRules(map: StateMap, evidence: Evidence, declared: readonly Rule[]): Rule[] {
@@ -46,7 +46,7 @@ export function resetsGuard(map: StateMap, { part }: Rule, other: Rule): boolean
 const gainOf = (guessed: readonly Guessed[]): number => guessed.reduce((sum, { gain }) => sum + gain, 0);
 
 const isWorthwhile = (related: readonly Guessed[], { isComplete, states }: Evidence): boolean =>
-  isComplete || gainOf(related) >= LEAST_GAIN * states.length;
+  isComplete || gainOf(related) >= MIN_GAIN * states.length;
 
 function ofField(map: StateMap, evidence: Evidence, leaf: number): Guessed[] {
   const held = evidence.states.map((state) => (meets(map.bits[leaf]!, state) ? 1 : 0));
@@ -73,7 +73,7 @@ function ofMessages(map: StateMap, evidence: Evidence, leaf: number, mortal: Rea
   for (const [i, state] of evidence.states.entries())
     for (const message of type.load(state, address) as Fields[]) entry(statesOf, message, () => []).push(i);
   let [best, bestKeys]: [Guessed[], readonly string[]] = [[], []];
-  for (const keys of subsets(map.keysOf(leaf).slice(0, FIRST_KEYS), MOST_KEYS)) {
+  for (const keys of subsets(map.keysOf(leaf).slice(0, FIRST_KEYS), MAX_KEYS)) {
     // Once a field has paid, further fields only refine its classes.
     if (keys.length > bestKeys.length && !bestKeys.every((name) => keys.includes(name))) continue;
     const classes = new Map<string, { readonly fields: Fields; readonly held: number[] }>();

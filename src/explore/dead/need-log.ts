@@ -1,12 +1,12 @@
 /** Records in which sampled states a step needs each part, and what else that step has read. */
 
 import { entry } from "../../schema/plain/entry.ts";
-import type { Fields, Part } from "./rules.ts";
+import type { Fields, ResetPart } from "./rules.ts";
 import type { StateMap } from "./state-map.ts";
 
 /** The evidence that a part is live. */
 export interface Need {
-  readonly part: Part;
+  readonly part: ResetPart;
   /** The numbers of the states in which a step depends on it. */
   readonly states: number[];
   /** How often those steps have read each cell, early reads counting more. Its guards are among them. */
@@ -17,7 +17,7 @@ export class NeedLog {
   /** The number of the state whose steps are taken. */
   state = 0;
   /** While the state is made up, nothing is recorded, and this receives the needed parts. */
-  unrecorded: Part[] | undefined;
+  unrecorded: ResetPart[] | undefined;
   /** For each leaf, the need for its value, and for which value it holds if it is an option. */
   readonly ofLeaves: readonly { readonly value: Need; readonly content: Need | undefined }[];
   readonly #map: StateMap;
@@ -38,7 +38,7 @@ export class NeedLog {
     return [...this.#needs.values()];
   }
 
-  #needOf(key: string, part: () => Part): Need {
+  #needOf(key: string, part: () => ResetPart): Need {
     return entry(this.#needs, key, () => ({ part: part(), states: [], beside: new Map() }));
   }
 

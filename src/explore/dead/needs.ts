@@ -1,7 +1,7 @@
 /** Collects the evidence about one part: where it is needed, and which cells may be its guards. */
 
 import type { Cell } from "./cells.ts";
-import type { Part } from "./rules.ts";
+import type { ResetPart } from "./rules.ts";
 import { meets, overlap, type StateMap } from "./state-map.ts";
 import type { Evidence } from "./walks.ts";
 
@@ -15,10 +15,10 @@ export interface Needs {
 }
 
 /** So many cells with at most so many codes each can be guards. Their valuations must be exact numbers. */
-const [MOST_CELLS, MOST_CODES] = [7, 128];
-const MOST_LOOKS_WEIGHED = 64;
+const [MAX_CELLS, MAX_CODES] = [7, 128];
+const MAX_LOOKS_WEIGHED = 64;
 
-export function needsOf(map: StateMap, { needs, looks }: Evidence, part: Part): Needs {
+export function needsOf(map: StateMap, { needs, looks }: Evidence, part: ResetPart): Needs {
   const needed = new Set<number>();
   const weights = new Map<number, number>();
   const weigh = (cell: number, weight: number): void =>
@@ -30,7 +30,7 @@ export function needsOf(map: StateMap, { needs, looks }: Evidence, part: Part): 
   const [inSteps, bits] = [[...needed], map.bitsOf(part)];
   const read = looks.filter(({ touched }) => meets(bits, touched));
   for (const { states } of read) for (const state of states) needed.add(state);
-  for (const { touched, states } of read.slice(0, MOST_LOOKS_WEIGHED)) {
+  for (const { touched, states } of read.slice(0, MAX_LOOKS_WEIGHED)) {
     const cells = [...map.cells.keys()].filter(
       (cell) => (touched[map.cells[cell]!.word]! & map.cells[cell]!.mask) !== 0,
     );
@@ -41,12 +41,12 @@ export function needsOf(map: StateMap, { needs, looks }: Evidence, part: Part): 
   const cells = [...weights]
     .sort(([, a], [, b]) => b - a)
     .map(([cell]) => map.cells[cell]!)
-    .filter(({ leaf, size }) => leaf.pattern !== pattern && size <= MOST_CODES);
-  return { needed, inSteps, cells: cells.slice(0, MOST_CELLS) };
+    .filter(({ leaf, size }) => leaf.pattern !== pattern && size <= MAX_CODES);
+  return { needed, inSteps, cells: cells.slice(0, MAX_CELLS) };
 }
 
 /** Whether a need for one part is a need for some of the other. */
-export function concerns(one: Part, other: Part): boolean {
+export function concerns(one: ResetPart, other: ResetPart): boolean {
   if (one.leaf !== other.leaf || one.kind !== other.kind) return false;
   return one.kind !== "messages" || other.kind !== "messages" || overlap(one.fields, other.fields);
 }

@@ -11,14 +11,14 @@ import { choiceLoops } from "../steps/choice-loops.ts";
 import { offHeap } from "../steps/words.ts";
 import { type Codes, codeIn, setCode } from "./cells.ts";
 import { NeedLog } from "./need-log.ts";
-import type { Fields, Part } from "./rules.ts";
+import type { Fields, ResetPart } from "./rules.ts";
 import { addBits, meets, type StateMap } from "./state-map.ts";
 import {
   type BodyCall,
   type CallWatcher,
   isHarmless,
-  MOST_LOOKS,
-  MOST_TESTED,
+  MAX_LOOKS,
+  MAX_TESTED,
   watchedCall,
 } from "./watched-call.ts";
 
@@ -32,7 +32,7 @@ export interface ObservedStep {
 /** The last so many cells that were read before a body may be what a `where` has asked about its choice. */
 const FILTER_CELLS = 4;
 /** A query of a set that reads more bits is no guard. */
-const MOST_GUARD_BITS = 3;
+const MAX_GUARD_BITS = 3;
 
 export class Observer implements Watcher, CallWatcher {
   readonly reads: Int32Array;
@@ -111,9 +111,9 @@ export class Observer implements Watcher, CallWatcher {
   }
 
   /** The parts of a leaf that the steps of a state need. The state may be unreachable, so nothing is recorded. */
-  neededIn(state: Int32Array, leaf: number): Part[] {
-    const parts: Part[] = [];
-    this.#trial = { leaf, lastLook: this.looks + MOST_LOOKS };
+  neededIn(state: Int32Array, leaf: number): ResetPart[] {
+    const parts: ResetPart[] = [];
+    this.#trial = { leaf, lastLook: this.looks + MAX_LOOKS };
     this.log.unrecorded = parts;
     this.stepsOf(state, -1);
     this.#trial = this.log.unrecorded = undefined;
@@ -129,7 +129,7 @@ export class Observer implements Watcher, CallWatcher {
       throw new RangeError("a body does not end");
     if (this.#isRepeating) return;
     const { leafAt, cellAt, cells } = this.#map;
-    const isNarrow = bitCount(mask) <= MOST_GUARD_BITS;
+    const isNarrow = bitCount(mask) <= MAX_GUARD_BITS;
     for (let bits = mask & ~this.#overwritten[word]!; bits !== 0; ) {
       const at = 32 * word + 31 - Math.clz32(bits & -bits);
       const [leaf, cell] = [leafAt[at]!, cellAt[at]!];
@@ -174,7 +174,7 @@ export class Observer implements Watcher, CallWatcher {
 
   /** The messages for which a test has the result `sought`. If that cannot be told, no fields, which all messages have. */
   #passing(leaf: number, test: (element: never) => unknown, sought: boolean): readonly Fields[] {
-    const type = this.#map.messagesOf(leaf, MOST_TESTED);
+    const type = this.#map.messagesOf(leaf, MAX_TESTED);
     if (type === undefined || !isHarmless(test)) return [{}];
     this.looks += type.size;
     try {
@@ -241,7 +241,7 @@ export class Observer implements Watcher, CallWatcher {
     const stored = codeIn(before, codes);
     setCode(before, codes, code);
     after.set(before);
-    this.#lastLook = this.looks + MOST_LOOKS;
+    this.#lastLook = this.looks + MAX_LOOKS;
     try {
       const other = muted(() => call.again(draft));
       if (other === false || answer === false) return other === answer;

@@ -32,7 +32,7 @@ import type { BodyCall, CallWatcher } from "./watched-call.ts";
 type Step = Pick<BodyCall, "action" | "choice">;
 
 /** A call is repeated with at most so many combinations of dead values. */
-const MOST_TRIALS = 256;
+const MAX_TRIALS = 256;
 
 /** Ends the expansion of a state in which the proof has failed. */
 const REFUTED = new Error("a value is not dead");
@@ -225,7 +225,7 @@ export class DeadProof implements CallWatcher {
       accesses.beginTrial();
       const other = call.again(draft);
       this.#judge(call, other);
-      let differs = (other === false) !== (answer === false) || ++trials > MOST_TRIALS;
+      let differs = (other === false) !== (answer === false) || ++trials > MAX_TRIALS;
       if (other !== false) {
         this.#reset.reset();
         for (let i = 0; i < after.length; i++) differs ||= after[i] !== this.#expected[i];

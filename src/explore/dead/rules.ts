@@ -7,7 +7,7 @@ import { withAncestors } from "../../schema/plain/ancestors.ts";
 import { entry } from "../../schema/plain/entry.ts";
 
 /** What a rule resets, in the leaf with this number. */
-export type Part =
+export type ResetPart =
   /** The whole value. */
   | { readonly kind: "value"; readonly leaf: number }
   /** Which value an option holds. Whether it holds one stays. */
@@ -18,7 +18,7 @@ export type Part =
 export type Fields = { readonly [name: string]: unknown };
 
 export interface Rule {
-  readonly part: Part;
+  readonly part: ResetPart;
   /** The numbers of cells. Their codes are the digits of a *valuation*, the first one leading. */
   readonly guards: readonly number[];
   /** The valuations in which the part is dead. */

@@ -13,7 +13,7 @@ import { OptionType } from "../../schema/types/values.ts";
 import { unwrapped } from "../../schema/types/wide.ts";
 import { leavesIn } from "../reduce/symmetry.ts";
 import { type Cell, type Codes, cellsOf, codesAt } from "./cells.ts";
-import type { Fields, Part, Rule } from "./rules.ts";
+import type { Fields, ResetPart, Rule } from "./rules.ts";
 
 /** A parameter of an action that is drawn from a set of messages. */
 export interface Draw {
@@ -23,9 +23,9 @@ export interface Draw {
 }
 
 /** A step may read a dead field with at most so many values, since the proof repeats it for each. */
-const MOST_VALUES = 16;
+const MAX_VALUES = 16;
 /** The proof lets an action receive each message of a type that has at most so many. */
-const MOST_RECEIVED = 2 ** 14;
+const MAX_RECEIVED = 2 ** 14;
 
 const maps = new WeakMap<Instance, StateMap>();
 
@@ -74,14 +74,14 @@ export class StateMap {
       );
     });
     const [only] = draws;
-    if (draws.length === 1 && this.recordsIn(only!.leaf) && this.messagesOf(only!.leaf, MOST_RECEIVED))
+    if (draws.length === 1 && this.recordsIn(only!.leaf) && this.messagesOf(only!.leaf, MAX_RECEIVED))
       return draws;
     for (const { leaf } of draws) this.#kept.add(leaf);
     return [];
   }
 
   /** The bits that count each of the faults which receive the messages of a part. */
-  countsOfFaultsOn({ kind, leaf }: Part): Bits[] {
+  countsOfFaultsOn({ kind, leaf }: ResetPart): Bits[] {
     const draws = this.draws.filter((draw) => kind === "messages" && draw.leaf === leaf);
     return draws.map(({ action }) => this.countOf(action)).filter((bits) => bits.length > 0);
   }
@@ -112,7 +112,7 @@ export class StateMap {
   /** The fields by which rules tell the messages of a set apart. */
   keysOf(leaf: number): string[] {
     const isSimple = (type: Scalar<unknown>): boolean =>
-      type.size <= MOST_VALUES &&
+      type.size <= MAX_VALUES &&
       internedIn(type).length === 0 &&
       type.values().every((one) => Object(one) !== one);
     return this.recordsIn(leaf)!.fields.flatMap(([name, type]) => (isSimple(type) ? name : []));
@@ -123,7 +123,7 @@ export class StateMap {
     const { type, address } = this.leaves[leaf]!;
     const isDense = type instanceof SetPlace && type.sparse === undefined && !this.recordsIn(leaf);
     const size = type instanceof Scalar ? type.size : isDense ? 2 ** type.item.size : Infinity;
-    return size <= MOST_VALUES && internedIn(type).length === 0
+    return size <= MAX_VALUES && internedIn(type).length === 0
       ? codesAt(address as Position, size)
       : undefined;
   }
@@ -135,7 +135,7 @@ export class StateMap {
   }
 
   /** The bits that hold a part. In a sorted set, a message can be in any. */
-  bitsOf(part: Part): Bits {
+  bitsOf(part: ResetPart): Bits {
     const { type, address } = this.leaves[part.leaf]!;
     if (
       part.kind !== "messages" ||
@@ -165,7 +165,7 @@ export class StateMap {
   }
 
   /** The name that a report gives to a part and its relatives. */
-  nameOf({ kind, leaf }: Part): string {
+  nameOf({ kind, leaf }: ResetPart): string {
     const { pattern } = this.leaves[leaf]!;
     return kind === "content" ? `${pattern} (unless null)` : pattern;
   }

@@ -12,7 +12,7 @@ import { withinTime } from "../steps/within-time.ts";
 import { codeIn } from "./cells.ts";
 import type { Need } from "./need-log.ts";
 import { type ObservedStep, Observer } from "./observer.ts";
-import type { Part } from "./rules.ts";
+import type { ResetPart } from "./rules.ts";
 import type { StateMap } from "./state-map.ts";
 import { PATIENCE_MILLISECONDS } from "./watched-call.ts";
 
@@ -25,7 +25,7 @@ export interface Evidence {
   readonly looks: readonly { readonly touched: Int32Array; readonly states: readonly number[] }[];
   readonly hasFired: readonly boolean[];
   /** The parts of a leaf that the steps of any state need. */
-  neededIn(state: Int32Array, leaf: number): readonly Part[];
+  neededIn(state: Int32Array, leaf: number): readonly ResetPart[];
   /** Runs work that asks {@link neededIn}.  @throws TimedOut */
   readonly inTime: <T>(work: () => T) => T;
   /** Whether the walks have found all the states that they can. */
@@ -33,9 +33,9 @@ export interface Evidence {
 }
 
 /** The walks end at so many states or reads, or after so many walks in a row that find no new state. */
-const [MOST_STATES, MOST_READS, MOST_IN_VAIN] = [1200, 3_000_000, 40];
+const [MAX_STATES, MAX_READS, MAX_IN_VAIN] = [1200, 3_000_000, 40];
 const LONGEST_WALK = 200;
-const MOST_FIRST_STATES = 200;
+const MAX_FIRST_STATES = 200;
 
 /**
  * @param patience how many milliseconds a walk may take on which bodies also get made-up values; with 0, none are made up
@@ -44,7 +44,7 @@ const MOST_FIRST_STATES = 200;
 export function gatherEvidence(
   map: StateMap,
   properties: readonly string[],
-  mostStates = MOST_STATES,
+  mostStates = MAX_STATES,
   patience = PATIENCE_MILLISECONDS,
 ): Evidence {
   try {
@@ -85,10 +85,10 @@ class Walks {
 
   take(mostStates: number): Evidence {
     const [observer, states] = [this.#observer, this.#states];
-    const first = firstStates(this.#map.instance, MOST_FIRST_STATES);
-    const goesOn = (): boolean => states.length < mostStates && observer.looks < MOST_READS;
+    const first = firstStates(this.#map.instance, MAX_FIRST_STATES);
+    const goesOn = (): boolean => states.length < mostStates && observer.looks < MAX_READS;
     const inTime = <T>(work: () => T): T => withinTime(this.#patience || Infinity, work);
-    for (let walk = 0, inVain = 0; first.length > 0 && inVain < MOST_IN_VAIN && goesOn(); walk++) {
+    for (let walk = 0, inVain = 0; first.length > 0 && inVain < MAX_IN_VAIN && goesOn(); walk++) {
       const starts = walk % 2 === 0 || this.#novel.length === 0 ? first : this.#novel;
       const known = states.length;
       inTime(() => this.#walk(starts[this.#random(starts.length)]!, goesOn));

@@ -42,13 +42,13 @@ export function watchedCall(
 }
 
 /** A body that runs on values which no reachable state has may loop for ever. It is stopped after so many reads. */
-export const MOST_LOOKS = 100_000;
+export const MAX_LOOKS = 100_000;
 
 /** How long code may run on a value that no real state need have. */
 export const PATIENCE_MILLISECONDS = 4000;
 
 /** The test of a query is tried on each message of a type that has at most so many. */
-export const MOST_TESTED = 1024;
+export const MAX_TESTED = 1024;
 
 const HARMLESS = /=>|[=!<>]==?|\.(includes|has|get|at)\(|\b(if|return)\s*\(|^(function\b)?[\w$\s]*\(/g;
 const MAY_CHANGE = /=|\+\+|--|`|\bdelete\b|\[native|[\w$\]).]\s*\(/;

@@ -10,7 +10,7 @@ import type { Unit } from "../../schema/drafts/unit.ts";
 import { hashSource, maskSource, numberTuple, placeSource, reserveTuples, type Tuples } from "./tuples.ts";
 
 /** The most words of a sheet, and of a state that has only two sheets. */
-const MOST_WORDS = 8;
+const MAX_WORDS = 8;
 
 /** A node of the tree: a word of the state, padding (which counts as the word 0), or a tuple of parts. */
 type Part = Folded | { readonly word: number } | "nothing";
@@ -30,7 +30,7 @@ interface Plan {
 }
 
 function sheetsOf(words: number): number {
-  return words <= MOST_WORDS ? 2 : 2 ** Math.max(2, Math.ceil(Math.log2(words / MOST_WORDS)));
+  return words <= MAX_WORDS ? 2 : 2 ** Math.max(2, Math.ceil(Math.log2(words / MAX_WORDS)));
 }
 
 function planOf(words: number): Plan {

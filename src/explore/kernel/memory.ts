@@ -31,7 +31,7 @@ const PARCELS = 64;
 export const SLACK = 4096;
 /** log2 of the initial slots of the whole table, and of the fewest slots of a share. */
 const FIRST_TABLE_BITS = 16;
-const LEAST_SHARE_BITS = 12;
+const MIN_SHARE_BITS = 12;
 const MAX_TABLE_BITS = 30;
 /**
  * The load factor at which the table grows, by the words of a slot; and the slots to reserve for each state, with a
@@ -40,9 +40,9 @@ const MAX_TABLE_BITS = 30;
 const LOAD_LIMITS = [0, 0.8, 0.7];
 const SLOTS_PER_STATE = 1.5;
 /** States of up to this many words are not folded, since they are faster to look up whole. */
-const MOST_WHOLE = 8;
+const MAX_WHOLE = 8;
 /** An index + 1 must leave some bits of a word for the tag. */
-const MOST_STATES = 2 ** 30 - BLOCK;
+const MAX_STATES = 2 ** 30 - BLOCK;
 /**
  * The fraction of memory in which a search on disk holds states. Dictionaries need most of it, since they never go to
  * disk.
@@ -50,9 +50,9 @@ const MOST_STATES = 2 ** 30 - BLOCK;
 const HELD_PART = { alone: 3 / 4, besideDictionaries: 1 / 8 };
 /** Bytes of the table for each held state, just after it has grown; and the most states that are held. */
 const HELD_TABLE_BYTES = 7.5;
-const MOST_HELD = 2 ** 28;
+const MAX_HELD = 2 ** 28;
 /** A search that resets dead values runs out of time long before memory, so it keeps longer states whole. */
-const MOST_WHOLE_REDUCED = 12;
+const MAX_WHOLE_REDUCED = 12;
 /** The most levels of a search: more than there is time for. */
 export const MAX_DEPTH = 1 << 26;
 
@@ -173,19 +173,19 @@ export function reserve(
 ): Memory {
   const reservable = reservableBytes();
   const bytes = Math.min(wantedBytes, reservable);
-  const areFolded = !isTiny && (words <= 2 || words > (resetsDead ? MOST_WHOLE_REDUCED : MOST_WHOLE));
+  const areFolded = !isTiny && (words <= 2 || words > (resetsDead ? MAX_WHOLE_REDUCED : MAX_WHOLE));
   const kept = areFolded ? 2 : words;
   const slotWords = areFolded || onDisk ? 1 : 2;
   const perState = bytesOfBlock(kept) / BLOCK + 8 * slotWords;
   const fitting = Math.floor(onDisk ? onDisk.maxBytes / (4 * kept) : bytes / perState);
-  const states = Math.min(MOST_STATES, Math.max(BLOCK * 64, fitting));
+  const states = Math.min(MAX_STATES, Math.max(BLOCK * 64, fitting));
   const blocks = Math.ceil(states / BLOCK);
   const heldBytes = bytes * HELD_PART[areFolded || onDisk?.hasInterned ? "besideDictionaries" : "alone"];
-  const maxHeld = Math.min(states, MOST_HELD, heldBytes / (4 * kept + HELD_TABLE_BYTES));
+  const maxHeld = Math.min(states, MAX_HELD, heldBytes / (4 * kept + HELD_TABLE_BYTES));
   const disk = onDisk && reserveDisk({ maxHeld, ...onDisk }, workers, BATCH);
   const inArena = disk ? workers * disk.listRoom : blocks * BLOCK;
   const sharedBits = Math.ceil(Math.log2(workers));
-  const firstBits = Math.max(LEAST_SHARE_BITS, FIRST_TABLE_BITS - sharedBits);
+  const firstBits = Math.max(MIN_SHARE_BITS, FIRST_TABLE_BITS - sharedBits);
   const slots = Math.min(states * SLOTS_PER_STATE, reservable / 4);
   const wantedBits = Math.ceil(Math.log2(slots / workers));
   const tableBits = Math.min(

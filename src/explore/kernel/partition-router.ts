@@ -50,7 +50,7 @@ export interface Outgoing {
 /** Smaller pieces cost more for each state. */
 const PIECE_WORDS = 2 ** 17;
 /** With more unsent pieces than this, the workers wait for the network. */
-const MOST_UNSENT = 32;
+const MAX_UNSENT = 32;
 /** A timeout is needed, because not everything that stops a search wakes the workers. */
 const IDLE_MILLISECONDS = 100;
 const CONGESTED_MILLISECONDS = 2;
@@ -124,7 +124,7 @@ export class PartitionRouter {
       Atomics.add(traffic, Traffic.taken, 1);
       port.postMessage(null);
     }
-    if (Atomics.load(traffic, Traffic.unsent) <= MOST_UNSENT) return true;
+    if (Atomics.load(traffic, Traffic.unsent) <= MAX_UNSENT) return true;
     Atomics.wait(traffic, Traffic.wakeUps, traffic[Traffic.wakeUps]!, CONGESTED_MILLISECONDS);
     return false;
   }

@@ -28,19 +28,19 @@ const Count = {
 
 const FIRST_BITS = 12;
 /** Larger slot numbers are slower to compute with. */
-const MOST_BITS = 30;
+const MAX_BITS = 30;
 /** Marks a slot while its tuple is being written. */
 const CLAIMED = -1;
 /** The load factor at which the slots should double, and the one at which nothing is added until they have. */
 const CROWDED = 0.5;
 const FULL = 0.75;
 /** Threads that may each add a tuple at the same time. */
-const MOST_WORKERS = 1024;
+const MAX_WORKERS = 1024;
 
 /** Reserves room for as many tuples as `bytes` can hold. */
 export function reserveTuples(width: number, bytes: number): Tuples {
   const wanted = Math.ceil(Math.log2(bytes / (4 * width + 4 / CROWDED) / CROWDED));
-  const slots = 2 ** Math.min(MOST_BITS, Math.max(FIRST_BITS, wanted));
+  const slots = 2 ** Math.min(MAX_BITS, Math.max(FIRST_BITS, wanted));
   const counts = shared(Count.length);
   counts[Count.bits] = FIRST_BITS;
   return {
@@ -130,7 +130,7 @@ export function refillTuples(store: Tuples, count: number, bytes: number): boole
 
 function isFull(store: Tuples): boolean {
   const count = countTuples(store);
-  return count > FULL * slotsOf(store) || (count + MOST_WORKERS) * store.width > store.entries.length;
+  return count > FULL * slotsOf(store) || (count + MAX_WORKERS) * store.width > store.entries.length;
 }
 
 /** Whether the slots should grow before more tuples are added. */

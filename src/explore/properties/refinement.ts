@@ -7,7 +7,7 @@ import type { Instance } from "../../model/instance.ts";
 import { type Refines, type Specification, STUTTER, viewIn } from "../../model/property.ts";
 import { checkFirstView, checkViewStep } from "../../model/violation.ts";
 import { Interner } from "../steps/interner.ts";
-import { MOST_BYTES, StateMemo } from "../steps/memo.ts";
+import { MAX_BYTES, StateMemo } from "../steps/memo.ts";
 import type { Ask } from "../steps/property-calls.ts";
 import type { Finding, Found, Seen } from "./finding.ts";
 import type { EdgeCheck } from "./property-check.ts";
@@ -87,7 +87,7 @@ export class Refinement implements EdgeCheck {
   }
 
   #judge(before: Int32Array, after: Int32Array, afterClass: number): Verdict {
-    if (this.#pairs.bytes > MOST_BYTES) this.#forgetPairs();
+    if (this.#pairs.bytes > MAX_BYTES) this.#forgetPairs();
     this.#pair[0] = this.#sourceClass;
     this.#pair[1] = afterClass;
     const known = this.#pairs.size;

@@ -20,9 +20,9 @@ import {
 import { affordable, Canonicalizer, type IdGroup, idsOf, sortable } from "./symmetry.ts";
 
 /** All subsets of a sort's bundles of sites are tried, if it has at most so many. */
-const MOST_BUNDLES = 13;
+const MAX_BUNDLES = 13;
 /** A subset is first tried on the steps of so many states. At most so many of those that pass get the whole test. */
-const [SAMPLES, MOST_TESTED] = [100, 8];
+const [SAMPLES, MAX_TESTED] = [100, 8];
 
 /**
  * Like `findSymmetry`. Where not all ids of a sort are interchangeable, it looks for the most sites at which they are.
@@ -64,7 +64,7 @@ function roleOf(instance: Instance, properties: readonly string[], group: IdGrou
     steps: steps.of(state),
   }));
   const bundles = bundlesOf(ids, samples);
-  if (bundles.length > MOST_BUNDLES) return undefined;
+  if (bundles.length > MAX_BUNDLES) return undefined;
   const trial = new Trial(instance, group, all, samples);
   const subsets = Array.from({ length: 2 ** bundles.length - 2 }, (_, i) => {
     const chosen = bundles.filter((_, bundle) => ((i + 1) >>> bundle) & 1).flat();
@@ -75,7 +75,7 @@ function roleOf(instance: Instance, properties: readonly string[], group: IdGrou
     if (!trial.passes(sites)) continue;
     const role = sortable(instance, { ...group, sites });
     if (isInterchangeable(instance, properties, role)) return role;
-    if (++tested === MOST_TESTED) break;
+    if (++tested === MAX_TESTED) break;
   }
   return undefined;
 }

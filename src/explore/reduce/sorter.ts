@@ -1,7 +1,7 @@
 /** Sorts the interchangeable ids of a state by their keys, with generated code that reads keys and exchanges neighbours. */
 
 import { Unit } from "../../schema/drafts/unit.ts";
-import { type Exchange, exchangeOf, type Move } from "../../schema/exchange.ts";
+import { type BitMove, type Exchange, exchangeOf } from "../../schema/exchange.ts";
 import { type Digest, keysOf, type Piece, type Relation } from "../../schema/id-keys.ts";
 import type { MovedIds } from "../../schema/moved-ids.ts";
 
@@ -162,7 +162,7 @@ function codeSource(word: string, shift: number, bits: number): string {
 
 function exchangeSource(unit: Unit, { moves, rewrites }: Exchange, words: number): string {
   const kept = new Int32Array(words).fill(-1);
-  const masks = new Map<string, { move: Move; mask: number }>();
+  const masks = new Map<string, { move: BitMove; mask: number }>();
   const terms: string[][] = Array.from({ length: words }, () => []);
   for (const move of moves) {
     const { from, to, bits, table } = move;

@@ -65,7 +65,7 @@ interface Field extends Bits {
 }
 
 /** Fields with more values are not tested for a threshold from which they disable a move. */
-const MOST_VALUES = 64;
+const MAX_VALUES = 64;
 
 /** Chooses the steps of a stubborn set in a state. */
 export class StubbornSteps {
@@ -320,7 +320,7 @@ export class StubbornSteps {
   /** Fields of a type that no step has lowered. The fields of different nodes share a type, and are treated alike. */
   get #rising(): Field[] {
     const lowered = new Set(this.#fields.filter((_, i) => this.#lowered[i]).map(({ type }) => type));
-    return this.#fields.filter(({ type }) => !lowered.has(type) && type.size > 1 && type.size <= MOST_VALUES);
+    return this.#fields.filter(({ type }) => !lowered.has(type) && type.size > 1 && type.size <= MAX_VALUES);
   }
 
   /**

@@ -233,7 +233,7 @@ export class PropertySubject implements Subject {
         return JSON.stringify(view);
       }, VIEW_WORK);
       this.#proof?.ofProperty(shown);
-      if (views.size > MOST_VIEWS) for (const known of [views, verdicts]) known.clear();
+      if (views.size > MAX_VIEWS) for (const known of [views, verdicts]) known.clear();
       return entry(views, text, () => ({ text, view }));
     };
     const memo = new StateMemo(this.#instance, viewOf, [this.reads], MEMO_BYTES);
@@ -251,7 +251,7 @@ export class PropertySubject implements Subject {
 }
 
 /** The limits of what the test of one property remembers. */
-const [MEMO_BYTES, MOST_VIEWS] = [2 ** 22, 2 ** 14];
+const [MEMO_BYTES, MAX_VIEWS] = [2 ** 22, 2 ** 14];
 
 /** Liveness properties do not get here, since they rule out the reduction. */
 function holdsIn(property: Exclude<Property<unknown>, { kind: "step" }>, draft: unknown): boolean {

@@ -12,7 +12,7 @@ import { entry } from "../../schema/plain/entry.ts";
 import { exchanging, mentions, rename } from "../../schema/renaming.ts";
 import { SetPlace } from "../../schema/types/set.ts";
 import { EnabledSteps } from "../steps/enabled-steps.ts";
-import { type Footprints, type Move, Moves } from "../steps/moves.ts";
+import { type Footprints, type MoveDescription, Moves } from "../steps/moves.ts";
 import { firstStates, sample } from "../steps/sample.ts";
 import { bitsIn } from "./dependence.ts";
 import { Images } from "./images.ts";
@@ -104,7 +104,7 @@ function stepsIn(moves: Moves, state: Int32Array): { move: number; after: Int32A
 /** For each action, the ways in which an exchange could map its moves. In a role, any parameter may keep its ids. */
 function candidatesFor(
   { transitions }: Instance,
-  moves: readonly Move[],
+  moves: readonly MoveDescription[],
   { ids, image, isRole }: { readonly ids: MovedIds; readonly image: Image; readonly isRole: boolean },
 ): ((move: number) => number)[][] {
   return transitions.map(({ parameters }, action) => {

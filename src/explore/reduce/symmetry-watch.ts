@@ -43,7 +43,7 @@ const OF_PROGRAM: Allowance = { work: 0, share: 1 / 512 };
 /** Each action is tested in the first so many states in which it is enabled. */
 const [ENABLED_STATES, ENABLED_STATES_OF_PROGRAM] = [100, 3];
 /** Up to so many permutations are all tried in every test, and where a branch first runs. */
-const [FEW_PERMUTATIONS, MOST_PERMUTATIONS] = [24, 720];
+const [FEW_PERMUTATIONS, MAX_PERMUTATIONS] = [24, 720];
 /** With more, whole orbits of cases are tested until this part of the work is left, and then random permutations. */
 const LEFT_AFTER_ORBITS = 3 / 4;
 /** Each branch is tested where it runs for the next so many times. That begins anew whenever the search has doubled. */
@@ -138,7 +138,7 @@ export class SymmetryWatch {
     this.#cases = new Cases(instance);
     this.#images = new Images(instance, groups);
     this.#hasFew = permutations <= FEW_PERMUTATIONS && !isProgram(instance);
-    if (permutations <= MOST_PERMUTATIONS) this.#whole = allChanges(groups).map((exchange) => [exchange]);
+    if (permutations <= MAX_PERMUTATIONS) this.#whole = allChanges(groups).map((exchange) => [exchange]);
     watchBranches(BRANCH_RUNS);
   }
 

@@ -29,9 +29,9 @@ export interface IdGroup {
 }
 
 /** The permutations of all groups but the largest are enumerated, up to this many. Further groups are not used. */
-const MOST_RENAMINGS = 720;
+const MAX_RENAMINGS = 720;
 /** The largest group of ids that have no keys to sort by, since all their permutations are tried. */
-const MOST_UNSORTED = 6;
+const MAX_UNSORTED = 6;
 
 /** All ids of every sort that a model's states have. */
 export function allGroups(instance: Instance): IdGroup[] {
@@ -65,7 +65,7 @@ export function idsOf(instance: Instance, { sort, sites }: IdGroup): MovedIds {
 /** Truncates a group whose ids cannot be sorted, so that trying all its permutations stays affordable. */
 export function sortable(instance: Instance, group: IdGroup): IdGroup {
   const { areSigns } = keysOf(idsOf(instance, group), instance.words);
-  return !areSigns ? group : { ...group, size: Math.min(group.size, MOST_UNSORTED) };
+  return !areSigns ? group : { ...group, size: Math.min(group.size, MAX_UNSORTED) };
 }
 
 /** The groups that are cheap enough to use together, the largest first. */
@@ -75,7 +75,7 @@ export function affordable(groups: readonly IdGroup[]): IdGroup[] {
   let renamings = 1;
   const tried = others.filter(({ size }) => {
     const more = renamings * factorial(size);
-    if (more > MOST_RENAMINGS) return false;
+    if (more > MAX_RENAMINGS) return false;
     renamings = more;
     return true;
   });

@@ -17,16 +17,16 @@ export interface Growing extends Measure {
 /** How many levels are compared with the first. They are evenly spaced up to the newest complete one. */
 const LEVELS = 4;
 /** In a shallower search, every model seems to grow for ever. A field without a declared bound needs a deeper one. */
-const LEAST_DEPTH = 6;
-const LEAST_DEPTH_WITHOUT_END = 20;
+const MIN_DEPTH = 6;
+const MIN_DEPTH_WITHOUT_END = 20;
 /** A field whose range is smaller than this is ignored, since its bound is near. */
-const LEAST_ROOM = 32;
+const MIN_ROOM = 32;
 /** So is a field that cannot grow this many times as much as it has grown so far. */
-const LEAST_PROSPECT = 4;
+const MIN_PROSPECT = 4;
 /** A field is levelling off if its late growth is less than this fraction of its early growth. */
 const STEADINESS = 0.6;
 const SAMPLES_A_LEVEL = 5000;
-const MOST_NAMED = 3;
+const MAX_NAMED = 3;
 
 /** The range of a measure in one level. */
 interface Extent {
@@ -41,7 +41,7 @@ interface Extent {
 export function growingFields(instance: Instance, memory: Memory, samples = SAMPLES_A_LEVEL): Growing[] {
   const { control, levels, fill } = memory;
   const newest = control[Control.depth]!;
-  if (newest < LEAST_DEPTH) return [];
+  if (newest < MIN_DEPTH) return [];
   const depths = Array.from({ length: LEVELS + 1 }, (_, i) => Math.round((newest * i) / LEVELS));
   const widthOf = (depth: number): number =>
     fill.subarray(levels[depth]!, levels[depth + 1]!).reduce((sum, states) => sum + states, 0);
@@ -53,7 +53,7 @@ export function growingFields(instance: Instance, memory: Memory, samples = SAMP
   const ranked = found.sort((a, b) => b.prospect - a.prospect).map(({ growing }) => growing);
   return ranked
     .filter(({ field }) => !ranked.some((other) => isWithin(field, other.field)))
-    .slice(0, MOST_NAMED);
+    .slice(0, MAX_NAMED);
 }
 
 /** Describes the growth of a measure, or its decline if `way` is −1. The result is empty unless the trend is steady. */
@@ -74,9 +74,9 @@ function growthOf(
   const middle = known.length >> 1;
   const [first, half, last] = [known[0]!, known[middle]!, known.at(-1)!];
   const [early, late] = [(half - first) / middle, (last - half) / (known.length - 1 - middle)];
-  const prospect = end === null ? LEAST_PROSPECT : (end - last) / (last - origin);
-  if (late < STEADINESS * early || prospect < LEAST_PROSPECT) return [];
-  if (end === null && depths.at(-1)! < LEAST_DEPTH_WITHOUT_END) return [];
+  const prospect = end === null ? MIN_PROSPECT : (end - last) / (last - origin);
+  if (late < STEADINESS * early || prospect < MIN_PROSPECT) return [];
+  if (end === null && depths.at(-1)! < MIN_DEPTH_WITHOUT_END) return [];
   const levels = known.map((size, i) => ({ depth: depths[start + i]!, size: way * size }));
   return [{ prospect, growing: { ...measure, levels } }];
 }
@@ -91,7 +91,7 @@ function extentsIn(
   const { fill, levels } = memory;
   const extents = new Map<Measure, (Extent | undefined)[]>();
   const state = new Int32Array(memory.words);
-  const gauge = gaugeOf(root, LEAST_ROOM);
+  const gauge = gaugeOf(root, MIN_ROOM);
   if (gauge === undefined) return extents;
   for (const [i, depth] of depths.entries()) {
     const note = (measure: Measure, size: number): void => {

@@ -6,8 +6,8 @@ import { runInNewContext } from "node:vm";
 /** The fraction of the heap at which to act. The rest is left to the current step and to the garbage collector. */
 const FULL = 0.6;
 /** The most calls of `hasRoom`, and the most calls of properties, between two measurements. */
-const MOST_CALLS = 32;
-const MOST_PROPERTY_CALLS = 64;
+const MAX_CALLS = 32;
+const MAX_PROPERTY_CALLS = 64;
 
 export class HeapWatch {
   readonly #forget: () => void;
@@ -25,7 +25,7 @@ export class HeapWatch {
    * @returns whether there is room, perhaps after the caches were dropped.
    */
   hasRoom(propertyCalls: number): boolean {
-    if (++this.#calls < MOST_CALLS && propertyCalls - this.#propertyCalls < MOST_PROPERTY_CALLS) return true;
+    if (++this.#calls < MAX_CALLS && propertyCalls - this.#propertyCalls < MAX_PROPERTY_CALLS) return true;
     this.#calls = 0;
     this.#propertyCalls = propertyCalls;
     if (!isFull()) return true;

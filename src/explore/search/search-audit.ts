@@ -12,7 +12,7 @@ import { visitedStates } from "./visited-states.ts";
 
 /** The time for auditing a sample of a large search: a fraction of the search's time, and a minimum. */
 const SHARE = 0.01;
-const LEAST_MILLISECONDS = 5;
+const MIN_MILLISECONDS = 5;
 
 interface Options {
   readonly memory: Memory;
@@ -66,7 +66,7 @@ export class SearchAudit extends Audit {
         states: () => visitedStates(memory),
         // Only "holds" rests on all states.
         mostWork: isComplete ? auditWork : 0,
-        sampleMilliseconds: Math.max(LEAST_MILLISECONDS, SHARE * milliseconds),
+        sampleMilliseconds: Math.max(MIN_MILLISECONDS, SHARE * milliseconds),
       });
     this.auditNoted((wanted) => this.#requireSameAgain(wanted, isComplete && !isViolated));
   }

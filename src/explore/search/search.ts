@@ -21,11 +21,10 @@ import {
   stop,
   takeBlock,
 } from "../kernel/memory.ts";
-import type { Merging } from "../kernel/merging.ts";
 import type { PartitionRouter } from "../kernel/partition-router.ts";
 import { finish, type Interruptible } from "../paths/interruptible.ts";
 import { Checks } from "../properties/checks.ts";
-import { type Independence, StubbornSteps } from "../reduce/stubborn.ts";
+import { StubbornSteps } from "../reduce/stubborn.ts";
 import { SymmetryWatch } from "../reduce/symmetry-watch.ts";
 import { Activity } from "../steps/activity.ts";
 import { breach } from "../steps/contract.ts";
@@ -37,28 +36,8 @@ import { shouldRecompile } from "./recompile.ts";
 import type { SearchReport } from "./report.ts";
 import { ResumePoint } from "./resume-point.ts";
 import { SearchAudit } from "./search-audit.ts";
+import type { SearchOptions } from "./search-options.ts";
 import { Slices } from "./slices.ts";
-
-export interface SearchOptions extends Merging {
-  readonly memory: Memory;
-  readonly limits: Limits;
-  /** Names of the properties to check. */
-  readonly properties: readonly string[];
-  /** The index of this worker. */
-  readonly worker: number;
-  /** When to stop, on the clock of this thread. */
-  readonly until?: number;
-  /** In a resumed search, the blocks that the stop interrupted. They are expanded first. */
-  readonly unsettled?: readonly number[];
-  /** Called when the search pauses for a snapshot. Without it, the search cannot pause. */
-  readonly onPause?: (report: SearchReport) => void;
-  /** The observed dependence between steps, for partial-order reduction. */
-  readonly order: Independence | undefined;
-  /** All states are audited if that takes at most this much work; see `model/audit/audit.ts`. */
-  readonly auditWork?: number | undefined;
-  /** Set if this machine keeps only a partition of the states. */
-  readonly router?: PartitionRouter | undefined;
-}
 
 /** How many early states, over all workers, have their steps run twice to check that bodies are deterministic. */
 const AUDITED_STATES = 4096;
@@ -121,7 +100,9 @@ export class Search implements Listener {
       router,
       worker,
       dropsFrom,
-      ...{ groups, dead, proof },
+      groups,
+      dead,
+      proof,
       stubborn: this.#stubborn,
     });
     this.#audit = new SearchAudit(instance, options, this.#kernel.fired, ({ state, depth }) => {

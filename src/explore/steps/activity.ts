@@ -22,7 +22,7 @@ const WORDS = 5;
 const IDLE = 0;
 const FIRST = -1;
 /** Masks the counter for states without an index. {@link STATE} holds it as a number below {@link FIRST}. */
-const MOST_INDEX = 0x3fffffff;
+const MAX_INDEX = 0x3fffffff;
 
 /** The model code that a worker is running. */
 export type RunningCode =
@@ -83,7 +83,7 @@ export class Activity {
   /** The worker expands a state that has no index. */
   takeStepsOf(state: Int32Array): void {
     this.#part.set(state, WORDS);
-    this.#part[STATE] = FIRST - 1 - (this.#unindexed++ & MOST_INDEX);
+    this.#part[STATE] = FIRST - 1 - (this.#unindexed++ & MAX_INDEX);
   }
 
   ask(property: number, before: Int32Array, after?: Int32Array): void {

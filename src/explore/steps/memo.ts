@@ -42,7 +42,7 @@ class RepeatCheck {
 }
 
 /** The memory limit for the keys of one memo. */
-export const MOST_BYTES = 2 ** 26;
+export const MAX_BYTES = 2 ** 26;
 
 /** Memoizes a function of a state. */
 export class StateMemo<R> {
@@ -68,7 +68,7 @@ export class StateMemo<R> {
     instance: Instance,
     ask: (draft: unknown, words: Int32Array) => R,
     allRead: readonly Int32Array[] = [],
-    mostBytes: number = MOST_BYTES,
+    mostBytes: number = MAX_BYTES,
   ) {
     this.#view = viewsOf(instance).one;
     this.#ask = ask;
@@ -148,7 +148,7 @@ export class PairMemo<R> {
   readonly #repeatCheck = new RepeatCheck();
   #answers: R[] = [];
 
-  constructor(instance: Instance, ask: AskPair<R>, mostBytes: number = MOST_BYTES) {
+  constructor(instance: Instance, ask: AskPair<R>, mostBytes: number = MAX_BYTES) {
     this.#before = viewsOf(instance).one;
     this.#after = viewsOf(instance).other;
     this.#ask = ask;

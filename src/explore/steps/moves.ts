@@ -26,7 +26,7 @@ export interface Footprints {
 }
 
 /** What is known of a move before it is tried. */
-export interface Move {
+export interface MoveDescription {
   /** Index of the instance's transition. */
   readonly action: number;
   /** The values of its numbered parameters. */
@@ -42,13 +42,13 @@ export interface Move {
 }
 
 /** The most moves of one action. A parameter that would exceed this is not numbered. */
-const MOST_CHOICES = 1024;
+const MAX_CHOICES = 1024;
 const FIRST_CAPACITY = 64;
 
 type Numbered = { readonly name: string; readonly numbering: Numbering<unknown>; readonly address: Address };
 
 export class Moves {
-  readonly moves: readonly Move[];
+  readonly moves: readonly MoveDescription[];
   /** All bits that each move has touched so far. */
   readonly footprints: Footprints;
   /** Set when a move touches a bit for the first time. The caller clears it. */
@@ -184,7 +184,7 @@ function shapeOf(instance: Instance, { parameters }: Transition): Shape {
   for (const parameter of placed) {
     const { name, address, domain } = parameter;
     const { numbering } = domain;
-    if (numbering === undefined || choices * numbering.count > MOST_CHOICES) {
+    if (numbering === undefined || choices * numbering.count > MAX_CHOICES) {
       drawn.push(parameter);
     } else {
       choices *= numbering.count;
@@ -195,7 +195,11 @@ function shapeOf(instance: Instance, { parameters }: Transition): Shape {
 }
 
 /** The moves of one action, in the order of their numbers. */
-function movesOf({ words, transitions }: Instance, action: number, { numbered, drawn }: Shape): Move[] {
+function movesOf(
+  { words, transitions }: Instance,
+  action: number,
+  { numbered, drawn }: Shape,
+): MoveDescription[] {
   const draws = new Int32Array(words);
   for (const { domain, address } of drawn) domain.within?.mark(draws, address);
   const { body } = transitions[action]!;

@@ -12,7 +12,7 @@ export interface Bits extends Position {
 }
 
 /** Code that reads more often than this is assumed to be endless. */
-const MOST_LOOKS = 1000;
+const MAX_LOOKS = 1000;
 
 /** Thrown into code that reads an unknown bit, since model code must not see a made-up state. */
 class LooksElsewhere extends Error {}
@@ -28,7 +28,7 @@ export class PartialEvaluator {
   constructor(instance: Instance) {
     this.#words = new Int32Array(instance.words);
     const look = (word: number, mask: number): void => {
-      if (word === this.#word && (mask & ~this.#mask) === 0 && ++this.#looks <= MOST_LOOKS) return;
+      if (word === this.#word && (mask & ~this.#mask) === 0 && ++this.#looks <= MAX_LOOKS) return;
       this.#isElsewhere = true;
       throw new LooksElsewhere();
     };

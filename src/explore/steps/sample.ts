@@ -7,7 +7,7 @@ import type { EnabledSteps, Successor } from "./enabled-steps.ts";
 /** Steps of a random walk. */
 const WALK = 40;
 /** Walks through a small model meet the same states all the time, so they cache up to this many steps. */
-const MOST_KEPT_STEPS = 20_000;
+const MAX_KEPT_STEPS = 20_000;
 
 /**
  * About `count` distinct states on random walks from the `first` states; the sample is the same each time. It omits
@@ -25,7 +25,7 @@ export function sample(steps: EnabledSteps, first: readonly Int32Array[], count:
       .filter((after) => after.some((word, i) => word !== state[i]));
     if (next === undefined) return undefined;
     keptSteps += next.length;
-    seen.set(key, { state, next: keptSteps <= MOST_KEPT_STEPS ? next : [] });
+    seen.set(key, { state, next: keptSteps <= MAX_KEPT_STEPS ? next : [] });
     return next;
   };
   const random = randomBelow();

@@ -20,11 +20,11 @@ const { cpuUsage } = process;
 const TASK = Symbol.for("muchado:timed");
 const call = new Script(`globalThis[Symbol.for("muchado:timed")]()`);
 /** The longest time limit that Node takes for a script. */
-const MOST_MILLISECONDS = 2 ** 32 - 1;
+const MAX_MILLISECONDS = 2 ** 32 - 1;
 
 /** Calls `task`. A limit costs a tenth of a millisecond.  @throws TimedOut */
 export function withinTime<T>(milliseconds: number, task: () => T): T {
-  if (milliseconds > MOST_MILLISECONDS) return task();
+  if (milliseconds > MAX_MILLISECONDS) return task();
   const scope = globalThis as { [TASK]?: () => unknown };
   const [before, usage] = [{ ...alarm }, cpuUsage()];
   scope[TASK] = task;

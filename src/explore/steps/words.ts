@@ -12,12 +12,12 @@ export function offHeap(words: number): Int32Array {
  * glibc takes a buffer between these sizes from its heap once a similar one was freed. Then every page is resident, and few are
  * given back: each of many small searches would keep megabytes. A larger buffer is mapped, and costs only the pages that are used.
  */
-const [MOST_SMALL_BYTES, LEAST_MAPPED_BYTES] = [2 ** 17, 2 ** 25];
+const [MAX_SMALL_BYTES, MIN_MAPPED_BYTES] = [2 ** 17, 2 ** 25];
 
 /** Allocates words that all threads share. Their buffer may be longer than they are. */
 export function shared(words: number): Int32Array {
   const bytes = 4 * words;
-  const reserved = bytes > MOST_SMALL_BYTES ? Math.max(bytes, LEAST_MAPPED_BYTES) : bytes;
+  const reserved = bytes > MAX_SMALL_BYTES ? Math.max(bytes, MIN_MAPPED_BYTES) : bytes;
   return new Int32Array(new SharedArrayBuffer(reserved), 0, words);
 }
 

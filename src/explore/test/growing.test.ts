@@ -49,7 +49,10 @@ describe("the field that grows without end", () => {
   test("is named before all others, with its range and what it came to", () => {
     const [first, ...others] = grown(tickets, { maxDepth: 8 });
     expect(first).toEqual({
-      ...{ field: "next", unit: "number", least: 0, most: 1_000_000 },
+      field: "next",
+      unit: "number",
+      least: 0,
+      most: 1_000_000,
       levels: [0, 2, 4, 6, 8].map((depth) => ({ depth, size: depth })),
     });
     expect(others.map(({ field }) => field)).toEqual(["held[*]"]);
@@ -71,7 +74,10 @@ describe("the field that grows without end", () => {
     );
     expect(grown(countdown, { maxDepth: 40 })).toEqual([
       {
-        ...{ field: "left", unit: "number", least: -500, most: 500 },
+        field: "left",
+        unit: "number",
+        least: -500,
+        most: 500,
         levels: [0, 10, 20, 30, 40].map((depth) => ({ depth, size: 400 - depth })),
       },
     ]);

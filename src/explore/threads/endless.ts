@@ -9,7 +9,7 @@ import type { Activity } from "../steps/activity.ts";
 import { type Fault, stepBetween } from "../steps/fault.ts";
 import type { ModelTask } from "./model-task.ts";
 import { Watchdog, type WorkerStatus } from "./watchdog.ts";
-import { MOST_LOADING_MILLISECONDS, WORKER } from "./worker-group.ts";
+import { MAX_LOADING_MILLISECONDS, WORKER } from "./worker-group.ts";
 import { workerPool } from "./worker-pool.ts";
 
 /** The task of a thread that tries the steps of one state, one by one. */
@@ -197,7 +197,7 @@ export class EndlessWatch {
         this.#hasFoundCall = true;
         // A trial knows the step and the state, but it began later: its thread had to load the model.
         if (call.excess !== "memory")
-          await Promise.race([this.#trial, wait(MOST_LOADING_MILLISECONDS, null, { ref: false })]);
+          await Promise.race([this.#trial, wait(MAX_LOADING_MILLISECONDS, null, { ref: false })]);
         throw new Error(callText(call));
       })
       .catch(this.#fail);
@@ -238,7 +238,7 @@ export class EndlessWatch {
         if (isOver) return undefined;
         if (count > 0 && now - since > this.#options.seconds * 1000) return current.last;
         // Node 20 cannot end a thread that loads modules without ending the process.
-        const hasLoaded = count > 0 || now - begun > MOST_LOADING_MILLISECONDS;
+        const hasLoaded = count > 0 || now - begun > MAX_LOADING_MILLISECONDS;
         if (this.#ended.signal.aborted && hasLoaded) return undefined;
         await wait(LOOK_MILLISECONDS);
       }

@@ -6,8 +6,8 @@ import { isProgram } from "../../model/packed-steps.ts";
 import { type PoolOptions, workerPool } from "./worker-pool.ts";
 
 /** Memory of finished searches that a thread may still hold: only its own garbage collector frees that. */
-const MOST_HELD_BYTES = 2 ** 26;
-const MOST_IDLE = 2;
+const MAX_HELD_BYTES = 2 ** 26;
+const MAX_IDLE = 2;
 
 /** Threads for one search. */
 export interface Lease {
@@ -35,7 +35,7 @@ export async function newThreads(options: PoolOptions): Promise<Lease> {
  */
 export class SpareThreads {
   readonly #idle: Spare[] = [];
-  #room = MOST_IDLE;
+  #room = MAX_IDLE;
 
   /**
    * Leases threads that have not run the model's bodies yet: with a second layout of states, V8 makes them half as
@@ -62,7 +62,7 @@ export class SpareThreads {
   }
 
   async #keep(spare: Spare): Promise<void> {
-    if (spare.heldBytes > MOST_HELD_BYTES) return spare.pool.destroy();
+    if (spare.heldBytes > MAX_HELD_BYTES) return spare.pool.destroy();
     this.#idle.push(spare);
     if (this.#idle.length > this.#room) await this.#idle.shift()!.pool.destroy();
   }

@@ -48,7 +48,7 @@ export interface WorkerGroupOptions extends Merging {
 export const WORKER = new URL("./worker.js", import.meta.url);
 
 /** How long to wait for threads that are loading the model, and how often to poll them. */
-export const MOST_LOADING_MILLISECONDS = 10_000;
+export const MAX_LOADING_MILLISECONDS = 10_000;
 const LOADING_MILLISECONDS = 20;
 
 export class WorkerGroup {
@@ -159,7 +159,7 @@ export class WorkerGroup {
    */
   async end(bytes: number): Promise<void> {
     this.#hasEnded = true;
-    for (let waited = 0; waited < MOST_LOADING_MILLISECONDS; waited += LOADING_MILLISECONDS) {
+    for (let waited = 0; waited < MAX_LOADING_MILLISECONDS; waited += LOADING_MILLISECONDS) {
       if (this.hasLoaded) break;
       await wait(LOADING_MILLISECONDS);
     }

@@ -7,7 +7,7 @@ export type EdnName = "string" | "keyword" | "symbol";
 
 const MARKS: Readonly<Record<EdnName, string>> = { string: "", keyword: ":", symbol: "'" };
 
-const MOST_NAMES_TO_LOOK_FOR = 20;
+const MAX_NAMES_TO_LOOK_FOR = 20;
 
 interface Changes {
   readonly changed?: ReadonlyMap<string, string>;
@@ -47,7 +47,7 @@ export class EdnSpelling {
   mayMeetStringsIn(text: string): boolean {
     const names = new Set([...this.#met.keyword, ...this.#met.symbol]);
     if (names.size === 0) return false;
-    if (names.size > MOST_NAMES_TO_LOOK_FOR || text.includes("\\u")) return true;
+    if (names.size > MAX_NAMES_TO_LOOK_FOR || text.includes("\\u")) return true;
     return [...names].some((name) => text.includes(`"${name}"`));
   }
 

@@ -79,7 +79,7 @@ interface Decimal {
 }
 
 /** More than that is no time, whatever its unit. */
-const MOST_EXPONENT = 40;
+const MAX_EXPONENT = 40;
 
 function decimalOfTime(value: Value | undefined): Decimal | undefined {
   if (typeof value === "number" || typeof value === "bigint") return decimalIn(String(value));
@@ -93,7 +93,7 @@ function decimalOfTime(value: Value | undefined): Decimal | undefined {
 function decimalIn(text: string): Decimal | undefined {
   const [, whole, fraction = "", power = "0"] = /^(-?\d+)(?:\.(\d+))?(?:e([+-]?\d+))?$/.exec(text) ?? [];
   const exponent = Number(power) - fraction.length;
-  if (whole === undefined || Math.abs(exponent) > MOST_EXPONENT) return undefined;
+  if (whole === undefined || Math.abs(exponent) > MAX_EXPONENT) return undefined;
   return { digits: BigInt(whole + fraction), exponent };
 }
 

@@ -13,7 +13,7 @@ interface Format {
 }
 
 /** How deep a list of records may stand. */
-const MOST_LEVELS = 4;
+const MAX_LEVELS = 4;
 
 /** The records of a text. Where it is one map that says more of a test, such as its name and its nodes, they are those of the only
  *  list of events or whole operations in it. */
@@ -22,7 +22,7 @@ export function readWithNested(cursor: TextCursor, { read, readValue }: Format):
   const [only, ...others] = file.records;
   const fields = only && fieldsOf(only);
   if (fields === undefined || others.length > 0 || isRecord(fields as Value)) return file;
-  const [way, ...otherWays] = waysToRecords(fields as Value, MOST_LEVELS);
+  const [way, ...otherWays] = waysToRecords(fields as Value, MAX_LEVELS);
   if (way === undefined || otherWays.length > 0) return file;
   const at = way.reduce((place, field) => file.placeOf({ at: place, fields: null }, field), only!.at);
   cursor.at = at;

@@ -9,7 +9,7 @@ import { wholeValueIn } from "./value-text.ts";
 /** What spreadsheets and programs put between cells. */
 const SEPARATORS = [",", ";", "\t", "|"];
 /** How far down the names of the columns may stand. */
-const MOST_ROWS_ABOVE = 10;
+const MAX_ROWS_ABOVE = 10;
 /** Columns that a table of events, or of whole operations, has at least. */
 const NEEDED = [
   ["process", "type"],
@@ -53,7 +53,7 @@ export function readTableRecords(cursor: TextCursor): RecordFile | undefined {
 /** The row with the names, behind which the cursor then is. */
 function headOf(cursor: TextCursor, separator: string): Row | undefined {
   cursor.at = 0;
-  for (let above = 0; above <= MOST_ROWS_ABOVE; above++) {
+  for (let above = 0; above <= MAX_ROWS_ABOVE; above++) {
     // Lines above the names, and rows with another separator, may have quotes that are no cells.
     const { text, at } = cursor;
     const end = text.indexOf("\n", at) + 1 || text.length;

@@ -23,8 +23,8 @@ export class HistoryFileError extends Error {
   }
 }
 
-const MOST_LEVELS = 200;
-const MOST_DIGITS = 10_000;
+const MAX_LEVELS = 200;
+const MAX_DIGITS = 10_000;
 /** Pieces of text that are not longer are looked up among those that were met lately. The engine copies them; a longer piece
  *  would keep the whole text that it is from. */
 const SHORT = 12;
@@ -77,8 +77,8 @@ export class TextCursor {
 
   /** Goes into a bracket, which `leave` leaves.  @throws HistoryFileError where there are too many of them */
   enter(): void {
-    if (++this.#depth > MOST_LEVELS)
-      this.fail(`nested deeper than ${MOST_LEVELS}`, "write one event a line", this.at);
+    if (++this.#depth > MAX_LEVELS)
+      this.fail(`nested deeper than ${MAX_LEVELS}`, "write one event a line", this.at);
   }
 
   leave(): void {
@@ -104,8 +104,8 @@ export class TextCursor {
     const { text, at } = this;
     let end = at;
     while (isOfNumber(text.charCodeAt(end))) end++;
-    if (end - at > MOST_DIGITS)
-      this.fail(`a number of more than ${MOST_DIGITS} digits`, "write it as a string", at);
+    if (end - at > MAX_DIGITS)
+      this.fail(`a number of more than ${MAX_DIGITS} digits`, "write it as a string", at);
     this.at = end;
     return text.slice(at, end);
   }

@@ -8,7 +8,7 @@ import { listVersions } from "./list-versions.ts";
 import { lostUpdates } from "./lost-updates.ts";
 import { orderTransactions } from "./order-transactions.ts";
 import { registerVersions } from "./register-versions.ts";
-import { leastOf, type Part, restrict } from "./restrict.ts";
+import { leastOf, restrict, type Subhistory } from "./restrict.ts";
 import type { Transaction } from "./transaction.ts";
 import type { Anomaly, Doubt, KeyFindings, Versions } from "./versions.ts";
 
@@ -48,11 +48,11 @@ export interface Conflict {
   readonly cycle: readonly Link[];
 }
 
-export const defaultSteps = 4_000_000;
+const defaultSteps = 4_000_000;
 /** How many conflicts are told. */
-const MOST_CONFLICTS = 10;
+const MAX_CONFLICTS = 10;
 /** How many transactions of a conflict are looked at for why it is one. */
-const MOST_EXPLAINED = 30;
+const MAX_EXPLAINED = 30;
 /** How many steps go into each attempt to make a conflict smaller. */
 const STEPS_TO_SHRINK = 10_000;
 
@@ -74,7 +74,7 @@ export function checkIsolation(transactions: readonly Transaction[], options: Is
   const versions = findings.flatMap((finding) => finding.versions ?? []);
   const lost = demands.hasSnapshots ? lostUpdates(versions) : [];
   const anomalies = [...findings.flatMap((finding) => finding.anomalies), ...lost];
-  const whole: Part = { transactions, versions, originals: [...transactions.keys()] };
+  const whole: Subhistory = { transactions, versions, originals: [...transactions.keys()] };
   const took = transactions.flatMap(({ outcome }, index) => (outcome === "failed" ? [] : [index]));
   if (anomalies.length > 0) return { kind: "violated", anomalies, conflicts: [] };
 
@@ -84,7 +84,7 @@ export function checkIsolation(transactions: readonly Transaction[], options: Is
     case "cut":
       return { kind: "unknown", doubts: [], limit: ordering.steps < maxSteps ? "time" : "steps" };
     case "impossible": {
-      const groups = ordering.groups.slice(0, MOST_CONFLICTS);
+      const groups = ordering.groups.slice(0, MAX_CONFLICTS);
       return {
         kind: "violated",
         anomalies,
@@ -106,7 +106,7 @@ function mixed(key: Value, writes: readonly { readonly transaction: number }[]):
 
 /** The least part of a group that no order explains, and why. */
 function conflictOf(
-  whole: Part,
+  whole: Subhistory,
   group: readonly number[],
   demands: Demands,
   keepGoing: () => boolean,
@@ -119,7 +119,7 @@ function conflictOf(
   const members = leastOf(all, isImpossible);
   // A limit can have kept it from being the one that is meant.
   const least = restrict(part, isImpossible(members) ? members : all);
-  const links = least.transactions.length > MOST_EXPLAINED ? [] : (explainOrder(least, demands) ?? []);
+  const links = least.transactions.length > MAX_EXPLAINED ? [] : (explainOrder(least, demands) ?? []);
   const original = (link: Link): Link => ({
     ...link,
     from: least.originals[link.from]!,

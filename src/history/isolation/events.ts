@@ -2,7 +2,7 @@
 
 import type { Demands } from "./isolation-level.ts";
 import { Precedence } from "./precedence.ts";
-import type { Part } from "./restrict.ts";
+import type { Subhistory } from "./restrict.ts";
 import type { Transaction } from "./transaction.ts";
 import { INITIAL, type Read } from "./versions.ts";
 
@@ -37,7 +37,7 @@ export function momentsOf(transactions: number, isSplit: boolean): Moments {
  *  returned when others were called. Its size is linear: where all of some events come before all of others, an event
  *  of its own stands between them. */
 export function precedenceOf(
-  { transactions, versions }: Part,
+  { transactions, versions }: Subhistory,
   moments: Moments,
   { hasSnapshots, keepsSessions, keepsTime }: Demands,
 ): Precedence {

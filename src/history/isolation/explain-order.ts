@@ -3,7 +3,7 @@
 import type { Value } from "../operations/value.ts";
 import { type Moments, momentsOf, sessionPairs } from "./events.ts";
 import type { Demands } from "./isolation-level.ts";
-import type { Part } from "./restrict.ts";
+import type { Subhistory } from "./restrict.ts";
 import { INITIAL, type Read } from "./versions.ts";
 
 /** Why one transaction comes before another one. */
@@ -35,7 +35,7 @@ export interface Link {
 
 /** A cycle of few transactions, each of which comes before the next, and the last before the first. `undefined` if none
  *  is found, since each order of some writes has one of its own. Cost grows with the cube of the part. */
-export function explainOrder(part: Part, demands: Demands): readonly Link[] | undefined {
+export function explainOrder(part: Subhistory, demands: Demands): readonly Link[] | undefined {
   const links = new Links(momentsOf(part.transactions.length, demands.isSplit));
   addKnown(links, part, demands);
   for (;;) {
@@ -49,7 +49,7 @@ export function explainOrder(part: Part, demands: Demands): readonly Link[] | un
 /** What is known of each two transactions by themselves. */
 function addKnown(
   links: Links,
-  { transactions, versions }: Part,
+  { transactions, versions }: Subhistory,
   { hasSnapshots, keepsSessions, keepsTime }: Demands,
 ): void {
   for (const { key, chain, loose, reads } of versions) {
@@ -81,7 +81,7 @@ function addKnown(
 /** Reads of registers whose writer is known. */
 function* readsOfRegisters({
   versions,
-}: Part): Iterable<{ key: Value; read: Read; loose: readonly number[] }> {
+}: Subhistory): Iterable<{ key: Value; read: Read; loose: readonly number[] }> {
   for (const { key, chain, loose, reads } of versions)
     for (const read of reads)
       if (chain.length === 0 && read.sources.length === 1 && read.sources[0] !== INITIAL)
@@ -90,7 +90,7 @@ function* readsOfRegisters({
 
 /** Who wrote a key after what was read had been written also wrote after the read. Each of these functions answers
  *  whether there was anything new. */
-function addMissed(links: Links, part: Part): boolean {
+function addMissed(links: Links, part: Subhistory): boolean {
   const { change } = links.moments;
   const found: Link[] = [];
   for (const { key, read, loose } of readsOfRegisters(part)) {
@@ -105,7 +105,7 @@ function addMissed(links: Links, part: Part): boolean {
 }
 
 /** Who wrote a key before a read had also written before what was read was written. */
-function addReplaced(links: Links, part: Part): boolean {
+function addReplaced(links: Links, part: Subhistory): boolean {
   const { see, change } = links.moments;
   const found: Link[] = [];
   for (const { key, read, loose } of readsOfRegisters(part)) {
@@ -120,7 +120,7 @@ function addReplaced(links: Links, part: Part): boolean {
 }
 
 /** Of two transactions that wrote the same key, one began after the other had committed. */
-function addApart(links: Links, { versions }: Part): boolean {
+function addApart(links: Links, { versions }: Subhistory): boolean {
   const { see, change } = links.moments;
   const found: Link[] = [];
   for (const { key, loose } of versions) {

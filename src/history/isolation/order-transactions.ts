@@ -5,7 +5,7 @@ import type { Demands } from "./isolation-level.ts";
 import { OrderSearch } from "./order-search.ts";
 import { componentsOf, type Precedence, sorted } from "./precedence.ts";
 import { Requirements } from "./requirements.ts";
-import type { Part } from "./restrict.ts";
+import type { Subhistory } from "./restrict.ts";
 import type { Transaction } from "./transaction.ts";
 
 /** Whether some order of the transactions explains what all of them read. */
@@ -22,7 +22,7 @@ export type Ordering =
 
 /** Puts transactions in an order; `keepGoing` is asked after each step of a search, and told how many there were. */
 export function orderTransactions(
-  part: Part,
+  part: Subhistory,
   demands: Demands,
   keepGoing: (steps: number) => boolean,
 ): Ordering {
@@ -52,7 +52,7 @@ export function orderTransactions(
 const STEPS_IN_TIME = 4;
 
 function searchOrder(
-  { transactions, versions }: Part,
+  { transactions, versions }: Subhistory,
   demands: Demands,
   moments: Moments,
   search: OrderSearch,
@@ -105,7 +105,7 @@ function cyclesIn(graph: Precedence, moments: Moments): number[][] {
 }
 
 /** How many edges are followed in looking for a shorter cycle. */
-const MOST_EDGES = 1_000_000;
+const MAX_EDGES = 1_000_000;
 
 /** Of the cycles in a strong component one with few transactions: the fewest, if the component is not large. */
 function shortCycle(graph: Precedence, component: readonly number[], moments: Moments): readonly number[] {
@@ -114,7 +114,7 @@ function shortCycle(graph: Precedence, component: readonly number[], moments: Mo
   let edges = 0;
   for (const start of component) {
     if (moments.transactionOf(start) === undefined) continue;
-    if (edges > MOST_EDGES) break;
+    if (edges > MAX_EDGES) break;
     const cameFrom = new Map<number, number>();
     // Events of transactions cost a step, those between them none.
     let current = [start];

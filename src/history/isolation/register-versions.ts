@@ -76,10 +76,10 @@ interface Writers {
 
 const AT_FIRST: readonly number[] = [INITIAL];
 /** Above this many, all who read a value share one list of its writers, the reader included. */
-const MOST_COPIED = 8;
+const MAX_COPIED = 8;
 
 function withoutReader(writers: readonly number[], reader: number): readonly number[] {
-  return writers.length > MOST_COPIED ? writers : writers.filter((writer) => writer !== reader);
+  return writers.length > MAX_COPIED ? writers : writers.filter((writer) => writer !== reader);
 }
 
 const nobody: Writers = { final: [], intermediate: [], failed: [] };

@@ -5,7 +5,7 @@ import type { Demands } from "./isolation-level.ts";
 import type { Clause, Literal, OrderSearch } from "./order-search.ts";
 import { INITIAL, type Read, type Versions } from "./versions.ts";
 
-const MOST_LISTED = 8;
+const MAX_LISTED = 8;
 
 /** What transactions saw and wrote, held against a whole order of them. What the order does not explain becomes clauses
  *  that every right order satisfies; so only those are made that the search needs. */
@@ -63,7 +63,7 @@ export class Requirements {
   }
 
   #has(sources: readonly number[], writer: number): boolean {
-    if (sources.length <= MOST_LISTED) return sources.includes(writer);
+    if (sources.length <= MAX_LISTED) return sources.includes(writer);
     const set = this.#sets.get(sources) ?? new Set(sources);
     this.#sets.set(sources, set);
     return set.has(writer);

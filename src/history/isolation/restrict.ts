@@ -4,7 +4,7 @@ import type { Transaction } from "./transaction.ts";
 import { INITIAL, type Versions } from "./versions.ts";
 
 /** Some of the transactions of a history, and what is known of the versions that they wrote and read. */
-export interface Part {
+export interface Subhistory {
   readonly transactions: readonly Transaction[];
   readonly versions: readonly Versions[];
   /** By transaction, which one of the whole history it is. */
@@ -13,7 +13,10 @@ export interface Part {
 
 /** The part with only `members`, indices into `part`. Reads of what others wrote are left out; so whatever order explains
  *  the whole also explains each part. */
-export function restrict({ transactions, versions, originals }: Part, members: readonly number[]): Part {
+export function restrict(
+  { transactions, versions, originals }: Subhistory,
+  members: readonly number[],
+): Subhistory {
   const chosen = [...members].sort((a, b) => a - b);
   const numberOf = new Map(chosen.map((member, number) => [member, number]));
   numberOf.set(INITIAL, INITIAL);

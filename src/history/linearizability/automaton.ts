@@ -13,7 +13,7 @@ export const ILLEGAL = -1;
 const WATCHED_STEPS = 512;
 
 /** Where operations fall into more classes, few are alike, and finding those costs more than sharing their steps saves. */
-const MOST_SHARED_CLASSES = 512;
+const MAX_SHARED_CLASSES = 512;
 
 /** A sequential object as seen by some operations, in small integers: states are numbered as they are met,
  *  and a step that was computed once is remembered. */
@@ -105,7 +105,7 @@ export class Automaton<State> {
       const operation = operations[i]!;
       const result = resultOf(operation);
       const fresh = this.#results.length;
-      const isAlone = result !== undefined && classes.size >= MOST_SHARED_CLASSES;
+      const isAlone = result !== undefined && classes.size >= MAX_SHARED_CLASSES;
       classOf[i] = isAlone ? fresh : entry(classes, textOf(operation, result), () => fresh);
       if (classOf[i] === fresh) this.#results.push(result);
     }

@@ -4,7 +4,7 @@ import { endOf, type History, requireWellFormed } from "../operations/history.ts
 import { firstUnwritten, type Unwritten } from "../operations/origins.ts";
 import type { SequentialObject } from "../operations/sequential-object.ts";
 import { decideCollection } from "./collections.ts";
-import { type Part, partsOf } from "./parts.ts";
+import { type IndependentHistory, partsOf } from "./parts.ts";
 import { refutationOf } from "./replay.ts";
 import { type SearchLimit, type SearchLimits, search, searchAhead } from "./search.ts";
 
@@ -19,7 +19,7 @@ export type Linearizability = (
   | {
       readonly kind: "not-linearizable";
       /** A part of the object whose operations alone cannot be linearized. */
-      readonly part: Part;
+      readonly part: IndependentHistory;
       /** All returns of the part before this position can be linearized. */
       readonly furthest: number;
       /** What returns at that position and shows a value that nobody had brought, if that is why. */

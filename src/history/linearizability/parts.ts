@@ -5,7 +5,7 @@ import type { SequentialObject } from "../operations/sequential-object.ts";
 import { searchOrder } from "./search.ts";
 
 /** The operations of a history on a part of the object that shares nothing with the rest. */
-export interface Part {
+export interface IndependentHistory {
   /** The instance, if the history has several, and what the object calls the part. Empty if there is one
    *  part. */
   readonly name: string;
@@ -15,7 +15,7 @@ export interface Part {
 
 /** A history is linearizable exactly if each of its parts is: instances because linearizability is local
  *  (Herlihy & Wing 1990), parts of one instance by P-compositionality (Horn & Kroening 2015). */
-export function partsOf(history: History, object: SequentialObject<unknown>): Part[] {
+export function partsOf(history: History, object: SequentialObject<unknown>): IndependentHistory[] {
   const parts = new Map<string, number[]>();
   for (let index = 0; index < history.length; index++) {
     const name = partName(history[index]!, object);

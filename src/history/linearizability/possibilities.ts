@@ -138,7 +138,7 @@ function reachableFrom<State>(
 /** What follows from possibilities by their texts, for each object: the same few come up again and again. */
 const known = new WeakMap<object, Map<string, readonly Possibility<unknown>[]>>();
 /** Possibilities of an object whose effects are kept. */
-const MOST_KNOWN = 2 ** 16;
+const MAX_KNOWN = 2 ** 16;
 
 /** What follows when one call takes effect; made once. */
 function effects<State>(
@@ -147,7 +147,7 @@ function effects<State>(
 ): readonly Possibility<State>[] {
   const effectsOf = known.get(object) ?? new Map<string, readonly Possibility<unknown>[]>();
   known.set(object, effectsOf);
-  if (effectsOf.size > MOST_KNOWN) effectsOf.clear();
+  if (effectsOf.size > MAX_KNOWN) effectsOf.clear();
   return entry(effectsOf, textOf(from), () => takeEffect(from, object)) as readonly Possibility<State>[];
 }
 

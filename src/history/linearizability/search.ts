@@ -11,7 +11,7 @@ import { VisitedConfigurations } from "./visited-configurations.ts";
 export const CONFIGURATIONS_BETWEEN_QUESTIONS = 256;
 
 /** How far a search looks for the next read. */
-const MOST_EVENTS_AHEAD = 256;
+const MAX_EVENTS_AHEAD = 256;
 
 /** What a search may spend. */
 export interface SearchLimits {
@@ -238,7 +238,7 @@ class Search<State> {
     const { next, operationAt, returnOf, end } = this.#events;
     let read: CompleteOperation | undefined;
     for (let entry = next[FIRST]!, until = end, looks = 0; entry < until; entry = next[entry]!) {
-      if (++looks > MOST_EVENTS_AHEAD) return false;
+      if (++looks > MAX_EVENTS_AHEAD) return false;
       const operation = operationAt[entry]!;
       if (operation === RETURN || operation === taken) continue;
       if (this.#isReadOnly[operation] === 0) {

@@ -21,7 +21,7 @@ interface Member {
 /** How many steps the search for an order may take for each call. */
 const STEPS_OF_EACH = 20;
 /** With more adds and removes of one value, a set has few states, and trying orders is quicker. */
-const MOST_WRITERS = 32;
+const MAX_WRITERS = 32;
 
 /**
  * Where each value is added once, every answer only says which calls precede which, and one sorting decides. An answer that
@@ -35,7 +35,7 @@ export function decideSet(
   const transactions = operations.map(transactionOf);
   const members = membersIn(operations, transactions, initial);
   if (typeof members === "string") return members;
-  if (members.some(({ writers }) => writers.length > MOST_WRITERS)) return "undecided";
+  if (members.some(({ writers }) => writers.length > MAX_WRITERS)) return "undecided";
   const versions = members.flatMap((member) =>
     member.sightings.length === 0 ? [] : [versionsOf(member, operations, transactions)],
   );

@@ -13,8 +13,8 @@ import {
 } from "./stays.ts";
 
 /** Each round nests all stays anew. Hardly a history needs more than three. */
-const MOST_ROUNDS = 20;
-const MOST_GUESSES = 4;
+const MAX_ROUNDS = 20;
+const MAX_GUESSES = 4;
 
 /**
  * An unseen item that is in the way must leave through a pending pop, and which through which is not known. At first, each
@@ -26,7 +26,7 @@ export function decideStack(all: Stays, keepGoing: () => boolean): Decision {
   const latest = latestPops(all);
   const needed = latest.filter(({ until }) => until < end.to).sort((a, b) => a.until - b.until);
   if (needed.some(({ until }, i) => (takers[i] ?? end).from > until)) return "none";
-  for (let guess = 0; guess < MOST_GUESSES; guess++) {
+  for (let guess = 0; guess < MAX_GUESSES; guess++) {
     const decision = decideByRounds(all, latest, guess, keepGoing);
     if (decision !== "undecided") return decision;
   }
@@ -42,7 +42,7 @@ function decideByRounds(
 ): Decision {
   const { stays, unseen, empties, takers, end } = all;
   const exits = unseen.map(() => takers[0] ?? end);
-  for (let round = 0; round < MOST_ROUNDS && keepGoing(); round++) {
+  for (let round = 0; round < MAX_ROUNDS && keepGoing(); round++) {
     const whole = [...stays, ...unseen.map((entry, i) => stayOf(entry, exits[i]!))];
     const placed = placeEmpties(empties, heldCounts(whole, end));
     const nested = placed && nest(whole, end);

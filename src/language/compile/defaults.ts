@@ -20,7 +20,7 @@ export function absentEntry(typed: TypedProgram, type: Type): Value {
  * A body is compiled once for all its calls. A type that it leaves open therefore has the default on which the calls agree,
  * `unset` if they disagree, and None if no call tells the type.
  */
-export function defaultOf(typed: TypedProgram, type: Type): Value {
+function defaultOf(typed: TypedProgram, type: Type): Value {
   const known = typed.unifier.look(type);
   switch (known.kind) {
     case "int":

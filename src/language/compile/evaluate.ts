@@ -18,7 +18,7 @@ import {
 } from "./values.ts";
 
 /** What a term may look at beside the frame. */
-export interface Surroundings {
+export interface EvaluationContext {
   /** The client that calls, from 1. */
   readonly me?: number;
   /** The call that a method answers. */
@@ -55,7 +55,7 @@ export class EvaluationError extends Error {
 }
 
 /** The value of `term`. Deterministic.  @throws EvaluationError where the program goes wrong. */
-export function evaluate(term: Term, frame: readonly Value[], surroundings: Surroundings): Value {
+export function evaluate(term: Term, frame: readonly Value[], surroundings: EvaluationContext): Value {
   const inner = (part: Term) => evaluate(part, frame, surroundings);
   switch (term.kind) {
     case "literal":
@@ -99,12 +99,12 @@ export function evaluate(term: Term, frame: readonly Value[], surroundings: Surr
 }
 
 /** `evaluate`, where a condition belongs. */
-export function evaluateTruth(term: Term, frame: readonly Value[], surroundings: Surroundings): boolean {
+export function evaluateTruth(term: Term, frame: readonly Value[], surroundings: EvaluationContext): boolean {
   return truth(evaluate(term, frame, surroundings), term.span);
 }
 
 /** `evaluate`, where FAIL is not a value. */
-export function evaluatePlain(term: Term, frame: readonly Value[], surroundings: Surroundings): Value {
+export function evaluatePlain(term: Term, frame: readonly Value[], surroundings: EvaluationContext): Value {
   return plain(evaluate(term, frame, surroundings), term);
 }
 
@@ -275,7 +275,11 @@ function apply(builtIn: "hash" | "len" | "the", argument: Value, at: Span): Valu
 }
 
 /** The value of a term that looks at the whole system. */
-function evaluateWorld(term: Term & WorldTerm, frame: readonly Value[], surroundings: Surroundings): Value {
+function evaluateWorld(
+  term: Term & WorldTerm,
+  frame: readonly Value[],
+  surroundings: EvaluationContext,
+): Value {
   const { world } = surroundings;
   if (world === undefined) throw new EvaluationError(term.span, "this belongs to the predicate of a theorem");
   const inner = (part: Term) => evaluate(part, frame, surroundings);

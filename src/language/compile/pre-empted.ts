@@ -20,7 +20,7 @@ interface Stand {
 }
 
 /** Steps after which nobody waits for a way to come round. */
-const MOST_STEPS = 1000;
+const MAX_STEPS = 1000;
 
 /**
  * Whether no client can tell that it pulled late, at a time before the latest, in these procedures, which are all that clients do
@@ -141,7 +141,7 @@ function follow(code: Code, start: Stand, object?: number): readonly Stand[] | "
   for (let stand: Stand | undefined = start; stand !== undefined; stand = after(code, stand, object)) {
     const text = JSON.stringify([stand.at, ...[...stand.set].sort(([a], [b]) => a - b)]);
     if (seen.has(text)) return "round";
-    if (seen.size === MOST_STEPS) break;
+    if (seen.size === MAX_STEPS) break;
     seen.add(text);
     way.push(stand);
   }

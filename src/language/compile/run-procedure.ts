@@ -3,12 +3,12 @@
 import type { Span } from "../syntax/ast.ts";
 import type { Code, Operation } from "./code.ts";
 import {
+  type EvaluationContext,
   EvaluationError,
   evaluate,
   evaluatePlain,
   evaluateTruth,
   replacePart,
-  type Surroundings,
 } from "./evaluate.ts";
 import { nothingValue, unset, type Value } from "./values.ts";
 
@@ -47,7 +47,7 @@ export function beginCall(
   code: Code,
   owned: readonly Value[],
   parameters: readonly Value[],
-  surroundings: Surroundings,
+  surroundings: EvaluationContext,
 ): Rest {
   const locals = code.slots.length - owned.length - parameters.length;
   const frame = [...owned, ...parameters, ...new Array<Value>(locals).fill(unset)];
@@ -59,7 +59,7 @@ export function resume(
   code: Code,
   rest: Rest & { kind: "waiting" },
   answer: Value,
-  surroundings: Surroundings,
+  surroundings: EvaluationContext,
 ): Rest {
   const operation = code.instructions[rest.at] as Operation;
   const frame = [...rest.frame];
@@ -71,7 +71,7 @@ export function resume(
 export function requestAt(
   code: Code,
   rest: Rest & { kind: "waiting" },
-  surroundings: Surroundings,
+  surroundings: EvaluationContext,
 ): Request | Fault {
   const operation = code.instructions[rest.at] as Operation;
   return guarded(() => {
@@ -94,7 +94,7 @@ export function runMethod(
   code: Code,
   state: readonly Value[],
   parameters: readonly Value[],
-  surroundings: Surroundings,
+  surroundings: EvaluationContext,
 ): { readonly kind: "done"; readonly state: readonly Value[]; readonly answer: Value } | Fault {
   const rest = beginCall(code, state, parameters, surroundings);
   if (rest.kind === "returned") return { kind: "done", state: rest.owned, answer: rest.value };
@@ -145,7 +145,7 @@ function guarded<R>(run: () => R): R | Fault {
 }
 
 /** Runs up to the next operation; `frame` is changed in place. */
-function runFrom(code: Code, from: number, frame: Value[], surroundings: Surroundings): Rest {
+function runFrom(code: Code, from: number, frame: Value[], surroundings: EvaluationContext): Rest {
   let at = from;
   for (let count = 0; count < maxInstructions; count++) {
     const instruction = code.instructions[at]!;

@@ -23,7 +23,7 @@ export interface Definition {
 }
 
 /** A name of a program, and what stands around it. */
-export interface Place {
+export interface NameInContext {
   readonly word: string;
   readonly around: Declaration;
   /** The nodes from the declaration to the name. */
@@ -33,7 +33,7 @@ export interface Place {
   readonly expression: Expression | undefined;
 }
 
-export function placeAt({ program }: TypedProgram, offset: number): Place | undefined {
+export function placeAt({ program }: TypedProgram, offset: number): NameInContext | undefined {
   const around = program.declarations.find(({ span }) => isIn(offset, span));
   const path = around === undefined ? [] : pathTo(around, offset);
   const word = wordIn(path);
@@ -46,14 +46,14 @@ export function placeAt({ program }: TypedProgram, offset: number): Place | unde
 }
 
 /** The declaration whose parts are known at a place: in a theorem, the one that it is about. */
-function ownerOf({ names }: TypedProgram, { around }: Place): Declaration {
+function ownerOf({ names }: TypedProgram, { around }: NameInContext): Declaration {
   if (around.kind !== "theorem") return around;
   const { text } = around.claim.subject;
   return names.dapps.get(text) ?? names.ados.get(text) ?? around;
 }
 
 /** The type of what stands before the dot, for a name behind one. */
-export function receiverOf(typed: TypedProgram, place: Place): Type | undefined {
+export function receiverOf(typed: TypedProgram, place: NameInContext): Type | undefined {
   const { expression } = place;
   const before =
     expression?.kind === "call"
@@ -71,7 +71,7 @@ export function receiverOf(typed: TypedProgram, place: Place): Type | undefined 
 }
 
 /** What a name behind a dot can stand for; `undefined` for other names, and where types do not tell. */
-export function membersAt(typed: TypedProgram, place: Place): readonly Definition[] | undefined {
+export function membersAt(typed: TypedProgram, place: NameInContext): readonly Definition[] | undefined {
   const { expression, around } = place;
   const owner = ownerOf(typed, place);
   if (expression !== undefined && "isOwn" in expression && expression.isOwn)

@@ -4,9 +4,9 @@ import type { Procedure } from "../syntax/ast.ts";
 import { expressionsIn } from "../syntax/visit.ts";
 import type { Signature, TypedProgram } from "../types/typed.ts";
 import { type Type, typeName } from "../types/types.ts";
-import { type Definition, definitionAt, type Place, placeAt, receiverOf } from "./definition.ts";
+import { type Definition, definitionAt, type NameInContext, placeAt, receiverOf } from "./definition.ts";
 
-const MOST_LINES = 12;
+const MAX_LINES = 12;
 
 export function hoverAt(typed: TypedProgram, offset: number): string | undefined {
   const place = placeAt(typed, offset);
@@ -33,7 +33,7 @@ export function hoverAt(typed: TypedProgram, offset: number): string | undefined
   if (type !== undefined && !isConstant && !isObject) return `${place.word} : ${told(type)}`;
   if (definition === undefined) return undefined;
   const lines = program.source.slice(definition.span.start, definition.span.end).split("\n");
-  return (lines.length <= MOST_LINES ? lines : [...lines.slice(0, MOST_LINES), "…"]).join("\n");
+  return (lines.length <= MAX_LINES ? lines : [...lines.slice(0, MAX_LINES), "…"]).join("\n");
 }
 
 function signatureOf(
@@ -53,7 +53,7 @@ function signatureOf(
 
 function typeAt(
   typed: TypedProgram,
-  { word, around, procedure, expression }: Place,
+  { word, around, procedure, expression }: NameInContext,
   definition: Definition | undefined,
 ): Type | undefined {
   if (expression !== undefined) return typed.types.get(expression);

@@ -172,7 +172,7 @@ export function parseArguments(reader: TokenReader): Expression[] {
 }
 
 /** One expression or more, with commas between them. */
-export function parseExpressions(reader: TokenReader): Expression[] {
+function parseExpressions(reader: TokenReader): Expression[] {
   const found = [parseExpression(reader)];
   while (takeComma(reader)) found.push(parseExpression(reader));
   return found;

@@ -16,7 +16,7 @@ export interface Parsed {
 }
 
 /** How long a program may be, in characters: hundreds of times longer than those that people write. */
-export const MOST_CHARACTERS = 1_000_000;
+const MAX_CHARACTERS = 1_000_000;
 
 /** The program that `source` spells, in time linear in its length. Never throws: whatever is wrong is in `errors`. */
 export function parseProgram(source: string, file: string): Parsed {
@@ -28,8 +28,8 @@ export function parseProgram(source: string, file: string): Parsed {
     program: { file, source, declarations },
     errors: inOrder(errors),
   });
-  if (source.length > MOST_CHARACTERS) {
-    const [most, length] = [MOST_CHARACTERS, source.length].map((count) => count.toLocaleString("en"));
+  if (source.length > MAX_CHARACTERS) {
+    const [most, length] = [MAX_CHARACTERS, source.length].map((count) => count.toLocaleString("en"));
     const start = { start: 0, end: 1, line: 1, column: 1 };
     report(start, `this program has ${length} characters, more than ${most}`, "split it up");
     return result([]);

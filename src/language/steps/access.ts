@@ -3,14 +3,14 @@
  * constants, because looking up variable names took a quarter of the time of a search.
  */
 
-import type { Cells, Move } from "./moves.ts";
+import type { ProgramStep, StateParts } from "./moves.ts";
 
 /** Reads and writes the named parts of a state. Each part is replaced as a whole. */
 export interface Access<Draft> {
   /** Reads all parts, in the order of their names. */
-  read(s: Draft): Cells;
+  read(s: Draft): StateParts;
   /** Writes the parts that a step changes. */
-  write(s: Draft, move: Move): void;
+  write(s: Draft, move: ProgramStep): void;
 }
 
 /** Generates the access to a state with these objects and clients, and with the field `seen` if `hasSeen`. */
@@ -32,8 +32,8 @@ export function accessTo<Draft>(
     ${replace(clientParts)}
     ${hasSeen ? "if (move.seen !== undefined) s.seen = move.seen;" : ""}`;
   return {
-    read: new Function("s", `"use strict"; ${read}`) as (s: Draft) => Cells,
-    write: new Function("s", "move", `"use strict"; ${write}`) as (s: Draft, move: Move) => void,
+    read: new Function("s", `"use strict"; ${read}`) as (s: Draft) => StateParts,
+    write: new Function("s", "move", `"use strict"; ${write}`) as (s: Draft, move: ProgramStep) => void,
   };
 }
 

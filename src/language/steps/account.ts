@@ -8,15 +8,15 @@ import { fail, isFail, nothingValue, type Value } from "../compile/values.ts";
 import { unchangedIn } from "./readings.ts";
 
 /** The name of the event that a call or an invocation ends with this answer. */
-export const toldOf = (what: "call" | "invocation", name: string, answer: Value): string =>
+export const answerEvent = (what: "call" | "invocation", name: string, answer: Value): string =>
   `${what} of ${name} ${isFail(answer) ? "failed" : "answered"}`;
 /** The name of the event that a pull fails because a bound, such as `times` or `ballots`, is used up. */
 export const ranOut = (bound: string): string => `${bound} ran out`;
 /** The name of the event that an invocation fails because its client has reached the limit of methods for one pull. */
-export const noRoomFor = (name: string): string => `no room for ${name}`;
+export const methodLimitEvent = (name: string): string => `no room for ${name}`;
 
 /** A bound that pulls use up, by its name in the plural. */
-export interface Supply {
+export interface ConsumableBound {
   readonly bound: string;
   readonly value: number;
   readonly max: number;
@@ -28,7 +28,11 @@ type Told = { readonly [what: string]: number };
  * Summarizes the counted events of a complete run. The run is vacuous if a procedure or method never succeeds, unless the
  * claim is `sometimes`. If a bound was used up, a remark says that a larger one may show more.
  */
-export function accountOf(theorem: CompiledTheorem, supplies: readonly Supply[], told: Told): Account {
+export function accountOf(
+  theorem: CompiledTheorem,
+  supplies: readonly ConsumableBound[],
+  told: Told,
+): Account {
   const { application, workloads, claim } = theorem;
   const procedures = [...new Set(workloads.flat(2).map(({ procedure }) => procedure))];
   const calls = procedures.map((name) => ({ name, ...countsOf("call", name, told) }));
@@ -37,7 +41,7 @@ export function accountOf(theorem: CompiledTheorem, supplies: readonly Supply[],
     const { answered, failed } = countsOf("invocation", name, told);
     if (answered > 0) return [];
     // A client that reached the limit has pulled, so the advice below would be wrong.
-    if (told[noRoomFor(name)] !== undefined)
+    if (told[methodLimitEvent(name)] !== undefined)
       return [`${name} ever succeeded: its client may invoke no more methods from one pull to the next`];
     return failed > 0 ? [`${name} ever succeeded: its client has to pull first, as ${name}(…)! does`] : [];
   });
@@ -77,14 +81,14 @@ export function accountOf(theorem: CompiledTheorem, supplies: readonly Supply[],
   };
 }
 
-function shortage({ bound, value, max }: Supply, steps: number): string {
+function shortage({ bound, value, max }: ConsumableBound, steps: number): string {
   const more = value < max ? ` (--bound ${bound}=${value + 1})` : "";
   const one = bound.replace(/s$/, "");
   return `steps that find no ${one} left: ${count(steps)}; with more ${bound} there may be more to see${more}`;
 }
 
 function countsOf(what: "call" | "invocation", name: string, told: Told) {
-  const counted = (answer: Value) => told[toldOf(what, name, answer)] ?? 0;
+  const counted = (answer: Value) => told[answerEvent(what, name, answer)] ?? 0;
   return { answered: counted(null), failed: counted(fail) };
 }
 

@@ -2,14 +2,14 @@
 
 import type { Method } from "../../ado/ado-r.ts";
 import { type Condensed, countOf, ownerOf } from "../../ado/condensed.ts";
-import type { After, SharedObjects } from "../../ado/shared-objects.ts";
+import type { CondenseResult, SharedObjects } from "../../ado/shared-objects.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import type { CompiledCall, CompiledTheorem } from "../compile/compile-theorem.ts";
 import type { CompiledObject } from "../compile/flow.ts";
 import { printState } from "../compile/print-state.ts";
 import { type Request, runRequest } from "../compile/run-procedure.ts";
 import { fail, isFail, printValue, type Value } from "../compile/values.ts";
-import { noRoomFor, ranOut, toldOf } from "./account.ts";
+import { answerEvent, methodLimitEvent, ranOut } from "./account.ts";
 import { type Client, type ClientState, callText, faultText, type Intent, type Progress } from "./client.ts";
 import { changesOf } from "./readings.ts";
 
@@ -21,9 +21,9 @@ export type Attempt = {
   readonly kind: Kind;
   /** `c1: set("a", "x"): lk.pull() = OK at time 2` */
   readonly text: () => string;
-} & (Taken | { readonly broken: string });
+} & (AttemptEffects | { readonly broken: string });
 
-export interface Taken {
+export interface AttemptEffects {
   readonly client: ClientState;
   /** The object after the step; absent for a call without an operation. */
   readonly object?: { readonly index: number; readonly after: Condensed } | undefined;
@@ -46,7 +46,7 @@ export interface CallEvent {
 
 /** One possible answer of an operation, or the error that it runs into. */
 type Answer = { readonly kind: Kind; readonly how: () => string; readonly told?: string } & (
-  | { readonly value: Value; readonly after: After }
+  | { readonly value: Value; readonly after: CondenseResult }
   | { readonly broken: string }
 );
 
@@ -167,7 +167,7 @@ export function attempt(
     changes = [],
   }: {
     event: CallEvent;
-    object?: NonNullable<Taken["object"]>;
+    object?: NonNullable<AttemptEffects["object"]>;
     told?: string | undefined;
     /** The events for the object's fields that changed. */
     changes?: readonly string[];
@@ -176,7 +176,7 @@ export function attempt(
   if (progress.kind === "broken") return { kind, text, broken: progress.message };
   const { state, ended } = progress;
   const own = told === undefined ? [] : [told];
-  if (ended !== undefined) own.push(toldOf("call", event.procedure, ended));
+  if (ended !== undefined) own.push(answerEvent("call", event.procedure, ended));
   return {
     kind,
     text: ended === undefined ? text : () => `${text()}, ${endText(ended)}`,
@@ -251,7 +251,7 @@ function answersOfPull(
       };
       return { kind, value: seen as readonly Value[], after, how };
     });
-  const asItWas: After = (claim) => objects.condense(object, me, claim);
+  const asItWas: CondenseResult = (claim) => objects.condense(object, me, claim);
   const skipping = (kind: Kind): Answer[] => (skipsTimes ? won(kind, 1, object.left) : []);
   const next = won("pull", 0, 1);
   if (next.length === 0) {
@@ -290,8 +290,8 @@ function answerOfInvoke(
   const isOver = methods !== undefined && countOf(object, me) >= methods;
   const state = isOver ? undefined : objects.stateForNext(object, me);
   if (state === undefined) {
-    const after: After = (claim) => objects.condense(object, me, claim);
-    const told = isOver ? noRoomFor(request.method) : toldOf("invocation", request.method, fail);
+    const after: CondenseResult = (claim) => objects.condense(object, me, claim);
+    const told = isOver ? methodLimitEvent(request.method) : answerEvent("invocation", request.method, fail);
     const how = () => (isOver || !objects.hasOwnersOnly ? "FAIL" : "too late to matter");
     return { kind: "invoke", value: fail, after, how, told };
   }
@@ -302,7 +302,7 @@ function answerOfInvoke(
   if (done.kind === "fault") return { kind: "invoke", broken: faultText(theorem, done), how: () => "?" };
   const value = objects.valueOf(done.answer as Method) as Value;
   const after = objects.invokes(object, me, done.state as Method, value as Method, methods !== undefined);
-  const told = toldOf("invocation", request.method, value);
+  const told = answerEvent("invocation", request.method, value);
   return { kind: "invoke", value, after, how: () => answerText(value), told };
 }
 
@@ -313,7 +313,7 @@ function answersOfPush(
   me: number,
   object: Condensed,
 ): Answer[] {
-  const asItWas: After = (claim) => objects.condense(object, me, claim);
+  const asItWas: CondenseResult = (claim) => objects.condense(object, me, claim);
   const won = objects.pushes(object, me).flatMap(({ after, seen, count }): Answer[] => {
     const value = seen as Value;
     const what = count === 1 ? "" : `, with ${count - 1} before it`;

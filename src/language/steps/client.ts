@@ -1,6 +1,6 @@
 /** The state machine of a client that runs a theorem's workload. */
 
-import type { Claim } from "../../ado/condensed.ts";
+import type { RemainingUse } from "../../ado/condensed.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import { type Code, partsOfTerm, type Term } from "../compile/code.ts";
 import type { CompiledCall, CompiledTheorem } from "../compile/compile-theorem.ts";
@@ -90,7 +90,7 @@ export class Client {
   readonly #options: ClientOptions;
   /** The names of the variables whose changes are counted: those that a predicate may read. */
   readonly #watched: readonly string[];
-  readonly #claims = new WeakMap<ClientState, readonly Claim[]>();
+  readonly #claims = new WeakMap<ClientState, readonly RemainingUse[]>();
   readonly #uses = new Map<string, readonly (readonly Use[])[]>();
   /** For each number of finished calls, how the remaining calls may use each object. */
   readonly #later: readonly (readonly Use[])[];
@@ -150,11 +150,11 @@ export class Client {
   }
 
   /** For each object, what the client may still do with it before its next pull. */
-  claims(state: ClientState): readonly Claim[] {
+  claims(state: ClientState): readonly RemainingUse[] {
     return entry(this.#claims, state, () => this.#claimsAt(state));
   }
 
-  #claimsAt(state: ClientState): readonly Claim[] {
+  #claimsAt(state: ClientState): readonly RemainingUse[] {
     if (this.isOver(state)) return this.#theorem.application.objects.map(() => "gone");
     return this.#usesAt(state).map(({ mayInvoke, mayPush }) =>
       mayInvoke ? "invoke" : mayPush ? "push" : "none",

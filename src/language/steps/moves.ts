@@ -1,29 +1,29 @@
 /** Computes and caches the transitions of a theorem's model. */
 
-import type { Claim, Condensed } from "../../ado/condensed.ts";
+import type { Condensed, RemainingUse } from "../../ado/condensed.ts";
 import { SharedObjects } from "../../ado/shared-objects.ts";
 import type { CompiledTheorem } from "../compile/compile-theorem.ts";
 import { type Attempt, Attempts, type CallEvent, type Kind } from "./attempts.ts";
 import type { Client, ClientState, Intent } from "./client.ts";
 import { Memo } from "./memo.ts";
-import { Observer, type Seen } from "./observer.ts";
+import { Observer, type ObserverState } from "./observer.ts";
 
 /** The parts of a state. Equal parts that come from the same table are the same object. */
-export interface Cells {
+export interface StateParts {
   readonly objects: readonly Condensed[];
   readonly clients: readonly ClientState[];
   /** The observer's state, if the theorem compares the calls with a specification. */
-  readonly seen?: Seen;
+  readonly seen?: ObserverState;
 }
 
 /** The changes of one step. Every move has every field, so that V8 gives them one hidden class: each step reads one. */
-export interface Move {
+export interface ProgramStep {
   readonly text: () => string;
   /** The error message, if the program has an error in this step. */
   readonly broken: string | undefined;
   readonly objects: readonly (readonly [index: number, after: Condensed])[];
   readonly client: readonly [index: number, after: ClientState];
-  readonly seen: Seen | undefined;
+  readonly seen: ObserverState | undefined;
   /** The names of the events that the step counts. */
   readonly told: readonly string[];
 }
@@ -46,9 +46,9 @@ interface Offer {
 
 /** The part of a move that depends only on the client and its object. */
 export interface Option {
-  readonly move: Move;
+  readonly move: ProgramStep;
   /** The client's claims to other objects that the move changes. */
-  readonly released: readonly (readonly [index: number, claim: Claim])[];
+  readonly released: readonly (readonly [index: number, claim: RemainingUse])[];
   /** The event for the observer: the beginning or end of a call, or the number of a client that crashes. */
   readonly event: CallEvent | number | undefined;
 }
@@ -66,7 +66,7 @@ const PLACES: { readonly [K in Kind]: number } = {
 };
 
 /** The caches are emptied beyond this many offers. The search rarely needs old ones again. */
-export const MOST_KEPT = 2 ** 17;
+export const MAX_KEPT = 2 ** 17;
 
 /** Computes the steps of a theorem's system, and caches them by the parts of the state that they depend on. */
 export class Moves {
@@ -79,7 +79,7 @@ export class Moves {
   /** The number of cached offers. */
   #kept = 0;
   /** The offers of the latest state, since each action asks for the steps of that state in turn. */
-  #offers: { readonly cells: Cells; readonly all: readonly Offer[] } | undefined;
+  #offers: { readonly cells: StateParts; readonly all: readonly Offer[] } | undefined;
 
   /** @param areCounted whether failures with a budget can happen; a pull that skips times is one of them */
   constructor(theorem: CompiledTheorem, clients: readonly Client[], areCounted = true) {
@@ -93,8 +93,8 @@ export class Moves {
   }
 
   /** The steps of the given kinds, ordered by kind and then by client. */
-  of(kinds: readonly Kind[], cells: Cells): readonly Move[] {
-    const moves: Move[] = [];
+  of(kinds: readonly Kind[], cells: StateParts): readonly ProgramStep[] {
+    const moves: ProgramStep[] = [];
     const offers = this.#offersIn(cells);
     for (const kind of kinds) {
       const place = PLACES[kind];
@@ -118,8 +118,8 @@ export class Moves {
   }
 
   /** One step for each client that can crash. */
-  crashes(cells: Cells): readonly Move[] {
-    const moves: Move[] = [];
+  crashes(cells: StateParts): readonly ProgramStep[] {
+    const moves: ProgramStep[] = [];
     for (const [i, state] of cells.clients.entries())
       if (this.clients[i]!.canCrash(state)) moves.push(this.#move(i, this.crashOf(i, state), cells));
     return moves;
@@ -143,13 +143,13 @@ export class Moves {
   }
 
   /** The observer's state after an {@link Option.event}. */
-  seenAfter(seen: Seen, event: CallEvent | number): Seen {
+  seenAfter(seen: ObserverState, event: CallEvent | number): ObserverState {
     return typeof event === "number"
       ? this.observer!.crashed(seen, event)
       : this.observer!.after(seen, event);
   }
 
-  #offersIn(cells: Cells) {
+  #offersIn(cells: StateParts) {
     if (this.#offers !== undefined && areSame(cells, this.#offers.cells)) return this.#offers.all;
     const all: Offer[] = [];
     for (const [i, state] of cells.clients.entries()) {
@@ -177,7 +177,7 @@ export class Moves {
   #offerOf(i: number, state: ClientState, plan: Plan, object: Condensed | undefined): Offer {
     const known = plan.offers.get(object);
     if (known !== undefined) return known;
-    if (++this.#kept > MOST_KEPT) this.forget();
+    if (++this.#kept > MAX_KEPT) this.forget();
     const make = this.optionsOf(i, state, plan.intent, object);
     const offer: Offer = { i, make, options: Object.values(PLACES).map(() => undefined) };
     plan.offers.set(object, offer);
@@ -201,12 +201,12 @@ export class Moves {
     }
     const client = this.clients[i]!;
     const [before, after] = [client.claims(state), client.claims(attempt.client)];
-    const released: [number, Claim][] = [];
+    const released: [number, RemainingUse][] = [];
     for (let index = 0; index < after.length; index++)
       if (after[index] !== before[index] && index !== attempt.object?.index)
         released.push([index, after[index]!]);
     const { text, object, event, told } = attempt;
-    const move: Move = {
+    const move: ProgramStep = {
       text,
       broken: undefined,
       objects: object === undefined ? [] : [[object.index, object.after]],
@@ -218,7 +218,7 @@ export class Moves {
   }
 
   /** Completes an option with its effects on the other objects and on the observer. */
-  #move(i: number, { move, released, event }: Option, { objects, seen }: Cells): Move {
+  #move(i: number, { move, released, event }: Option, { objects, seen }: StateParts): ProgramStep {
     if (released.length === 0 && event === undefined) return move;
     const client = this.clients[i]!;
     const after = [...move.objects];
@@ -237,14 +237,14 @@ export class Moves {
   }
 
   /** Condenses an object for a client's new claim. Returns `object` itself if that changes nothing. */
-  #condense(object: Condensed, client: Client, claim: Claim): Condensed {
+  #condense(object: Condensed, client: Client, claim: RemainingUse): Condensed {
     const after = this.objects.condense(object, client.me, claim);
     return after === this.objects.same(object) ? object : after;
   }
 }
 
 /** Whether the objects and clients of two states are identical. It ignores the observer. */
-function areSame(one: Cells, other: Cells): boolean {
+function areSame(one: StateParts, other: StateParts): boolean {
   return (
     one.objects.every((object, i) => object === other.objects[i]) &&
     one.clients.every((client, i) => client === other.clients[i])

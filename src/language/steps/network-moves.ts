@@ -10,7 +10,7 @@ import type { CompiledObject } from "../compile/flow.ts";
 import { printState } from "../compile/print-state.ts";
 import { type Request, runRequest } from "../compile/run-procedure.ts";
 import { fail, type Value } from "../compile/values.ts";
-import { noRoomFor, ranOut, toldOf } from "./account.ts";
+import { answerEvent, methodLimitEvent, ranOut } from "./account.ts";
 import {
   type Attempt,
   answerText,
@@ -273,7 +273,7 @@ export class NetworkMoves {
     const most = Math.min(lead?.most ?? 0, this.#theorem.bounds.methods ?? Number.POSITIVE_INFINITY);
     const leads = lead !== undefined && tenure !== undefined;
     if (!leads || tenure.invoked >= most) {
-      const told = leads ? noRoomFor(request.method) : toldOf("invocation", request.method, fail);
+      const told = leads ? methodLimitEvent(request.method) : answerEvent("invocation", request.method, fail);
       return this.#move(situation, "invoke", fail, "FAIL", { index }, told);
     }
     const { state } = this.#replay(site, ledger, [...lead.log, ...waiting(lead, tenure.invoked)]);
@@ -285,7 +285,7 @@ export class NetworkMoves {
     const invoked = tenure.invoked + 1;
     const noted = withCall(ledger, lead.nameOf(invoked), { me, request });
     const after = withTenure(noted, me, { ...tenure, invoked });
-    const told = toldOf("invocation", request.method, done.answer);
+    const told = answerEvent("invocation", request.method, done.answer);
     const change = { index, ledger: after };
     return this.#move(situation, "invoke", done.answer, answerText(done.answer), change, told);
   }

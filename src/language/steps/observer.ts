@@ -21,22 +21,22 @@ import type { CallEvent } from "./attempts.ts";
 import type { ClientState } from "./client.ts";
 
 /** The states of the specification that explain the calls so far, or a message if none does. */
-export type Seen = Possibilities<readonly Value[]> | string;
+export type ObserverState = Possibilities<readonly Value[]> | string;
 
 /** The parts of a state that a claim reads besides the objects. Each is replaced as a whole. */
 export interface Observed {
   readonly clients: { [name: string]: ClientState };
-  seen?: Seen;
+  seen?: ObserverState;
 }
 
 /** Compares the clients' calls with a specification. It ignores procedures that the specification has no method for. */
 export class Observer {
-  readonly first: Seen;
+  readonly first: ObserverState;
   readonly #ado: CompiledAdo;
   readonly #object: SequentialObject<readonly Value[]>;
   /** The interned events, by their JSON and by the identity of equal events. */
   readonly #events = new Map<string | CallEvent, CallEvent>();
-  readonly #after = new Map<Seen, Map<CallEvent | number, Seen>>();
+  readonly #after = new Map<ObserverState, Map<CallEvent | number, ObserverState>>();
 
   constructor(ado: CompiledAdo) {
     this.#ado = ado;
@@ -62,28 +62,28 @@ export class Observer {
   }
 
   /** The observer's state after an event. The result is cached by the event's identity. */
-  after(seen: Seen, event: CallEvent): Seen {
+  after(seen: ObserverState, event: CallEvent): ObserverState {
     return this.#memo(seen, event, (known) => this.#observe(known, event));
   }
 
   /** The observer's state after a client crashes, during a call or between two. */
-  crashed(seen: Seen, me: number): Seen {
+  crashed(seen: ObserverState, me: number): ObserverState {
     return this.#memo(seen, me, (known) => abandoned(known, this.#object, me));
   }
 
   /** The observer's state with client c renamed to `nameOf(c)`. No argument, answer or state may name a client. */
-  renamed(seen: Seen, nameOf: (client: number) => number): Seen {
+  renamed(seen: ObserverState, nameOf: (client: number) => number): ObserverState {
     if (typeof seen === "string")
       return seen.replace(/^c(\d+)/, (_, client: string) => `c${nameOf(Number(client))}`);
     return renameClients(seen, nameOf);
   }
 
   /** A hash of a client's role in the observer's state, independent of client numbers. */
-  signOf(seen: Seen, client: number): number {
+  signOf(seen: ObserverState, client: number): number {
     return typeof seen === "string" ? Number(seen.startsWith(`c${client}'`)) : signOf(seen, client);
   }
 
-  print(seen: Seen): string {
+  print(seen: ObserverState): string {
     if (typeof seen === "string") return seen;
     const states = new Set(seen.map(({ state }) => printState(this.#ado.fields, state)));
     const pending = [
@@ -97,13 +97,20 @@ export class Observer {
     ].join("; ");
   }
 
-  #memo(seen: Seen, key: CallEvent | number, compute: (seen: Exclude<Seen, string>) => Seen): Seen {
+  #memo(
+    seen: ObserverState,
+    key: CallEvent | number,
+    compute: (seen: Exclude<ObserverState, string>) => ObserverState,
+  ): ObserverState {
     if (typeof seen === "string") return seen;
-    const known = entry(this.#after, seen, () => new Map<CallEvent | number, Seen>());
+    const known = entry(this.#after, seen, () => new Map<CallEvent | number, ObserverState>());
     return entry(known, key, () => compute(seen));
   }
 
-  #observe(before: Exclude<Seen, string>, { me, call, procedure, began, ended }: CallEvent): Seen {
+  #observe(
+    before: Exclude<ObserverState, string>,
+    { me, call, procedure, began, ended }: CallEvent,
+  ): ObserverState {
     let seen = before;
     if (began !== undefined) seen = invoked(seen, me, callOf(this.#ado, procedure, began, { me, call }));
     if (ended === undefined) return seen;

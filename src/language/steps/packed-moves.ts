@@ -3,7 +3,7 @@
  * once what a client can do with an object. After that, a step is a few look-ups in tables of numbers.
  */
 
-import type { Claim, Condensed } from "../../ado/condensed.ts";
+import type { Condensed, RemainingUse } from "../../ado/condensed.ts";
 import type { Instance } from "../../model/instance.ts";
 import type { PackedSteps } from "../../model/packed-steps.ts";
 import type { Address, Position } from "../../schema/drafts/layout.ts";
@@ -13,8 +13,8 @@ import type { RecordPlace } from "../../schema/types/record.ts";
 import { part } from "../../schema/types/record.ts";
 import type { CallEvent, Kind } from "./attempts.ts";
 import type { ClientState } from "./client.ts";
-import { MOST_KEPT, type Moves, type Option } from "./moves.ts";
-import type { Seen } from "./observer.ts";
+import { MAX_KEPT, type Moves, type Option } from "./moves.ts";
+import type { ObserverState } from "./observer.ts";
 
 /** A field of the state that holds the number of a value. */
 class Field<V> {
@@ -94,7 +94,7 @@ export class PackedMoves implements PackedSteps {
   readonly #moves: Moves;
   readonly #objects: readonly Field<Condensed>[];
   readonly #clients: readonly Field<ClientState>[];
-  readonly #seen: Field<Seen> | undefined;
+  readonly #seen: Field<ObserverState> | undefined;
   /** The kinds of steps that can happen. */
   readonly #kinds: readonly { readonly kind: Kind; readonly transition: number }[];
   /** The index of the crash transition; −1 if there is none. */
@@ -131,7 +131,7 @@ export class PackedMoves implements PackedSteps {
 
   // The loops use indices, because most searches end before V8 has optimized iterators away.
   expand(before: Int32Array, after: Int32Array, take: Parameters<PackedSteps["expand"]>[2]): void {
-    if (this.#kept > MOST_KEPT) this.#forget();
+    if (this.#kept > MAX_KEPT) this.#forget();
     for (let i = 0; i < this.#plans.length; i++) {
       const offers = this.#plans[i]!.at(before);
       for (let j = 0; j < offers.length; j++) {
@@ -212,7 +212,7 @@ export class PackedMoves implements PackedSteps {
     };
   }
 
-  #release(i: number, index: number, claim: Claim): Table<number> {
+  #release(i: number, index: number, claim: RemainingUse): Table<number> {
     const { objects, clients } = this.#moves;
     return this.#change(`${i} ${index} ${claim}`, this.#objects[index]!, (object) =>
       objects.condense(object, clients[i]!.me, claim),

@@ -8,7 +8,7 @@ import type { CompiledTheorem } from "../compile/compile-theorem.ts";
 import { sameValue, type Value } from "../compile/values.ts";
 
 /** The name of the event that a step changes a client's variable or a committed field of an object. */
-export const changeOf = (name: string): string => `${name} changed`;
+const changeOf = (name: string): string => `${name} changed`;
 
 /** The events for the values that differ between `before` and `after`. `names` has the name of each value. */
 export function changesOf(

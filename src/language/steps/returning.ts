@@ -2,7 +2,7 @@
 
 import { ranOut } from "./account.ts";
 import type { Kind } from "./attempts.ts";
-import type { Cells, Move, Moves } from "./moves.ts";
+import type { Moves, ProgramStep, StateParts } from "./moves.ts";
 
 /** The kinds of steps that need no budget. Those that bring a call closer to its return come first. */
 const kinds: readonly Kind[] = ["push", "invoke", "pull", "call", "pushFails", "pullFails"];
@@ -43,7 +43,7 @@ const WITHOUT_CLOCK: readonly Strategy[] = [
 ];
 
 /** Without a clock, a search gives up once a state's JSON has grown by this many characters, since larger states cost more. */
-const MOST_GROWTH = 10_000;
+const MAX_GROWTH = 10_000;
 
 /** An interned part of a state, with its number and the length of its JSON. */
 interface Entry<P extends object = object> {
@@ -54,7 +54,7 @@ interface Entry<P extends object = object> {
 
 /** A state on a search path, with its predecessor. */
 interface Visit {
-  readonly cells: Cells;
+  readonly cells: StateParts;
   readonly budget: Budget;
   readonly key: string;
   readonly size: number;
@@ -65,21 +65,21 @@ interface Visit {
  * Decides whether pending calls can still return, if need be with the help of failures that the budgets allow. That is a
  * reachability question, and one search caches the answer for many states.
  */
-export class Returning {
+export class ReturnSearch {
   readonly #moves: Moves;
   readonly #parts = new Map<string, Entry>();
   readonly #known = new WeakMap<object, Entry>();
   /** For each client and state key, whether the client's call can return. */
   readonly #answers: readonly Map<string, boolean>[];
   /** The same search with unlimited times. It decides the calls that cannot return in the times that are left. */
-  readonly #withoutClock: Returning | undefined;
+  readonly #withoutClock: ReturnSearch | undefined;
   /** Whether to follow failed pulls that spend times. Without a clock, they would leave ever more times open for late pulls. */
   readonly #spendsTimes: boolean;
 
   constructor(moves: Moves, showsLatePulls: boolean, hasClock = true) {
     this.#spendsTimes = hasClock || showsLatePulls;
     this.#moves = moves;
-    this.#withoutClock = hasClock ? new Returning(moves, showsLatePulls, false) : undefined;
+    this.#withoutClock = hasClock ? new ReturnSearch(moves, showsLatePulls, false) : undefined;
     this.#answers = moves.clients.map(() => new Map());
   }
 
@@ -87,7 +87,7 @@ export class Returning {
    * Returns `true`, or a message that names a stuck call. A state passes if one of its objects has no time left.
    * @throws RangeError if the search needs too many states
    */
-  judge(cells: Cells, budget: Budget): true | string {
+  judge(cells: StateParts, budget: Budget): true | string {
     if (cells.objects.some(({ left }) => left === 0)) return true;
     for (const [i, state] of cells.clients.entries()) {
       if (state.kind !== "calling" || this.#canReturn(i, cells, budget)) continue;
@@ -100,7 +100,7 @@ export class Returning {
   }
 
   /** Whether the client's call can return; `undefined` if the search gave up. */
-  #canReturn(client: number, cells: Cells, budget: Budget): boolean | undefined {
+  #canReturn(client: number, cells: StateParts, budget: Budget): boolean | undefined {
     const start = this.#visit(cells, budget);
     const answers = this.#answers[client]!;
     for (const strategy of this.#withoutClock === undefined ? WITHOUT_CLOCK : WITH_CLOCK) {
@@ -127,7 +127,7 @@ export class Returning {
         seen.add(next.key);
         waiting.push(next);
       }
-      if (this.#withoutClock === undefined && visit.size > start.size + MOST_GROWTH) return;
+      if (this.#withoutClock === undefined && visit.size > start.size + MAX_GROWTH) return;
       if (seen.size <= most) continue;
       if (this.#withoutClock === undefined) return;
       throw new RangeError(
@@ -167,13 +167,13 @@ export class Returning {
       });
   }
 
-  #movesOf(kind: Kind, cells: Cells): readonly Move[] {
+  #movesOf(kind: Kind, cells: StateParts): readonly ProgramStep[] {
     const moves = this.#moves.of([kind], cells);
     if (kind !== "pullFails" || this.#spendsTimes) return moves;
     return moves.filter(({ objects }) => objects.every(([i, { left }]) => left === cells.objects[i]!.left));
   }
 
-  #visit(cells: Cells, budget: Budget, before?: Visit): Visit {
+  #visit(cells: StateParts, budget: Budget, before?: Visit): Visit {
     const hasClock = this.#withoutClock !== undefined;
     const objects = cells.objects.map((object) => this.#entry(hasClock ? object : { ...object, left: 1 }));
     const clients = cells.clients.map((client) => this.#entry(client));

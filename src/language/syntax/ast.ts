@@ -293,7 +293,7 @@ export type Given =
     };
 
 /** What `times = …` can be at the most. */
-export const MOST_TIMES = 16;
+export const MAX_TIMES = 16;
 
 /** `clients = 2`, a bound or a constant of the application. */
 export interface Setting {

@@ -26,23 +26,23 @@ export function fileAt({ file, imported = [] }: Source, { start }: Span): string
 export type Report = (at: Span, message: string, hint?: string) => void;
 
 /** Errors that are shown; whoever makes more of them wants to mend the first ones first. */
-const MOST_ERRORS = 20;
+const MAX_ERRORS = 20;
 
 /** Errors as a user reads them. */
 export function formatErrors(errors: readonly LanguageError[]): string {
-  const shown = errors.slice(0, MOST_ERRORS).map(formatError);
+  const shown = errors.slice(0, MAX_ERRORS).map(formatError);
   const more = errors.length - shown.length;
   return [...shown, ...(more > 0 ? [`and ${more} more`] : [])].join("\n");
 }
 
 /** How much of a line is shown on either side of the place. */
-const MOST_COLUMNS = 80;
+const MAX_COLUMNS = 80;
 
 /** The error as a user reads it: place and message, the line with a caret below, and the hint. */
 export function formatError(error: LanguageError): string {
   const gutter = `${error.line} | `;
-  const first = Math.max(0, error.column - 1 - MOST_COLUMNS);
-  const last = Math.min(error.sourceLine.length, error.column - 1 + MOST_COLUMNS);
+  const first = Math.max(0, error.column - 1 - MAX_COLUMNS);
+  const last = Math.min(error.sourceLine.length, error.column - 1 + MAX_COLUMNS);
   const [before, after] = [first > 0 ? "…" : "", last < error.sourceLine.length ? "…" : ""];
   // How wide a tab is, or what is shown in its place, is for others to say; the caret is right if it is one blank.
   const shown = error.sourceLine.slice(first, last).replaceAll("\t", " ");
@@ -64,12 +64,12 @@ export function formatWarning({ file, line, column, message, hint }: LanguageErr
 }
 
 /** How much of a line is kept behind the place, so that many errors in one long line do not take for ever. */
-const MOST_CHARACTERS = 1000;
+const MAX_CHARACTERS = 1000;
 
 /** The error `message` at `span` of `source`. */
 export function errorAt(source: Source, span: Span, message: string, hint?: string): LanguageError {
   const lineStart = span.start - (span.column - 1);
-  const rest = source.source.slice(span.start, span.start + MOST_CHARACTERS);
+  const rest = source.source.slice(span.start, span.start + MAX_CHARACTERS);
   const newline = rest.search(/\r|\n/);
   const lineEnd = span.start + (newline === -1 ? rest.length : newline);
   return {

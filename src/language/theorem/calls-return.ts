@@ -8,7 +8,7 @@ import { range } from "../../schema/schema.ts";
 import type { NodeType } from "../../schema/types/values.ts";
 import type { CompiledTheorem } from "../compile/compile-theorem.ts";
 import type { Kind } from "../steps/attempts.ts";
-import type { Cells, Move, Moves } from "../steps/moves.ts";
+import type { Moves, ProgramStep, StateParts } from "../steps/moves.ts";
 import type { Observed } from "../steps/observer.ts";
 import { RETURNING, type Returning } from "../syntax/ast.ts";
 
@@ -54,16 +54,16 @@ interface FairStep {
   readonly name: string;
   readonly kind: Kind;
   readonly fair: Fairness | undefined;
-  readonly isMeant: (move: Move, cells: Cells) => boolean;
+  readonly isMeant: (move: ProgramStep, cells: StateParts) => boolean;
 }
 
 const always = (): boolean => true;
 
 /** Whether the client of a pull owns the object then, at its latest time. */
-const wins = ({ client, objects: [pulled] }: Move): boolean => ownerOf(pulled![1]) === client[0] + 1;
+const wins = ({ client, objects: [pulled] }: ProgramStep): boolean => ownerOf(pulled![1]) === client[0] + 1;
 
 /** Whether the client of a push has something that it may commit. */
-const commits = ({ client, objects: [pushed] }: Move, { objects }: Cells): boolean =>
+const commits = ({ client, objects: [pushed] }: ProgramStep, { objects }: StateParts): boolean =>
   pushable(objects[pushed![0]]!.ado, client[0] + 1).length > 0;
 
 /**
@@ -87,11 +87,11 @@ export function fairActions<D>(
   ids: NodeType,
   objects: number,
   moves: Moves,
-  read: (s: D) => Cells,
-  take: (s: D, move: Move) => void,
+  read: (s: D) => StateParts,
+  take: (s: D, move: ProgramStep) => void,
 ): { readonly [name: string]: Action<D> } {
   const actions = STEPS.map(({ name, kind, fair, isMeant }) => {
-    const choose = (s: D): readonly Move[] => {
+    const choose = (s: D): readonly ProgramStep[] => {
       const cells = read(s);
       return moves.of([kind], cells).filter((move) => move.broken !== undefined || isMeant(move, cells));
     };
@@ -105,7 +105,7 @@ export function fairActions<D>(
     };
     const body = (
       s: D,
-      choice: { readonly client: number; readonly object?: number; readonly move: Move },
+      choice: { readonly client: number; readonly object?: number; readonly move: ProgramStep },
     ): boolean => {
       if (choice.move.client[0] !== choice.client) return false;
       if (isByObject && (choice.move.objects[0]?.[0] ?? 0) !== choice.object) return false;
@@ -119,7 +119,7 @@ export function fairActions<D>(
 }
 
 /** A move after which no object has less time than before. */
-export function withoutClock(move: Move, times: number): Move {
+export function withoutClock(move: ProgramStep, times: number): ProgramStep {
   const objects = move.objects.map(([index, after]): [number, Condensed] => [index, renewed(after, times)]);
   return { ...move, objects };
 }

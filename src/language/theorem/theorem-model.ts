@@ -1,7 +1,7 @@
 /** Builds the model that the checker explores for a compiled theorem. */
 
 import type { Method } from "../../ado/ado-r.ts";
-import { signOf, unordered } from "../../ado/client-signs.ts";
+import { clientHash, unordered } from "../../ado/client-signs.ts";
 import { type Condensed, untouched } from "../../ado/condensed.ts";
 import type { Renaming, SharedObjects } from "../../ado/shared-objects.ts";
 import type { Over } from "../../model/implementation.ts";
@@ -29,11 +29,11 @@ import { accessTo } from "../steps/access.ts";
 import { accountOf } from "../steps/account.ts";
 import type { Kind } from "../steps/attempts.ts";
 import { type Client, clientsOf } from "../steps/client.ts";
-import { type Cells, type Move, Moves } from "../steps/moves.ts";
+import { Moves, type ProgramStep, type StateParts } from "../steps/moves.ts";
 import type { Observed } from "../steps/observer.ts";
 import { PackedMoves } from "../steps/packed-moves.ts";
-import { type Budget, Returning } from "../steps/returning.ts";
-import { MOST_TIMES } from "../syntax/ast.ts";
+import { type Budget, ReturnSearch } from "../steps/returning.ts";
+import { MAX_TIMES } from "../syntax/ast.ts";
 import { fairActions, isOfRuns, withoutClock } from "./calls-return.ts";
 import { type Outlook, propertiesOf } from "./claim.ts";
 import { drawObject } from "./draw-object.ts";
@@ -41,7 +41,7 @@ import { networkSystem, protocolBounds } from "./network-model.ts";
 import { actionsOf, kindsIn, kindsOfAction, product } from "./workload.ts";
 
 /** Values of a part of the state, at the most. */
-const MOST_VALUES = 2 ** 20;
+const MAX_VALUES = 2 ** 20;
 
 /** What bodies and properties hold of a state: each part is read and replaced whole. */
 interface Draft extends Observed {
@@ -98,7 +98,7 @@ export function theoremModel(theorem: CompiledTheorem, over?: Over): Model {
       times: {
         default: bounds.times ?? 1,
         min: 1,
-        max: MOST_TIMES,
+        max: MAX_TIMES,
         about: `logical times of each object of ${application.name}`,
       },
     },
@@ -179,7 +179,7 @@ function systemOf(
   };
   const objectNames = application.objects.map(({ name }) => name);
   const { read, write } = accessTo<Draft>(objectNames, clientNames, observer !== undefined);
-  const returning = new Returning(moves, theorem.showsLatePulls);
+  const returning = new ReturnSearch(moves, theorem.showsLatePulls);
   // What cannot happen is not counted.
   const left = (s: Draft, fault: keyof Budget) =>
     budget[fault] === 0 ? 0 : budget[fault] - s.spent![fault]!;
@@ -189,7 +189,7 @@ function systemOf(
   };
   // Where runs go on for ever, times must not run out.
   const hasNoClock = isOfRuns(theorem.claim);
-  const take = (s: Draft, move: Move): void => {
+  const take = (s: Draft, move: ProgramStep): void => {
     if (move.broken !== undefined) throw new Error(move.broken);
     write(s, hasNoClock ? withoutClock(move, times) : move);
   };
@@ -197,13 +197,13 @@ function systemOf(
   const possible = kindsIn(theorem);
   const made = system(fields, (words) => {
     const { action, fault, chosen } = words as unknown as Vocabulary<Draft>;
-    const move = (find: (cells: Cells) => readonly Move[]) => ({
+    const move = (find: (cells: StateParts) => readonly ProgramStep[]) => ({
       move: chosen(
         (s) => find(read(s)),
         ({ text }) => text(),
       ),
     });
-    const tells = ({ move: { told } }: { readonly move: Move }) => told;
+    const tells = ({ move: { told } }: { readonly move: ProgramStep }) => told;
     const step = (...kinds: Kind[]) => ({
       ...action(
         move((cells) => moves.of(kinds, cells)),
@@ -258,7 +258,7 @@ function systemOf(
       warnings: theorem.warnings,
       // How runs without end go on is not for those to say that have an end.
       ...(!hasNoClock && {
-        account: (told) => accountOf(theorem, [{ bound: "times", value: times, max: MOST_TIMES }], told),
+        account: (told) => accountOf(theorem, [{ bound: "times", value: times, max: MAX_TIMES }], told),
       }),
       // Ways that spend more times than they need look as if it depended on that.
       cost: (state) => -Object.values((state as Draft).objects).reduce((sum, { left }) => sum + left, 0),
@@ -277,7 +277,7 @@ function systemOf(
 /** A part of the state whose values are made here: they are plain, and nobody changes them, so that this is not looked at. */
 class Part<V> extends InternedType<V> {
   constructor(first: V, { print, ids }: { print: (value: V) => string; ids?: IdsWithin<V> }) {
-    super(first, MOST_VALUES, print, ids);
+    super(first, MAX_VALUES, print, ids);
   }
 
   protected override plain(value: V): V {
@@ -311,7 +311,9 @@ function objectType(
   });
   return new Part(first, {
     print: (object) => printObject(fields, object),
-    ...(ids && { ids: { of: ids, rename, signOf: (object, id) => signOf(object, id + 1, signs[id]!) } }),
+    ...(ids && {
+      ids: { of: ids, rename, signOf: (object, id) => clientHash(object, id + 1, signs[id]!) },
+    }),
   });
 }
 

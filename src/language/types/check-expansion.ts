@@ -5,8 +5,8 @@ import { expressionsIn, statementsIn } from "../syntax/visit.ts";
 import type { Checking } from "./checking.ts";
 
 /** How many statements a procedure may have with those of all procedures that it calls, and how deep such calls may go. */
-const MOST_STATEMENTS = 10_000;
-const MOST_CALLS_DEEP = 100;
+const MAX_STATEMENTS = 10_000;
+const MAX_CALLS_DEEP = 100;
 
 /** What becomes of a procedure when those that it calls stand in their places. */
 interface Expanded {
@@ -31,8 +31,8 @@ export function checkExpansion(checking: Checking, dapp: Dapp): void {
     const own = statementsIn(procedure.body).length;
     const statements = calls.reduce((sum, call) => sum + call.statements, own);
     const depth = calls.reduce((most, call) => Math.max(most, call.depth + 1), 0);
-    const isLarge = statements > MOST_STATEMENTS || depth > MOST_CALLS_DEEP;
-    if (isLarge) reportSize(checking, procedure, statements > MOST_STATEMENTS);
+    const isLarge = statements > MAX_STATEMENTS || depth > MAX_CALLS_DEEP;
+    if (isLarge) reportSize(checking, procedure, statements > MAX_STATEMENTS);
     // What was reported once is not reported of every caller.
     expanded.set(procedure, isLarge ? { statements: own, depth: 0 } : { statements, depth });
   }
@@ -76,7 +76,7 @@ function reaches(callsOf: Calls, settled: ReadonlyMap<Procedure, Expanded>, proc
 
 function reportSize(checking: Checking, { name }: Procedure, isLong: boolean): void {
   const message = isLong
-    ? `\`${name.text}\` has more than ${MOST_STATEMENTS} statements, those of the procedures it calls included`
-    : `\`${name.text}\` begins a row of more than ${MOST_CALLS_DEEP} procedures that call one another`;
+    ? `\`${name.text}\` has more than ${MAX_STATEMENTS} statements, those of the procedures it calls included`
+    : `\`${name.text}\` begins a row of more than ${MAX_CALLS_DEEP} procedures that call one another`;
   checking.error(name.span, message, "procedures are expanded where they are called; use loops");
 }

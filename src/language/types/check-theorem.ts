@@ -4,7 +4,7 @@ import { didYouMean } from "../../schema/plain/suggestion.ts";
 import {
   type Expression,
   type Given,
-  MOST_TIMES,
+  MAX_TIMES,
   type Name,
   type Setting,
   type Theorem,
@@ -18,7 +18,7 @@ import { type Signature, type TypedAdo, type TypedDapp, takesObjects } from "./t
 import { bool, int, type ObjectInstance, type Type, typeName } from "./types.ts";
 
 /** The bounds that every theorem may give. */
-export const bounds = ["clients", "times", "calls", "methods", "fails", "crashes", "lost"] as const;
+const bounds = ["clients", "times", "calls", "methods", "fails", "crashes", "lost"] as const;
 
 export const isBound = (name: string): boolean => (bounds as readonly string[]).includes(name);
 
@@ -203,7 +203,7 @@ function checkCount(checking: Checking, setting: Setting): void {
 /** Why a bound or a size cannot have this value; nothing if it can. */
 export function wrongCount(name: string, value: number): string | undefined {
   const least = ["clients", "times", "calls"].includes(name) ? 1 : 0;
-  const most = name === "times" ? MOST_TIMES : Number.POSITIVE_INFINITY;
+  const most = name === "times" ? MAX_TIMES : Number.POSITIVE_INFINITY;
   if (value >= least && value <= most) return undefined;
   const range = most < Number.POSITIVE_INFINITY ? `from ${least} to ${most}` : `of at least ${least}`;
   return `\`${name}\` must be a number ${range}`;

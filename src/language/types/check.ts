@@ -57,8 +57,19 @@ export function checkProgram(program: Program, client?: Type): Checked {
   );
   const { ados, records, subjects, types, unifier, uses, pushes, mismatches } = checking;
   const typed: TypedProgram = {
-    ...{ program, names, unifier, types, records, ados, dapps, subjects, specifications },
-    ...{ uses, pushes, mismatches, warnings: [] },
+    program,
+    names,
+    unifier,
+    types,
+    records,
+    ados,
+    dapps,
+    subjects,
+    specifications,
+    uses,
+    pushes,
+    mismatches,
+    warnings: [],
   };
   const harmful = harmfulMismatches(typed);
   const wrong = [...errors, ...checking.errors, ...[...harmful].map(({ warning }) => warning)];

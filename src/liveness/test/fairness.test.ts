@@ -5,7 +5,9 @@ import { Constraints } from "../fairness.ts";
 
 test("Values that print alike have a fairness constraint each", () => {
   const alike = model({
-    ...{ name: "alike", about: "two kinds of none", bounds: {} },
+    name: "alike",
+    about: "two kinds of none",
+    bounds: {},
     system: () =>
       system({ isSet: flag() }, ({ action }) => ({
         actions: {

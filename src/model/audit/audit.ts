@@ -49,10 +49,10 @@ export const WHOLE_WORK = 200_000;
 export const WHOLE_WORK_WITHOUT_PROBES = 3_000_000;
 
 /** A sample has at least this many states, unless they take this share of the work for a whole run. */
-const [LEAST_STATES, LEAST_SHARE] = [16, 0.01];
+const [MIN_STATES, MIN_SHARE] = [16, 0.01];
 
 /** In a run of more states, a step that stores objects is not repeated to see whether they are constants. */
-const MOST_REPEATING = 1024;
+const MAX_REPEATING = 1024;
 
 /** The audit of one run on one thread. */
 export class Audit {
@@ -153,7 +153,7 @@ export class Audit {
     if (this.#instance.isPure) return;
     const audit = this.#begin();
     const known = audit.constants.size;
-    audit.repeatsStores = visited.count <= MOST_REPEATING || this.hasComparedConstants;
+    audit.repeatsStores = visited.count <= MAX_REPEATING || this.hasComparedConstants;
     this.#isWhole = this.#auditAll(visited);
     // States that were audited before a constant was known may compare with it.
     if (this.#isWhole && audit.constants.size > known) this.#auditAll(visited);
@@ -167,7 +167,7 @@ export class Audit {
     for (const reached of states()) {
       const work = audit.work - before;
       const isSample = work * count > mostWork * audited;
-      if (isSample && (audited >= LEAST_STATES || work > LEAST_SHARE * mostWork) && now() > deadline)
+      if (isSample && (audited >= MIN_STATES || work > MIN_SHARE * mostWork) && now() > deadline)
         return false;
       this.#audit(reached, this.#properties, this.#instance.transitions);
       audited++;

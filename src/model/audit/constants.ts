@@ -7,7 +7,7 @@ import { isHashConsed } from "../../schema/plain/hash-consing.ts";
 import { contentOf } from "./content.ts";
 
 /** A model with more distinct constants is probably making them as it goes. */
-const MOST_CONSTANTS = 1024;
+const MAX_CONSTANTS = 1024;
 
 export class Constants {
   readonly #byContent = new Map<string, object>();
@@ -33,7 +33,7 @@ export class Constants {
   }
 
   add(constant: object): void {
-    if (this.#byContent.size < MOST_CONSTANTS) this.#byContent.set(contentOf(constant), constant);
+    if (this.#byContent.size < MAX_CONSTANTS) this.#byContent.set(contentOf(constant), constant);
   }
 
   /** A constant with this content. Code that gets it may write to it, so {@link restore} has to follow. */

@@ -7,13 +7,13 @@ import { elementsOf, UNORDERED } from "../../schema/drafts/collection.ts";
 import { isHashConsed } from "../../schema/plain/hash-consing.ts";
 
 /** Data that is nested deeper cannot be a value of a state, and may have cycles. */
-const MOST_DEPTH = 8;
+const MAX_DEPTH = 8;
 
 export function contentOf(thing: unknown, depth = 0): string {
   if (typeof thing === "string") return JSON.stringify(thing);
   if (typeof thing !== "object" || thing === null) return String(thing);
   if (isHashConsed(thing)) return contentOfValue(thing);
-  return depth > MOST_DEPTH ? "…" : spell(thing, depth);
+  return depth > MAX_DEPTH ? "…" : spell(thing, depth);
 }
 
 const ofValues = new WeakMap<object, string>();

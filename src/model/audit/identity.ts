@@ -9,7 +9,7 @@ import { equal } from "../../schema/equal.ts";
 import { type Constants, ownObjectsIn } from "./constants.ts";
 import { contentOf, contentOfValue } from "./content.ts";
 import { isLikeValue, sortOf } from "./sorts.ts";
-import type { Part } from "./strict/observer.ts";
+import type { MutablePart } from "./strict/observer.ts";
 
 export const COMPARED =
   "parts of the state are never the same object as other parts, values or constants: compare them by equal(a, b), which muchado exports, not by === or includes";
@@ -24,7 +24,7 @@ export const COMPARED =
 export type Identities = "own" | "shared" | "shared with values" | "apart";
 
 /** Each part is compared with at most this many others. */
-const MOST_PARTS = 64;
+const MAX_PARTS = 64;
 
 /** A group of equal things that one object represents. */
 interface Group {
@@ -38,7 +38,7 @@ interface Group {
 }
 
 /** `state` tells the two states of a step apart. */
-type ShownPart = Pick<Part, "draft" | "type" | "path" | "isRow"> & { readonly state: number };
+type ShownPart = Pick<MutablePart, "draft" | "type" | "path" | "isRow"> & { readonly state: number };
 
 /** Chooses the objects that one run of model code gets. */
 export class Sharing {
@@ -69,7 +69,7 @@ export class Sharing {
     return groups.flatMap(({ parts }) => parts.map(({ path }) => path));
   }
 
-  part(part: Part, state: number): object {
+  part(part: MutablePart, state: number): object {
     if (this.#identities === "apart") return part.isRow ? part.view : new Proxy(part.view, {});
     const known = this.#groupOf.get(part.view);
     if (known !== undefined) return this.#shown(known, part.view);
@@ -152,7 +152,7 @@ export class Sharing {
   #begin(shown: object, data: object, content: string | undefined): Group {
     const group = { shown, data, content, parts: [], size: 0 };
     if (content !== undefined) this.#ofValues.set(content, group);
-    else if (this.#ofParts.length < MOST_PARTS) this.#ofParts.push(group);
+    else if (this.#ofParts.length < MAX_PARTS) this.#ofParts.push(group);
     return group;
   }
 

@@ -32,7 +32,7 @@ export const seen: {
   branchRuns: 0,
 };
 
-const MOST_CONSTANTS = 64;
+const MAX_CONSTANTS = 64;
 
 /** The probes of each loaded file. */
 const files: {
@@ -92,7 +92,7 @@ export function probesOfFile(count: number) {
     if ((times & (times - 1)) !== 0) return;
     alarm.wantsAudit = true;
     for (const one of [a, b])
-      if (!isOfState(one) && seen.constants.size < MOST_CONSTANTS)
+      if (!isOfState(one) && seen.constants.size < MAX_CONSTANTS)
         seen.constants.set(one, () => wasSame[probe] === 1);
   }
 

@@ -32,13 +32,13 @@ type Code = () => unknown;
 type Outcome = { readonly sharing: Sharing } & ({ readonly result: unknown } | { readonly thrown: unknown });
 
 /** The number of audited states in which to look for a valid use of `===`. */
-const MOST_REMEMBERED = 64;
+const MAX_REMEMBERED = 64;
 /** The number of choices of one action that are audited in a state. */
-const MOST_CHOICES = 16_384;
+const MAX_CHOICES = 16_384;
 /** The work of running a body or a property, besides its reads. */
 const WORK_OF_RUN = 4;
 /** With other objects, a loop that compares them may never end. Such a run gets this much work. */
-const MOST_WORK_OF_RUN = 1_000_000;
+const MAX_WORK_OF_RUN = 1_000_000;
 
 export class StateAudit {
   /** A measure of the time that audits have taken, which does not depend on the machine. A read of the state counts 1. */
@@ -116,7 +116,7 @@ export class StateAudit {
     properties: Instance["properties"],
     auditSteps: (successors: object[]) => void,
   ): void {
-    if (this.#remembered.length < MOST_REMEMBERED) this.#remembered.push(state);
+    if (this.#remembered.length < MAX_REMEMBERED) this.#remembered.push(state);
     this.work += WORK_OF_RUN + this.#instance.words;
     this.#isOfStep = false;
     muted(() => {
@@ -162,7 +162,7 @@ export class StateAudit {
     const listed = (): StepLabel["choice"][] => {
       const found: StepLabel["choice"][] = [];
       for (const choice of choices(this.#stages[0], transition, state, this.#shown))
-        if (found.push(choice) === MOST_CHOICES) break;
+        if (found.push(choice) === MAX_CHOICES) break;
       return found;
     };
     if (!transition.parameters.some(([, domain]) => domain.isComputed)) return listed();
@@ -270,7 +270,7 @@ export class StateAudit {
     const sharing = new Sharing(identities, this.constants, own);
     this.#sharing = sharing;
     this.work += WORK_OF_RUN;
-    this.#mostWork = identities === "own" ? Infinity : this.work + MOST_WORK_OF_RUN;
+    this.#mostWork = identities === "own" ? Infinity : this.work + MAX_WORK_OF_RUN;
     this.#stored.clear();
     alarm.error = undefined;
     try {

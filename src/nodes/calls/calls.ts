@@ -12,7 +12,7 @@ import { DictionaryFull, type InternedType } from "../../schema/types/interned.t
 import type { Effect, Host, HostError, Json, Stored } from "../hosts/host.ts";
 import { checkedRun } from "./checked-run.ts";
 import { explain } from "./mismatch.ts";
-import { type Outcome, outcomeOf } from "./outcome.ts";
+import { type NumberedOutcome, outcomeOf } from "./outcome.ts";
 import type { UnreadFields } from "./unread-fields.ts";
 import { asInput, type Delivery, type LocalType } from "./values.ts";
 
@@ -115,7 +115,7 @@ export class Calls {
   }
 
   /** The error for a call that has had another outcome after `history`. */
-  #mismatch(call: Call, history: readonly number[], found: Outcome): HostError {
+  #mismatch(call: Call, history: readonly number[], found: NumberedOutcome): HostError {
     const { locals, inputs } = this.nodes;
     const decoded = (numbers: readonly number[]): Delivery[] => numbers.map((one) => inputs.decode(one));
     return explain(this.nodes, {
@@ -126,10 +126,10 @@ export class Calls {
     });
   }
 
-  #outcomeOf({ next, effects }: Call): Outcome {
+  #outcomeOf({ next, effects }: Call): NumberedOutcome {
     const { locals, inputs } = this.nodes;
     const values = effects.map((effect) => (typeof effect === "number" ? inputs.decode(effect) : effect));
-    return { next: locals.decode(next), effects: values as Outcome["effects"] };
+    return { next: locals.decode(next), effects: values as NumberedOutcome["effects"] };
   }
 
   *all(): Generator<Call> {
@@ -197,7 +197,7 @@ export class Calls {
     return { local, input, next: numberIn(locals, next), effects: numbered };
   }
 
-  #run(local: number, history: readonly number[], input: number): Outcome {
+  #run(local: number, history: readonly number[], input: number): NumberedOutcome {
     const { host, locals, inputs, count, unread } = this.nodes;
     const all = [...history, input].map((number) => asInput(inputs.decode(number)));
     const [before, result] = [locals.decode(local), checkedRun(host, all, count)];

@@ -7,7 +7,7 @@ import { asInput, type Delivery } from "./values.ts";
 /** Values as texts, by path. */
 export type Fields = ReadonlyMap<string, string>;
 
-const [MOST_FIELDS, MOST_CHARACTERS] = [3, 60];
+const [MAX_FIELDS, MAX_CHARACTERS] = [3, 60];
 
 /** Empty if the host cannot describe the node. */
 export function fieldsAfter(host: Host, history: readonly Delivery[], part: "dump" | "node"): Fields {
@@ -21,10 +21,10 @@ export function differentFields(one: Fields, other: Fields): string | undefined 
     (path) => one.get(path) !== other.get(path),
   );
   const show = (fields: Fields, path: string): string =>
-    fields.get(path)?.slice(0, MOST_CHARACTERS) ?? "missing";
+    fields.get(path)?.slice(0, MAX_CHARACTERS) ?? "missing";
   const told = paths
-    .slice(0, MOST_FIELDS)
+    .slice(0, MAX_FIELDS)
     .map((path) => `${path} is ${show(one, path)} one time and ${show(other, path)} the other`);
-  if (paths.length > MOST_FIELDS) told.push(`${paths.length - MOST_FIELDS} more differ`);
+  if (paths.length > MAX_FIELDS) told.push(`${paths.length - MAX_FIELDS} more differ`);
   return told.join("; ") || undefined;
 }

@@ -2,12 +2,12 @@
 
 import { show } from "../../schema/drafts/errors.ts";
 import { isSame } from "../../schema/plain/same.ts";
-import type { Outcome } from "./outcome.ts";
+import type { NumberedOutcome } from "./outcome.ts";
 
-const MOST_CHARACTERS = 120;
+const MAX_CHARACTERS = 120;
 
 /** `effects[0].message.id is "a1" one time and "a2" the other`; `undefined` if at most their dumps differ. */
-export function differenceOf(one: Outcome, other: Outcome): string | undefined {
+export function differenceOf(one: NumberedOutcome, other: NumberedOutcome): string | undefined {
   const [a, b] = [one, other].map(({ effects, next: { _host, ...observed } }) => ({
     failure: _host.failure,
     effects,
@@ -24,7 +24,7 @@ function firstDifference(a: unknown, b: unknown, path: string): string {
       return firstDifference(x[key], y[key], Array.isArray(a) ? `${path}[${key}]` : `${path}.${key}`);
   }
   const [first, second] = [a, b].map((value) =>
-    value === undefined ? "missing" : show(value).slice(0, MOST_CHARACTERS),
+    value === undefined ? "missing" : show(value).slice(0, MAX_CHARACTERS),
   );
   return `${path} is ${first} one time and ${second} the other`;
 }

@@ -6,7 +6,7 @@ import { type Host, HostError } from "../hosts/host.ts";
 import { checkedRun } from "./checked-run.ts";
 import { differentFields, fieldsAfter } from "./description.ts";
 import { differenceOf } from "./difference.ts";
-import { type Outcome, outcomeOf } from "./outcome.ts";
+import { type NumberedOutcome, outcomeOf } from "./outcome.ts";
 import { asInput, type Delivery, type Local, printDelivery } from "./values.ts";
 
 /** The inputs of a node, from its start. */
@@ -18,7 +18,7 @@ export interface Mismatch {
   readonly local: Local;
   readonly histories: Pair<History>;
   readonly input: Delivery;
-  readonly outcomes: Pair<Outcome>;
+  readonly outcomes: Pair<NumberedOutcome>;
 }
 
 interface Runner {
@@ -40,14 +40,18 @@ export function explain(nodes: Runner, mismatch: Mismatch): HostError {
   );
 }
 
-function outcomeAfter({ host, count }: Runner, { local, input }: Mismatch, history: History): Outcome {
+function outcomeAfter(
+  { host, count }: Runner,
+  { local, input }: Mismatch,
+  history: History,
+): NumberedOutcome {
   return outcomeOf(local, asInput(input), checkedRun(host, [...history, input].map(asInput), count));
 }
 
 function findVariation(
   nodes: Runner,
   mismatch: Mismatch,
-): { readonly history: History; readonly outcomes: Pair<Outcome> } | undefined {
+): { readonly history: History; readonly outcomes: Pair<NumberedOutcome> } | undefined {
   for (const [i, history] of mismatch.histories.entries()) {
     const first = mismatch.outcomes[i]!;
     for (let left = first.next._host.failure === undefined ? REPEATS : 1; left > 0; left--) {

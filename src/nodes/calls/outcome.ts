@@ -6,17 +6,17 @@ import { type Result, sha256Of } from "./checked-run.ts";
 import type { Delivery, Local } from "./values.ts";
 
 /** A send is the input of its receiver. */
-export interface Outcome {
+export interface NumberedOutcome {
   readonly next: Local;
   readonly effects: readonly (Extract<Delivery, { kind: "message" }> | Exclude<Effect, { kind: "send" }>)[];
 }
 
-export function outcomeOf({ _host: before }: Local, input: Input, result: Result): Outcome {
+export function outcomeOf({ _host: before }: Local, input: Input, result: Result): NumberedOutcome {
   const { node } = before;
   if ("failure" in result)
     return { next: { _host: { node, stored: {}, failure: result.failure } }, effects: [] };
   let { stored } = before;
-  const effects = result.effects.flatMap((effect): Outcome["effects"] => {
+  const effects = result.effects.flatMap((effect): NumberedOutcome["effects"] => {
     if (effect.kind === "send") {
       const { kind: _kind, ...sent } = effect;
       return [{ kind: "message", from: node, ...sent }];

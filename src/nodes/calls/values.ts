@@ -9,7 +9,7 @@ import { InternedType } from "../../schema/types/interned.ts";
 import type { Input, Json, Stored } from "../hosts/host.ts";
 
 /** The most different values of each kind in a run. */
-export const MOST_VALUES = 2 ** 24;
+export const MAX_VALUES = 2 ** 24;
 
 /** The state of one node: its observation, and what identifies it. */
 export type Local = Observation & { readonly _host: Machine };
@@ -31,7 +31,7 @@ export class LocalType extends InternedType<Local> {
   readonly journal = new Journal();
 
   constructor() {
-    super({ _host: { node: 0, stored: {} } }, MOST_VALUES, printLocal);
+    super({ _host: { node: 0, stored: {} } }, MAX_VALUES, printLocal);
   }
 
   override get inner(): readonly Scalar<unknown>[] {
@@ -45,7 +45,7 @@ class Journal extends InternedType<null> {
   generation = 0;
 
   constructor() {
-    super(null, MOST_VALUES, String);
+    super(null, MAX_VALUES, String);
   }
 
   override refill(count: number, length: number): void {
@@ -55,7 +55,7 @@ class Journal extends InternedType<null> {
 }
 
 export const deliveryType = (): InternedType<Delivery> =>
-  new InternedType<Delivery>({ kind: "timer", name: "" }, MOST_VALUES, printDelivery);
+  new InternedType<Delivery>({ kind: "timer", name: "" }, MAX_VALUES, printDelivery);
 
 /** What the observer sees of a node; `undefined` if it is down or has failed. */
 export function observationOf({

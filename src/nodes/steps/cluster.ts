@@ -11,7 +11,7 @@ import { type Calls, numberIn } from "../calls/calls.ts";
 import type { Delivery } from "../calls/values.ts";
 import type { Json } from "../hosts/host.ts";
 import { MemoTable } from "./memo-table.ts";
-import { type Move, Moves, NO_ANSWERS } from "./moves.ts";
+import { Moves, NO_ANSWERS, type NodeMove } from "./moves.ts";
 import { Network, type NetworkKind } from "./network.ts";
 import { NO_SIGHT, type ObserverRules, ObserverTable } from "./observer-table.ts";
 import { type Requests, withAnswers, withRequest } from "./requests.ts";
@@ -49,7 +49,7 @@ export const [ADO, REQUESTS, LOCALS] = [0, 1, 2];
 export interface Given {
   readonly kind: number;
   readonly input: number;
-  readonly move: Move;
+  readonly move: NodeMove;
 }
 
 const NONE: readonly number[] = [];
@@ -116,7 +116,7 @@ export class Cluster {
   }
 
   /** Makes the first state: every node starts with nothing stored, unless a crash could interrupt that. */
-  start(): Move[] {
+  start(): NodeMove[] {
     this.state.fill(0);
     const downs = Array.from({ length: this.nodes }, (_, at) => this.calls.down(at, {}));
     this.state.set(downs, LOCALS);
@@ -147,7 +147,7 @@ export class Cluster {
   }
 
   /** The move of a node that gets an offered input; `undefined` if the node ignores it and nothing else can tell. */
-  moveFor(at: number, kind: number, input: number): Move | undefined {
+  moveFor(at: number, kind: number, input: number): NodeMove | undefined {
     const { isIgnored, whole } = this.moves.of(this.state[LOCALS + at]!, input);
     if (!isIgnored) return whole;
     const { isEveryMessageDue, isEveryRequestSeen, requests } = this.world;
@@ -160,7 +160,7 @@ export class Cluster {
   }
 
   /** The move of a node that crashes between two calls; `undefined` if that changes nothing. */
-  crashFor(at: number): Move | undefined {
+  crashFor(at: number): NodeMove | undefined {
     const local = this.state[LOCALS + at]!;
     if (!this.moves.isUp(local)) return undefined;
     const move = this.moves.crash(local);

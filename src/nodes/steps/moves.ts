@@ -6,9 +6,9 @@ import { storedAfter } from "../calls/outcome.ts";
 import { MemoTable } from "./memo-table.ts";
 import type { ObserverTable } from "./observer-table.ts";
 import type { Answered } from "./requests.ts";
-import { type Part, sightOf } from "./sight.ts";
+import { type PartialCall, sightOf } from "./sight.ts";
 
-export interface Move {
+export interface NodeMove {
   /** The node's next local state. */
   readonly local: number;
   readonly sends: readonly { readonly to: number; readonly message: number }[];
@@ -17,18 +17,18 @@ export interface Move {
   /** What the observer sees, by its number there. */
   readonly sight: number;
   /** The calls that it makes, each with the number of its effects that happen. A crash is `undefined`. */
-  readonly parts: readonly (Part | undefined)[];
+  readonly parts: readonly (PartialCall | undefined)[];
 }
 
 /** What a node can do with one input. */
 export interface Options {
   readonly call: Call;
   readonly isIgnored: boolean;
-  readonly whole: Move;
+  readonly whole: NodeMove;
   /** The numbers of effects after which a crash is worth trying. */
   readonly cuts: readonly number[];
   /** The move for each of them, once it has been asked for. */
-  readonly crashes: (Move | undefined)[];
+  readonly crashes: (NodeMove | undefined)[];
 }
 
 /** What decides where a crash is worth trying, as in the `World` of a cluster. */
@@ -48,7 +48,7 @@ export class Moves {
   readonly #rules: CutRules;
   readonly #options: Options[] = [];
   readonly #index = new MemoTable((local, input) => this.#options.push(this.#optionsOf(local, input)) - 1);
-  readonly #crashes = new Map<number, Move>();
+  readonly #crashes = new Map<number, NodeMove>();
 
   constructor(calls: Calls, observer: ObserverTable, rules: CutRules) {
     this.#calls = calls;
@@ -65,20 +65,20 @@ export class Moves {
   }
 
   /** The move in which a node starts, after some `parts`. It stays down if a crash could interrupt the start, which is then a step. */
-  start(down: number, canCrash: boolean, parts: Move["parts"] = []): Move {
+  start(down: number, canCrash: boolean, parts: NodeMove["parts"] = []): NodeMove {
     const { call, cuts } = this.of(down, this.#calls.startOf(down));
     if (canCrash && cuts.length > 0) return this.#moveOf(down, parts);
     return this.#moveOf(call.next, [...parts, { call, effects: call.effects.length }]);
   }
 
   /** The move in which the node crashes at the i-th cut of a call. */
-  crashWithin({ call, cuts, crashes }: Options, i: number): Move {
+  crashWithin({ call, cuts, crashes }: Options, i: number): NodeMove {
     crashes[i] ??= this.#crashAfter(call.local, { call, effects: cuts[i]! });
     return crashes[i];
   }
 
   /** The move in which a node that is up crashes between two calls. */
-  crash(local: number): Move {
+  crash(local: number): NodeMove {
     return entry(this.#crashes, local, () => this.#crashAfter(local, undefined));
   }
 
@@ -102,7 +102,7 @@ export class Moves {
     return { call, isIgnored: isIgnored(call), whole, cuts: this.cutsOf(call), crashes: [] };
   }
 
-  #crashAfter(local: number, part: Part | undefined): Move {
+  #crashAfter(local: number, part: PartialCall | undefined): NodeMove {
     return this.start(
       downAfter(this.#calls, local, part),
       true,
@@ -110,7 +110,7 @@ export class Moves {
     );
   }
 
-  #moveOf(local: number, parts: Move["parts"]): Move {
+  #moveOf(local: number, parts: NodeMove["parts"]): NodeMove {
     const { inputs } = this.#calls.nodes;
     const effects = parts.flatMap((part) => part?.call.effects.slice(0, part.effects) ?? []);
     const answers = effects.flatMap((effect) =>
@@ -134,7 +134,7 @@ export class Moves {
 }
 
 /** The local state of a node that has crashed in `local`, perhaps within a call. */
-export function downAfter(calls: Calls, local: number, part: Part | undefined): number {
+export function downAfter(calls: Calls, local: number, part: PartialCall | undefined): number {
   const { node, stored } = calls.nodes.locals.decode(local)._host;
   return calls.down(node, storedAfter(stored, part?.call.effects.slice(0, part.effects) ?? []));
 }

@@ -6,7 +6,7 @@ import type { SequentialObject } from "../../history/operations/sequential-objec
 import type { Answer } from "../../model/property.ts";
 import { isSame } from "../../schema/plain/same.ts";
 import { InternedType } from "../../schema/types/interned.ts";
-import { MOST_VALUES, printJson } from "../calls/values.ts";
+import { MAX_VALUES, printJson } from "../calls/values.ts";
 import type { Json } from "../hosts/host.ts";
 
 /** A client's request, with the results that it has received. */
@@ -21,7 +21,7 @@ export interface Request {
 export type Requests = readonly Request[];
 
 export const requestsType = (): InternedType<Requests> =>
-  new InternedType<Requests>([], MOST_VALUES, printRequests);
+  new InternedType<Requests>([], MAX_VALUES, printRequests);
 
 /** `c1 [swap, 1] = 0; c2 [swap, 2]` */
 function printRequests(requests: Requests): string {

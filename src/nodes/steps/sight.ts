@@ -8,13 +8,13 @@ import type { Call } from "../calls/calls.ts";
 import { type LocalType, observationOf } from "../calls/values.ts";
 
 /** A call, and how many of its effects happen. */
-export interface Part {
+export interface PartialCall {
   readonly call: Call;
   readonly effects: number;
 }
 
 /** @param parts a call; or what there is of an interrupted call, and of the start after the crash */
-export function sightOf(locals: LocalType, parts: readonly Part[]): Sight {
+export function sightOf(locals: LocalType, parts: readonly PartialCall[]): Sight {
   const nodes: [number, Observation][] = [];
   const wrong: { [property: string]: string } = {};
   for (const [i, { call, effects }] of parts.entries()) {
@@ -35,7 +35,11 @@ export function sightOf(locals: LocalType, parts: readonly Part[]): Sight {
 }
 
 /** Whether the entries of an interrupted call may be on their way to others, or in the log after the restart. */
-function mayHaveLasted(locals: LocalType, { call, effects }: Part, restart: Part | undefined): boolean {
+function mayHaveLasted(
+  locals: LocalType,
+  { call, effects }: PartialCall,
+  restart: PartialCall | undefined,
+): boolean {
   if (call.effects.slice(0, effects).some((effect) => typeof effect === "number")) return true;
   return restart === undefined
     ? effects > 0

@@ -5,10 +5,10 @@
 
 import { type Cluster, LOCALS, RESTART } from "./cluster.ts";
 import { MemoTable } from "./memo-table.ts";
-import type { Move } from "./moves.ts";
+import type { NodeMove } from "./moves.ts";
 
 /** When the lists have this many numbers, they are dropped. */
-const MOST_NUMBERS = 2 ** 25;
+const MAX_NUMBERS = 2 ** 25;
 
 export class SiteSteps {
   /**
@@ -27,7 +27,7 @@ export class SiteSteps {
 
   /** Where the list of a node in the cluster's state begins.  @param budgets twice {@link Cluster.budgetsLeft}, plus 1 if a node can crash */
   startOf(local: number, inbox: number, budgets: number): number {
-    if (this.#length > MOST_NUMBERS) [this.#length, this.#starts] = [0, this.#noStarts()];
+    if (this.#length > MAX_NUMBERS) [this.#length, this.#starts] = [0, this.#noStarts()];
     return this.#starts.at(local, inbox, budgets);
   }
 
@@ -55,7 +55,7 @@ export class SiteSteps {
 function listOf(cluster: Cluster, at: number, canCrash: boolean): number[] {
   const [local, inbox] = [cluster.state[LOCALS + at]!, cluster.state[cluster.inboxes + at]!];
   const numbers = [0];
-  const add = (kind: number, isCrash: boolean, input: number, move: Move): void => {
+  const add = (kind: number, isCrash: boolean, input: number, move: NodeMove): void => {
     numbers[0]!++;
     const sends = numbers.push(kind, move.local, cluster.inboxAfter(at, inbox, { kind, input, move }), 0) - 1;
     for (const { to, message } of move.sends) if (to !== at) numbers.push(to, message);

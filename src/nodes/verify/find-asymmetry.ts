@@ -17,10 +17,10 @@ import { Likeness } from "./likeness.ts";
 import { FEW_CALLS } from "./verify-calls.ts";
 
 /** The most calls that the test makes beyond those of the search, and the most that it compares. Early calls come first. */
-const MOST_NEW_CALLS = { few: 10_000, many: 1500 };
-const MOST_PAIRS = 200_000;
+const MAX_NEW_CALLS = { few: 10_000, many: 1500 };
+const MAX_PAIRS = 200_000;
 /** A node may count an input that its original ignores, and would then have images without end. */
-const MOST_IMAGES = 64;
+const MAX_IMAGES = 64;
 
 export interface SymmetryRules {
   readonly canCrash: boolean;
@@ -40,7 +40,7 @@ export function* findAsymmetry(
   const departures = new Map<number, Call[]>();
   for (const call of all) entry(departures, call.local, () => []).push(call);
   const { count } = calls.nodes;
-  const most = all.length <= FEW_CALLS ? MOST_NEW_CALLS.few : MOST_NEW_CALLS.many;
+  const most = all.length <= FEW_CALLS ? MAX_NEW_CALLS.few : MAX_NEW_CALLS.many;
   for (let by = 1; by < count; by++) {
     const rotation = new Rotation(calls, departures, by, rules);
     const found = (yield* rotation.compareCalls(most / (count - 1))) ?? rotation.compareProperties();
@@ -83,7 +83,7 @@ class Rotation {
   *compareCalls(mostNew: number): Generator<void, string | undefined> {
     let left = mostNew;
     for (const [i, [call, local]] of this.#queue.entries()) {
-      if (i === MOST_PAIRS) break;
+      if (i === MAX_PAIRS) break;
       const input = this.#imageOfInput(call.input, local);
       if (input === undefined) {
         entry(this.#waiting, call.input, () => []).push([call, local]);
@@ -150,7 +150,7 @@ class Rotation {
 
   #pair(local: number, image: number): void {
     const images = entry(this.#locals, local, () => new Set());
-    if (images.has(image) || images.size === MOST_IMAGES) return;
+    if (images.has(image) || images.size === MAX_IMAGES) return;
     images.add(image);
     for (const call of this.#departures.get(local) ?? []) this.#queue.push([call, image]);
   }

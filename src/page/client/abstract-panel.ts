@@ -3,7 +3,7 @@
 import type { CacheTree, DrawnObject } from "../../model/property.ts";
 import { type PlacedCache, treeLayout } from "../tree-layout.ts";
 import { classes, h, svg } from "./dom.ts";
-import type { Story } from "./story.ts";
+import type { DisplayedPath } from "./story.ts";
 
 const COLUMN_GAP = 26;
 const ROW_HEIGHT = 46;
@@ -27,7 +27,7 @@ export class AbstractPanel {
     );
   }
 
-  show(story: Story, at: number): void {
+  show(story: DisplayedPath, at: number): void {
     const { view, tree, objects } = story.stateAt(at);
     const before = at === 0 ? undefined : story.stateAt(at - 1);
     this.element.hidden = view === null && objects === undefined;

@@ -1,12 +1,12 @@
 /** Draws the lanes, steps and messages of the visible rows as SVG. */
 
 import type { Arrow, Point, Row } from "../../trace/space-time.ts";
-import { type DiagramLayout, ROOMY_LANE } from "./diagram-layout.ts";
+import { type DiagramLayout, MIN_LABELLED_LANE_WIDTH } from "./diagram-layout.ts";
 import { classes, svg } from "./dom.ts";
-import type { Story } from "./story.ts";
+import type { DisplayedPath } from "./story.ts";
 
 export interface View {
-  readonly story: Story;
+  readonly story: DisplayedPath;
   readonly layout: DiagramLayout;
   /** The rows to draw, both included. */
   readonly rows: { readonly first: number; readonly last: number };
@@ -157,7 +157,7 @@ interface Name extends Point {
 
 /** Draws the names of messages, and stacks those that would overlap. */
 function drawNames(arrows: readonly Arrow[], layout: DiagramLayout): SVGElement[] {
-  if (layout.laneWidth < ROOMY_LANE) return [];
+  if (layout.laneWidth < MIN_LABELLED_LANE_WIDTH) return [];
   const names: Name[] = [];
   for (const arrow of arrows) {
     let name = nameOf(arrow, bulgeOf(arrow, layout));

@@ -1,23 +1,23 @@
 /** Lays out the space-time diagram for a given width. The lanes leave room for the steps' text, and rows fit their text. */
 
 import { layOut, type SpaceTime } from "../../trace/space-time.ts";
-import type { Story } from "./story.ts";
+import type { DisplayedPath } from "./story.ts";
 
 /** Height of a row of two lines, in pixels. */
 export const ROW = 46;
-const LEAST_LANE = 16;
-const MOST_LANE = 104;
+const MIN_LANE = 16;
+const MAX_LANE = 104;
 /** The width at which a lane has room for the names of messages. Long labels shrink the lanes down to this. */
-export const ROOMY_LANE = 60;
+export const MIN_LABELLED_LANE_WIDTH = 60;
 /** The minimum width of the text beside the lanes, in pixels and as a share of the whole. */
-const LEAST_WORDS = 224;
-const LEAST_SHARE = 0.42;
+const MIN_WORDS = 224;
+const MIN_SHARE = 0.42;
 /** The approximate width of a character, and the padding around a step's number. */
 const LETTER = 7;
 const AROUND_NUMBER = 20;
 
 /** The name of the lane for steps that belong to no node. */
-export const NOBODY = "model";
+export const MODEL_LANE = "model";
 
 /** The widths of the step numbers, of one lane, and of all lanes. */
 export interface Columns {
@@ -32,22 +32,19 @@ export interface DiagramLayout extends SpaceTime, Columns {
 }
 
 /** @param width the width of the whole diagram */
-export function columnsOf({ nodes, first, steps }: Story, width: number): Columns {
+export function columnsOf({ nodes, first, steps }: DisplayedPath, width: number): Columns {
   const { lanes } = layOut({ nodes, trace: { first, steps } }, { lane: 1, row: 1 });
   const gutter = AROUND_NUMBER + LETTER * Math.max(2, String(steps.length).length);
   const beside = (words: number): number => Math.floor((width - gutter - words) / lanes.length);
   const longest = steps.reduce((most, { label }) => Math.max(most, label.length), 0);
-  const wanted = Math.min(MOST_LANE, Math.max(ROOMY_LANE, beside(longest * LETTER)));
-  const laneWidth = Math.max(
-    LEAST_LANE,
-    Math.min(wanted, beside(Math.max(LEAST_WORDS, width * LEAST_SHARE))),
-  );
+  const wanted = Math.min(MAX_LANE, Math.max(MIN_LABELLED_LANE_WIDTH, beside(longest * LETTER)));
+  const laneWidth = Math.max(MIN_LANE, Math.min(wanted, beside(Math.max(MIN_WORDS, width * MIN_SHARE))));
   return { gutter, laneWidth, width: laneWidth * lanes.length };
 }
 
 /** @param heights the height of each row */
 export function diagramLayout(
-  { nodes, first, steps }: Story,
+  { nodes, first, steps }: DisplayedPath,
   columns: Columns,
   heights: readonly number[],
 ): DiagramLayout {
@@ -63,7 +60,10 @@ export function diagramLayout(
     y: one.y - (step + 0.5) * ROW + tops[step]! + heights[step]! / 2,
   });
   return {
-    ...{ ...columns, lanes, tops, height: tops.at(-1)! },
+    ...columns,
+    lanes,
+    tops,
+    height: tops.at(-1)!,
     rows: rows.map((row) => ({
       ...moved(row, row.step),
       points: row.points.map((one) => moved(one, row.step)),

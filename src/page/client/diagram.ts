@@ -1,9 +1,9 @@
 /** The space-time diagram, with the text of each step beside it. It is a virtual list: only visible rows are rendered. */
 
 import { drawRows } from "./diagram-drawing.ts";
-import { columnsOf, type DiagramLayout, diagramLayout, NOBODY, ROW, stepAt } from "./diagram-layout.ts";
+import { columnsOf, type DiagramLayout, diagramLayout, MODEL_LANE, ROW, stepAt } from "./diagram-layout.ts";
 import { classes, h, svg } from "./dom.ts";
-import type { Story } from "./story.ts";
+import type { DisplayedPath } from "./story.ts";
 
 /** How many rows are rendered above and below the visible ones. */
 const MARGIN_ROWS = 6;
@@ -19,7 +19,7 @@ export class Diagram {
   readonly #content: HTMLElement;
   readonly #heads: HTMLElement;
   readonly #onSelect: (step: number) => void;
-  #story: Story | undefined;
+  #story: DisplayedPath | undefined;
   #layout: DiagramLayout | undefined;
   #at = 0;
   #isDue = false;
@@ -67,7 +67,7 @@ export class Diagram {
     addEventListener("afterprint", print(false));
   }
 
-  show(story: Story): void {
+  show(story: DisplayedPath): void {
     this.#story = story;
     this.#measure();
   }
@@ -96,7 +96,7 @@ export class Diagram {
   }
 
   /** The height that each row needs for its text. */
-  #heights(story: Story): number[] {
+  #heights(story: DisplayedPath): number[] {
     const letters = [0, ...story.steps.map(({ label, events }) => label.length + events.join().length)];
     const wordiest = [...letters.keys()].sort((a, b) => letters[b]! - letters[a]!).slice(0, MEASURED_ROWS);
     const rows = new Map([...wordiest, story.length].map((step) => [step, this.#row(story, step)]));
@@ -149,14 +149,14 @@ export class Diagram {
     else this.#scroller.removeAttribute("aria-activedescendant");
   }
 
-  #drawHeads(story: Story, { lanes, gutter }: DiagramLayout): void {
+  #drawHeads(story: DisplayedPath, { lanes, gutter }: DiagramLayout): void {
     const latest = story.stateAt(this.#at).tree?.caches.findLast(({ kind }) => kind === "election");
     const heads = lanes.map(({ node, x }) => {
       const owned = node !== null && latest?.owner === node ? latest.round : undefined;
       const head = h(
         "span",
         { class: classes("head", owned !== undefined && "owner", node === null && "nobody") },
-        h("span", { class: "lane-name" }, node ?? NOBODY),
+        h("span", { class: "lane-name" }, node ?? MODEL_LANE),
       );
       if (node !== null) head.title = node;
       if (owned !== undefined) {
@@ -178,7 +178,7 @@ export class Diagram {
     this.#heads.style.setProperty("--longest", `${longest}px`);
   }
 
-  #row(story: Story, number: number): HTMLElement {
+  #row(story: DisplayedPath, number: number): HTMLElement {
     const step = story.stepAt(number);
     const mark = story.markAt(number);
     const isCurrent = number === this.#at;

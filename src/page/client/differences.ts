@@ -2,7 +2,7 @@
 
 import type { PrintedField } from "../../schema/fields.ts";
 import { without } from "../../schema/plain/without.ts";
-import type { Story } from "./story.ts";
+import type { DisplayedPath } from "./story.ts";
 
 export type Difference =
   | ({ readonly kind: "value"; readonly path: string } & ChangedPart)
@@ -14,7 +14,7 @@ export type Difference =
     };
 
 /** The changes of the step that leads to state `at`; none for the first state. */
-export function differences(story: Story, at: number): Difference[] {
+export function differences(story: DisplayedPath, at: number): Difference[] {
   const step = story.stepAt(at);
   if (step === undefined) return [];
   const before = story.fieldsAt(at - 1);

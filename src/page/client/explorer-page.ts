@@ -8,7 +8,7 @@ import { h } from "./dom.ts";
 import { MovesPanel } from "./moves-panel.ts";
 import { askMoves, askStory, askTrace, Refused } from "./questions.ts";
 import { settled } from "./settled.ts";
-import { Story } from "./story.ts";
+import { DisplayedPath } from "./story.ts";
 import { themeButton } from "./theme.ts";
 import { Viewer } from "./viewer.ts";
 
@@ -141,7 +141,7 @@ async function arrive(next: Position): Promise<void> {
     firsts.selectedIndex = next.way[0] ?? 0;
     firstsLabel.hidden = story.firstStates < 2;
     undo.setAttribute("aria-disabled", String(next.way.length === 1));
-    viewer.show(new Story(story, story.nodes, story.marks), Math.min(next.at, story.steps.length));
+    viewer.show(new DisplayedPath(story, story.nodes, story.marks), Math.min(next.at, story.steps.length));
   } catch (error) {
     complain(error);
   }

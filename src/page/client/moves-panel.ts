@@ -1,12 +1,12 @@
 /** The list of enabled steps. A click takes one. */
 
-import type { Move } from "../page-data.ts";
+import type { EnabledStep } from "../page-data.ts";
 import { classes, h } from "./dom.ts";
 
 /** With this many steps or more, the panel shows a search field. */
 const MANY = 10;
 /** How many changes are shown for each step. */
-const MOST_CHANGES = 3;
+const MAX_CHANGES = 3;
 
 export class MovesPanel {
   readonly element: HTMLElement;
@@ -14,7 +14,7 @@ export class MovesPanel {
   readonly #search: HTMLInputElement;
   readonly #list = h("ol", { class: "move-list", "aria-labelledby": "moves-title" });
   readonly #onTake: (move: number) => void;
-  #moves: readonly Move[] = [];
+  #moves: readonly EnabledStep[] = [];
   /** The step that the path takes from this state, if any. */
   #taken: number | undefined;
 
@@ -39,7 +39,7 @@ export class MovesPanel {
     this.#list.setAttribute("aria-busy", "true");
   }
 
-  show(moves: readonly Move[], taken: number | undefined): void {
+  show(moves: readonly EnabledStep[], taken: number | undefined): void {
     this.#moves = moves;
     this.#taken = taken;
     this.#search.hidden = moves.length < MANY;
@@ -58,9 +58,9 @@ export class MovesPanel {
     this.#list.replaceChildren(...items);
   }
 
-  #button(number: number, { label, action, isFault, changes, mark }: Move): HTMLElement {
+  #button(number: number, { label, action, isFault, changes, mark }: EnabledStep): HTMLElement {
     const isTaken = number === this.#taken;
-    const more = changes.length - MOST_CHANGES;
+    const more = changes.length - MAX_CHANGES;
     return h(
       "button",
       {
@@ -83,7 +83,7 @@ export class MovesPanel {
       h(
         "span",
         { class: "move-changes" },
-        ...changes.slice(0, MOST_CHANGES).map((change) => h("span", {}, change)),
+        ...changes.slice(0, MAX_CHANGES).map((change) => h("span", {}, change)),
         changes.length === 0 ? h("span", {}, "changes nothing") : null,
         more > 0 ? h("span", {}, `and ${more} more`) : null,
       ),

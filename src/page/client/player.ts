@@ -1,7 +1,7 @@
 /** The controls that select a step: a slider, buttons, and keyboard shortcuts for the whole page. */
 
 import { h, svg } from "./dom.ts";
-import type { Story } from "./story.ts";
+import type { DisplayedPath } from "./story.ts";
 
 /** How many steps Page Up and Page Down move. */
 const PAGE = 10;
@@ -54,7 +54,7 @@ export class Player {
     document.addEventListener("keydown", (event) => this.#onKey(event));
   }
 
-  show(story: Story, at: number): void {
+  show(story: DisplayedPath, at: number): void {
     this.#at = at;
     this.#length = story.length;
     this.#slider.max = String(story.length);

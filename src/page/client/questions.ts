@@ -1,6 +1,6 @@
 /** The requests that the explorer's page sends to its server. */
 
-import type { ChoicePath, Enabled, PathStory, Retraced } from "../page-data.ts";
+import type { ChoicePath, Enabled, PathStory, TracePath } from "../page-data.ts";
 
 /** A request failed. The message is the server's, if it answered. */
 export class Refused extends Error {
@@ -13,7 +13,7 @@ export const askStory = (way: ChoicePath, watched: string): Promise<PathStory> =
 export const askMoves = (way: ChoicePath, watched: string): Promise<Enabled> =>
   ask(`moves?${query(way, watched)}`);
 
-export const askTrace = (file: Blob): Promise<Retraced> => ask("trace", { method: "POST", body: file });
+export const askTrace = (file: Blob): Promise<TracePath> => ask("trace", { method: "POST", body: file });
 
 function query(way: ChoicePath, watched: string): string {
   return String(new URLSearchParams({ way: way.join("."), watched }));

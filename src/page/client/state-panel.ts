@@ -5,7 +5,7 @@ import { type FieldTable, fieldTables } from "../field-tables.ts";
 import { type Difference, differences } from "./differences.ts";
 import { type Child, classes, h } from "./dom.ts";
 import { valueChange } from "./step-panel.ts";
-import type { Story } from "./story.ts";
+import type { DisplayedPath } from "./story.ts";
 
 export class StatePanel {
   readonly element: HTMLElement;
@@ -24,7 +24,7 @@ export class StatePanel {
     this.element = h("section", { class: "panel state", "aria-labelledby": "state-title" }, this.#whole);
   }
 
-  show(story: Story, at: number): void {
+  show(story: DisplayedPath, at: number): void {
     this.#redraw = () => {
       if (!this.#whole.open) return;
       const fields = story.fieldsAt(at);

@@ -4,7 +4,7 @@ import { guardInWords } from "../../ado/guards.ts";
 import { type ChangedPart, type Difference, differences } from "./differences.ts";
 import { type Child, classes, h } from "./dom.ts";
 import { settled } from "./settled.ts";
-import type { Story } from "./story.ts";
+import type { DisplayedPath } from "./story.ts";
 
 export class StepPanel {
   readonly element: HTMLElement;
@@ -25,7 +25,7 @@ export class StepPanel {
     );
   }
 
-  show(story: Story, at: number): void {
+  show(story: DisplayedPath, at: number): void {
     const step = story.stepAt(at);
     const mark = story.markAt(at);
     const changes = differences(story, at);
@@ -68,7 +68,7 @@ export class StepPanel {
   }
 }
 
-function beginningOf({ first: { isAssumed, chosen = [] } }: Story): string {
+function beginningOf({ first: { isAssumed, chosen = [] } }: DisplayedPath): string {
   if (!isAssumed) return "Nothing has happened yet.";
   const fields =
     chosen.length === 0 ? "" : ` It has ${chosen.join(", ")}; its other fields are as at the start.`;

@@ -6,7 +6,7 @@ import { type DocumentedState, type DocumentedStep, type FirstState, firstLabel 
 import type { TraceDocument } from "../../trace/trace-document.ts";
 import type { Mark } from "../page-data.ts";
 
-export class Story {
+export class DisplayedPath {
   readonly first: DocumentedState & Pick<FirstState, "isAssumed" | "chosen">;
   readonly steps: readonly DocumentedStep[];
   /** The names of the nodes. */
@@ -28,7 +28,7 @@ export class Story {
   }
 
   /** The story of a trace. It marks the last state with the violation or witness, and the start of a loop. */
-  static of({ trace, nodes, property }: TraceDocument): Story {
+  static of({ trace, nodes, property }: TraceDocument): DisplayedPath {
     const last: Mark = {
       tone: property.verdict === "holds" ? "good" : "bad",
       text: property.why ?? `${property.name} is witnessed`,
@@ -38,7 +38,7 @@ export class Story {
       const [text] = returnTo(trace, number);
       return text === undefined ? null : { tone: "loop", text };
     });
-    return new Story(trace, nodes, [...marks, last]);
+    return new DisplayedPath(trace, nodes, [...marks, last]);
   }
 
   /** How many steps there are. */

@@ -7,7 +7,7 @@ import { DATA_ID, type TracePage } from "../page-data.ts";
 import { h } from "./dom.ts";
 import { settled } from "./settled.ts";
 import { complaint } from "./step-panel.ts";
-import { Story } from "./story.ts";
+import { DisplayedPath } from "./story.ts";
 import { themeButton } from "./theme.ts";
 import { Viewer } from "./viewer.ts";
 
@@ -33,7 +33,7 @@ const theme = themeButton();
 /** Shows a trace at a step, or at its end. */
 function show(trace: StoredTrace, step: number | undefined): void {
   const { target, bounds, faults, seed, property, repeat, tool } = trace;
-  const story = Story.of(restored(trace));
+  const story = DisplayedPath.of(restored(trace));
   const isBad = property.verdict === "violated";
   const isExpected = property.isExpected === true;
   const violated = trace.trace.first.isAssumed ? "not inductive" : "violated";
@@ -78,7 +78,7 @@ function show(trace: StoredTrace, step: number | undefined): void {
 }
 
 /** The note on what a counterexample to induction does and does not show. */
-function assumption(story: Story, property: string): HTMLElement {
+function assumption(story: DisplayedPath, property: string): HTMLElement {
   const sentences = [unshownBy(story, property), ASSUMPTION, "if none does, add a conjunct that excludes it"];
   const text = sentences.map((sentence) => `${sentence[0]!.toUpperCase()}${sentence.slice(1)}.`).join(" ");
   return h("p", { class: "assumption" }, text);

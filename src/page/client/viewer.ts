@@ -6,7 +6,7 @@ import { h } from "./dom.ts";
 import { Player } from "./player.ts";
 import { StatePanel } from "./state-panel.ts";
 import { StepPanel } from "./step-panel.ts";
-import type { Story } from "./story.ts";
+import type { DisplayedPath } from "./story.ts";
 
 export interface ViewerOptions {
   /** Shown below the current step. */
@@ -26,7 +26,7 @@ export class Viewer {
   readonly #state = new StatePanel();
   readonly #player: Player;
   readonly #options: ViewerOptions;
-  #story: Story | undefined;
+  #story: DisplayedPath | undefined;
 
   constructor(options: ViewerOptions = {}) {
     this.#options = options;
@@ -49,7 +49,7 @@ export class Viewer {
     );
   }
 
-  show(story: Story, at: number): void {
+  show(story: DisplayedPath, at: number): void {
     this.#story = story;
     this.#diagram.show(story);
     this.select(at);

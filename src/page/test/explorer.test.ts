@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { instantiate } from "../../model/instance.ts";
 import { documentsOf, pinging } from "../../trace/test/fixtures/documents.ts";
-import { Explorer, NoSuchWay } from "../explorer.ts";
+import { Explorer, NoSuchPath } from "../explorer.ts";
 import { ring } from "./fixtures/ring.ts";
 
 const origin = { tool: { name: "muchado", version: "0" }, target: "pinging", repeat: "" };
@@ -53,7 +53,7 @@ describe("exploring by hand", () => {
   });
 
   test("refuses ways that are not there", () => {
-    expect(() => explorer.story([1], "")).toThrow(NoSuchWay);
+    expect(() => explorer.story([1], "")).toThrow(NoSuchPath);
     expect(() => explorer.story([0, 7], "")).toThrow("after 0 steps, only one step can be taken");
   });
 

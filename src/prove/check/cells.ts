@@ -6,7 +6,7 @@ import { type Datum, keyOf } from "../logic/data.ts";
 import { equals, not } from "../logic/formulas.ts";
 import { literal, type Term } from "../logic/term.ts";
 import { tick } from "../logic/work.ts";
-import { arbitraryTerms, type Part } from "../state/layout.ts";
+import { arbitraryTerms, type StatePart } from "../state/layout.ts";
 import type { Store } from "../state/store.ts";
 
 /** The terms of a leaf at some indices, or how often a set has an element. */
@@ -16,15 +16,15 @@ interface Cell {
 }
 
 /** For each part without children, its cells by their keys. A set has none for the elements that it lacks. */
-export type Cells = ReadonlyMap<Part, ReadonlyMap<string, Cell>>;
+export type Cells = ReadonlyMap<StatePart, ReadonlyMap<string, Cell>>;
 
-export const leavesOf = (part: Part): Part[] =>
+const leavesOf = (part: StatePart): StatePart[] =>
   "scalar" in part.type.form ? [part] : [...part.children.values()].flatMap(leavesOf);
 
 /** The bounds must have their values in `world`. */
-export function cellsOf(world: Interpretation, root: Part, state: object): Cells {
+export function cellsOf(world: Interpretation, root: StatePart, state: object): Cells {
   const all = new Map(leavesOf(root).map((part) => [part, new Map<string, Cell>()]));
-  const visit = (part: Part, keys: readonly Datum[], value: unknown): void => {
+  const visit = (part: StatePart, keys: readonly Datum[], value: unknown): void => {
     tick();
     const { form } = part.type;
     if (form.kind === "record") {
@@ -46,7 +46,7 @@ export function cellsOf(world: Interpretation, root: Part, state: object): Cells
   return all;
 }
 
-const initialTerms = new WeakMap<Part, readonly Term[]>();
+const initialTerms = new WeakMap<StatePart, readonly Term[]>();
 
 /** Makes the arbitrary state this one. Outside its indices, an array has initial values. */
 export function load(world: Interpretation, cells: Cells): void {
@@ -63,7 +63,7 @@ export function load(world: Interpretation, cells: Cells): void {
 
 /** A cell in which a symbolic state is not a plain one. */
 export interface Mismatch {
-  readonly part: Part;
+  readonly part: StatePart;
   readonly keys: readonly Datum[];
   readonly symbolic: readonly Datum[];
 }

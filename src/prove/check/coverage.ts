@@ -6,7 +6,7 @@ import type { Loop } from "../logic/loop.ts";
 import { dependsOnState } from "../logic/smt-lib.ts";
 import { FALSE, type Term } from "../logic/term.ts";
 import { TooMuchWork } from "../logic/work.ts";
-import type { Branch, Extent, Place, Probe } from "../values/execution.ts";
+import type { Branch, CodeLocation, Extent, Probe } from "../values/execution.ts";
 
 /** Code that runs in a state: the tests of one, or the steps of an action, which for `undefined` is `init`. */
 export type InState = "state" | { readonly action: string | undefined };
@@ -15,7 +15,7 @@ export type Origin = "system" | InState;
 /** One way that some code can go. */
 export interface Way {
   readonly key: string;
-  readonly place: Place;
+  readonly place: CodeLocation;
   readonly outcome: string;
   readonly isOfLoop: boolean;
   /** Some conditions under which it goes that way. They may have the variables of loops. */
@@ -33,7 +33,7 @@ export const keyOfWay = ({ place, outcome }: Branch): string => `${place.key} ${
 /** A way counts as rare, and is watched, until so many comparisons have taken it. */
 const ENOUGH = 6;
 /** A function that many formulas call is only watched in some. */
-const MOST_VISITS = 24;
+const MAX_VISITS = 24;
 
 type Watched =
   | { readonly when: Term; readonly way: Way }
@@ -64,7 +64,7 @@ export class Coverage {
         count: 0,
         isTakenInError: false,
       }));
-      const when = way.visits.length < MOST_VISITS ? probe.when() : FALSE;
+      const when = way.visits.length < MAX_VISITS ? probe.when() : FALSE;
       if (when === FALSE) return [];
       way.visits.push({ origin, when });
       return [{ when, way }];

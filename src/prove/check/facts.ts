@@ -28,7 +28,7 @@ export interface Source {
 }
 
 const TRIES = 3;
-const MOST_STEPS = 50_000;
+const MAX_STEPS = 50_000;
 
 /** The facts that some formulas rest on. They take turns. */
 export class Facts {
@@ -60,7 +60,7 @@ export class Facts {
   testNext(source: Source): FunctionSymbol | undefined {
     const { symbol, term } = this.#facts[this.#next++ % this.#facts.length]!;
     for (let i = 0; i < (term.operator === "forall" ? TRIES : 1); i++)
-      if (withinSteps(MOST_STEPS, () => this.#seemsFalse(nodeOf(term), source))) return symbol;
+      if (withinSteps(MAX_STEPS, () => this.#seemsFalse(nodeOf(term), source))) return symbol;
     return undefined;
   }
 

@@ -17,9 +17,9 @@ import { tick } from "../logic/work.ts";
 import type { Random } from "./random.ts";
 
 /** No list or set gets more items, and a loop up to a larger number may take long. */
-const MOST_ITEMS = 70;
+const MAX_ITEMS = 70;
 
-const MOST_RECENT = 6;
+const MAX_RECENT = 6;
 
 export class RandomValues {
   readonly #random: Random;
@@ -40,7 +40,7 @@ export class RandomValues {
   near(data: unknown): void {
     const numbers = numbersIn(data);
     this.#recent =
-      numbers.length === 0 ? [] : Array.from({ length: MOST_RECENT }, () => this.#random.pick(numbers));
+      numbers.length === 0 ? [] : Array.from({ length: MAX_RECENT }, () => this.#random.pick(numbers));
   }
 
   number(low: number, high: number): number {
@@ -51,18 +51,18 @@ export class RandomValues {
       () => random.pick(this.#notable),
       () => random.pick(this.#notable) + random.pick([-1, 1]),
       () => random.pick([low, low, low + 1, high - 1, high, high]),
-      () => low + random.below(Math.min(high - low + 1, random.oneIn(4) ? Infinity : MOST_ITEMS)),
+      () => low + random.below(Math.min(high - low + 1, random.oneIn(4) ? Infinity : MAX_ITEMS)),
     ];
     for (;;) {
       const number = random.pick(sources)();
       if (typeof number !== "number" || !(low <= number && number <= high)) continue;
-      this.#recent = [number, ...this.#recent.slice(0, MOST_RECENT - 1)];
+      this.#recent = [number, ...this.#recent.slice(0, MAX_RECENT - 1)];
       return number;
     }
   }
 
   #length(least: number, most: number): number {
-    const limit = Math.max(least, Math.min(Math.floor(most), MOST_ITEMS));
+    const limit = Math.max(least, Math.min(Math.floor(most), MAX_ITEMS));
     return this.#random.oneIn(4) ? this.number(least, limit) : Math.min(limit, least + this.#random.below(4));
   }
 
@@ -110,7 +110,7 @@ export class RandomValues {
     if (type instanceof ListPlace || type instanceof SequenceType)
       return many(type.item, this.#length(0, type.max));
     if (type instanceof SetPlace) {
-      const isDense = !type.isBag && type.item.size <= MOST_ITEMS && this.#random.oneIn(3);
+      const isDense = !type.isBag && type.item.size <= MAX_ITEMS && this.#random.oneIn(3);
       return isDense
         ? this.#some(type.item, this.number(0, type.item.size))
         : many(type.item, this.#length(0, 16));
@@ -143,7 +143,7 @@ export class RandomValues {
     const hasLength = type instanceof ListPlace || type instanceof SequenceType || type instanceof SetPlace;
     if (!(hasLength || type instanceof CellsPlace || type instanceof RowsPlace)) return this.of(type);
     const [items, item] = [value as readonly unknown[], itemOf(type)];
-    const hasRoom = hasLength && items.length + 1 <= (type instanceof SetPlace ? MOST_ITEMS : type.max);
+    const hasRoom = hasLength && items.length + 1 <= (type instanceof SetPlace ? MAX_ITEMS : type.max);
     if (items.length === 0) return hasRoom ? [this.of(item)] : items;
     const at = this.number(0, items.length - 1);
     if (hasLength && random.oneIn(3)) return items.toSpliced(at, 1);
@@ -157,7 +157,7 @@ const itemOf = (type: { readonly item: AnyType } | { readonly row: AnyType }): A
 
 /** Whether the real code may loop long if it gets this data. */
 export const hasLargeNumbers = (data: unknown): boolean =>
-  numbersIn(data).some((one) => Math.abs(one) > MOST_ITEMS);
+  numbersIn(data).some((one) => Math.abs(one) > MAX_ITEMS);
 
 /** The numbers in plain data, and the lengths of its arrays. */
 function numbersIn(data: unknown, found: number[] = []): number[] {

@@ -16,7 +16,7 @@ import type { Scene } from "./scene.ts";
 import { startOf, type Translation } from "./translation.ts";
 
 /** A formula that takes more steps is left out in that state. */
-const MOST_STEPS = 150_000;
+const MAX_STEPS = 150_000;
 
 /** Whether each claim holds; `undefined` where the formulas do not say. */
 type Answers = Map<string, boolean | undefined>;
@@ -83,7 +83,7 @@ export class SameClaims {
       if (claim === "") continue;
       const test = () => plain.states.get(claim)?.(after) ?? plain.steps.get(claim)!(before, after);
       if (!answers.has(claim)) answers.set(claim, this.#compare(claim, formula, test));
-      if (answers.get(claim) === false && withinSteps(MOST_STEPS, () => this.#isLost(one)))
+      if (answers.get(claim) === false && withinSteps(MAX_STEPS, () => this.#isLost(one)))
         differ(`"${name}" fails, and what the solver is asked does not`);
     }
     if (before !== undefined) this.#requireConsequences(action, answers);
@@ -125,7 +125,7 @@ export class SameClaims {
 
   #compare(name: string, formula: Formula, test: () => boolean): boolean | undefined {
     const scene = this.#scene;
-    return withinSteps(MOST_STEPS, () => {
+    return withinSteps(MAX_STEPS, () => {
       if (formula.presumed?.some(({ happens }) => scene.world.holds(happens))) return undefined;
       const trouble = scene.troubleIn(formula);
       const holds = trouble.kind === "none" && scene.world.holds(formula.term);

@@ -8,11 +8,11 @@ import { adoOptionsOf } from "../../refine/refines-ado.ts";
 import { reorderedIn } from "../../schema/common-order.ts";
 import { field } from "../code/members.ts";
 import { Interpretation } from "../evaluate/interpretation.ts";
-import type { Part } from "../state/layout.ts";
+import type { StatePart } from "../state/layout.ts";
 import { PARTS } from "../system/symbolic-system.ts";
 import { AdoSpecification } from "../system/vocabulary.ts";
 import { plainOf } from "../values/concrete.ts";
-import { execute, NOWHERE, type Place, type Remains, Unprovable } from "../values/execution.ts";
+import { type CodeLocation, execute, NOWHERE, type Remains, Unprovable } from "../values/execution.ts";
 import { type Coverage, requireQuick } from "./coverage.ts";
 import { attempt } from "./plain-steps.ts";
 import { Difference, startOf, type Translation } from "./translation.ts";
@@ -90,7 +90,7 @@ function requireSameParts(
   { system, scope, overridden, obligations, steps }: Translation,
   instance: Instance,
   world: Interpretation,
-  differ: (what: string, place?: Place) => never,
+  differ: (what: string, place?: CodeLocation) => never,
 ): void {
   const real = systemOf.get(instance.transitions)!;
   const requireSame = (what: string, plain: readonly unknown[], symbolic: readonly unknown[]): void => {
@@ -130,7 +130,7 @@ function requireSameParts(
   }
 }
 
-export function cellsIn({ type: { form }, children }: Part, world: Interpretation): number {
+export function cellsIn({ type: { form }, children }: StatePart, world: Interpretation): number {
   const own = [...children.values()].reduce((sum, child) => sum + cellsIn(child, world), 0) || 1;
   if (form.kind !== "array") return own;
   return own * ((world.value(form.index.span.high) as number) - (world.value(form.index.span.low) as number));

@@ -11,7 +11,7 @@ import type { ProofScope } from "../../verdict/proof.ts";
 import { NOWHERE, Unprovable } from "../values/execution.ts";
 
 /** The {@link StateAudit.work} at one size: for any steps, and for those that take a rare branch. */
-const MOST_WORK = { any: 2000, rare: 6000 };
+const MAX_WORK = { any: 2000, rare: 6000 };
 
 export class SampleAudit {
   readonly #instance: Instance;
@@ -28,7 +28,7 @@ export class SampleAudit {
     if (this.#instance.isPure) return;
     this.#audit ??= new StateAudit(this.#instance);
     const audit = this.#audit;
-    if (audit.work > (isRare ? MOST_WORK.rare : MOST_WORK.any)) return;
+    if (audit.work > (isRare ? MAX_WORK.rare : MAX_WORK.any)) return;
     try {
       watching(() => audit.auditStep(state, this.#properties, label));
     } catch (error) {

@@ -4,7 +4,7 @@ import type { Instance } from "../../model/instance.ts";
 import type { Interpretation } from "../evaluate/interpretation.ts";
 import type { Term } from "../logic/term.ts";
 import { withinSteps } from "../logic/work.ts";
-import type { Hazard, Place, Remains } from "../values/execution.ts";
+import type { CodeLocation, Hazard, Remains } from "../values/execution.ts";
 import { type Coverage, requireQuick } from "./coverage.ts";
 import { hasLargeNumbers } from "./random-values.ts";
 import { worldAt } from "./same-system.ts";
@@ -35,7 +35,7 @@ export type Trouble =
 type Code = Pick<Remains, "hazards" | "probes">;
 
 /** A hazard of a loop may quantify over all numbers, so it cannot always be evaluated. */
-const MOST_STEPS_OF_HAZARD = 5000;
+const MAX_STEPS_OF_HAZARD = 5000;
 
 export class Scene {
   readonly instance: Instance;
@@ -69,7 +69,7 @@ export class Scene {
     return { bounds, root, state: this.state, step: this.stepText?.() };
   }
 
-  differ(place: Place, what: string): never {
+  differ(place: CodeLocation, what: string): never {
     throw new Difference(place, what, this.occasion);
   }
 
@@ -79,7 +79,7 @@ export class Scene {
     if (this.#mayLoopLong) requireQuick(world, probes);
     const met = hazards.filter(({ happens }) => world.holds(happens));
     const seems = (term: Term): boolean | undefined =>
-      withinSteps(MOST_STEPS_OF_HAZARD, () => world.holds(term));
+      withinSteps(MAX_STEPS_OF_HAZARD, () => world.holds(term));
     const [first] = met;
     if (first === undefined) {
       const stray = hazards.find(({ surely, happens }) => surely !== happens && seems(surely));

@@ -12,7 +12,7 @@ import type { Translation } from "./translation.ts";
 /** Beyond 16, subsets have another order. */
 const LARGE = { all: [7, 13], one: 17 };
 /** How many numbers of the code get sizes of their own, besides those that are compared with a bound. */
-const MOST_NUMBERS = 4;
+const MAX_NUMBERS = 4;
 
 export interface Sizes {
   /** The default, the least, both sides of each comparison of bounds, and some large sizes; the more important ones first. */
@@ -49,7 +49,7 @@ export function sizesFor(
   const beyond = numbers
     .filter((number) => free.some((name) => number >= bounds[name]!) && number > 3)
     .sort((a, b) => a - b);
-  const reached = [...beyond.slice(0, MOST_NUMBERS - 1), ...beyond.slice(-1)];
+  const reached = [...beyond.slice(0, MAX_NUMBERS - 1), ...beyond.slice(-1)];
   const reaching = reached.flatMap((number) => eachAndAll((name) => Math.max(number + 2, bounds[name]!)));
   const all = [
     bounds,
@@ -66,14 +66,14 @@ export function sizesFor(
   return { all: withBuilt(all), ofNumbers: withBuilt([...reaching.toReversed(), ...turns.toReversed()]) };
 }
 
-const MOST_RAISE = 128;
+const MAX_RAISE = 128;
 
 /** If `system` throws at a size, one where it does not, with one bound raised: `nodes >= 3 * faulty + 1` needs more nodes. */
 function builtNear(translation: Translation, size: Assignments): Assignments[] {
   const { scope, system } = translation;
   const isBuilt = (one: Assignments): boolean => worldAt(translation, one).holds(system.setup.term);
   if (isBuilt(size)) return [];
-  for (let by = 1; by <= MOST_RAISE; by++) {
+  for (let by = 1; by <= MAX_RAISE; by++) {
     const found = scope.free.map((name) => ({ ...size, [name]: size[name]! + by })).find(isBuilt);
     if (found !== undefined) return [found];
   }
@@ -96,13 +96,13 @@ function comparisonsOfBounds(formulas: readonly Term[]): Term[] {
   });
 }
 
-const MOST_TURNS = 2;
+const MAX_TURNS = 2;
 const LARGEST = 2 ** 31;
 
 /** The first numbers above `least` at which a test changes its answer. Beyond the first few, it must change only once in a doubling. */
 function turningPoints(least: number, holds: (value: number) => boolean): number[] {
   const points: number[] = [];
-  for (let low = least; low < LARGEST && points.length < MOST_TURNS; ) {
+  for (let low = least; low < LARGEST && points.length < MAX_TURNS; ) {
     let high = low - least < 16 ? low + 1 : least + 2 * (low - least);
     const before = holds(low);
     if (holds(high) !== before) {

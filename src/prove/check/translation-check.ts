@@ -26,10 +26,10 @@ const EFFORT = { least: 1_200_000, forEachTerm: 150, forEachCell: 1500, most: 20
 /** What one state costs besides its formulas, and what a plain step costs at least. */
 const STEPS_OF_ROUND = 2000;
 const STEPS_OF_PLAIN = 30;
-const MOST_SIZES = 64;
+const MAX_SIZES = 64;
 /** How many more values than a state of the search a state may have that is compared. */
-const MOST_CELLS = 3000;
-const MOST_STEPS_TO_BUILD = 3_000_000;
+const MAX_CELLS = 3000;
+const MAX_STEPS_TO_BUILD = 3_000_000;
 
 export class TranslationCheck {
   readonly #bench: Bench;
@@ -100,7 +100,7 @@ export class TranslationCheck {
     };
     this.#instance = instance;
     const sizes = sizesFor(translation, instance, { formulas, numbers });
-    [this.sizes, this.sizesOfNumbers] = [sizes.all.slice(0, MOST_SIZES), sizes.ofNumbers];
+    [this.sizes, this.sizesOfNumbers] = [sizes.all.slice(0, MAX_SIZES), sizes.ofNumbers];
     this.#cells = cellsIn(system.root, worldAt(translation, instance.bounds));
     const effort = Math.min(
       EFFORT.most,
@@ -148,13 +148,13 @@ export class TranslationCheck {
   trialAt(bounds: Assignments): Trial | undefined {
     const [key, { translation, coverage }] = [JSON.stringify(bounds), this.#bench];
     if (!this.#trials.has(key)) {
-      const instance = withinSteps(MOST_STEPS_TO_BUILD, () =>
+      const instance = withinSteps(MAX_STEPS_TO_BUILD, () =>
         sameSystemAt(translation, this.#instance, { bounds, coverage, unbuilt: this.unbuilt }),
       );
       const world = worldAt(translation, bounds);
       const amounts =
-        instance && cellsIn(translation.system.root, world) <= this.#cells + MOST_CELLS
-          ? withinSteps(MOST_STEPS_TO_BUILD, () =>
+        instance && cellsIn(translation.system.root, world) <= this.#cells + MAX_CELLS
+          ? withinSteps(MAX_STEPS_TO_BUILD, () =>
               this.#extents.map(({ amount }) => world.value(amount) as number),
             )
           : undefined;

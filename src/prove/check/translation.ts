@@ -8,7 +8,7 @@ import type { Failure } from "../../verdict/run.ts";
 import type { StateClaim } from "../system/claims.ts";
 import type { Obligation, Obligations } from "../system/obligations.ts";
 import type { SymbolicSystem } from "../system/symbolic-system.ts";
-import { NOWHERE, type Place, placed, type Remains } from "../values/execution.ts";
+import { type CodeLocation, NOWHERE, placed, type Remains } from "../values/execution.ts";
 
 /** A model as formulas for all sizes. */
 export interface Translation {
@@ -38,7 +38,7 @@ export class Difference extends Error {
   override readonly name = "Difference";
   readonly failure: Failure;
 
-  constructor(place: Place, what: string, { bounds, root, state, step }: Occasion) {
+  constructor(place: CodeLocation, what: string, { bounds, root, state, step }: Occasion) {
     const size = assignmentsText(bounds);
     super(placed(place, `the proof has misread this code${size && ` at ${size}`}: ${what}`));
     this.failure = {
@@ -52,7 +52,7 @@ export class Difference extends Error {
 }
 
 /** The model's function that some code begins with. */
-export const startOf = ({ entered }: Pick<Remains, "entered">): Place =>
+export const startOf = ({ entered }: Pick<Remains, "entered">): CodeLocation =>
   entered.find((place) => place.isOfModel()) ?? NOWHERE;
 
 /** Whether some code has a loop that may not end, at least in states that no run reaches. */

@@ -30,9 +30,9 @@ export interface Bench extends Findings {
   readonly counts: { states: number; steps: number };
 }
 
-const MOST_STEPS = 600_000;
+const MAX_STEPS = 600_000;
 /** How many actions are compared in each state. */
-const MOST_ACTIONS = 4;
+const MAX_ACTIONS = 4;
 /** How many choices are tried to find one that is enabled. */
 const TRIES = 8;
 const LONGEST_WALK = 60;
@@ -82,8 +82,8 @@ export class Trial {
     if (!this.compare({ state })) return;
     if (seed?.step?.action !== undefined) this.#step(state, seed.step.action, seed.step.picks);
     const actions = [...translation.steps.keys()].filter((action) => action !== undefined);
-    for (let i = 0; i < Math.min(actions.length, MOST_ACTIONS); i++) {
-      const action = actions[(this.#rounds * MOST_ACTIONS + i) % actions.length]!;
+    for (let i = 0; i < Math.min(actions.length, MAX_ACTIONS); i++) {
+      const action = actions[(this.#rounds * MAX_ACTIONS + i) % actions.length]!;
       this.#step(state, action, this.#picks(state, action));
     }
   }
@@ -112,7 +112,7 @@ export class Trial {
   /** Makes a comparison, and then spends half as much work on facts. */
   #testing(facts: Facts, sample: Sample, compare: () => void): boolean {
     const [{ scene }, { random, translation }, start] = [this.comparison, this.#bench, stepsTaken()];
-    const isDone = withinSteps(MOST_STEPS, () => {
+    const isDone = withinSteps(MAX_STEPS, () => {
       spend(this.#weight);
       compare();
       return true;

@@ -23,7 +23,7 @@ export interface Counting {
 }
 
 /** Loops with constant ends run step by step, up to this length. */
-const MOST_UNROLLED = 256;
+const MAX_UNROLLED = 256;
 
 const conjunctsIn = (test: Expression): Expression[] =>
   test.type === "LogicalExpression" && test.operator === "&&"
@@ -63,7 +63,7 @@ export function counting({ init, test, update }: ForStatement, scope: Scope): Co
   const limit = limitIn(scope);
   if (!(floor(limit) instanceof Term)) return undefined;
   const [start, end] = [integer(scope.find(id.name).value), endAt(limit)];
-  if (Math.abs((end.literal as number) - (start.literal as number)) <= MOST_UNROLLED) return undefined;
+  if (Math.abs((end.literal as number) - (start.literal as number)) <= MAX_UNROLLED) return undefined;
 
   const at = (position: Value): Scope => {
     const inner = new Scope(scope);

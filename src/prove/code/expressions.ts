@@ -12,7 +12,7 @@ import type {
 } from "acorn";
 import { literal, ONE } from "../logic/term.ts";
 import { callWith } from "../values/callable.ts";
-import { forked, type Place, refuse } from "../values/execution.ts";
+import { type CodeLocation, forked, refuse } from "../values/execution.ts";
 import { List } from "../values/list.ts";
 import { numberValue } from "../values/numbers.ts";
 import { Fields } from "../values/record.ts";
@@ -114,7 +114,7 @@ export const inWords = (type: string): string => type.replaceAll(/\B[A-Z]/g, " $
 
 /** The right side of `&&`, `||` or `??`. */
 interface Operand {
-  readonly place: Place;
+  readonly place: CodeLocation;
   value(): Value;
 }
 

@@ -16,7 +16,7 @@ import { globalNamed } from "./globals.ts";
 import { slice } from "./lists.ts";
 import { outerWriteIn } from "./outer-writes.ts";
 import { type RealFunction, reflect } from "./reflection.ts";
-import { Scope, type Surroundings } from "./scope.ts";
+import { type EnclosingFunction, Scope } from "./scope.ts";
 import { runBody } from "./statements.ts";
 
 export class Program {
@@ -68,7 +68,7 @@ export class Program {
       refuse(`a proof cannot follow ${real.name || "this function"}, which has no source in JavaScript`);
     const write = outerWriteIn(reflection.syntax);
     if (write !== undefined) throw new Unprovable(reflection.placeOf(write), CHANGES_OUTSIDE);
-    const surroundings: Surroundings = {
+    const surroundings: EnclosingFunction = {
       find: (name) => {
         const scope = reflection.scopes.find((one) => Object.hasOwn(one, name));
         return new Cell(
@@ -107,8 +107,8 @@ interface Definition {
   readonly scope: Scope;
 }
 
-const MOST_NESTED_CALLS = 12;
-const MOST_NOTED_CALLS = 8;
+const MAX_NESTED_CALLS = 12;
+const MAX_NOTED_CALLS = 8;
 
 class Closure extends Callable {
   readonly #define: () => Definition;
@@ -153,9 +153,9 @@ class Closure extends Callable {
     const [{ place }, { syntax, scope: outer }] = [execution, this.#defined];
     const scope = new Scope(outer);
     if (syntax.async || syntax.generator) refuse("a proof cannot follow an async function or a generator");
-    if (this.#depth >= MOST_NESTED_CALLS)
+    if (this.#depth >= MAX_NESTED_CALLS)
       refuse("a proof cannot follow recursion of unknown depth: write a loop over an array");
-    if (execution.entered.length < MOST_NOTED_CALLS)
+    if (execution.entered.length < MAX_NOTED_CALLS)
       execution.entered.push(scope.surroundings.placeOf(syntax));
     if (syntax.type === "FunctionExpression" && syntax.id)
       scope.declare(syntax.id.name, this, new Cell(this, ANCIENT));

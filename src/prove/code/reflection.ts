@@ -16,7 +16,7 @@ import { sourceOf } from "../../model/audit/probes.ts";
 import { isEngineFile, nearest } from "../../model/stack.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import { hashText } from "../../schema/plain/hash-text.ts";
-import type { Place } from "../values/execution.ts";
+import type { CodeLocation } from "../values/execution.ts";
 
 export type RealFunction = (...given: never[]) => unknown;
 
@@ -24,7 +24,7 @@ export interface Reflection {
   readonly syntax: FunctionNode;
   /** The enclosing scopes, innermost first, without the global one. */
   readonly scopes: readonly { readonly [name: string]: unknown }[];
-  placeOf(node: Node): Place;
+  placeOf(node: Node): CodeLocation;
 }
 
 /** `undefined` for a class, and for a function without source. */
@@ -57,8 +57,8 @@ export function reflect(code: RealFunction): Reflection | undefined {
     const origin = syntax.type === "ArrowFunctionExpression" ? 0 : text.indexOf("(");
     const start: Location | undefined = location?.value;
     const name = `${start?.scriptId}:${start?.lineNumber}:${start?.columnNumber}:${hashText(text)}`;
-    const places = new Map<Node, Place>();
-    const placeOf = (node: Node): Place => ({
+    const places = new Map<Node, CodeLocation>();
+    const placeOf = (node: Node): CodeLocation => ({
       key: `${name}:${node.start}:${node.end}`,
       isOfModel: () => !isOfEngine(scriptAt(start)),
       locate: () => locate(start, text.slice(origin, Math.max(origin, node.start - offset))),

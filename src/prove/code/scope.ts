@@ -2,27 +2,27 @@
 
 import type { Function as FunctionNode, Node, Pattern } from "acorn";
 import { tick } from "../logic/work.ts";
-import { birth, execution, type Place, refuse } from "../values/execution.ts";
+import { birth, type CodeLocation, execution, refuse } from "../values/execution.ts";
 import { Cell } from "../values/journal.ts";
 import type { Value } from "../values/value.ts";
 
 /** The real function that some code stands in. */
-export interface Surroundings {
+export interface EnclosingFunction {
   /** A variable from outside it. */
   find(name: string): Cell;
-  placeOf(node: Node): Place;
+  placeOf(node: Node): CodeLocation;
   /** Makes the value of a function that is written within it. */
   close(syntax: FunctionNode, scope: Scope): Value;
 }
 
 export class Scope {
-  readonly surroundings: Surroundings;
+  readonly surroundings: EnclosingFunction;
   readonly #parent: Scope | undefined;
   /** A name without a cell is declared further down. */
   readonly #cells = new Map<string, Cell | undefined>();
   readonly #constants = new Set<string>();
 
-  constructor(outer: Scope | Surroundings) {
+  constructor(outer: Scope | EnclosingFunction) {
     this.#parent = outer instanceof Scope ? outer : undefined;
     this.surroundings = outer instanceof Scope ? outer.surroundings : outer;
   }

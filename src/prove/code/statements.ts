@@ -228,7 +228,7 @@ function leaveUnless(test: Expression, scope: Scope, breaks: Term[]): void {
 }
 
 /** The most iterations that run one by one: in all, and of those that may or may not happen. */
-const MOST_ITERATIONS = { all: 10_000, uncertain: 24, uncertainIfFinite: 256 };
+const MAX_ITERATIONS = { all: 10_000, uncertain: 24, uncertainIfFinite: 256 };
 
 /** Runs a loop one iteration after another, until no state is left on the path. */
 function unroll(node: ForStatement | WhileStatement | DoWhileStatement, first: Scope, jumps: Jumps): void {
@@ -248,8 +248,8 @@ function unroll(node: ForStatement | WhileStatement | DoWhileStatement, first: S
     if (node.type === "ForStatement" && node.update && execution.path !== FALSE) evaluate(node.update, scope);
     scope.visit(node);
     if (
-      count > MOST_ITERATIONS.all ||
-      uncertain > MOST_ITERATIONS[execution.isFinite ? "uncertainIfFinite" : "uncertain"]
+      count > MAX_ITERATIONS.all ||
+      uncertain > MAX_ITERATIONS[execution.isFinite ? "uncertainIfFinite" : "uncertain"]
     )
       refuse(
         "a proof cannot tell how often this loop runs: write for (const … of …), or for (let i = …; i < …; i++)",

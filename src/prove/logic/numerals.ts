@@ -15,7 +15,9 @@ export interface Numbers {
 }
 
 export const INTEGERS: Numbers = {
-  ...{ sort: "Int", plus: "+", times: "*" },
+  sort: "Int",
+  plus: "+",
+  times: "*",
   "<=": (a, b) => `(<= ${a} ${b})`,
   div: (a, b) => `(div ${a} ${b})`,
   mod: (a, b) => `(mod ${a} ${b})`,
@@ -23,7 +25,7 @@ export const INTEGERS: Numbers = {
   read: (text) => Number(text.replaceAll(/[() ]/g, "")),
 };
 
-const MOST_BITS = 24;
+const MAX_BITS = 24;
 
 /** Bit vectors with room for twice the largest number in some terms; integers if those have quantifiers or large numbers. */
 export function bitsFor(roots: readonly Term[]): Numbers {
@@ -34,9 +36,11 @@ export function bitsFor(roots: readonly Term[]): Numbers {
     Math.max(strings / 2, 4),
   );
   const bits = Math.floor(Math.log2(2 * largest)) + 2;
-  if (bits > MOST_BITS || all.some(({ operator }) => operator === "forall")) return INTEGERS;
+  if (bits > MAX_BITS || all.some(({ operator }) => operator === "forall")) return INTEGERS;
   return {
-    ...{ sort: `(_ BitVec ${bits})`, plus: "bvadd", times: "bvmul" },
+    sort: `(_ BitVec ${bits})`,
+    plus: "bvadd",
+    times: "bvmul",
     "<=": (a, b) => `(bvsle ${a} ${b})`,
     div: (a, b) => `(bvsdiv (bvsub ${a} (bvsmod ${a} ${b})) ${b})`,
     mod: (a, b) => `(bvsmod ${a} ${b})`,

@@ -184,7 +184,7 @@ export function setOf(element: Term, test: Term, span: Span | undefined): Term {
       const reads = subterms([condition]).filter(
         (term) => isPattern(term, variables) && term.operands.includes(element),
       );
-      const triggers = [[has], ...reads.slice(0, MOST_TRIGGERS).map((read) => [size(own.of()), read])];
+      const triggers = [[has], ...reads.slice(0, MAX_TRIGGERS).map((read) => [size(own.of()), read])];
       own.symbol.state(forall(variables, equals(has, condition), triggers));
       if (span !== undefined) {
         const isFixed = ends.every(({ free }) => free.length === 0);
@@ -197,7 +197,7 @@ export function setOf(element: Term, test: Term, span: Span | undefined): Term {
   return made!.of();
 }
 
-const MOST_TRIGGERS = 3;
+const MAX_TRIGGERS = 3;
 
 /** Whether a solver can match a term against others. */
 function isPattern({ operator, operands }: Term, variables: readonly Term[]): boolean {

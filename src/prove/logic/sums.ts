@@ -54,7 +54,7 @@ export function modulo(term: Term, divisor: number): Term {
 }
 
 /** The most values that {@link valuesOf} lists. */
-export const MOST_VALUES = 64;
+export const MAX_VALUES = 64;
 
 const known = new WeakMap<Term, readonly Term[] | undefined>();
 
@@ -62,7 +62,7 @@ const known = new WeakMap<Term, readonly Term[] | undefined>();
 export function valuesOf(term: Term): readonly Term[] | undefined {
   if (!known.has(term)) {
     const values = [...new Set(listValues(term))];
-    known.set(term, values.length === 0 || values.length > MOST_VALUES ? undefined : values);
+    known.set(term, values.length === 0 || values.length > MAX_VALUES ? undefined : values);
   }
   return known.get(term);
 }
@@ -103,7 +103,7 @@ export function hullOf(term: Term): readonly [number, number] | undefined {
 
 /** The integers from `low` to `high`, unless they are many. */
 export function literalsFrom(low: number, high: number): Term[] | undefined {
-  return high - low < MOST_VALUES
+  return high - low < MAX_VALUES
     ? Array.from({ length: high - low + 1 }, (_, i) => literal(low + i))
     : undefined;
 }

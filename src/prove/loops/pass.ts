@@ -40,13 +40,13 @@ export interface Pass {
   readonly probes: readonly Probe[];
 }
 
-const MOST_PASSES = 8;
+const MAX_PASSES = 8;
 
 /** Repeats the pass until it has a variable for everything that iterations hand on. */
 export function generalPass(segment: Segment, body: Body): Pass {
   const samples = new Map<Cell, Value[]>();
   let carried: Carried[] = [];
-  for (let i = 0; i < MOST_PASSES; i++) {
+  for (let i = 0; i < MAX_PASSES; i++) {
     const pass = onePass(segment, body, carried);
     for (const [cell, { when, value }] of pass.cells)
       if (and(when, not(pass.exit.when)) !== FALSE)

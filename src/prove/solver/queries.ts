@@ -8,7 +8,7 @@ import type { Term } from "../logic/term.ts";
 import type { Solver } from "./solver.ts";
 
 /** What earlier proofs have found out. */
-export interface Memory {
+export interface AnswerCache {
   get(key: string): string | undefined;
   set(key: string, value: string): void;
 }
@@ -30,7 +30,7 @@ export interface Reply {
 }
 
 export class Queries {
-  readonly memory: Memory;
+  readonly memory: AnswerCache;
   readonly #solver: Solver;
   readonly #signal: AbortSignal;
   readonly #waiting: (() => void)[] = [];
@@ -41,7 +41,7 @@ export class Queries {
   /** @param threads how many queries run at once.  @param signal makes `ask` throw its reason */
   constructor(
     solver: Solver,
-    { threads, memory, signal }: { threads: number; memory: Memory; signal: AbortSignal },
+    { threads, memory, signal }: { threads: number; memory: AnswerCache; signal: AbortSignal },
   ) {
     this.memory = memory;
     this.#solver = solver;

@@ -10,7 +10,7 @@ import { termText } from "../logic/term-text.ts";
 import { type Attempt, assertionsFor, discharge, Lemmas } from "../solver/discharge.ts";
 import type { Queries } from "../solver/queries.ts";
 import { PLAIN, QUICK, type Strategy } from "../solver/strategies.ts";
-import type { Part } from "../state/layout.ts";
+import type { StatePart } from "../state/layout.ts";
 import { claimsOf, type StateClaim } from "../system/claims.ts";
 import { type Obligation, Obligations } from "../system/obligations.ts";
 import { SymbolicSystem } from "../system/symbolic-system.ts";
@@ -164,7 +164,7 @@ export class AllSizes implements Translation {
   }
 }
 
-function unlimitedIn({ type: { form }, path, children }: Part): string[] {
+function unlimitedIn({ type: { form }, path, children }: StatePart): string[] {
   const isUnlimited =
     "scalar" in form && (form.scalar.isUnlimited || (form.kind === "set" && form.capacity !== undefined));
   return [...(isUnlimited ? [path] : []), ...[...children.values()].flatMap(unlimitedIn)];

@@ -27,10 +27,10 @@ interface Breach {
 }
 
 /** The plain implementation lists all values of a parameter's type. */
-const MOST_VALUES = 2 ** 17;
+const MAX_VALUES = 2 ** 17;
 
 const isListable = ({ parameters }: Transition): boolean =>
-  parameters.every(([, { within, type }]) => within !== undefined || (type?.size ?? 0) <= MOST_VALUES);
+  parameters.every(([, { within, type }]) => within !== undefined || (type?.size ?? 0) <= MAX_VALUES);
 
 export class PlainInduction {
   readonly #instance: Instance;

@@ -20,12 +20,12 @@ import { PlainInduction } from "./plain-induction.ts";
 import { asState, readerOf } from "./plain-state.ts";
 
 /** A set with a large domain has at least so many slots for elements, and more than any bound. */
-const LEAST_SLOTS = 4;
+const MIN_SLOTS = 4;
 
-const MOST_TERMS = 10_000;
-const MOST_TERMS_WITH_INTEGERS = 300;
+const MAX_TERMS = 10_000;
+const MAX_TERMS_WITH_INTEGERS = 300;
 /** How often a branch is sought where it recurs. */
-const MOST_VISITS = 200;
+const MAX_VISITS = 200;
 
 const EFFORT = { mayUseBits: true, options: { auto_config: true } };
 
@@ -63,7 +63,7 @@ export class SmallSize {
   constructor(instance: Instance, setting: SmallSetting) {
     const { bounds } = instance;
     const { scope, unused: model = instance.model } = setting;
-    const slots = Math.max(LEAST_SLOTS, ...scope.free.map((name) => Math.min(bounds[name]!, 9) + 1));
+    const slots = Math.max(MIN_SLOTS, ...scope.free.map((name) => Math.min(bounds[name]!, 9) + 1));
     this.#setting = setting;
     const system = this.#writtenOut(() => new SymbolicSystem(model, { fixed: bounds, slots }));
     this.plain = new PlainInduction(instance, scope);
@@ -83,7 +83,7 @@ export class SmallSize {
   get isLarge(): boolean {
     return (
       subterms(this.#writtenOut(() => this.#obligations.hypotheses([])).map(({ term }) => term)).length >
-      MOST_TERMS
+      MAX_TERMS
     );
   }
 
@@ -152,7 +152,7 @@ export class SmallSize {
     const assertions = [this.#system.setup.term, or(...taken)];
     if (or(...taken) === FALSE) return undefined;
     // Rare branches are often about sums, which overflow in bit vectors. But without those, large formulas take too long.
-    const mayUseBits = subterms(assertions).length > MOST_TERMS_WITH_INTEGERS;
+    const mayUseBits = subterms(assertions).length > MAX_TERMS_WITH_INTEGERS;
     const { outcome, values } = await queries.ask(
       assertions,
       { ...EFFORT, mayUseBits, steps: sought.steps },
@@ -172,7 +172,7 @@ export class SmallSize {
     const look = (premise: Term, probes: readonly Probe[], hazards: readonly Hazard[]): void => {
       for (const branch of branchesIn(probes)) {
         const own = visits.get(keyOfWay(branch));
-        const when = own !== undefined && own.length < MOST_VISITS ? forSome(branch.when()) : FALSE;
+        const when = own !== undefined && own.length < MAX_VISITS ? forSome(branch.when()) : FALSE;
         if (when !== FALSE) own!.push(and(premise, when, mayFail ? TRUE : isDefined(hazards)));
       }
     };

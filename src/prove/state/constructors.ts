@@ -47,14 +47,14 @@ const optionIn = (options: Value, name: string): Value =>
   options === undefined ? undefined : field(options, name);
 
 /** Real arrays and subsets over more elements take too long to build. */
-const MOST_INDICES = 2000;
+const MAX_INDICES = 2000;
 
 function indexOf(value: Value): Index {
   const { form } = value instanceof Term ? rangeType(ZERO, shifted(integer(value), -1)) : asType(value);
   const index =
     (form.kind === "value" && form.index) || refuse("an index is a number of elements, nodes or a range");
   noteExtent(index.span.high);
-  noteExtent(minus(index.span.high, index.span.low), MOST_INDICES);
+  noteExtent(minus(index.span.high, index.span.low), MAX_INDICES);
   return index;
 }
 
@@ -72,7 +72,7 @@ function sequence(item: Value, most: Value): Type {
 function subset(of: Value, least: Value = ZERO, most: Value = INFINITY): Type {
   const { form, scalar } = asType(of);
   const size = form.kind === "value" ? integer(field(of, "size")) : allValues(scalar).length;
-  noteExtent(size, MOST_INDICES);
+  noteExtent(size, MAX_INDICES);
   hazard("throws", not(isAtMost(least, minimum(most, size))), "this subset has no value");
   return valueType(subsetScalar(scalar, integer(least), most));
 }

@@ -6,20 +6,20 @@ import type { Substitution } from "../logic/quantifiers.ts";
 import { literal, type Term } from "../logic/term.ts";
 import { hazard, refuse } from "../values/execution.ts";
 import { Thing, type Value } from "../values/value.ts";
-import type { Part } from "./layout.ts";
+import type { StatePart } from "./layout.ts";
 import type { Tuple } from "./scalars.ts";
 import type { Store } from "./store.ts";
 
 export interface Position {
-  readonly part: Part;
+  readonly part: StatePart;
   readonly store: Store;
   /** The indices of the arrays around the part. */
   readonly keys: Tuple;
   /** The parts on the way here, with the generations that they had. */
-  readonly owners: readonly { readonly part: Part; readonly generation: Term }[];
+  readonly owners: readonly { readonly part: StatePart; readonly generation: Term }[];
 }
 
-const kinds = new WeakMap<Store, Map<Part, object>>();
+const kinds = new WeakMap<Store, Map<StatePart, object>>();
 
 export abstract class Draft extends Thing {
   readonly noun: string;
@@ -38,7 +38,7 @@ export abstract class Draft extends Thing {
   override get kind(): object {
     const { store, part } = this.position;
     return entry(
-      entry(kinds, store, () => new Map<Part, object>()),
+      entry(kinds, store, () => new Map<StatePart, object>()),
       part,
       () => ({}),
     );
@@ -90,7 +90,7 @@ export abstract class Draft extends Thing {
   /** Resets the volatile fields in it. */
   forget(): void {
     const { part, store, keys } = this.current;
-    const reset = (inner: Part, isLost: boolean): boolean => {
+    const reset = (inner: StatePart, isLost: boolean): boolean => {
       const { form } = inner.type;
       if (!isLost && "scalar" in form && form.scalar.isVolatile)
         refuse(`a proof cannot forget a field within a value of ${inner.path}: assign the value`);

@@ -16,14 +16,14 @@ import { Fields } from "../values/record.ts";
 import { interval, type Segment, single } from "../values/segment.ts";
 import { branch, contentsOf, distribute, integer, is, NEVER, type Value } from "../values/value.ts";
 import { Draft, type Position } from "./draft.ts";
-import type { Part } from "./layout.ts";
+import type { StatePart } from "./layout.ts";
 import { type Scalar, taken } from "./scalars.ts";
 import { SetDraft } from "./set-draft.ts";
 import type { Store } from "./store.ts";
 import type { Form } from "./types.ts";
 
 /** What a body gets for the whole state. */
-export const draftOf = (root: Part, store: Store): Draft =>
+export const draftOf = (root: StatePart, store: Store): Draft =>
   new RecordDraft({ part: root, store, keys: [], owners: [] });
 
 /** A draft, or the value of an immutable part. */

@@ -11,7 +11,7 @@ import type { Leaf } from "./store.ts";
 import type { Form, Index, Type } from "./types.ts";
 
 /** A field or an element of the state. */
-export interface Part {
+export interface StatePart {
   readonly type: Type;
   /** `nodes[*].promised` */
   readonly path: string;
@@ -19,7 +19,7 @@ export interface Part {
   readonly indices: readonly Index[];
   readonly keys: Tuple;
   /** Its fields, or its element as `*`. */
-  readonly children: ReadonlyMap<string, Part>;
+  readonly children: ReadonlyMap<string, StatePart>;
   /** Its contents, unless it has children. */
   readonly leaf: Leaf;
   /** Changes when it is replaced whole, which retires its drafts. */
@@ -34,10 +34,10 @@ const arbitrary = new WeakMap<Leaf, Tuple>();
 export const arbitraryTerms = (leaf: Leaf): Tuple => arbitrary.get(leaf) ?? leaf.initial();
 
 /** @param slots at a small size, the most elements of a set with a large domain */
-export function layOut(type: Type, slots: number, path = "", indices: readonly Index[] = []): Part {
+export function layOut(type: Type, slots: number, path = "", indices: readonly Index[] = []): StatePart {
   const { form } = type;
   const keys = indices.map(() => variable("Int"));
-  const children = new Map<string, Part>();
+  const children = new Map<string, StatePart>();
   if (form.kind === "record")
     for (const [name, field] of form.fields)
       children.set(name, layOut(field, slots, path ? `${path}.${name}` : name, indices));
@@ -61,7 +61,7 @@ export function layOut(type: Type, slots: number, path = "", indices: readonly I
   return { ...part, leaf };
 }
 
-type Site = Pick<Part, "path" | "indices" | "keys">;
+type Site = Pick<StatePart, "path" | "indices" | "keys">;
 
 const nameOf = (path: string): string => path.replaceAll("[*]", "");
 const applied = (symbols: readonly FunctionSymbol[], keys: Tuple): Tuple =>
@@ -84,7 +84,7 @@ function stateEverywhere({ indices, keys }: Site, terms: Tuple, fact: Term, more
 }
 
 /** Sets with at most so many possible elements have a flag for each. */
-const MOST_LISTED = { finite: 32, otherwise: 12 };
+const MAX_LISTED = { finite: 32, otherwise: 12 };
 
 /** The possible elements of a set, if they are few. */
 export function listedElements({
@@ -92,13 +92,17 @@ export function listedElements({
   isBag,
   capacity,
 }: Form & { kind: "set" }): readonly Tuple[] | undefined {
-  const most = MOST_LISTED[execution.isFinite ? "finite" : "otherwise"];
+  const most = MAX_LISTED[execution.isFinite ? "finite" : "otherwise"];
   return !isBag && capacity === undefined && scalar.few !== undefined && scalar.few.length <= most
     ? scalar.few
     : undefined;
 }
 
-function layOutSet(site: Site, form: Form & { kind: "set" }, most: number): Pick<Part, "leaf" | "slots"> {
+function layOutSet(
+  site: Site,
+  form: Form & { kind: "set" },
+  most: number,
+): Pick<StatePart, "leaf" | "slots"> {
   const { scalar, isBag, capacity } = form;
   const element = scalar.shape.sorts.map(variable);
   const leaf = { keys: [...site.keys, ...element], initial: () => [isBag ? ZERO : FALSE] };

@@ -65,7 +65,7 @@ export const computed = (terms: readonly Term[], compute: (numbers: number[]) =>
     (_, ...given) => compute(given as number[]),
   ).of(...terms);
 
-const MOST_FEW = 128;
+const MAX_FEW = 128;
 const SIMPLE = { isFull: () => FALSE, isUnlimited: false, encode: (value: unknown) => [value as Datum] };
 
 export function rangeScalar(span: Span, isNode: boolean): Scalar {
@@ -211,7 +211,7 @@ export function recordScalar(
     isFull: (terms) => or(...each(terms, (field, own) => field.isFull(own))),
     isUnlimited: all.some(({ isUnlimited }) => isUnlimited),
     few:
-      count > MOST_FEW
+      count > MAX_FEW
         ? undefined
         : all.reduce<Tuple[]>(
             (starts, { few }) => starts.flatMap((start) => few!.map((own) => [...start, ...own])),
@@ -228,7 +228,7 @@ export function recordScalar(
 }
 
 /** At a small size, no sequence is longer than this. */
-const MOST_ITEMS = 8;
+const MAX_ITEMS = 8;
 
 export function sequenceScalar(item: Scalar, most: Value): Scalar {
   const room = most instanceof Term ? (most.literal as number | undefined) : undefined;
@@ -240,7 +240,7 @@ export function sequenceScalar(item: Scalar, most: Value): Scalar {
     encode: (value: unknown) => [new Sequence((value as unknown[]).map((one) => item.encode(one)!))],
   };
   if (execution.isFinite) {
-    const length = Math.min(room ?? Infinity, MOST_ITEMS);
+    const length = Math.min(room ?? Infinity, MAX_ITEMS);
     const shape = new ShortShape(item.shape, length);
     return {
       ...common,

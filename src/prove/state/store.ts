@@ -3,7 +3,7 @@
 import { allEqual, and, ite, or } from "../logic/formulas.ts";
 import { type Substitution, substitution } from "../logic/quantifiers.ts";
 import { FALSE, type Term, TRUE } from "../logic/term.ts";
-import { along, execution, type Place, refuse } from "../values/execution.ts";
+import { along, type CodeLocation, execution, refuse } from "../values/execution.ts";
 import { Journal } from "../values/journal.ts";
 import type { Tuple } from "./scalars.ts";
 
@@ -23,7 +23,7 @@ export class Store {
   /** What was added to each set, anywhere. */
   readonly added: Map<Leaf, readonly Tuple[]>;
   /** For each leaf that this copy has written: on which paths, and the last code that does. */
-  readonly written = new Map<Leaf, { readonly when: Term; readonly place: Place }>();
+  readonly written = new Map<Leaf, { readonly when: Term; readonly place: CodeLocation }>();
 
   /** @param start gives the terms of a leaf that was not written */
   constructor(start: (leaf: Leaf) => Tuple, from?: Store) {

@@ -17,14 +17,14 @@ import { positions } from "./positions.ts";
 import { allValues, computed, flagScalar, type Scalar, type Tuple } from "./scalars.ts";
 
 /** With more elements, the subsets are not listed. */
-const MOST_LISTED = 7;
+const MAX_LISTED = 7;
 /** With more elements, subsets come in the order of their sizes first. */
-const MOST_FLAGS = 16;
+const MAX_FLAGS = 16;
 
 export function subsetScalar(of: Scalar, least: Term, most: Value): Scalar {
   const span = of.shape.key === "Int" ? of.columns[0]!.span : undefined;
   const flags =
-    of.few !== undefined && (of.few.length <= MOST_FLAGS || span === undefined) ? of.few : undefined;
+    of.few !== undefined && (of.few.length <= MAX_FLAGS || span === undefined) ? of.few : undefined;
   if (flags === undefined && span === undefined)
     refuse("a proof needs nodes, a range or a small type in a subset");
   const shape = flags ? new FlagsShape(of, flags) : new SetShape(of, span!);
@@ -33,14 +33,14 @@ export function subsetScalar(of: Scalar, least: Term, most: Value): Scalar {
   const allows = (terms: Tuple): Term =>
     and(flags ? TRUE : within(terms[0]!, span!), atMost(least, count(terms)), isAtMost(count(terms), most));
   const masks =
-    flags && flags.length <= MOST_LISTED
+    flags && flags.length <= MAX_LISTED
       ? Array.from({ length: 2 ** flags.length }, (_, mask) =>
           flags.map((_, i) => literal((mask >> i) % 2 === 1)),
         )
       : undefined;
   const positionOf = positions("Set", (world, set) => {
     const elements = (set as FiniteSet).elements.toReversed() as number[];
-    return (world.value(lengthOf(span!)) as number) > MOST_FLAGS ? [elements.length, ...elements] : elements;
+    return (world.value(lengthOf(span!)) as number) > MAX_FLAGS ? [elements.length, ...elements] : elements;
   });
   return {
     shape,
@@ -56,7 +56,7 @@ export function subsetScalar(of: Scalar, least: Term, most: Value): Scalar {
     keys(terms) {
       if (flags === undefined) return [positionOf(terms[0]!)];
       const mask = terms.toReversed().flatMap((flag) => flagScalar.keys([flag]));
-      return flags.length > MOST_FLAGS ? [count(terms), ...mask] : mask;
+      return flags.length > MAX_FLAGS ? [count(terms), ...mask] : mask;
     },
     encode(value) {
       if (flags === undefined) return [new FiniteSet(value as Literal[])];

@@ -9,7 +9,7 @@ import { itemsIn } from "../logic/loop.ts";
 import { substitution } from "../logic/quantifiers.ts";
 import { constant, literal, type Term, TRUE, type World, ZERO } from "../logic/term.ts";
 import type { Draft } from "../state/draft.ts";
-import type { Part } from "../state/layout.ts";
+import type { StatePart } from "../state/layout.ts";
 import { rangeScalar, type Scalar, symbolsFor } from "../state/scalars.ts";
 import { asType, type Type } from "../state/types.ts";
 import { call } from "../values/callable.ts";
@@ -115,7 +115,7 @@ export const drawnFrom = (type: Type): Value =>
     return type.form.kind === "array" ? anyHead(draft, type, name) : anyItem(itemsOf(draft), name);
   });
 
-function pathTo(part: Part, type: Type): string[] | undefined {
+function pathTo(part: StatePart, type: Type): string[] | undefined {
   if (part.type === type) return [];
   for (const [name, child] of part.type.form.kind === "record" ? part.children : []) {
     const rest = pathTo(child, type);

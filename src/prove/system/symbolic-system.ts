@@ -11,7 +11,7 @@ import { constant, FALSE, literal, subterms, type Term, TRUE } from "../logic/te
 import { entriesIn } from "../state/constructors.ts";
 import type { Draft } from "../state/draft.ts";
 import { draftOf } from "../state/drafts.ts";
-import { arbitraryTerms, layOut, type Part } from "../state/layout.ts";
+import { arbitraryTerms, layOut, type StatePart } from "../state/layout.ts";
 import { Store } from "../state/store.ts";
 import { asType } from "../state/types.ts";
 import { Callable, call, callWith } from "../values/callable.ts";
@@ -71,7 +71,7 @@ export class SymbolicSystem {
   readonly setup: Formula;
   /** Where `system` throws. A model says nothing about such bounds. */
   readonly refusals: Hazard[] = [];
-  readonly root: Part;
+  readonly root: StatePart;
   /** Any state of the model's types. */
   readonly arbitrary = new Store(arbitraryTerms);
   /** The state before `init`. */

@@ -9,7 +9,7 @@ import { InexactNumber } from "../logic/sums.ts";
 import { FALSE, type Term, TRUE, ZERO } from "../logic/term.ts";
 
 /** A piece of code. */
-export interface Place {
+export interface CodeLocation {
   /** The same in every translation of that code. */
   readonly key: string;
   /** Whether it is the model's, and not the engine's. */
@@ -18,10 +18,10 @@ export interface Place {
   locate(): string | undefined;
 }
 
-export const NOWHERE: Place = { key: "", isOfModel: () => false, locate: () => undefined };
+export const NOWHERE: CodeLocation = { key: "", isOfModel: () => false, locate: () => undefined };
 
 /** A message that begins with its place. */
-export const placed = (place: Place, message: string): string =>
+export const placed = (place: CodeLocation, message: string): string =>
   [place.locate(), message].filter(Boolean).join(": ");
 
 /** Code outside the subset that can be proved. The message begins with its place. */
@@ -29,7 +29,7 @@ export class Unprovable extends Error {
   override readonly name = "Unprovable";
   readonly hasPlace: boolean;
 
-  constructor(place: Place, message: string) {
+  constructor(place: CodeLocation, message: string) {
     super(placed(place, message));
     this.hasPlace = this.message !== message;
   }
@@ -48,7 +48,7 @@ export interface Hazard {
   /** Holds only where it happens. */
   readonly surely: Term;
   readonly message: string;
-  readonly place: Place;
+  readonly place: CodeLocation;
   /** Whether the real code may never return after it. */
   readonly mayBeEndless?: boolean;
 }
@@ -74,7 +74,7 @@ export type Probe = Branch | InLoop | Extent;
 /** One side of a condition, or one number of iterations. */
 export interface Branch {
   readonly kind: "branch";
-  readonly place: Place;
+  readonly place: CodeLocation;
   /** What happens there, to end a sentence: "the condition is false". */
   readonly outcome: string;
   readonly isOfLoop: boolean;
@@ -113,17 +113,17 @@ export interface Remains {
   /** The numbers that the code has mentioned, and its arrays of several. */
   readonly constants: ReadonlySet<number | readonly number[]>;
   /** The first few functions that it has entered. */
-  readonly entered: readonly Place[];
+  readonly entered: readonly CodeLocation[];
   /** Where it depends on the order of an object's fields. */
-  readonly listings: readonly Place[];
+  readonly listings: readonly CodeLocation[];
 }
 
 const noRemains = () => ({
   hazards: [] as Hazard[],
   probes: [] as Probe[],
   constants: new Set<number | readonly number[]>(),
-  entered: [] as Place[],
-  listings: [] as Place[],
+  entered: [] as CodeLocation[],
+  listings: [] as CodeLocation[],
 });
 
 export const execution = {
@@ -210,9 +210,9 @@ export function probeLoop(conditions: { readonly [count in "none" | "one" | "sev
 }
 
 /** The check of the translation leaves out sizes and states with longer arrays. */
-const MOST_ITEMS_TRIED = 30_000;
+const MAX_ITEMS_TRIED = 30_000;
 
-export function noteExtent(amount: Term, most = MOST_ITEMS_TRIED): void {
+export function noteExtent(amount: Term, most = MAX_ITEMS_TRIED): void {
   // The search has got past what every size does.
   if (amount.literal !== undefined && execution.path === TRUE) return;
   execution.probes.push({ kind: "extent", amount, most });

@@ -62,12 +62,12 @@ export function family(span: Span, itemAt: (position: Term) => Value, isNode = f
 }
 
 /** Intervals up to these lengths are written out. */
-const MOST_WRITTEN_OUT = { finite: 64, otherwise: 12 };
+const MAX_WRITTEN_OUT = { finite: 64, otherwise: 12 };
 
 /** The integers of a span, in ascending order. */
 export function interval(span: Span, isNode = false): Segment[] {
   const [low, high] = [hullOf(span.low)?.[0] ?? -Infinity, hullOf(span.high)?.[1] ?? Infinity];
-  if (high - low > MOST_WRITTEN_OUT[execution.isFinite ? "finite" : "otherwise"])
+  if (high - low > MAX_WRITTEN_OUT[execution.isFinite ? "finite" : "otherwise"])
     return [family(span, (i) => i, isNode)];
   return Array.from({ length: high - low }, (_, i) => single(literal(low + i), isIn(literal(low + i), span)));
 }

@@ -3,7 +3,7 @@
 import { define } from "../logic/definitions.ts";
 import { equals, not } from "../logic/formulas.ts";
 import { forall } from "../logic/quantifiers.ts";
-import { MOST_VALUES, valuesOf } from "../logic/sums.ts";
+import { MAX_VALUES, valuesOf } from "../logic/sums.ts";
 import { literal, type Meaning, Term, TRUE, variable } from "../logic/term.ts";
 import { refuse } from "./execution.ts";
 import { List } from "./list.ts";
@@ -44,7 +44,7 @@ export function concatenated(parts: readonly Value[]): Value {
   if (!parts.every((part) => part instanceof Term)) return isFilled ? FILLED : SOME_TEXT;
   const open = parts.filter((part) => part.literal === undefined);
   if (open.length === 0) return literal(parts.map((part) => part.literal).join(""));
-  if (open.reduce((count, part) => count * (valuesOf(part)?.length ?? Infinity), 1) <= MOST_VALUES)
+  if (open.reduce((count, part) => count * (valuesOf(part)?.length ?? Infinity), 1) <= MAX_VALUES)
     return byValue(open[0]!, (value) => concatenated(parts.map((part) => (part === open[0] ? value : part))));
   const pattern = literal(JSON.stringify(parts.map((part) => part.literal ?? [part.sort])));
   const [text] = define({ name: "text", terms: [pattern], own: [] }, (declare) => {

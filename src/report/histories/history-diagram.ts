@@ -7,11 +7,11 @@ import { printable } from "../text/printable.ts";
 import { callText, shortened, valueText } from "./call-text.ts";
 
 /** The maximum number of operations shown. Those that ended last are chosen. */
-const MOST_OPERATIONS = 12;
+const MAX_OPERATIONS = 12;
 const LONGEST_CLIENT = 12;
-const LEAST_CALL = 12;
+const MIN_CALL = 12;
 /** The minimum width of a line without its bar. The bar takes at most two columns for each operation. */
-const LEAST_ROOM = 36;
+const MIN_ROOM = 36;
 const INDENT = "  ";
 
 /** The last operations of the prefix that cannot be linearized, one a line, at most `room` columns wide. */
@@ -28,7 +28,7 @@ export function diagramLines(
     operation.isPending ? operation.called : Math.min(endOf(operation), position);
   const shown = known
     .toSorted((a, b) => recency(operations[b]!) - recency(operations[a]!))
-    .slice(0, Math.min(MOST_OPERATIONS, Math.floor((room - LEAST_ROOM) / 2)))
+    .slice(0, Math.min(MAX_OPERATIONS, Math.floor((room - MIN_ROOM) / 2)))
     .sort((a, b) => operations[a]!.called - operations[b]!.called);
   const moments = shown
     .flatMap((index) => [operations[index]!.called, endOf(operations[index]!)])
@@ -54,7 +54,7 @@ export function diagramLines(
     Math.max(HEAD[column]!.length, ...rows.map(({ cells }) => cells[column]!.length));
   const [lineWidth, clientWidth, wanted] = [widest(0), widest(1), widest(2)];
   const left = room - INDENT.length - lineWidth - clientWidth - moments.length - 1 - 3 * INDENT.length;
-  const callWidth = Math.min(wanted, Math.max(LEAST_CALL, left));
+  const callWidth = Math.min(wanted, Math.max(MIN_CALL, left));
   const row = ([line, client, call, bar]: readonly string[]): string =>
     [
       `${INDENT}${line!.padStart(lineWidth)}`,

@@ -22,7 +22,7 @@ export interface HistoryTextOptions {
 }
 
 const DEFAULT_WIDTH = 80;
-const LEAST_WIDTH = 40;
+const MIN_WIDTH = 40;
 /** How many of the last steps of an order are printed. */
 const SHOWN_STEPS = 8;
 const LONGEST_STATE = 160;
@@ -53,7 +53,7 @@ export function historyText(answer: HistoryAnswer, { width, paint }: HistoryText
 
 /** The width to which lines are wrapped. */
 export function roomIn(width: number | undefined): number {
-  return Math.max(LEAST_WIDTH, width ?? DEFAULT_WIDTH);
+  return Math.max(MIN_WIDTH, width ?? DEFAULT_WIDTH);
 }
 
 function figures({

@@ -25,7 +25,7 @@ export interface IsolationAnswer {
 }
 
 /** The maximum number of anomalies that are listed. The rest are only counted. */
-const MOST_ANOMALIES = 1000;
+const MAX_ANOMALIES = 1000;
 
 /** The document as text, with a final newline. Integers that JSON readers would round are written as strings. */
 export function isolationDocument(answer: IsolationAnswer): string {
@@ -55,7 +55,7 @@ export function isolationDocument(answer: IsolationAnswer): string {
     order: order?.map(lineOf) ?? null,
     anomalyCount: anomalies.length + conflicts.length,
     anomalies: [
-      ...anomalies.slice(0, MOST_ANOMALIES).map((anomaly) => ({
+      ...anomalies.slice(0, MAX_ANOMALIES).map((anomaly) => ({
         ...told(problemOfAnomaly(anomaly)),
         key: anomaly.key,
         value: anomaly.value,

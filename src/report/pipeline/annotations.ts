@@ -3,11 +3,11 @@
 import { type Complaint, complaintsOf, levelOf } from "../../gate/complaints.ts";
 import { plural } from "../text/figures.ts";
 import { printable } from "../text/printable.ts";
-import { type PipelineReport, type Place, runTitle } from "./pipeline-report.ts";
+import { type FileLocation, type PipelineReport, runTitle } from "./pipeline-report.ts";
 
 /** GitHub shows at most this many annotations of one level for a step. */
-const MOST_OF_A_LEVEL = 10;
-const MOST_CHARACTERS = 4000;
+const MAX_OF_A_LEVEL = 10;
+const MAX_CHARACTERS = 4000;
 
 type Level = "error" | "warning";
 
@@ -17,8 +17,8 @@ export function annotations(report: PipelineReport): string {
   return (["error", "warning"] as const)
     .flatMap((level) => {
       const ofLevel = complaints.filter((complaint) => levelOf(complaint.rule) === level);
-      const isTooMany = ofLevel.length > MOST_OF_A_LEVEL;
-      const shown = isTooMany ? ofLevel.slice(0, MOST_OF_A_LEVEL - 1) : ofLevel;
+      const isTooMany = ofLevel.length > MAX_OF_A_LEVEL;
+      const shown = isTooMany ? ofLevel.slice(0, MAX_OF_A_LEVEL - 1) : ofLevel;
       const rest = ofLevel.length - shown.length;
       return [
         ...shown.map((complaint) => annotation(complaint, report)),
@@ -37,7 +37,7 @@ function annotation(complaint: Complaint, { outcome, sources }: PipelineReport):
   const trace =
     run === null ? null : outcome.runs[run]!.properties.find(({ name }) => name === property)?.trace;
   const last = trace?.steps.at(-1);
-  const place: Partial<Place> =
+  const place: Partial<FileLocation> =
     (last && source?.actions[last.action]) ??
     (source?.file ? { file: source.file, ...(source.line !== undefined && { line: source.line }) } : {});
   const steps = trace?.steps.map(({ label }, i) => `${i + 1}  ${label}`) ?? [];
@@ -58,7 +58,7 @@ function annotation(complaint: Complaint, { outcome, sources }: PipelineReport):
 
 function command(level: Level, properties: { readonly [name: string]: string }, text: string): string {
   const pairs = Object.entries(properties).map(([name, value]) => `${name}=${escapeProperty(value)}`);
-  const lines = text.split("\n").map(printable).join("\n").slice(0, MOST_CHARACTERS);
+  const lines = text.split("\n").map(printable).join("\n").slice(0, MAX_CHARACTERS);
   return `::${level}${pairs.length > 0 ? ` ${pairs.join(",")}` : ""}::${escapeText(lines)}\n`;
 }
 

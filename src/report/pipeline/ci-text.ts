@@ -1,7 +1,7 @@
 /** Formats the failed gates and the summary of `muchado ci` for a terminal. */
 
 import type { GateFailure } from "../../gate/gates.ts";
-import type { Outcome } from "../../gate/outcome.ts";
+import type { SuiteOutcome } from "../../gate/outcome.ts";
 import { summaryText } from "../runs/run-text.ts";
 import { plural } from "../text/figures.ts";
 import type { Painter } from "../text/paint.ts";
@@ -15,7 +15,7 @@ export function gateText(failures: readonly GateFailure[], paint: Painter): stri
 }
 
 /** The summary: the numbers of runs, mutants and failed gates, the time, and the exit code. */
-export function outcomeText(outcome: Outcome, seconds: number, paint: Painter): string {
+export function outcomeText(outcome: SuiteOutcome, seconds: number, paint: Painter): string {
   const { runs, mutants, failures, certified, exitCode } = outcome;
   const general = gateText(
     failures.filter(({ run }) => run === null),

@@ -89,13 +89,13 @@ function section(complaint: Complaint, { outcome, sources }: PipelineReport): st
 }
 
 /** The default limit of Mermaid on the size of a diagram. */
-const MOST_DIAGRAM_CHARACTERS = 50_000;
+const MAX_DIAGRAM_CHARACTERS = 50_000;
 
 /** The counterexample as a Mermaid diagram, unless it is too large. */
 function diagram(document: TraceDocument | undefined): string[] {
   const text = document && mermaidText(document);
   if (text === undefined) return [];
-  return text.length > MOST_DIAGRAM_CHARACTERS
+  return text.length > MAX_DIAGRAM_CHARACTERS
     ? ["The counterexample is too long to be drawn here."]
     : [fenced(text.trimEnd(), "mermaid")];
 }

@@ -1,12 +1,12 @@
 /** The input that all reporters of `muchado ci` share: the outcome, with source locations and traces. */
 
-import type { Outcome } from "../../gate/outcome.ts";
+import type { SuiteOutcome } from "../../gate/outcome.ts";
 import type { TraceDocument } from "../../trace/trace-document.ts";
 import type { Run } from "../../verdict/run.ts";
 import { configuration } from "../runs/run-text.ts";
 
 export interface PipelineReport {
-  readonly outcome: Outcome;
+  readonly outcome: SuiteOutcome;
   /** For each run of the outcome, in its order. */
   readonly sources: readonly RunSource[];
   readonly startedAt: Date;
@@ -24,12 +24,12 @@ export interface RunSource {
   /** The line at fault if no action is: a line of a log. */
   readonly line?: number;
   /** The known locations of the bodies of its actions and faults. */
-  readonly actions: { readonly [action: string]: Place };
+  readonly actions: { readonly [action: string]: FileLocation };
   /** One for each property that is violated. */
   readonly traces: readonly TraceDocument[];
 }
 
-export interface Place {
+export interface FileLocation {
   readonly file: string;
   /** From 1. */
   readonly line: number;

@@ -10,7 +10,7 @@ import type { DocumentedStep } from "../../trace/trace.ts";
 import { FAULT } from "../../verdict/exit-codes.ts";
 import type { Run } from "../../verdict/run.ts";
 import { printable, printableLines } from "../text/printable.ts";
-import { type PipelineReport, type Place, type RunSource, runTitle } from "./pipeline-report.ts";
+import { type FileLocation, type PipelineReport, type RunSource, runTitle } from "./pipeline-report.ts";
 
 const SCHEMA = "https://json.schemastore.org/sarif-2.1.0.json";
 
@@ -148,7 +148,7 @@ const ENVIRONMENT = "environment";
 interface Surroundings {
   readonly source: RunSource | undefined;
   /** The location of steps whose own location is unknown. */
-  readonly location: Place;
+  readonly location: FileLocation;
 }
 
 function codeFlow(steps: readonly DocumentedStep[], surroundings: Surroundings): object {
@@ -183,7 +183,7 @@ function flowLocation(
   };
 }
 
-function locationOf({ file, line, column }: Place): { physicalLocation: object } {
+function locationOf({ file, line, column }: FileLocation): { physicalLocation: object } {
   return {
     physicalLocation: {
       artifactLocation: { uri: file.split("/").map(encodeURIComponent).join("/"), uriBaseId: "%SRCROOT%" },

@@ -28,11 +28,17 @@ export function runOfLog(validation: Validation, context: LogRunContext): Run {
     vacuous: events === 0 ? ["the log has no event that maps to the model"] : [],
     properties: [
       {
-        ...{ name: EXPLAINED, kind: "always", verdict: isKnown[verdict], trace: null },
+        name: EXPLAINED,
+        kind: "always",
+        verdict: isKnown[verdict],
+        trace: null,
         why: verdict === "explained" ? null : refusalText(validation),
       },
       ...violations.map(({ property, why, event }) => ({
-        ...{ name: property, kind: "always" as const, verdict: "violated" as const, trace: null },
+        name: property,
+        kind: "always" as const,
+        verdict: "violated" as const,
+        trace: null,
         why: event === undefined ? `${why} (in the first state)` : `${why} (after ${event.place})`,
       })),
     ],
@@ -46,11 +52,27 @@ export function runOfLog(validation: Validation, context: LogRunContext): Run {
 /** An inconclusive run, for a log that has not been validated. */
 export function unreadLog({ log, target, seconds, repeat }: LogRunContext): Run {
   return {
-    ...{ target: `${log} by ${target}`, theorem: `the log is a run of ${target}`, seconds, repeat },
-    ...{ bounds: {}, faults: {}, workers: 1, reductions: [], interchangeable: [] },
-    ...{ exact: true, collisionProbability: 0, verdict: "inconclusive", expected: "holds" },
-    ...{ limit: null, vacuous: [], failure: null, properties: [] },
-    ...{ states: 0, transitions: 0, depth: 0, bytes: 0 },
+    target: `${log} by ${target}`,
+    theorem: `the log is a run of ${target}`,
+    seconds,
+    repeat,
+    bounds: {},
+    faults: {},
+    workers: 1,
+    reductions: [],
+    interchangeable: [],
+    exact: true,
+    collisionProbability: 0,
+    verdict: "inconclusive",
+    expected: "holds",
+    limit: null,
+    vacuous: [],
+    failure: null,
+    properties: [],
+    states: 0,
+    transitions: 0,
+    depth: 0,
+    bytes: 0,
     coverage: { actions: {}, faults: {}, events: {} },
   };
 }

@@ -5,7 +5,7 @@ import type { Progress } from "../../explore/explore.ts";
 /** Rates are those of the last few seconds. */
 const WINDOW_SECONDS = 3;
 /** The share of a level that must be expanded before its growth is extrapolated. */
-const LEAST_SHARE_OF_LEVEL = 0.1;
+const MIN_SHARE_OF_LEVEL = 0.1;
 
 interface Sample {
   readonly seconds: number;
@@ -52,7 +52,7 @@ export class Pace {
     const [previous, current] = [second - first, third - second];
     const { states, frontier } = this.#latest;
     const done = 1 - Math.min(frontier, current) / current;
-    if (done < LEAST_SHARE_OF_LEVEL) return undefined;
+    if (done < MIN_SHARE_OF_LEVEL) return undefined;
     const next = (states - third) / done;
     const ratio = next / current;
     if (current >= previous || ratio >= 1) return undefined;

@@ -63,21 +63,21 @@ export function proofLines(
   return wrapped([
     cause,
     ...open
-      .slice(0, MOST_OPEN)
+      .slice(0, MAX_OPEN)
       .flatMap(({ name, errors }) => [`- ${name}`, ...errors.map((error) => `    ${error}`)]),
-    ...(open.length > MOST_OPEN ? [`- and ${count(open.length - MOST_OPEN)} more`] : []),
+    ...(open.length > MAX_OPEN ? [`- and ${count(open.length - MAX_OPEN)} more`] : []),
     ...(open.some(({ errors }) => errors.length > 0) ? listing("taken to have no capacity", unlimited) : []),
   ]);
 }
 
-const MOST_OPEN = 12;
-const MOST_ITEMS = 6;
+const MAX_OPEN = 12;
+const MAX_ITEMS = 6;
 
 /** A heading and the first of some lines, unless there are none. */
 function items(heading: string, lines: readonly string[]): string[] {
-  const more = lines.length - MOST_ITEMS;
+  const more = lines.length - MAX_ITEMS;
   const shown =
-    more > 1 ? [...lines.slice(0, MOST_ITEMS), `and ${count(more)} more, which --json lists`] : lines;
+    more > 1 ? [...lines.slice(0, MAX_ITEMS), `and ${count(more)} more, which --json lists`] : lines;
   return lines.length === 0 ? [] : [heading, ...shown.map((line) => `- ${line}`)];
 }
 

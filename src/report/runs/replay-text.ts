@@ -10,7 +10,7 @@ import { shownReason } from "../traces/shown-reason.ts";
 import { configuration } from "./run-text.ts";
 
 /** The maximum number of lines of a list. */
-const MOST_LINES = 12;
+const MAX_LINES = 12;
 
 /** @param target the model the trace was run on, as it was named. */
 export function replayText(
@@ -105,6 +105,6 @@ function choiceLines({
 }
 
 export function cut(lines: readonly string[]): string[] {
-  const shown = lines.slice(0, MOST_LINES).map(printable);
-  return lines.length > MOST_LINES ? [...shown, `and ${lines.length - MOST_LINES} more`] : shown;
+  const shown = lines.slice(0, MAX_LINES).map(printable);
+  return lines.length > MAX_LINES ? [...shown, `and ${lines.length - MAX_LINES} more`] : shown;
 }

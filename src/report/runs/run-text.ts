@@ -114,12 +114,12 @@ export function summaryText(
   });
   const notRun = missing > 0 ? `; interrupted, ${plural(missing, "run")} not begun` : "";
   const total = `${plural(runs.length, "run")} in ${duration(seconds)}: ${parts.join(", ")}${notRun} (exit code ${exitCode})`;
-  const follows = isVerbose || composed.length <= MOST_IN_FULL ? composedLines : composedBriefly;
+  const follows = isVerbose || composed.length <= MAX_IN_FULL ? composedLines : composedBriefly;
   return ["", total, ...follows(composed), ""].join("\n");
 }
 
 /** Without `--verbose`, at most this many composed theorems are printed in full. */
-const MOST_IN_FULL = 2;
+const MAX_IN_FULL = 2;
 
 /** Summarizes the composed theorems in one line. */
 function composedBriefly(composed: readonly Composed[]): string[] {
@@ -161,7 +161,7 @@ export function statusOf(run: Run): RunStatus {
 }
 
 /** A smaller run is dominated by the start of its workers, so no rate is printed. */
-const LEAST_STATES_FOR_RATE = 10_000;
+const MIN_STATES_FOR_RATE = 10_000;
 
 /** ` (nodes=3, ballots=2; faults: crash=1)` */
 export function configuration(run: Pick<Run, "bounds" | "faults"> & Partial<Run>): string {
@@ -199,7 +199,7 @@ function figures(run: Run): string {
     plural(transitions, "step"),
     `depth ${depth}`,
     `${duration(seconds)} with ${plural(workers, "worker")}`,
-    ...(states < LEAST_STATES_FOR_RATE ? [] : [`${rounded(states / seconds)} states/s`]),
+    ...(states < MIN_STATES_FOR_RATE ? [] : [`${rounded(states / seconds)} states/s`]),
     bytes(used),
   ].join(", ");
 }

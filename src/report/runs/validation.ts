@@ -24,7 +24,7 @@ export interface ValidationContext {
 const COLOURS = { explained: "good", "not explained": "bad", inconclusive: "doubtful" } as const;
 
 /** The maximum number of rejected actions that are listed for one event. */
-const MOST_REFUSALS = 8;
+const MAX_REFUSALS = 8;
 const LONGEST_EVENT = 200;
 const LOGGED_ADVICE =
   "Far fewer steps are tried if the mapping lists the actions that the log always shows, as `logged`.";
@@ -112,11 +112,11 @@ function eventLines({ event, refusals }: EventRefusal): string[] {
     withBigIntegers(event.value, (digits) => `\0${digits}`).replace(/"\\u0000(-?\d+)"/g, "$1"),
   );
   const shown = text.length > LONGEST_EVENT ? `${text.slice(0, LONGEST_EVENT)}…` : text;
-  const left = refusals.length - MOST_REFUSALS;
+  const left = refusals.length - MAX_REFUSALS;
   return [
     `${printable(event.place)} cannot come next: ${shown}`,
     ...refusals
-      .slice(0, MOST_REFUSALS)
+      .slice(0, MAX_REFUSALS)
       .flatMap((refusal) =>
         refusal.kind === "other state"
           ? otherStateLines(refusal).map((line) => `  ${line}`)
@@ -143,8 +143,16 @@ export function validationDocument(
   { tool, log, target, seconds, exitCode, repeat }: ValidationContext,
 ): object {
   return {
-    ...{ tool, log, target, bounds: instance.bounds, verdict: answer.verdict, limit },
-    ...{ events: answer.events, others: answer.others, explained: answer.explained, filled: answer.filled },
+    tool,
+    log,
+    target,
+    bounds: instance.bounds,
+    verdict: answer.verdict,
+    limit,
+    events: answer.events,
+    others: answer.others,
+    explained: answer.explained,
+    filled: answer.filled,
     exhaustive: answer.isExhaustive,
     end: refusals.map(({ event, refusals }) => ({
       place: event.place,
@@ -159,6 +167,8 @@ export function validationDocument(
     steps: run.steps.map(({ label, event }) => ({ label: label.text, place: event?.place ?? null })),
     forgotten: run.forgotten,
     limits: { fill: limits.fill, back: limits.back, states: limits.places, skew: limits.skew },
-    ...{ seconds, repeat, exitCode },
+    seconds,
+    repeat,
+    exitCode,
   };
 }

@@ -11,7 +11,7 @@ const WIDTH_FOR_TWO_COLUMNS = 100;
 const SEPARATOR = " │ ";
 /** The indent of continuation lines, and the minimum line width. */
 const HANG = 2;
-const LEAST_WIDTH = 40;
+const MIN_WIDTH = 40;
 /** The indent that the caller adds to each line. */
 const INDENT = 2;
 
@@ -73,7 +73,7 @@ export function traceLines(trace: Trace, options: TraceOptions, why?: string): s
 export function shownLines(shown: readonly Shown[], { width, paint }: TraceOptions): string[] {
   const rows = rowsOf(shown);
   const room = (width ?? 0) - INDENT - SEPARATOR.length;
-  const whole = Math.max(LEAST_WIDTH, (width ?? Infinity) - INDENT);
+  const whole = Math.max(MIN_WIDTH, (width ?? Infinity) - INDENT);
   const hasView = shown.some(({ view }) => view !== null);
   if (!hasView || room + INDENT + SEPARATOR.length < WIDTH_FOR_TWO_COLUMNS) {
     return rows

@@ -57,7 +57,7 @@ const FORMAT = 4;
 const READABLE = [3, FORMAT];
 const PREFIX_BYTES = 16;
 const DIGEST_BYTES = 32;
-const MOST_HEADER_BYTES = 2 ** 28;
+const MAX_HEADER_BYTES = 2 ** 28;
 /** The size of one copy. Shared memory must be copied before it can be written to a file. */
 const CHUNK_BYTES = 2 ** 22;
 
@@ -150,7 +150,7 @@ export class CheckpointReader {
       if (!READABLE.includes(format))
         this.#refuse(`its format is number ${format}, and this version reads ${READABLE.join(" and ")}`);
       const length = prefix.readUInt32LE(12);
-      if (length > Math.min(size, MOST_HEADER_BYTES)) this.#refuse(NOT_WHOLE);
+      if (length > Math.min(size, MAX_HEADER_BYTES)) this.#refuse(NOT_WHOLE);
       const text = this.#read(file, length, PREFIX_BYTES);
       const digest = this.#read(file, DIGEST_BYTES, PREFIX_BYTES + length);
       if (!createHash("sha256").update(prefix).update(text).digest().equals(digest)) this.#refuse(NOT_WHOLE);

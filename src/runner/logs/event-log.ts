@@ -22,7 +22,7 @@ import { UsageError } from "../process/usage-error.ts";
 /** A longer line is not an event: the file has lost its line ends. */
 const LONGEST_LINE_BYTES = 16 * 2 ** 20;
 /** The size limit for the output of gzip and for standard input. */
-const MOST_UNPACKED_BYTES = 8 * 2 ** 30;
+const MAX_UNPACKED_BYTES = 8 * 2 ** 30;
 const PIECE_BYTES = 2 ** 16;
 
 /** A log file, and its name in messages. */
@@ -96,8 +96,8 @@ async function unpack(name: string, path: string, signal: AbortSignal): Promise<
   const limit = new Transform({
     transform(piece: Uint8Array, _: BufferEncoding, done: TransformCallback) {
       bytes += piece.length;
-      const isTooMuch = bytes > MOST_UNPACKED_BYTES;
-      done(isTooMuch ? new Error(`it has more than ${MOST_UNPACKED_BYTES / 2 ** 30} GiB`) : null, piece);
+      const isTooMuch = bytes > MAX_UNPACKED_BYTES;
+      done(isTooMuch ? new Error(`it has more than ${MAX_UNPACKED_BYTES / 2 ** 30} GiB`) : null, piece);
     },
   });
   try {

@@ -60,7 +60,9 @@ export async function runLog(
 ): Promise<{ readonly run: Run; readonly place: { readonly file: string; readonly line?: number } }> {
   const start = performance.now();
   const circumstances = (): LogRunContext => ({
-    ...{ log: nameOfLog(plan.files), target: plan.target.name, repeat: plan.repeat },
+    log: nameOfLog(plan.files),
+    target: plan.target.name,
+    repeat: plan.repeat,
     seconds: (performance.now() - start) / 1000,
   });
   const place = { file: plan.files[0]! };

@@ -14,7 +14,7 @@ export const STANDARD_PARTS = "muchado-parts";
 
 /** The default and the largest number of processes that share a search. */
 export const MACHINES = 2;
-export const MOST_MACHINES = 256;
+export const MAX_MACHINES = 256;
 
 /** The longest that a timer can wait. */
-export const MOST_SECONDS = 2_000_000;
+export const MAX_SECONDS = 2_000_000;

@@ -6,7 +6,7 @@ import { type Instance, propertiesNamed } from "../../model/instance.ts";
 import { allowedReducers, type Reducers, type RunAnalysis } from "./reductions.ts";
 
 /** What else the run does, which some reductions rule out. */
-export interface Surroundings {
+export interface RunConstraints {
   readonly hasCheckpoints?: boolean | undefined;
   readonly hasMachines?: boolean | undefined;
 }
@@ -16,13 +16,13 @@ const [STATES_TRIED, BYTES_TRIED] = [5000, 2 ** 26];
 /** Before that, it observes the steps of so many states. */
 const FIRST_OBSERVED = 200;
 /** It must leave out this many times as many states as it keeps there. Each state costs more, but the saving grows with the depth. */
-const LEAST_SAVING = 3;
+const MIN_SAVING = 3;
 
 /** @throws NoDeadValues for a mistake in the model's declarations */
 export function payingReducers(
   instance: Instance,
   properties: readonly string[],
-  { hasCheckpoints, hasMachines, run }: Surroundings & { readonly run?: RunAnalysis } = {},
+  { hasCheckpoints, hasMachines, run }: RunConstraints & { readonly run?: RunAnalysis } = {},
 ): Reducers {
   const running = run && { run };
   const found = allowedReducers(instance, properties, hasMachines ? ["roles"] : ["roles", "dead"], running);
@@ -48,7 +48,7 @@ function orderPays(instance: Instance, properties: readonly string[], merging: R
     explore(instance, { ...trial, ...reducers, maxDepth: depth - 1 }).states;
   try {
     const order = findIndependence(instance, properties, groups, FIRST_OBSERVED);
-    return statesWith({ groups, order }) * LEAST_SAVING <= statesWith(merging);
+    return statesWith({ groups, order }) * MIN_SAVING <= statesWith(merging);
   } catch (error) {
     if (error instanceof NoOrder) return false;
     throw error;

@@ -17,7 +17,7 @@ import type { Reduction } from "../../verdict/run.ts";
 import { REDUCTIONS } from "../../verdict/run.ts";
 import { ProgramError, UsageError } from "../process/usage-error.ts";
 import type { Target } from "../targets/targets.ts";
-import { payingReducers, type Surroundings } from "./paying-reductions.ts";
+import { payingReducers, type RunConstraints } from "./paying-reductions.ts";
 import type { Reducers, RunAnalysis } from "./reductions.ts";
 import { ANALYSES, NO_REDUCERS } from "./reductions.ts";
 import type { CheckSettings } from "./settings.ts";
@@ -59,7 +59,7 @@ type Subject = Pick<Target, "name" | "model" | "pinned">;
 export interface ModelOptions
   extends Pick<CheckSettings, "bounds" | "faults" | "properties" | "reductions">,
     Partial<Pick<CheckSettings, "mayReduce" | "proving">>,
-    Surroundings {}
+    RunConstraints {}
 
 /** Runs model code that may never return. `lack` says what has not happened then; an analysis `isLong` even if it does return. */
 export type Guard = <T>(task: { readonly lack: string; readonly isLong: boolean }, code: () => T) => T;
@@ -111,8 +111,12 @@ export function planModel(subject: Subject, options: ModelOptions, guard: Guard)
   }
   const pays = subject.pinned?.reduce === "symmetry" || hasManyClients(instance);
   return {
-    ...{ target: subject.name, instance, properties, reductions: reductionsOf(reducers) },
-    ...{ isChosen, choosesLater },
+    target: subject.name,
+    instance,
+    properties,
+    reductions: reductionsOf(reducers),
+    isChosen,
+    choosesLater,
     ...reducers,
     canReduce: (options.mayReduce ?? false) && pays,
   };

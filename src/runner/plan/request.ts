@@ -2,7 +2,7 @@
 
 import { STEP_SECONDS } from "../../explore/threads/watchdog.ts";
 import type { ReductionText } from "../../verdict/run.ts";
-import { CHECKPOINT_SECONDS, MOST_SECONDS } from "./defaults.ts";
+import { CHECKPOINT_SECONDS, MAX_SECONDS } from "./defaults.ts";
 import { reductionsNamed } from "./reductions.ts";
 import type { CheckSettings } from "./settings.ts";
 import { defaultBytes, usableWorkers } from "./settings.ts";
@@ -71,16 +71,22 @@ export function settingsOf(request: CheckRequest): CheckSettings {
     workers: usableWorkers(workers),
     canBeBrief: (workers ?? 1) === 1,
     limits: {
-      ...{ maxStates, maxDepth, pastViolations: all },
-      maxSeconds: maxSeconds && Math.min(maxSeconds, MOST_SECONDS),
+      maxStates,
+      maxDepth,
+      pastViolations: all,
+      maxSeconds: maxSeconds && Math.min(maxSeconds, MAX_SECONDS),
       maxBytes: maxBytes ?? defaultBytes(),
       typed: all ? [...typed, "--all"] : typed,
     },
     isSequential: maxSeconds !== undefined,
     stepSeconds: STEP_SECONDS,
-    ...{ checkpoint: undefined, checkpointSeconds: CHECKPOINT_SECONDS, resume: undefined },
+    checkpoint: undefined,
+    checkpointSeconds: CHECKPOINT_SECONDS,
+    resume: undefined,
     inconclusive: "fail",
-    ...{ out: request.out, html: undefined, traceEncoding: "msgpack" },
+    out: request.out,
+    html: undefined,
+    traceEncoding: "msgpack",
     checksTypes: true,
     ...(request.proving && { proving: request.proving, isFresh: request.isFresh === true }),
   };

@@ -82,13 +82,13 @@ export interface SimulationSettings extends CheckSettings {
 }
 
 /** Less would not hold an empty table. */
-export const LEAST_BYTES = 2 ** 20;
-const MOST_DEFAULT_BYTES = 16 * 2 ** 30;
+export const MIN_BYTES = 2 ** 20;
+const MAX_DEFAULT_BYTES = 16 * 2 ** 30;
 
 /** The memory that a search may take unless a limit is given. */
 export function defaultBytes(): number {
   const share = Math.floor((process.availableMemory() * MEMORY_PERCENT) / 100);
-  return Math.max(LEAST_BYTES, Math.min(MOST_DEFAULT_BYTES, share));
+  return Math.max(MIN_BYTES, Math.min(MAX_DEFAULT_BYTES, share));
 }
 
 /** The number of workers to use: at most one for each core, since more would only wait, and no more than `ulimit -v` has room for. */

@@ -54,11 +54,11 @@ export function explain(error: unknown): number {
   return noAnswer(FAULT, `a defect of the tool, please report it: ${account}`);
 }
 
-const MOST_CHARACTERS = 1500;
+const MAX_CHARACTERS = 1500;
 const LAST_CHARACTERS = 300;
 
 /** A message may quote input of any length. */
 function shortened(line: string): string {
-  if (line.length <= MOST_CHARACTERS) return line;
-  return `${line.slice(0, MOST_CHARACTERS - LAST_CHARACTERS)} … ${line.slice(-LAST_CHARACTERS)}`;
+  if (line.length <= MAX_CHARACTERS) return line;
+  return `${line.slice(0, MAX_CHARACTERS - LAST_CHARACTERS)} … ${line.slice(-LAST_CHARACTERS)}`;
 }

@@ -20,7 +20,7 @@ export async function releaseMemory(): Promise<void> {
  * program, such as a solver, for a process that has reserved more than the machine has.
  */
 export async function releaseReservations(): Promise<void> {
-  if (process.memoryUsage().arrayBuffers > totalmem() * MOST_RESERVED_PART) await releaseMemory();
+  if (process.memoryUsage().arrayBuffers > totalmem() * MAX_RESERVED_PART) await releaseMemory();
 }
 
-const MOST_RESERVED_PART = 1 / 4;
+const MAX_RESERVED_PART = 1 / 4;

@@ -6,7 +6,7 @@ import type { Server } from "./server.ts";
 
 const POLL_MILLISECONDS = 1000;
 /** A run that is not announced again for this many polls counts as ended. */
-const MOST_SILENT_POLLS = 10;
+const MAX_SILENT_POLLS = 10;
 
 interface Notice {
   readonly announcement: Announcement;
@@ -72,6 +72,6 @@ export class AnnouncementFeed {
 
   /** Ends the runs that are no longer announced. */
   #clear(): void {
-    for (const [id, notice] of this.#notices) if (++notice.silentPolls > MOST_SILENT_POLLS) this.#end(id);
+    for (const [id, notice] of this.#notices) if (++notice.silentPolls > MAX_SILENT_POLLS) this.#end(id);
   }
 }

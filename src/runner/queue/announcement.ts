@@ -15,7 +15,7 @@ import { printable } from "../../report/text/printable.ts";
 import type { AccessPatterns } from "../../schema/drafts/replaced.ts";
 import type { SimulationOptions } from "../../simulate/simulation.ts";
 import { STRATEGIES } from "../../simulate/strategy.ts";
-import { MOST_MACHINES } from "../plan/defaults.ts";
+import { MAX_MACHINES } from "../plan/defaults.ts";
 import { type PlannedRun, planRun } from "../plan/plan.ts";
 import { remark } from "../process/notices.ts";
 import { readTool } from "../process/tool.ts";
@@ -110,7 +110,8 @@ export async function nameRun(
     foreignCode: foreignCodeIn(instance.root),
     bounds: instance.bounds,
     faults: instance.budgets,
-    ...{ properties, stepSeconds },
+    properties,
+    stepSeconds,
   };
 }
 
@@ -163,7 +164,7 @@ const isWhole = ajv.compile<Announcement>({
     database: { type: "integer" },
     steps: { type: "integer", minimum: 1 },
     stepSeconds: { type: "number", exclusiveMinimum: 0 },
-    partitions: { type: "integer", minimum: 1, maximum: MOST_MACHINES },
+    partitions: { type: "integer", minimum: 1, maximum: MAX_MACHINES },
     shape: { type: "string" },
     groups: {
       type: "array",

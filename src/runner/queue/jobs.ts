@@ -6,11 +6,11 @@ import type { BatchList, BatchReport } from "./batch-list.ts";
 /** Runs of one batch: a fraction of a second, for most models. */
 const BATCH_RUNS = 256;
 /** The most batches that are waiting or running at once. */
-const MOST_BATCHES = 500;
+const MAX_BATCHES = 500;
 /** A batch of which nothing is heard for this many looks goes to another worker. */
-const MOST_SILENT_LOOKS = 10;
+const MAX_SILENT_LOOKS = 10;
 /** After losing this many workers, the batch itself is the likely cause. */
-const MOST_LOSSES = 10;
+const MAX_LOSSES = 10;
 
 interface OpenBatch extends RunRange {
   silentLooks: number;
@@ -54,8 +54,8 @@ export class Jobs {
     if (waiting === undefined) return;
     for (const batch of this.#open.values()) {
       batch.silentLooks = waiting.has(batch.from) ? 0 : batch.silentLooks + 1;
-      if (batch.silentLooks <= MOST_SILENT_LOOKS) continue;
-      if (++batch.losses > MOST_LOSSES) this.#fail(batch, `it lost a worker ${MOST_LOSSES} times`);
+      if (batch.silentLooks <= MAX_SILENT_LOOKS) continue;
+      if (++batch.losses > MAX_LOSSES) this.#fail(batch, `it lost a worker ${MAX_LOSSES} times`);
       else this.#putAgain(batch);
     }
   }
@@ -88,7 +88,7 @@ export class Jobs {
   #fill(): void {
     if (this.tally.hasFailed) return;
     const batches: OpenBatch[] = [];
-    while (this.#next < Math.min(this.#to, this.tally.next + MOST_BATCHES * BATCH_RUNS)) {
+    while (this.#next < Math.min(this.#to, this.tally.next + MAX_BATCHES * BATCH_RUNS)) {
       const from = this.#next;
       this.#next = Math.min(this.#to, from + BATCH_RUNS);
       batches.push({ from, to: this.#next, silentLooks: 0, losses: 0 });

@@ -40,7 +40,13 @@ export async function joinSearch(
     exchange.coordinatorGone().then(end, end);
     Object.assign(instance.accessPatterns, habits);
     await keepPartition(instance, {
-      ...{ partitionId, reference, properties, groups, workers, maxBytes, stepSeconds },
+      partitionId,
+      reference,
+      properties,
+      groups,
+      workers,
+      maxBytes,
+      stepSeconds,
       ...(await checkpointsOf(announcement, { ...plan, groups }, partitionId)),
       link: taken.link,
       signal: AbortSignal.any([signal, over.signal]),

@@ -23,7 +23,7 @@ import { Server } from "./server.ts";
 import { SharedCheckpoints } from "./shared-checkpoints.ts";
 
 /** After losing this many workers, the search itself is the likely cause. */
-const MOST_LOSSES = 10;
+const MAX_LOSSES = 10;
 /** How long machines may take to stop, beyond the time for one step. */
 const STOPPING_SECONDS = 10;
 
@@ -80,7 +80,7 @@ async function lead(setting: Setting, asked: Asked): Promise<Exploration> {
   const recruiting = new Recruiting(server, randomUUID(), partitions);
   await checkpoints.verify(asked.groups);
   try {
-    for (let losses = 0; losses < MOST_LOSSES; ) {
+    for (let losses = 0; losses < MAX_LOSSES; ) {
       const result = await attempt(setting, asked, recruiting);
       if (result === undefined) checkpoints.discard();
       else if (result === "gave way") remark("another search waits for workers too, and goes first");
@@ -94,7 +94,7 @@ async function lead(setting: Setting, asked: Asked): Promise<Exploration> {
         return result;
       }
     }
-    throw new Error(`it lost a worker ${MOST_LOSSES} times`);
+    throw new Error(`it lost a worker ${MAX_LOSSES} times`);
   } finally {
     checkpoints.mention();
   }
@@ -110,7 +110,9 @@ async function attempt(
   const id = randomUUID();
   const saving = checkpoints.savingFor(id);
   const announcement: SearchAnnouncement = {
-    ...{ ...named, id, partitions },
+    ...named,
+    id,
+    partitions,
     shape: shapeOf(plan.instance),
     groups: asked.groups,
     habits: { ...plan.instance.accessPatterns },

@@ -123,7 +123,9 @@ function runAgain(
     if (isLate) late ??= AbortSignal.timeout(LATE_MILLISECONDS);
     const result = await simulateParallel(instance, {
       ...options,
-      ...{ from: run, to: run + 1, isRaw: isLate },
+      from: run,
+      to: run + 1,
+      isRaw: isLate,
       signal: late ?? signal,
     });
     const isCut = !isLate && signal.aborted && result.runs === 0;
@@ -147,7 +149,14 @@ async function withPaths(total: Total, again: Again, signal: AbortSignal): Promi
   const { violation, fault } = failed ?? {};
   const limit = signal.reason === "time" ? "time" : "interrupted";
   return {
-    ...{ runs, taken, longest, fired, events, violation, fault, witnesses: ways },
+    runs,
+    taken,
+    longest,
+    fired,
+    events,
+    violation,
+    fault,
+    witnesses: ways,
     ending: fault ? "fault" : violation ? "violation" : signal.aborted ? limit : "runs",
   };
 }

@@ -7,7 +7,7 @@ import { nextTurn } from "../process/next-turn.ts";
 import { unlessOverdue } from "./overdue.ts";
 
 /** @throws Overdue */
-export async function finishInHand<T>(
+export async function finishInSlices<T>(
   work: Interruptible<T>,
   limits: Pick<CheckLimits, "maxSeconds">,
   spentSeconds: () => number,

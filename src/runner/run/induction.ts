@@ -13,7 +13,7 @@ import { missing } from "../../verdict/vacuity.ts";
 import type { ProofPlan } from "../plan/plan-model.ts";
 import { hasUnheardSignal } from "../process/command-thread.ts";
 import { codeOf } from "../targets/module-code.ts";
-import { ProofMemory } from "./proof-memory.ts";
+import { AnswerFile } from "./answer-file.ts";
 import type { RunContext } from "./run-context.ts";
 
 const PROGRESS_MILLISECONDS = 250;
@@ -37,7 +37,7 @@ export async function induce(
   setMaxListeners(0, signal);
   const [solver, memory] = [
     start(settings.workers),
-    new ProofMemory(plan.instance.model.name, settings.isFresh === true),
+    new AnswerFile(plan.instance.model.name, settings.isFresh === true),
   ];
   const queries = new Queries(solver, { threads: settings.workers, memory, signal });
   const counts = Object.entries({ ...search.coverage.actions, ...search.coverage.faults });
@@ -123,7 +123,9 @@ function concluded(
   const { name, kind, why, trace, bounds } = counterexample!;
   return {
     ...search,
-    ...{ verdict: "violated", bounds, vacuous: [] },
+    verdict: "violated",
+    bounds,
+    vacuous: [],
     properties: [
       ...results.filter((one) => one.name !== name),
       { name, kind, verdict: "violated", why, trace },

@@ -5,9 +5,9 @@ import { guarded } from "../../model/audit/built-ins/guards.ts";
 import type { CheckLimits } from "../plan/settings.ts";
 
 /** How long a check may go on after `maxSeconds`, to end its step and to rebuild traces. */
-const LEAST_GRACE_SECONDS = 10;
+const MIN_GRACE_SECONDS = 10;
 /** The longest time limit that Node takes for a script. */
-const MOST_MILLISECONDS = 2 ** 32 - 1;
+const MAX_MILLISECONDS = 2 ** 32 - 1;
 
 export class Overdue extends Error {
   override readonly name = "Overdue";
@@ -26,8 +26,8 @@ export function unlessOverdue<T>(
   code: () => T,
 ): T {
   if (maxSeconds === undefined) return code();
-  const seconds = maxSeconds + Math.max(LEAST_GRACE_SECONDS, maxSeconds) - spentSeconds;
-  const timeout = Math.min(Math.max(1, Math.ceil(1000 * seconds)), MOST_MILLISECONDS);
+  const seconds = maxSeconds + Math.max(MIN_GRACE_SECONDS, maxSeconds) - spentSeconds;
+  const timeout = Math.min(Math.max(1, Math.ceil(1000 * seconds)), MAX_MILLISECONDS);
   try {
     return guarded(() => runInNewContext("code()", { code }, { timeout }) as T);
   } catch (error) {

@@ -14,7 +14,7 @@ import type { Plan } from "../plan/plan-model.ts";
 import type { CheckSettings } from "../plan/settings.ts";
 import type { Clock } from "./clock.ts";
 import { startClock, withGrace } from "./clock.ts";
-import { finishInHand } from "./in-slices.ts";
+import { finishInSlices } from "./in-slices.ts";
 import type { ProgressLine } from "./progress.ts";
 
 export interface RunSettings extends Pick<CheckSettings, "workers" | "limits" | "stepSeconds" | "isFresh"> {
@@ -93,7 +93,7 @@ export class RunContext {
   /** Does interruptible work, and breaks it off once `signal` is aborted, unless the model is in hand. */
   finish<T>(work: Interruptible<T>, signal: AbortSignal): Promise<T> {
     if (this.plan.reference !== undefined) return finishUnless(work, signal);
-    return finishInHand(work, this.settings.limits, () => this.seconds);
+    return finishInSlices(work, this.settings.limits, () => this.seconds);
   }
 
   showProgress(progress: Progress): void {

@@ -49,7 +49,7 @@ export async function* schedule(
 }
 
 /** How much garbage finished runs may leave before a collection, which takes longer than a small search. */
-const MOST_LEFT_BYTES = 2 ** 27;
+const MAX_LEFT_BYTES = 2 ** 27;
 
 /** A running job. */
 interface Running {
@@ -130,7 +130,7 @@ class Scheduler {
       });
     }
     line.end();
-    if (this.#waiting.length > 0 && (this.#leftBytes > MOST_LEFT_BYTES || isConfined())) {
+    if (this.#waiting.length > 0 && (this.#leftBytes > MAX_LEFT_BYTES || isConfined())) {
       this.#leftBytes = 0;
       await releaseMemory();
     }

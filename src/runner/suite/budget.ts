@@ -5,7 +5,7 @@ import type { Budget } from "../../gate/config.ts";
 import type { Limit, Run } from "../../verdict/run.ts";
 import { byteCount } from "../plan/amounts.ts";
 import type { CheckLimits } from "../plan/settings.ts";
-import { defaultBytes, LEAST_BYTES } from "../plan/settings.ts";
+import { defaultBytes, MIN_BYTES } from "../plan/settings.ts";
 
 export class BudgetTracker {
   readonly #whole: Budget;
@@ -54,6 +54,6 @@ export function bytesOf(memory: Budget["memory"]): number {
   if (memory === undefined) return Infinity;
   return Math.min(
     totalmem(),
-    byteCount("memory", String(memory), { min: LEAST_BYTES, max: Number.MAX_SAFE_INTEGER }),
+    byteCount("memory", String(memory), { min: MIN_BYTES, max: Number.MAX_SAFE_INTEGER }),
   );
 }

@@ -38,7 +38,13 @@ export function recalled(plan: PlannedRun, certificate: Certificate): Run {
   const kinds = new Map(instance.properties.map(([name, { kind }]) => [name, kind]));
   const run: Run = {
     ...blank,
-    ...{ verdict: "holds", states, transitions, depth, exact, collisionProbability, coverage },
+    verdict: "holds",
+    states,
+    transitions,
+    depth,
+    exact,
+    collisionProbability,
+    coverage,
     reductions: plan.reductions.filter((reduction) => reductions.includes(reduction)),
     properties: certificate.properties.map((name) => ({
       name,

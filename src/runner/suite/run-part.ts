@@ -8,7 +8,7 @@ import { remark } from "../process/notices.ts";
 import { modelDigest } from "../targets/model-digest.ts";
 import { runsIn, type Suite } from "./plan-suite.ts";
 import { runWithinBudget } from "./run-within-budget.ts";
-import { inPart, type Part, readParts, writePart } from "./suite-parts.ts";
+import { inShard, readParts, type Shard, writePart } from "./suite-parts.ts";
 import type { SuiteListener, SuiteSettings } from "./suite-settings.ts";
 import { budgetOptions } from "./suite-settings.ts";
 
@@ -19,7 +19,7 @@ import { budgetOptions } from "./suite-settings.ts";
  */
 export async function runPart(
   suite: Suite,
-  part: Part,
+  part: Shard,
   settings: SuiteSettings,
   listener: SuiteListener,
 ): Promise<number> {
@@ -27,7 +27,7 @@ export async function runPart(
   const all = runsIn(suite);
   const digests = await digestsOf(suite);
   const runs: Run[] = [];
-  for await (const run of runWithinBudget(inPart(all, part), budgetOptions(settings, listener))) {
+  for await (const run of runWithinBudget(inShard(all, part), budgetOptions(settings, listener))) {
     runs.push(run);
     listener.onRun(run, []);
   }
@@ -35,7 +35,7 @@ export async function runPart(
   remark(
     `wrote ${writePart(parts, part, digests, runs)}; \`muchado ci --merge ${parts}\` judges all parts together`,
   );
-  const isMutant = inPart(
+  const isMutant = inShard(
     all.map((_, i) => i >= suite.runs.length),
     part,
   );

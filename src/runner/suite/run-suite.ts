@@ -7,7 +7,7 @@ import type { GateFailure } from "../../gate/gates.ts";
 import { applyGates } from "../../gate/gates.ts";
 import type { TriedMutant } from "../../gate/mutants.ts";
 import { unexpectedResults } from "../../gate/mutants.ts";
-import type { Outcome } from "../../gate/outcome.ts";
+import type { SuiteOutcome } from "../../gate/outcome.ts";
 import { outcomeCode, outcomeVerdict, runsOf } from "../../gate/outcome.ts";
 import { instanceAt } from "../../model/instance.ts";
 import type { RunSource } from "../../report/pipeline/pipeline-report.ts";
@@ -33,7 +33,7 @@ import type { SuiteListener, SuiteSettings } from "./suite-settings.ts";
 import { budgetOptions } from "./suite-settings.ts";
 
 export interface SuiteResults {
-  readonly outcome: Outcome;
+  readonly outcome: SuiteOutcome;
   /** For each run, the places that a report can point at. */
   readonly sources: readonly RunSource[];
 }

@@ -7,7 +7,7 @@ import { fileURLToPath } from "node:url";
 import { sourcePosition } from "../../explore/calls/source-position.ts";
 import type { Instance } from "../../model/instance.ts";
 import { isEngineFile } from "../../model/stack.ts";
-import type { Place } from "../../report/pipeline/pipeline-report.ts";
+import type { FileLocation } from "../../report/pipeline/pipeline-report.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 
 /** The file that a run's model is written in, if it is one of the repository. */
@@ -24,7 +24,7 @@ const HOOK = "__muchadoFunction";
  * The position of each action's and fault's body, as far as V8 and source maps know it. Only files in the repository
  * are named, since reports point into it.
  */
-export function placesOfActions({ model, bounds }: Instance): { readonly [action: string]: Place } {
+export function placesOfActions({ model, bounds }: Instance): { readonly [action: string]: FileLocation } {
   const { actions, faults } = model.system(bounds);
   const bodies = Object.entries({ ...actions, ...faults }).map(([name, { body }]) => [name, body] as const);
   const session = new Session();
@@ -70,7 +70,7 @@ function locationOf(session: Session, body: unknown): Location | undefined {
 }
 
 /** Maps a position in a script to its original source. */
-function sourcePlace(url: string | undefined, line: number, column: number): Place | undefined {
+function sourcePlace(url: string | undefined, line: number, column: number): FileLocation | undefined {
   if (url === undefined || !url.startsWith("file:")) return undefined;
   const script = fileURLToPath(url);
   if (isEngineFile(script)) return undefined;

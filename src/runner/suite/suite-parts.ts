@@ -10,13 +10,13 @@ import { UsageError } from "../process/usage-error.ts";
 import { buildDigest } from "./certified-runs.ts";
 
 /** Which of how many parts: `2/5`. */
-export interface Part {
+export interface Shard {
   readonly number: number;
   readonly of: number;
 }
 
 /** The contents of a part's file. */
-interface PartFile extends Part {
+interface PartFile extends Shard {
   readonly kind: "muchado suite part";
   readonly version: 1;
   /** The digests of all runs of the suite, so that only parts of the same suite are merged. */
@@ -28,7 +28,7 @@ interface PartFile extends Part {
 }
 
 /** @throws UsageError */
-export function partOf(text: string): Part {
+export function shardOf(text: string): Shard {
   const [, number, of] = /^(\d{1,4})\/(\d{1,4})$/.exec(text)?.map(Number) ?? [];
   if (number === undefined || of === undefined || number < 1 || number > of)
     throw new UsageError(`--shard ${text}: write which part of how many, as in 2/5`);
@@ -36,14 +36,14 @@ export function partOf(text: string): Part {
 }
 
 /** The runs of a part: every `of`-th, which spreads out neighbours, since those often take equally long. */
-export function inPart<T>(all: readonly T[], { number, of }: Part): T[] {
+export function inShard<T>(all: readonly T[], { number, of }: Shard): T[] {
   return all.filter((_, i) => i % of === number - 1);
 }
 
 /** @returns the path of the file.  @throws UsageError */
 export function writePart(
   folder: string,
-  part: Part,
+  part: Shard,
   suite: readonly string[],
   runs: readonly Run[],
 ): string {

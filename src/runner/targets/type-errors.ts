@@ -10,9 +10,9 @@ import { nearest, packageFolder } from "../../model/stack.ts";
 import { temporaryFile } from "./model-file.ts";
 
 const MANIFEST = "typescript/package.json";
-const MOST_SHOWN = 10;
+const MAX_SHOWN = 10;
 /** The time limit for the compiler. */
-const MOST_MILLISECONDS = 30_000;
+const MAX_MILLISECONDS = 30_000;
 /** Errors about what is installed and configured, such as the types of Node: only the project's own settings can decide those. */
 const OF_SETTINGS = /^TS(2304|2307|2578|2580|2591|2688|2882|7016):|'ImportMeta'/;
 
@@ -24,13 +24,13 @@ export async function typeErrorsIn(file: string, signal: AbortSignal): Promise<s
   writeFileSync(project, JSON.stringify({ files: [resolve(file)], compilerOptions: compilerOptions() }));
   const output = await new Promise<string>((resolve) => {
     const words = [compiler, "--project", project, "--pretty", "false"];
-    execFile(process.execPath, words, { signal, timeout: MOST_MILLISECONDS }, (_, stdout) => resolve(stdout));
+    execFile(process.execPath, words, { signal, timeout: MAX_MILLISECONDS }, (_, stdout) => resolve(stdout));
   }).catch(() => "");
   const errors = [...output.matchAll(/^(.+)\((\d+),(\d+)\): error (.*)$/gm)]
     .filter(([, path, , , message]) => !/node_modules|\.json$/.test(path!) && !OF_SETTINGS.test(message!))
     .map(([, path, line, column, message]) => `${nearest(resolve(path!))}:${line}:${column}: ${message}`);
-  const more = errors.length - MOST_SHOWN;
-  return more > 1 ? [...errors.slice(0, MOST_SHOWN), `and ${more} more type errors`] : errors;
+  const more = errors.length - MAX_SHOWN;
+  return more > 1 ? [...errors.slice(0, MAX_SHOWN), `and ${more} more type errors`] : errors;
 }
 
 function compilerFor(file: string): string | undefined {
@@ -49,9 +49,16 @@ function compilerOptions(): object {
       .replace(join(packageFolder, "lib"), join(packageFolder, "dist"))
       .replace(/\.js$/, ".d.ts");
   return {
-    ...{ noEmit: true, strict: true, noImplicitAny: false, skipLibCheck: true, types: [] },
-    ...{ target: "esnext", module: "esnext", moduleResolution: "bundler" },
-    ...{ allowImportingTsExtensions: true, resolveJsonModule: true },
+    noEmit: true,
+    strict: true,
+    noImplicitAny: false,
+    skipLibCheck: true,
+    types: [],
+    target: "esnext",
+    module: "esnext",
+    moduleResolution: "bundler",
+    allowImportingTsExtensions: true,
+    resolveJsonModule: true,
     paths: Object.fromEntries([...engineFiles].map(([name, module]) => [name, [declarations(module)]])),
   };
 }

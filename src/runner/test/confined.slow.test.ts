@@ -18,7 +18,9 @@ test.runIf(process.platform === "linux").each([
 /** Each of its states takes a while. */
 const slow = (onStep: () => void) =>
   model({
-    ...{ name: "slow", about: "two counters", bounds: {} },
+    name: "slow",
+    about: "two counters",
+    bounds: {},
     system: () =>
       system({ a: range(0, 40), b: range(0, 40) }, ({ action, always }) => ({
         actions: {

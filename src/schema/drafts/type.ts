@@ -35,7 +35,7 @@ export interface Type<V, D = V> {
 }
 
 /** The largest domain whose values are stored as one code; see `wide.ts` for larger ones. */
-export const MOST_CODES = 2 ** 31;
+export const MAX_CODES = 2 ** 31;
 /** Domains up to this size keep their decoded values in an array. */
 const SMALL = 2 ** 20;
 /** The initial length of that array. Most large domains have few values in use. */
@@ -116,7 +116,7 @@ export abstract class Scalar<V> implements Type<V>, Encodable<V> {
    * domain. Interned values have no such order, and are compared by when they first appeared.
    */
   compareValues(a: V, b: V): number {
-    if (this.isBoundless || this.size > MOST_CODES) return this.order(a, b);
+    if (this.isBoundless || this.size > MAX_CODES) return this.order(a, b);
     return this.encode(a, "") - this.encode(b, "");
   }
 
@@ -185,7 +185,7 @@ export abstract class Scalar<V> implements Type<V>, Encodable<V> {
   }
 
   allocate(space: Allocator): Address {
-    if (this.size > MOST_CODES)
+    if (this.size > MAX_CODES)
       throw new RangeError(`${this.domain} has too many values to be stored as a code`);
     return space.take(this.bits);
   }

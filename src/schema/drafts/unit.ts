@@ -60,7 +60,7 @@ interface Write {
 }
 
 /** Up to this many words, comparing two states is as cheap as marking writes. */
-const MOST_NARROW_WORDS = 5;
+const MAX_NARROW_WORDS = 5;
 
 export class Unit {
   /** Costly checks that can be switched off. `names` checks the fields of messages, and the parameters of tests. */
@@ -104,7 +104,7 @@ export class Unit {
       canOpen &&
       watcher === undefined &&
       accessPatterns[notes === undefined ? "indexesArrays" : "readsElements"];
-    this.marksWrites = notes === undefined && words.length > MOST_NARROW_WORDS;
+    this.marksWrites = notes === undefined && words.length > MAX_NARROW_WORDS;
     this.#constants
       .set(words, "w")
       .set({ is: 1 }, "dirty")

@@ -8,7 +8,7 @@ const GIBIBYTE = 2 ** 30;
 const [SPARE_BYTES, THREAD_BYTES] = [GIBIBYTE, 0.75 * GIBIBYTE];
 /** A search reserves its states, their table and its dictionaries whole: up to this many times the memory that it may use. */
 const RESERVED_PER_BYTE = 4;
-const LEAST_BYTES = 2 ** 24;
+const MIN_BYTES = 2 ** 24;
 
 let limit: number | undefined;
 
@@ -28,7 +28,7 @@ export function reservableBytes(): number {
     free / 8,
     free - SPARE_BYTES - Math.min(availableParallelism(), mostThreads()) * THREAD_BYTES,
   );
-  return Math.max(LEAST_BYTES, Math.floor(left / RESERVED_PER_BYTE));
+  return Math.max(MIN_BYTES, Math.floor(left / RESERVED_PER_BYTE));
 }
 
 /** The most threads that have room beside a search. */

@@ -11,9 +11,9 @@ export interface ValueCache {
 }
 
 /** How many values of large domains are kept before they are evicted. */
-const MOST_PASSING = 2 ** 18;
+const MAX_PASSING = 2 ** 18;
 /** The same limit for the total length of their keys, since values can be long. */
-const MOST_CHARACTERS = 2 ** 24;
+const MAX_CHARACTERS = 2 ** 24;
 
 const lasting = new Map<string, object>();
 const passing = new Map<string, object>();
@@ -91,7 +91,7 @@ function part(value: unknown): string {
 
 /** Evicts the values of large domains if there are too many. Call it only when no code holds a value of a state. */
 export function evictIfFull(): void {
-  if (passing.size <= MOST_PASSING && characters <= MOST_CHARACTERS) return;
+  if (passing.size <= MAX_PASSING && characters <= MAX_CHARACTERS) return;
   era++;
   characters = 0;
   passing.clear();

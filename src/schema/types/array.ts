@@ -14,7 +14,7 @@ import { EnumerationType, FlagType, OptionType, RangeType } from "./values.ts";
 import { stored } from "./wide.ts";
 
 /** The most elements of an open array, since each is compared with its old value after every body. */
-const MOST_OPEN = 64;
+const MAX_OPEN = 64;
 
 /** The draft of an array of values: `s.votes.get(n)`, `s.votes.set(n, "yes")`. */
 export interface Cells<V> extends Iterable<V> {
@@ -85,7 +85,7 @@ export class CellsPlace<V> extends Place<readonly V[], Cells<V>> {
   }
 
   override opensIn(unit: Unit): boolean {
-    return unit.opensArrays && this.index.low >= 0 && this.index.size <= MOST_OPEN && isSimple(this.item);
+    return unit.opensArrays && this.index.low >= 0 && this.index.size <= MAX_OPEN && isSimple(this.item);
   }
 
   accessor(unit: Unit): string {

@@ -1,7 +1,7 @@
 /** `match`, which finds the first record or message of a set that has the fields of a *pattern*. */
 
 import { join, kindOf, Misread } from "../drafts/errors.ts";
-import { MOST_CODES, type Scalar } from "../drafts/type.ts";
+import { MAX_CODES, type Scalar } from "../drafts/type.ts";
 import { type Unit, unmatched } from "../drafts/unit.ts";
 import { isSameData } from "../plain/same.ts";
 import { RecordValueType } from "./record-values.ts";
@@ -25,7 +25,7 @@ export function matching<V>(item: Scalar<V>, pattern: unknown, path: string): (e
 
 /** A field of a pattern, in the form that elements have. */
 function soughtIn(type: Scalar<unknown>, value: unknown, path: string): unknown {
-  if (type.isBoundless || type.size <= MOST_CODES) return type.taken(value, path);
+  if (type.isBoundless || type.size <= MAX_CODES) return type.taken(value, path);
   // Called only to throw for an invalid value.
   type.encode(value, path);
   return plainIn(type, value);
@@ -103,7 +103,7 @@ function byValuesSource(unit: Unit, item: Scalar<unknown>, each: Loops["each"]):
   const places = sourcesOf(unwrapped(item) as RecordValueType<object>);
   const take = places.map(({ type, isGiven, given, path, sought }) => {
     const assign =
-      type.size <= MOST_CODES
+      type.size <= MAX_CODES
         ? `${unit.encode(type, "code", given, path)} ${sought} = ${type.decoderSource(unit, "code")};`
         : `${sought} = ${unit.bind(soughtIn, "soughtIn")}(${unit.bind(type, "type")}, ${given}, ${path});`;
     return `let ${sought}; if (${isGiven}) { ${assign} }`;

@@ -2,7 +2,7 @@
 
 import { OutOfRange } from "../drafts/errors.ts";
 import { bitCount } from "../drafts/layout.ts";
-import { MOST_CODES, Scalar } from "../drafts/type.ts";
+import { MAX_CODES, Scalar } from "../drafts/type.ts";
 import type { Unit } from "../drafts/unit.ts";
 
 /** For domains up to this size, all subsets are listed in the order of their bit masks. */
@@ -62,7 +62,7 @@ export class SubsetType<V> extends Scalar<readonly V[]> {
     const codes = value.map(encode);
     // Different elements of a large domain may have the same code.
     const code = this.#codeOf(
-      this.of.size > MOST_CODES ? ascending(this.of, value).map(encode) : differentOf(codes),
+      this.of.size > MAX_CODES ? ascending(this.of, value).map(encode) : differentOf(codes),
     );
     if (code < 0) throw new OutOfRange(path, value, this.domain);
     return code;
@@ -75,7 +75,7 @@ export class SubsetType<V> extends Scalar<readonly V[]> {
   }
 
   protected override copied(value: readonly V[], path: string): readonly V[] {
-    if (this.size <= MOST_CODES) return super.copied(value, path);
+    if (this.size <= MAX_CODES) return super.copied(value, path);
     // Called only to throw for an invalid value.
     this.encode(value, path);
     return this.only(Object.freeze(this.listed(value.map((element) => this.of.taken(element, path)))));

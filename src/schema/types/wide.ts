@@ -4,7 +4,7 @@
  */
 
 import { OutOfRange } from "../drafts/errors.ts";
-import { type AnyType, MOST_CODES, type Scalar } from "../drafts/type.ts";
+import { type AnyType, MAX_CODES, type Scalar } from "../drafts/type.ts";
 import type { Unit } from "../drafts/unit.ts";
 import { hashCons } from "../plain/hash-consing.ts";
 import { NumberSorter } from "../plain/number-sorter.ts";
@@ -14,9 +14,9 @@ import { SubsetType } from "./subset.ts";
 import { OptionType, SequenceType } from "./values.ts";
 
 /** The most distinct values of one such type in a run. */
-const MOST_VALUES = 2 ** 22;
+const MAX_VALUES = 2 ** 22;
 /** Generated code remembers so many numbers. */
-const MOST_KNOWN = 2 ** 18;
+const MAX_KNOWN = 2 ** 18;
 
 /** Numbers those values of a large type that appear in a run. */
 export class WideType<V> extends InternedType<V> {
@@ -25,7 +25,7 @@ export class WideType<V> extends InternedType<V> {
   #sorter: NumberSorter | undefined;
 
   constructor(of: Scalar<V>) {
-    super(plainIn(of, of.initial), MOST_VALUES, (value) => of.print(value), undefined, of.domain);
+    super(plainIn(of, of.initial), MAX_VALUES, (value) => of.print(value), undefined, of.domain);
     this.of = of;
   }
 
@@ -87,7 +87,7 @@ export class WideType<V> extends InternedType<V> {
       if (code < 0) return -1;
       let number = ${known}.get(code);
       if (number === undefined) {
-        if (${known}.size === ${MOST_KNOWN}) ${known}.clear();
+        if (${known}.size === ${MAX_KNOWN}) ${known}.clear();
         ${known}.set(code, number = ${type}.numberOf(value));
       }
       return number;`;
@@ -113,7 +113,7 @@ const wide = new WeakMap<Scalar<unknown>, WideType<unknown>>();
 
 /** The type that a state stores: `type` itself, or a {@link WideType} if it has too many values. */
 export function stored<V>(type: Scalar<V>): Scalar<V> {
-  if (type.isBoundless || type.size <= MOST_CODES) return type;
+  if (type.isBoundless || type.size <= MAX_CODES) return type;
   const known = wide.get(type) ?? new WideType<unknown>(type);
   wide.set(type, known);
   return known as unknown as Scalar<V>;
@@ -128,7 +128,7 @@ export function plainIn<V>(type: Scalar<V>, value: V): V {
 }
 
 function plain(type: Scalar<unknown>, value: unknown): unknown {
-  if (type.size <= MOST_CODES) return type.decode(type.encode(value, ""));
+  if (type.size <= MAX_CODES) return type.decode(type.encode(value, ""));
   if (type instanceof OptionType) return value === null ? null : plain(type.some, value);
   if (type instanceof VariantType) {
     const variant = type.variants.get((value as { readonly type: string })?.type);

@@ -53,8 +53,14 @@ test("stretches come to what one simulation does, in whatever order and however 
 
 test("what was done before its turn counts in the end, up to the first run that failed", () => {
   const report = (from: number, failing: number | null): RunRangeReport => ({
-    ...{ from, to: from + 10, runs: failing === null ? 10 : failing - from + 1, taken: 1, longest: 1 },
-    ...{ fired: [1], events: {}, witnesses: [["seen", from]] },
+    from,
+    to: from + 10,
+    runs: failing === null ? 10 : failing - from + 1,
+    taken: 1,
+    longest: 1,
+    fired: [1],
+    events: {},
+    witnesses: [["seen", from]],
     failing: failing === null ? null : { run: failing, why: "it is violated" },
   });
   const tally = new Tally(0, 1);

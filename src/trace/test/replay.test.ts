@@ -59,7 +59,11 @@ describe("a trace that is run again", () => {
       for (const document of documentsOf(checked).values()) {
         const { why } = document.property;
         expect(replay(instantiate(checked), document)).toEqual({
-          ...{ outcome: "fails", step: document.trace.steps.length, why, refusal: null, difference: null },
+          outcome: "fails",
+          step: document.trace.steps.length,
+          why,
+          refusal: null,
+          difference: null,
         });
       }
     }
@@ -72,7 +76,9 @@ describe("a trace that is run again", () => {
       step: null,
     });
     expect(replay(instantiate(counter({ most: 1 })), violation)).toMatchObject({
-      ...{ outcome: "fails", step: 1, why: "2 is too much" },
+      outcome: "fails",
+      step: 1,
+      why: "2 is too much",
     });
   });
 
@@ -123,7 +129,10 @@ describe("a trace that is run again", () => {
     const [first] = violation.trace.steps;
     const elsewhere = { ...violation, trace: { ...violation.trace, steps: [{ ...first!, label }] } };
     expect(replay(instantiate(counter()), elsewhere).refusal).toEqual({
-      ...{ kind: "no choice", label, parameter: "by", choices: ["n1"] },
+      kind: "no choice",
+      label,
+      parameter: "by",
+      choices: ["n1"],
     });
     const renamed = replay(instantiate(counter({ name: "increase" })), violation);
     expect([renamed.step, renamed.refusal]).toEqual([1, { kind: "no action", action: "add" }]);
@@ -155,19 +164,27 @@ theorem t: Counting implements Counter given clients = 1, each add(1), times = 3
     const grown = instantiate(counter({ more: { to: range(1, 3) } }));
     const label = "add(by: n1, step: 2)";
     expect(replay(grown, violation).refusal).toEqual({
-      ...{ kind: "other parameters", label, missing: ["to"], unknown: [] },
+      kind: "other parameters",
+      label,
+      missing: ["to"],
+      unknown: [],
     });
     const [first] = violation.trace.steps;
     const odd = 'add(by: n1, step: 2, for: vote{to: n1, of: [n2]}, at: "(, x: ")';
     const elsewhere = { ...violation, trace: { ...violation.trace, steps: [{ ...first!, label: odd }] } };
     expect(replay(grown, elsewhere).refusal).toEqual({
-      ...{ kind: "other parameters", label: odd, missing: ["to"], unknown: ["for", "at"] },
+      kind: "other parameters",
+      label: odd,
+      missing: ["to"],
+      unknown: ["for", "at"],
     });
   });
 
   test("begins where the model does, be it elsewhere", () => {
     expect(replay(instantiate(counter({ start: 1 })), violation)).toMatchObject({
-      ...{ outcome: "fails", step: 2, difference: { step: 0, fields: ["count: 0 in the trace, 1 now"] } },
+      outcome: "fails",
+      step: 2,
+      difference: { step: 0, fields: ["count: 0 in the trace, 1 now"] },
     });
   });
 

@@ -20,7 +20,9 @@ import { logOf } from "./fixtures/cluster.ts";
 
 /** Each of its actions can be taken at once. */
 const post = model({
-  ...{ name: "post", about: "letters", bounds: {} },
+  name: "post",
+  about: "letters",
+  bounds: {},
   system() {
     const person = node(3);
     const colour = oneOf("red", "green");

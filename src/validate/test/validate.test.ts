@@ -4,7 +4,9 @@ import { type ValidateOptions, type Validation, validate } from "../validate.ts"
 import { logOf } from "./fixtures/cluster.ts";
 
 const mail = model({
-  ...{ name: "mail", about: "a letter that is read late", bounds: {} },
+  name: "mail",
+  about: "a letter that is read late",
+  bounds: {},
   system() {
     const sent = messages({ letter: { size: range(1, 2) } });
     return system({ sent, isOdd: flag(), stage: range(0, 2) }, ({ action }) => ({
@@ -48,7 +50,9 @@ test.each([105, 4001])("A step that is filled in receives a message of %i events
 });
 
 const safe = model({
-  ...{ name: "safe", about: "two dials that are set before it is closed", bounds: {} },
+  name: "safe",
+  about: "two dials that are set before it is closed",
+  bounds: {},
   system: () =>
     system({ left: range(0, 9), right: range(0, 9), isClosed: flag() }, ({ action, always, eventually }) => ({
       actions: {

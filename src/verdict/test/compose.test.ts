@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { composedTheorems, type Part } from "../compose.ts";
+import { type ComposedRun, composedTheorems } from "../compose.ts";
 import { bareFailure, type PropertyResult, type Run } from "../run.ts";
 import { bareRun } from "./fixtures/run.ts";
 
@@ -10,7 +10,7 @@ const refined: PropertyResult = {
   why: null,
   trace: null,
 };
-const program = (changes: Partial<Run> = {}): Part => ({
+const program = (changes: Partial<Run> = {}): ComposedRun => ({
   composes: "program",
   refinements: [],
   run: {
@@ -22,7 +22,7 @@ const program = (changes: Partial<Run> = {}): Part => ({
     ...changes,
   },
 });
-const protocol = (changes: Partial<Run> = {}): Part => ({
+const protocol = (changes: Partial<Run> = {}): ComposedRun => ({
   composes: "protocol",
   refinements: ["refines-ado"],
   run: {
@@ -59,7 +59,7 @@ describe("a composed theorem", () => {
     ]);
   });
 
-  test.each<[string, Part[]]>([
+  test.each<[string, ComposedRun[]]>([
     ["one of them alone", [program()]],
     ["a model that is neither", [{ ...program(), composes: undefined }, protocol()]],
     ["a program that was violated", [program({ verdict: "violated" }), protocol()]],

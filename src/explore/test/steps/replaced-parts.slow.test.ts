@@ -25,8 +25,14 @@ type Draft = State<typeof fields>;
 type Body = (s: Draft, row: Draft["a"]["point"], line: Draft["a"]["cells"]) => void;
 
 const sideOf = (x: number) => ({
-  ...{ point: { x }, last: null, log: x > 1 ? [x, x] : [x], seen: [x], few: [x] },
-  ...{ cells: [x, 0], grid: [[x], [0]], rows: [{ x }, { x: 0 }] },
+  point: { x },
+  last: null,
+  log: x > 1 ? [x, x] : [x],
+  seen: [x],
+  few: [x],
+  cells: [x, 0],
+  grid: [[x], [0]],
+  rows: [{ x }, { x: 0 }],
 });
 const first = () => ({ out: 0, a: sideOf(1), b: sideOf(2) }) as unknown as Draft;
 

@@ -69,7 +69,8 @@ test("a copy of a queue with other methods is not taken for a queue", () => {
   const renamed = history.map((one) => ({ ...one, method: one.method === "push" ? "enqueue" : "dequeue" }));
   const { initial, apply, key } = objectOf("stack");
   const changed = Object.assign(objectOf("queue"), {
-    ...{ initial, key },
+    initial,
+    key,
     apply: (state: unknown, method: string, args: []) =>
       apply(state, method === "enqueue" ? "push" : "pop", args),
   });

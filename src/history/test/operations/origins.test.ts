@@ -30,8 +30,12 @@ test("what the object itself answered is never taken for a value from nowhere, a
     for (let seed = 1; seed <= 200; seed++) {
       const choose = choicesOf(seed);
       const made = randomHistory<never>({
-        ...{ object: object as never, clients: 3, operations: 12, lostPerMille: 50 },
-        ...{ choose, call },
+        object: object as never,
+        clients: 3,
+        operations: 12,
+        lostPerMille: 50,
+        choose,
+        call,
       });
       expect(firstUnwritten(made, object as never)).toBeUndefined();
       const wrong = withAnother(made, choose(made.length), choose(12));

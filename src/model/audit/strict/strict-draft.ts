@@ -11,7 +11,7 @@ import { isAskedByLibraries, unknownField } from "../../../schema/drafts/unknown
 import { CellsPlace, elementPath, RowsPlace } from "../../../schema/types/array.ts";
 import { noElementZeroMessage } from "../../../schema/types/array-elements.ts";
 import { RecordPlace } from "../../../schema/types/record.ts";
-import type { Observer, Part } from "./observer.ts";
+import type { MutablePart, Observer } from "./observer.ts";
 import { strictCollection } from "./strict-collection.ts";
 import { type Method, StrictValues } from "./strict-values.ts";
 
@@ -27,7 +27,7 @@ class StrictViews {
   readonly #values: StrictValues;
   readonly #observer: Observer;
   /** By their drafts, so that a part is one object however often it is read. */
-  readonly #parts = new WeakMap<object, Part>();
+  readonly #parts = new WeakMap<object, MutablePart>();
 
   constructor(values: StrictValues, observer: Observer) {
     this.#values = values;

@@ -9,7 +9,7 @@ import type { Clock } from "./world/clock.ts";
 
 export type Start = Extract<Input, { kind: "start" }>;
 
-export interface Surroundings {
+export interface NodeContext {
   readonly harness: Harness<unknown>;
   readonly wire: Wire;
   readonly clock: Clock;
@@ -34,14 +34,14 @@ export const startsIn = (stored: Stored): number => Number(stored[STARTS] ?? 0);
 
 export class NodeEnv {
   readonly env: Env;
-  readonly #around: Surroundings;
+  readonly #around: NodeContext;
   readonly #stored: { [key: string]: Json };
   readonly #pending = new Map<string, { readonly sent: Json; readonly resolve: (reply: unknown) => void }>();
   readonly #earlierStarts: number;
   readonly #first: Pick<Env, "peers" | "settings">;
   #calls = 0;
 
-  constructor({ node, nodes, stored, settings }: Start, around: Surroundings) {
+  constructor({ node, nodes, stored, settings }: Start, around: NodeContext) {
     this.#around = around;
     this.#stored = { ...stored };
     this.#earlierStarts = startsIn(stored);

@@ -35,7 +35,7 @@ const realImmediate = setImmediate;
 const drained = (): Promise<void> => new Promise((resolve) => realImmediate(resolve));
 
 /** A call that runs more immediates and timers than this counts as endless. */
-const MOST_TURNS = 20_000;
+const MAX_TURNS = 20_000;
 
 export class RunningNode {
   /** The node that was made last. Earlier ones never run again. */
@@ -207,7 +207,7 @@ export class RunningNode {
       const timer = this.trouble === undefined ? clock.next() : undefined;
       if (timer === undefined) return;
       task = () => clock.fire(timer);
-      if (turns === MOST_TURNS) clock.schedule = () => this.#failEndless();
+      if (turns === MAX_TURNS) clock.schedule = () => this.#failEndless();
     }
   }
 

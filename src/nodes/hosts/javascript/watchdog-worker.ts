@@ -18,7 +18,7 @@ export interface WatchdogState {
 const POLL_MILLISECONDS = 100;
 /** A function that does not return in this time is the endless one. */
 const RETURN_MILLISECONDS = 300;
-const MOST_STEPS = 30;
+const MAX_STEPS = 30;
 
 const { calls, callSeconds, event } = workerData as WatchdogState;
 
@@ -51,7 +51,7 @@ async function findEndless(session: Session, post: Inspector["post"]): Promise<P
   let paused = nextPause();
   await postSafely({ post }, "Debugger.pause");
   const outermost: Position[] = [];
-  for (let steps = 0; steps < MOST_STEPS; steps++) {
+  for (let steps = 0; steps < MAX_STEPS; steps++) {
     const stack = await paused;
     outermost.push(...stack.filter(({ url }) => url.startsWith("file:")).slice(-1));
     paused = nextPause();

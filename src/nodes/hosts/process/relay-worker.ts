@@ -20,10 +20,10 @@ export interface Opening {
 export type Heard = string | Ending | { readonly kind: "lost"; readonly why: string };
 
 /** A program that prints without end must not fill the memory. */
-const MOST_UNASKED_CHARACTERS = 2 ** 27;
-const MOST_UNASKED_LINES = 100;
+const MAX_UNASKED_CHARACTERS = 2 ** 27;
+const MAX_UNASKED_LINES = 100;
 const RETRY_MILLISECONDS = 10;
-const MOST_RETRIES = 1000;
+const MAX_RETRIES = 1000;
 
 async function relay({ broker, launch, port }: Opening, tell: (heard: Heard) => void): Promise<void> {
   const control = await reach(broker);
@@ -56,7 +56,7 @@ async function reach(address: string): Promise<Socket> {
       await once(socket, "connect");
       return socket;
     } catch (error) {
-      if (retries === MOST_RETRIES) throw error;
+      if (retries === MAX_RETRIES) throw error;
       await sleep(RETRY_MILLISECONDS);
     }
   }
@@ -74,10 +74,10 @@ function converse(address: string, port: MessagePort, tell: (line: string) => vo
   return stdio.on("data", (text: string) => {
     const parts = text.split("\n");
     parts[0] = rest + parts[0];
-    rest = parts.at(-1)!.length > MOST_UNASKED_CHARACTERS ? "" : parts.pop()!;
+    rest = parts.at(-1)!.length > MAX_UNASKED_CHARACTERS ? "" : parts.pop()!;
     // Trimming also removes a carriage return and a byte order mark.
     for (const line of parts.map((part) => part.trim()))
-      if (line !== "" && lines++ < MOST_UNASKED_LINES) tell(line);
+      if (line !== "" && lines++ < MAX_UNASKED_LINES) tell(line);
   });
 }
 

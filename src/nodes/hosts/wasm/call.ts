@@ -5,7 +5,7 @@ import type { Effect, Input, Json } from "../host.ts";
 import { Values } from "./values.ts";
 
 /** The part of a node's state that is outside its memory. */
-export interface Surroundings {
+export interface ExternalState {
   readonly node: number;
   /** How far the harness has advanced the clock. */
   readonly elapsedMilliseconds: number;
@@ -26,7 +26,7 @@ export class Call {
   readonly input: Input | undefined;
   readonly #memory: () => ArrayBuffer;
 
-  constructor(memory: () => ArrayBuffer, { node, elapsedMilliseconds }: Surroundings, input?: Input) {
+  constructor(memory: () => ArrayBuffer, { node, elapsedMilliseconds }: ExternalState, input?: Input) {
     this.#memory = memory;
     this.node = node;
     this.elapsedMilliseconds = elapsedMilliseconds;

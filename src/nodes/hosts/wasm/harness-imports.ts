@@ -72,12 +72,12 @@ export const HARNESS_IMPORTS: Imports = {
 };
 
 /** A handler with more effects is taken to loop. */
-const MOST_EFFECTS = 10_000;
+const MAX_EFFECTS = 10_000;
 
 function cause({ input, effects }: Call, effect: Effect): void {
   if (input === undefined)
     throw new HostError(`the harness calls ${effect.kind} while it only describes the node`);
-  if (effects.push(effect) > MOST_EFFECTS) throw new Halt("a loop without end");
+  if (effects.push(effect) > MAX_EFFECTS) throw new Halt("a loop without end");
 }
 
 function requireObserving({ input }: Call, what: string): void {

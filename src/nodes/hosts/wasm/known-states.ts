@@ -4,18 +4,18 @@ import type { Input } from "../host.ts";
 import type { WasmState } from "./wasm-node.ts";
 
 /** A state, or the place before the input `start`. */
-export interface Place {
+export interface KnownState {
   readonly state: WasmState | undefined;
   /** By the input in JSON. */
-  readonly next: Map<string, Place>;
+  readonly next: Map<string, KnownState>;
 }
 
 /** What an entry of a map is taken to cost besides its contents. */
 const ENTRY_BYTES = 200;
 
 export class KnownStates {
-  #root: Place = { state: undefined, next: new Map() };
-  readonly #byDigest = new Map<string, Place>();
+  #root: KnownState = { state: undefined, next: new Map() };
+  readonly #byDigest = new Map<string, KnownState>();
   readonly #keys = new WeakMap<Input, string>();
   readonly #mostBytes: number;
   #bytes = 0;
@@ -25,7 +25,7 @@ export class KnownStates {
   }
 
   /** Where every history begins. If the limit has been passed, all states are forgotten first. */
-  begin(): Place {
+  begin(): KnownState {
     if (this.#bytes > this.#mostBytes) {
       this.#root = { state: undefined, next: new Map() };
       this.#byDigest.clear();
@@ -34,12 +34,12 @@ export class KnownStates {
     return this.#root;
   }
 
-  after(place: Place, input: Input): Place | undefined {
+  after(place: KnownState, input: Input): KnownState | undefined {
     return place.next.get(this.#keyOf(input));
   }
 
   /** Notes that `input` leads from `place` to `state`, and returns the place of that. */
-  add(place: Place, input: Input, state: WasmState): Place {
+  add(place: KnownState, input: Input, state: WasmState): KnownState {
     let reached = this.#byDigest.get(state.digest);
     if (reached === undefined) {
       reached = { state, next: new Map() };

@@ -35,8 +35,8 @@ interface Instance {
 }
 
 /** Beyond 256 MB, `memory.grow` fails. */
-const MOST_PAGES = 4096;
-const MOST_INSTANCES = 8;
+const MAX_PAGES = 4096;
+const MAX_INSTANCES = 8;
 
 export class Sandbox {
   /** The module before any of its code has run. */
@@ -142,7 +142,7 @@ export class Sandbox {
     const global = (name: string) => exports[name] as WebAssembly.Global;
     const globals = this.#outline.mutableGlobals.map(({ index }) => global(EXPORTED.global(index)));
     const instance = { exports, memory, globals, rounds: global(EXPORTED.rounds) };
-    this.#instances = [instance, ...this.#instances].slice(0, MOST_INSTANCES);
+    this.#instances = [instance, ...this.#instances].slice(0, MAX_INSTANCES);
     return instance;
   }
 }
@@ -150,7 +150,7 @@ export class Sandbox {
 /** Does what the instruction `memory.grow` does: returns the pages before, or -1. */
 function tryToGrow(memory: WebAssembly.Memory, more: number): number {
   try {
-    return memory.buffer.byteLength / PAGE + more > MOST_PAGES ? -1 : memory.grow(more);
+    return memory.buffer.byteLength / PAGE + more > MAX_PAGES ? -1 : memory.grow(more);
   } catch {
     return -1;
   }

@@ -15,7 +15,7 @@ interface Part {
 
 /** That of a block of `muchado-allocator.c`: the next block, and the size. */
 const HEADER_BYTES = 8;
-const MOST_SHOWN_BYTES = 256;
+const MAX_SHOWN_BYTES = 256;
 
 export class TypedMemory {
   readonly #debug: DebugInfo | undefined;
@@ -78,14 +78,18 @@ export class TypedMemory {
   #partsOf({ path, address, type, isOmitted }: Part, variable?: string): Part[] | undefined {
     if (type.kind === "array" && !isCNumber(type.item))
       return Array.from({ length: type.length }, (_, i) => ({
-        ...{ path: `${path}[${i}]`, address: address + i * type.item.size },
-        ...{ type: type.item, isOmitted },
+        path: `${path}[${i}]`,
+        address: address + i * type.item.size,
+        type: type.item,
+        isOmitted,
       }));
     if (type.kind !== "struct") return undefined;
     const omits = (owner: string | undefined, field: string): boolean =>
       Boolean(owner) && (this.#omissions.has(owner!) || this.#omissions.has(`${owner}.${field}`));
     return type.fields.map(({ name, offset, type: inner }) => ({
-      ...{ path: `${path}.${name}`, address: address + offset, type: inner },
+      path: `${path}.${name}`,
+      address: address + offset,
+      type: inner,
       isOmitted: isOmitted || omits(type.name, name) || omits(variable, name),
     }));
   }
@@ -148,7 +152,7 @@ function textOf(bytes: Buffer, type: CType): string {
   const isPointer = type.kind === "other" && type.target !== undefined;
   if (!isPointer && !isCNumber(type)) {
     const hex = bytes.toString("hex").replace(/(00)+$/, "") || "00";
-    return hex.length > 2 * MOST_SHOWN_BYTES
+    return hex.length > 2 * MAX_SHOWN_BYTES
       ? createHash("sha256").update(bytes).digest("base64")
       : `0x${hex}`;
   }

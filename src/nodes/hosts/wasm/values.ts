@@ -6,7 +6,7 @@ import { printExactly } from "../exact-json.ts";
 import { HostError, type Json } from "../host.ts";
 
 /** Characters and copied list items in one call. An endless loop would fill the host's memory before it ran out of rounds. */
-const MOST_SIZE = 2 ** 26;
+const MAX_SIZE = 2 ** 26;
 
 export class Values {
   /** Null has the number 0. */
@@ -69,7 +69,7 @@ export class Values {
 
   #count(size: number): void {
     this.#size += size;
-    if (this.#size > MOST_SIZE) throw new Halt("values without end");
+    if (this.#size > MAX_SIZE) throw new Halt("values without end");
   }
 }
 

@@ -6,14 +6,14 @@ import { EXPORTED } from "../../../compiled/wasm/instrument.ts";
 import type { Observation } from "../../../refine/observation.ts";
 import { type Effect, HostError, type Input } from "../host.ts";
 import { linesOfDump } from "../process/dump-lines.ts";
-import { Call, type Surroundings } from "./call.ts";
+import { Call, type ExternalState } from "./call.ts";
 import { HARNESS_IMPORTS } from "./harness-imports.ts";
 import { Sandbox, type Snapshot, type WasmFunction } from "./sandbox.ts";
 import { systemImport } from "./system-imports.ts";
 import { TypedMemory } from "./typed-memory.ts";
 import type { Values } from "./values.ts";
 
-export interface WasmState extends Surroundings {
+export interface WasmState extends ExternalState {
   readonly snapshot: Snapshot;
   /** SHA-256 of all the rest. */
   readonly digest: string;
@@ -139,7 +139,7 @@ export class WasmNode {
   }
 }
 
-const digestOf = ({ node, elapsedMilliseconds }: Surroundings, snapshot: Snapshot): string =>
+const digestOf = ({ node, elapsedMilliseconds }: ExternalState, snapshot: Snapshot): string =>
   createHash("sha256")
     .update(`${[node, elapsedMilliseconds, snapshot.pages, ...snapshot.globals]};`)
     .update(snapshot.changes)

@@ -3,7 +3,7 @@
 import { Trap } from "../../../compiled/trap.ts";
 import { requireOptions } from "../../../schema/arguments.ts";
 import { type Host, HostError, type Input, type Outcome, type Prepared } from "../host.ts";
-import { KnownStates, type Place } from "./known-states.ts";
+import { type KnownState, KnownStates } from "./known-states.ts";
 import { type Code, isOfRust, loadCode } from "./load-code.ts";
 import { WasmNode } from "./wasm-node.ts";
 
@@ -25,7 +25,7 @@ export interface WebAssemblyOptions {
 
 const ROUNDS_PER_SECOND = 20_000_000;
 /** The counter of rounds is an `i32`. */
-const MOST_ROUNDS = 2 ** 31 - 1;
+const MAX_ROUNDS = 2 ** 31 - 1;
 /** For the snapshots of one thread. */
 const CACHE_BYTES = 64 * 2 ** 20;
 
@@ -54,11 +54,7 @@ export function webassembly(options: WebAssemblyOptions): Host {
   const load = () => {
     if (loaded !== undefined) return loaded;
     const { module, digest, files } = loadCode(code);
-    const node = new WasmNode(
-      module,
-      Math.min(MOST_ROUNDS, Math.ceil(callSeconds * ROUNDS_PER_SECOND)),
-      omit,
-    );
+    const node = new WasmNode(module, Math.min(MAX_ROUNDS, Math.ceil(callSeconds * ROUNDS_PER_SECOND)), omit);
     const assumptions = [
       ...node.assumptions,
       ASSUMPTION_OF_MEMORY,
@@ -90,7 +86,7 @@ export function webassembly(options: WebAssemblyOptions): Host {
   };
 }
 
-function placeAfter(node: WasmNode, known: KnownStates, inputs: readonly Input[]): Place {
+function placeAfter(node: WasmNode, known: KnownStates, inputs: readonly Input[]): KnownState {
   let place = known.begin();
   for (const input of inputs)
     place = known.after(place, input) ?? known.add(place, input, node.step(place.state, input).after);

@@ -5,7 +5,9 @@ import { validate } from "../../../validate/validate.ts";
 import { refusalText } from "../../runs/validation.ts";
 
 const stuck = model({
-  ...{ name: "stuck", about: "nothing can happen", bounds: {} },
+  name: "stuck",
+  about: "nothing can happen",
+  bounds: {},
   system: () =>
     system({ isOpen: flag() }, ({ action }) => ({ actions: { go: action({}, (s) => s.isOpen) } })),
 });

@@ -18,7 +18,10 @@ export const searchOnThreads: Engine = async (context, options) => {
   const aloneFor = Math.max(0, ALONE_MILLISECONDS - 1000 * context.seconds);
   const exploration = await exploreParallel(instance, {
     ...options,
-    ...{ workers, reference, stepSeconds, disk: context.disk },
+    workers,
+    reference,
+    stepSeconds,
+    disk: context.disk,
     others: beginsAlone ? Promise.all([others, wait(aloneFor, null, { ref: false })]) : others,
     // A model file may keep something of one run in its variables.
     spare: isProgram(instance) || file === undefined ? spare : undefined,

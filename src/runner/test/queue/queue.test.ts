@@ -32,8 +32,13 @@ describe("a worker", () => {
     version: readTool().version,
     target: "two-phase-commit",
     digest: "that of another model",
-    ...{ bounds: {}, faults: {}, properties: [] },
-    ...{ seed: 1, strategy: "mixed", steps: 100, stepSeconds: 30 },
+    bounds: {},
+    faults: {},
+    properties: [],
+    seed: 1,
+    strategy: "mixed",
+    steps: 100,
+    stepSeconds: 30,
   };
 
   test.each([

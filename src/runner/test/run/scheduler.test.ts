@@ -59,7 +59,11 @@ function start(names: string, options: Partial<ScheduleOptions> = {}) {
   const display = new TerminalProgress(process.stderr, true);
   const { signal } = new AbortController();
   const runs = schedule([...names].map(held), {
-    ...{ workers: 2, isSequential: false, maxBytes: 1000, signal, display },
+    workers: 2,
+    isSequential: false,
+    maxBytes: 1000,
+    signal,
+    display,
     ...options,
   });
   const end = (async () => {

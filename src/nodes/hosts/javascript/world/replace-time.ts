@@ -54,13 +54,13 @@ function replaceClocks(): void {
 }
 
 /** Node fires a timer with a longer delay after one millisecond. */
-const MOST_DELAY = 2 ** 31 - 1;
+const MAX_DELAY = 2 ** 31 - 1;
 
 function start(run: Run, delay: number | undefined, given: unknown[], repeats = false): Timer {
   if (typeof run !== "function") throw new TypeError("the callback of a timer must be a function");
   const { clock } = current.world;
   const asked = Math.max(repeats ? 1 : 0, Math.ceil(Number(delay)) || 0);
-  const milliseconds = asked > MOST_DELAY ? 1 : asked;
+  const milliseconds = asked > MAX_DELAY ? 1 : asked;
   return clock.schedule(new Timer(clock, { run, given, delay: milliseconds, repeats }));
 }
 

@@ -2,7 +2,7 @@
 
 import { createHash } from "node:crypto";
 import { readCached, writeCached } from "../../compiled/cache.ts";
-import type { Memory } from "../../prove/solver/queries.ts";
+import type { AnswerCache } from "../../prove/solver/queries.ts";
 
 /**
  * Raise it if a file may hold a false answer. A change of the translation needs no new one, since an answer is kept by the digest
@@ -11,9 +11,9 @@ import type { Memory } from "../../prove/solver/queries.ts";
 const FORMAT = 2;
 
 /** Those that were used last stay. */
-const MOST_ENTRIES = 10_000;
+const MAX_ENTRIES = 10_000;
 
-export class ProofMemory implements Memory {
+export class AnswerFile implements AnswerCache {
   readonly #name: string;
   #entries = new Map<string, string>();
 
@@ -37,6 +37,6 @@ export class ProofMemory implements Memory {
   }
 
   save(): void {
-    writeCached(this.#name, JSON.stringify([...this.#entries].slice(-MOST_ENTRIES)));
+    writeCached(this.#name, JSON.stringify([...this.#entries].slice(-MAX_ENTRIES)));
   }
 }
