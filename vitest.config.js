@@ -15,7 +15,14 @@ const isSlow = (file) => file.endsWith(".slow.test.js");
  */
 const STARTING = {
   "fast with commands": ["src/cli", "src/runner"],
-  "fast with processes": ["bench", "models/test/implementations", "src/compiled", "src/embed", "src/nodes"],
+  "fast with processes": [
+    "bench",
+    "models/test/implementations",
+    "src/compiled",
+    "src/embed",
+    "src/nodes",
+    "src/toolchain",
+  ],
 };
 const isBelow = (folders, file) => folders.some((folder) => file.startsWith(`dist/${folder}/`));
 

@@ -7,7 +7,8 @@ import { tmpdir } from "node:os";
 import { dirname, join, relative, resolve, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import { foreignFiles } from "../model/foreign-code.ts";
-import { readCached, writeCached } from "./cache.ts";
+import { readCached, writeCached } from "../toolchain/cache.ts";
+import { CompileError, type Replacement, replaceIn, sourceAt } from "../toolchain/sources.ts";
 import { type WidthFindings, widthFindings } from "./widths/width-warnings.ts";
 
 /** C sources, with the macros and options to compile them with. */
@@ -20,17 +21,6 @@ export interface Sources {
   readonly replace?: readonly Replacement[];
   /** More options for the compiler: `["-std=c99"]`. The folder of an `-I` is written as `files` are. */
   readonly options?: readonly string[];
-}
-
-/** Replaces `text`, which must occur exactly once in the sources, with `by`. */
-export interface Replacement {
-  readonly text: string;
-  readonly by: string;
-}
-
-/** The code does not compile, or there is no compiler. The message has the compiler's output. */
-export class CompileError extends Error {
-  override readonly name = "CompileError";
 }
 
 /** The input of the compiler. File names are relative to `folder`. */
@@ -231,16 +221,6 @@ function splitOptions(options: readonly string[]) {
 
 const isFile = (path: string): boolean => existsSync(path) && statSync(path).isFile();
 
-/** The path of a source file. For a model that was built into `dist` or `lib`, it also looks in the original folder. */
-export function sourceAt(file: string | URL): string {
-  const path = String(file).startsWith("file:") ? fileURLToPath(file) : resolve(String(file));
-  // The package itself may be below such a folder, as in /usr/lib/node_modules.
-  const written = [...path.matchAll(/[\\/](?:dist|lib)(?=[\\/])/g)].map(
-    ({ 0: part, index }) => path.slice(0, index) + path.slice(index + part.length),
-  );
-  return [path, ...written].find((one) => existsSync(one)) ?? path;
-}
-
 /** Reads a file, and the headers that it includes from its own folder or from `searched`. The compiler provides the others. */
 function readWithIncludes(path: string, searched: readonly string[], found: Map<string, string>): void {
   if (found.has(path)) return;
@@ -257,24 +237,6 @@ function readWithIncludes(path: string, searched: readonly string[], found: Map<
     for (const included of folders.map((folder) => resolve(folder, name!)).filter(isFile))
       readWithIncludes(included, searched, found);
   }
-}
-
-/** @throws CompileError unless the text occurs exactly once */
-export function replaceIn(texts: Map<string, string>, { text, by }: Replacement): void {
-  const places = [...texts].flatMap(([path, whole]) =>
-    whole
-      .split(text)
-      .slice(1)
-      .map(() => path),
-  );
-  if (places.length !== 1)
-    throw new CompileError(
-      `${JSON.stringify(text)} is to be replaced, and stands in ${places.length} places of the code`,
-    );
-  texts.set(
-    places[0]!,
-    texts.get(places[0]!)!.replace(text, () => by),
-  );
 }
 
 function commonFolder(folders: readonly string[]): string {

@@ -44,7 +44,8 @@ import { Trap } from "./trap.ts";
 import { largestNumberIn } from "./widths/largest-number.ts";
 import { fieldWarnings, sourceWarnings } from "./widths/width-warnings.ts";
 
-export type { Replacement, Sources } from "./compile.ts";
+export type { Replacement } from "../toolchain/sources.ts";
+export type { Sources } from "./compile.ts";
 
 /** The code, the state and the network of a system of compiled nodes. */
 export interface CompiledNodes<F extends Fields, M extends MessageTypes> {

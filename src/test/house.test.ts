@@ -42,7 +42,7 @@ function packagesWith(file: string): string[] {
 /** Rooms from left to right; those of one place do not know each other. */
 const ROOMS = [
   ["schema"],
-  ["model"],
+  ["model", "toolchain"],
   ["explore", "compiled"],
   ["simulate", "liveness", "distribute"],
   ["ado"],

@@ -1,8 +1,8 @@
 /** Keeps the solver's answers and the winning strategies of one target between runs. A file that cannot be used is no error. */
 
 import { createHash } from "node:crypto";
-import { readCached, writeCached } from "../../compiled/cache.ts";
 import type { AnswerCache } from "../../prove/solver/queries.ts";
+import { readCached, writeCached } from "../../toolchain/cache.ts";
 
 /**
  * Raise it if a file may hold a false answer. A change of the translation needs no new one, since an answer is kept by the digest

@@ -3,7 +3,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { homedir } from "node:os";
 import { dirname, join, resolve } from "node:path";
-import { toolCache } from "../../../compiled/cache.ts";
+import { toolCache } from "../../../toolchain/cache.ts";
 import { HostError } from "../host.ts";
 import { librariesIn } from "./executables.ts";
 import { digestOf, isDeniedAccess, runTool } from "./toolchain.ts";

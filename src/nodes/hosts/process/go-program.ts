@@ -3,9 +3,9 @@
 import { randomUUID } from "node:crypto";
 import { copyFileSync, existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { cacheFolder, readCached, writeCached } from "../../../compiled/cache.ts";
-import type { Replacement } from "../../../compiled/compile.ts";
 import { requireOptions } from "../../../schema/arguments.ts";
+import { cacheFolder, readCached, writeCached } from "../../../toolchain/cache.ts";
+import type { Replacement } from "../../../toolchain/sources.ts";
 import type { Host } from "../host.ts";
 import { type Executable, keep, keptPath } from "./executables.ts";
 import {

@@ -2,8 +2,8 @@
 
 import { existsSync, realpathSync } from "node:fs";
 import { dirname, join, resolve, sep } from "node:path";
-import { canWrite, toolCache } from "../../../compiled/cache.ts";
 import { packageFolder } from "../../../model/stack.ts";
+import { canWrite, toolCache } from "../../../toolchain/cache.ts";
 import { HostError } from "../host.ts";
 import { type Module, PACKAGE_FIELDS, type Package } from "./go-packages.ts";
 import { isDeniedAccess, runTool } from "./toolchain.ts";

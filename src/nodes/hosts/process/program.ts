@@ -2,8 +2,8 @@
 
 import { existsSync, statSync } from "node:fs";
 import { basename, isAbsolute, resolve } from "node:path";
-import { sourceAt } from "../../../compiled/compile.ts";
 import { requireOptions } from "../../../schema/arguments.ts";
+import { sourceAt } from "../../../toolchain/sources.ts";
 import { DUMP_IS_WHOLE, type Host, HostError } from "../host.ts";
 import { type Built, ProgramHost } from "./program-host.ts";
 import { digestOf, filesAt, folderAt, oncePerRun, runTool } from "./toolchain.ts";

@@ -2,15 +2,14 @@
 
 import { readFileSync } from "node:fs";
 import {
-  CompileError,
   codeDigest,
   compileModule,
   type Runtime,
   type Sources,
-  sourceAt,
   sourceFiles,
 } from "../../../compiled/compile.ts";
 import { sectionsOf } from "../../../compiled/wasm/wasm-sections.ts";
+import { CompileError, sourceAt } from "../../../toolchain/sources.ts";
 import { HostError } from "../host.ts";
 
 /** C or C++ sources, or a `.wasm` file as its bytes, URL or path. */

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { sourceAt } from "../../../../compiled/compile.ts";
+import { sourceAt } from "../../../../toolchain/sources.ts";
 import type { Host, Input } from "../../host.ts";
 import { loadCode } from "../load-code.ts";
 import { webassembly } from "../webassembly.ts";

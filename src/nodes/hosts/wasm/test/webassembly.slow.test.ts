@@ -3,7 +3,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
-import { sourceAt } from "../../../../compiled/compile.ts";
+import { sourceAt } from "../../../../toolchain/sources.ts";
 import { testHost } from "../../../test/fixtures/host-suite.ts";
 import { type Effect, HostError, type Input } from "../../host.ts";
 import { webassembly } from "../webassembly.ts";
