@@ -43,7 +43,7 @@ export function reorderedIn(roots: readonly AnyType[]): {
   };
 }
 
-/** @returns the types whose order has changed, as the next function does */
+/** @returns the types whose order has changed */
 function shareFieldOrders(types: readonly Scalar<unknown>[]): Scalar<unknown>[] {
   const first = new Map<string, readonly string[]>();
   return types.filter((type) => {
@@ -53,6 +53,7 @@ function shareFieldOrders(types: readonly Scalar<unknown>[]): Scalar<unknown>[] 
   });
 }
 
+/** @returns the types whose order has changed */
 function shareElementOrders(types: readonly Scalar<unknown>[]): Scalar<unknown>[] {
   const first = new Map<string, { readonly of: Scalar<unknown>; readonly order: string }>();
   return types.filter((type) => {
