@@ -111,9 +111,11 @@ export class Prover {
       await new MissedBranches(check, all, this.#task, (at, use) => this.#at(at, use, WRITING.seek)).seek(
         instance.bounds,
       );
+    // A sampled state may be far larger than a counterexample needs to be.
+    const sampled = await this.#confirm(check, all);
     const far =
-      (await this.#confirm(check, all)) ??
-      (await this.#refuteOpen(all, "far")) ??
+      (await this.#refuteOpen(all, "far", sampled?.bounds)) ??
+      sampled ??
       (await this.#refuteAtNumbers(check, all));
     if (far !== undefined) return refutedBy(far);
     if (all.open.length > 0) return { open: await Promise.all(all.open.map((one) => all.explain(one))) };
@@ -132,13 +134,19 @@ export class Prover {
     };
   }
 
-  /** Looks for a counterexample to the open obligations. */
-  async #refuteOpen({ open }: AllSizes, reach: "near" | "far"): Promise<InductionCounterexample | undefined> {
+  /** Looks for a counterexample to the open obligations.  @param than only sizes smaller than these are tried */
+  async #refuteOpen(
+    { open }: AllSizes,
+    reach: "near" | "far",
+    than?: Assignments,
+  ): Promise<InductionCounterexample | undefined> {
     const { instance, scope } = this.#task;
     const [names, actions] = [open.map(({ name }) => name), [...new Set(open.map(({ action }) => action))]];
     const refute = async (size: SmallSize, action: string | undefined) =>
       action === undefined ? size.plain.atStart() : size.refute(action, SMALL_STEPS.later, names);
+    const total = (bounds: Assignments): number => scope.free.reduce((sum, name) => sum + bounds[name]!, 0);
     for (const other of open.length === 0 ? [] : smallSizes(instance, scope.free, reach)) {
+      if (than !== undefined && total(other.bounds) >= total(than)) continue;
       const found = await this.#at(other, (size) => firstFound(actions, (action) => refute(size, action)));
       if (found !== undefined) return found;
     }
