@@ -10,3 +10,6 @@ export function declared<T>(thing: T): T {
 
 /** An error with the stack of the declaration of a system, a property, or the body of an action. */
 export const declarationOf = (thing: unknown): Error | undefined => declarations.get(thing as object);
+
+/** For a function in which Muchado has wrapped one of the model's, that one. */
+export const wrapped = new WeakMap<object, (...given: never[]) => unknown>();

@@ -10,7 +10,7 @@ import { asDomain, Chosen, Where } from "../schema/received.ts";
 import type { Fields, RecordDraft } from "../schema/schema.ts";
 import { RecordPlace } from "../schema/types/record.ts";
 import { requireStateKept } from "./audit/reassigned-state.ts";
-import { declared } from "./declared.ts";
+import { declared, wrapped } from "./declared.ts";
 import type {
   Always,
   Answer,
@@ -200,7 +200,9 @@ export const vocabulary: Vocabulary<unknown> = {
       "the state: for two states write step, and for parts alwaysEach",
     );
     // Pass only the state: the user's test may have further parameters with defaults.
-    return vocabulary.alwaysEach(1, (state) => test(state), options);
+    const ofState: typeof test = (state) => test(state);
+    wrapped.set(ofState, test);
+    return vocabulary.alwaysEach(1, ofState, options);
   },
   alwaysEach(parts, test, options = {}, ...more) {
     requireNoMore("alwaysEach(parts, test, options)", more, "join tests by &&");

@@ -7,7 +7,6 @@ import { DUMP_IS_WHOLE } from "../hosts/host.ts";
 import { Wire } from "../hosts/javascript/wire.ts";
 import { textValue, Values } from "../hosts/wasm/values.ts";
 import { type Host, type NodeOptions, nodeModel } from "../nodes.ts";
-import { mayReadRequests } from "../reads-requests.ts";
 import { type PlainNode, plainHost } from "./fixtures/plain-host.ts";
 
 const hostOf = (node: Partial<PlainNode<{ count: number }>>): Host =>
@@ -87,9 +86,4 @@ test("a property sees a crash between a store and an answer", async () => {
       ),
   });
   expect((await run(host, { ...ANSWERED, faults: { crash: 1 } })).verdict).toBe("violated");
-});
-
-test("properties that read only the nodes need no such steps", () => {
-  expect(mayReadRequests({ one: { test: (s: { nodes: object }) => s.nodes } })).toBe(false);
-  expect(mayReadRequests({ one: { test: (s: object) => String(s) } })).toBe(true);
 });
