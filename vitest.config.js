@@ -17,6 +17,7 @@ const STARTING = {
   "fast with commands": ["src/cli", "src/runner"],
   "fast with processes": [
     "bench",
+    "build",
     "models/test/implementations",
     "src/compiled",
     "src/embed",

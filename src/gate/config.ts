@@ -6,15 +6,17 @@ import type { ReductionText } from "../verdict/run.ts";
 export interface Config {
   /** The JSON schema, for editors. Muchado ignores it. */
   readonly $schema?: string;
-  /** The runs to check, in order. Without `runs`, `proofs` and `logs`, the pinned suite is checked. */
+  /** The runs to check, in order. Without `runs`, `proofs` and `logs`, the pinned suite is checked. @minItems 1 */
   readonly runs?: readonly ConfiguredRun[];
-  /** The models to prove for all sizes, after the runs. */
+  /** The models to prove for all sizes, after the runs. @minItems 1 */
   readonly proofs?: readonly ConfiguredProof[];
-  /** Logs of real systems, each with the model that must explain it. */
+  /** Logs of real systems, each with the model that must explain it. @minItems 1 */
   readonly logs?: readonly ConfiguredLog[];
   /**
    * Models with a known defect that must be found: by name, by their parent's name, by file, or `true` for all built-in
    * ones.
+   * @minItems 1
+   * @title true, or a list of mutants
    */
   readonly mutants?: true | readonly (string | ConfiguredMutant)[];
   /** The limits for the whole suite. */
@@ -23,11 +25,11 @@ export interface Config {
   readonly runBudget?: Budget;
   /** How often each action, fault and event has to happen in each complete run. */
   readonly coverage?: number;
-  /** The folder of the certificates, relative to the configuration; `false` keeps none. */
+  /** The folder of the certificates, relative to the configuration; `false` keeps none. @title a folder, or false */
   readonly certificates?: string | false;
   /** As with `--reporter`: `junit=report.xml`. Files are relative to the configuration. */
   readonly reporters?: readonly string[];
-  /** The number of worker threads; by default one for each core. */
+  /** The number of worker threads; by default one for each core. @minimum 1 @maximum 256 */
   readonly workers?: number;
 }
 
@@ -37,7 +39,7 @@ export interface ConfiguredRun {
   readonly target: string;
   readonly bounds?: { readonly [name: string]: number };
   readonly faults?: { readonly [name: string]: number };
-  /** The names of the properties to check; by default the model's default properties. */
+  /** The names of the properties to check; by default the model's default properties. @minItems 1 */
   readonly properties?: readonly string[];
   /** As with `--reduce`; by default `"none"`. */
   readonly reduce?: ReductionText;
@@ -60,14 +62,16 @@ export interface ConfiguredProof
 
 /** A log that a model must explain, as with `muchado validate`. Its files are relative to the configuration. */
 export interface ConfiguredLog {
-  /** A file of JSON lines, several that belong together, or a folder of independent logs. */
+  /** A file of JSON lines, several that belong together, or a folder of independent logs. @minItems 1 */
   readonly log: string | readonly string[];
   readonly target: string;
   /** The file that maps events to the model's actions. */
   readonly mapping: string;
   readonly bounds?: { readonly [name: string]: number };
   readonly faults?: { readonly [name: string]: number };
+  /** @minItems 1 */
   readonly properties?: readonly string[];
+  /** `fill`, `back` and `skew` are the flags of `muchado validate`. */
   readonly fill?: number;
   readonly back?: number;
   readonly skew?: number;
@@ -91,9 +95,16 @@ export interface Counts {
 
 /** The limits of a run. A run that reaches one is inconclusive. */
 export interface Budget {
+  /** @exclusiveMinimum 0 @maximum 2000000 */
   readonly seconds?: number;
+  /** @minimum 1 */
   readonly states?: number;
-  /** Bytes, or an amount such as `500M`. */
+  /**
+   * Bytes, or an amount such as `500M`.
+   * @minimum 1
+   * @pattern ^[0-9]+([.][0-9]+)?([kKmMgGtT]?)(i?[bB])?$
+   * @title an amount of memory such as 500M
+   */
   readonly memory?: number | string;
 }
 

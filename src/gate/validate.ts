@@ -1,6 +1,7 @@
 /** Validates a configuration against its JSON schema, and words the first error. */
 
 import { Ajv2020, type ErrorObject, type ValidateFunction } from "ajv/dist/2020.js";
+import { tellingError } from "../schema/plain/schema-error.ts";
 import { didYouMean } from "../schema/plain/suggestion.ts";
 import schema from "./config.schema.json" with { type: "json" };
 
@@ -18,8 +19,7 @@ let isValid: ValidateFunction | undefined;
 export function findProblem(value: unknown): Problem | undefined {
   isValid ??= new Ajv2020({ verbose: true, allowUnionTypes: true, strictTypes: false }).compile(schema);
   if (isValid(value)) return undefined;
-  // An `if` error only summarizes another, more specific one.
-  const [first = isValid.errors![0]!] = isValid.errors!.filter(({ keyword }) => keyword !== "if");
+  const first = tellingError(isValid.errors!);
   return { path: pathOf(first), message: explain(first) };
 }
 
@@ -51,8 +51,8 @@ function explain({ keyword, params, data, parentSchema, message }: ErrorObject):
       return `expected ${NOUNS[String(params.type)] ?? params.type}, found ${found}`;
     case "enum":
       return `expected ${(params.allowedValues as unknown[]).map(shown).join(" or ")}, found ${found}`;
-    case "const":
-      return `expected ${title ?? shown(params.allowedValue)}, found ${found}`;
+    case "anyOf":
+      return `expected ${title}, found ${found}`;
     case "pattern":
       return `expected ${title ?? `what matches ${params.pattern}`}, found ${found}`;
     case "minItems":

@@ -4,7 +4,7 @@ import type { Lasso, MetConstraint } from "./lasso.ts";
 
 /** The part of a run that repeats for ever. */
 export interface Loop {
-  /** The number of the state that the last step returns to; that of the last state if the run stutters there. */
+  /** The number of the state that the last step returns to; that of the last state if the run stutters there. @minimum 0 */
   readonly from: number;
   /** How the loop satisfies each fairness constraint. */
   readonly fair: readonly MetConstraint[];

@@ -14,6 +14,7 @@ import { RecordPlace } from "../schema/types/record.ts";
 import type { Observer } from "./audit/strict/observer.ts";
 import { strictDraft } from "./audit/strict/strict-draft.ts";
 import { StrictValues } from "./audit/strict/strict-values.ts";
+import { type Blame, blameAction } from "./blame.ts";
 import type { Instance, Transition } from "./instance.ts";
 import { thrownText } from "./thrown.ts";
 
@@ -36,10 +37,13 @@ export class ActionError extends Error {
   override readonly name = "ActionError";
   readonly label: StepLabel;
   readonly state: object;
+  readonly blame: Blame;
+
   constructor(label: StepLabel, state: object, cause: unknown) {
     super(`${label.text} threw ${thrownText(cause)}`, { cause });
     this.label = label;
     this.state = state;
+    this.blame = blameAction("exception", label.action);
   }
 }
 

@@ -33,7 +33,8 @@ export function simulateTargets(
     const shares = queue === undefined ? [] : await sharesOf(plans, settings, queue);
     return plans.map((plan, i) => ({
       plan,
-      carryOut: async (resources) => withPlace(await simulateOne(plan, settings, resources, shares[i]), plan),
+      carryOut: async (resources) =>
+        withPlace(await simulateOne(plan, settings, resources, shares[i]), plan.instance),
     }));
   };
   return runJobs(planJobs, settings, listener);

@@ -106,9 +106,9 @@ export async function simulateParallel(
       isAtRest = true;
       return summarize(ended, control, counts);
     }
-    const { message, step, state } = ended.fault;
+    const { message, blame, step, state } = ended.fault;
     const run = counts[ended.worker]![CountAt.run]!;
-    return cut({ message, step, state: instance.root.load(state, instance.address), run });
+    return cut({ message, blame, step, state: instance.root.load(state, instance.address), run });
   } finally {
     clearInterval(watch);
     signal?.removeEventListener("abort", onAbort);

@@ -6,6 +6,7 @@ import { Activity } from "../explore/steps/activity.ts";
 import { faultOf } from "../explore/steps/fault.ts";
 import { guarded, watching } from "../model/audit/audit.ts";
 import { blackBoxOf } from "../model/black-box.ts";
+import type { Blame } from "../model/blame.ts";
 import type { Instance } from "../model/instance.ts";
 import { steps } from "../model/plain.ts";
 import { witnessesOf } from "../model/property.ts";
@@ -60,6 +61,7 @@ export interface FoundPath {
 /** A broken model: a body or property that threw, or a body that broke its contract. */
 export interface SimulationFault {
   readonly message: string;
+  readonly blame: Blame | undefined;
   /** The label of the step, if known. */
   readonly step: string | null;
   readonly state: object;
@@ -227,13 +229,13 @@ export class Simulation {
       return watching(code);
     } catch (error) {
       const { root, address } = this.#instance;
-      const { message, step, state } = faultOf(error, this.#instance, {
+      const { message, blame, step, state } = faultOf(error, this.#instance, {
         call: this.#walker.monitor.openCall,
         state: this.#walker.state,
         depth: this.#walker.length,
         onPlain: () => [...steps(this.#instance, root.load(this.#walker.state, address))],
       });
-      this.#fault ??= { message, step, state: root.load(state, address), run };
+      this.#fault ??= { message, blame, step, state: root.load(state, address), run };
       this.#tell(run);
       this.#isBroken = true;
       return true;

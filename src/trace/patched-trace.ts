@@ -9,7 +9,7 @@ const MAX_VALUES = 4_000_000;
 
 /** A step with a patch instead of its state. */
 export type Patched<S, P extends keyof S> = Omit<S, P> & {
-  /** Rebuilds the omitted parts from those of the previous step. */
+  /** A JSON Patch (RFC 6902) that rebuilds the omitted parts from those of the previous step. */
   readonly patch: readonly Operation[];
 };
 

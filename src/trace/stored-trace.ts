@@ -10,7 +10,7 @@ const PARTS = ["state", "view", "tree", "fields", "objects"] as const;
 /** The format version of a trace with patches. */
 export const LONG_VERSION = 2;
 
-/** Each step patches an object with `state`, `view`, `tree`, `objects` and `fields`. Here `fields` lists all fields. */
+/** A trace of more than 1,000 steps or 4,000,000 values. Each step patches an object with `state`, `view`, `tree`, `objects` and all `fields`. */
 export interface LongTrace extends Omit<TraceDocument, "version" | "trace"> {
   readonly version: typeof LONG_VERSION;
   readonly trace: PatchedTrace<DocumentedTrace["first"], DocumentedStep, (typeof PARTS)[number]>;

@@ -1,9 +1,10 @@
 /** Encodes trace documents as MessagePack or JSON. Decoding detects the format. */
 
 import { createRequire } from "node:module";
-import type { ErrorObject, ValidateFunction } from "ajv/dist/2020.js";
+import type { Ajv2020, ErrorObject, ValidateFunction } from "ajv/dist/2020.js";
 import type { Packr } from "msgpackr";
 import { jsonText } from "../schema/plain/json-text.ts";
+import { tellingError } from "../schema/plain/schema-error.ts";
 import type { Shape } from "../schema/shape.ts";
 import { LONG_VERSION, restored, type StoredTrace, stored } from "./stored-trace.ts";
 import schema from "./trace.schema.json" with { type: "json" };
@@ -20,7 +21,7 @@ export class UnreadableTrace extends Error {
 // Every model imports this file but few read a trace, so both libraries load on first use.
 const load = createRequire(import.meta.url);
 let packr: Packr | undefined;
-let isTrace: ValidateFunction | undefined;
+let ajv: Ajv2020 | undefined;
 
 /** Standard MessagePack, without extensions. */
 function packer(): Packr {
@@ -29,10 +30,10 @@ function packer(): Packr {
   return packr;
 }
 
-function validator(): ValidateFunction {
+function validator(version: unknown): ValidateFunction {
   const { Ajv2020 } = load("ajv/dist/2020.js") as typeof import("ajv/dist/2020.js");
-  isTrace ??= new Ajv2020({ allowUnionTypes: true }).compile(schema);
-  return isTrace;
+  ajv ??= new Ajv2020({ allowUnionTypes: true }).addSchema(schema, "trace");
+  return ajv.getSchema(`trace#/$defs/${version === LONG_VERSION ? "longTrace" : "traceDocument"}`)!;
 }
 
 /** The bytes of a trace file. */
@@ -55,7 +56,7 @@ export function decodeTrace(bytes: Uint8Array): TraceDocument {
     const known = `this Muchado reads version ${LONG_VERSION} and no later one`;
     throw new UnreadableTrace(`a trace of version ${version}; ${known}: use a newer Muchado`);
   }
-  const validate = validator();
+  const validate = validator(version);
   if (!validate(decoded)) throw damaged(firstProblem(validate.errors!));
   const document = whole(decoded as unknown as StoredTrace);
   const { first, steps, loop } = document.trace;
@@ -102,7 +103,7 @@ function decode(bytes: Uint8Array): unknown {
 
 /** `/trace/steps/3/label must be string` */
 function firstProblem(errors: readonly ErrorObject[]): string {
-  const { instancePath, message } = errors[0]!;
+  const { instancePath, message } = tellingError(errors);
   return `${instancePath || "the document"} ${message}`;
 }
 

@@ -77,7 +77,7 @@ export interface Transfer {
   readonly network: string;
   /** As printed: `prepare{ballot: 1}`. */
   readonly message: string;
-  /** The same number for a message's sending, its copies and all its receipts. */
+  /** The same number for a message's sending, its copies and all its receipts. @minimum 1 */
   readonly id: number;
   /** The node at this end, if the model tells. */
   readonly node: string | null;

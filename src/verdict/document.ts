@@ -1,9 +1,10 @@
 /** The JSON result of a command: all runs and their combined verdict. */
 
-import type { PatchedTrace } from "../trace/patched-trace.ts";
+import type { Patched, PatchedTrace } from "../trace/patched-trace.ts";
 import { fromPatches, isLong, toPatches } from "../trace/patched-trace.ts";
+import type { FirstState, Trace, TraceStep } from "../trace/trace.ts";
 import type { Composed } from "./compose.ts";
-import type { Run, Verdict } from "./run.ts";
+import type { PropertyResult, Run, Verdict } from "./run.ts";
 
 export interface Document {
   readonly tool: { readonly name: string; readonly version: string };
@@ -14,8 +15,20 @@ export interface Document {
   readonly composed?: readonly Composed[];
 }
 
-/** The JSON form of a run, in which long traces have patches instead of states. */
-export function runToJson(run: Run): object {
+/** A trace. Each step of a long one has a JSON Patch in the place of its `state` and its `view`. */
+interface TraceJson extends Trace<FirstState, TraceStep | Patched<TraceStep, "state" | "view">> {}
+
+interface PropertyJson extends Omit<PropertyResult, "trace"> {
+  /** The counterexample or witness. It is a shortest one, except with `order` and in simulations. */
+  readonly trace: TraceJson | null;
+}
+
+/** The result of searching, simulating or proving one model. */
+export interface RunJson extends Omit<Run, "properties"> {
+  readonly properties: readonly PropertyJson[];
+}
+
+export function runToJson(run: Run): RunJson {
   const properties = run.properties.map((result) => {
     const { trace } = result;
     if (trace === null || !isLong(trace)) return result;
@@ -24,13 +37,9 @@ export function runToJson(run: Run): object {
   return { ...run, properties };
 }
 
-/** The JSON form of a document with several runs. */
-export function documentToJson<D extends { readonly runs: readonly Run[] }>(document: D): object {
-  return { ...document, runs: document.runs.map(runToJson) };
-}
+export const documentToJson = (document: Document) => ({ ...document, runs: document.runs.map(runToJson) });
 
-type Trace = NonNullable<Run["properties"][number]["trace"]>;
-type LongTrace = PatchedTrace<Trace["first"], Trace["steps"][number], "state" | "view">;
+type LongTrace = PatchedTrace<FirstState, TraceStep, "state" | "view">;
 
 /** The inverse of {@link runToJson}: restores the states of long traces. */
 export function runFromJson(run: Run): Run {

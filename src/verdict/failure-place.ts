@@ -1,8 +1,9 @@
 /** Finds the line of a model at which a run failed, by repeating the failing call on plain data. */
 
 import { auditStates, watching } from "../model/audit/audit.ts";
+import type { Subject } from "../model/blame.ts";
 import { declarationOf } from "../model/declared.ts";
-import { type Instance, propertiesNamed } from "../model/instance.ts";
+import type { Instance } from "../model/instance.ts";
 import { draftOf, initialStates, steps } from "../model/plain.ts";
 import { isOfRuns, type Property } from "../model/property.ts";
 import { locate } from "../model/stack.ts";
@@ -13,33 +14,30 @@ import type { Failure, Run } from "./run.ts";
 const STACK_CALLS = 50;
 
 /** The run with the place of its failure: the line that threw, or else the declaration of the action or property. */
-export function withPlace(
-  run: Run,
-  { instance, properties }: { readonly instance: Instance; readonly properties: readonly string[] },
-): Run {
+export function withPlace(run: Run, instance: Instance): Run {
   const { failure } = run;
-  if (failure === null) return run;
-  const { message } = failure;
-  const property = propertiesNamed(instance, properties).find(([name]) =>
-    message.startsWith(`property ${name} `),
-  );
-  const transition = [instance.init, ...instance.transitions].find(
-    ({ name }) => message.startsWith(`${name}(`) || message.startsWith(`action ${name} `),
-  );
-  // Repeat only code that threw, since other failures may be endless loops.
-  const thrown = message.includes(" threw ") ? thrownAgain(instance, failure, property) : undefined;
-  const place = locate(thrown) ?? locate(property ? declarationOf(property[1]) : transition?.declaration);
-  return place === undefined ? run : { ...run, failure: { ...failure, message: `${message} (${place})` } };
+  if (failure?.blame === undefined) return run;
+  const { kind, subject } = failure.blame;
+  const thrown = kind === "exception" ? thrownAgain(instance, failure, subject) : undefined;
+  const place = locate(thrown) ?? locate(declarationIn(instance, subject));
+  if (place === undefined) return run;
+  return { ...run, failure: { ...failure, message: `${failure.message} (${place})`, place } };
+}
+
+const propertyIn = ({ properties }: Instance, subject: Subject): Instance["properties"][number] | undefined =>
+  properties.find(([name]) => subject.kind === "property" && name === subject.name);
+
+function declarationIn(instance: Instance, subject: Subject): unknown {
+  const property = propertyIn(instance, subject);
+  if (property !== undefined) return declarationOf(property[1]);
+  return [instance.init, ...instance.transitions].find(({ name }) => name === subject.name)?.declaration;
 }
 
 /** Repeats the failing call, and returns the error that it throws, or that error's cause. */
-function thrownAgain(
-  instance: Instance,
-  { message, state, step }: Failure,
-  asked: Instance["properties"][number] | undefined,
-): unknown {
+function thrownAgain(instance: Instance, { state, step }: Failure, subject: Subject): unknown {
   if (state === null) return undefined;
-  const isFirst = message.startsWith(`${instance.init.name}(`);
+  const asked = propertyIn(instance, subject);
+  const isFirst = subject.kind === "action" && subject.name === instance.init.name;
   const { stackTraceLimit } = Error;
   Error.stackTraceLimit = STACK_CALLS;
   try {

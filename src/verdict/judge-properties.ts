@@ -6,7 +6,9 @@ import { Disagreement } from "../explore/paths/find-paths.ts";
 import type { Interruptible } from "../explore/paths/interruptible.ts";
 import { Interrupted } from "../explore/paths/interruptible.ts";
 import { auditPath } from "../model/audit/audit.ts";
+import { PropertyMisread } from "../model/audit/breach.ts";
 import { blackBoxOf } from "../model/black-box.ts";
+import type { Blame } from "../model/blame.ts";
 import type { Instance } from "../model/instance.ts";
 import { propertiesNamed } from "../model/instance.ts";
 import { ActionError } from "../model/plain.ts";
@@ -53,9 +55,11 @@ export function* judgeAll(
       judged.push(...(yield* judgeOne(name, property)));
     } catch (error) {
       if (error instanceof ActionError) {
-        const { message, label, state } = error;
-        return failed(failureIn(instance, { message, step: label.text, state }));
+        const { message, blame, label, state } = error;
+        return failed(failureIn(instance, { message, blame, step: label.text, state }));
       }
+      if (error instanceof PropertyMisread)
+        return failed({ ...bareFailure(error.message), blame: error.blame });
       if (error instanceof Misread) return failed(bareFailure(error.message));
       if (!(error instanceof Disagreement)) throw error;
       const message = `${error.message}; is some action or property not a function of the state?`;
@@ -83,12 +87,17 @@ export function* withTrace(
 /** A failure in a state, with the state's fields printed. */
 export function failureIn(
   { root }: Instance,
-  { message, step, state }: { message: string; step: string | null; state: object },
+  {
+    message,
+    blame,
+    step,
+    state,
+  }: { message: string; blame?: Blame | undefined; step: string | null; state: object },
   way: Failure["way"] = null,
 ): Failure {
   const values = state as { readonly [field: string]: unknown };
   const fields = root.fields.map(([name, type]) => `${name}: ${type.print(values[name])}`);
-  return { message, step, state, fields, way };
+  return { message, ...(blame && { blame }), step, state, fields, way };
 }
 
 /** Rechecks on plain states that the end of a path violates a property, and says why. @throws Disagreement if it does not. */

@@ -29,9 +29,9 @@ export interface Proof extends ProofScope {
   readonly verdict: ProofVerdict;
   /** The parts of the state whose capacities the proof takes as unlimited. */
   readonly unlimited: readonly string[];
-  /** For a proved model: the conditions on the bounds under which its `system` throws, each with its place. */
+  /** For a proved model: the conditions on the bounds under which its `system` throws, each with its place. @optional */
   readonly leftOut: readonly string[];
-  /** For a proved model: how its formulas were tested against its code. */
+  /** For a proved model: how its formulas were tested against its code. @optional */
   readonly translation: TranslationTest | null;
   /** How many obligations there are at all sizes; 0 if an earlier stage gave the verdict. */
   readonly obligations: number;

@@ -1,6 +1,7 @@
 /** The result of a run as data. All reports are derived from it. */
 
 import type { Growing } from "../explore/search/growing.ts";
+import type { Blame } from "../model/blame.ts";
 import type { Property } from "../model/property.ts";
 import type { Finding } from "../trace/document-trace.ts";
 import type { Trace } from "../trace/trace.ts";
@@ -84,6 +85,11 @@ export function undecided({ verdict, properties }: Pick<Run, "verdict" | "proper
 /** The tool or the model failed: an exception in an action or property, a body that broke its contract. */
 export interface Failure {
   readonly message: string;
+  /** Which action or property is at fault, and how; absent if none is known to be. */
+  readonly blame?: Blame;
+  /** `file:line:column` of the line that threw, or else of the declaration of the code at fault. */
+  readonly place?: string;
+  /** The step at fault and the state that it was taken in, where they are known. */
   readonly step: string | null;
   readonly state: object | null;
   /** The state's fields as a person reads them, each as `field: value`. */
@@ -139,9 +145,12 @@ export interface LogFigures {
 
 /** The result of searching or simulating one model, as `--json` prints it. */
 export interface Run {
+  /** What the model is called on the command line. */
   readonly target: string;
+  /** What a run that holds supports; `null` if the model does not say, or not all properties were checked. */
   readonly theorem: string | null;
   readonly bounds: { readonly [name: string]: number };
+  /** How often each fault could happen. */
   readonly faults: { readonly [name: string]: number };
   readonly workers: number;
   /** The reductions that were applied. */
@@ -167,6 +176,7 @@ export interface Run {
   readonly verdict: Verdict;
   /** The expected verdict. A model that expects a violation fails without one. */
   readonly expected: "holds" | "violated";
+  /** What cut the run short. */
   readonly limit: Limit | null;
   /** In an inconclusive run, the fields that seem to drive the growth of the state space. Absent if there are none. */
   readonly growing?: readonly Growing[];
@@ -184,6 +194,7 @@ export interface Run {
   readonly unchanged?: readonly string[];
   /** The number of distinct states. A simulation counts visits, including repeated ones. */
   readonly states: number;
+  /** Enabled steps, including those that change nothing. A simulation counts those that it looked at. */
   readonly transitions: number;
   /** The length of the longest shortest path or, in a simulation, of the longest run. */
   readonly depth: number;

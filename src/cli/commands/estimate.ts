@@ -10,6 +10,7 @@ import { preparing, watchForInterrupts } from "../../runner/process/interrupts.t
 import { noAnswer, remark } from "../../runner/process/notices.ts";
 import { readTool } from "../../runner/process/tool.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
+import { jsonText } from "../../schema/plain/json-text.ts";
 import { FAULT, INTERRUPTED } from "../../verdict/exit-codes.ts";
 import { checkOptions } from "../options/check-options.ts";
 import type { Typed } from "../options/command-line.ts";
@@ -35,6 +36,6 @@ export async function estimate(typed: Typed, loadCatalog: LoadCatalog): Promise<
   }
   if (signal.aborted && checks.length === 0)
     return noAnswer(INTERRUPTED, "interrupted before there was an answer");
-  print(options.isJson ? estimateDocument(readTool(), checks) : checks.map(estimateText).join(""));
+  print(options.isJson ? jsonText(estimateDocument(readTool(), checks)) : checks.map(estimateText).join(""));
   return signal.aborted ? INTERRUPTED : 0;
 }

@@ -16,6 +16,7 @@ import { watchForInterrupts } from "../../runner/process/interrupts.ts";
 import { carryOut } from "../../runner/run/carry-out.ts";
 import { type Job, schedule } from "../../runner/run/scheduler.ts";
 import { targetOf } from "../../runner/targets/targets.ts";
+import { jsonText } from "../../schema/plain/json-text.ts";
 import { INTERRUPTED } from "../../verdict/exit-codes.ts";
 import { checkOptions } from "../options/check-options.ts";
 import type { Typed } from "../options/command-line.ts";
@@ -50,7 +51,7 @@ export async function mutants(typed: Typed, loadCatalog: LoadCatalog): Promise<n
     tried.push({ mutant, runs });
     if (!options.isJson) print(matrixText(tried.at(-1)!, painter(hasColor(options.isPlain))));
   }
-  if (options.isJson) print(matrixDocument(tried));
+  if (options.isJson) print(jsonText(matrixDocument(tried)));
   else print(summary(tried, planned.length));
   return interrupts.signal.aborted
     ? INTERRUPTED

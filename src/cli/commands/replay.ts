@@ -4,7 +4,7 @@ import { existsSync } from "node:fs";
 import type { LoadCatalog } from "../../model/catalog.ts";
 import { type Instance, instantiatePlainly, isPlainOnly } from "../../model/instance.ts";
 import { ActionError } from "../../model/plain.ts";
-import { replayText } from "../../report/runs/replay-text.ts";
+import { replayDocument, replayText } from "../../report/runs/replay-text.ts";
 import { painter } from "../../report/text/paint.ts";
 import { printableLines } from "../../report/text/printable.ts";
 import { build } from "../../runner/plan/plan.ts";
@@ -39,18 +39,7 @@ export async function replay(typed: Typed, loadCatalog: LoadCatalog): Promise<nu
   }
   const exitCode = exitCodeOf(answer, document);
   if (typed.has("json")) {
-    const { property, bounds, faults } = document;
-    const { name, verdict } = property;
-    const told = {
-      tool: readTool(),
-      target,
-      bounds,
-      faults,
-      property: { name, verdict },
-      ...answer,
-      exitCode,
-    };
-    print(jsonText(told));
+    print(jsonText(replayDocument(answer, document, { tool: readTool(), target, exitCode })));
   } else {
     print(replayText(answer, document, { target, paint: painter(hasColor(typed.has("no-color"))) }));
   }

@@ -3,6 +3,7 @@
 import { failureDocument } from "../../report/runs/failure-document.ts";
 import { noticeLine, sendNoticesTo } from "../../runner/process/notices.ts";
 import { readTool } from "../../runner/process/tool.ts";
+import { jsonText } from "../../schema/plain/json-text.ts";
 import { optionWords } from "../options/option-words.ts";
 import { hasPrinted, print, printError } from "./streams.ts";
 
@@ -18,7 +19,8 @@ export function showNotices(words: readonly string[]): void {
     remark,
     noAnswer(exitCode, message) {
       remark(message);
-      if (isDocumentDue && !hasPrinted()) print(failureDocument({ tool: readTool(), exitCode, message }));
+      if (isDocumentDue && !hasPrinted())
+        print(jsonText(failureDocument({ tool: readTool(), exitCode, message })));
     },
   });
 }

@@ -12,13 +12,14 @@ import { sarifLog } from "../../report/pipeline/sarif.ts";
 import { writeAtomically } from "../../runner/files/atomic-write.ts";
 import { checkFolder, checkWritable } from "../../runner/files/writable.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
+import { jsonText } from "../../schema/plain/json-text.ts";
 import { didYouMean } from "../../schema/plain/suggestion.ts";
 import { writePages } from "./report-pages.ts";
 import { print } from "./streams.ts";
 
 /** Reports that are documents of their own. */
 const DOCUMENTS: { readonly [kind: string]: (report: PipelineReport) => string } = {
-  json: ({ outcome }) => outcomeDocument(outcome),
+  json: ({ outcome }) => jsonText(outcomeDocument(outcome)),
   junit: junitXml,
   sarif: sarifLog,
   markdown: (report) => markdownSummary(report),

@@ -1,7 +1,7 @@
 /** Audits one worker's part of a search: passes its states to `Audit`, and compares packed steps with plain ones. */
 
 import { Audit, type Reached, type Wanted, WHOLE_WORK } from "../../model/audit/audit.ts";
-import { BROKEN, Breach } from "../../model/audit/breach.ts";
+import { actionBreach, BROKEN, type Breach } from "../../model/audit/breach.ts";
 import { changeOfAnswers, changeOfSteps, DeterminismCheck } from "../../model/audit/nondeterminism.ts";
 import type { Instance } from "../../model/instance.ts";
 import { muted } from "../../schema/drafts/alarm.ts";
@@ -57,7 +57,7 @@ export class SearchAudit extends Audit {
     const change = isComplete ? this.determinism?.findChange(isViolated) : undefined;
     if (change !== undefined) {
       this.#onState({ state: change.words, depth: change.depth });
-      throw new Breach(change.what);
+      throw change.breach;
     }
     // Other workers look at the visited states only to see whether a constant is a sentinel there.
     if (worker === 0 || this.hasComparedConstants)
@@ -81,10 +81,10 @@ export class SearchAudit extends Audit {
     const change = muted(
       () => this.#changeOfSteps(wanted) ?? changeOfAnswers(this.#instance, wanted.state, properties),
     );
-    if (change !== undefined) throw new Breach(change);
+    if (change !== undefined) throw change;
   }
 
-  #changeOfSteps({ state, hasSteps, fired }: Wanted): string | undefined {
+  #changeOfSteps({ state, hasSteps, fired }: Wanted): Breach | undefined {
     if (!hasSteps) return undefined;
     this.#steps ??= new EnabledSteps(this.#instance);
     const taken = stepsOf(this.#steps, state);
@@ -92,7 +92,7 @@ export class SearchAudit extends Audit {
     // Partial-order reduction leaves steps out, so its counts cannot be compared.
     const counts = this.determinism && fired ? [...fired] : [];
     const other = counts.findIndex((count, i) => count !== taken.filter(({ action }) => action === i).length);
-    if (other >= 0) return `action ${this.#instance.transitions[other]!.name} ${BROKEN.differs}`;
+    if (other >= 0) return actionBreach(this.#instance.transitions[other]!.name, BROKEN.differs);
     return changeOfSteps(this.#instance, state, taken);
   }
 }

@@ -1,6 +1,6 @@
 /** Reports action bodies that break their contract, for instance by writing to the state and then returning `false`. */
 
-import { BROKEN, Breach } from "../../model/audit/breach.ts";
+import { actionBreach, BROKEN } from "../../model/audit/breach.ts";
 import type { Instance } from "../../model/instance.ts";
 import { diff } from "../../schema/diff.ts";
 import type { Unit } from "../../schema/drafts/unit.ts";
@@ -20,7 +20,7 @@ export function breach(
   const [expected, found] = [than, words].map((state) => state && root.load(state, address));
   const fields = expected && found ? diff(root, expected, found) : [];
   const where = fields.length > 0 ? ` (${fields.join(", ")})` : "";
-  throw new Breach(`action ${(transitions[transition] ?? init).name} ${what}${where}`);
+  throw actionBreach((transitions[transition] ?? init).name, what + where);
 }
 
 /** Returns a generator of calls of {@link breach}. `than` names the words that `w` should equal. */

@@ -2,6 +2,7 @@
 
 import { auditStates, watching } from "../../model/audit/audit.ts";
 import { Breach, PropertyMisread } from "../../model/audit/breach.ts";
+import { type Blame, blameProperty } from "../../model/blame.ts";
 import type { Instance } from "../../model/instance.ts";
 import { ActionError, steps } from "../../model/plain.ts";
 import { thrownText } from "../../model/thrown.ts";
@@ -10,6 +11,7 @@ import type { PropertyCall } from "./property-calls.ts";
 /** A body or property that threw, or a body that broke its contract. */
 export interface Fault {
   readonly message: string;
+  readonly blame?: Blame | undefined;
   /** The label of the step, if it is known. */
   readonly step: string | null;
   /** The packed state in which the step was taken or the property was evaluated. */
@@ -53,18 +55,24 @@ export function faultOf(
     const { property, before, after } = call;
     const step = after === undefined ? null : stepBetween(instance, before, after);
     const what = error instanceof WrongClaim ? error.message : `threw ${thrown}`;
-    return { message: `property ${property} ${what}`, step, state: before.slice(), depth };
+    const blame = blameProperty(error instanceof WrongClaim ? "breach" : "exception", property);
+    return { message: `property ${property} ${what}`, blame, step, state: before.slice(), depth };
   }
   const common = { state: state.slice(), depth };
   if (error instanceof Breach || error instanceof PropertyMisread)
-    return { message: error.message, step: null, ...common };
+    return { message: error.message, blame: error.blame, step: null, ...common };
   // Some mistakes show on packed drafts and on strict ones, but not on plain ones.
   const onStrict = (): void => {
     const { root, address, init, transitions } = instance;
     auditStates(instance, [root.load(state, address)], [], isFirst ? [init] : transitions);
   };
   const failed = error instanceof ActionError ? error : (actionError(onPlain) ?? actionError(onStrict));
-  return { message: failed?.message ?? thrown, step: failed?.label.text ?? null, ...common };
+  return {
+    message: failed?.message ?? thrown,
+    blame: failed?.blame,
+    step: failed?.label.text ?? null,
+    ...common,
+  };
 }
 
 /** The label of a step from one packed state to another; `null` if the plain implementation has no such step. */

@@ -1,6 +1,7 @@
 /** Detects model code that never returns, and names the action or property and the state. */
 
 import { setTimeout as wait } from "node:timers/promises";
+import { type Blame, blameAction, blameProperty } from "../../model/blame.ts";
 import { type Instance, pack } from "../../model/instance.ts";
 import { callText } from "../calls/call-text.ts";
 import { INTERRUPTED_SECONDS, quietSeconds, watchMemory } from "../calls/follow-call.ts";
@@ -22,36 +23,38 @@ export interface TrialTask extends ModelTask {
 
 /** Something that a thread is about to try. */
 interface Attempt {
-  /** The label of a step, or the name of the action whose parameters are being chosen. */
-  readonly name: string;
-  readonly isStep: boolean;
+  /** The index of the action, or −1 for `init`. */
+  readonly action: number;
+  /** The label of a step; `null` while the action's parameters are being chosen. */
+  readonly step: string | null;
 }
 
 const COUNT = 0;
-const IS_STEP = 1;
+const ACTION = 1;
 const LENGTH = 2;
 const HEAD = 3;
-/** Characters of a name; what is longer is cut. */
+/** Characters of a label; what is longer is cut. */
 const LONGEST = 4096;
 
 /** Publishes a thread's current attempt in shared memory, since a thread that is stuck sends no messages. */
 export class CurrentAttempt {
   readonly buffer: SharedArrayBuffer;
   readonly #head: Int32Array;
-  readonly #name: Uint16Array;
+  readonly #label: Uint16Array;
 
   constructor(buffer = new SharedArrayBuffer(4 * HEAD + 2 * LONGEST)) {
     this.buffer = buffer;
     this.#head = new Int32Array(buffer, 0, HEAD);
-    this.#name = new Uint16Array(buffer, 4 * HEAD);
+    this.#label = new Uint16Array(buffer, 4 * HEAD);
   }
 
   /** Call this before each attempt. */
-  note({ name, isStep }: Attempt): void {
-    const length = Math.min(name.length, LONGEST);
-    for (let i = 0; i < length; i++) this.#name[i] = name.charCodeAt(i);
+  note({ action, step }: Attempt): void {
+    const label = step ?? "";
+    const length = Math.min(label.length, LONGEST);
+    for (let i = 0; i < length; i++) this.#label[i] = label.charCodeAt(i);
     this.#head[LENGTH] = length;
-    this.#head[IS_STEP] = isStep ? 1 : 0;
+    this.#head[ACTION] = action;
     Atomics.add(this.#head, COUNT, 1);
   }
 
@@ -61,8 +64,8 @@ export class CurrentAttempt {
   }
 
   get last(): Attempt {
-    const name = String.fromCharCode(...this.#name.subarray(0, this.#head[LENGTH]!));
-    return { name, isStep: this.#head[IS_STEP] === 1 };
+    const label = String.fromCharCode(...this.#label.subarray(0, this.#head[LENGTH]!));
+    return { action: this.#head[ACTION]!, step: label || null };
   }
 }
 
@@ -180,7 +183,10 @@ export class EndlessWatch {
       const { property, before, after } = running;
       const step = after === undefined ? null : stepBetween(this.#instance, before, after);
       const [name] = this.#instance.properties[property]!;
-      this.#tell({ worker, fault: this.#fault(`property ${name}`, step, before) });
+      this.#tell({
+        worker,
+        fault: this.#fault(`property ${name}`, blameProperty("endless", name), step, before),
+      });
     } else if (this.#trial === undefined && this.#tried[worker] !== mark && !this.#hasFoundCall) {
       this.#tried[worker] = mark;
       this.#trial = this.#try(worker, running?.kind === "steps" ? running.state : undefined);
@@ -209,14 +215,16 @@ export class EndlessWatch {
     const attempt = await this.#findEndless(state);
     this.#trial = undefined;
     if (attempt === undefined) return;
-    const { name, isStep } = attempt;
-    const what = isStep ? name : `the choice of the parameters of ${name}`;
+    const { action, step } = attempt;
+    const { name } = this.#instance.transitions[action] ?? this.#instance.init;
+    const what = step ?? `the choice of the parameters of ${name}`;
     const from = state ?? pack(this.#instance, this.#instance.root.initial);
-    this.#tell({ worker, fault: this.#fault(what, isStep ? name : null, from) });
+    this.#tell({ worker, fault: this.#fault(what, blameAction("endless", name), step, from) });
   }
 
-  #fault(what: string, step: string | null, state: Int32Array): Fault {
-    return { message: `${what} did not end within ${this.#options.seconds} s`, step, state, depth: -1 };
+  #fault(what: string, blame: Blame, step: string | null, state: Int32Array): Fault {
+    const message = `${what} did not end within ${this.#options.seconds} s`;
+    return { message, blame, step, state, depth: -1 };
   }
 
   /** The attempt that does not end; `undefined` if each one does. */

@@ -30,9 +30,8 @@ export async function tryAll(task: TrialTask): Promise<void> {
   const state = task.state === undefined ? root.initial : root.load(task.state, address);
   const current = new CurrentAttempt(task.attempt);
   for (const transition of task.state === undefined ? [init] : transitions) {
-    current.note({ name: transition.name, isStep: false });
-    for (const _ of stepsOf(instance, transition, state, ({ text }) =>
-      current.note({ name: text, isStep: true }),
-    ));
+    const action = transitions.indexOf(transition);
+    current.note({ action, step: null });
+    for (const _ of stepsOf(instance, transition, state, ({ text }) => current.note({ action, step: text })));
   }
 }

@@ -75,7 +75,7 @@ describe("a configuration", () => {
     [{ runs: [{ target: "" }] }, "runs[0].target: it is empty"],
     [
       { runs: [{ target: "a", reduce: "most" }] },
-      'runs[0].reduce: expected "none" or "all" or "symmetry" or "roles" or "dead" or "order" or "symmetry,dead" or "roles,dead" or "symmetry,order" or "roles,order", found "most"',
+      'runs[0].reduce: expected "all" or "dead" or "none" or "order" or "roles" or "roles,dead" or "roles,order" or "symmetry" or "symmetry,dead" or "symmetry,order", found "most"',
     ],
     [{ runs: [{ target: "a", bounds: { n: "3" } }] }, 'runs[0].bounds.n: expected a whole number, found "3"'],
     [{ runs: [{ target: "a", bounds: { n: 1.5 } }] }, "runs[0].bounds.n: expected a whole number, found 1.5"],

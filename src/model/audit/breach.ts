@@ -4,12 +4,33 @@
  */
 
 import { Misread } from "../../schema/drafts/errors.ts";
+import { type Blame, blameProperty, type Subject } from "../blame.ts";
+import { thrownText } from "../thrown.ts";
 
 /** The error for a body that is not deterministic, or that writes before its guards have passed. */
-export class Breach extends Error {}
+export class Breach extends Error {
+  readonly blame: Blame | undefined;
 
-/** A mistake that the audit found in a property. The message names the property. */
-export class PropertyMisread extends Misread {}
+  /** @param what the message, or what follows the subject in it */
+  constructor(what: string, subject?: Subject) {
+    super(subject ? `${subject.kind} ${subject.name} ${what}` : what);
+    this.blame = subject && { kind: "breach", subject };
+  }
+}
+
+/** The breach of the action with that name. */
+export const actionBreach = (name: string, what: string): Breach =>
+  new Breach(what, { kind: "action", name });
+
+/** A mistake that the audit found in a property. */
+export class PropertyMisread extends Misread {
+  readonly blame: Blame;
+
+  constructor(name: string, cause: unknown) {
+    super(`property ${name} threw ${thrownText(cause)}`, { cause });
+    this.blame = blameProperty("exception", name);
+  }
+}
 
 export const BROKEN = {
   wrote: "wrote to the state and then returned false",

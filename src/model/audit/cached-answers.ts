@@ -6,9 +6,10 @@
 
 import { noAccessPatterns } from "../../schema/drafts/replaced.ts";
 import { Unit } from "../../schema/drafts/unit.ts";
+import type { Blame } from "../blame.ts";
 import type { Instance } from "../instance.ts";
 import { choices } from "../plain.ts";
-import { Breach, KEEPS_ANSWERS } from "./breach.ts";
+import { actionBreach, Breach, KEEPS_ANSWERS } from "./breach.ts";
 import { guarded, watching } from "./built-ins/guards.ts";
 
 const KEEPS = `looked at other parts of the state when it was run again: ${KEEPS_ANSWERS}`;
@@ -20,6 +21,7 @@ const CHOICES = 300;
 /** A body that caches answers, and the packed state in which it does. */
 interface Caching {
   readonly message: string;
+  readonly blame: Blame | undefined;
   readonly state: Int32Array;
 }
 
@@ -65,7 +67,7 @@ function findIn(instance: Instance): Caching | undefined {
       const first = read.slice();
       read.fill(0);
       look();
-      if (read.some((bits, i) => bits !== first[i])) throw new Breach(`action ${transition.name} ${KEEPS}`);
+      if (read.some((bits, i) => bits !== first[i])) throw actionBreach(transition.name, KEEPS);
       return answer;
     };
     for (const choice of twice(() => [...choices({ root, state: plain, show }, transition, plain)])) {
@@ -79,7 +81,7 @@ function findIn(instance: Instance): Caching | undefined {
       watching(() => tryAll(transition, from));
     } catch (error) {
       // The search reports all other errors.
-      if (error instanceof Breach) return { message: error.message, state: from };
+      if (error instanceof Breach) return { message: error.message, blame: error.blame, state: from };
     }
     return undefined;
   };

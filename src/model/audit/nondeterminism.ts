@@ -6,7 +6,7 @@
 import { type Instance, pack, propertiesNamed } from "../instance.ts";
 import { draftOf, initialStates, isSameState, steps } from "../plain.ts";
 import { isFine } from "../property.ts";
-import { BROKEN } from "./breach.ts";
+import { actionBreach, BROKEN, Breach } from "./breach.ts";
 import { now } from "./built-ins/impure-calls.ts";
 
 /** The number of states whose steps are taken again, each at least once. */
@@ -30,7 +30,7 @@ interface Visit {
 
 /** A state whose steps or property results differ from those of the search. */
 export interface Change {
-  readonly what: string;
+  readonly breach: Breach;
   readonly words: Int32Array;
   readonly depth: number;
 }
@@ -80,7 +80,7 @@ export class DeterminismCheck {
     for (let i = 0; i < FIRST_VISITS && (i === 0 || now() < deadline); i++) {
       if (again() !== first)
         return {
-          what: `action ${this.#instance.init.name} ${BROKEN.differs}`,
+          breach: actionBreach(this.#instance.init.name, BROKEN.differs),
           words: pack(this.#instance, this.#instance.root.initial),
           depth: -1,
         };
@@ -89,10 +89,10 @@ export class DeterminismCheck {
       if (i >= this.#visits.length && now() > deadline + MILLISECONDS) break;
       const visit = this.#visits[i % this.#visits.length]!;
       const { words, depth } = visit;
-      const what =
+      const breach =
         changeOfSteps(this.#instance, words, visit.steps) ??
         changeOfAnswers(this.#instance, words, properties);
-      if (what !== undefined) return { what, words, depth };
+      if (breach !== undefined) return { breach, words, depth };
     }
     return undefined;
   }
@@ -107,7 +107,7 @@ export function changeOfSteps(
   instance: Instance,
   words: Int32Array,
   taken: Visit["steps"],
-): string | undefined {
+): Breach | undefined {
   const { root, address, transitions } = instance;
   const found = [...steps(instance, root.load(words, address))];
   const changed =
@@ -116,7 +116,7 @@ export function changeOfSteps(
       return before.length !== found.filter(({ label }) => label.action === name).length;
     })?.name ??
     found.find(({ after }, i) => !isSameState(after, root.load(taken[i]!.after, address)))?.label.action;
-  return changed && `action ${changed} ${BROKEN.differs}`;
+  return changed === undefined ? undefined : actionBreach(changed, BROKEN.differs);
 }
 
 /** Names the invariant that fails on plain data, though no packed state has violated it; `undefined` if none. */
@@ -124,14 +124,14 @@ export function changeOfAnswers(
   instance: Instance,
   words: Int32Array,
   properties: readonly string[],
-): string | undefined {
+): Breach | undefined {
   const { root, address } = instance;
   for (const [name, property] of propertiesNamed(instance, properties)) {
     if (property.kind !== "always") continue;
     const draft = draftOf(instance, { state: root.load(words, address) });
     for (let part = 0; part < property.parts; part++)
       if (!isFine(property.test(draft, part)))
-        return `property ${name} answered something else when it was asked again`;
+        return new Breach("answered something else when it was asked again", { kind: "property", name });
   }
   return undefined;
 }

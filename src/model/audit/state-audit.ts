@@ -11,7 +11,6 @@ import { RowsPlace } from "../../schema/types/array.ts";
 import { type Instance, systemOf, type Transition } from "../instance.ts";
 import { ActionError, choiceOn, choices, labelOf, Stage, type StepLabel } from "../plain.ts";
 import type { Property } from "../property.ts";
-import { thrownText } from "../thrown.ts";
 import { ArraySizes } from "./array-size.ts";
 import { PropertyMisread } from "./breach.ts";
 import { Constants } from "./constants.ts";
@@ -133,7 +132,7 @@ export class StateAudit {
         for (const code of this.#questions(property, state, successors))
           this.#auditCode(code, property, (other) => this.#questions(property, other, []));
       } catch (error) {
-        throw new PropertyMisread(`property ${name} threw ${thrownText(error)}`, { cause: error });
+        throw new PropertyMisread(name, error);
       }
     }
   }

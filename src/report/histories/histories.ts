@@ -48,3 +48,7 @@ export function historiesDocument({ tool, exitCode, answers }: HistoriesAnswer):
   });
   return `{"tool": ${JSON.stringify(tool)}, "exitCode": ${exitCode}, "histories": [\n${documents.join(",\n")}\n]}\n`;
 }
+
+/** The document of a history as text, with a final newline. Integers that JSON readers would round are written as strings. */
+export const documentText = (document: object): string =>
+  `${JSON.stringify(document, (_, value: unknown) => (typeof value === "bigint" ? String(value) : value), 2)}\n`;

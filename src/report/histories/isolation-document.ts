@@ -1,7 +1,6 @@
 /** Formats the result of an isolation check, `muchado linearize --consistency LEVEL`, as JSON. */
 
 import type { Link } from "../../history/isolation/explain-order.ts";
-import type { Value } from "../../history/operations/value.ts";
 import type { IsolationJudgement } from "../../verdict/judge-isolation.ts";
 import {
   doubtText,
@@ -27,32 +26,38 @@ export interface IsolationAnswer {
 /** The maximum number of anomalies that are listed. The rest are only counted. */
 const MAX_ANOMALIES = 1000;
 
-/** The document as text, with a final newline. Integers that JSON readers would round are written as strings. */
-export function isolationDocument(answer: IsolationAnswer): string {
+export function isolationDocument(answer: IsolationAnswer) {
   const { tool, exitCode, file, judgement, limit, seconds, repeat } = answer;
   const { level, verdict, transactions, order, anomalies, conflicts, doubts } = judgement;
   const lineOf = (index: number): number => transactions[index]!.line;
   const told = (problem: Problem) => ({
+    /** As Adya or Elle calls it, such as G1a or lost-update. */
     name: problem.name,
+    /** The reasons call them T1, T2 and so on. A step has its kind, its key, and what was read or written. */
     transactions: problem.transactions.map((index) => {
       const { client, steps, outcome, line } = transactions[index]!;
       return { line, client, outcome, steps: steps.map(({ kind, key, value }) => [kind, key, value]) };
     }),
+    /** Why no order of these transactions explains what they read. */
     reasons: problem.reasons.flatMap((reason) => sentences(reason)),
   });
-  const document = {
+  return {
     tool,
     consistency: level,
     verdict,
     exitCode,
     limit,
+    /** Whether the verdict is unknown because no transaction committed. @optional */
     isVacuous: judgement.isVacuous,
     history: file,
     seconds,
+    /** How many transactions returned, how many may have committed, and how many certainly did not. */
     committed: transactions.filter(({ outcome }) => outcome === "committed").length,
     pending: transactions.filter(({ outcome }) => outcome === "pending").length,
     failed: transactions.filter(({ outcome }) => outcome === "failed").length,
+    /** The lines of the transactions that did not fail, in an order that explains what they read. */
     order: order?.map(lineOf) ?? null,
+    /** Of very many anomalies, only the first are listed. */
     anomalyCount: anomalies.length + conflicts.length,
     anomalies: [
       ...anomalies.slice(0, MAX_ANOMALIES).map((anomaly) => ({
@@ -65,15 +70,16 @@ export function isolationDocument(answer: IsolationAnswer): string {
         ...told(problemOfConflict(conflict, transactions)),
         key: null,
         value: null,
+        /** Transactions by their lines, each of which comes before the next. */
         cycle: conflict.cycle.map(({ from, to, kind, key, value }: Link) => {
           return { from: lineOf(from), to: lineOf(to), kind, key, value };
         }),
       })),
     ],
+    /** Why the history does not say enough. */
     doubts: doubts.map((doubt) => doubtText(doubt, transactions)),
     repeat,
   };
-  return `${JSON.stringify(document, (_, value: Value) => (typeof value === "bigint" ? String(value) : value), 2)}\n`;
 }
 
 const sentences = ({ text, because }: Reason): string[] => [text, ...because.flatMap(sentences)];

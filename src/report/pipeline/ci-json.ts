@@ -1,20 +1,20 @@
 /** Formats the outcome of `muchado ci` as JSON; see `ci.schema.json`. */
 
 import type { SuiteOutcome } from "../../gate/outcome.ts";
-import { jsonText } from "../../schema/plain/json-text.ts";
 import { runToJson } from "../../verdict/document.ts";
 import { matrixRows } from "../runs/kill-matrix.ts";
 
-export function outcomeDocument({ tool, verdict, exitCode, runs, mutants, ...rest }: SuiteOutcome): string {
+export function outcomeDocument({ tool, verdict, exitCode, runs, mutants, ...rest }: SuiteOutcome) {
   const { failures: gates, certified } = rest;
-  const document = {
+  return {
     tool,
     verdict,
     exitCode,
     runs: runs.map(runToJson),
     mutants: matrixRows(mutants),
+    /** What is not as the configuration asks, though nothing need be violated. */
     gates,
+    /** The certificates that were written. */
     certified,
   };
-  return jsonText(document);
 }

@@ -2,7 +2,6 @@
 
 import type { CostEstimate } from "../../estimate/estimate.ts";
 import { assignmentsText } from "../../model/assignments.ts";
-import { jsonText } from "../../schema/plain/json-text.ts";
 import { bytes, count, duration, plural, roughly, rounded } from "../text/figures.ts";
 import { printable } from "../text/printable.ts";
 
@@ -51,9 +50,9 @@ function costLines({ isExact, atLeast, hasSizes, states, seconds, bytes: memory 
 export function estimateDocument(
   tool: { readonly name: string; readonly version: string },
   estimates: readonly EstimatedCheck[],
-): string {
-  const orNull = ({ hasSizes: _, states, seconds, bytes, ...rest }: EstimatedCheck): object => {
+) {
+  const orNull = ({ hasSizes: _, states, seconds, bytes, ...rest }: EstimatedCheck) => {
     return { ...rest, states: states ?? null, seconds: seconds ?? null, bytes: bytes ?? null };
   };
-  return jsonText({ tool, estimates: estimates.map(orNull) });
+  return { tool, estimates: estimates.map(orNull) };
 }

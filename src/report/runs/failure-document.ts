@@ -1,7 +1,5 @@
 /** Formats the JSON document of a command that ends with an error; see `failure.schema.json`. */
 
-import { jsonText } from "../../schema/plain/json-text.ts";
-
 /** Matches `file:line:column: ` or `file: ` at the start of a message. */
 const PLACE = /^(?:([^\n]+?):(\d+):(\d+)|(?!-)(\S+\.\w+)): /;
 
@@ -12,14 +10,15 @@ export interface FailedCommand {
   readonly message: string;
 }
 
-/** The document as text, with a final newline. */
-export function failureDocument({ tool, exitCode, message }: FailedCommand): string {
+export function failureDocument({ tool, exitCode, message }: FailedCommand) {
   const [, placed, line, column, file = placed] = PLACE.exec(message) ?? [];
   const error = {
+    /** What stands on stderr too. */
     message,
+    /** Where something is wrong, as far as that is known. Lines and columns count from 1. */
     file: file ?? null,
     line: line === undefined ? null : Number(line),
     column: column === undefined ? null : Number(column),
   };
-  return jsonText({ tool, verdict: null, exitCode, runs: [], error });
+  return { tool, verdict: null, exitCode, runs: [], error };
 }

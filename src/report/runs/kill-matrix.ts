@@ -1,7 +1,6 @@
 /** Formats the kill matrix as text and as JSON: which mutants are caught, at which bounds, and by which property. */
 
 import { mutantResultOf, showBounds, type TriedMutant, unexpectedResults } from "../../gate/mutants.ts";
-import { jsonText } from "../../schema/plain/json-text.ts";
 import type { Run } from "../../verdict/run.ts";
 import { count } from "../text/figures.ts";
 import type { Painter } from "../text/paint.ts";
@@ -29,30 +28,35 @@ export function matrixText(tried: TriedMutant, paint: Painter): string {
 }
 
 /** One JSON document. */
-export function matrixDocument(tried: readonly TriedMutant[]): string {
-  return jsonText({ mutants: matrixRows(tried) });
-}
+export const matrixDocument = (tried: readonly TriedMutant[]) => ({ mutants: matrixRows(tried) });
 
-/** The JSON object of each mutant. */
-export function matrixRows(tried: readonly TriedMutant[]): object[] {
-  return tried.map(({ mutant, runs }) => {
-    const found = caught(runs[0]!.run);
-    return {
-      name: mutant.model.name,
-      of: mutant.of,
-      leastBound: { bounds: runs[0]!.run.bounds, faults: runs[0]!.run.faults },
-      caughtBy: found?.by ?? null,
-      why: found?.why ?? null,
-      length: found?.length ?? null,
-      expected: mutant.survives === undefined ? "killed" : "survives",
-      verdict: mutantResultOf(runs[0]!.run),
-      runs: runs.map(({ run }) => ({
-        bounds: run.bounds,
-        faults: run.faults,
-        verdict: mutantResultOf(run),
-        states: run.states,
-        seconds: run.seconds,
-      })),
-    };
-  });
+/** How one mutant has fared. */
+export interface MutantJson extends ReturnType<typeof matrixRow> {}
+
+export const matrixRows = (tried: readonly TriedMutant[]): MutantJson[] => tried.map(matrixRow);
+
+function matrixRow({ mutant, runs }: TriedMutant) {
+  const found = caught(runs[0]!.run);
+  return {
+    name: mutant.model.name,
+    /** The model that it varies. */
+    of: mutant.of,
+    /** Where it has to be caught. The next five fields tell of that run. */
+    leastBound: { bounds: runs[0]!.run.bounds, faults: runs[0]!.run.faults },
+    /** A property. */
+    caughtBy: found?.by ?? null,
+    why: found?.why ?? null,
+    /** The steps of the counterexample. */
+    length: found?.length ?? null,
+    expected: mutant.survives === undefined ? ("killed" as const) : ("survives" as const),
+    verdict: mutantResultOf(runs[0]!.run),
+    /** The run at the least bound, and then those at smaller bounds, where it should survive. */
+    runs: runs.map(({ run }) => ({
+      bounds: run.bounds,
+      faults: run.faults,
+      verdict: mutantResultOf(run),
+      states: run.states,
+      seconds: run.seconds,
+    })),
+  };
 }

@@ -2,7 +2,6 @@
 
 import type { CatalogEntry } from "../../model/catalog.ts";
 import type { Bound } from "../../model/model.ts";
-import { jsonText } from "../../schema/plain/json-text.ts";
 import { printable } from "../text/printable.ts";
 import { wrap } from "../text/wrap.ts";
 
@@ -36,7 +35,7 @@ export function listText(catalog: readonly CatalogEntry[], width = Infinity): st
 const INDENT = "    ";
 
 /** One JSON document. */
-export function listDocument(catalog: readonly CatalogEntry[]): string {
+export function listDocument(catalog: readonly CatalogEntry[]) {
   const targets = catalog.map(({ kind, model, mutant }) => ({
     name: model.name,
     kind,
@@ -47,7 +46,8 @@ export function listDocument(catalog: readonly CatalogEntry[]): string {
       ]),
     ),
     about: model.about,
+    /** The model that a mutant varies. */
     of: mutant?.of ?? null,
   }));
-  return jsonText({ targets });
+  return { targets };
 }

@@ -2,7 +2,7 @@
 
 import type { Document } from "../../verdict/document.ts";
 import { isRefuted } from "../../verdict/expected-violation.ts";
-import type { Proof } from "../../verdict/proof.ts";
+import type { Proof, ProofVerdict } from "../../verdict/proof.ts";
 import type { PropertyResult, Run } from "../../verdict/run.ts";
 
 export interface ProofReport
@@ -37,8 +37,15 @@ export function proofReport(run: Run): ProofReport {
 
 const FROM_THE_GRAVEST = ["refused", "violated", "not inductive", "unknown", "refuted"] as const;
 
-export function proofDocument({ tool, exitCode, runs }: Document): object {
+export function proofDocument({ tool, exitCode, runs }: Document) {
   const verdicts = runs.map((run) => (isRefuted(run) ? "refuted" : run.proof!.verdict));
-  const verdict = FROM_THE_GRAVEST.find((one) => verdicts.includes(one)) ?? "proved";
-  return { tool, verdict, exitCode, proofs: runs.map(proofReport) };
+  const verdict: ProofVerdict | "refuted" =
+    FROM_THE_GRAVEST.find((one) => verdicts.includes(one)) ?? "proved";
+  return {
+    tool,
+    /** The gravest of all proofs. An expected violation counts as refuted, which is only graver than proved. */
+    verdict,
+    exitCode,
+    proofs: runs.map(proofReport),
+  };
 }

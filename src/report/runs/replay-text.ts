@@ -108,3 +108,12 @@ export function cut(lines: readonly string[]): string[] {
   const shown = lines.slice(0, MAX_LINES).map(printable);
   return lines.length > MAX_LINES ? [...shown, `and ${lines.length - MAX_LINES} more`] : shown;
 }
+
+/** What `muchado replay --json` prints. */
+export function replayDocument(
+  answer: Replay,
+  { bounds, faults, property: { name, verdict } }: TraceDocument,
+  { tool, target, exitCode }: Pick<TraceDocument, "tool" | "target"> & { readonly exitCode: number },
+) {
+  return { tool, target, bounds, faults, property: { name, verdict }, ...answer, exitCode };
+}

@@ -141,30 +141,43 @@ function otherStateLines({ label, why, read = [] }: OtherState): string[] {
 export function validationDocument(
   { instance, run, limits, limit, refusals, violations, ...answer }: Validation,
   { tool, log, target, seconds, exitCode, repeat }: ValidationContext,
-): object {
+) {
   return {
     tool,
     log,
     target,
+    /** Those that were given or that the log needs, and the model's defaults. */
     bounds: instance.bounds,
+    /** Whether the log is a run of the model. Violations stand beside it. */
     verdict: answer.verdict,
+    /** What ended the search before the verdict was known. */
     limit,
+    /** The events that have to be explained. */
     events: answer.events,
+    /** The events that the mapping ignores. */
     others: answer.others,
+    /** How many events of the log the run has. */
     explained: answer.explained,
+    /** How many of its steps the log does not show. */
     filled: answer.filled,
+    /** Whether it is not explained, and all other ways back to the first event were tried. @optional */
     exhaustive: answer.isExhaustive,
+    /** The events that could come next, and cannot. Each has its `file:line`. */
     end: refusals.map(({ event, refusals }) => ({
       place: event.place,
+      /** As it stands in the log. Integers beyond 2^53 stand as strings. */
       event: event.value === undefined ? null : JSON.parse(withBigIntegers(event.value, String)),
       refusals,
     })),
     violations: violations.map(({ property, why, event }) => ({
       property,
       why,
+      /** The event after which it is violated; `null` for a first state. */
       place: event?.place ?? null,
     })),
+    /** The run, or the end of a long one. A step without a place was filled in. */
     steps: run.steps.map(({ label, event }) => ({ label: label.text, place: event?.place ?? null })),
+    /** How many steps come before these. */
     forgotten: run.forgotten,
     limits: { fill: limits.fill, back: limits.back, states: limits.places, skew: limits.skew },
     seconds,

@@ -7,6 +7,7 @@ import { transactionRecording } from "../../history/isolation/transaction.ts";
 import { CONFIGURATIONS_BETWEEN_QUESTIONS } from "../../history/linearizability/search.ts";
 import { startingWith } from "../../history/objects/specifications.ts";
 import type { Value } from "../../history/operations/value.ts";
+import { documentText } from "../../report/histories/histories.ts";
 import { type HistoryAnswer, historyDocument } from "../../report/histories/history-document.ts";
 import { type HistoryTextOptions, historyText } from "../../report/histories/history-text.ts";
 import { isolationDocument } from "../../report/histories/isolation-document.ts";
@@ -76,7 +77,7 @@ async function objectJudge(
       print({ isInterrupted, ...about }, options) {
         const limit = isInterrupted ? "interrupted" : judgement.limit;
         const answer = { ...about, specification: name, judgement, limit } as const;
-        return options === undefined ? historyDocument(answer) : historyText(answer, options);
+        return options === undefined ? documentText(historyDocument(answer)) : historyText(answer, options);
       },
     };
   };
@@ -94,7 +95,9 @@ function isolationJudge(level: IsolationLevel, initial: Value): HistoryJudge {
       print({ isInterrupted, ...about }, options) {
         const limit = isInterrupted ? "interrupted" : judgement.limit;
         const answer = { ...about, judgement, limit } as const;
-        return options === undefined ? isolationDocument(answer) : isolationText(answer, options);
+        return options === undefined
+          ? documentText(isolationDocument(answer))
+          : isolationText(answer, options);
       },
     };
   };

@@ -36,7 +36,7 @@ export async function carryOut(plan: Plan, settings: RunSettings, resources: Res
     .catch((error) => brokenBy(error, context))
     .finally(() => context.close());
   const whole = plan.proof ? asProof(run, plan) : withAdvice(run, plan);
-  return withPlace(withTheorem(whole, plan.instance, plan.properties), plan);
+  return withPlace(withTheorem(whole, plan.instance, plan.properties), plan.instance);
 }
 
 /** The result of a proof has a `proof`, even if it never came to the solver. */

@@ -66,11 +66,7 @@ describe("a trace file", () => {
 
   test.each<[string, Damage, string]>([
     ["a part is missing", (copy) => delete copy.repeat, "the document must have required property 'repeat'"],
-    [
-      "a version that never was",
-      (copy) => (copy.version = 0),
-      "/version must be equal to one of the allowed values",
-    ],
+    ["a version that never was", (copy) => (copy.version = 0), "/version must be equal to constant"],
     [
       "a part is of another sort",
       (copy) => (copy.trace.steps[0].label = 3),

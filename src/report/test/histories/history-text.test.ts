@@ -3,6 +3,7 @@ import { type HistoryFileOptions, parseHistory } from "../../../history/formats/
 import type { SearchLimits } from "../../../history/linearizability/search.ts";
 import { builtInSpecifications } from "../../../history/objects/specifications.ts";
 import { judgeHistory } from "../../../verdict/judge-history.ts";
+import { documentText } from "../../histories/histories.ts";
 import { type HistoryAnswer, historyDocument } from "../../histories/history-document.ts";
 import { historyText } from "../../histories/history-text.ts";
 import { painter } from "../../text/paint.ts";
@@ -128,13 +129,15 @@ describe("the document of an answer", () => {
     ["unknown", hard, { maxConfigurations: 100 }, "configurations"],
     ["unknown", hard, { maxBytes: 1 }, "memory"],
   ])("keeps to its schema where the verdict is %s", (verdict, events, limits, limit) => {
-    const document = JSON.parse(historyDocument(answerTo(events, limits)));
+    const document = JSON.parse(documentText(historyDocument(answerTo(events, limits))));
     expect(schemaErrors("linearize", document)).toBeNull();
     expect(document).toMatchObject({ verdict, limit, history: "h.jsonl" });
   });
 
   test("refers to operations by their place, and has large integers whole", () => {
-    const document = JSON.parse(historyDocument(answerTo([...stale, "3 invoke write 9007199254740993"])));
+    const document = JSON.parse(
+      documentText(historyDocument(answerTo([...stale, "3 invoke write 9007199254740993"]))),
+    );
     expect(document.operations[4]).toEqual({
       client: "3",
       instance: null,

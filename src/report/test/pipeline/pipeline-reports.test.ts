@@ -31,7 +31,7 @@ describe("reports keep to their published formats", () => {
   });
 
   test.for(reports)("JSON, where %s", ([, report]) => {
-    expect(schemaErrors("ci", JSON.parse(outcomeDocument(report.outcome)))).toBeNull();
+    expect(schemaErrors("ci", JSON.parse(JSON.stringify(outcomeDocument(report.outcome))))).toBeNull();
   });
 });
 

@@ -1,0 +1,63 @@
+/** The type of each JSON document that Muchado prints or reads. The doc comment of a field here is the title of its schema. */
+
+import type { Config } from "../../src/gate/config.ts";
+import type { historyDocument } from "../../src/report/histories/history-document.ts";
+import type { isolationDocument } from "../../src/report/histories/isolation-document.ts";
+import type { outcomeDocument } from "../../src/report/pipeline/ci-json.ts";
+import type { estimateDocument } from "../../src/report/runs/estimate-text.ts";
+import type { failureDocument } from "../../src/report/runs/failure-document.ts";
+import type { matrixDocument } from "../../src/report/runs/kill-matrix.ts";
+import type { listDocument } from "../../src/report/runs/listing.ts";
+import type { proofDocument } from "../../src/report/runs/proof-document.ts";
+import type { replayDocument } from "../../src/report/runs/replay-text.ts";
+import type { validationDocument } from "../../src/report/runs/validation.ts";
+import type { StoredTrace } from "../../src/trace/stored-trace.ts";
+import type { Document, documentToJson } from "../../src/verdict/document.ts";
+
+export interface Documents {
+  /** What any command of `muchado` prints with `--json` where it has no answer */
+  readonly failure: ReturnType<typeof failureDocument>;
+  /** The answer of `muchado check --json` and `muchado simulate --json`, and of each file that `--out` writes */
+  readonly check: ReturnType<typeof documentToJson>;
+  /** The answer of `muchado mutants --json` */
+  readonly mutants: ReturnType<typeof matrixDocument>;
+  /** The answer of `muchado ci --reporter json` */
+  readonly ci: ReturnType<typeof outcomeDocument>;
+  /** The answer of `muchado prove --json`, and of each JSON file that its `--out` writes */
+  readonly prove: ReturnType<typeof proofDocument>;
+  /** The answer of `muchado estimate --json` */
+  readonly estimate: ReturnType<typeof estimateDocument>;
+  /** The answer of `muchado linearize --json` */
+  readonly linearize: OneHistory | Histories;
+  /** The answer of `muchado list --json` */
+  readonly list: ReturnType<typeof listDocument>;
+  /** The answer of `muchado replay --json` */
+  readonly replay: ReturnType<typeof replayDocument>;
+  /** The answer of `muchado validate --json` */
+  readonly validate: OneLog | Logs;
+  /** The configuration of `muchado ci` */
+  readonly config: Config;
+  /** A trace file of Muchado, version 1, or version 2 for long traces; as MessagePack or as JSON */
+  readonly trace: StoredTrace;
+}
+
+interface Linearizability extends ReturnType<typeof historyDocument> {}
+interface Isolation extends ReturnType<typeof isolationDocument> {}
+type OneHistory = Linearizability | Isolation;
+interface OneLog extends ReturnType<typeof validationDocument> {}
+
+/** A file that could not be read, or that an interrupt came before. */
+interface Unanswered {
+  readonly exitCode: number;
+  readonly message: string;
+}
+
+/** The answers for several histories, in the order of their files. */
+interface Histories extends Pick<Document, "tool" | "exitCode"> {
+  readonly histories: readonly (OneHistory | ({ readonly history: string } & Unanswered))[];
+}
+
+/** The answers for a folder of independent logs, in the order of their files. */
+interface Logs extends Pick<Document, "tool" | "exitCode"> {
+  readonly logs: readonly (OneLog | ({ readonly log: string } & Unanswered))[];
+}

@@ -1,0 +1,23 @@
+/** Says which code of a model has made a run fail, and how. */
+
+/** An action, a fault or `init`, all of which count as actions here, or a property. */
+export interface Subject {
+  readonly kind: "action" | "property";
+  readonly name: string;
+}
+
+export interface Blame {
+  /** The code threw, broke its contract, or did not end. */
+  readonly kind: "exception" | "breach" | "endless";
+  readonly subject: Subject;
+}
+
+export const blameAction = (kind: Blame["kind"], name: string): Blame => ({
+  kind,
+  subject: { kind: "action", name },
+});
+
+export const blameProperty = (kind: Blame["kind"], name: string): Blame => ({
+  kind,
+  subject: { kind: "property", name },
+});
