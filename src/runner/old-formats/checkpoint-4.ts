@@ -14,7 +14,7 @@ export interface Recognized {
 
 /** Judges a checkpoint with the identity `then`, for a run with the identity `now`. */
 export async function recognizeFormat4(plan: PlannedRun, then: Identity, now: Identity): Promise<Recognized> {
-  if (then.version !== OLD_VERSION) return { identity: then };
+  if (then.code === now.code || then.version !== OLD_VERSION) return { identity: then };
   if (then.code !== (await oldDigest(plan))) return unrecognized(plan, then, now);
   const lacksExecutables = now.executables !== undefined && then.executables === undefined;
   return {

@@ -1,11 +1,10 @@
 /** Runs one part of a suite, as `muchado ci --shard` does on each machine, and merges the parts. */
 
-import { createHash } from "node:crypto";
 import { INTERRUPTED } from "../../verdict/exit-codes.ts";
 import { exitCodeOf, type Run } from "../../verdict/run.ts";
 import { oldFormatsOf } from "../old-formats/old-formats.ts";
 import { remark } from "../process/notices.ts";
-import { modelDigest } from "../targets/model-digest.ts";
+import { modelDigest, sha256 } from "../targets/model-digest.ts";
 import { runsIn, type Suite } from "./plan-suite.ts";
 import { runWithinBudget } from "./run-within-budget.ts";
 import { inShard, readParts, type Shard, writePart } from "./suite-parts.ts";
@@ -48,7 +47,9 @@ export async function mergeParts(
   settings: SuiteSettings,
   listener: SuiteListener,
 ): Promise<AsyncIterator<Run>> {
-  const merged = readParts(settings.parts, [await digestsOf(suite), await digestsOf(suite, { isOld: true })]);
+  const merged = await readParts(settings.parts, await digestsOf(suite), () =>
+    digestsOf(suite, { isOld: true }),
+  );
   const due = runsIn(suite).filter((_, i) => merged[i] === null);
   const proofs = runWithinBudget(due, budgetOptions(settings, listener));
   async function* inOrder(): AsyncGenerator<Run> {
@@ -75,8 +76,7 @@ function digestsOf(suite: Suite, { isOld = false } = {}): Promise<string[]> {
         budget,
         ...(proof ? [proof.scope] : []),
       ];
-      const how = JSON.stringify([digest, model.expected ?? "holds", search]);
-      return createHash("sha256").update(how).digest("hex");
+      return sha256(JSON.stringify([digest, model.expected ?? "holds", search]));
     }),
   );
 }

@@ -67,10 +67,15 @@ export function writePart(
 
 /**
  * Merges the results of all parts, in the suite's order. A proof by another build of Muchado is `null`, since it does not count.
- * @param suites the digests of the suite's runs, as each version takes them
+ * @param suite the digests of the suite's runs
+ * @param oldSuite computes those that version 0.1.0 gave them
  * @throws UsageError if a part is missing or of another suite
  */
-export function readParts(folder: string, suites: readonly (readonly string[])[]): (Run | null)[] {
+export async function readParts(
+  folder: string,
+  suite: readonly string[],
+  oldSuite: () => Promise<readonly string[]>,
+): Promise<(Run | null)[]> {
   const parts = filesIn(folder).map((path) => ({ path, ...read(path) }));
   const [first] = parts;
   if (first === undefined) throw new UsageError(`${folder}: there are no parts of a suite in it`);
@@ -83,7 +88,7 @@ export function readParts(folder: string, suites: readonly (readonly string[])[]
     const twin = seen.get(number);
     if (twin !== undefined) throw new UsageError(`${path}: part ${number} is there twice, in ${twin} too`);
     seen.set(number, path);
-    if (!suites.some((suite) => suite.join() === theirs.join()))
+    if (theirs.join() !== suite.join() && theirs.join() !== (await oldSuite()).join())
       throw new UsageError(
         `${path}: it is of another suite, or a model has changed since; run all parts again`,
       );
@@ -95,7 +100,7 @@ export function readParts(folder: string, suites: readonly (readonly string[])[]
     throw new UsageError(
       `${folder}: of ${of} parts, ${missing.map((number) => `${number}/${of}`).join(", ")} ${missing.length === 1 ? "is" : "are"} missing`,
     );
-  const absent = suites[0]!.findIndex((_, i) => runs[i] === undefined);
+  const absent = suite.findIndex((_, i) => runs[i] === undefined);
   if (absent >= 0)
     throw new UsageError(`${folder}: part ${(absent % of) + 1}/${of} lacks the results of some of its runs`);
   return runs;

@@ -19,7 +19,8 @@ export interface DigestScheme {
   readonly coversRules: boolean;
 }
 
-const sha256 = (text: string): string => createHash("sha256").update(text).digest("hex");
+/** In hexadecimal. */
+export const sha256 = (text: string): string => createHash("sha256").update(text).digest("hex");
 
 const CURRENT: DigestScheme = {
   async textOf(module) {
