@@ -24,7 +24,7 @@ describe("a search on disk", () => {
       expect(statesIn(instance, memory).sort()).toEqual(plain.sort());
       expect(explore(instance, options)).toMatchObject(found);
     });
-    fc.assert(agrees, { numRuns: 40, seed: 27 });
+    fc.assert(agrees, { numRuns: 40 });
   });
 
   test.each(
