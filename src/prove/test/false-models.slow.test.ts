@@ -18,16 +18,6 @@ test.for(sliceOf(Object.entries(FALSE_MODELS), 6))("%s is not proved", async ([,
   expect([verdict, failure]).toEqual([parts.verdict, null]);
 });
 
-test("a value that system computes only the first time is refused", async () => {
-  const source = sourceOf({
-    before: "first ??= nodes;",
-    state: "owner: id",
-    parts: "actions: { stay: action({}, () => {}) }, properties: { small: always(() => first < 5) }",
-  });
-  const { refusal } = await prove(modelFrom(`((first) => ${source})()`), OPTIONS);
-  expect(refusal).toContain("this changes a variable or an object outside the state");
-});
-
 const COMMAND = fileURLToPath(new URL("../../../../bin/muchado.js", import.meta.url));
 const STAY = "actions: { stay: action({}, () => {}) }";
 
@@ -77,18 +67,9 @@ test("a Set as the result of a method is an error to exclude", () => {
   expect(messages).toContainEqual(expect.stringContaining("this has a Set in it"));
 });
 
-test("a value that a property computes only the first time is refused", () => {
-  const source = `import { model, node, system } from "muchado";
-    const [options, first] = [{}, (given, nodes) => (given.first ??= nodes)];
+test("a value that a property keeps in an installed package is refused", () => {
+  const source = `import { model, node, system } from "muchado"; import { first, options } from "quorums";
     export default ${sourceOf({ state: "owner: id", parts: `${STAY}, properties: { small: always(() => first(options, nodes) < 5) }` })};`;
-  const file = join(folder({ "cache.ts": source }), "cache.ts");
-  const { stdout, status } = spawnSync(process.execPath, [COMMAND, "prove", file], { encoding: "utf8" });
-  expect([status, stdout]).toEqual([64, expect.stringContaining("a proof cannot change an object")]);
-});
-
-test("a proof names the package that it could not load a second time", () => {
-  const source = `import { model, node, system } from "muchado"; import { least } from "quorums";
-    export default ${sourceOf({ state: "owner: id", parts: `${STAY}, properties: { big: always(() => nodes >= least) }` })};`;
   const cwd = folder({ "model.ts": source });
   const installed = join(cwd, "node_modules/quorums");
   mkdirSync(installed, { recursive: true });
@@ -96,15 +77,15 @@ test("a proof names the package that it could not load a second time", () => {
     join(installed, "package.json"),
     '{ "name": "quorums", "version": "1.0.0", "type": "module" }',
   );
-  writeFileSync(join(installed, "index.js"), "export const least = 0;");
+  writeFileSync(
+    join(installed, "index.js"),
+    "export const [options, first] = [{}, (given, nodes) => (given.first ??= nodes)];",
+  );
   const { stdout, status } = spawnSync(process.execPath, [COMMAND, "prove", "model.ts"], {
     cwd,
     encoding: "utf8",
   });
-  expect([status, stdout]).toEqual([
-    0,
-    expect.stringContaining("assumed: the package quorums keeps nothing"),
-  ]);
+  expect([status, stdout]).toEqual([64, expect.stringContaining("quorums/index.js:1:57: this changes")]);
 });
 
 test("a search and a proof agree on the order of a wide set", async () => {

@@ -12,7 +12,6 @@ import type { Limit, Run } from "../../verdict/run.ts";
 import { missing } from "../../verdict/vacuity.ts";
 import type { ProofPlan } from "../plan/plan-model.ts";
 import { hasUnheardSignal } from "../process/command-thread.ts";
-import { codeOf } from "../targets/module-code.ts";
 import { AnswerFile } from "./answer-file.ts";
 import type { RunContext } from "./run-context.ts";
 
@@ -31,7 +30,7 @@ export async function induce(
   if (search.failure !== null || ending.aborted)
     return { ...concluded(search, blankProof(scope)), limit: limitOf() };
 
-  const [unused, assumptions] = [await unusedModel(plan), await assumptionsOf(plan)];
+  const unused = await unusedModel(plan);
   const done = new AbortController();
   const signal = AbortSignal.any([ending, done.signal]);
   setMaxListeners(0, signal);
@@ -66,7 +65,6 @@ export async function induce(
         .filter(({ name, mayBeAbsent }) => prover.neverEnabled.includes(name) && !mayBeAbsent)
         .map(({ name, budget }) => missing[budget === undefined ? "action" : "fault"](name)),
       ...(queries.hasLackedMemory && proof.verdict !== "proved" && { warnings: withLack(search.warnings) }),
-      ...(proof.verdict === "proved" && assumptions.length > 0 && { assumptions }),
       workers: settings.workers,
       seconds: context.seconds,
     };
@@ -91,16 +89,6 @@ async function unusedModel({ file, reference }: RunContext["plan"]): Promise<Mod
     : loadModel({ ...reference, module: `${reference.module}?unused` });
 }
 
-/** A proof would take what code has cached at one size for a constant. It avoids that only for code that is loaded a second time. */
-async function assumptionsOf({ file, reference }: RunContext["plan"]): Promise<string[]> {
-  const keepsNothing = (who: string): string =>
-    `${who} keeps nothing from one size to the next, as \`options.quorum ??= …\` would`;
-  if (reference === undefined) return [keepsNothing("the model")];
-  const { externals } = file === undefined ? { externals: [] } : await codeOf(reference.module);
-  const packages = new Set(externals.flatMap((name) => /^@?[^@]+(?=@)/.exec(name) ?? []));
-  return [...packages].map((name) => keepsNothing(`the package ${name}`));
-}
-
 const withLack = (warnings: Run["warnings"] = []): string[] => [
   ...warnings,
   "the solver ran out of memory; with more, or with fewer --workers, it may decide more",
@@ -110,10 +98,9 @@ const withLack = (warnings: Run["warnings"] = []): string[] => [
 export const scripts = new WeakMap<Proof, readonly Script[]>();
 
 /** A search says nothing of all sizes, so only the proof decides the properties. */
-function concluded(
-  { growing: _, remarks: __, usedUp: ___, assumptions: ____, ...search }: Run,
-  proof: Proof,
-): Run {
+function concluded(run: Run, proof: Proof): Run {
+  const search = { ...run };
+  for (const name of ["growing", "remarks", "usedUp", "assumptions"] as const) delete search[name];
   const { counterexample, properties } = proof;
   const verdict = proof.verdict === "proved" ? "holds" : "inconclusive";
   const results = search.properties
