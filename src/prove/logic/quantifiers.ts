@@ -7,7 +7,7 @@ import { FALSE, make, type Sort, subterms, type Term, TRUE, variable } from "./t
 
 export type Substitution = (term: Term) => Term;
 
-/** A function that replaces each of `variables` with the term at the same position, and simplifies. It ignores further terms. */
+/** A function that replaces each of `variables` with the term at the same position, and simplifies. */
 export function substitution(variables: readonly Term[], terms: readonly Term[]): Substitution {
   const results = new Map(variables.map((one, i) => [one, terms[i]!]));
   const replace = (term: Term): Term => {
@@ -20,7 +20,7 @@ export function substitution(variables: readonly Term[], terms: readonly Term[])
     const { bound, triggers } = term.details;
     if (bound === undefined) return withOperands(term, term.operands.map(replace));
     const fresh = bound.map(({ sort }) => variable(sort));
-    const inner = substitution([...variables, ...bound], [...terms.slice(0, variables.length), ...fresh]);
+    const inner = substitution([...variables, ...bound], [...terms, ...fresh]);
     const [body, ...rest] = term.operands.map(inner);
     return forall(
       fresh,

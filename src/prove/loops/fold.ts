@@ -192,7 +192,7 @@ function absorbing(segment: Segment, parts: readonly Part[], exit: Term) {
   const earlier = own.map(({ sort }) => variable(sort));
   return {
     hasExited: hasExited!,
-    exitAt: substitution(binders, values),
+    exitAt: substitution(binders, values.slice(0, binders.length)),
     finals: values.slice(binders.length),
     during: exists(earlier, origin(before, parts, earlier)),
   };
