@@ -189,6 +189,7 @@ function keyIn({ property, computed }: MemberExpression, scope: Scope): Value {
 }
 
 function calling(node: CallExpression, callee: Value, self: Value, scope: Scope): Value {
+  if (node.callee.type === "ChainExpression") refuse("a proof cannot follow (a?.b)(…): write a?.b(…)");
   const given = listOf(node.arguments, scope);
   scope.visit(node.callee.type === "MemberExpression" ? node.callee.property : node);
   return callWith(callee, self, given);

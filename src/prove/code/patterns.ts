@@ -2,7 +2,7 @@
 
 import type { AssignmentProperty, Expression, Identifier, MemberExpression, Pattern, Property } from "acorn";
 import { literal } from "../logic/term.ts";
-import { forked, hazard } from "../values/execution.ts";
+import { forked, hazard, refuse } from "../values/execution.ts";
 import { Fields } from "../values/record.ts";
 import { concatenated } from "../values/texts.ts";
 import { distribute, expecting, fixedText, holdsOf, isNullish, Thing, type Value } from "../values/value.ts";
@@ -41,7 +41,10 @@ export function destructure(pattern: Pattern, value: Value, to: Destination): vo
       break;
     case "ArrayPattern": {
       const items = itemsOf(value);
+      const { version } = items;
       for (const [i, element] of pattern.elements.entries()) {
+        if (items.hasChangedSince(version))
+          refuse("this changes the array that it takes apart: take apart a copy, such as values()");
         if (element?.type === "RestElement") destructure(element.argument, slice(items, literal(i)), to);
         else if (element) destructure(element, items.at(literal(i)), to);
       }

@@ -76,7 +76,7 @@ function loopOver(list: List, body: Body): { readonly exit: Exit; readonly count
     counts.push(() => ite(isReached, loop === undefined ? ONE : iterationsOf(loop), ZERO));
     execution.place = place;
   }
-  if (list.version.some((one, i) => one !== version[i]))
+  if (list.hasChangedSince(version))
     refuse("this loop changes what it goes through: go through a copy, such as values()");
   return { exit: { when: or(...exits.map(({ when }) => when)), value: firstOf(exits) }, counts };
 }

@@ -55,6 +55,18 @@ test.for([
     `${STAY}, properties: { same: always((s) => equal(new Set(s.rows), [])) }`,
     "keeps equal parts of the state apart",
   ],
+  [
+    "a pattern that writes to its own array",
+    "ring: array(2, id)",
+    "actions: { turn: action({}, (s) => { [s.ring[1], s.ring[0]] = s.ring; }) }",
+    "changes the array that it takes apart",
+  ],
+  [
+    "a call of a chain in parentheses",
+    "owner: id",
+    "actions: { stay: action({}, () => { ({ own() {} }?.own)(); }) }",
+    "write a?.b(…)",
+  ],
 ] as const)("%s is refused", async ([, state, parts, message]) => {
   await expect(checkedWith({ state, parts })).rejects.toThrow(message);
 });

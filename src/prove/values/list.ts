@@ -93,6 +93,10 @@ export class List extends Compound implements Listed {
     return this.source?.() ?? [this.#segments, Journal.current?.pushes.get(this)];
   }
 
+  hasChangedSince(version: readonly unknown[]): boolean {
+    return this.version.some((one, i) => one !== version[i]);
+  }
+
   items(): List {
     return this;
   }
