@@ -58,9 +58,18 @@ export class Made {
   }
 }
 
+/** The key of all private fields. */
+export const PRIVATE = "#";
+
+/** Stands for what cannot be looked into, and for all that is in it. */
+const HIDDEN = new Proxy({}, {});
+
+const isHidden = (real: object): boolean => types.isProxy(real) || types.isWeakMap(real);
+
 /** The values and getters that a real object has under a key. None of its code runs. */
 export function fieldsOf(real: object, key: Key): PropertyDescriptor[] {
-  if (types.isProxy(real) || (typeof real === "function" && key === undefined)) return [];
+  if (isHidden(real) || key === PRIVATE) return [{ value: HIDDEN }];
+  if (key === undefined && typeof real === "function") return [];
   if (key === undefined)
     return types.isMap(real) || types.isSet(real)
       ? [...real.values()].map((value) => ({ value }))
@@ -69,3 +78,7 @@ export function fieldsOf(real: object, key: Key): PropertyDescriptor[] {
   if (own !== undefined) return [own];
   return prototype === null ? [] : fieldsOf(prototype, key);
 }
+
+/** Whether its methods may be those of JavaScript that change it. */
+export const isCollection = (real: object): boolean =>
+  isHidden(real) || Array.isArray(real) || ArrayBuffer.isView(real) || types.isMap(real) || types.isSet(real);

@@ -4,12 +4,12 @@
  * all sizes. So this follows objects through all lines of the model's functions and of those that they call, dead or not.
  */
 
-import { types } from "node:util";
 import type { AnyNode, CallExpression, Function as FunctionNode, NewExpression, Pattern } from "acorn";
+import { system, vocabulary } from "../../model/model.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import { childrenOf } from "../../schema/plain/function-source.ts";
 import { CHANGES_OUTSIDE, Unprovable } from "../values/execution.ts";
-import { Aliases, fieldsOf, type Key, Made } from "./aliases.ts";
+import { Aliases, fieldsOf, isCollection, type Key, Made, PRIVATE } from "./aliases.ts";
 import type { RealFunction, Reflection } from "./reflection.ts";
 import { namesIn } from "./scope.ts";
 
@@ -136,6 +136,11 @@ export class OuterWrites {
         );
       case "UpdateExpression":
         return assigned(node.argument, new Aliases());
+      case "UnaryExpression":
+        if (node.operator === "delete" && node.argument.type === "MemberExpression")
+          part(node.argument.object).each((object) => changed(object, node, context));
+        part(node.argument);
+        return new Aliases();
       case "ForInStatement":
       case "ForOfStatement": {
         const { left, right, body } = node;
@@ -163,6 +168,7 @@ export class OuterWrites {
   }
 
   #keyOf(key: AnyNode, isComputed: boolean, context: Context): Key {
+    if (key.type === "PrivateIdentifier") return PRIVATE;
     if (!isComputed && key.type === "Identifier") return key.name;
     this.#evaluate(key, context);
     return undefined;
@@ -178,7 +184,7 @@ export class OuterWrites {
         this.#evaluate(target.object, context).each((object) => {
           if (object instanceof Made) object.store(key, value);
           // A proof reads no field of a function. A field that is missing was never written, so its write is not dead.
-          else if (typeof object !== "function" && (key === undefined || key in object))
+          else if (typeof object !== "function" && (key === undefined || fieldsOf(object, key).length > 0))
             refuseAt(target, context);
         });
         break;
@@ -248,7 +254,7 @@ export class OuterWrites {
     const isShuffled = node.arguments.some(({ type }) => type === "SpreadElement");
     const [first = new Aliases(), ...others] = given;
     const results = this.#call(callee, { self, given, isShuffled });
-    const changed = (object: object): Made => (object instanceof Made ? object : refuseAt(node, context));
+    if (name === PRIVATE) self.each((object) => changed(object, node, context));
     if (name === "call") results.include(this.#call(self, { self: first, given: others, isShuffled }));
     if (name === "apply") {
       const items = others.map((one) => this.#read(one, undefined));
@@ -257,17 +263,30 @@ export class OuterWrites {
     if (CHANGING.has(name!))
       self.each((object) => {
         if (object instanceof Made || isCollection(object))
-          changed(object).store(undefined, new Aliases().include(...given));
+          changed(object, node, context).store(undefined, new Aliases().include(...given));
       });
     // What a method is called on may be a part of the state or a type, which has no aliases.
     if (METHODS.has(name!)) results.include(this.#builtIn(name!, { self, given }));
     callee.each((code) => {
-      if (ASSIGNING.has(code)) first.each((object) => changed(object).originals.include(...others));
+      if (ASSIGNING.has(code))
+        first.each((object) => changed(object, node, context).originals.include(...others));
+      results.include(this.#ofEngine(code, given));
       if (ASSIGNING.has(code) || code === Object.freeze) results.include(first);
       else if (COPYING.has(code))
         results.include(this.#builtIn(others.length > 0 ? "map" : "slice", { self: first, given: others }));
     });
     return results;
+  }
+
+  /** How the engine hands on what `chosen` offers. A domain stands for its values. */
+  #ofEngine(code: object, [first = new Aliases(), second = new Aliases()]: readonly Aliases[]): Aliases {
+    const none = new Aliases();
+    if (code === system) return this.#call(second, { self: none, given: [Aliases.of(vocabulary)] });
+    if (code === vocabulary.chosen)
+      return this.#read(this.#call(first, { self: none, given: [] }), undefined);
+    if (code === vocabulary.action || code === vocabulary.fault || code === vocabulary.where)
+      this.#call(second, { self: none, given: [none, first] });
+    return code === vocabulary.where ? first : none;
   }
 
   /** The result of a method of arrays, or of a function that makes a collection from another. */
@@ -287,14 +306,15 @@ export class OuterWrites {
   }
 }
 
-const isCollection = (real: object): boolean =>
-  Array.isArray(real) || ArrayBuffer.isView(real) || types.isMap(real) || types.isSet(real);
-
 function copyOf(...originals: readonly Aliases[]): Made {
   const made = new Made();
   made.originals.include(...originals);
   return made;
 }
+
+/** @throws Unprovable unless the code has made the object */
+const changed = (object: object, node: AnyNode, context: Context): Made =>
+  object instanceof Made ? object : refuseAt(node, context);
 
 function refuseAt(node: AnyNode, { reflection }: Context): never {
   throw new Unprovable(reflection.placeOf(node), `${CHANGES_OUTSIDE}; a line counts even if it does not run`);

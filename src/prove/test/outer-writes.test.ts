@@ -67,6 +67,12 @@ test.for([
     "const all = []; const lib = { get sizes() { return all; } }",
     "if (!all.length) lib.sizes.push(nodes);",
   ],
+  ["delete", "const cache = { isNew: true }", "if (cache.isNew && nodes < 3) delete cache.isNew;"],
+  [
+    "a private field",
+    "const cache = new (class { #all = []; get size() { return this.#all[0]; } fill(size) { this.#all.push(size); } })()",
+    "if (!cache.size) cache.fill(nodes);",
+  ],
   [
     "var",
     "const cache = {}; function fill(size) { { var own = cache; } own.size = size; }",
@@ -74,6 +80,12 @@ test.for([
   ],
 ] as const)("a cache that was filled through %s is refused", ([, outside, before]) => {
   expect(() => translate(outside, before)).toThrow("outside the state");
+});
+
+test("a cache in what chosen offers is refused", () => {
+  const before = `system({ id }, ({ action, chosen }) => ({
+    actions: { go: action({ one: chosen(() => all) }, (s, { one }) => { one.size ??= nodes; }) } }));`;
+  expect(() => translate("const all = [{ size: 2 }]", before)).toThrow("outside the state");
 });
 
 test.for([
