@@ -91,8 +91,8 @@ export class Prover {
   }
 
   async #stages(): Promise<Partial<Proof>> {
-    const { instance, unused, pace } = this.#task;
-    const all = await pace.run(() => new AllSizes(unused ?? instance.model, this.#task));
+    const { instance, pace } = this.#task;
+    const all = await pace.run(() => new AllSizes(instance.model, this.#task));
     this.#all = all;
     const early = await this.#at(instance, (size) =>
       firstFound(all.actions, (action) => size.refute(action, SMALL_STEPS.first)),

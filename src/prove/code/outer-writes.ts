@@ -35,6 +35,11 @@ interface Call {
   readonly isShuffled?: boolean;
 }
 
+interface Site {
+  readonly node: AnyNode;
+  readonly context: Context;
+}
+
 const words = (text: string): ReadonlySet<string> => new Set(text.split(" "));
 
 const METHODS = new Set([Array, Map, Set].flatMap(({ prototype }) => Object.getOwnPropertyNames(prototype)));
@@ -247,35 +252,53 @@ export class OuterWrites {
 
   #evaluateCall(node: CallExpression | NewExpression, context: Context): Aliases {
     const member = node.callee.type === "MemberExpression" ? node.callee : undefined;
-    const self = member === undefined ? new Aliases() : this.#evaluate(member.object, context);
+    const owner = this.#evaluate(member?.object ?? node.callee, context);
     const name = member && this.#keyOf(member.property, member.computed, context);
-    const callee = member === undefined ? this.#evaluate(node.callee, context) : this.#read(self, name);
+    const callee = member === undefined ? owner : this.#read(owner, name);
+    const receiver = member === undefined ? new Aliases() : owner;
+    const self =
+      node.type === "NewExpression" ? Aliases.of(copyOf(this.#read(callee, "prototype"))) : receiver;
     const given = node.arguments.map((one) => this.#evaluate(one, context));
     const isShuffled = node.arguments.some(({ type }) => type === "SpreadElement");
+    const [call, site] = [
+      { self, given, isShuffled },
+      { node, context },
+    ];
+    const results = this.#call(callee, call).include(this.#ofMethod(name ?? "", call, site));
+    callee.each((code) =>
+      results.include(this.#ofJavaScript(code, given, site), this.#ofEngine(code, given)),
+    );
+    return node.type === "NewExpression" ? results.include(self) : results;
+  }
+
+  /** What a method of JavaScript does. It is told by its name, since a part of the state or a type has no aliases. */
+  #ofMethod(name: string, { self, given }: Call, { node, context }: Site): Aliases {
     const [first = new Aliases(), ...others] = given;
-    const results = this.#call(callee, { self, given, isShuffled });
-    if (name === PRIVATE) self.each((object) => changed(object, node, context));
-    if (name === "call") results.include(this.#call(self, { self: first, given: others, isShuffled }));
-    if (name === "apply") {
-      const items = others.map((one) => this.#read(one, undefined));
-      results.include(this.#call(self, { self: first, given: items, isShuffled: true }));
-    }
-    if (CHANGING.has(name!))
-      self.each((object) => {
+    const change = (objects: Aliases): void =>
+      objects.each((object) => {
         if (object instanceof Made || isCollection(object))
           changed(object, node, context).store(undefined, new Aliases().include(...given));
       });
-    // What a method is called on may be a part of the state or a type, which has no aliases.
-    if (METHODS.has(name!)) results.include(this.#builtIn(name!, { self, given }));
-    callee.each((code) => {
-      if (ASSIGNING.has(code))
-        first.each((object) => changed(object, node, context).originals.include(...others));
-      results.include(this.#ofEngine(code, given));
-      if (ASSIGNING.has(code) || code === Object.freeze) results.include(first);
-      else if (COPYING.has(code))
-        results.include(this.#builtIn(others.length > 0 ? "map" : "slice", { self: first, given: others }));
-    });
-    return results;
+    if (CHANGING.has(name)) change(self);
+    // Such a function cannot be followed.
+    if (name === PRIVATE) self.each((object) => changed(object, node, context));
+    if (name === "bind") self.each((code) => this.follow(code) && refuseAt(node, context));
+    if (name !== "call" && name !== "apply")
+      return METHODS.has(name) ? this.#ofArray(name, { self, given }) : new Aliases();
+    self.each((code) => CHANGING.has(nameOf(code)) && change(first));
+    const any = [...others, ...others.map((one) => this.#read(one, undefined))];
+    return this.#call(self, { self: first, given: any, isShuffled: true });
+  }
+
+  /** What a global function does. */
+  #ofJavaScript(code: object, given: readonly Aliases[], { node, context }: Site): Aliases {
+    const [first = new Aliases(), ...others] = given;
+    if (nameOf(code).startsWith("bound ")) refuseAt(node, context);
+    if (COPYING.has(code))
+      return this.#ofArray(others.length > 0 ? "map" : "slice", { self: first, given: others });
+    if (ASSIGNING.has(code))
+      first.each((object) => changed(object, node, context).originals.include(...others));
+    return ASSIGNING.has(code) || code === Object.freeze ? first : new Aliases();
   }
 
   /** How the engine hands on what `chosen` offers. A domain stands for its values. */
@@ -290,7 +313,7 @@ export class OuterWrites {
   }
 
   /** The result of a method of arrays, or of a function that makes a collection from another. */
-  #builtIn(name: string, { self, given }: Call): Aliases {
+  #ofArray(name: string, { self, given }: Call): Aliases {
     const [callback = new Aliases(), initial] = given;
     const [items, none] = [this.#read(self, undefined), new Aliases()];
     if (name.startsWith("reduce")) {
@@ -305,6 +328,8 @@ export class OuterWrites {
     return Aliases.of(made.store(undefined, new Aliases().include(Aliases.of(made), answers, ...given)));
   }
 }
+
+const nameOf = (code: object): string => (typeof code === "function" ? String(code.name) : "");
 
 function copyOf(...originals: readonly Aliases[]): Made {
   const made = new Made();

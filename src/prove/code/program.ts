@@ -79,8 +79,8 @@ export class Program {
   }
 
   #open(real: RealFunction): Definition {
-    const reflection =
-      this.#reflect(real) ??
+    const reflection = this.#reflect(real);
+    if (reflection === undefined || reflection.isClass)
       refuse(`a proof cannot follow ${real.name || "this function"}, which has no source in JavaScript`);
     // No proof rests on a small size, and all sizes are translated first.
     if (!execution.isFinite) this.#writes.follow(real);

@@ -6,9 +6,10 @@ import { SourceMap, type SourceMapping } from "node:module";
 import { fileURLToPath } from "node:url";
 import { runInThisContext } from "node:vm";
 import {
+  type AnyNode,
   type Function as FunctionNode,
+  type MethodDefinition,
   type Node,
-  type ObjectExpression,
   type Property,
   parseExpressionAt,
 } from "acorn";
@@ -21,13 +22,15 @@ import type { CodeLocation } from "../values/execution.ts";
 export type RealFunction = (...given: never[]) => unknown;
 
 export interface Reflection {
+  /** Of a class, its constructor. */
   readonly syntax: FunctionNode;
+  readonly isClass: boolean;
   /** The enclosing scopes, innermost first, without the global one. */
   readonly scopes: readonly { readonly [name: string]: unknown }[];
   placeOf(node: Node): CodeLocation;
 }
 
-/** `undefined` for a class, and for a function without source. */
+/** `undefined` for a function without source, and for a class without a constructor. */
 export function reflect(code: RealFunction): Reflection | undefined {
   // Blanks in place of the audit's probes keep the columns.
   const text = sourceOf(code, (length) => " ".repeat(length));
@@ -65,6 +68,7 @@ export function reflect(code: RealFunction): Reflection | undefined {
     });
     return {
       syntax,
+      isClass: /^class\b[^(]/.test(text),
       scopes: scopes.filter(({ description }) => description !== "Global").map(({ object }) => object),
       placeOf: (node) => entry(places, node, () => placeOf(node)),
     };
@@ -81,13 +85,17 @@ function parse(
       allowImportExportEverywhere: true,
       checkPrivateFields: false,
     });
+    const [member] = node.type === "ClassExpression" ? node.body.body.filter(isConstructor) : [];
     const syntax =
-      node.type === "ObjectExpression" ? ((node as ObjectExpression).properties[0] as Property).value : node;
+      node.type === "ObjectExpression" ? (node.properties[0] as Property).value : (member?.value ?? node);
     return syntax.type.includes("Function") ? { syntax: syntax as FunctionNode, offset } : undefined;
   } catch {
     return undefined;
   }
 }
+
+const isConstructor = (node: AnyNode): node is MethodDefinition =>
+  node.type === "MethodDefinition" && node.kind === "constructor";
 
 /** Values pass to and from the inspector through the global object of the main context, which a test runner may hide. */
 const SLOT = "$muchadoInspected";

@@ -22,11 +22,6 @@ const PROBE_STEPS = 50_000;
 
 /** What the stages of a proof share. */
 export interface Setting {
-  /**
-   * A second copy of a model from a file. It never runs, and it is the one to translate: in a copy that has run, a write that
-   * happens only the first time, as in `options.quorum ??= …`, is dead code.
-   */
-  readonly unused?: Model | undefined;
   readonly scope: ProofScope;
   /** The faults whose budgets the user has set. */
   readonly overridden: readonly string[];

@@ -61,8 +61,7 @@ export class SmallSize {
 
   /** @throws Unprovable, as its methods do */
   constructor(instance: Instance, setting: SmallSetting) {
-    const { bounds } = instance;
-    const { scope, unused: model = instance.model } = setting;
+    const [{ model, bounds }, { scope }] = [instance, setting];
     const slots = Math.max(MIN_SLOTS, ...scope.free.map((name) => Math.min(bounds[name]!, 9) + 1));
     this.#setting = setting;
     const system = this.#writtenOut(() => new SymbolicSystem(model, { fixed: bounds, slots }));

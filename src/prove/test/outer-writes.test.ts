@@ -67,6 +67,14 @@ test.for([
     "const all = []; const lib = { get sizes() { return all; } }",
     "if (!all.length) lib.sizes.push(nodes);",
   ],
+  ["a borrowed method", "const all = []", "if (!all.length) Array.prototype.push.apply(all, [nodes]);"],
+  ["bind", FILL, "if (!cache.size) fill.bind(null, cache)(nodes);"],
+  ["a bound function", `${FILL}; const own = fill.bind(null, cache)`, "if (!cache.size) own(nodes);"],
+  [
+    "a constructor",
+    "const cache = {}; class Sizes { constructor(into) { this.into = into; } fill(size) { this.into.size = size; } }",
+    "if (!cache.size) new Sizes(cache).fill(nodes);",
+  ],
   ["delete", "const cache = { isNew: true }", "if (cache.isNew && nodes < 3) delete cache.isNew;"],
   [
     "a private field",

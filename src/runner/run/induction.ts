@@ -1,8 +1,6 @@
 /** The stages of a proof that follow its search. */
 
 import { setMaxListeners } from "node:events";
-import { loadModel } from "../../model/load.ts";
-import type { Model } from "../../model/model.ts";
 import { Difference } from "../../prove/check/translation.ts";
 import { Prover, type Script } from "../../prove/prove.ts";
 import { Queries } from "../../prove/solver/queries.ts";
@@ -30,7 +28,6 @@ export async function induce(
   if (search.failure !== null || ending.aborted)
     return { ...concluded(search, blankProof(scope)), limit: limitOf() };
 
-  const unused = await unusedModel(plan);
   const done = new AbortController();
   const signal = AbortSignal.any([ending, done.signal]);
   setMaxListeners(0, signal);
@@ -44,7 +41,6 @@ export async function induce(
   const pace = new Pace(signal, () => performance.now() > context.deadline || hasUnheardSignal());
   const prover = new Prover({
     instance: plan.instance,
-    unused,
     scope,
     overridden,
     seen,
@@ -80,13 +76,6 @@ export async function induce(
     done.abort();
     await solver.close();
   }
-}
-
-/** Loads a model's file a second time. */
-async function unusedModel({ file, reference }: RunContext["plan"]): Promise<Model | undefined> {
-  return file === undefined || reference === undefined
-    ? undefined
-    : loadModel({ ...reference, module: `${reference.module}?unused` });
 }
 
 const withLack = (warnings: Run["warnings"] = []): string[] => [
