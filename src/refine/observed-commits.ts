@@ -19,15 +19,22 @@ export function withCommitted(before: Observed, node: number, committed: readonl
   );
 }
 
-/** Compares what a node has applied with the committed entries or, if it shows no log, with what others have applied. */
+/**
+ * Compares what a node has applied with the committed entries or, if it shows no log, with what others have applied.
+ * The log must include the compacted entries.
+ */
 export function withApplied(before: Observed, node: number, { applied = 0, log }: Observation): Observed {
   const { committed } = before;
   const has = `${showOwner(node)} has applied`;
   if (typeof applied === "number") {
-    const isEarly = log !== undefined && applied > committed.length;
-    return isEarly
-      ? disagreeing(before, `${has} ${applied} entries, but only ${committed.length} are committed`)
-      : before;
+    if (log === undefined) return before;
+    if (applied > committed.length)
+      return disagreeing(before, `${has} ${applied} entries, but only ${committed.length} are committed`);
+    // A node can apply more than it knows to be committed itself.
+    const at = firstDifference(log.slice(0, applied), committed);
+    if (at < 0) return before;
+    const [is, was] = [log, committed].map((entries) => showEntry(entries[at]!));
+    return disagreeing(before, `${has} ${is} at index ${at + 1}, where ${was} is committed`);
   }
   const expected =
     log === undefined

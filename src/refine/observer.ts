@@ -52,7 +52,7 @@ function observeNode(before: Observed, node: number, seen: Observation, context:
     );
   if (seen.log !== undefined && count > log.length)
     observed = disagreeing(observed, `${who} has committed ${count} entries, and holds only ${log.length}`);
-  return withApplied(observed, node, seen);
+  return withApplied(observed, node, { ...seen, ...(seen.log && { log }) });
 }
 
 /** A node's log with its compacted entries; `undefined` if nobody knows those. */

@@ -81,6 +81,12 @@ describe("the observer", () => {
       "agreement",
       /applied 2 entries, but only 1 are/,
     ],
+    [
+      "another entry applied beyond the node's own commit",
+      { log: log("1:b"), committed: 0, applied: 1 },
+      "agreement",
+      /applied 1:b at index 1, where 1:a is committed/,
+    ],
     ["a snapshot of unknown entries", { term: 5, compacted: 2, log: [] }, "agreement", /compacted 2 entries/],
   ])("objects to %s, and keeps its tree", ([, seen, property, why]) => {
     const { wrong, rounds } = seeing(committedA, [1, seen]);
