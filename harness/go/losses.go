@@ -1,15 +1,28 @@
 package node
 
 import (
+	"bytes"
 	"encoding"
 	"encoding/json"
 	"reflect"
 	"slices"
+	"strings"
 	"unicode/utf8"
 )
 
-// losses names what encoding/json leaves out or changes without an error.
+// losses names what encoding/json leaves out or changes without an error. It finds that by decoding
+// each value again.
 type losses []string
+
+// use tells what happens to the JSON of a value.
+type use int
+
+const (
+	// A node reads messages and stored values back, so their interfaces must keep their types.
+	readBack use = iota
+	// Observations and answers must only stay different.
+	compared
+)
 
 var ownEncodings = []reflect.Type{reflect.TypeFor[json.Marshaler](), reflect.TypeFor[encoding.TextMarshaler]()}
 
@@ -26,35 +39,92 @@ func hasOwnEncoding(t reflect.Type) bool {
 }
 
 // find takes a value that has been encoded, and so has no cycle.
-func (l *losses) find(v reflect.Value, within string) {
-	if !v.IsValid() || hasOwnEncoding(v.Type()) || v.CanAddr() && hasOwnEncoding(v.Addr().Type()) {
+func (l *losses) find(value any, within string, how use) {
+	given := reflect.ValueOf(value)
+	if !given.IsValid() {
 		return
 	}
-	switch v.Kind() {
-	case reflect.String:
-		if !utf8.ValidString(v.String()) {
-			l.add("the bytes in " + within + " that are no UTF-8")
+	// Numbers and texts of the language's own types need no trial.
+	back := given
+	if t := given.Type(); t.PkgPath() != "" || t.Name() == "" {
+		text := encode(value)
+		back = reflect.New(t).Elem()
+		// What cannot be decoded stays zero, and so counts as lost.
+		json.Unmarshal(text, back.Addr().Interface())
+		if how == compared {
+			l.findNamesakes(reflect.Indirect(given), text)
 		}
-	case reflect.Pointer, reflect.Interface:
-		l.find(v.Elem(), within)
-	case reflect.Slice, reflect.Array:
-		for i := 0; i < v.Len() && v.Type().Elem().Kind() != reflect.Uint8; i++ {
-			l.find(v.Index(i), within)
-		}
-	case reflect.Map:
-		for each := v.MapRange(); each.Next(); {
-			l.find(each.Key(), within)
-			l.find(each.Value(), within)
-		}
-	case reflect.Struct:
-		l.findInFields(v)
+	}
+	l.compare(given, back, within, how)
+}
+
+// typesOf has, by their JSON, the named types of the values that have been compared.
+var typesOf = map[string][]reflect.Type{}
+
+// findNamesakes notices values of different types with one JSON, such as Lock{"a"} and Unlock{"a"}.
+func (l *losses) findNamesakes(v reflect.Value, text []byte) {
+	if !v.IsValid() || v.Type().PkgPath() == "" {
+		return
+	}
+	types := typesOf[string(text)]
+	if !slices.Contains(types, v.Type()) {
+		types = append(types, v.Type())
+		typesOf[string(text)] = types
+	}
+	for i := 0; i < len(types) && len(types) > 1; i++ {
+		l.add("the type " + types[i].String())
 	}
 }
 
-func (l *losses) findInFields(v reflect.Value) {
-	t := v.Type()
+// findUnknownField takes the JSON of a message, and the type into which its receiver decodes it.
+func (l *losses) findUnknownField(text []byte, into reflect.Type) {
+	decoder := json.NewDecoder(bytes.NewReader(text))
+	decoder.DisallowUnknownFields()
+	if err := decoder.Decode(reflect.New(into).Interface()); err != nil {
+		if name, isUnknown := strings.CutPrefix(err.Error(), "json: unknown field "); isUnknown {
+			l.add("the field " + name + " that " + into.String() + " lacks")
+		}
+	}
+}
+
+// compare takes a value, and what decoding has made of it.
+func (l *losses) compare(given, back reflect.Value, within string, how use) {
+	t, kind := given.Type(), given.Kind()
+	switch {
+	case given.IsZero() || hasOwnEncoding(t) || given.CanAddr() && hasOwnEncoding(given.Addr().Type()):
+	case kind == reflect.Interface && how == compared:
+		l.find(given.Interface(), within, how)
+	case kind == reflect.Interface && (back.IsNil() || back.Elem().Type() != given.Elem().Type()):
+		l.add("the type of " + within)
+	case kind == reflect.Struct:
+		l.compareFields(given, back, how)
+	case kind == reflect.Array || kind == reflect.Slice && !back.IsNil() && back.Len() == given.Len():
+		for i := 0; i < given.Len() && t.Elem().Kind() != reflect.Uint8; i++ {
+			l.compare(given.Index(i), back.Index(i), within, how)
+		}
+	case (kind == reflect.Slice || kind == reflect.Map) && back.IsNil() && given.Len() == 0:
+		l.add("that " + within + " is empty and not nil")
+	case kind == reflect.Slice || back.IsZero():
+		l.add(within)
+	case kind == reflect.String && !utf8.ValidString(given.String()):
+		l.add("the bytes in " + within + " that are no UTF-8")
+	case kind == reflect.Pointer || kind == reflect.Interface:
+		l.compare(given.Elem(), back.Elem(), within, how)
+	case kind == reflect.Map:
+		for each := given.MapRange(); each.Next(); {
+			if item := back.MapIndex(each.Key()); item.IsValid() {
+				l.compare(each.Value(), item, within, how)
+			} else {
+				l.add("a key of " + within)
+			}
+		}
+	}
+}
+
+func (l *losses) compareFields(given, back reflect.Value, how use) {
+	t := given.Type()
 	for i := range t.NumField() {
-		value := v.Field(i)
+		value := given.Field(i)
 		if value.IsZero() {
 			continue
 		}
@@ -62,25 +132,13 @@ func (l *losses) findInFields(v reflect.Value) {
 		name := t.Name() + "." + one.Name
 		isPromoted := one.Anonymous && reflect.Indirect(value).Kind() == reflect.Struct
 		switch {
-		case t.PkgPath() == ownPackage && (t.Name() == "Observation" || t.Name() == "Entry"):
-			// These are only compared, so their types do not matter.
-			l.find(value, name)
 		case isBookkeeping(t, one):
 		case one.Tag.Get("json") == "-" || !one.IsExported() && !isPromoted:
 			l.add(name)
 		default:
-			if value.Kind() == reflect.Interface && !slices.Contains(decodedTypes, value.Elem().Type()) {
-				l.add("the type of " + name)
-			}
-			l.find(value, name)
+			l.compare(value, back.Field(i), name, how)
 		}
 	}
-}
-
-// decodedTypes are those that an interface can have after decoding.
-var decodedTypes = []reflect.Type{
-	reflect.TypeFor[bool](), reflect.TypeFor[float64](), reflect.TypeFor[string](),
-	reflect.TypeFor[[]any](), reflect.TypeFor[map[string]any](),
 }
 
 func (l *losses) add(name string) {

@@ -8,6 +8,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"reflect"
+	"sync/atomic"
 	"unicode/utf8"
 )
 
@@ -71,7 +72,11 @@ type Host struct {
 	ID, Nodes int
 
 	stored, settings map[string]json.RawMessage
-	hasStarted       bool
+	// message is the type into which receivers decode.
+	message    reflect.Type
+	hasStarted bool
+	// hasReturned is true while goroutines get their turn after an input.
+	hasReturned bool
 	// isLast is false while earlier inputs are replayed, whose effects are known already.
 	isLast  bool
 	effects []effect
@@ -85,23 +90,40 @@ type effect = map[string]any
 
 // Send sends a message to the node with the number to.
 func (h *Host) Send(to int, message any) {
-	if h.isLast {
-		h.effects = append(h.effects, effect{"kind": "send", "to": to, "message": h.encode(message)})
+	if h.records("Send") {
+		text := encode(message)
+		h.effects = append(h.effects, effect{"kind": "send", "to": to, "message": text})
+		h.lost.find(message, "a message", readBack)
+		if reflect.TypeOf(message) != h.message {
+			h.lost.findUnknownField(text, h.message)
+		}
 	}
 }
 
 // Store writes all the values at once, durably. A nil value deletes its key.
 func (h *Host) Store(values Values) {
-	if h.isLast && len(values) > 0 {
-		h.effects = append(h.effects, effect{"kind": "store", "values": h.encode(values)})
+	if h.records("Store") && len(values) > 0 {
+		h.effects = append(h.effects, effect{"kind": "store", "values": encode(values)})
+		for _, value := range values {
+			h.lost.find(value, "a stored value", readBack)
+		}
 	}
 }
 
 // Answer gives a result to the client of the request with this id.
 func (h *Host) Answer(id int, result any) {
-	if h.isLast {
-		h.effects = append(h.effects, effect{"kind": "answer", "id": id, "result": h.encode(result)})
+	if h.records("Answer") {
+		h.effects = append(h.effects, effect{"kind": "answer", "id": id, "result": encode(result)})
+		h.lost.find(result, "an answer", compared)
 	}
+}
+
+// records tells whether an effect that happens now belongs in the reply.
+func (h *Host) records(method string) bool {
+	if h.hasReturned {
+		note("a goroutine calls %s after the node's method has returned: wait for it there", method)
+	}
+	return h.isLast
 }
 
 // Load decodes the stored value of a key, while the node starts. If there is none, Load leaves
@@ -129,15 +151,17 @@ func (h *Host) Setting(name string, into any) {
 // misuse is a mistake of the harness. Any other panic is a failure of the node.
 type misuse string
 
-func refuse(format string, arguments ...any) {
-	panic(misuse(fmt.Sprintf(format, arguments...)))
+// noted is the first misuse in a call. It counts even if the node recovers from the panic.
+var noted atomic.Pointer[misuse]
+
+func note(format string, arguments ...any) misuse {
+	mistake := misuse(fmt.Sprintf(format, arguments...))
+	noted.CompareAndSwap(nil, &mistake)
+	return mistake
 }
 
-// encode notes what the JSON lacks.
-func (h *Host) encode(value any) json.RawMessage {
-	text := encode(value)
-	h.lost.find(reflect.ValueOf(value), "an effect")
-	return text
+func refuse(format string, arguments ...any) {
+	panic(note(format, arguments...))
 }
 
 func encode(value any) json.RawMessage {

@@ -31,6 +31,7 @@ func Serve[Message, Request any](start func(*Host) Node[Message, Request], omit 
 		out.Encode(reply{"failure": failure, "exits": true})
 		os.Exit(1)
 	})
+	s.goroutines = runtime.NumGoroutine()
 	for {
 		line, err := in.ReadBytes('\n')
 		if err != nil {
@@ -48,6 +49,8 @@ type server[Message, Request any] struct {
 	start   func(*Host) Node[Message, Request]
 	layouts *layouts
 	inputs  inputCache
+	// goroutines counts those that no node has started.
+	goroutines int
 
 	// The node of the previous call, and the inputs that it has got.
 	node    Node[Message, Request]
@@ -59,6 +62,9 @@ func (s *server[Message, Request]) answer(line []byte) (outcome reply) {
 	defer func() {
 		if outcome == nil {
 			s.history, outcome = nil, replyToPanic(recover())
+		}
+		if mistake := noted.Swap(nil); mistake != nil && outcome["error"] == nil {
+			s.history, outcome = nil, reply{"error": string(*mistake)}
 		}
 	}()
 	s.replay(s.inputs.read(line))
@@ -94,12 +100,24 @@ func (s *server[Message, Request]) replay(inputs []*input) {
 			s.host.isLast, s.host.effects, s.host.lost = i == len(inputs)-1, nil, nil
 			s.give(inputs[i])
 		}
+		s.yield()
 	}
 	s.history = inputs
 }
 
+// yield runs the goroutines that an input has left ready. Their effects would otherwise vanish.
+func (s *server[Message, Request]) yield() {
+	const turns = 8
+	s.host.hasReturned = true
+	for turn := 0; turn < turns && runtime.NumGoroutine() > s.goroutines; turn++ {
+		runtime.Gosched()
+	}
+	s.host.hasReturned = false
+}
+
 func (s *server[Message, Request]) boot(in *input, isLast bool) {
 	s.host = &Host{ID: in.Node, Nodes: in.Nodes, stored: in.Stored, settings: in.Settings, isLast: isLast}
+	s.host.message = reflect.TypeFor[Message]()
 	if s.node = s.start(s.host); s.node == nil {
 		refuse("the function that starts a node returned nil")
 	}
@@ -142,13 +160,18 @@ func (h *Host) observed(observation Observation) json.RawMessage {
 	if observation.Log == nil && !observation.HasNoLog {
 		observation.Log = []Entry{}
 	}
-	if len(observation.More) == 0 {
-		return h.encode(observation)
+	text := encode(observation)
+	for _, entry := range observation.Log {
+		h.lost.find(entry.Value, "Entry.Value", compared)
 	}
-	fields := decoded[map[string]json.RawMessage](encode(observation))
+	h.lost.find(observation.Applied, "Observation.Applied", compared)
+	if len(observation.More) == 0 {
+		return text
+	}
+	fields := decoded[map[string]json.RawMessage](text)
 	for name, value := range observation.More {
 		fields[name] = encode(value)
+		h.lost.find(value, "Observation.More", compared)
 	}
-	h.lost.find(reflect.ValueOf(observation), "")
 	return encode(fields)
 }

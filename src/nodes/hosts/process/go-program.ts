@@ -43,6 +43,7 @@ export function goProgram(options: GoProgramOptions): Host {
 const ASSUMPTIONS = [
   "closures, package variables and the omitted fields hold no state of a node",
   "goroutines, timers, files and the omitted capacities hold no state of a node, nor does which of two equal objects outside it a pointer leads to",
+  "a node's goroutines and timers do nothing between its inputs",
 ];
 const ASSUMPTION_OF_C = "the memory of C holds no state of a node";
 

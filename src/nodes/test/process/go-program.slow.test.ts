@@ -88,6 +88,14 @@ describe.skipIf(lacksGo)("with Go", () => {
     );
   });
 
+  test("no effect vanishes, neither behind a recover nor in a goroutine", () => {
+    expect(() => host.run(firing("recover"))).toThrow("a chan int cannot be written as JSON");
+    // Go may run the goroutine before the method returns, but not every time.
+    expect(() => {
+      for (let left = 20; left > 0; left--) expect(host.run(firing("late"))).toHaveProperty("effects.0");
+    }).toThrow("a goroutine calls Send after the node's method has returned");
+  });
+
   test("a replacement changes the program and its digest", () => {
     const mutant = replacing("a.sum += amount", "a.sum += 2 * amount");
     expect(mutant.run([START, add(1)])).toMatchObject({ observed: { term: 2 } });
