@@ -35,6 +35,9 @@ const ASSUMPTION =
 const ASSUMPTION_OF_RELEASE =
   "the code does the same in a release build: no `debug_assert!` or `cfg(debug_assertions)` changes a node";
 
+const ASSUMPTION_OF_JSON =
+  "serde's JSON keeps all that a node sends, stores and shows: no field is skipped, no `Some(None)` or NaN occurs, and no two untagged variants look alike";
+
 function build({ bin, features = [], assumptions = [], ...options }: RustProgramOptions): Built {
   const folder = folderAt(options.folder);
   if (!existsSync(join(folder, "Cargo.toml"))) throw new HostError(`${folder} has no Cargo.toml`);
@@ -66,7 +69,7 @@ function build({ bin, features = [], assumptions = [], ...options }: RustProgram
     digest: digestOf(folder, files, choice),
     executableDigest,
     files,
-    assumptions: [DUMP_IS_WHOLE, ASSUMPTION, ASSUMPTION_OF_RELEASE, ...assumptions],
+    assumptions: [DUMP_IS_WHOLE, ASSUMPTION, ASSUMPTION_OF_RELEASE, ASSUMPTION_OF_JSON, ...assumptions],
   };
 }
 
