@@ -11,6 +11,12 @@ export interface ExternalState {
   readonly elapsedMilliseconds: number;
 }
 
+/** What the calls of a module share. */
+interface Shared {
+  readonly memory: () => ArrayBuffer;
+  readonly lost: Set<string>;
+}
+
 export class Call {
   readonly values = new Values();
   readonly effects: Effect[] = [];
@@ -24,10 +30,12 @@ export class Call {
   hostCalls = 0;
   /** Absent while the node is observed. */
   readonly input: Input | undefined;
+  readonly lost: Set<string>;
   readonly #memory: () => ArrayBuffer;
 
-  constructor(memory: () => ArrayBuffer, { node, elapsedMilliseconds }: ExternalState, input?: Input) {
+  constructor({ memory, lost }: Shared, { node, elapsedMilliseconds }: ExternalState, input?: Input) {
     this.#memory = memory;
+    this.lost = lost;
     this.node = node;
     this.elapsedMilliseconds = elapsedMilliseconds;
     this.input = input;

@@ -6,12 +6,16 @@ import { type Effect, HostError, type Input, type Json } from "../host.ts";
 import type { Call, Imports } from "./call.ts";
 import { bytesValue, hasBytes, textValue } from "./values.ts";
 
+/** C converts an integer of 64 bits to a double without a word. */
+const ROUNDED = "the last digits of numbers beyond 2^53 (muchado_json would keep them)";
+
 const VALUES: Imports = {
   bytes: (call, address, size) => call.values.add(bytesValue(call.bytesAt(address, size))),
   text: (call, address, size) => call.values.add(textValue(call.bytesAt(address, size))),
-  number({ values }, number) {
+  number({ values, lost }, number) {
     if (!Number.isFinite(number))
       throw new HostError(`the harness makes the number ${number}, which JSON lacks`);
+    if (Math.abs(number) > Number.MAX_SAFE_INTEGER) lost.add(ROUNDED);
     return values.add(number);
   },
   boolean: ({ values }, isTrue) => values.add(isTrue !== 0),

@@ -2,7 +2,7 @@
 
 import { codeStart, type DebugInfo, debugInfoOf } from "../../../compiled/debug/debug-info.ts";
 import { PAGE } from "../../../compiled/memory/heap.ts";
-import { stackOf } from "../../../compiled/memory/stack.ts";
+import { type Stack, stackOf } from "../../../compiled/memory/stack.ts";
 import { TRACED_FRAMES, trapOf, withLinesOfChecks } from "../../../compiled/trap.ts";
 import {
   EVENT,
@@ -61,10 +61,16 @@ export class Sandbox {
     for (const { module: from, name } of WebAssembly.Module.imports(this.#module))
       this.#imports[from] = { ...this.#imports[from], [name]: link(from, name) };
     this.#current = this.#instantiate();
-    const { exports } = this.#current;
-    const debug = "__data_end" in exports ? undefined : this.debugInfo();
-    this.#image = new MemoryImage(this.memory, stackOf({ exports, outline: this.#outline, debug }));
+    this.#image = new MemoryImage(this.memory, this.#certainStack());
     this.first = this.snapshot();
+  }
+
+  /** Empty if the module does not tell where its stack ends. Variables that begin as zeros may lie right below it, unnamed. */
+  #certainStack(): Stack {
+    const [{ exports }, outline] = [this.#current, this.#outline];
+    if ("__data_end" in exports) return stackOf({ exports, outline, debug: undefined });
+    const stack = stackOf({ exports, outline, debug: this.debugInfo() });
+    return outline.dataEnds.some((end) => end > stack.top) ? stack : { bottom: 0, top: 0 };
   }
 
   /** It is detached when the memory grows. */

@@ -24,6 +24,8 @@ const FINGERPRINT = "muchado_on_fingerprint";
 const ROUNDS_PER_HOST_CALL = 100;
 
 export class WasmNode {
+  /** What the values of its calls have lost so far. */
+  readonly lost = new Set<string>();
   readonly #sandbox: Sandbox;
   readonly #rounds: number;
   readonly #omit: readonly string[];
@@ -56,6 +58,8 @@ export class WasmNode {
       sandbox.exports(FINGERPRINT) && "the harness's fingerprint shows the whole state of a node",
       this.#omit.length > 0 && `the omitted fields hold no state of a node: ${this.#omit.join(", ")}`,
       sandbox.imports("clock_time_get") && "a node's clock moves only when the harness advances it",
+      sandbox.imports("path_open") &&
+        "the code does the same where it can open files; here that always fails",
       sandbox.imports("random_get") && "other random numbers than the host's lead to no other behaviour",
     ].filter((assumption) => assumption !== false);
   }
@@ -69,7 +73,7 @@ export class WasmNode {
     const from = input.kind === "start" ? this.#unstarted(input.node) : before;
     if (from === undefined) throw new HostError("the first input of a node must be start");
     const call = this.#begin(from, input);
-    if (input.kind === "start") for (const name of [EXPORTED.start, "_initialize"]) this.#sandbox.call(name);
+    if (input.kind === "start") this.#initialize();
     this.#sandbox.call(handler, ...argumentsOf(input, call.values));
     this.#sandbox.call("muchado_after_input");
     const { node, elapsedMilliseconds, effects } = call;
@@ -108,6 +112,12 @@ export class WasmNode {
     return [`(clock) = ${state.elapsedMilliseconds}`, ...lines].join("\n");
   }
 
+  /** `_initialize` runs the constructors. Without it, a module that exports them leaves that to its host. */
+  #initialize(): void {
+    this.#sandbox.call(EXPORTED.start);
+    this.#sandbox.call(this.#sandbox.exports("_initialize") ? "_initialize" : "__wasm_call_ctors");
+  }
+
   #unstarted(node: number): Omit<WasmState, "digest"> {
     return { node, elapsedMilliseconds: 0, snapshot: this.#sandbox.first };
   }
@@ -120,7 +130,7 @@ export class WasmNode {
 
   #begin(state: Omit<WasmState, "digest">, input?: Input): Call {
     this.#sandbox.restore(state.snapshot, this.#rounds);
-    this.#call = new Call(() => this.#sandbox.memory, state, input);
+    this.#call = new Call({ memory: () => this.#sandbox.memory, lost: this.lost }, state, input);
     return this.#call;
   }
 

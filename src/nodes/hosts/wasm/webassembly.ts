@@ -98,5 +98,6 @@ function outcomeOf(node: WasmNode, known: KnownStates, inputs: readonly Input[])
   const last = inputs.at(-1)!;
   const { after, effects } = node.step(place.state, last);
   known.add(place, last, after);
-  return { effects, observed: node.observe(after), dump: node.dump(after) };
+  const [observed, dump] = [node.observe(after), node.dump(after)];
+  return { effects, observed, dump, ...(node.lost.size > 0 && { lost: [...node.lost] }) };
 }

@@ -101,6 +101,12 @@ describe("values", () => {
     expect(corners.run([{ ...START, stored: { bytes: message } }])).toMatchObject({ effects: [{ message }] });
   });
 
+  test("are named as lost if a double has rounded them", () => {
+    const host = webassembly({ code: { files: [fixture("corners/corners.c")] } });
+    expect(host.run([START, timer("time")])).not.toHaveProperty("lost");
+    expect(host.run([START, timer("round")])).toHaveProperty("lost", [expect.stringMatching(/2\^53/)]);
+  });
+
   test("can be settings, lists and any JSON", () => {
     expect(corners.run([{ ...START, settings: { size: 4 } }])).toMatchObject({ effects: [{ result: 4 }] });
     expect(corners.run([START, { kind: "request", id: 2, request: ["put", "x"] }])).toMatchObject({
@@ -147,6 +153,7 @@ describe("preparing", () => {
     expect(corners.prepare!().files.map((file) => basename(file))).toEqual(["corners.c", "padded.h"]);
     expect(corners.prepare!().assumptions).toEqual([
       expect.stringMatching(/clock/),
+      expect.stringMatching(/open files/),
       expect.stringMatching(/random/),
       expect.stringMatching(/memory/),
     ]);

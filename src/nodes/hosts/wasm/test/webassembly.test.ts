@@ -17,6 +17,54 @@ test.for([
   expect(prepare).toThrow(message);
 });
 
+/** A module with a stack of 7 KB above its variables. Its constructor sets one of them, and its timer traps if that is set. */
+function smallModule(): Uint8Array {
+  const sized = (bytes: Iterable<number>): number[] => [[...bytes].length, ...bytes];
+  const section = (id: number, ...items: number[][]): number[] => [
+    id,
+    ...sized([items.length, ...items.flat()]),
+  ];
+  const named = (name: string, kind: number, index: number): number[] => [
+    ...sized(Buffer.from(name)),
+    kind,
+    index,
+  ];
+  const body = (...code: number[]): number[] => sized([0, ...code, 0x0b]);
+  const [variable, top, one] = [
+    [0x41, 0x80, 0x08],
+    [0x41, 0x80, 0xc0, 0x00],
+    [0x41, 1],
+  ];
+  const [load, store, trapIfSet] = [
+    [0x28, 2, 0],
+    [0x36, 2, 0],
+    [0x04, 0x40, 0x00, 0x0b],
+  ];
+  const functions = ["__wasm_call_ctors", "muchado_on_start", "muchado_on_timer"];
+  return Uint8Array.from([
+    ...Buffer.from("\0asm\x01\0\0\0"),
+    ...section(1, [0x60, 0, 0]),
+    ...section(3, [0], [0], [0]),
+    ...section(5, [0, 1]),
+    ...section(6, [0x7f, 1, ...top, 0x0b]),
+    ...section(
+      7,
+      named("memory", 2, 0),
+      named("__stack_pointer", 3, 0),
+      ...functions.map((name, i) => named(name, 0, i)),
+    ),
+    ...section(10, body(...variable, ...one, ...store), body(), body(...variable, ...load, ...trapIfSet)),
+  ]);
+}
+
+test("a module has its constructors run, and keeps the variables below a small stack", () => {
+  const outcome = webassembly({ code: smallModule() }).run([
+    { kind: "start", node: 0, nodes: 1, stored: {}, settings: {} },
+    { kind: "timer", name: "tick" },
+  ]);
+  expect(outcome).toHaveProperty("failure");
+});
+
 describe("an image of memory", () => {
   const image = new MemoryImage(new Uint8Array(8192).fill(1).buffer, { bottom: 6, top: 64 });
 
