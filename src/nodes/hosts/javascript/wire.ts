@@ -1,6 +1,7 @@
 /** Converts JavaScript's values to JSON and back. What JSON lacks becomes an object with one key, as in `{"$Map":[[1,2]]}`. */
 
 import { types } from "node:util";
+import { entry } from "../../../schema/plain/entry.ts";
 import type { Json } from "../host.ts";
 import { stampsOn } from "./graph/probe.ts";
 
@@ -10,12 +11,15 @@ type Class = { readonly name: string; readonly prototype: object };
 export class Unsendable extends Error {}
 
 const VIEWS = /^((Big)?(Int|Uint)\d+|Uint8Clamped|Float\d+)Array$/;
+const KEPT = /^(Map|Set|Date|(Array)?Buffer)$/;
 const ERRORS = { Error, RangeError, SyntaxError, TypeError };
 
 export class Wire {
   /** What has been left out since this was last cleared, as `Class.field`. */
   readonly lost = new Set<string>();
   readonly #classes: readonly Class[];
+  /** By their JSON, the classes of the instances that have been displayed. */
+  readonly #displayed = new Map<string, Set<string>>();
 
   constructor(classes: readonly Class[] = []) {
     this.#classes = classes;
@@ -52,6 +56,13 @@ export class Wire {
   #revive(tag: string, content: Json): unknown {
     const listed = this.#classes.find(({ name }) => name === tag);
     if (listed !== undefined) return Object.setPrototypeOf(this.#fields(content), listed.prototype);
+    if (tag === "extends") {
+      const [name, base] = content as readonly [string, Json];
+      return Object.setPrototypeOf(
+        this.decode(base),
+        this.#classes.find((one) => one.name === name)!.prototype,
+      );
+    }
     if (tag === "Object") return this.#fields(content);
     if (tag === "undefined") return undefined;
     if (tag === "Number") return Number(content);
@@ -79,7 +90,28 @@ export class Wire {
     if (at.around.includes(value)) throw new Unsendable(`${at.path} contains itself`);
     for (const name of lostFields(value, at.isForDisplay))
       this.lost.add(`${value.constructor?.name ?? "Object"}.${name}`);
-    return this.#encodeObject(value, { ...at, around: [...at.around, value] });
+    const json = this.#encodeObject(value, { ...at, around: [...at.around, value] });
+    return at.isForDisplay ? this.#withoutClass(value, json) : this.#withClass(value, json);
+  }
+
+  /** An instance of a subclass of `Error`, `Map` or the like has been written as one of that. */
+  #withClass(value: object, json: Json): Json {
+    const name = ownClassOf(value);
+    if (name === undefined) return json;
+    const listed = this.#classes.find(({ prototype }) => prototype === Object.getPrototypeOf(value));
+    if (listed === undefined) this.lost.add(`the class ${name}`);
+    return listed === undefined || `$${listed.name}` in (json as object)
+      ? json
+      : { $extends: [listed.name, json] };
+  }
+
+  /** Notices instances of different classes with one JSON, such as `new Lock("a")` and `new Unlock("a")`. */
+  #withoutClass(value: object, json: Json): Json {
+    const name = ownClassOf(value);
+    if (name === undefined) return json;
+    const names = entry(this.#displayed, JSON.stringify(json), () => new Set()).add(name);
+    if (names.size > 1) for (const one of names) this.lost.add(`the class ${one}`);
+    return json;
   }
 
   #encodeObject(value: object, at: Position): Json {
@@ -117,6 +149,17 @@ export class Wire {
       `${at.path} is an instance of ${name}; list \`classes: [${name}]\` in the harness, or convert it to plain data`,
     );
   }
+}
+
+/** The name of an object's class, unless decoding gives it that class anyway. */
+function ownClassOf(value: object): string | undefined {
+  const prototype = Object.getPrototypeOf(value);
+  if (prototype === null || prototype === Object.prototype || prototype === Array.prototype) return undefined;
+  const name = String(prototype.constructor?.name);
+  const isKept =
+    (KEPT.test(name) || VIEWS.test(name) || name in ERRORS) &&
+    Reflect.get(globalThis, name)?.prototype === prototype;
+  return isKept ? undefined : name;
 }
 
 /** The fields of an object that its JSON lacks. Its getters are lost only for display, which drops its class. */

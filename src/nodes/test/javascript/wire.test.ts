@@ -5,7 +5,11 @@ class Ask {
   readonly terms = new Set([1n]);
 }
 
-const wire = new Wire([Ask]);
+class NotLeader extends Error {}
+class Clock extends Map<number, number> {}
+class Log extends Array<number> {}
+
+const wire = new Wire([Ask, NotLeader, Clock, Log]);
 
 test.for<unknown>([
   { plain: [1, "a", null, true] },
@@ -15,6 +19,7 @@ test.for<unknown>([
   [Object.assign(new RangeError("far"), { code: 3 })],
   { $Map: [[1, 2]] },
   new Ask(),
+  [new NotLeader("ask n2"), new Clock([[1, 2]]), Log.of(1, 2)],
 ])("value %# survives JSON", (value) => {
   expect(wire.decode(JSON.parse(JSON.stringify(wire.encode(value, "it"))))).toStrictEqual(value);
 });
@@ -29,6 +34,15 @@ test("what is no data is refused by its path", () => {
   expect(() => wire.encode(loop, "it")).toThrow("it.next[0] contains itself");
   expect(() => wire.encode({ a: Promise.resolve() }, "it")).toThrow("it.a is a promise; await it first");
   expect(() => new Wire().encode(new Ask(), "it")).toThrow("it is an instance of Ask; list `classes: [Ask]`");
+});
+
+test("a class is named if a message loses it, or if nothing else tells two shown values apart", () => {
+  const plain = new Wire();
+  plain.encode([new NotLeader(), new RangeError(), new Map(), new Date(), Buffer.of(1)], "it");
+  plain.display([new Ask(), new Ask(), { terms: new Set([1]) }], "it");
+  expect([...plain.lost]).toEqual(["the class NotLeader"]);
+  plain.display(new (class Refuse extends Ask {})(), "it");
+  expect([...plain.lost].slice(1)).toEqual(["the class Ask", "the class Refuse"]);
 });
 
 test("values that are only shown lose their classes", () => {

@@ -61,6 +61,10 @@ describe("time", () => {
     expect(sent("arm", "fireLong", "fire")).toEqual(["interval 30"]);
   });
 
+  test("ends a delay beyond 31 bits after one millisecond, as Node does", () => {
+    expect(sent("arm", "armOverlong", "fire")).toEqual(["overlong"]);
+  });
+
   test("fires all timers that become due when it is advanced", () => {
     expect(sent("arm", "advance")).toEqual(["interval 10", "interval 20"]);
     expect(sent("arm", "advance", "advance")).toEqual([
@@ -126,6 +130,7 @@ test.for([
   ["makeServer", /^the node does real I\/O.* a server's listen at .*deeds\.ts:\d+/],
   ["write", /real I\/O.* fs\.writeFileSync at/],
   ["read", /real I\/O.* fs\.promises\.readFile at/],
+  ["hash", /real I\/O.* crypto\.subtle\.digest at .*deeds\.ts:\d+/],
   ["compress", /real I\/O.* \(ZLIB\) at .*deeds\.ts:\d+/],
   ["keep", /^the env of an earlier node is used/],
   ["drew", /timer `drew`, which the harness's `timers` lack; did you mean `draw`\?$/],
