@@ -22,10 +22,10 @@ import type { InternedType } from "../schema/types/interned.ts";
 import { checkedRun } from "./calls/checked-run.ts";
 import { UnreadFields } from "./calls/unread-fields.ts";
 import { type Delivery, deliveryType, type Local, LocalType, MAX_VALUES } from "./calls/values.ts";
+import { ANY_FIELD, fieldsReadBy } from "./fields-read.ts";
 import { DUMP_IS_WHOLE, type Host } from "./hosts/host.ts";
 import { boundsOf, checkOptions } from "./node-bounds.ts";
 import type { NodeOptions } from "./node-options.ts";
-import { mayReadRequests } from "./reads-requests.ts";
 import { RunningNodes } from "./running-nodes.ts";
 import type { World } from "./steps/cluster.ts";
 import { areLinearizable, requestsType } from "./steps/requests.ts";
@@ -74,7 +74,8 @@ function nodeSystem(options: NodeOptions, host: Host, bounds: Bounds, budgets: B
   const builtIn = builtInProperties(options, words, bounds);
   const properties = { ...builtIn, ...own };
   const replaced = Object.keys(own ?? {}).filter((name) => name in builtIn);
-  const world = worldOf(options, { bounds, budgets, properties, own }, inputs);
+  const read = fieldsReadBy(own ?? {});
+  const world = worldOf(options, { bounds, budgets, properties, read }, inputs);
   const comparesEntries = COMPARING_ENTRIES.some((name) => name in properties);
   const unread = comparesEntries ? new UnreadFields(world.requests.flat()) : undefined;
   const nodes = new RunningNodes(
@@ -88,7 +89,12 @@ function nodeSystem(options: NodeOptions, host: Host, bounds: Bounds, budgets: B
     .filter(([name]) => name === "crash" || name in budgets)
     .map(([name, fault]) => [name, { ...fault, budget: budgets[name] ?? 0 }]);
   const lacksDump = "digest" in started && started.digest === undefined;
-  const assumptions = [...(prepared?.assumptions ?? []), ...(host.isDeterministic ? [] : [SAME_TWICE])];
+  const assumptions = [
+    ...(prepared?.assumptions ?? []),
+    ...(host.isDeterministic ? [] : [SAME_TWICE]),
+    ...(world.requests.length > 1 ? [REQUESTS_IN_ORDER] : []),
+    ...(read.has(ANY_FIELD) && !world.isEveryMessageDue ? [NETWORK_UNREAD] : []),
+  ];
   const made = system(fields, () => ({
     init: actions.init,
     actions: actions.actions,
@@ -112,6 +118,10 @@ const NO_DUMP =
 const SYMMETRIC = "the nodes differ only in their numbers, so the first timer may as well fire at n1";
 const SAME_TWICE =
   "a node does the same whenever it gets the same inputs: no order of a hash map, clock, random number or thread has a say";
+const REQUESTS_IN_ORDER =
+  "a node takes each request before the next one is made: none is overtaken or lost on its way from the client";
+const NETWORK_UNREAD =
+  "the model's own properties do not look into the network, which lacks ignored messages";
 const SNAPSHOTS =
   "a node's snapshot holds just the committed entries that it replaces: only a list as `applied` would show that";
 const COMPARING_ENTRIES = ["agreement", "log-match", "committed-on-quorum", "refines-ado"];
@@ -174,11 +184,12 @@ function worldOf(
     readonly bounds: Bounds;
     readonly budgets: Bounds;
     readonly properties: Properties;
-    readonly own: Properties | undefined;
+    /** The fields of a state that the model's own properties read. */
+    readonly read: ReadonlySet<string>;
   },
   inputs: InternedType<Delivery>,
 ): World {
-  const { bounds, properties } = run;
+  const { bounds, properties, read } = run;
   const isAboutProgress = Object.values(properties).some(
     (one) => one && (one.kind === "atEnd" || isOfRuns(one)),
   );
@@ -194,8 +205,8 @@ function worldOf(
       return choices;
     }),
     canCrash: (run.budgets.crash ?? 0) > 0,
-    isEveryMessageDue: isAboutProgress || network === "channels",
-    isEveryRequestSeen: mayReadRequests(run.own ?? {}),
+    isEveryMessageDue: isAboutProgress || network === "channels" || read.has("network"),
+    isEveryRequestSeen: [...read].some((name) => name !== "nodes"),
     quorum: (options.quorum ?? majorityOf)(bounds.nodes!),
     reaccepts: options.reaccepts === true,
     isSymmetric: options.symmetric === true,

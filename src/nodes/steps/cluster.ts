@@ -26,7 +26,7 @@ export interface World extends ObserverRules {
   readonly isSymmetric: boolean;
   readonly canCrash: boolean;
   /**
-   * Whether it matters that a message does not arrive: on channels, and for properties of progress. Otherwise a message that stays
+   * Whether it matters that a message does not arrive: on channels, and for properties of progress or of the network. Otherwise a message that stays
    * behind stands for one that is never sent, or is received and ignored.
    */
   readonly isEveryMessageDue: boolean;

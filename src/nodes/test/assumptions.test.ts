@@ -74,7 +74,13 @@ describe("a primary that always sends its first command", () => {
 
   test("holds once it is mended, and names the further fields of its entries", async () => {
     const { holds, remarks } = await backup((value) => ({ value, size: 1 }), {}, true);
-    expect([holds, remarks]).toEqual([true, [expect.stringMatching(/^assumed: .* whatever their size$/)]]);
+    expect([holds, remarks]).toEqual([
+      true,
+      [
+        expect.stringMatching(/^assumed: a node takes each request/),
+        expect.stringMatching(/^assumed: .* whatever their size$/),
+      ],
+    ]);
   });
 
   test("may have any entries if no property compares them", async () => {

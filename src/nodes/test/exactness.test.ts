@@ -62,9 +62,32 @@ test("the verdict names what JSON has lost, a dump that comes late, and snapshot
 
 test("the verdict says that a property has replaced a built-in one", async () => {
   const { remarks } = await run(hostOf({}), {
-    properties: ({ always }) => ({ agreement: always(() => true) }),
+    properties: ({ always }) => ({ agreement: always((s) => s.nodes.values().length > 0) }),
   });
   expect(remarks).toEqual([expect.stringMatching(/^the built-in property agreement is not checked/)]);
+});
+
+test("the verdict says that requests keep their order", async () => {
+  expect((await run(hostOf({}), { request: 2 })).remarks).toEqual([
+    expect.stringMatching(/none is overtaken/),
+  ]);
+});
+
+test("a property that looks into the network sees ignored messages, or the verdict says that it may not", async () => {
+  const host = hostOf({
+    step: (_, { kind }, effects) =>
+      void (kind === "request" && effects.push({ kind: "send", to: 0, message: 1 })),
+    dump: () => "",
+  });
+  // Only JavaScript can, since the type of a state has no network.
+  const isQuiet = ({ network }: { network?: { get(node: number): unknown[] } }) =>
+    network!.get(0).length === 0;
+  const seeing = await run(host, { properties: ({ always }) => ({ quiet: always(isQuiet as never) }) });
+  expect(seeing.verdict).toBe("violated");
+  const { remarks } = await run(host, {
+    properties: ({ always }) => ({ quiet: always((s) => isQuiet(s as never)) }),
+  });
+  expect(remarks).toEqual([expect.stringMatching(/do not look into the network/)]);
 });
 
 const ANSWERED: Partial<NodeOptions> = {

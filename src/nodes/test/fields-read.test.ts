@@ -1,0 +1,19 @@
+import { expect, test } from "vitest";
+import { vocabulary } from "../../model/model.ts";
+import { fieldsReadBy } from "../fields-read.ts";
+
+test.each([
+  ["always((s) => s.nodes.length > 0)", "nodes"],
+  ["always(({ nodes }) => nodes.length > 0)", "nodes"],
+  ["alwaysEach(2, (s, at) => s.nodes.get(at).term > 0)", "nodes"],
+  ["step((was, now) => was.nodes === now.nodes)", "nodes"],
+  ["always((s) => s.requests.length > 0)", "requests"],
+  ["always(({ nodes, ...rest }) => rest.requests.length > 0)", "nodes *"],
+  ["always((s) => Boolean(s))", "*"],
+  ["always((s) => Boolean({ nodes: s }))", "*"],
+  ["step((was, now) => was.nodes === now.requests)", "nodes requests"],
+  ["leadsTo((s) => s.requests.length > 0, (s) => s.nodes.length > 0)", "nodes requests"],
+])("%s reads %s", (code, names) => {
+  const own = new Function(...Object.keys(vocabulary), `return ${code};`)(...Object.values(vocabulary));
+  expect(fieldsReadBy({ own })).toEqual(new Set(names.split(" ")));
+});
