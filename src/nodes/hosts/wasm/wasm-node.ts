@@ -58,8 +58,6 @@ export class WasmNode {
       sandbox.exports(FINGERPRINT) && "the harness's fingerprint shows the whole state of a node",
       this.#omit.length > 0 && `the omitted fields hold no state of a node: ${this.#omit.join(", ")}`,
       sandbox.imports("clock_time_get") && "a node's clock moves only when the harness advances it",
-      sandbox.imports("path_open") &&
-        "the code does the same where it can open files; here that always fails",
       sandbox.imports("random_get") && "other random numbers than the host's lead to no other behaviour",
     ].filter((assumption) => assumption !== false);
   }

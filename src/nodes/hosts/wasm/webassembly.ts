@@ -33,6 +33,10 @@ const CACHE_BYTES = 64 * 2 ** 20;
 const ASSUMPTION_OF_RUST =
   "the Rust code was built with overflow checks and debug assertions, or none of them would fail";
 
+/** The standard libraries return an error without asking the host, and the code may ignore that. */
+const ASSUMPTION_OF_SYSTEM =
+  "the code does the same where it can open files and start threads; here both fail";
+
 const ASSUMPTION_OF_MEMORY =
   "the code uses no memory that is unset, freed or beyond its block, and does the same without its assertions and with 64-bit pointers";
 
@@ -57,6 +61,7 @@ export function webassembly(options: WebAssemblyOptions): Host {
     const node = new WasmNode(module, Math.min(MAX_ROUNDS, Math.ceil(callSeconds * ROUNDS_PER_SECOND)), omit);
     const assumptions = [
       ...node.assumptions,
+      ASSUMPTION_OF_SYSTEM,
       ASSUMPTION_OF_MEMORY,
       ...(isOfRust(module) ? [ASSUMPTION_OF_RUST] : []),
     ];

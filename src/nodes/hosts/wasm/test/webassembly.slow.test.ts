@@ -153,12 +153,13 @@ describe("preparing", () => {
     expect(corners.prepare!().files.map((file) => basename(file))).toEqual(["corners.c", "padded.h"]);
     expect(corners.prepare!().assumptions).toEqual([
       expect.stringMatching(/clock/),
-      expect.stringMatching(/open files/),
       expect.stringMatching(/random/),
+      expect.stringMatching(/files and start threads/),
       expect.stringMatching(/memory/),
     ]);
     expect(cpp.prepare!().assumptions).toEqual([
       expect.stringMatching(/fingerprint/),
+      expect.stringMatching(/files and start threads/),
       expect.stringMatching(/memory/),
     ]);
   });
