@@ -65,7 +65,9 @@ export class Machine {
     installHook(exports, (first, second, event) => this.#heap.notice(event, first, second));
     this.#rounds = exports[EXPORTED.rounds] as WebAssembly.Global;
     this.#rounds.value = MAX_ROUNDS;
-    for (const name of [EXPORTED.start, "_initialize"]) (exports[name] as Handler | undefined)?.();
+    // A module without `_initialize` may export its constructors, and leave them to its host.
+    const constructors = "_initialize" in exports ? "_initialize" : "__wasm_call_ctors";
+    for (const name of [EXPORTED.start, constructors]) (exports[name] as Handler | undefined)?.();
     this.debug = debugInfoOf(module) ?? selfDescribedStructs(exports, (place) => textAt(view(), place));
     this.#hidden = new HiddenState({ exports, outline, debug: this.debug, heap: this.#heap });
     this.#heap.seal();
