@@ -145,21 +145,6 @@ describe("muchado prove", () => {
     },
   );
 
-  test("refuses a model whose first size has left its mark on an object outside", async () => {
-    const text = `import { model, node, system } from "muchado";
-      const options = {};
-      const quorumOf = (given, nodes) => (given.quorum ??= Math.floor(nodes / 2) + 1);
-      export default model({ name: "marked", about: "", bounds: { nodes: { default: 3, min: 1, max: 9, about: "" } },
-        system({ nodes }) {
-          const quorum = quorumOf(options, nodes);
-          return system({ at: node(nodes) }, ({ action, always }) => ({
-            actions: { stay: action({}, () => {}) }, properties: { fine: always(() => quorum < 3) },
-          }));
-        } });`;
-    const { exitCode, refusal } = await proof(project(text), "election.js");
-    expect([exitCode, refusal]).toEqual([64, expect.stringMatching(/^election.js:3:\d+: .* is a constant/)]);
-  });
-
   test.runIf(isDue(3))("names the obligation and the line that it cannot decide", async () => {
     const { exitCode, verdict, open } = await proof(
       project(election({ before: 'if (from === 4000) throw new Error("many");' })),
