@@ -43,7 +43,8 @@ export function destructure(pattern: Pattern, value: Value, to: Destination): vo
       const items = itemsOf(value);
       const { version } = items;
       for (const [i, element] of pattern.elements.entries()) {
-        if (items.hasChangedSince(version))
+        // The items of a part of the state are a copy, which does not see later writes.
+        if (items.source !== undefined && items.hasChangedSince(version))
           refuse("this changes the array that it takes apart: take apart a copy, such as values()");
         if (element?.type === "RestElement") destructure(element.argument, slice(items, literal(i)), to);
         else if (element) destructure(element, items.at(literal(i)), to);
