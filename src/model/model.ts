@@ -1,8 +1,8 @@
 /** Defines models. A model maps bounds to a system: a state schema, actions, faults with budgets, and properties. */
 
-import { requireNamed, requireNoMore, requireOptions } from "../schema/arguments.ts";
+import { ONE_OBJECT, requireFlag, requireNamed, requireNoMore, requireOptions } from "../schema/arguments.ts";
 import type { Domain } from "../schema/domain.ts";
-import { requireArity } from "../schema/drafts/callbacks.ts";
+import { requireArity, requirePrinter, requireWholeChoice } from "../schema/drafts/callbacks.ts";
 import { isCallback, show } from "../schema/drafts/errors.ts";
 import type { AnyType, ValueOf } from "../schema/drafts/type.ts";
 import type { AnyFunction } from "../schema/plain/function-source.ts";
@@ -184,12 +184,12 @@ export const vocabulary: Vocabulary<unknown> = {
       throw new TypeError("an action has no budget: one that has is a fault(…)");
     const { fair, per } = requireOptions("an action", options, ["fair", "per"]);
     requireNoMore("action(parameters, body, options)", more, ONE_OBJECT);
-    return { parameters, body: asBody(body), ...(fair && { fair }), ...(per && { per }) };
+    return { parameters, body: asBody(body, parameters), ...(fair && { fair }), ...(per && { per }) };
   },
   fault(parameters, body, options = {}, ...more) {
     const { budget = 1 } = requireOptions("a fault", options, ["budget"]);
     requireNoMore("fault(parameters, body, options)", more, ONE_OBJECT);
-    return { parameters, body: asBody(body), budget };
+    return { parameters, body: asBody(body, parameters), budget };
   },
   always(test, options, ...more) {
     requireNoMore("always(test, options)", more, "join tests by &&");
@@ -207,7 +207,7 @@ export const vocabulary: Vocabulary<unknown> = {
   alwaysEach(parts, test, options = {}, ...more) {
     requireNoMore("alwaysEach(parts, test, options)", more, "join tests by &&");
     const { isStable = false } = requireOptions("a property", options, ["isStable"]);
-    if (typeof isStable === "string") throw new TypeError("isStable is a text: write true or false");
+    requireFlag("isStable", isStable);
     if (!Number.isSafeInteger(parts) || parts < 0)
       throw new TypeError(
         "alwaysEach takes the number of its parts: write alwaysEach(3, …) or alwaysEach(client.size, …)",
@@ -238,22 +238,23 @@ export const vocabulary: Vocabulary<unknown> = {
     if (typeof choose !== "function" || typeof print !== "function")
       throw new TypeError("chosen takes a function of the state, and perhaps one that prints a value");
     requireNoMore("chosen(choose, print)", more, "filter within the first function");
+    requirePrinter(print, "the second function of chosen");
     return new Chosen(choose, print);
   },
   refines(specification, view, ...more) {
     requireArity(view, 1, "a view", "the state");
     requireArity(specification?.explain, 2, "explain", "the views before and after", "explain");
-    for (const name of ["initial", "invariant"] as const)
+    for (const name of ["initial", "invariant", "print", "tree"] as const)
       requireArity(specification?.[name], 1, `a specification's ${name}`, "one view", name);
     return only("refines(specification, view)", more, { kind: "refines", specification, view });
   },
 };
 
-const ONE_OBJECT = "put all options into one object";
 const INDEPENDENT = "compare parameters with each other in the body";
 
-function asBody<B extends AnyFunction>(body: B): B {
+function asBody<B extends AnyFunction>(body: B, parameters: Parameters): B {
   requireArity(body, 2, "a body", "the state and one object with all parameters: write (s, { a, b }) => …");
+  requireWholeChoice(body, Object.keys(parameters ?? {}));
   requireStateKept(body);
   return declared(body);
 }
@@ -370,7 +371,11 @@ export interface Model<B extends string = string, Choices = unknown> {
 /** Declares a model. Returns its argument, and infers its type. */
 export const model = <const B extends string, Choices = unknown>(
   parts: Model<B, Choices>,
-): Model<B, Choices> => parts;
+  ...more: []
+): Model<B, Choices> => {
+  requireNoMore("model(parts)", more, ONE_OBJECT);
+  return parts;
+};
 
 /** Invalid bounds. The message names them and the allowed values. */
 export class BoundsError extends RangeError {

@@ -3,7 +3,7 @@
 import { isCallback, show } from "./drafts/errors.ts";
 import type { AnyType } from "./drafts/type.ts";
 import { equal } from "./equal.ts";
-import { nearestTo } from "./plain/suggestion.ts";
+import { didYouMean, nearestTo } from "./plain/suggestion.ts";
 
 /** Returns `type`.  @throws TypeError if `call` got an extra argument that differs from the type's initial value */
 export function withoutInitial<T extends AnyType>(call: string, type: T, more: readonly unknown[]): T {
@@ -22,15 +22,27 @@ export function requireNoMore(call: string, more: readonly unknown[], advice: st
   throw new TypeError(`${call} takes no further argument: ${advice}`);
 }
 
+/** The advice for a call that got options in several arguments. */
+export const ONE_OBJECT = "put all options into one object";
+
 /** Returns `limit`.  @throws TypeError unless it is a number from 0 */
 export function requireLimit(what: string, limit: number): number {
   if (limit >= 0) return limit;
   throw new TypeError(`${what} is ${show(limit)}: write a number from 0, such as 3`);
 }
 
-/** @throws TypeError if a name in `options` looks like a misspelling of a `known` one that is absent */
+/** @throws TypeError for a text such as "false", which would count as true */
+export function requireFlag(what: string, flag: unknown): void {
+  if (typeof flag === "string") throw new TypeError(`${what} is a text: write true or false`);
+}
+
+/**
+ * For options among which the caller may keep names of its own.
+ * @throws TypeError if a name looks like a misspelling of a `known` one that is absent
+ */
 export function requireSpelling(what: string, options: object, known: readonly string[]): void {
-  const absent = known.filter((name) => !(name in Object(options)));
+  requireObject(what, options, known);
+  const absent = known.filter((name) => !(name in options));
   for (const name of Object.keys(options).filter((name) => !known.includes(name))) {
     const meant = nearestTo(name, absent);
     if (meant !== undefined) throw new TypeError(`${name} is no option of ${what}: write ${meant}`);
@@ -39,15 +51,23 @@ export function requireSpelling(what: string, options: object, known: readonly s
 
 /** Returns `options`.  @throws TypeError unless it is an object with only `known` names */
 export function requireOptions<O extends object>(what: string, options: O, known: readonly string[]): O {
-  if (typeof options !== "object" || options === null) {
-    const given = typeof options === "function" ? "a function" : show(options);
-    throw new TypeError(`the options of ${what} are ${given}: write { ${known[0]}: … }, or leave them out`);
-  }
+  requireObject(what, options, known);
   const stray = Object.keys(options).find((name) => !known.includes(name));
   if (stray === undefined) return options;
-  throw new TypeError(
-    `${stray} is no option of ${what}, which has ${known.join(known.length > 2 ? ", " : " and ")}`,
-  );
+  const all = known.join(known.length > 2 ? ", " : " and ");
+  throw new TypeError(`${stray} is no option of ${what}, which has ${all}${suggestionFor(stray, known)}`);
+}
+
+/** The end of a message about an unknown name; empty if no `known` one is near it. */
+export function suggestionFor(stray: string, known: readonly string[]): string {
+  const suggestion = didYouMean(stray, known);
+  return suggestion === undefined ? "" : `; ${suggestion}`;
+}
+
+function requireObject(what: string, options: unknown, known: readonly string[]): void {
+  if (typeof options === "object" && options !== null) return;
+  const given = typeof options === "function" ? "a function" : show(options);
+  throw new TypeError(`the options of ${what} are ${given}: write { ${known[0]}: … }, or leave them out`);
 }
 
 /** Returns `named`.  @throws TypeError if its entries are not properties, as in a `Map` */

@@ -1,6 +1,15 @@
 /** The functions with which a model declares the types of its state: `range`, `record`, `set`, `messages` and others. */
 
-import { requireLimit, requireNamed, requireNoMore, requireOptions, withoutInitial } from "./arguments.ts";
+import {
+  ONE_OBJECT,
+  requireLimit,
+  requireNamed,
+  requireNoMore,
+  requireOptions,
+  requireSpelling,
+  withoutInitial,
+} from "./arguments.ts";
+import { requireArity, requirePrinter } from "./drafts/callbacks.ts";
 import { isCallback, show } from "./drafts/errors.ts";
 import { type AnyType, type DraftOf, type Place, Scalar, type ValueOf } from "./drafts/type.ts";
 import { CellsPlace, RowsPlace } from "./types/array.ts";
@@ -134,14 +143,26 @@ export const volatile = <T extends AnyType>(type: T, ...more: []): Volatile<T> =
 export const interned = <V>(
   first: V,
   options: { capacity?: number; print?: (value: V) => string; ids?: IdsWithin<V> } = {},
+  ...more: []
 ): InternedType<V> => {
+  requireNoMore("interned(first, options)", more, ONE_OBJECT);
   const {
     capacity = 2 ** 20,
     print = show,
     ids,
   } = requireOptions("interned", options, ["capacity", "print", "ids"]);
+  requirePrinter(print, "the print of interned", "print");
+  if (ids) requireIds(ids);
   return new JsonType(first, requireLimit("the capacity of interned", capacity), print, ids);
 };
+
+function requireIds<V>(ids: IdsWithin<V>): void {
+  requireSpelling("ids", ids, ["of", "rename", "signOf"]);
+  if (!(ids.of instanceof Scalar) || typeof ids.rename !== "function")
+    throw new TypeError("ids needs a type and a function: write { of: client, rename: (value, image) => … }");
+  requireArity(ids.rename, 2, "rename", "a value and the image of each id", "rename");
+  requireArity(ids.signOf, 2, "signOf", "a value and an id", "signOf");
+}
 
 type ArrayOf<T extends AnyType> =
   T extends Scalar<unknown> ? CellsPlace<ValueOf<T>> : RowsPlace<ValueOf<T>, DraftOf<T>>;
@@ -203,6 +224,8 @@ export function messages<const M extends MessageTypes>(
   ...more: []
 ): Messages<M> {
   requireNoMore("messages(types, capacities)", more, NO_OPTIONS);
+  // Models may share their capacities, so one for an absent type is no mistake by itself.
+  requireSpelling("messages", capacity, Object.keys(types));
   const stray = Object.entries(capacity).find(
     ([name, most]) => !(name in types) && typeof (most ?? 0) !== "number",
   );

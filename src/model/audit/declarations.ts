@@ -1,16 +1,24 @@
 /** Validates the declarations of a model at run time, because it may not have been type-checked. */
 
-import { requireNamed } from "../../schema/arguments.ts";
+import { requireFlag, requireNamed, requireSpelling, suggestionFor } from "../../schema/arguments.ts";
+import { requireArity, requireNoAction } from "../../schema/drafts/callbacks.ts";
 import { kindOf, noField } from "../../schema/drafts/errors.ts";
-import { nearestTo } from "../../schema/plain/suggestion.ts";
 import { declarationOf } from "../declared.ts";
 import type { Action, Bound, Fault, Model, System } from "../model.ts";
 import type { Property, Specification } from "../property.ts";
 
-const KINDS: readonly Property<unknown>["kind"][] = [
-  ...(["always", "atEnd", "sometimes", "step", "refines"] as const),
-  ...(["eventually", "leadsTo", "infinitelyOften", "stable"] as const),
-];
+/** What each kind of property has besides its `kind`. */
+const PROPERTY: { readonly [P in Property<unknown> as P["kind"]]: Names<P> } = {
+  always: ["test", "parts", "isStable"],
+  atEnd: ["test"],
+  sometimes: ["test"],
+  step: ["test"],
+  refines: ["specification", "view"],
+  eventually: ["test"],
+  leadsTo: ["from", "test"],
+  infinitelyOften: ["test"],
+  stable: ["test"],
+};
 
 type Names<T> = readonly (keyof T & string)[];
 
@@ -71,10 +79,14 @@ function checkAll(declared: Model, system: System<unknown> | undefined): void {
   requireKnown(model, "the model", declared, MODEL);
   if (![undefined, "violated"].includes(declared.expected))
     refuse(model, `expected is ${JSON.stringify(declared.expected)}: write "violated", or leave it out`);
-  for (const [name, bound] of Object.entries(requireNamed(`${model}: its bounds`, declared.bounds)))
+  for (const [name, bound] of Object.entries(requireNamed(`${model}: its bounds`, declared.bounds))) {
     requireKnown(model, `bound ${name}`, bound, BOUND);
+    for (const flag of ["runsOut", "isFree"] as const)
+      requireFlag(`${model}: ${flag} of ${name}`, bound[flag]);
+  }
   if (typeof system !== "object") refuse(model, `its system is ${kindOf(system)}: return system(state, …)`);
   requireKnown(model, "the system", system, SYSTEM);
+  checkOthers(model, system);
   const { init, actions, faults = {}, properties = {}, extraProperties = {} } = system;
   if (actions === undefined) refuse(model, "it has no actions");
   for (const [what, named] of Object.entries({ actions, faults, properties, extraProperties }))
@@ -91,6 +103,7 @@ function checkAll(declared: Model, system: System<unknown> | undefined): void {
   )) {
     if (typeof test !== "function")
       refuse(model, `conjunct ${name} is ${kindOf(test)}: write ${name}: (s) => …, without always`);
+    requireArity(test, 1, `${model}: conjunct ${name}`, "the state", name);
     if (Object.hasOwn({ ...properties, ...extraProperties }, name))
       refuse(model, `${name} is both a property and a conjunct: rename one of them`);
   }
@@ -104,42 +117,71 @@ function checkAll(declared: Model, system: System<unknown> | undefined): void {
     if (typeof parameters !== "object" || typeof body !== "function")
       refuse(model, `${name} needs parameters, if only {}, and a body: write ${word}({}, (s) => { … })`);
     requireNamed(`${model}: the parameters of ${name}`, parameters);
+    requireFlag(`${model}: mayBeAbsent of ${name}`, declaration.mayBeAbsent);
     checkFairness(model, name, declaration as Action<unknown>);
   };
   if (init !== undefined) check("init", "action", init);
+  // An action that starts the system anew may be its init too.
+  if (init?.fair !== undefined && !Object.values(actions).includes(init))
+    refuse(model, "init cannot be fair: every run begins with it", init.body);
   for (const [name, action] of Object.entries(actions)) check(`action ${name}`, "action", action);
   for (const [name, fault] of Object.entries(faults)) check(`fault ${name}`, "fault", fault);
-  for (const [name, property] of Object.entries({ ...properties, ...extraProperties })) {
-    const what = `property ${name} is ${kindOf(property)}`;
-    if (!KINDS.includes(property?.kind))
-      refuse(model, `${what}: write always((s) => …), or another sort of property`);
-    if (property.kind !== "refines") continue;
-    checkSpecification(model, name, property.specification);
-    const { outcomes = {}, witnesses = [] } = property.specification;
-    const steps = [...Object.keys(actions), ...Object.keys(faults)];
-    const stray = Object.keys(outcomes).find((action) => !steps.includes(action));
-    if (stray !== undefined)
-      refuse(
-        model,
-        `property ${name}: ${stray} is listed under outcomes, but is not an action; there are ${steps.join(", ")}`,
-      );
-    const unseen = witnesses.find((event) => Object.values(outcomes).includes(event));
-    if (unseen !== undefined)
-      refuse(
-        model,
-        `property ${name}: ${unseen} is an outcome, which changes nothing: it cannot be among the witnesses`,
-      );
+  const steps = [...Object.keys(actions), ...Object.keys(faults)];
+  for (const [name, property] of Object.entries({ ...properties, ...extraProperties }))
+    checkProperty(model, `property ${name}`, property, steps);
+}
+
+/** Checks the functions and flags beside the actions and properties, which only some commands use. */
+function checkOthers(model: string, system: System<unknown>): void {
+  requireFlag(`${model}: isPure`, system.isPure);
+  for (const name of ["objects", "cost"] as const)
+    requireArity(system[name], 1, `${model}: ${name}`, "the state", name);
+  for (const [path, isDead] of Object.entries(requireNamed(`${model}: its dead values`, system.dead ?? {}))) {
+    const what = `dead["${path}"]`;
+    const indices = path.split("[*]").length - 1;
+    requireArity(isDead, indices + 2, `${model}: ${what}`, "the state, the indices and a message", path);
   }
 }
 
-/** A specification may have members of its own, so only a name that looks like a misspelling is refused. */
-function checkSpecification(model: string, property: string, specification: Specification<unknown>): void {
-  const absent = OPTIONAL_IN_SPECIFICATION.filter((name) => !(name in specification));
-  for (const name of Object.keys(specification)) {
-    const meant = nearestTo(name, absent);
-    if (meant !== undefined)
-      refuse(model, `property ${property}: its specification has ${name}, which is not used: write ${meant}`);
-  }
+/** @param steps the names of the actions and faults */
+function checkProperty(
+  model: string,
+  name: string,
+  property: Property<unknown>,
+  steps: readonly string[],
+): void {
+  if (!Object.hasOwn(PROPERTY, property?.kind))
+    refuse(model, `${name} is ${kindOf(property)}: write always((s) => …), or another sort of property`);
+  if ("fair" in property) refuse(model, `${name} cannot be fair: give fairness to actions`, property);
+  // A text may describe the property, and asks nothing of the check.
+  const asked = Object.entries(property).filter(([, value]) => typeof value !== "string");
+  requireKnown(model, name, Object.fromEntries(asked), PROPERTY[property.kind]);
+  if (property.kind === "step") requireNoAction(property.test, `${model}: ${name}`, steps);
+  if (property.kind === "refines") checkSpecification(model, name, property.specification, steps);
+}
+
+function checkSpecification(
+  model: string,
+  name: string,
+  specification: Specification<unknown>,
+  steps: readonly string[],
+): void {
+  const { explain, outcomes = {}, witnesses = [] } = specification;
+  requireSpelling(`the specification of ${name}`, specification, OPTIONAL_IN_SPECIFICATION);
+  requireNoAction(explain, `${model}: explain of ${name}`, steps);
+  const stray = Object.keys(outcomes).find((action) => !steps.includes(action));
+  if (stray !== undefined)
+    refuse(
+      model,
+      `${name}: ${stray} is listed under outcomes, but is not an action; there are ${steps.join(", ")}`,
+    );
+  if (!Array.isArray(witnesses)) refuse(model, `${name}: witnesses must be a list of events`);
+  const unseen = witnesses.find((event) => Object.values(outcomes).includes(event));
+  if (unseen !== undefined)
+    refuse(
+      model,
+      `${name}: ${unseen} is an outcome, which changes nothing: it cannot be among the witnesses`,
+    );
 }
 
 function checkFairness(model: string, name: string, { fair, per, parameters }: Action<unknown>): void {
@@ -159,7 +201,10 @@ function checkFairness(model: string, name: string, { fair, per, parameters }: A
 
 function requireKnown(model: string, what: string, given: object, names: readonly string[]): void {
   const stray = Object.keys(given).find((name) => !names.includes(name));
-  if (stray !== undefined) throw noField(model, stray, what, names);
+  if (stray === undefined) return;
+  const error = noField(model, stray, what, names);
+  error.message += suggestionFor(stray, names);
+  throw error;
 }
 
 function refuse(model: string, what: string, culprit?: unknown): never {

@@ -49,6 +49,14 @@ export function parameterOf(code: AnyFunction, position: number): Parameter | un
   return { pattern, uses: parts.flatMap((part) => usesIn(part, syntax as AnyNode, pattern.name)) };
 }
 
+/** The expression that a function returns at its end, if it has one. It loads the parser too. */
+export function resultOf(code: AnyFunction): AnyNode | undefined {
+  const body = syntaxOf(sourceOf(code))?.body;
+  if (body?.type !== "BlockStatement") return body;
+  const last = body.body.at(-1);
+  return last?.type === "ReturnStatement" ? (last.argument ?? undefined) : undefined;
+}
+
 function syntaxOf(source: string): FunctionNode | undefined {
   const { parseExpressionAt } = createRequire(import.meta.url)("acorn") as typeof import("acorn");
   // A method is an expression only within an object.

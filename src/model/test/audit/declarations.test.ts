@@ -80,7 +80,7 @@ test.each<[string, (words: Vocabulary<unknown>) => object]>([
     ({ alwaysEach }) => ({ properties: { p: loosely(alwaysEach, [0, 1], yes) } }),
   ],
   [
-    "has invariants, which is not used: write invariant",
+    "invariants is no option of the specification of property",
     ({ refines }) => ({ properties: { p: loosely(refines, { events: [], invariants: yes }, yes) } }),
   ],
 ])("A system is refused: %s", (message, parts) => {
