@@ -14,27 +14,21 @@ import {
   system,
   type Vocabulary,
 } from "../model/model.ts";
+import { ONE_OBJECT, requireNoMore } from "../schema/arguments.ts";
 import { handlesOutOfRange } from "../schema/drafts/errors.ts";
 import type { AnyType } from "../schema/drafts/type.ts";
 import { asDomain, received } from "../schema/received.ts";
-import {
-  array,
-  type Bags,
-  type Fields,
-  interned,
-  type Messages,
-  type MessageTypes,
-} from "../schema/schema.ts";
+import { array, type Fields, interned, type Messages, type MessageTypes } from "../schema/schema.ts";
 import type { RecordPlace } from "../schema/types/record.ts";
 import type { RecordValueType } from "../schema/types/record-values.ts";
 import type { SetPlace } from "../schema/types/set.ts";
 import type { NodeType } from "../schema/types/values.ts";
 import { unwrapped } from "../schema/types/wide.ts";
 import { argumentCalls, type CallOf, type Choice, messageCalls } from "./choice-calls.ts";
-import { codeDigest, compile, type Sources } from "./compile.ts";
+import { codeDigest, compile } from "./compile.ts";
+import { type CompiledNodes, checkCompiledNodes } from "./compiled-nodes.ts";
 import { type CrashPoint, crashPrefixesOf, showPoint } from "./crash-point.ts";
 import { durableFields } from "./durable-fields.ts";
-import type { Host } from "./host.ts";
 import { NodePlace, packedBitsOf } from "./node-place.ts";
 import { type Effect, type HandlerCall, NOTHING, type NodeDrafts, NodeRunner } from "./node-runner.ts";
 import { NodeSteps } from "./node-steps.ts";
@@ -46,30 +40,7 @@ import { fieldWarnings, sourceWarnings } from "./widths/width-warnings.ts";
 
 export type { Replacement } from "../toolchain/sources.ts";
 export type { Sources } from "./compile.ts";
-
-/** The code, the state and the network of a system of compiled nodes. */
-export interface CompiledNodes<F extends Fields, M extends MessageTypes> {
-  /** C sources, or a module of another language. */
-  readonly code: Sources | Uint8Array;
-  readonly nodes: NodeType;
-  /** The name of the struct that holds a node's state; `node` by default. */
-  readonly struct?: string;
-  /** Its fields. Those marked `volatile` are lost in a crash. */
-  readonly state: F;
-  /** Fields that are constant for each node: `{ id: (node) => node }`. */
-  readonly fixed?: { readonly [field: string]: (node: number) => number };
-  /**
-   * The messages, named after their structs. If the struct lacks the field `to`, it is the first argument of the sending
-   * function. If it lacks the field `from`, the handler gets it after the message.
-   */
-  readonly network: Messages<M> | Bags<M>;
-  /** The message type that each imported function sends. By default, `send_vote` sends a `vote`. */
-  readonly senders?: { readonly [name: string]: keyof M & string };
-  /** The imported function that stores part of the state, given its address and size; `persist` by default. */
-  readonly persist?: string;
-  /** Other functions that the code imports. They may depend only on their arguments. */
-  readonly host?: Host;
-}
+export type { CompiledNodes } from "./compiled-nodes.ts";
 
 /** The fields of a state of compiled nodes. */
 export type CompiledFields<F extends Fields, M extends MessageTypes> = {
@@ -116,13 +87,21 @@ interface Draft {
 export function compiledSystem<const F extends Fields, const M extends MessageTypes>(
   compiled: CompiledNodes<F, M>,
   parts: (words: CompiledVocabulary<CompiledState<F, M>, M>) => Parts<CompiledState<F, M>>,
+  ...more: []
 ): System<CompiledState<F, M>> {
+  requireNoMore(
+    "compiledSystem(nodes, parts)",
+    more,
+    "return the actions, faults and properties from one function",
+  );
   const nodes = new CompiledNodeActions(compiled as unknown as CompiledNodes<Fields, MessageTypes>);
   return system(nodes.fields as never, (words: Vocabulary<never>) => {
     const made = parts({ ...words, ...nodes.words(words as never) } as never);
     return nodes.complete(made as never, words) as never;
   }) as never;
 }
+
+const FAIR_CALL = 'for fairness, write { ...action, fair: "weak" }';
 
 class CompiledNodeActions {
   readonly fields: Fields;
@@ -148,6 +127,7 @@ class CompiledNodeActions {
   readonly #calls: { readonly parameters: Parameters; readonly callOf: CallOf }[] = [];
 
   constructor(compiled: CompiledNodes<Fields, MessageTypes>) {
+    checkCompiledNodes(compiled);
     const { code, nodes, state, network } = compiled;
     this.#compiled = compiled;
     const node = new NodePlace(state);
@@ -225,7 +205,8 @@ class CompiledNodeActions {
 
   words({ chosen, fault }: Vocabulary<unknown>): object {
     return {
-      receives: (type: string): Call => {
+      receives: (type: string, ...more: []): Call => {
+        requireNoMore("receives(type)", more, FAIR_CALL);
         const fields = this.#messages[type];
         if (fields === undefined)
           throw new TypeError(
@@ -240,14 +221,18 @@ class CompiledNodeActions {
           callsOf: messageCalls,
         };
       },
-      called: (parameters: Parameters = {}): Call => ({
-        parameters: { at: this.#nodes, ...parameters },
-        given: Object.keys(parameters).filter((name) => name !== "at"),
-        receives: undefined,
-        body: () => false,
-        callsOf: (name) => argumentCalls(name, parameters, this.#runner.machine.debug),
-      }),
-      crash: (restart: string, options?: { budget?: number }) => {
+      called: (parameters: Parameters = {}, ...more: []): Call => {
+        requireNoMore("called(parameters)", more, FAIR_CALL);
+        return {
+          parameters: { at: this.#nodes, ...parameters },
+          given: Object.keys(parameters).filter((name) => name !== "at"),
+          receives: undefined,
+          body: () => false,
+          callsOf: (name) => argumentCalls(name, parameters, this.#runner.machine.debug),
+        };
+      },
+      crash: (restart: string, options?: { budget?: number }, ...more: []) => {
+        requireNoMore("crash(restart, options)", more, ONE_OBJECT);
         this.#restartNames.push(restart);
         const point = Object.assign(
           chosen(

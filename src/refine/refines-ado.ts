@@ -20,7 +20,8 @@ import {
 } from "../ado/ado-r.ts";
 import { drawTree } from "../ado/tree.ts";
 import type { Explanation, Specification } from "../model/property.ts";
-import { requireSpelling } from "../schema/arguments.ts";
+import { ONE_OBJECT, requireNoMore, requireSpelling } from "../schema/arguments.ts";
+import { requireArity } from "../schema/drafts/callbacks.ts";
 import { isSameData } from "../schema/plain/same.ts";
 import { type AdoView, type Answered, requireAdoView, wrongCommit } from "./ado-view.ts";
 
@@ -40,8 +41,12 @@ export interface RefinesAdoOptions extends AdoROptions {
  * or push is also a `LatePull` or `LatePush` if a later round already exists. That is legal, but ADO-21 cannot follow
  * it step by step, because its owners are pre-empted permanently.
  */
-export function adoSpecification(options: RefinesAdoOptions = {}): Specification<AdoView> {
+export function adoSpecification(options: RefinesAdoOptions = {}, ...more: []): Specification<AdoView> {
+  requireNoMore("adoSpecification(options)", more, ONE_OBJECT);
   requireSpelling("adoSpecification", options, ["leastPush", "result", "events", "outcomes"]);
+  requireArity(options.result, 1, "result", "the methods", "result");
+  if (Number.isNaN(Number(options.leastPush ?? 0)))
+    throw new TypeError("leastPush is no number: write 0 or 1");
   const known = [...EVENTS, ...LATE_EVENTS, ...Object.values(options.outcomes ?? {})];
   const stray = options.events?.find((event) => !known.includes(event));
   if (stray !== undefined)

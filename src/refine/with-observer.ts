@@ -1,7 +1,14 @@
 /** Checks an ordinary model against the ADO by observing its nodes, as a harness does. */
 
 import { type Action, type System, type Vocabulary, vocabulary } from "../model/model.ts";
-import { requireSpelling } from "../schema/arguments.ts";
+import {
+  ONE_OBJECT,
+  requireFlag,
+  requireLimit,
+  requireNoMore,
+  requireSpelling,
+} from "../schema/arguments.ts";
+import { requireArity } from "../schema/drafts/callbacks.ts";
 import { entry } from "../schema/plain/entry.ts";
 import { asJson } from "../schema/plain/json.ts";
 import type { NodeType } from "../schema/types/values.ts";
@@ -33,9 +40,14 @@ const MAX_KEPT = 2 ** 18;
 export function withObserver<D, Choices>(
   inner: System<D, Choices>,
   options: ObserveOptions<D>,
+  ...more: []
 ): System<D, Choices> {
+  requireNoMore("withObserver(system, options)", more, ONE_OBJECT);
   requireSpelling("withObserver", options, ["nodes", "observe", "quorum", "reaccepts"]);
   const { nodes, quorum = majorityOf(nodes.size), reaccepts = false } = options;
+  requireLimit("the quorum of withObserver", quorum);
+  requireFlag("reaccepts", reaccepts);
+  requireArity(options.observe, 2, "observe", "the state and a node", "observe");
   if (inner.state.names.includes("ado"))
     throw new RangeError("the observer needs the field ado: rename yours");
   const seenIn = (state: D): Observation[] => nodes.values().map((node) => options.observe(state, node));

@@ -1,6 +1,7 @@
 /** A declaration does what its arguments say, or refuses them. */
 
 import { expect, test } from "vitest";
+import { compiledSystem } from "../../../compiled/compiled-system.ts";
 import * as muchado from "../../../index.ts";
 import { muted } from "../../../schema/drafts/alarm.ts";
 import { auditStates } from "../../audit/audit.ts";
@@ -8,8 +9,21 @@ import { vocabulary } from "../../model.ts";
 
 /** Evaluates code that the types would not allow. */
 function evaluate<T>(code: string): T {
-  const words = { ...muchado, ...vocabulary };
+  const words = { ...muchado, ...vocabulary, compiledSystem, compiled, parts };
   return muted(() => new Function(...Object.keys(words), `return ${code};`)(...Object.values(words)));
+}
+
+/** Instantiates a system with the action `go`, and these parts. */
+function parts(given: object): unknown {
+  const actions = { go: vocabulary.action({}, () => {}) };
+  const system = () => muchado.system({ x: muchado.flag() }, () => ({ actions, ...given }));
+  return muchado.instantiate({ name: "idiom", about: "one idiom", bounds: {}, system });
+}
+
+/** Gives `use` the words for compiled nodes. */
+function compiled(use: () => never): unknown {
+  const network = muchado.messages({ vote: {} });
+  return compiledSystem({ code: new Uint8Array(), nodes: muchado.node(1), state: {}, network }, use);
 }
 
 /** Audits the first state of a system with these parts. */
@@ -70,6 +84,53 @@ test.each([
   ["elementOf([1, 2])", "elementOf takes a set"],
   ["adoSpecification({ leastPuhs: 1 })", "leastPuhs is no option of adoSpecification: write leastPush"],
   ["withObserver({}, { quorom: 1 })", "write quorum"],
+  ["withObserver({}, { quorum: (nodes) => nodes })", "write a number"],
+  ["withObserver({}, { quorum: 1, reaccepts: 'false' })", "reaccepts is a text"],
+  ["withObserver({}, { quorum: 1, observe: (s, at, was) => was })", "observe has 3 parameters"],
+  ["withObserver({}, {}, { quorum: 1 })", "put all options into one object"],
+  ["adoSpecification({}, { leastPush: 1 })", "put all options into one object"],
+  ["adoSpecification({ leastPush: 'one' })", "leastPush is no number"],
+  ["adoSpecification({ result: (before, method) => method })", "result has 2 parameters"],
+  ["model({}, { expected: 'violated' })", "put all options into one object"],
+  ["action({ n: range(0, 2) }, (s, n) => n === 2)", "takes n for a value, but gets one object"],
+  ["action({ at: node(2) }, (s, who) => s.owner !== who)", "write (s, { at }) => …"],
+  ["action({ at: node(2) }, (s, at) => s.last < at)", "takes at for a value"],
+  ["action({ at: node(2) }, function (s, at) { return s.ready[at]; })", "takes at for a value"],
+  ["action({ at: node(2) }, (s, at) => [0].includes(at))", "takes at for a value"],
+  ["action({ to: oneOf('a', 'b') }, (s, kind) => kind === 'a')", "takes kind for a value"],
+  ["fault({ isHard: flag() }, (s, isHard) => { if (isHard) s.x = 0; })", "takes isHard for a value"],
+  ["chosen((s) => [1, 2], (n) => n < 2)", "is a test, but only prints a value"],
+  ["chosen((s) => [1, 2], (n) => { return !n && [1].includes(n); })", "is a test"],
+  ["chosen((s) => [1, 2], (s, n) => s.x + n)", "has 2 parameters, but gets only one value"],
+  ["interned([], {}, 5)", "put all options into one object"],
+  ["interned([], { capcity: 5 })", "did you mean `capacity`?"],
+  ["interned([], { print: 'log' })", "must be a function"],
+  ["interned([], { ids: { of: node(2), renamed: (x) => x } })", "renamed is no option of ids: write rename"],
+  ["interned([], { ids: { of: 2, rename: (x) => x } })", "ids needs a type and a function"],
+  ["interned([], { ids: { of: node(2), rename: (x, from, to) => to } })", "rename has 3 parameters"],
+  ["messages({ vote: {} }, { vot: 1 })", "vot is no option of messages: write vote"],
+  ["messages({ vote: {} }, 3)", "write { vote: … }"],
+  ["compiledSystem({ sender: {} })", "did you mean `senders`?"],
+  ["compiledSystem({ code: { files: [], define: {} } })", "did you mean `defines`?"],
+  ["compiledSystem({}, () => {}, {})", "takes no further argument"],
+  ["compiled(({ called }) => called({}, { fair: 'weak' }))", "called(parameters) takes no further"],
+  ["compiled(({ receives }) => receives('vote', (m) => m))", "receives(type) takes no further"],
+  ["compiled(({ crash }) => crash('restart', {}, { budget: 2 }))", "put all options into one object"],
+  ["parts({ init: action({}, () => {}, { fair: 'weak' }) })", "init cannot be fair"],
+  [
+    "parts({ properties: { p: { ...always(Boolean), when: Boolean } } })",
+    "when is not a field of property p",
+  ],
+  ["parts({ properties: { p: { ...always(Boolean), stable: true } } })", "did you mean `isStable`?"],
+  ["parts({ properties: { p: { ...eventually(Boolean), fair: 'weak' } } })", "give fairness to actions"],
+  ["parts({ properties: { p: step(function f(a, b, by) { return by !== 'go'; }) } })", "a step is by go"],
+  ["parts({ properties: { p: step(function f(a, b, by) { return ['go'].includes(by); }) } })", "is by go"],
+  ["parts({ properties: { p: refines({ witnesses: 'e' }, Boolean) } })", "must be a list of events"],
+  ["parts({ invariant: { other: (s, at) => at !== s.x } })", "conjunct other has 2 parameters"],
+  ["parts({ dead: { x: (s, at, message) => message } })", "has 3 parameters"],
+  ["parts({ cost: (s, depth) => depth })", "cost has 2 parameters"],
+  ["parts({ isPure: 'false' })", "isPure is a text"],
+  ["parts({ fault: {} })", "did you mean `faults`?"],
 ])("%s is refused", (code, message) => {
   expect(() => evaluate(code)).toThrow(message);
 });
@@ -82,6 +143,16 @@ test.each([
   "[2, 3].map(node).map(majority).map(volatile)",
   "messages({ a: {} }, { a: 2, absent: 3 })",
   "adoSpecification({ note: 'of my own' })",
+  "action({ at: node(2) }, (s, at) => at.at === 0)",
+  "action({ at: node(2) }, (s, at) => handle(s, at))",
+  "action({ at: node(2) }, (s, choice) => choice !== undefined && 'at' in choice && s.sent.send(choice))",
+  "action({ at: node(2) }, (s, at) => { at = at.at; return s.ready[at]; })",
+  "action({}, function serve(s, at) { return at === 0; })",
+  "chosen((s) => [1, 2], (n) => (n < 2 ? 'few' : 'many'))",
+  "chosen((s) => [1, 2], (n) => (n > 1 && 'many') || 'few')",
+  "parts({ properties: { p: { ...always(Boolean), about: 'a text of my own' } } })",
+  "parts({ properties: { p: step(function f(a, b, mode) { return mode !== 'strict'; }) } })",
+  "((go) => parts({ init: go, actions: { go } }))(action({}, () => {}, { fair: 'weak' }))",
 ])("%s is accepted", (code) => {
   expect(() => evaluate(code)).not.toThrow();
 });
