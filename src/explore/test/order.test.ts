@@ -5,11 +5,29 @@ import { array, flag, messages, node, range, record, set } from "../../schema/sc
 import { explore } from "../explore.ts";
 import { findIndependence, NoOrder } from "../order.ts";
 import { findSymmetry } from "../reduce/interchangeable.ts";
+import { StubbornSteps } from "../reduce/stubborn.ts";
 import { compare, compareOnRandomModels } from "./fixtures/order.ts";
 
 describe("a search reduced by partial order", () => {
   test("decides random models as the full one does, alone and with symmetry", () => {
     compareOnRandomModels(1);
+  });
+
+  test("finds that a small set exceeds its capacity only if an element is removed late", () => {
+    const state = { held: set(range(0, 1), { capacity: 1 }), clock: range(0, 3), drops: range(0, 1) };
+    const made = system(state, ({ action }) => ({
+      init: action({}, (s) => void s.held.add(0)),
+      actions: {
+        drop: action({}, (s) => s.drops === 0 && s.held.delete(0) && void s.drops++),
+        tick: action({}, (s) => s.clock < 3 && void s.clock++),
+        add: action({}, (s) => s.clock === 3 && void s.held.add(1)),
+      },
+    }));
+    const instance = instantiate(
+      model({ name: "held", about: "one at a time", bounds: {}, system: () => made }),
+    );
+    const { fault } = explore(instance, { order: new StubbornSteps(instance).order, auditWork: 0 });
+    expect(fault?.message).toMatch(/its capacity of 1/);
   });
 
   test("observes of all nodes what it sees of those that stand for the rest", () => {

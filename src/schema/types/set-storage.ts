@@ -33,14 +33,12 @@ const clearing: Note = (word, mask) => `w[${word}] &= ~(${mask});`;
 
 /** A set over `universe` codes, one bit each. */
 export class Bits implements Storage {
+  readonly capacity: number;
   readonly #universe: number;
 
-  constructor(universe: number) {
+  constructor(universe: number, capacity = universe) {
+    this.capacity = Math.min(capacity, universe);
     this.#universe = universe;
-  }
-
-  get capacity(): number {
-    return this.#universe;
   }
 
   get isShort(): boolean {
@@ -127,17 +125,33 @@ export class Bits implements Storage {
   }
 
   get size(): string {
-    if (this.isShort) return `return bitCount((w[this.o] >>> this.b) & ${this.#mask});`;
-    return `let size = 0; for (let k = 0; k < ${this.#words}; k++) size += bitCount(w[this.o + k]); return size;`;
+    return `${this.#counting} return size;`;
+  }
+
+  /** Source that declares `size`. */
+  get #counting(): string {
+    if (this.isShort) return `const size = bitCount((w[this.o] >>> this.b) & ${this.#mask});`;
+    return `let size = 0; for (let k = 0; k < ${this.#words}; k++) size += bitCount(w[this.o + k]);`;
+  }
+
+  /** Source of the bit of `code`. */
+  get #bit(): string {
+    return `((${this.isShort ? "w[this.o] >>> (this.b + code)" : "w[this.o + (code >>> 5)] >>> code"}) & 1)`;
   }
 
   has(unit: Unit): string {
-    const bit = this.isShort ? "w[this.o] >>> (this.b + code)" : "w[this.o + (code >>> 5)] >>> code";
-    return `${this.noteCode(unit.touch)} return ((${bit}) & 1) === 1;`;
+    return `${this.noteCode(unit.touch)} return ${this.#bit} === 1;`;
   }
 
   get add(): string {
-    return this.isShort ? "w[this.o] |= 1 << (this.b + code);" : "w[this.o + (code >>> 5)] |= 1 << code;";
+    const add = this.isShort
+      ? "w[this.o] |= 1 << (this.b + code);"
+      : "w[this.o + (code >>> 5)] |= 1 << code;";
+    if (this.capacity === this.#universe) return add;
+    return `if (${this.#bit} === 1) return;
+      ${this.#counting}
+      if (size >= ${Math.floor(this.capacity)}) overflow(this.$path, ${this.capacity});
+      ${add}`;
   }
 
   get delete(): string {
