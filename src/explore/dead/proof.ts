@@ -200,8 +200,8 @@ export class DeadProof implements CallWatcher {
     if (this.#isTwinOf(before)) this.#refute(rule, step, "changes nothing but %");
   }
 
-  /** Whether the state in `after` differs from another only in dead parts, and in the bits of `ignored`. */
-  #isTwinOf(other: Int32Array, ignored?: Int32Array): boolean {
+  /** Whether the state in `after` differs from another only in dead parts. */
+  #isTwinOf(other: Int32Array): boolean {
     const { after } = this;
     const [own, reset] = this.#scratch;
     copy(after, own);
@@ -209,7 +209,7 @@ export class DeadProof implements CallWatcher {
     copy(after, reset);
     copy(other, after);
     this.#reset.reset();
-    const isTwin = after.every((word, i) => ((word ^ reset[i]!) & ~(ignored?.[i] ?? 0)) === 0);
+    const isTwin = after.every((word, i) => word === reset[i]);
     copy(own, after);
     return isTwin;
   }
@@ -259,7 +259,12 @@ export class DeadProof implements CallWatcher {
     // The search never takes this step. Unless the action is known to occur, it would seem that it cannot.
     const isKnown = this.#dead.receivers.includes(step.action) || rule.isDeclared;
     if (this.#seesStutters || !isKnown) this.#refute(rule, named, "receives %");
-    if (!this.#isTwinOf(state, this.#map.spent)) this.#refute(rule, named, "receives %");
+    // Only the count of this very fault may have risen. A body can also write to the counts, and give a budget back.
+    const { after } = this;
+    for (const { word, mask } of this.#map.countOf(step.action))
+      if ((after[word]! & mask) >>> 0 > (state[word]! & mask) >>> 0)
+        after[word] = (after[word]! & ~mask) | (state[word]! & mask);
+    if (!this.#isTwinOf(state)) this.#refute(rule, named, "receives %");
   };
 
   /**

@@ -8,7 +8,7 @@ import type { Address, Allocator } from "../drafts/layout.ts";
 import { PlainPart } from "../drafts/plain-part.ts";
 import { SpareDrafts } from "../drafts/replaced.ts";
 import { type AnyType, Place, Scalar, type Slot, targetSource, valueFrom } from "../drafts/type.ts";
-import type { Note, Unit } from "../drafts/unit.ts";
+import type { Unit } from "../drafts/unit.ts";
 import { recordPrototype } from "../drafts/unknown-names.ts";
 import { entry } from "../plain/entry.ts";
 import { RecordValueType } from "./record-values.ts";
@@ -133,7 +133,7 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
         ${this.fields.map(([field, type]) => accessorSource(unit, field, type)).join(",\n")}
       });
       const ${name}$hidden = Object.getOwnPropertyDescriptors({
-        ${this.isVolatile ? `$forget() { for (const word of this.$eraser.reads) { ${unit.touch("word", "-1")} } ${unit.writes({ note: eraserNote, write: unit.beside("this.$eraser.erase();") })} },` : ""}
+        ${this.isVolatile ? forgetSource(unit, this) : ""}
       });
       for (const name in ${name}$own) ${name}$own[name].configurable = false;
       ${unlisted.map((field) => `${name}$own.${field}.enumerable = false;`).join(" ")}
@@ -265,8 +265,18 @@ class Eraser {
   }
 }
 
-const eraserNote = (note: Note): string =>
-  `for (const { word, keep } of this.$eraser.writes) { ${note("word", "~keep")} }`;
+/** Source of the method `$forget` of a record's draft. */
+function forgetSource(unit: Unit, type: AnyType): string {
+  // A watcher learns which elements of a set are read only from the set's draft.
+  const reads = unit.watcher
+    ? `if (this.$eraser.reads.length > 0) ${unit.bind(type, "type")}.from(this, this.$path);`
+    : `for (const word of this.$eraser.reads) { ${unit.touch("word", "-1")} }`;
+  const writes = unit.writes({
+    note: (note) => `for (const { word, keep } of this.$eraser.writes) { ${note("word", "~keep")} }`,
+    write: unit.beside("this.$eraser.erase();"),
+  });
+  return `$forget() { ${reads} ${writes} },`;
+}
 
 /** The hidden properties that a draft needs for a field, with the sources of their values. */
 function hiddenSource(unit: Unit, field: string, type: AnyType): [name: string, value: string][] {

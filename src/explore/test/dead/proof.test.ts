@@ -2,7 +2,8 @@ import { describe, expect, test } from "vitest";
 import { instantiate } from "../../../model/instance.ts";
 import { model, type Parts, type State, system, type Vocabulary } from "../../../model/model.ts";
 import { received } from "../../../schema/received.ts";
-import { array, bags, flag, list, messages, range, record, set } from "../../../schema/schema.ts";
+import { array, bags, flag, list, messages, range, record, set, volatile } from "../../../schema/schema.ts";
+import { forget } from "../../../schema/types/record.ts";
 import { findDeadValues } from "../../dead/find-dead-values.ts";
 import { explore } from "../../explore.ts";
 
@@ -18,6 +19,7 @@ const state = {
     { few: { to: range(0, 1), value: range(0, 1) }, many: { to: range(0, 1), value: range(0, 999) } },
     { many: 2 },
   ),
+  disk: record({ journal: set(record({ to: volatile(range(0, 1)) })) }),
   post: bags({ mail: { to: range(0, 1) } }, 2),
 };
 type S = State<typeof state>;
@@ -85,6 +87,7 @@ describe("the proof refutes a rule if a step", () => {
         return old.value;
       }),
     ],
+    ["disk.journal", "forgets a field of its elements", doing((s) => forget(s.disk))],
     ["small", "revives it", doing((s) => Object.assign(s, { isOver: false }))],
     [
       "ids",
@@ -131,6 +134,22 @@ describe("a message that is only taken off the network", () => {
     });
 
   test("is dead", () => expect(refutation("post.mail", dropping())).toBeUndefined());
+
+  test.each([
+    ["another fault", "crash", 0],
+    ["another fault", "crash", 1],
+    ["its own", "lose", 0],
+  ])("is live if the fault that takes it sets the count of %s, %s, to %i", (_, name, count) => {
+    const losing: More = ({ fault }) => {
+      const lose = fault({ mail: received(state.post, "mail") }, (s, { mail }) => {
+        s.post.mail.take(mail);
+        Object.assign(Object(s).spent, { [name]: count });
+      });
+      const crash = fault({}, (s) => !s.isOver && void Object.assign(Object(s).spent, { lose: 2 }));
+      return { faults: { crash, lose: { ...lose, budget: 3 } } };
+    };
+    expect(refutation("post.mail", losing)).toMatch(/^lose\(.*\) receives post.mail/);
+  });
 
   test.each<[string, More]>([
     ["that changes something else", dropping(undefined, 1)],
