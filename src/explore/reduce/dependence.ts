@@ -42,7 +42,7 @@ export class Dependence {
   conflicts(move: number): MoveSet {
     const { wrote, added } = this.#footprints;
     const others = this.#disturbing(move);
-    for (const touching of [this.#reading, this.#writing, this.#adding, this.#looking])
+    for (const touching of [this.#reading, this.#looking])
       this.#unite(others, touching, this.#bits(wrote, move));
     this.#unite(others, this.#reading, this.#bits(added, move));
     return without(others, move);
@@ -66,14 +66,17 @@ export class Dependence {
     return this.#footprints.wrote.every((bits, i) => (bits & mask[i % this.#words]!) === 0);
   }
 
-  /** Moves that write what a move touches or depends on, or add to what it reads. */
+  /**
+   * Moves that write what a move touches or depends on, or add to what it reads or writes. To clear a set changes nothing
+   * until an element is added.
+   */
   #disturbing(move: number): MoveSet {
     const { read, wrote, added } = this.#footprints;
     const others = this.#none();
     for (const bits of [read, wrote, added].map((prints) => this.#bits(prints, move)))
       this.#unite(others, this.#writing, bits);
     this.#unite(others, this.#writing, this.#conditions(move));
-    this.#unite(others, this.#adding, this.#bits(read, move));
+    for (const prints of [read, wrote]) this.#unite(others, this.#adding, this.#bits(prints, move));
     return others;
   }
 
