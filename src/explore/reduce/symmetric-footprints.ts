@@ -113,7 +113,7 @@ function candidatesFor(
     // A move's number has the codes of its parameters as digits.
     let candidates = [(_move: number): number => 0];
     for (const [name, { type, within, numbering }] of numbered) {
-      if (type === undefined || internedIn(type).length > 0) return [];
+      if (type === undefined) return [];
       const set = ids.leaves.find((leaf) => leaf.type === within);
       const same = (value: unknown): unknown => value;
       const renamed = (value: unknown): unknown =>

@@ -11,6 +11,7 @@ import { type Instance, locate, type Transition } from "../../model/instance.ts"
 import type { Domain, Numbering } from "../../schema/domain.ts";
 import type { Address, Position } from "../../schema/drafts/layout.ts";
 import { Unit } from "../../schema/drafts/unit.ts";
+import { internedIn } from "../../schema/parts.ts";
 import { bodyCall, PlainReruns } from "./body-call.ts";
 import { answerSource, breachSource } from "./contract.ts";
 import { each, some } from "./word-source.ts";
@@ -183,8 +184,10 @@ function shapeOf(instance: Instance, { parameters }: Transition): Shape {
   const drawn: (typeof placed)[number][] = [];
   for (const parameter of placed) {
     const { name, address, domain } = parameter;
-    const { numbering } = domain;
-    if (numbering === undefined || choices * numbering.count > MAX_CHOICES) {
+    const { numbering, type } = domain;
+    // Interned values get their numbers only when a step makes them.
+    const isOpen = type !== undefined && internedIn(type).length > 0;
+    if (numbering === undefined || isOpen || choices * numbering.count > MAX_CHOICES) {
       drawn.push(parameter);
     } else {
       choices *= numbering.count;

@@ -1,12 +1,19 @@
 import { describe, expect, test } from "vitest";
 import { instantiate } from "../../model/instance.ts";
-import { model, system, type Vocabulary } from "../../model/model.ts";
-import { array, flag, messages, node, range, record, set } from "../../schema/schema.ts";
-import { explore } from "../explore.ts";
+import { type Model, model, system, type Vocabulary } from "../../model/model.ts";
+import { elementOf } from "../../schema/received.ts";
+import { array, flag, interned, messages, node, range, record, set } from "../../schema/schema.ts";
+import { type Exploration, explore } from "../explore.ts";
 import { findIndependence, NoOrder } from "../order.ts";
 import { findSymmetry } from "../reduce/interchangeable.ts";
 import { StubbornSteps } from "../reduce/stubborn.ts";
 import { compare, compareOnRandomModels } from "./fixtures/order.ts";
+
+/** Searches a system under the reduction, which has observed nothing before. */
+function reduced(made: ReturnType<Model["system"]>): Exploration {
+  const instance = instantiate(model({ name: "small", about: "", bounds: {}, system: () => made }));
+  return explore(instance, { order: new StubbornSteps(instance).order, auditWork: 0, maxBytes: 2 ** 24 });
+}
 
 describe("a search reduced by partial order", () => {
   test("decides random models as the full one does, alone and with symmetry", () => {
@@ -23,11 +30,35 @@ describe("a search reduced by partial order", () => {
         add: action({}, (s) => s.clock === 3 && void s.held.add(1)),
       },
     }));
-    const instance = instantiate(
-      model({ name: "held", about: "one at a time", bounds: {}, system: () => made }),
-    );
-    const { fault } = explore(instance, { order: new StubbornSteps(instance).order, auditWork: 0 });
-    expect(fault?.message).toMatch(/its capacity of 1/);
+    expect(reduced(made).fault?.message).toMatch(/its capacity of 1/);
+  });
+
+  test("heeds that clearing a set changes something once an element is added", () => {
+    const state = { epoch: range(0, 1), keys: set(flag()), puts: range(0, 1), isLost: flag() };
+    const made = system(state, ({ action, always }) => ({
+      actions: {
+        seal: action({}, (s) => s.epoch === 0 && void s.epoch++),
+        put: action({}, (s) => s.puts === 0 && void [s.puts++, s.keys.add(true)]),
+        flush: action({}, (s) => s.epoch === 0 && s.keys.clear()),
+        get: action({}, (s) => s.puts === 1 && void Object.assign(s, { isLost: !s.keys.has(true) })),
+      },
+      properties: { kept: always((s) => !s.isLost) },
+    }));
+    expect(reduced(made).ending).toBe("violation");
+  });
+
+  test("draws parameters from a small set of interned values", () => {
+    const state = { count: range(0, 2), jobs: set(interned("", { capacity: 8 })), isDone: flag() };
+    const made = system(state, ({ action, always }) => ({
+      actions: {
+        put: action({}, (s) => s.count < 2 && void s.jobs.add(`job ${s.count++}`)),
+        run: action({ job: elementOf(state.jobs) }, (s, { job }) => {
+          s.isDone = job === "job 1";
+        }),
+      },
+      properties: { busy: always((s) => !s.isDone) },
+    }));
+    expect(reduced(made).ending).toBe("violation");
   });
 
   test("observes of all nodes what it sees of those that stand for the rest", () => {
