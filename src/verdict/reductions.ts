@@ -72,5 +72,6 @@ export function assumptionsOf(
 
 function ofSymmetry(instance: Instance, group: IdGroup): string {
   const where = group.sites ? ` in ${group.sites.join(", ")}` : "";
-  return `${namesOf(instance, group).join(", ")} are interchangeable${where}: no action or property names one of them, computes with them, or breaks a tie by their order`;
+  const mixes = group.sites ? " mixes them with ids kept elsewhere," : "";
+  return `${namesOf(instance, group).join(", ")} are interchangeable${where}: no action or property names one of them, computes with them,${mixes} or breaks a tie by their order`;
 }
