@@ -66,6 +66,9 @@ const methodOf = (callee: AnyNode): string =>
 /** The name of the second parameter in a function's source. */
 const SECOND_PARAMETER = /^[^(=]*\([^,()]*,\s*([\p{ID_Continue}$]+)\s*[,)]/u;
 
+/** The variables of which a source reads fields. */
+const OWNERS = /(?<![\p{ID_Continue}$.])[\p{ID_Continue}$]+(?=\??\.)/gu;
+
 /**
  * Checks the body of an action with these `parameters`.
  * @throws Misread if it takes the object with all parameters for the value of one, as `(s, at) => at === 0` does
@@ -74,7 +77,8 @@ export function requireWholeChoice(body: unknown, parameters: readonly string[])
   if (typeof body !== "function" || parameters.length === 0) return;
   const source = sourceOf(body as AnyFunction);
   const name = SECOND_PARAMETER.exec(source)?.[1];
-  if (name === undefined || source.includes(`${name}.`) || source.includes(`${name}?.`)) return;
+  // A body that reads a field of it knows that it is an object.
+  if (name === undefined || source.match(OWNERS)?.includes(name)) return;
   const isOwnName = parameters.includes(name);
   const isMistaken = entry(known, `choice ${isOwnName} ${source}`, () => {
     const uses = parameterOf(body as AnyFunction, 1)?.uses ?? [];

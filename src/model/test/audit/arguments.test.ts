@@ -92,7 +92,7 @@ test.each([
   ["adoSpecification({ leastPush: 'one' })", "leastPush is no number"],
   ["adoSpecification({ result: (before, method) => method })", "result has 2 parameters"],
   ["model({}, { expected: 'violated' })", "put all options into one object"],
-  ["action({ n: range(0, 2) }, (s, n) => n === 2)", "takes n for a value, but gets one object"],
+  ["action({ n: range(0, 2) }, (s, n) => s.token.at === n)", "takes n for a value, but gets one object"],
   ["action({ at: node(2) }, (s, who) => s.owner !== who)", "write (s, { at }) => …"],
   ["action({ at: node(2) }, (s, at) => s.last < at)", "takes at for a value"],
   ["action({ at: node(2) }, function (s, at) { return s.ready[at]; })", "takes at for a value"],
