@@ -54,7 +54,7 @@ export function assumptionsOf(
   );
   const limited = (dead?.rules ?? []).flatMap(({ part }) => {
     const { type, pattern } = leavesIn(instance)[part.leaf]!;
-    if (!(type instanceof SetPlace) || type.sparse === undefined) return [];
+    if (!(type instanceof SetPlace) || !type.canOverflow) return [];
     const elements = part.kind === "messages" ? "messages" : "elements";
     return `${pattern} never overflows: its dead ${elements} were dropped, and took no room`;
   });
@@ -72,5 +72,6 @@ export function assumptionsOf(
 
 function ofSymmetry(instance: Instance, group: IdGroup): string {
   const where = group.sites ? ` in ${group.sites.join(", ")}` : "";
-  return `${namesOf(instance, group).join(", ")} are interchangeable${where}: no action or property names one of them, computes with them, or breaks a tie by their order`;
+  const mixes = group.sites ? " mixes them with ids kept elsewhere," : "";
+  return `${namesOf(instance, group).join(", ")} are interchangeable${where}: no action or property names one of them, computes with them,${mixes} or breaks a tie by their order`;
 }
