@@ -1,13 +1,12 @@
 /** A worker thread that estimates one check, so that the main one can be interrupted. */
 
-import { parentPort, workerData } from "node:worker_threads";
 import { type CostEstimate, estimateCost, FaultyModel } from "../estimate/estimate.ts";
 import { buildModel, type ModelTask } from "../explore/threads/model-task.ts";
 import type { Instance } from "../model/instance.ts";
 import type { Reduction } from "../verdict/run.ts";
 import type { Reducers } from "./plan/reductions.ts";
 import { allowedReducers } from "./plan/reductions.ts";
-import { labelOwnThread } from "./process/task-thread.ts";
+import { serveTask } from "./process/task-thread.ts";
 
 export interface EstimateTask extends ModelTask {
   readonly properties: readonly string[];
@@ -20,18 +19,17 @@ export type EstimateReply =
   | { readonly kind: "estimated"; readonly cost: CostEstimate }
   | { readonly kind: "faulty"; readonly message: string };
 
-async function work(task: EstimateTask): Promise<EstimateReply> {
+async function* work(task: EstimateTask): AsyncGenerator<EstimateReply> {
   const { properties, reductions, maxSeconds } = task;
   // Smaller bounds may refuse a reduction: with no two nodes left, for instance.
   const reductionAt = (instance: Instance): Reducers => allowedReducers(instance, properties, reductions);
   try {
     const cost = estimateCost(await buildModel(task), { properties, maxSeconds, reductionAt });
-    return { kind: "estimated", cost };
+    yield { kind: "estimated", cost };
   } catch (error) {
-    if (error instanceof FaultyModel) return { kind: "faulty", message: error.message };
-    throw error;
+    if (!(error instanceof FaultyModel)) throw error;
+    yield { kind: "faulty", message: error.message };
   }
 }
 
-labelOwnThread();
-void work(workerData as EstimateTask).then((reply) => parentPort!.postMessage(reply));
+void serveTask(work);

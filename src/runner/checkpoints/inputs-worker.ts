@@ -4,12 +4,12 @@ import fs from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
 import { basename } from "node:path";
 import { fileURLToPath } from "node:url";
-import { parentPort, workerData } from "node:worker_threads";
 import type { Assignments } from "../../model/assignments.ts";
 import { instantiate } from "../../model/instance.ts";
 import { loadModel, type ModelReference } from "../../model/load.ts";
 import { isEngineFile } from "../../model/stack.ts";
 import { fileInput, type Input, variableInput } from "../files/input.ts";
+import { serveTask } from "../process/task-thread.ts";
 
 export interface InputsTask {
   readonly reference: ModelReference;
@@ -22,7 +22,7 @@ const SYSTEM_FILE = /^\/(dev|proc|sys)\//;
 
 const inputs: Input[] = [];
 
-async function answer({ reference, bounds, faults }: InputsTask): Promise<void> {
+async function* work({ reference, bounds, faults }: InputsTask): AsyncGenerator<Input[]> {
   // Listings of folders are left out: the checkpoint itself may change them.
   watchFiles(fs, "readFileSync");
   watchFiles(fs, "existsSync");
@@ -30,7 +30,7 @@ async function answer({ reference, bounds, faults }: InputsTask): Promise<void> 
   watchVariables(reference.module);
   syncBuiltinESMExports();
   instantiate(await loadModel(reference), bounds, faults);
-  parentPort!.postMessage(inputs);
+  yield inputs;
 }
 
 /**
@@ -85,4 +85,4 @@ function callerOf(callee: (...given: never[]) => unknown): string {
 
 const pathOf = (place: string): string => (place.startsWith("file:") ? fileURLToPath(place) : place);
 
-void answer(workerData as InputsTask);
+void serveTask(work);

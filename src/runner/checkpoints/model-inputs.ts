@@ -1,9 +1,9 @@
 /** Finds the environment variables and files that a model reads. A checkpoint is valid only while they stay the same. */
 
-import { Worker } from "node:worker_threads";
 import { STEP_SECONDS } from "../../explore/threads/watchdog.ts";
 import { type Input, variableInput } from "../files/input.ts";
 import type { PlannedRun } from "../plan/plan.ts";
+import { runTask } from "../process/task-thread.ts";
 import { reachOf } from "../targets/model-reach.ts";
 import type { InputsTask } from "./inputs-worker.ts";
 
@@ -40,17 +40,11 @@ export async function inputsWarning(
 
 /** Loads the model again in a thread of its own, since watching replaces functions of Node. */
 function watchLoading(task: InputsTask): Promise<Input[] | undefined> {
+  const script = new URL("./inputs-worker.js", import.meta.url);
   // The model has printed once already.
-  const options = { workerData: task, stdout: true, stderr: true };
-  const thread = new Worker(new URL("./inputs-worker.js", import.meta.url), options);
-  return new Promise((resolve) => {
-    const end = (inputs?: Input[]): void => {
-      clearTimeout(timer);
-      void thread.terminate();
-      resolve(inputs);
-    };
-    const timer = setTimeout(end, STEP_SECONDS * 1000);
-    thread.once("message", end).on("error", () => end());
-    thread.once("exit", () => end());
-  });
+  const options = { stdout: true, stderr: true, cancel: AbortSignal.timeout(STEP_SECONDS * 1000) };
+  return runTask<Input[]>(script, task, options).then(
+    ({ replies }) => replies[0],
+    () => undefined,
+  );
 }

@@ -1,11 +1,10 @@
 /** A worker thread that judges histories one after another, so that the main one can be interrupted. */
 
-import { parentPort, workerData } from "node:worker_threads";
 import { HistoryFileError } from "../../history/formats/text-cursor.ts";
 import { painter } from "../../report/text/paint.ts";
 import { INCONCLUSIVE, INTERRUPTED, VIOLATED } from "../../verdict/exit-codes.ts";
 import { readText } from "../files/text-file.ts";
-import { labelOwnThread } from "../process/task-thread.ts";
+import { serveTask } from "../process/task-thread.ts";
 import type { Tool } from "../process/tool.ts";
 import { ProgramError, UsageError } from "../process/usage-error.ts";
 import type { Comparison } from "./history-judge.ts";
@@ -66,17 +65,17 @@ const EXIT_CODES: { readonly [Verdict in JudgedHistory["verdict"]]: number } = {
   unknown: INCONCLUSIVE,
 };
 
-async function work(task: HistoryTask, reply: (reply: HistoryReply) => void): Promise<void> {
+async function* work(task: HistoryTask): AsyncGenerator<HistoryReply> {
   try {
     const judge = await judgeOf(task.comparison, task.initial);
     for (const [index, history] of task.histories.entries()) {
       // The first history gets a reply even after an interrupt.
       if (index > 0 && Atomics.load(task.shared, 0) !== 0) return;
       Atomics.store(task.shared, 1, 0);
-      reply(answerTo(history, judge, task));
+      yield answerTo(history, judge, task);
     }
   } catch (error) {
-    reply(mistakeOf(error, false));
+    yield mistakeOf(error, false);
   }
 }
 
@@ -113,7 +112,4 @@ function mistakeOf(error: unknown, isAboutHistory: boolean): HistoryReply {
   return { kind: isUsage ? "usage" : "failed", isAboutHistory, message };
 }
 
-labelOwnThread();
-void work(workerData as HistoryTask, (reply) => parentPort!.postMessage(reply)).then(() =>
-  parentPort!.postMessage("done"),
-);
+void serveTask(work);
