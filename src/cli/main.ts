@@ -1,7 +1,6 @@
 /** The entry of the command line: parses the arguments, runs the command, and exits with its code. */
 
 import type { LoadCatalog } from "../model/catalog.ts";
-import { MAX_SECONDS } from "../runner/plan/defaults.ts";
 import { limitCalls } from "../runner/process/call-limit.ts";
 import { joinSupervisor } from "../runner/process/command-thread.ts";
 import { end, reportUnexpectedExit } from "../runner/process/exit.ts";
@@ -88,8 +87,7 @@ async function loadCommand(
 ): Promise<() => number | Promise<number>> {
   const { readCommandLine } = await import("./options/command-line.ts");
   const { kind, typed } = readCommandLine(words);
-  const step = typed.value("step-seconds");
-  limitCalls(step === undefined ? undefined : seconds("step-seconds", step, { max: MAX_SECONDS }));
+  limitCalls(seconds(typed, "step-seconds"));
   const command = await COMMANDS[kind]();
   return () => command(typed, loadCatalog);
 }

@@ -15,11 +15,8 @@ import { printRuns } from "../output/print-runs.ts";
 /** @returns the exit code.  @throws UsageError */
 export async function check(typed: Typed, loadCatalog: LoadCatalog): Promise<number> {
   const options = checkOptions(typed);
-  const seed = typed.value("seed");
-  if (seed !== undefined) {
-    wholeNumber("seed", seed, { min: 0, max: MAX_SEED });
+  if (wholeNumber(typed, "seed", { min: 0, max: MAX_SEED }) !== undefined)
     remark("--seed changes nothing: an exhaustive search makes no random choices");
-  }
   if (typed.has("watch")) return (await import("./watch.ts")).watch(options, typed, loadCatalog);
   const url = typed.value("queue");
   const settings =
@@ -29,10 +26,7 @@ export async function check(typed: Typed, loadCatalog: LoadCatalog): Promise<num
 
 /** @throws UsageError for options that do not go with `--queue` */
 function queueOf(url: string, typed: Typed, options: CheckOptions): Queue {
-  const machines = wholeNumber("machines", typed.value("machines") ?? `${MACHINES}`, {
-    min: 2,
-    max: MAX_MACHINES,
-  });
+  const machines = wholeNumber(typed, "machines", { min: 2, max: MAX_MACHINES }) ?? MACHINES;
   if (options.targets.length === 0)
     throw new UsageError("--queue needs a target; `muchado ci --shard` splits a suite");
   if (options.limits.disk !== undefined)

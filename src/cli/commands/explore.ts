@@ -58,7 +58,8 @@ async function serve(typed: Typed, loadCatalog: LoadCatalog): Promise<number> {
   };
   const assets = await pageAssets("explorer-page");
   const page = pageHtml(data, { title: `explore ${target}`, asksServer: true, ...assets });
-  const server = await listen(explorer, page, port(typed.value("port")));
+  const port = wholeNumber(typed, "port", { min: 0, max: LAST_PORT }) ?? 0;
+  const server = await listen(explorer, page, port);
   const retraced = trace && explorer.retrace(trace);
   const url = retraced === undefined ? server.url : `${server.url}#way=${retraced.way.join(".")}`;
   print(`${url}\n`);
@@ -93,10 +94,6 @@ async function planExplored(
 /** The property that a trace is about, if it can be watched. */
 function watchedIn(trace: TraceDocument | undefined, { properties }: Explorer): string | undefined {
   return properties.find((name) => name === trace?.property.name);
-}
-
-function port(typed: string | undefined): number {
-  return typed === undefined ? 0 : wholeNumber("port", typed, { min: 0, max: LAST_PORT });
 }
 
 /** @throws UsageError if the port is not available. */

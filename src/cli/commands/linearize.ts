@@ -7,8 +7,6 @@ import { shellWord } from "../../report/text/shell-word.ts";
 import { historyFiles, readStandardInput, STANDARD_INPUT } from "../../runner/histories/find-histories.ts";
 import type { HistoryReply, HistoryTask } from "../../runner/histories/history-worker.ts";
 import { judgeHistories } from "../../runner/histories/judge-histories.ts";
-import { byteCount } from "../../runner/plan/amounts.ts";
-import { MAX_SECONDS } from "../../runner/plan/defaults.ts";
 import { watchForInterrupts } from "../../runner/process/interrupts.ts";
 import { noAnswer, remark } from "../../runner/process/notices.ts";
 import { readTool } from "../../runner/process/tool.ts";
@@ -16,11 +14,10 @@ import { ProgramError, UsageError } from "../../runner/process/usage-error.ts";
 import { FAULT, gravest, INTERRUPTED, USAGE } from "../../verdict/exit-codes.ts";
 import type { Typed } from "../options/command-line.ts";
 import { comparisonOf } from "../options/comparison.ts";
-import { seconds, wholeNumber } from "../options/option-values.ts";
+import { asTyped, bytes, seconds, wholeNumber } from "../options/option-values.ts";
 import { hasColor, print, terminalWidth } from "../output/streams.ts";
 import { TerminalProgress } from "../output/terminal-progress.ts";
 
-const MEBIBYTE = 2 ** 20;
 const MAX_BYTES = 2 ** 40;
 /** The capacity of an index of configurations. */
 const MAX_CONFIGURATIONS = 2 ** 30;
@@ -108,32 +105,17 @@ function answerOf(file: string, reply: HistoryReply | undefined): BatchAnswer {
 
 /** A time limit lifts the default limit on configurations. */
 function limitsOf(typed: Typed): Pick<HistoryTask, "maxConfigurations" | "maxBytes" | "maxSeconds"> {
-  const configurations = typed.value("max-configurations");
-  const time = typed.value("max-seconds");
-  const memory = typed.value("max-memory");
+  const configurations = wholeNumber(typed, "max-configurations", { min: 1, max: MAX_CONFIGURATIONS });
+  const time = seconds(typed, "max-seconds");
   const standard = time === undefined ? defaultLimits.maxConfigurations : MAX_CONFIGURATIONS;
   return {
-    maxConfigurations:
-      configurations === undefined
-        ? standard
-        : wholeNumber("max-configurations", configurations, { min: 1, max: MAX_CONFIGURATIONS }),
-    maxSeconds:
-      time === undefined ? Number.POSITIVE_INFINITY : seconds("max-seconds", time, { max: MAX_SECONDS }),
-    maxBytes:
-      memory === undefined
-        ? defaultLimits.maxBytes
-        : byteCount("--max-memory", memory, { min: MEBIBYTE, max: MAX_BYTES }),
+    maxConfigurations: configurations ?? standard,
+    maxSeconds: time ?? Number.POSITIVE_INFINITY,
+    maxBytes: bytes(typed, "max-memory", MAX_BYTES) ?? defaultLimits.maxBytes,
   };
 }
 
 function repeatCommand(file: string, typed: Typed): string {
-  const options = [
-    "spec",
-    "consistency",
-    "initial",
-    "max-configurations",
-    "max-seconds",
-    "max-memory",
-  ].flatMap((option) => typed.values(option).map((value) => `--${option} ${shellWord(value)}`));
-  return ["muchado linearize", shellWord(file), ...options].join(" ");
+  const options = ["spec", "consistency", "initial", "max-configurations", "max-seconds", "max-memory"];
+  return ["muchado linearize", shellWord(file), ...asTyped(typed, options)].join(" ");
 }

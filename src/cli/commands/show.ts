@@ -91,15 +91,11 @@ async function written(option: string, write: () => void | Promise<void>): Promi
 
 function selectionOf(typed: Typed, document: TraceDocument): Selection {
   const last = document.trace.steps.length;
-  const step = (option: string, otherwise: number): number => {
-    const text = typed.value(option);
-    return text === undefined ? otherwise : wholeNumber(option, text, { min: 0, max: last });
-  };
   const selection = {
     isFull: typed.has("full"),
     only: typed.value("only"),
-    from: step("from", 0),
-    to: step("to", last),
+    from: wholeNumber(typed, "from", { min: 0, max: last }) ?? 0,
+    to: wholeNumber(typed, "to", { min: 0, max: last }) ?? last,
   };
   const { only, from, to } = selection;
   if (from > to) throw new UsageError(`--from ${from} is after --to ${to}`);

@@ -18,7 +18,6 @@ import { isFolder } from "../../runner/files/folder-files.ts";
 import { checkWritable } from "../../runner/files/writable.ts";
 import { type PlannedLog, planLogs } from "../../runner/logs/planned-logs.ts";
 import { nameOfLog, validateFiles } from "../../runner/logs/validate-files.ts";
-import { MAX_SECONDS } from "../../runner/plan/defaults.ts";
 import { watchForInterrupts } from "../../runner/process/interrupts.ts";
 import { noAnswer, remark } from "../../runner/process/notices.ts";
 import { readTool } from "../../runner/process/tool.ts";
@@ -142,8 +141,8 @@ async function planTyped(typed: Typed, loadCatalog: LoadCatalog): Promise<Planne
     );
   const options = {
     ...limitsOf(typed),
-    bounds: assignments("bound", typed.values("bound")),
-    faults: assignments("faults", typed.values("faults")),
+    bounds: assignments(typed, "bound"),
+    faults: assignments(typed, "faults"),
     ...(typed.values("property").length > 0 && { properties: typed.values("property") }),
   };
   const target = typed.value("target");
@@ -154,22 +153,16 @@ async function planTyped(typed: Typed, loadCatalog: LoadCatalog): Promise<Planne
     throw new UsageError(
       "say how events map to actions of the model: --mapping FILE.ts, as docs/validation.md shows",
     );
-  const time = typed.value("max-seconds");
   return planLogs(
     { files: typed.targets, target, mapping },
-    {
-      options,
-      seconds: time === undefined ? undefined : seconds("max-seconds", time, { max: MAX_SECONDS }),
-    },
+    { options, seconds: seconds(typed, "max-seconds") },
     { loadCatalog },
   );
 }
 
 function limitsOf(typed: Typed): SearchLimits {
-  const limit = (option: string, standard: number, min = 0): number => {
-    const text = typed.value(option);
-    return text === undefined ? standard : wholeNumber(option, text, { min, max: 2 ** 30 });
-  };
+  const limit = (option: string, standard: number, min = 0): number =>
+    wholeNumber(typed, option, { min, max: 2 ** 30 }) ?? standard;
   return {
     fill: limit("fill", defaultLimits.fill),
     back: limit("back", defaultLimits.back),

@@ -19,15 +19,11 @@ export const MAX_SEED = 2 ** 31 - 1;
 /** @throws UsageError */
 export function simulateOptions(typed: Typed): SimulateOptions {
   const common = checkOptions(typed);
-  const number = (option: string, min: number, max: number): number | undefined => {
-    const text = typed.value(option);
-    return text === undefined ? undefined : wholeNumber(option, text, { min, max });
-  };
-  const seed = number("seed", 0, MAX_SEED) ?? randomInt(MAX_SEED);
-  const steps = number("steps", 1, MAX_STEPS) ?? DEFAULT_STEPS;
+  const seed = wholeNumber(typed, "seed", { min: 0, max: MAX_SEED }) ?? randomInt(MAX_SEED);
+  const steps = wholeNumber(typed, "steps", { min: 1, max: MAX_STEPS }) ?? DEFAULT_STEPS;
   const strategy = strategyNamed(typed.value("strategy"));
-  const runs = number("runs", 1, MAX_RUNS);
-  const path = number("path", 0, MAX_RUNS - 1);
+  const runs = wholeNumber(typed, "runs", { min: 1, max: MAX_RUNS });
+  const path = wholeNumber(typed, "path", { min: 0, max: MAX_RUNS - 1 });
   if (path !== undefined && runs !== undefined)
     throw new UsageError("--path names one run, so --runs makes no sense beside it");
   if (path !== undefined && typed.value("seed") === undefined)
