@@ -6,7 +6,8 @@
 import { findCachedAnswers, guarded } from "../model/audit/audit.ts";
 import { type Instance, instantiate } from "../model/instance.ts";
 import { isProgram } from "../model/packed-steps.ts";
-import { type Exploration, type ExploreOptions, explore } from "./explore.ts";
+import type { FinishedSearch } from "./explore.ts";
+import { type ExploreOptions, explore } from "./explore.ts";
 import { withinTime } from "./steps/within-time.ts";
 
 /** Most models reach this many states within the time limit. */
@@ -33,12 +34,6 @@ const BYTES = 2 ** 26;
 /** After this many milliseconds, the audit before the search gives up and leaves the step to the search. */
 const LONGEST_TRIAL = 500;
 
-/** A finished search, and the instance that it searched. */
-export interface BriefExploration {
-  readonly instance: Instance;
-  readonly exploration: Exploration;
-}
-
 /**
  * Searches until all states are seen or a property is violated; `undefined` if that takes too long or ends in any other
  * way.
@@ -48,7 +43,7 @@ export function exploreBriefly(
   instance: Instance,
   options: ExploreOptions,
   canWait = false,
-): BriefExploration | undefined {
+): FinishedSearch | undefined {
   const { states, milliseconds } =
     canWait && isProgram(instance)
       ? OF_PROGRAM
@@ -75,7 +70,7 @@ export function exploreBriefly(
 }
 
 /** Looks for a body that caches its answers.  @returns a search that has failed with that fault, or else `undefined` */
-export function auditBeforeSearch(instance: Instance): BriefExploration | undefined {
+export function auditBeforeSearch(instance: Instance): FinishedSearch | undefined {
   // Muchado has written the bodies of an instance with an `account`: it is a program, or has black-box nodes.
   if (instance.account !== undefined) return undefined;
   try {

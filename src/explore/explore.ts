@@ -91,7 +91,15 @@ export interface Exploration {
   readonly order: Independence | undefined;
 }
 
+/** A search that has ended, and the instance that it searched. */
+export interface FinishedSearch {
+  readonly instance: Instance;
+  readonly exploration: Exploration;
+}
+
 const GIBIBYTE = 2 ** 30;
+/** Less than the command takes: a process that has reserved most of the memory cannot start other processes. */
+export const DEFAULT_BYTES = 4 * GIBIBYTE;
 const PROGRESS_MILLISECONDS = 100;
 /** The bounds for a worker's heap limit. */
 const MIN_HEAP_BYTES = GIBIBYTE / 2;
@@ -286,7 +294,7 @@ function prepare(instance: Instance, options: ExploreOptions, workers: number): 
   const {
     maxStates = Infinity,
     maxDepth = Infinity,
-    maxBytes = 4 * GIBIBYTE,
+    maxBytes = DEFAULT_BYTES,
     pastViolations = false,
   } = options;
   const properties = options.properties ?? instance.defaultProperties;

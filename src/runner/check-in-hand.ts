@@ -1,6 +1,7 @@
 /** Checks a model in hand: an object of the caller's, which has no file that other threads could load. */
 
 import { inspect } from "node:util";
+import { DEFAULT_BYTES } from "../explore/explore.ts";
 import type { Model } from "../model/model.ts";
 import type { Run } from "../verdict/run.ts";
 import type { Guard, Plan } from "./plan/plan-model.ts";
@@ -14,9 +15,6 @@ import { carryOut } from "./run/carry-out.ts";
 import { unlessOverdue } from "./run/overdue.ts";
 import { NO_PROGRESS } from "./run/progress.ts";
 import { wholeMachine } from "./run/run-context.ts";
-
-/** Less than the command takes: a process that has reserved most of the memory cannot start other processes. */
-const DEFAULT_BYTES = 4 * 2 ** 30;
 
 /** Settles when the latest check has ended. Checks take turns: they would share the thread, and the caches of the engine. */
 let latest: Promise<unknown> = Promise.resolve();

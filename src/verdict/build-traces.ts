@@ -1,6 +1,6 @@
 /** Rebuilds and replays the traces of a search: to violations of safety properties, to witnesses, and to a fault of the model. */
 
-import type { Exploration } from "../explore/explore.ts";
+import type { Exploration, FinishedSearch } from "../explore/explore.ts";
 import { type Path, Paths } from "../explore/paths/find-paths.ts";
 import type { Interruptible } from "../explore/paths/interruptible.ts";
 import type { Finding } from "../explore/properties/finding.ts";
@@ -12,7 +12,7 @@ import { isOfRuns, witnessesOf } from "../model/property.ts";
 import { violationAt } from "../model/violation.ts";
 import { describing } from "../trace/describe-path.ts";
 import type { Circumstances } from "./blank-run.ts";
-import type { Answers, FinishedSearch, Judged } from "./judge-properties.ts";
+import type { Answers, Judged } from "./judge-properties.ts";
 import { failureIn, judgeAll, reason, withTrace } from "./judge-properties.ts";
 import type { Failure } from "./run.ts";
 

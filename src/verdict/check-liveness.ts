@@ -1,6 +1,6 @@
 /** Checks the liveness properties of a run, after its search. */
 
-import type { Exploration } from "../explore/explore.ts";
+import type { Exploration, FinishedSearch } from "../explore/explore.ts";
 import { Interrupted, type Interruptible } from "../explore/paths/interruptible.ts";
 import { findViolatingRun, isEverTriggered } from "../liveness/check-runs.ts";
 import { loopOf, reasonOf } from "../liveness/describe-run.ts";
@@ -9,7 +9,7 @@ import type { RunProperty } from "../model/property.ts";
 import { isOfRuns } from "../model/property.ts";
 import { describing } from "../trace/describe-path.ts";
 import type { Circumstances } from "./blank-run.ts";
-import type { Answers, FinishedSearch, Judged } from "./judge-properties.ts";
+import type { Answers, Judged } from "./judge-properties.ts";
 import { judgeAll } from "./judge-properties.ts";
 
 /** The results for the liveness properties, each violation with its fair loop. */

@@ -1,6 +1,5 @@
 /** The parts of a verdict that searches and simulations share: results of single properties, and their traces. */
 
-import type { Exploration } from "../explore/explore.ts";
 import type { Path } from "../explore/paths/find-paths.ts";
 import { Disagreement } from "../explore/paths/find-paths.ts";
 import type { Interruptible } from "../explore/paths/interruptible.ts";
@@ -17,12 +16,6 @@ import { viewOf } from "../trace/abstraction.ts";
 import type { Circumstances } from "./blank-run.ts";
 import type { Failure, Limit, PropertyResult } from "./run.ts";
 import { bareFailure } from "./run.ts";
-
-/** A search that has ended, and the instance that it searched. */
-export interface FinishedSearch {
-  readonly instance: Instance;
-  readonly exploration: Exploration;
-}
 
 /** The result for one property. `limit` is set if a limit prevented building its trace. */
 export interface Judged {

@@ -1,6 +1,6 @@
 /** Turns the findings of a search into its verdict, with coverage and vacuity. */
 
-import type { Exploration } from "../explore/explore.ts";
+import type { Exploration, FinishedSearch } from "../explore/explore.ts";
 import { finish, type Interruptible } from "../explore/paths/interruptible.ts";
 import { growingFields } from "../explore/search/growing.ts";
 import { type Instance, propertiesNamed } from "../model/instance.ts";
@@ -10,7 +10,7 @@ import { buildTraces } from "./build-traces.ts";
 import { checkLiveness } from "./check-liveness.ts";
 import { cover } from "./coverage.ts";
 import { idsAskedAsTruth } from "./ids-as-truth.ts";
-import type { Answers, FinishedSearch } from "./judge-properties.ts";
+import type { Answers } from "./judge-properties.ts";
 import { assumptionsOf, describeReductions } from "./reductions.ts";
 import type { PropertyResult, Run, Verdict } from "./run.ts";
 import { findVacuity } from "./vacuity.ts";

@@ -24,8 +24,7 @@ export function payingReducers(
   properties: readonly string[],
   { hasCheckpoints, hasMachines, run }: RunConstraints & { readonly run?: RunAnalysis } = {},
 ): Reducers {
-  const running = run && { run };
-  const found = allowedReducers(instance, properties, hasMachines ? ["roles"] : ["roles", "dead"], running);
+  const found = allowedReducers(instance, properties, hasMachines ? ["roles"] : ["roles", "dead"], { run });
   const merging = found.dead?.rules.length ? found : { ...found, dead: undefined };
   // Every step that refines a specification changes what its view reads, so partial order saves next to nothing.
   const refines = propertiesNamed(instance, properties).some(([, { kind }]) => kind === "refines");

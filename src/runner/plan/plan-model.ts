@@ -14,12 +14,11 @@ import { scopeOf } from "../../prove/stages/scope.ts";
 import type { ProofScope } from "../../verdict/proof.ts";
 import { reductionsOf } from "../../verdict/reductions.ts";
 import type { Reduction } from "../../verdict/run.ts";
-import { REDUCTIONS } from "../../verdict/run.ts";
 import { ProgramError, UsageError } from "../process/usage-error.ts";
 import type { Target } from "../targets/targets.ts";
 import { payingReducers, type RunConstraints } from "./paying-reductions.ts";
 import type { Reducers, RunAnalysis } from "./reductions.ts";
-import { ANALYSES, NO_REDUCERS } from "./reductions.ts";
+import { allowedReducers, NO_REDUCERS } from "./reductions.ts";
 import type { CheckSettings } from "./settings.ts";
 
 /** A run that is ready to begin. */
@@ -96,19 +95,14 @@ export function planModel(subject: Subject, options: ModelOptions, guard: Guard)
   const isChosen = options.reductions.includes("all");
   // The pinned suite cannot be wrong, so its analyses need not keep the first searches waiting.
   const choosesLater = isChosen && subject.pinned?.reduce === "all" && !options.hasCheckpoints;
-  let reducers =
-    isChosen && !choosesLater ? payingReducers(instance, properties, { ...options, run }) : NO_REDUCERS;
-  const named = REDUCTIONS.filter((known) => options.reductions.includes(known));
-  for (const reduction of named) {
-    const { goal, refusal, find } = ANALYSES[reduction];
-    try {
-      reducers = { ...reducers, ...run(goal, () => find(instance, properties, reducers)) };
-    } catch (error) {
-      throw error instanceof refusal
-        ? new ReductionRefused(reduction, renamed(subject, error), error)
-        : error;
-    }
-  }
+  const reducers = allowedReducers(instance, properties, options.reductions, {
+    earlier:
+      isChosen && !choosesLater ? payingReducers(instance, properties, { ...options, run }) : NO_REDUCERS,
+    run,
+    onRefusal(reduction, cause) {
+      throw new ReductionRefused(reduction, renamed(subject, cause), cause);
+    },
+  });
   const pays = subject.pinned?.reduce === "symmetry" || hasManyClients(instance);
   return {
     target: subject.name,

@@ -35,7 +35,7 @@ interface Analysis {
 }
 
 /** They run in the order of `REDUCTIONS`, and each sees what the earlier ones found. */
-export const ANALYSES: { readonly [R in Reduction]: Analysis } = {
+const ANALYSES: { readonly [R in Reduction]: Analysis } = {
   symmetry: {
     goal: "its symmetry",
     refusal: NoSymmetry,
@@ -64,15 +64,19 @@ export type AskedReduction = Reduction | "all";
 /** Runs an analysis; see `Guard`. */
 export type RunAnalysis = <T>(goal: string, analysis: () => T) => T;
 
-/** Adds to `earlier` those of `reductions` that the model allows, and skips the others silently. */
+interface AnalysisOptions {
+  readonly earlier?: Reducers;
+  readonly run?: RunAnalysis | undefined;
+  /** Hears why the model does not allow a reduction. By default, that one is skipped silently. */
+  readonly onRefusal?: (reduction: Reduction, refusal: Error) => void;
+}
+
+/** Adds to `earlier` those of `reductions` that the model allows. */
 export function allowedReducers(
   instance: Instance,
   properties: readonly string[],
-  reductions: readonly Reduction[],
-  {
-    earlier = NO_REDUCERS,
-    run = (_, analysis) => analysis(),
-  }: { earlier?: Reducers; run?: RunAnalysis } = {},
+  reductions: readonly AskedReduction[],
+  { earlier = NO_REDUCERS, run = (_, analysis) => analysis(), onRefusal }: AnalysisOptions = {},
 ): Reducers {
   let reducers = earlier;
   for (const reduction of REDUCTIONS.filter((known) => reductions.includes(known))) {
@@ -81,6 +85,7 @@ export function allowedReducers(
       reducers = { ...reducers, ...run(goal, () => find(instance, properties, reducers)) };
     } catch (error) {
       if (!(error instanceof refusal) || (error instanceof NoDeadValues && error.isMistake)) throw error;
+      onRefusal?.(reduction, error);
     }
   }
   return reducers;

@@ -1,6 +1,7 @@
 /** Carries out one planned run, stage by stage. Every entry point reaches its verdicts through this file. */
 
 import { obstacleIn } from "../../explore/dead/find-dead-values.ts";
+import type { FinishedSearch } from "../../explore/explore.ts";
 import { auditBeforeSearch } from "../../explore/explore-briefly.ts";
 import { blackBoxOf } from "../../model/black-box.ts";
 import { chosenProperties } from "../../model/chosen-properties.ts";
@@ -13,7 +14,7 @@ import { checkLiveness } from "../../verdict/check-liveness.ts";
 import { againstExpectation, isRefuted } from "../../verdict/expected-violation.ts";
 import { withPlace } from "../../verdict/failure-place.ts";
 import { verdictOn } from "../../verdict/judge.ts";
-import type { Answers, FinishedSearch } from "../../verdict/judge-properties.ts";
+import type { Answers } from "../../verdict/judge-properties.ts";
 import { blankProof } from "../../verdict/proof.ts";
 import type { Limit, Run } from "../../verdict/run.ts";
 import { bareFailure } from "../../verdict/run.ts";

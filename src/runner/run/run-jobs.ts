@@ -16,6 +16,7 @@ import type { TraceFiles } from "./result-files.ts";
 import { ResultFiles } from "./result-files.ts";
 import type { Job } from "./scheduler.ts";
 import { schedule } from "./scheduler.ts";
+
 /** How a caller follows the runs. */
 export interface RunListener {
   readonly display: ProgressDisplay;

@@ -1,8 +1,8 @@
 /** The search of black-box nodes. It drops the messages that seem to be ignored, and is repeated until that has been verified. */
 
+import type { FinishedSearch } from "../../explore/explore.ts";
 import { Interrupted, type Interruptible } from "../../explore/paths/interruptible.ts";
 import type { BlackBox } from "../../model/black-box.ts";
-import type { FinishedSearch } from "../../verdict/judge-properties.ts";
 import type { RunContext } from "./run-context.ts";
 
 const TESTS_BETWEEN_LINES = 1000;

@@ -1,8 +1,7 @@
 /** The search stage of a run: finds an engine that takes it. */
 
-import type { ExploreOptions } from "../../explore/explore.ts";
+import type { ExploreOptions, FinishedSearch } from "../../explore/explore.ts";
 import { blackBoxOf } from "../../model/black-box.ts";
-import type { FinishedSearch } from "../../verdict/judge-properties.ts";
 import { PROOF_STATES } from "../plan/defaults.ts";
 import type { Reducers } from "../plan/reductions.ts";
 import { searchBriefly } from "./engines/brief.ts";

@@ -1,7 +1,6 @@
 /** The contract of an engine: one way to search the states of a run. */
 
-import type { ExploreOptions } from "../../../explore/explore.ts";
-import type { FinishedSearch } from "../../../verdict/judge-properties.ts";
+import type { ExploreOptions, FinishedSearch } from "../../../explore/explore.ts";
 import type { Reducers } from "../../plan/reductions.ts";
 import type { RunContext } from "../run-context.ts";
 
