@@ -3,6 +3,7 @@
 import { type Arrow, layOut, type Point, type Row } from "../../trace/space-time.ts";
 import type { TraceDocument } from "../../trace/trace-document.ts";
 import { configuration } from "../runs/run-text.ts";
+import { shortened } from "../text/wrap.ts";
 import { captionOf } from "../traces/shown-reason.ts";
 
 const CHARACTER = 7.3;
@@ -44,7 +45,7 @@ export function svgText(document: TraceDocument): string {
   const heading = `${target}${configuration(document)}`;
   const gutter =
     Math.ceil(
-      Math.max(...rows.map(({ step, label }) => cut(labelText(step, label), LONGEST_LABEL).length)) *
+      Math.max(...rows.map(({ step, label }) => shortened(labelText(step, label), LONGEST_LABEL).length)) *
         CHARACTER,
     ) + MARGIN;
   const below = `✗ ${property.name}: ${why}`;
@@ -86,7 +87,7 @@ function rowText({ step, y, label, isFault, points }: Row, moved: (point: Point)
     const { x, y } = moved(point);
     return `<circle class="${kind}" cx="${x}" cy="${y}" r="${i === 0 ? 4 : 2.5}"/>`;
   });
-  const name = `<text class="${kind}" x="${MARGIN}" y="${moved({ x: 0, y }).y + 4}">${xml(cut(text, LONGEST_LABEL))}</text>`;
+  const name = `<text class="${kind}" x="${MARGIN}" y="${moved({ x: 0, y }).y + 4}">${xml(shortened(text, LONGEST_LABEL))}</text>`;
   return `<g><title>${xml(text)}</title>${name}${dots.join("")}</g>`;
 }
 
@@ -103,7 +104,7 @@ function arrowText({ kind, message, isCopy, from, to }: Arrow, moved: (point: Po
     y: along(a.y, b.y) + (kind === "waiting" ? 12 : -3),
   };
   const style = ["arrow", ...(kind === "received" ? [] : [kind]), ...(isCopy ? ["copy"] : [])].join(" ");
-  const text = `<text class="message" x="${middle.x}" y="${middle.y}">${xml(cut(nameOf(message), LONGEST_MESSAGE))}</text>`;
+  const text = `<text class="message" x="${middle.x}" y="${middle.y}">${xml(shortened(nameOf(message), LONGEST_MESSAGE))}</text>`;
   return `<g><title>${xml(message)}</title><path class="${style}" d="${path}"/>${text}</g>`;
 }
 
@@ -111,9 +112,6 @@ function arrowText({ kind, message, isCopy, from, to }: Arrow, moved: (point: Po
 const nameOf = (message: string): string => /^[^{]+/.exec(message)?.[0] ?? message;
 
 const labelText = (step: number, label: string): string => `${step}  ${label}`;
-
-const cut = (text: string, length: number): string =>
-  text.length <= length ? text : `${text.slice(0, length - 1)}…`;
 
 const round = (value: number): number => Math.round(value * 10) / 10;
 

@@ -5,6 +5,7 @@ import { membersOf } from "../../history/objects/value-set.ts";
 import { canonicalText, isList, type Value } from "../../history/operations/value.ts";
 import type { JudgedOperation } from "../../verdict/judge-history.ts";
 import { printable } from "../text/printable.ts";
+import { shortened } from "../text/wrap.ts";
 
 /** `write(1)` */
 export function callText({ method, args }: Pick<JudgedOperation, "method" | "args">): string {
@@ -41,8 +42,4 @@ function answerText(answer: Value): string {
     typeof answer === "object" && answer !== null && !isList(answer) ? answer[ANY_OF] : undefined;
   if (several === undefined || !isList(several)) return valueText(answer);
   return shortened(several.map(valueText).join(" or "), LONGEST_VALUE) || "nothing";
-}
-
-export function shortened(text: string, length: number): string {
-  return text.length <= length ? text : `${text.slice(0, Math.max(0, length - 1))}…`;
 }

@@ -4,7 +4,8 @@ import type { HistoryExplanation, JudgedOperation } from "../../verdict/judge-hi
 import { plural } from "../text/figures.ts";
 import type { Painter } from "../text/paint.ts";
 import { printable } from "../text/printable.ts";
-import { callText, shortened, valueText } from "./call-text.ts";
+import { shortened } from "../text/wrap.ts";
+import { callText, valueText } from "./call-text.ts";
 
 /** The maximum number of operations shown. Those that ended last are chosen. */
 const MAX_OPERATIONS = 12;

@@ -18,11 +18,10 @@ export interface HistoryAnswer {
   readonly repeat: string;
 }
 
-/** The document as text, with a final newline. Integers that JSON readers would round are written as strings. */
 export function historyDocument(answer: HistoryAnswer): string {
   const { tool, exitCode, file, specification, judgement, limit, seconds, repeat } = answer;
   const { verdict, configurations, operations, linearization, explanation } = judgement;
-  const document = {
+  return exactJsonText({
     tool,
     verdict,
     exitCode,
@@ -55,6 +54,10 @@ export function historyDocument(answer: HistoryAnswer): string {
     },
     progress: judgement.progress,
     repeat,
-  };
+  });
+}
+
+/** Indented JSON with a final newline. Integers that its readers would round are written as strings. */
+export function exactJsonText(document: object): string {
   return `${JSON.stringify(document, (_, value: Value) => (typeof value === "bigint" ? String(value) : value), 2)}\n`;
 }

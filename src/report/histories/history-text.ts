@@ -11,7 +11,8 @@ import { count, duration, plural } from "../text/figures.ts";
 import type { Painter } from "../text/paint.ts";
 import { printable } from "../text/printable.ts";
 import { shellWord } from "../text/shell-word.ts";
-import { callText, mismatchText, shortened, valueText } from "./call-text.ts";
+import { shortened } from "../text/wrap.ts";
+import { callText, mismatchText, valueText } from "./call-text.ts";
 import { diagramLines } from "./history-diagram.ts";
 import type { HistoryAnswer } from "./history-document.ts";
 

@@ -1,8 +1,8 @@
 /** Formats the result of an isolation check, `muchado linearize --consistency LEVEL`, as JSON. */
 
 import type { Link } from "../../history/isolation/explain-order.ts";
-import type { Value } from "../../history/operations/value.ts";
 import type { IsolationJudgement } from "../../verdict/judge-isolation.ts";
+import { exactJsonText } from "./history-document.ts";
 import {
   doubtText,
   type Problem,
@@ -40,7 +40,7 @@ export function isolationDocument(answer: IsolationAnswer): string {
     }),
     reasons: problem.reasons.flatMap((reason) => sentences(reason)),
   });
-  const document = {
+  return exactJsonText({
     tool,
     consistency: level,
     verdict,
@@ -72,8 +72,7 @@ export function isolationDocument(answer: IsolationAnswer): string {
     ],
     doubts: doubts.map((doubt) => doubtText(doubt, transactions)),
     repeat,
-  };
-  return `${JSON.stringify(document, (_, value: Value) => (typeof value === "bigint" ? String(value) : value), 2)}\n`;
+  });
 }
 
 const sentences = ({ text, because }: Reason): string[] => [text, ...because.flatMap(sentences)];

@@ -7,7 +7,8 @@ import { nameOfKey } from "../../history/operations/recording.ts";
 import { isList, isSame, type Value } from "../../history/operations/value.ts";
 import type { JudgedTransaction } from "../../verdict/judge-isolation.ts";
 import { printable } from "../text/printable.ts";
-import { shortened, valueText } from "./call-text.ts";
+import { shortened } from "../text/wrap.ts";
+import { valueText } from "./call-text.ts";
 
 /** A sentence, with the reasons that support it. */
 export interface Reason {

@@ -1,6 +1,6 @@
-import { filesBelow, isFolder } from "../files/folder-files.ts";
+import { aborted } from "../../explore/paths/interruptible.ts";
+import { recordingsAt } from "../files/folder-files.ts";
 import { LARGEST_TEXT_BYTES, textOf } from "../files/text-file.ts";
-import { UsageError } from "../process/usage-error.ts";
 
 export const STANDARD_INPUT = "-";
 
@@ -17,16 +17,8 @@ const OF_JEPSEN = "history.edn";
  * @throws UsageError if a folder has no history
  */
 export function historyFiles(words: readonly string[]): string[] {
-  const files = words.flatMap((word) => {
-    if (word === STANDARD_INPUT || !isFolder(word)) return [word];
-    const found = filesBelow(word, historiesAmong);
-    if (found.length === 0)
-      throw new UsageError(
-        `${word}: no history is in this folder; they end in .edn, .jsonl, .json, .txt, .log or .csv`,
-      );
-    return found;
-  });
-  return [...new Set(files)];
+  const lack = "no history is in this folder; they end in .edn, .jsonl, .json, .txt, .log or .csv";
+  return recordingsAt(words, { choose: historiesAmong, lack });
 }
 
 function historiesAmong(names: string[]): string[] {
@@ -36,10 +28,7 @@ function historiesAmong(names: string[]): string[] {
 
 /** Reads standard input; `undefined` after an interrupt.  @throws UsageError if it is not text */
 export async function readStandardInput(signal: AbortSignal): Promise<string | undefined> {
-  const interrupted = new Promise<undefined>((resolve) => {
-    signal.addEventListener("abort", () => resolve(undefined));
-  });
-  const bytes = await Promise.race([allOf(process.stdin), interrupted]);
+  const bytes = await Promise.race([allOf(process.stdin), aborted(signal).then(() => undefined)]);
   return bytes && textOf(bytes, "standard input");
 }
 

@@ -3,7 +3,7 @@
 import { existsSync } from "node:fs";
 import { builtInSpecifications, type Specification } from "../../history/objects/specifications.ts";
 import { didYouMean } from "../../schema/plain/suggestion.ts";
-import { extensionOf } from "../files/extension.ts";
+import { extensionOf, pathAndExport } from "../files/extension.ts";
 import { readText } from "../files/text-file.ts";
 import { ProgramError, UsageError } from "../process/usage-error.ts";
 
@@ -28,7 +28,7 @@ export async function findSpecification(name: string | undefined): Promise<Speci
     );
   }
   if (builtInSpecifications.some((known) => known.name === name)) return { kind: "built-in", name };
-  const [, path = name, wanted] = /^(.+\.\w+):([\p{L}_$][\p{L}\d_$]*)$/u.exec(name) ?? [];
+  const { path, wanted } = pathAndExport(name);
   switch (extensionOf(path)) {
     case ".ado": {
       const text = readText(path);

@@ -8,7 +8,8 @@ import { shellWord } from "../../report/text/shell-word.ts";
 import { defaultLimits } from "../../validate/limits.ts";
 import type { Mapping } from "../../validate/mapping.ts";
 import type { ValidateOptions } from "../../validate/validate.ts";
-import { filesBelow, isFolder } from "../files/folder-files.ts";
+import { pathAndExport } from "../files/extension.ts";
+import { isFolder, recordingsAt } from "../files/folder-files.ts";
 import { requireFile } from "../files/text-file.ts";
 import { UsageError } from "../process/usage-error.ts";
 import { openExports } from "../targets/model-file.ts";
@@ -37,15 +38,11 @@ const ENDINGS = /\.(jsonl|ndjson|json|log|txt)(\.gz)?$/i;
 /** The files of each log. Files belong together, unless a folder is among them: then each file is a log of its own. */
 function logsIn(paths: readonly string[]): (readonly string[])[] {
   if (!paths.some(isFolder)) return [paths];
-  const files = paths.flatMap((path) => {
-    if (!isFolder(path)) return [path];
-    const found = filesBelow(path, (names) => names.filter((name) => ENDINGS.test(name)));
-    if (found.length > 0) return found;
-    throw new UsageError(
-      `${path}: no log is in this folder; they end in .jsonl, .ndjson, .json, .log or .txt`,
-    );
+  const files = recordingsAt(paths, {
+    choose: (names) => names.filter((name) => ENDINGS.test(name)),
+    lack: "no log is in this folder; they end in .jsonl, .ndjson, .json, .log or .txt",
   });
-  return [...new Set(files)].map((file) => [file]);
+  return files.map((file) => [file]);
 }
 
 /** @throws UsageError for a model, a mapping or a file that does not exist */
@@ -83,7 +80,7 @@ export function planConfiguredLogs(
 }
 
 async function readMapping(name: string): Promise<Mapping> {
-  const [, path = name, wanted] = /^(.+\.\w+):([\p{L}_$][\p{L}\d_$]*)$/u.exec(name) ?? [];
+  const { path, wanted } = pathAndExport(name);
   requireFile(path);
   const { exports } = await openExports(path);
   const found = exports.find(
@@ -109,8 +106,10 @@ function repeatOf(
     (limits[name] ?? defaultLimits[name]) === defaultLimits[name] ? [] : [`--${name} ${limits[name]}`],
   );
   return [
-    ...["muchado validate", ...files.map(shellWord)],
-    ...[`--target ${shellWord(target.name)}`, `--mapping ${shellWord(mapping)}`],
+    "muchado validate",
+    ...files.map(shellWord),
+    `--target ${shellWord(target.name)}`,
+    `--mapping ${shellWord(mapping)}`,
     ...assigned("bound", bounds),
     ...assigned("faults", faults),
     ...properties.map((name) => `--property ${shellWord(name)}`),
