@@ -153,25 +153,21 @@ function* following(
   let place = starts[0]!;
   let isStuck = false;
   const end = (verdict: Validation["verdict"], limit: Validation["limit"] = null): Validation => ({
-    ...{
-      verdict,
-      limit,
-      isExhaustive: false,
-      isCutByBack: false,
-      unlogged: known.unlogged,
-      sorted: [...found.shuffled],
-      events: found.events,
-      others: found.others,
-      explained: place.count,
-      filled: place.filled,
-    },
+    verdict,
+    limit,
+    isExhaustive: false,
+    isCutByBack: false,
+    unlogged: known.unlogged,
+    sorted: [...found.shuffled],
+    events: found.events,
+    others: found.others,
+    explained: place.count,
+    filled: place.filled,
     refusals: isStuck ? refusalsOf(instance, place.state, search.next(place)) : [],
-    ...{
-      ...monitor.end(place),
-      run: { ...runTo(instance, place, found.events > MAX_STEPS ? LAST_STEPS : Infinity), isFirstLogged },
-      instance,
-      limits,
-    },
+    ...monitor.end(place),
+    run: { ...runTo(instance, place, found.events > MAX_STEPS ? LAST_STEPS : Infinity), isFirstLogged },
+    instance,
+    limits,
   });
   let marked = place;
   try {
