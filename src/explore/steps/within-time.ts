@@ -1,6 +1,6 @@
 /** Stops code on the calling thread that takes too long, wherever it is. No `finally` within it runs then. */
 
-import { Script } from "node:vm";
+import { runInThisContext, Script } from "node:vm";
 import { alarm } from "../../schema/drafts/alarm.ts";
 
 export class TimedOut extends Error {
@@ -19,13 +19,14 @@ const { cpuUsage } = process;
 
 const TASK = Symbol.for("muchado:timed");
 const call = new Script(`globalThis[Symbol.for("muchado:timed")]()`);
+/** The global object that {@link call} sees. Under jest, this module has another. */
+const scope = runInThisContext("globalThis") as { [TASK]?: () => unknown };
 /** The longest time limit that Node takes for a script. */
 const MAX_MILLISECONDS = 2 ** 32 - 1;
 
 /** Calls `task`. A limit costs a tenth of a millisecond.  @throws TimedOut */
 export function withinTime<T>(milliseconds: number, task: () => T): T {
   if (milliseconds > MAX_MILLISECONDS) return task();
-  const scope = globalThis as { [TASK]?: () => unknown };
   const [before, usage] = [{ ...alarm }, cpuUsage()];
   scope[TASK] = task;
   try {
