@@ -7,7 +7,7 @@ import { readState, storedSource } from "../explore/kernel/read-state.ts";
 import { homeOf, isMarked, markOf, ownerOf, SIZE, stateAt } from "../explore/kernel/visited-table-source.ts";
 import { Disagreement } from "../explore/paths/find-paths.ts";
 import { every } from "../explore/steps/word-source.ts";
-import { offHeap } from "../explore/steps/words.ts";
+import { grown, offHeap } from "../explore/steps/words.ts";
 import type { Instance } from "../model/instance.ts";
 import { Unit } from "../schema/drafts/unit.ts";
 import { Constraints } from "./fairness.ts";
@@ -95,11 +95,7 @@ export class StateGraph {
 
   /** Makes room for more steps; called by generated code. */
   grow(): void {
-    for (const part of ["targets", "constraints", "tags", "parts"] as const) {
-      const longer = new Int32Array(2 * this[part].length);
-      longer.set(this[part]);
-      this[part] = longer;
-    }
+    for (const part of ["targets", "constraints", "tags", "parts"] as const) this[part] = grown(this[part]);
   }
 }
 

@@ -2,6 +2,7 @@
 
 import type { Activity } from "../explore/steps/activity.ts";
 import type { NamedStep } from "../explore/steps/enabled-steps.ts";
+import { grown } from "../explore/steps/words.ts";
 import { watching } from "../model/audit/audit.ts";
 import { type Instance, pack } from "../model/instance.ts";
 import { initialStates } from "../model/plain.ts";
@@ -118,10 +119,4 @@ export abstract class Walker implements Candidates {
       taken: this.length,
     };
   }
-}
-
-function grown(words: Int32Array, length: number): Int32Array<ArrayBuffer> {
-  const larger = new Int32Array(length);
-  larger.set(words);
-  return larger;
 }

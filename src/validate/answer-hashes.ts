@@ -1,5 +1,6 @@
 /** Keeps a hash of the mapping's answer for each event, to detect a different answer when the log is read again. */
 
+import { grown } from "../explore/steps/words.ts";
 import { hashText } from "../schema/plain/hash-text.ts";
 
 export class AnswerHashes {
@@ -7,11 +8,7 @@ export class AnswerHashes {
   #length = 0;
 
   add(answer: unknown): void {
-    if (this.#length === this.#numbers.length) {
-      const longer = new Int32Array(2 * this.#length);
-      longer.set(this.#numbers);
-      this.#numbers = longer;
-    }
+    if (this.#length === this.#numbers.length) this.#numbers = grown(this.#numbers);
     this.#numbers[this.#length++] = numberOf(answer);
   }
 

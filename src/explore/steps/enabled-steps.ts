@@ -12,7 +12,7 @@ import { bodyCall, PlainReruns } from "./body-call.ts";
 import { choiceLoops } from "./choice-loops.ts";
 import { answerSource, breach, breachSource } from "./contract.ts";
 import { each } from "./word-source.ts";
-import { offHeap } from "./words.ts";
+import { grown, offHeap } from "./words.ts";
 
 /** An action with the values of its parameters. It identifies a step independently of the state. */
 export interface NamedStep {
@@ -176,11 +176,8 @@ export class EnabledSteps {
 
   /** Makes room for more steps; called by generated code. */
   grow(): void {
-    const [{ actions, after }, capacity] = [this, this.actions.length * 2];
-    this.actions = new Int32Array(capacity);
-    this.actions.set(actions);
-    this.after = new Int32Array(capacity * this.#words);
-    this.after.set(after);
+    this.actions = grown(this.actions);
+    this.after = grown(this.after);
   }
 
   /** Whether a step changes the state. */

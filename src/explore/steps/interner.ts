@@ -1,3 +1,5 @@
+import { grown } from "./words.ts";
+
 /** A hash table that numbers short arrays of words in the order they first appear. Equal arrays get equal ids. */
 export class Interner {
   readonly #width: number;
@@ -40,9 +42,7 @@ export class Interner {
     const width = this.#width;
     const id = this.#size++;
     if ((id + 1) * width > this.#entries.length) {
-      const entries = new Int32Array(this.#entries.length * 2);
-      entries.set(this.#entries);
-      this.#entries = entries;
+      this.#entries = grown(this.#entries);
     }
     for (let i = 0; i < width; i++) this.#entries[id * width + i] = words[i]!;
     this.#slots[at] = id + 1;

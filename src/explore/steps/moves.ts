@@ -14,7 +14,7 @@ import { Unit } from "../../schema/drafts/unit.ts";
 import { bodyCall, PlainReruns } from "./body-call.ts";
 import { answerSource, breachSource } from "./contract.ts";
 import { each, some } from "./word-source.ts";
-import { offHeap } from "./words.ts";
+import { grown, offHeap } from "./words.ts";
 
 /** Masks over the state, `words` words for each move. */
 export interface Footprints {
@@ -144,9 +144,7 @@ export class Moves {
 
   /** Makes room for more steps; called by generated code. */
   grow(): void {
-    const { after } = this;
-    this.after = new Int32Array(after.length * 2);
-    this.after.set(after);
+    this.after = grown(this.after);
   }
 
   /** Adds bits to the footprint of a move; called by generated code. */

@@ -1,3 +1,5 @@
+import { grown } from "../../explore/steps/words.ts";
+
 /** Records by hash: records 0, 1, 2… are added in order, and those of a hash are walked, newest first. A
  *  walk may also meet records of other hashes. */
 export class BucketIndex {
@@ -38,9 +40,7 @@ export class BucketIndex {
   #grow(): void {
     const length = this.#next.length;
     this.#next = new Int32Array(2 * length);
-    const hashes = new Int32Array(2 * length);
-    hashes.set(this.#hashes);
-    this.#hashes = hashes;
+    this.#hashes = grown(this.#hashes, 2 * length);
     this.#heads = new Int32Array(2 * length).fill(NONE);
     for (let record = 0; record < length; record++) this.#enter(record);
   }

@@ -1,5 +1,6 @@
 /** The visited set that prunes the linearizability search. */
 
+import { grown } from "../../explore/steps/words.ts";
 import { BucketIndex, NONE } from "./bucket-index.ts";
 import { type LinearizedSet, scramble } from "./linearized-set.ts";
 
@@ -87,7 +88,5 @@ export class VisitedConfigurations {
 function doubled(words: Int32Array<ArrayBuffer>, least: number): Int32Array<ArrayBuffer> {
   let length = 2 * words.length;
   while (length < least) length *= 2;
-  const copy = new Int32Array(length);
-  copy.set(words);
-  return copy;
+  return grown(words, length);
 }

@@ -1,5 +1,6 @@
 /** Hash-consed persistent maps, which make large object states cheap to update and compare. */
 
+import { grown } from "../../explore/steps/words.ts";
 import { canonicalText, type Value } from "../operations/value.ts";
 
 /** Numbers from 1 for values, in the order in which they are met. */
@@ -113,12 +114,7 @@ export class InternedMaps {
 
   #grow(): void {
     if (this.#nodes >= NODES) throw new RangeError("the history has too many states for its object");
-    const doubled = (halves: Int32Array): Int32Array => {
-      const longer = new Int32Array(2 * halves.length);
-      longer.set(halves);
-      return longer;
-    };
-    [this.#left, this.#right] = [doubled(this.#left), doubled(this.#right)];
+    [this.#left, this.#right] = [grown(this.#left), grown(this.#right)];
     this.#slots = new Int32Array(2 * this.#left.length);
     for (let node = 1; node < this.#nodes; node++)
       this.#slots[this.#slotOf(this.#left[node]!, this.#right[node]!)] = node;
