@@ -6,7 +6,7 @@ import { BLOCK, Control, type Memory, shareWords } from "../explore/kernel/memor
 import { readState, storedSource } from "../explore/kernel/read-state.ts";
 import { homeOf, isMarked, markOf, ownerOf, SIZE, stateAt } from "../explore/kernel/visited-table-source.ts";
 import { Disagreement } from "../explore/paths/find-paths.ts";
-import { every } from "../explore/steps/word-source.ts";
+import { draftSource, every } from "../explore/steps/word-source.ts";
 import { grown, offHeap } from "../explore/steps/words.ts";
 import type { Instance } from "../model/instance.ts";
 import { Unit } from "../schema/drafts/unit.ts";
@@ -110,14 +110,7 @@ function compile(
   const unit = new Unit(offHeap(words), undefined, instance.accessPatterns, true);
   const found = unit.bind(graph, "graph");
   const numbers = unit.bind(constraints, "constraints");
-  const source = new KernelSource(unit, instance, {
-    s: unit.bind(offHeap(words), "before"),
-    fired: unit.bind(new Float64Array(transitions.length), "fired"),
-    edgeMask: "",
-    stateMask: "",
-    listener: "",
-    edges: "none",
-    canonicalize: "",
+  const source = KernelSource.forSuccessors(unit, instance, {
     note(action, choice) {
       const { budget, fairness } = transitions[action]!;
       const met = fairness?.per.length
@@ -127,13 +120,12 @@ function compile(
     },
   });
   const actions = source.actions(false);
-  const draft = instance.root.accessor(unit);
-  const address = unit.bind(instance.address as object, "address");
+  const draft = draftSource(unit, instance);
   const sources = source.kept(memory);
   const stored = storedSource(unit, memory, "state");
   const home = `${ownerOf("tag", workers)} * ${shareWords(memory)} + ${homeOf(memory, "tag")}`;
   return unit.evaluate(`(() => {
-    const draft = ${draft}("", ${address});
+    const draft = ${draft};
     const table = ${unit.bind(memory.table, "table")};
     const offHeap = ${unit.bind(offHeap, "offHeap")};
     const control = ${unit.bind(memory.control, "control")};

@@ -14,7 +14,7 @@ import { bodyCall, PlainReruns } from "../steps/body-call.ts";
 import { choiceLoops } from "../steps/choice-loops.ts";
 import { answerSource } from "../steps/contract.ts";
 import { each, some } from "../steps/word-source.ts";
-import { LINE } from "../steps/words.ts";
+import { LINE, offHeap } from "../steps/words.ts";
 import { List } from "./disk.ts";
 import { foldingSource } from "./folding.ts";
 import { sendSource } from "./mail-source.ts";
@@ -64,6 +64,20 @@ export class KernelSource {
     this.#names = names;
     this.#firstOutcome = new Int32Array(instance.words);
     this.#reruns = new PlainReruns(unit, instance, true);
+  }
+
+  /** For code beside the search, which needs only the successors: it reports no steps, and merges no states. */
+  static forSuccessors(unit: Unit, instance: Instance, noting: Pick<Names, "note"> = {}): KernelSource {
+    return new KernelSource(unit, instance, {
+      s: unit.bind(offHeap(instance.words), "before"),
+      fired: unit.bind(new Float64Array(instance.transitions.length), "fired"),
+      edgeMask: "",
+      stateMask: "",
+      listener: "",
+      edges: "none",
+      canonicalize: "",
+      ...noting,
+    });
   }
 
   get s(): string {

@@ -23,7 +23,7 @@ import { imageProofOf } from "../dead/image-proof.ts";
 import type { DeadProof } from "../dead/proof.ts";
 import type { StubbornSteps } from "../reduce/stubborn.ts";
 import type { ImageProof } from "../reduce/subjects.ts";
-import { each } from "../steps/word-source.ts";
+import { draftSource, each } from "../steps/word-source.ts";
 import { offHeap } from "../steps/words.ts";
 import { fold } from "./folding.ts";
 import { type Edges, KernelSource } from "./kernel-source.ts";
@@ -123,8 +123,7 @@ export function compileKernel(
   const makeRoom = (): boolean => listener.makeRoom();
   const after = proof?.after ?? offHeap(words);
   const unit = new Unit(after, proof?.accesses, instance.accessPatterns, true);
-  const draft = instance.root.accessor(unit);
-  const address = unit.bind(instance.address as object, "address");
+  const draft = draftSource(unit, instance);
   const before = proof?.before ?? offHeap(words);
   const fired = new Float64Array(new ArrayBuffer(8 * transitions.length));
   const edgeMask = offHeap(words);
@@ -166,7 +165,7 @@ export function compileKernel(
     if (x === undefined) return;
     open(x, y);`;
   const text = `(() => {
-    const draft = ${draft}("", ${address});
+    const draft = ${draft};
     const control = ${constants.control}, arena = ${constants.arena}, fill = ${constants.fill};
     const origin = ${constants.origin}, table = ${constants.table}, mail = ${constants.mail}, posted = ${constants.posted};
     const fresh = new Int32Array(${BATCH});

@@ -2,7 +2,7 @@
 
 import type { Instance } from "../../model/instance.ts";
 import { Unit } from "../../schema/drafts/unit.ts";
-import { every } from "../steps/word-source.ts";
+import { draftSource, every } from "../steps/word-source.ts";
 import { offHeap } from "../steps/words.ts";
 import { KernelSource } from "./kernel-source.ts";
 import type { Memory } from "./memory.ts";
@@ -49,23 +49,14 @@ function compile(
   memory: Memory,
   merging: Merging,
 ): (index: number, targets: Int32Array, hits: Uint8Array) => boolean {
-  const { words, transitions } = instance;
+  const { words } = instance;
   const after = offHeap(words);
   const unit = new Unit(after, undefined, instance.accessPatterns);
-  const source = new KernelSource(unit, instance, {
-    s: unit.bind(offHeap(words), "before"),
-    fired: unit.bind(new Float64Array(transitions.length), "fired"),
-    edgeMask: "",
-    stateMask: "",
-    listener: "",
-    edges: "none",
-    canonicalize: "",
-  });
+  const source = KernelSource.forSuccessors(unit, instance);
   const actions = source.actions(false);
-  const draft = instance.root.accessor(unit);
-  const address = unit.bind(instance.address as object, "address");
+  const draft = draftSource(unit, instance);
   return unit.evaluate(`(() => {
-    const draft = ${draft}("", ${address});
+    const draft = ${draft};
     const offHeap = ${unit.bind(offHeap, "offHeap")};
     let targets, hits, isHit = false;
     ${source.folding(memory)}

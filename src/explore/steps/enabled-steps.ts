@@ -11,7 +11,7 @@ import { type Notes, Unit } from "../../schema/drafts/unit.ts";
 import { bodyCall, PlainReruns } from "./body-call.ts";
 import { choiceLoops } from "./choice-loops.ts";
 import { answerSource, breach, breachSource } from "./contract.ts";
-import { each } from "./word-source.ts";
+import { draftSource, each } from "./word-source.ts";
 import { grown, offHeap } from "./words.ts";
 
 /** An action with the values of its parameters. It identifies a step independently of the state. */
@@ -77,8 +77,7 @@ export class EnabledSteps {
     const { words, transitions, accessPatterns } = instance;
     // A unit with notes would record the indexing in bodies as that of properties.
     const unit = new Unit(this.#draft, this.#notes, this.#notes ? { ...accessPatterns } : accessPatterns);
-    const draft = instance.root.accessor(unit);
-    const address = unit.bind(instance.address as object, "address");
+    const draft = draftSource(unit, instance);
     const before = unit.bind(this.before, "before");
     const steps = unit.bind(this, "steps");
     const complain = breachSource(unit, instance);
@@ -102,7 +101,7 @@ export class EnabledSteps {
         }`,
       );
     return unit.evaluate(`(() => {
-      const draft = ${draft}("", ${address});
+      const draft = ${draft};
       function restore() { ${restore} }
       function add(action) {
         const count = ${steps}.count;

@@ -13,7 +13,7 @@ import type { Address, Position } from "../../schema/drafts/layout.ts";
 import { Unit } from "../../schema/drafts/unit.ts";
 import { bodyCall, PlainReruns } from "./body-call.ts";
 import { answerSource, breachSource } from "./contract.ts";
-import { each, some } from "./word-source.ts";
+import { draftSource, each, some } from "./word-source.ts";
 import { grown, offHeap } from "./words.ts";
 
 /** Masks over the state, `words` words for each move. */
@@ -84,8 +84,7 @@ export class Moves {
     const [read, wrote, added] = [offHeap(words), offHeap(words), offHeap(words)];
     const unit = new Unit(offHeap(words), { read, written: { wrote, added } }, instance.accessPatterns);
     this.audit = unit.checkGuarded;
-    const draft = instance.root.accessor(unit);
-    const address = unit.bind(instance.address as object, "address");
+    const draft = draftSource(unit, instance);
     const before = unit.bind(this.before, "before");
     const self = unit.bind(this, "moves");
     const complain = breachSource(unit, instance);
@@ -117,7 +116,7 @@ export class Moves {
       return source;
     });
     this.list = unit.evaluate(`(() => {
-      const draft = ${draft}("", ${address});
+      const draft = ${draft};
       const { read: known_read, wrote: known_wrote, added: known_added } = ${footprints};
       function keep(move) {
         const count = ${self}.count;

@@ -4,6 +4,7 @@ import type { Instance } from "../../model/instance.ts";
 import { muted } from "../../schema/drafts/alarm.ts";
 import type { Position } from "../../schema/drafts/layout.ts";
 import { Unit } from "../../schema/drafts/unit.ts";
+import { draftSource } from "./word-source.ts";
 
 /** A run of bits. */
 export interface Bits extends Position {
@@ -33,8 +34,7 @@ export class PartialEvaluator {
       throw new LooksElsewhere();
     };
     const unit = new Unit(this.#words, { read: new Int32Array(instance.words), look });
-    const address = unit.bind(instance.address as object, "address");
-    this.#draft = unit.evaluate(`${instance.root.accessor(unit)}("", ${address})`);
+    this.#draft = unit.evaluate(draftSource(unit, instance));
   }
 
   /** Whether `test` returns `false` when the given bits hold `code`, without reading other bits and without writing. */

@@ -3,6 +3,7 @@
 import type { Instance } from "../../model/instance.ts";
 import type { OpenArrays } from "../../schema/drafts/open-arrays.ts";
 import { Unit } from "../../schema/drafts/unit.ts";
+import { draftSource } from "./word-source.ts";
 
 export class View {
   /** The packed state. Fill it before reading `draft`. */
@@ -24,8 +25,7 @@ export class View {
     const unit = new Unit(this.words, { read: this.touched }, instance.accessPatterns, canOpen);
     this.opensArrays = unit.opensArrays;
     this.#opened = unit.opened;
-    const address = unit.bind(instance.address as object, "address");
-    this.draft = unit.evaluate(`${instance.root.accessor(unit)}("", ${address})`);
+    this.draft = unit.evaluate(draftSource(unit, instance));
   }
 
   /** Switches to another state, and clears {@link touched}. */
