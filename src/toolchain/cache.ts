@@ -12,7 +12,6 @@ import {
   existsSync,
   lstatSync,
   mkdirSync,
-  mkdtempSync,
   readdirSync,
   readFileSync,
   realpathSync,
@@ -26,6 +25,7 @@ import { homedir, tmpdir, userInfo } from "node:os";
 import { dirname, join, resolve } from "node:path";
 import { getEnvironmentData, setEnvironmentData } from "node:worker_threads";
 import { isLeadingThread } from "../schema/plain/leading-thread.ts";
+import { temporaryFolder } from "./temporary-folder.ts";
 
 /** The contents of a file in the cache; `undefined` if there is none that can be trusted. */
 export function readCached(name: string): Buffer | undefined {
@@ -187,8 +187,7 @@ const PASSING_FOLDER = "muchado:cache";
 function passingFolder(): string {
   const known = getEnvironmentData(PASSING_FOLDER) as string | undefined;
   if (known !== undefined && existsSync(known)) return known;
-  const made = mkdtempSync(join(tmpdir(), "muchado-"));
-  process.on("exit", () => rmSync(made, { recursive: true, force: true }));
+  const made = temporaryFolder();
   setEnvironmentData(PASSING_FOLDER, made);
   return made;
 }

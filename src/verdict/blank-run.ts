@@ -13,35 +13,24 @@ export interface Circumstances {
   readonly properties: readonly string[];
 }
 
-/** Inconclusive, with nothing found. */
-export function blankRun(
-  instance: Instance,
-  { target, workers, seconds, repeat, properties }: Circumstances,
-): Run {
-  const { model, bounds, budgets, warnings } = instance;
+/** Inconclusive, with nothing found, and nothing known of a model. */
+export function emptyRun({ target, workers, seconds, repeat }: Omit<Circumstances, "properties">): Run {
   return {
     target,
-    theorem: model.theorem ?? null,
-    bounds,
-    faults: budgets,
+    theorem: null,
+    bounds: {},
+    faults: {},
     workers,
     reductions: [],
     interchangeable: [],
     exact: true,
     collisionProbability: 0,
     verdict: "inconclusive",
-    expected: model.expected ?? "holds",
+    expected: "holds",
     limit: null,
     vacuous: [],
     failure: null,
-    properties: propertiesNamed(instance, properties).map(([name, { kind }]) => ({
-      name,
-      kind,
-      verdict: "inconclusive",
-      why: null,
-      trace: null,
-    })),
-    ...(warnings.length > 0 && { warnings }),
+    properties: [],
     states: 0,
     transitions: 0,
     depth: 0,
@@ -49,6 +38,26 @@ export function blankRun(
     bytes: 0,
     coverage: { actions: {}, faults: {}, events: {} },
     repeat,
+  };
+}
+
+/** Inconclusive, with nothing found. */
+export function blankRun(instance: Instance, circumstances: Circumstances): Run {
+  const { model, bounds, budgets, warnings } = instance;
+  return {
+    ...emptyRun(circumstances),
+    theorem: model.theorem ?? null,
+    bounds,
+    faults: budgets,
+    expected: model.expected ?? "holds",
+    properties: propertiesNamed(instance, circumstances.properties).map(([name, { kind }]) => ({
+      name,
+      kind,
+      verdict: "inconclusive",
+      why: null,
+      trace: null,
+    })),
+    ...(warnings.length > 0 && { warnings }),
   };
 }
 

@@ -1,13 +1,11 @@
 /** `muchado mcp`: serves the Model Context Protocol to assistants, on standard input and output. */
 
 import { once } from "node:events";
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 import { aborted } from "../../explore/paths/interruptible.ts";
 import { watchForInterrupts } from "../../runner/process/interrupts.ts";
 import { readTool } from "../../runner/process/tool.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
+import { temporaryFolder } from "../../toolchain/temporary-folder.ts";
 import { INTERRUPTED } from "../../verdict/exit-codes.ts";
 import { TOOLS, type Tool } from "../servers/mcp-tools.ts";
 
@@ -44,8 +42,7 @@ interface Answer {
 /** Serves until the input ends, or a signal comes.  @returns the exit code.  @throws UsageError where the SDK is not installed */
 export async function mcp(): Promise<number> {
   const { McpServer, fromJsonSchema, serveStdio } = await loadSdk();
-  const folder = mkdtempSync(join(tmpdir(), "muchado-mcp-"));
-  process.on("exit", () => rmSync(folder, { recursive: true, force: true }));
+  const folder = temporaryFolder("muchado-mcp-");
   const { signal } = watchForInterrupts();
   const ended = Promise.race([once(process.stdin, "end"), once(process.stdin, "close"), aborted(signal)]);
   const calls = new Set<Promise<unknown>>();

@@ -1,6 +1,7 @@
 /** Converts the validation of a log to a `Run`, so that `muchado ci` reports it like a search. */
 
 import type { Validation } from "../../validate/validate.ts";
+import { emptyRun } from "../../verdict/blank-run.ts";
 import type { Run } from "../../verdict/run.ts";
 import { refusalText } from "./validation.ts";
 
@@ -52,27 +53,7 @@ export function runOfLog(validation: Validation, context: LogRunContext): Run {
 /** An inconclusive run, for a log that has not been validated. */
 export function unreadLog({ log, target, seconds, repeat }: LogRunContext): Run {
   return {
-    target: `${log} by ${target}`,
+    ...emptyRun({ target: `${log} by ${target}`, workers: 1, seconds, repeat }),
     theorem: `the log is a run of ${target}`,
-    seconds,
-    repeat,
-    bounds: {},
-    faults: {},
-    workers: 1,
-    reductions: [],
-    interchangeable: [],
-    exact: true,
-    collisionProbability: 0,
-    verdict: "inconclusive",
-    expected: "holds",
-    limit: null,
-    vacuous: [],
-    failure: null,
-    properties: [],
-    states: 0,
-    transitions: 0,
-    depth: 0,
-    bytes: 0,
-    coverage: { actions: {}, faults: {}, events: {} },
   };
 }

@@ -14,6 +14,7 @@ import {
   looksLikeCheckpoint,
   writeCheckpoint,
 } from "../files/checkpoint-format.ts";
+import { isFolder } from "../files/folder-files.ts";
 import { makeFolder } from "../files/make-folder.ts";
 import { stemOf, UniqueNames } from "../files/run-name.ts";
 import type { OpenedCheckpoint } from "../old-formats/old-formats.ts";
@@ -210,13 +211,13 @@ async function openSource(path: string, plan: PlannedRun, now: Identity): Promis
 /** The path of a run's checkpoint. Tries a write, to find a full disk or a read-only folder before the search. */
 function placeToWrite(path: string, name: string, runs: number): string {
   if (path === "") throw new UsageError("--checkpoint needs the name of a file or a folder");
-  const isFolder = runs > 1 || /[/\\]$/.test(path) || isDirectory(path);
-  const file = isFolder ? join(path, name) : path;
+  const isInFolder = runs > 1 || /[/\\]$/.test(path) || isFolder(path);
+  const file = isInFolder ? join(path, name) : path;
   const probe = `${file}.partial`;
   try {
     if (existsSync(file) && !looksLikeCheckpoint(file))
       throw new Error("it is there already and is not a checkpoint");
-    if (isFolder) makeFolder(path);
+    if (isInFolder) makeFolder(path);
     try {
       writeFileSync(probe, Buffer.alloc(PROBE_BYTES));
     } finally {
@@ -230,15 +231,11 @@ function placeToWrite(path: string, name: string, runs: number): string {
 
 /** The path of the checkpoint to resume. In a folder, that file may not exist. */
 function placeToRead(path: string, name: string, runs: number): string {
-  if (isDirectory(path)) return join(path, name);
+  if (isFolder(path)) return join(path, name);
   if (!existsSync(path)) throw new UsageError(`--resume ${path}: there is no such file or folder`);
   if (!statSync(path).isFile()) throw new UsageError(`--resume ${path}: it is not a file`);
   if (runs > 1) throw new UsageError(`--resume ${path}: it is one file, for ${runs} runs`);
   return path;
-}
-
-function isDirectory(path: string): boolean {
-  return existsSync(path) && statSync(path).isDirectory();
 }
 
 const PROBE_BYTES = 2 ** 14;

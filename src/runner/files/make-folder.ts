@@ -1,7 +1,8 @@
 /** Creates a folder with its missing parents. */
 
-import { existsSync, mkdirSync, rmdirSync, statSync } from "node:fs";
+import { existsSync, mkdirSync, rmdirSync } from "node:fs";
 import { dirname, resolve } from "node:path";
+import { isFolder } from "./folder-files.ts";
 
 /**
  * Creates the missing folders one level at a time, and removes them again on a failure. Node's recursive `mkdir` never
@@ -30,8 +31,4 @@ function makeOne(folder: string): boolean {
     if (isFolder(folder)) return false;
     throw error;
   }
-}
-
-function isFolder(path: string): boolean {
-  return existsSync(path) && statSync(path).isDirectory();
 }
