@@ -1,4 +1,3 @@
-import { syncBuiltinESMExports } from "node:module";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import vm from "node:vm";
@@ -33,18 +32,15 @@ test("a long counterexample of a model file keeps its loop", async () => {
   expect(trace!.loop).toBeDefined();
 });
 
-/** Until the test ends, scripts get a tenth of their time limit. */
+/** Until the test ends, scripts get a tenth of a time limit of many seconds. */
 function shortenTimeouts(): void {
-  const { runInNewContext } = vm;
-  vm.runInNewContext = (code, context, options) => {
-    const { timeout } = options as vm.RunningScriptOptions;
-    return runInNewContext(code, context, timeout === undefined ? {} : { timeout: Math.ceil(timeout / 10) });
-  };
-  syncBuiltinESMExports();
-  onTestFinished(() => {
-    vm.runInNewContext = runInNewContext;
-    syncBuiltinESMExports();
+  const { runInThisContext } = vm.Script.prototype;
+  const run = vi.spyOn(vm.Script.prototype, "runInThisContext");
+  run.mockImplementation(function (this: vm.Script, options = {}) {
+    const { timeout = 0 } = options;
+    return runInThisContext.call(this, timeout > 5000 ? { timeout: Math.ceil(timeout / 10) } : options);
   });
+  onTestFinished(() => run.mockRestore());
 }
 
 test("maxSeconds ends an endless step of a model in hand", async () => {

@@ -1,13 +1,11 @@
 /** Stops the code of a model in hand that runs far beyond the time limit. No other thread watches such a model. */
 
-import { runInNewContext } from "node:vm";
+import { TimedOut, withinTime } from "../../explore/steps/within-time.ts";
 import { guarded } from "../../model/audit/built-ins/guards.ts";
 import type { CheckLimits } from "../plan/settings.ts";
 
 /** How long a check may go on after `maxSeconds`, to end its step and to rebuild traces. */
 const MIN_GRACE_SECONDS = 10;
-/** The longest time limit that Node takes for a script. */
-const MAX_MILLISECONDS = 2 ** 32 - 1;
 
 export class Overdue extends Error {
   override readonly name = "Overdue";
@@ -27,10 +25,9 @@ export function unlessOverdue<T>(
 ): T {
   if (maxSeconds === undefined) return code();
   const seconds = maxSeconds + Math.max(MIN_GRACE_SECONDS, maxSeconds) - spentSeconds;
-  const timeout = Math.min(Math.max(1, Math.ceil(1000 * seconds)), MAX_MILLISECONDS);
   try {
-    return guarded(() => runInNewContext("code()", { code }, { timeout }) as T);
+    return guarded(() => withinTime(Math.max(1, 1000 * seconds), code));
   } catch (error) {
-    throw Object(error).code === "ERR_SCRIPT_EXECUTION_TIMEOUT" ? new Overdue() : error;
+    throw error instanceof TimedOut ? new Overdue() : error;
   }
 }
