@@ -1,15 +1,18 @@
 /** Estimates the cost of a check in a thread, so that the main one can be interrupted. */
 
+import { aborted } from "../explore/paths/interruptible.ts";
 import type { EstimateReply, EstimateTask } from "./estimate-worker.ts";
 import { runTask } from "./process/task-thread.ts";
 
 /** Runs the task in a worker thread; `undefined` after an interrupt. */
-export async function estimateInThread(
+export function estimateInThread(
   task: EstimateTask,
   signal: AbortSignal,
 ): Promise<EstimateReply | undefined> {
-  if (signal.aborted) return undefined;
   const script = new URL("./estimate-worker.js", import.meta.url);
-  const { replies, fault } = await runTask<EstimateReply>(script, task, { cancel: signal });
-  return fault === undefined ? replies[0] : { kind: "faulty", message: fault };
+  const reply = runTask<EstimateReply>(script, task, { interrupt: signal }).then(({ replies, fault }) =>
+    fault === undefined ? replies[0] : ({ kind: "faulty", message: fault } as const),
+  );
+  // The thread is left running: Node 20 cannot end one that is loading modules.
+  return Promise.race([aborted(signal).then(() => undefined), reply]);
 }
