@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { condense, invokes, pulls, pushes, untouched } from "../condensed.ts";
+import { untouched } from "../condensed.ts";
 import { expectIndistinguishable } from "./fixtures/condensed.ts";
+import { condense, invokes, pulls, pushes } from "./fixtures/plain-operations.ts";
 
 describe("a condensed object", () => {
   it.each([

@@ -1,18 +1,8 @@
 import { describe, expect, it } from "vitest";
 import type { Method } from "../ado-r.ts";
-import {
-  type Condensed,
-  condense,
-  invokes,
-  ownerOf,
-  preempted,
-  pulls,
-  pushes,
-  type RemainingUse,
-  stateForNext,
-  untouched,
-} from "../condensed.ts";
+import { type Condensed, ownerOf, type RemainingUse, untouched } from "../condensed.ts";
 import { SharedObjects } from "../shared-objects.ts";
+import { condense, invokes, preempted, pulls, pushes, stateForNext } from "./fixtures/plain-operations.ts";
 
 const claims: readonly RemainingUse[] = ["gone", "none", "push", "invoke"];
 /** Effects of methods: two write, one changes nothing. */

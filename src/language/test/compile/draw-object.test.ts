@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { condense, invokes, pulls, pushes, untouched } from "../../../ado/condensed.ts";
+import { untouched } from "../../../ado/condensed.ts";
+import { condense, invokes, pulls, pushes } from "../../../ado/test/fixtures/plain-operations.ts";
 import { objectLines } from "../../../report/traces/tree-text.ts";
 import { drawObject } from "../../theorem/draw-object.ts";
 
