@@ -11,7 +11,7 @@ import { canonicalizerOf, type Merging, resetOf } from "../kernel/merging.ts";
 import { shortestExchanges } from "../reduce/shortest-exchanges.ts";
 import type { Canonicalizer } from "../reduce/symmetry.ts";
 import { EnabledSteps } from "../steps/enabled-steps.ts";
-import { finish, type Interruptible } from "./interruptible.ts";
+import type { Interruptible } from "./interruptible.ts";
 import { type PathNode, PathsBack } from "./paths-back.ts";
 
 /** A shortest path to a state, as plain data. */
@@ -37,15 +37,6 @@ interface Searched extends Merging {
   readonly memory: Memory;
 }
 
-/**
- * The path to a goal. It is the same for any number of workers, because it takes the least predecessor, then the first
- * step in the order of actions and choices. Costs about one more pass over the levels before the goal's.
- * @throws Disagreement if the plain implementation cannot follow.
- */
-export function retrace(instance: Instance, searched: Searched, goal: Goal): Path {
-  return finish(new Paths(instance, searched, [goal]).to(goal));
-}
-
 /** The state that the replayed run has at a node. Where states are merged, the node's own state is only its representative. */
 interface Visit {
   /** The exchanges of ids that turn the node's state into the run's, but for dead values. */
@@ -55,7 +46,11 @@ interface Visit {
   readonly step: PlainStep | undefined;
 }
 
-/** The paths to several goals. Each is rebuilt on demand, together with those that cost little more. */
+/**
+ * The paths to several goals. Each is rebuilt on demand, together with those that cost little more: about one more pass over
+ * the levels before the goal's. A path is the same for any number of workers, because it takes the least predecessor, then the
+ * first step in the order of actions and choices.
+ */
 export class Paths {
   readonly #instance: Instance;
   readonly #merging: Merging;
@@ -197,15 +192,6 @@ const sameAs =
  * action that `actions` names at that position, if any.
  * @throws Disagreement if the plain implementation cannot follow.
  */
-export function followPath(
-  instance: Instance,
-  states: readonly object[],
-  actions: readonly (string | undefined)[] = [],
-): Path {
-  return finish(following(instance, states, actions));
-}
-
-/** The interruptible form of {@link followPath}. */
 export function* following(
   instance: Instance,
   [first, ...rest]: readonly object[],

@@ -5,7 +5,8 @@ import { model, system } from "../../model/model.ts";
 import { array, flag, majority, node, option, range, record } from "../../schema/schema.ts";
 import { explore } from "../explore.ts";
 import { findIndependence } from "../order.ts";
-import { retrace } from "../paths/find-paths.ts";
+import { Paths } from "../paths/find-paths.ts";
+import { finish } from "../paths/interruptible.ts";
 import { counters, type Draft, run } from "./fixtures/counters.ts";
 
 interface Quorums {
@@ -249,7 +250,7 @@ describe("a broken body", () => {
     const instance = instantiate(rash);
     const found = explore(instance);
     expect(found.fault?.message).toBe("rash() threw Error: far");
-    const { steps } = retrace(instance, found, found.violations[0]!);
+    const { steps } = finish(new Paths(instance, found, found.violations).to(found.violations[0]!));
     expect(steps.map(({ label }) => label.text)).toEqual(["pick(y: 5)", "rash()"]);
   });
 

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { followPath } from "../../explore/paths/find-paths.ts";
+import { following } from "../../explore/paths/find-paths.ts";
+import { finish } from "../../explore/paths/interruptible.ts";
 import { instantiate } from "../../model/instance.ts";
 import { simulate } from "../../simulate/simulate.ts";
 import { type Mistake, smallRaft } from "./fixtures/small-raft.ts";
@@ -31,7 +32,7 @@ test("they find a crash within a call, shrink the run, and repeat it by its numb
   const again = await simulated("sends-first", violation!.run + 1, violation!.run);
   expect(again.violation).toEqual(violation);
   const other = instantiate(again.instance.model);
-  expect(followPath(other, violation!.states, violation!.actions).steps).toHaveLength(
+  expect(finish(following(other, violation!.states, violation!.actions)).steps).toHaveLength(
     violation!.actions.length,
   );
 });

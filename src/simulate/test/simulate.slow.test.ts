@@ -1,7 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { explore } from "../../explore/explore.ts";
-import { followPath } from "../../explore/paths/find-paths.ts";
+import { following } from "../../explore/paths/find-paths.ts";
+import { finish } from "../../explore/paths/interruptible.ts";
 import { planned } from "../../explore/test/fixtures/models.ts";
 import { modelPlans } from "../../explore/test/fixtures/plans.ts";
 import { type Instance, instantiate } from "../../model/instance.ts";
@@ -32,7 +33,7 @@ describe("a simulation of any model", () => {
         const whole = explore(instance, { properties, maxBytes: 2 ** 22 });
         expect(fault).toBeUndefined();
         for (const found of [...(violation ? [violation] : []), ...witnesses]) {
-          const { steps } = followPath(instance, found.states, found.actions);
+          const { steps } = finish(following(instance, found.states, found.actions));
           const least = [...whole.violations, ...whole.witnesses].find(
             ({ property: name }) => name === found.property,
           )!;
