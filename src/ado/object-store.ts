@@ -3,7 +3,7 @@
 import { entry } from "../schema/plain/entry.ts";
 import { type CacheId, extend, NO_OWNER, parentOf, timeOf } from "./ado-21.ts";
 import type { Method } from "./ado-r.ts";
-import type { Condensed, RemainingUse } from "./condensed.ts";
+import { type Condensed, ownerOf, type RemainingUse } from "./condensed.ts";
 import type { InternedValue, ValueInterner } from "./known-values.ts";
 import {
   type Branch,
@@ -146,7 +146,7 @@ export class ObjectStore {
         }),
       next: ado.next.flatMap(([client, id]) => (parentOf(id) === at ? [[client, timeOf(id)] as const] : [])),
     });
-    const owner = Math.max(0, ado.owners.at(-1)?.[1] ?? 0);
+    const owner = ownerOf(object);
     const open = ado.owners.length - (owner > 0 ? 1 : 0);
     const loose = { committed: values.of(committed), left, open, owner, canPush: true, rank: asItIs };
     const shared = this.condense({ ...loose, root: placeAt(""), invokers, invoked }, 0, "push");

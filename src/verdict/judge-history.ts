@@ -1,6 +1,7 @@
 /** Checks a recorded history for linearizability, and returns the result as data. */
 
 import { isVacuous, type RecordedHistory } from "../history/formats/history-file.ts";
+import type { Attempt } from "../history/linearizability/explain.ts";
 import { explain } from "../history/linearizability/explain.ts";
 import { type Linearizability, linearize, type Progress } from "../history/linearizability/linearize.ts";
 import type { SearchLimits } from "../history/linearizability/search.ts";
@@ -68,7 +69,7 @@ export interface HistoryExplanation {
   /** The part's operations that were called before. */
   readonly operations: readonly number[];
   /** Partial linearizations that got furthest, the longest first. */
-  readonly attempts: readonly HistoryAttempt[];
+  readonly attempts: readonly Attempt[];
   /** The returned value that nobody had written yet, if that is the cause. */
   readonly unwritten: Value | undefined;
   /** A call recorded as failed that may have written what was answered. */
@@ -82,14 +83,6 @@ export interface HistoryFailedCall {
   readonly method: string;
   readonly args: readonly Value[];
   readonly line: number;
-}
-
-export interface HistoryAttempt {
-  readonly steps: readonly { readonly operation: number; readonly result: Value }[];
-  readonly state: string;
-  /** The operation that must be next, and what it would return in that state. */
-  readonly stuck: number;
-  readonly answer: Value;
 }
 
 /** Checks a history. The same limits apply to the search for an explanation. */

@@ -9,7 +9,6 @@ export const TAG = {
   member: 0x0d,
   pointerType: 0x0f,
   referenceType: 0x10,
-  compileUnit: 0x11,
   structureType: 0x13,
   typedef: 0x16,
   unionType: 0x17,

@@ -29,60 +29,14 @@ export interface RecordedHistory {
   readonly hasNoClients?: boolean;
 }
 
-/** The history in a file of any format that `readRecords` knows.  @throws HistoryFileError */
+/**
+ * The history in a file of any format that `readRecords` knows. Its records are events as Jepsen has them (`{"process": 0,
+ * "type": "invoke", "f": "read", "value": null}`, then `ok`, `fail` or `info`), or whole operations (`{"client": 0, "method":
+ * "read", "args": [], "result": 1, "invoked": 10, "returned": 20}`).
+ * @throws HistoryFileError
+ */
 export function parseHistory(text: string, options: HistoryFileOptions): RecordedHistory {
-  return historyOf(readRecords(text, options.file), options);
-}
-
-/** Whether any object would pass for lack of answers. An empty list, or calls that all failed, say exactly what happened. */
-export function isVacuous({ history, hasNoClients = false }: RecordedHistory): boolean {
-  return history.length === 0 ? hasNoClients : history.every(({ kind }) => kind === "pending");
-}
-
-/** What a file says: EDN if its name or its beginning says so, a table or lines of Jepsen's if it has such, else JSON.
- *  @throws HistoryFileError */
-export function readRecords(written: string, file: string): RecordFile {
-  const cursor = cursorAtStart(written, file);
-  const { text } = cursor;
-  if (/\.edn(\.gz)?$/i.test(file) || ednBeginning.test(text))
-    return readWithNested(cursor, { read: readEdnRecords, readValue: readEdnValue });
-  if (jsonBeginning.test(text))
-    return readWithNested(cursor, { read: readJsonRecords, readValue: readJsonValue });
-  if (isLog(text)) return readLogRecords(cursor);
-  return readTableRecords(cursor) ?? refuseFormat(text, file);
-}
-
-/** The readers end lines at LF, so one takes the place of each CR that ends a line alone. */
-function cursorAtStart(text: string, file: string): TextCursor {
-  return new TextCursor(text.includes("\r") ? text.replace(/\r(?!\r?\n)/g, "\n") : text, file);
-}
-
-/** Text that says nothing is an empty file of any format. */
-function refuseFormat(text: string, file: string): RecordFile {
-  const cursor = new TextCursor(text, file);
-  if (text.trim() === "") return readJsonRecords(cursor);
-  const event = '{"process": 0, "type": "invoke", "f": "read"}';
-  const hint = `write one event a line, such as ${event}, or name process, type, f and value in the first row of a table`;
-  return cursor.fail("this is no history in a format that is known", hint, 0);
-}
-
-/** A map whose first key is a keyword, or a tagged value, perhaps in a list and after comments. */
-const ednBeginning = /^(?:\s|;[^\n]*\n)*[[(]?\s*(?:\{\s*:|#)/;
-const jsonBeginning = /^\s*[[{]/;
-
-/** One record a line, or one list of records: events as Jepsen has them (`{"process": 0, "type": "invoke",
- *  "f": "read", "value": null}`, then `ok`, `fail` or `info`), or whole operations (`{"client": 0,
- *  "method": "read", "args": [], "result": 1, "invoked": 10, "returned": 20}`).  @throws HistoryFileError */
-export function parseJsonLines(text: string, options: HistoryFileOptions): RecordedHistory {
-  return historyOf(readJsonRecords(cursorAtStart(text, options.file)), options);
-}
-
-/** The same records in EDN, such as Jepsen's history.edn.  @throws HistoryFileError */
-export function parseEdn(text: string, options: HistoryFileOptions): RecordedHistory {
-  return historyOf(readEdnRecords(cursorAtStart(text, options.file)), options);
-}
-
-function historyOf(file: RecordFile, options: HistoryFileOptions): RecordedHistory {
+  const file = readRecords(text, options.file);
   const { cursor, records, isEmpty } = file;
   // Nobody wants to hear that a file which was cut or mixed up is linearizable.
   if (isEmpty) cursor.fail("no event", "write one a line, or [] if nothing happened", 0);
@@ -97,3 +51,38 @@ function historyOf(file: RecordFile, options: HistoryFileOptions): RecordedHisto
     ...(records.length > 0 && offsets.length === 0 && { hasNoClients: true }),
   };
 }
+
+/** Whether any object would pass for lack of answers. An empty list, or calls that all failed, say exactly what happened. */
+export function isVacuous({ history, hasNoClients = false }: RecordedHistory): boolean {
+  return history.length === 0 ? hasNoClients : history.every(({ kind }) => kind === "pending");
+}
+
+/** What a file says: EDN if its name or its beginning says so, a table or lines of Jepsen's if it has such, else JSON.
+ *  @throws HistoryFileError */
+export function readRecords(written: string, file: string): RecordFile {
+  // The readers end lines at LF, so one takes the place of each CR that ends a line alone.
+  const cursor = new TextCursor(
+    written.includes("\r") ? written.replace(/\r(?!\r?\n)/g, "\n") : written,
+    file,
+  );
+  const { text } = cursor;
+  if (/\.edn(\.gz)?$/i.test(file) || ednBeginning.test(text))
+    return readWithNested(cursor, { read: readEdnRecords, readValue: readEdnValue });
+  if (jsonBeginning.test(text))
+    return readWithNested(cursor, { read: readJsonRecords, readValue: readJsonValue });
+  if (isLog(text)) return readLogRecords(cursor);
+  return readTableRecords(cursor) ?? refuseFormat(text, file);
+}
+
+/** Text that says nothing is an empty file of any format. */
+function refuseFormat(text: string, file: string): RecordFile {
+  const cursor = new TextCursor(text, file);
+  if (text.trim() === "") return readJsonRecords(cursor);
+  const event = '{"process": 0, "type": "invoke", "f": "read"}';
+  const hint = `write one event a line, such as ${event}, or name process, type, f and value in the first row of a table`;
+  return cursor.fail("this is no history in a format that is known", hint, 0);
+}
+
+/** A map whose first key is a keyword, or a tagged value, perhaps in a list and after comments. */
+const ednBeginning = /^(?:\s|;[^\n]*\n)*[[(]?\s*(?:\{\s*:|#)/;
+const jsonBeginning = /^\s*[[{]/;

@@ -1,12 +1,8 @@
 /** Formats the result of `muchado linearize` for a terminal: the verdict first, then the explanation. */
 
+import type { Attempt } from "../../history/linearizability/explain.ts";
 import { canonicalText } from "../../history/operations/value.ts";
-import type {
-  HistoryAttempt,
-  HistoryExplanation,
-  HistoryProgress,
-  JudgedOperation,
-} from "../../verdict/judge-history.ts";
+import type { HistoryExplanation, HistoryProgress, JudgedOperation } from "../../verdict/judge-history.ts";
 import { count, duration, plural } from "../text/figures.ts";
 import type { Painter } from "../text/paint.ts";
 import { printable } from "../text/printable.ts";
@@ -146,7 +142,7 @@ function resultText({ result }: JudgedOperation): string {
 }
 
 function attemptLines(
-  { steps, state, stuck, answer }: HistoryAttempt,
+  { steps, state, stuck, answer }: Attempt,
   number: number,
   operations: readonly JudgedOperation[],
   room: number,

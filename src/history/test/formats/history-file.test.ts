@@ -11,9 +11,6 @@ const ofStore = { file: "h.jsonl", recording: store! };
 
 const parseHistory = (text: string, options: files.HistoryFileOptions) =>
   files.parseHistory(text, options).history;
-const parseJsonLines = (text: string, options: files.HistoryFileOptions) =>
-  files.parseJsonLines(text, options).history;
-const parseEdn = (text: string, options: files.HistoryFileOptions) => files.parseEdn(text, options).history;
 
 const writeAndRead: History = [
   { kind: "complete", client: "0", method: "write", args: [1], invoked: 0, returned: 2, result: null },
@@ -28,7 +25,7 @@ describe("events in JSON lines", () => {
       {"process": 0, "type": "ok", "f": "write", "value": 1}
       {"process": 1, "type": "ok", "f": "read", "value": 1}
     `;
-    expect(parseJsonLines(text, ofRegister)).toEqual(writeAndRead);
+    expect(parseHistory(text, ofRegister)).toEqual(writeAndRead);
     expect(parseHistory(text, ofRegister)).toEqual(writeAndRead);
   });
 
@@ -36,7 +33,7 @@ describe("events in JSON lines", () => {
     const text =
       '[{"process":0,"type":"invoke","f":"write","value":1},{"process":1,"type":"invoke","f":"read"},' +
       '{"process":0,"type":"ok"},{"process":1,"type":"ok","value":1}]';
-    expect(parseJsonLines(text, ofRegister)).toEqual(writeAndRead);
+    expect(parseHistory(text, ofRegister)).toEqual(writeAndRead);
   });
 
   test("of type fail did not happen, of type info may have, and the client may go on", () => {
@@ -51,7 +48,7 @@ describe("events in JSON lines", () => {
       {"process": "a", "type": "ok", "value": false}
     `;
     const cas = { client: "a", method: "cas" };
-    expect(parseJsonLines(text, ofRegister)).toEqual([
+    expect(parseHistory(text, ofRegister)).toEqual([
       { kind: "pending", ...cas, args: [3, 4], invoked: 2, abandoned: 3 },
       { kind: "complete", ...cas, args: [5, 6], invoked: 4, returned: 5, result: true },
       { kind: "complete", ...cas, args: [7, 8], invoked: 6, returned: 7, result: false },
@@ -63,8 +60,8 @@ describe("events in JSON lines", () => {
       {"process": 0, "type": "invoke", "f": "write", "key": "x", "value": 1}
       {"process": 0, "type": "ok", "f": "write", "key": "x", "value": 1}
     `;
-    expect(parseJsonLines(text, ofStore)).toMatchObject([{ method: "put", args: ["x", 1] }]);
-    expect(parseJsonLines(text, ofRegister)).toMatchObject([{ method: "write", args: [1], instance: "x" }]);
+    expect(parseHistory(text, ofStore)).toMatchObject([{ method: "put", args: ["x", 1] }]);
+    expect(parseHistory(text, ofRegister)).toMatchObject([{ method: "write", args: [1], instance: "x" }]);
   });
 
   test("have keys that differ where only their types do", () => {
@@ -72,7 +69,7 @@ describe("events in JSON lines", () => {
       {"process": 0, "type": "invoke", "f": "write", "key": 1, "value": 1}
       {"process": 1, "type": "invoke", "f": "read", "key": "1"}
     `;
-    expect(parseJsonLines(text, ofRegister)).toMatchObject([{ instance: "1" }, { instance: '"1"' }]);
+    expect(parseHistory(text, ofRegister)).toMatchObject([{ instance: "1" }, { instance: '"1"' }]);
   });
 
   test("may have no operation that took effect", () => {
@@ -81,20 +78,20 @@ describe("events in JSON lines", () => {
       '{"process":"nemesis","type":"info","f":"start"}',
       '{"process":0,"type":"invoke","f":"write","value":1} {"process":0,"type":"fail"}',
     ];
-    for (const text of nothing) expect(parseJsonLines(text, ofRegister)).toEqual([]);
+    for (const text of nothing) expect(parseHistory(text, ofRegister)).toEqual([]);
     expect(linearize([], builtInSpecifications[0]!.object)).toMatchObject({ kind: "linearizable" });
   });
 
   test("keep integers of any size apart", () => {
     const text = '{"process":0,"type":"invoke","f":"write","value":9007199254740993}';
-    expect(parseJsonLines(text, ofRegister)).toMatchObject([{ args: [9007199254740993n] }]);
+    expect(parseHistory(text, ofRegister)).toMatchObject([{ args: [9007199254740993n] }]);
   });
 
   test("of another object have a list of arguments", () => {
     const recording = recordingOf("instance", { set: { shape: shapes.call } });
     const text =
       '{"process":0,"type":"invoke","f":"set","value":["a","x"]} {"process":0,"type":"ok","value":"was b"}';
-    expect(parseJsonLines(text, { file: "h.jsonl", recording })).toMatchObject([
+    expect(parseHistory(text, { file: "h.jsonl", recording })).toMatchObject([
       { method: "set", args: ["a", "x"], result: "was b" },
     ]);
   });
@@ -106,7 +103,7 @@ describe("whole operations in JSON lines", () => {
       {"client": 1, "method": "read", "args": [], "result": 1, "invoked": 15, "returned": 30.5}
       {"client": 0, "method": "write", "args": [1], "invoked": 10, "returned": 20}
     `;
-    expect(parseJsonLines(text, ofRegister)).toEqual(writeAndRead);
+    expect(parseHistory(text, ofRegister)).toEqual(writeAndRead);
   });
 
   test("are pending without returned, until their client calls again", () => {
@@ -115,7 +112,7 @@ describe("whole operations in JSON lines", () => {
       {"client": 0, "method": "read", "result": 0, "invoked": 12, "returned": 13}
       {"client": 1, "method": "write", "args": [2], "invoked": 14, "returned": null}
     `;
-    expect(parseJsonLines(text, ofRegister)).toMatchObject([
+    expect(parseHistory(text, ofRegister)).toMatchObject([
       { kind: "pending", method: "write", args: [1], invoked: 0, abandoned: 1 },
       { kind: "complete", method: "read", invoked: 2, returned: 3, result: 0 },
       { kind: "pending", method: "write", args: [2], invoked: 4 },
@@ -131,7 +128,7 @@ describe("whole operations in JSON lines", () => {
       operation("b", 3, 5, 6),
       operation("c", 4, 4, 5),
     ];
-    const history = parseJsonLines(lines.join("\n"), ofRegister);
+    const history = parseHistory(lines.join("\n"), ofRegister);
     const [c, a1, b, a2] = history;
     expect(history).toMatchObject([{ result: 4 }, { result: 1 }, { result: 3 }, { result: 2 }]);
     for (const operation of [c, a1, b, a2])
@@ -145,7 +142,7 @@ describe("whole operations in JSON lines", () => {
       {"client": 0, "method": "write", "args": [1], "invoked": 1700000000000000002, "returned": 1700000000000000004}
       {"client": 1, "method": "read", "result": 1, "invoked": 1700000000000000003, "returned": 1700000000000000005}
     `;
-    expect(parseJsonLines(text, ofRegister)).toEqual(writeAndRead);
+    expect(parseHistory(text, ofRegister)).toEqual(writeAndRead);
   });
 
   test("name the key as the first argument of a store, or as key", () => {
@@ -153,7 +150,7 @@ describe("whole operations in JSON lines", () => {
       {"client": 0, "method": "set", "args": ["x", 1], "invoked": 1, "returned": 2}
       {"client": 0, "method": "get", "key": "x", "result": 1, "invoked": 3, "returned": 4}
     `;
-    expect(parseJsonLines(text, ofStore)).toMatchObject([
+    expect(parseHistory(text, ofStore)).toMatchObject([
       { method: "put", args: ["x", 1], result: null },
       { method: "get", args: ["x"], result: 1 },
     ]);
@@ -172,7 +169,6 @@ describe("events in EDN", () => {
       {:type :info, :f :start, :value {:isolated #{"n1" "n2"}}, :process :nemesis, :index 4}
       {:type :ok, :f :read, :value 1, :time 3316545279, :process 1, :index 5}
     `;
-    expect(parseEdn(text, ofEdn)).toEqual(writeAndRead);
     expect(parseHistory(text, ofEdn)).toEqual(writeAndRead);
     expect(parseHistory(`; from a pipe\n${text}`, { ...ofEdn, file: "-" })).toEqual(writeAndRead);
   });
@@ -185,7 +181,7 @@ describe("events in EDN", () => {
       #jepsen.history.Op{:index 2, :time 2, :type :ok, :process 0, :f :write, :value 1, :node "n1"
         :extra [1.5e3 -2M 7N 1/2 \\a \\newline \\( foo/bar ##NaN #inst "2024-01-01" #"a\\d" () "a\\"\\u0041\\n" {[1 2] #{}}]}
       #jepsen.history.Op{:index 3, :type :ok, :process 1, :f :read, :value 1, :exception {:via [{:type java.net.X}]}}]`;
-    expect(parseEdn(text, ofEdn)).toEqual(writeAndRead);
+    expect(parseHistory(text, ofEdn)).toEqual(writeAndRead);
   });
 
   test("have keywords that are their names, unless strings or symbols of these names stand beside them", () => {
@@ -193,7 +189,7 @@ describe("events in EDN", () => {
       const text = values
         .map((value, i) => `{:process ${i} :type :invoke :f :write :value ${value}}`)
         .join("\n");
-      return parseEdn(text, { ...ofEdn, hasKeyPairs: false }).map(({ args }) => args[0]);
+      return parseHistory(text, { ...ofEdn, hasKeyPairs: false }).map(({ args }) => args[0]);
     };
     expect(written(":a", "b", "{:c 1.0}")).toEqual(["a", "b", { c: 1 }]);
     expect(written(":a", '"a"', "a", "[:b a]")).toEqual([":a", "a", "'a", ["b", "'a"]]);
@@ -208,12 +204,12 @@ describe("events in EDN", () => {
   `;
 
   test("with a key in each value are recognized", () => {
-    expect(parseEdn(paired, ofEdn)).toMatchObject([
+    expect(parseHistory(paired, ofEdn)).toMatchObject([
       { instance: "x", method: "write", args: [1] },
       { instance: "y", method: "read", args: [], result: null },
       { instance: "x", method: "cas", args: [1, 2], result: true },
     ]);
-    expect(parseEdn(paired, { ...ofStore, file: "history.edn" })).toMatchObject([
+    expect(parseHistory(paired, { ...ofStore, file: "history.edn" })).toMatchObject([
       { method: "put", args: ["x", 1] },
       { method: "get", args: ["y"], result: null },
       { method: "cas", args: ["x", 1, 2], result: true },
@@ -222,20 +218,20 @@ describe("events in EDN", () => {
 
   test("with pairs that a register could hold are taken as plain values, unless told otherwise", () => {
     const text = "{:process 0 :type :invoke :f :write :value [:x [1 2]]}";
-    expect(parseEdn(text, ofEdn)).toMatchObject([{ args: [["x", [1, 2]]] }]);
-    expect(parseEdn(text, { ...ofEdn, hasKeyPairs: true })).toMatchObject([
+    expect(parseHistory(text, ofEdn)).toMatchObject([{ args: [["x", [1, 2]]] }]);
+    expect(parseHistory(text, { ...ofEdn, hasKeyPairs: true })).toMatchObject([
       { instance: "x", args: [[1, 2]] },
     ]);
     const keyed = "{:process 0 :type :invoke :f :read :value [:x nil]}";
-    expect(parseEdn(keyed, ofEdn)).toMatchObject([{ instance: "x", args: [] }]);
-    expect(() => parseEdn(keyed, { ...ofEdn, hasKeyPairs: false })).toThrow(
+    expect(parseHistory(keyed, ofEdn)).toMatchObject([{ instance: "x", args: [] }]);
+    expect(() => parseHistory(keyed, { ...ofEdn, hasKeyPairs: false })).toThrow(
       '["x",null] is not what read takes',
     );
   });
 
   test("of a register whose second value is stale are found not linearizable", () => {
     const text = paired.replace(":value [:y nil]}\n", ":value [:y 7]}\n");
-    expect(linearize(parseEdn(text, ofEdn), builtInSpecifications[0]!.object)).toMatchObject({
+    expect(linearize(parseHistory(text, ofEdn), builtInSpecifications[0]!.object)).toMatchObject({
       kind: "not-linearizable",
       part: { name: "y" },
     });

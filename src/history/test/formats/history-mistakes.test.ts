@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { sliced } from "../../../test/fixtures/length.ts";
-import { parseEdn, parseJsonLines } from "../../formats/history-file.ts";
+import { parseHistory } from "../../formats/history-file.ts";
 import { HistoryFileError } from "../../formats/text-cursor.ts";
 import { builtInSpecifications } from "../../objects/specifications.ts";
 
@@ -45,7 +45,7 @@ describe("a mistake in a file", () => {
       '1:12: a string with a wrong escape or a control character; write \\n, \\", \\\\ or \\u1234',
     ],
     ["[".repeat(300), "1:201: nested deeper than 200; write one event a line"],
-    ["7", "1:1: this is no event; write a map with process, type, f and value"],
+    ["[7]", "1:2: this is no event; write a map with process, type, f and value"],
     ['{"type":"invoke"}', "1:1: an event without a process; write which client it is of"],
     ['{"process":0}', "1:1: an event without a type; write invoke, ok, fail or info"],
     ['{"process":0,"type":"okay"}', "1:21: an event of type okay; write invoke, ok, fail or info"],
@@ -96,8 +96,8 @@ describe("a mistake in a file", () => {
     ],
     [`${whole.replace("read", "get")}2}`, '1:22: an unknown method "get"; write one of read, write, cas'],
   ])("in JSON is told with its place and what to write, case %$", (text, message) => {
-    expect(() => parseJsonLines(text, ofRegister)).toThrow(`h.jsonl:${message}`);
-    expect(() => parseJsonLines(text, ofRegister)).toThrow(HistoryFileError);
+    expect(() => parseHistory(text, ofRegister)).toThrow(`h.jsonl:${message}`);
+    expect(() => parseHistory(text, ofRegister)).toThrow(HistoryFileError);
   });
 
   test.each([
@@ -122,7 +122,7 @@ describe("a mistake in a file", () => {
     ],
     ["#_ ".repeat(300), "1:603: nested deeper than 200; write one event a line"],
   ])("in EDN is told with its place and what to write, case %$", (text, message) => {
-    expect(() => parseEdn(text, { ...ofStore, file: "history.edn" })).toThrow(`history.edn:${message}`);
+    expect(() => parseHistory(text, { ...ofStore, file: "history.edn" })).toThrow(`history.edn:${message}`);
   });
 
   test("has no other consequence than a message", () => {
@@ -154,9 +154,9 @@ describe("a mistake in a file", () => {
     );
     fc.assert(
       fc.property(text, (broken) => {
-        for (const parse of [parseJsonLines, parseEdn]) {
+        for (const file of ["h.jsonl", "h.edn"]) {
           try {
-            parse(broken, ofRegister);
+            parseHistory(broken, { ...ofRegister, file });
           } catch (error) {
             expect(error).toBeInstanceOf(HistoryFileError);
           }

@@ -1,12 +1,12 @@
 import { describe, expect, test } from "vitest";
-import { parseJsonLines } from "../../formats/history-file.ts";
+import { parseHistory } from "../../formats/history-file.ts";
 import { builtInSpecifications } from "../../objects/specifications.ts";
 
 const ofRegister = { file: "h.jsonl", recording: builtInSpecifications[0]!.recording };
 
 describe("the order of events", () => {
   const values = (text: string): unknown[] =>
-    parseJsonLines(text, ofRegister).history.map((operation) => [
+    parseHistory(text, ofRegister).history.map((operation) => [
       operation.method,
       operation.invoked,
       operation.kind === "complete" ? operation.returned : undefined,

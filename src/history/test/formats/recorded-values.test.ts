@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { parseEdn, parseJsonLines } from "../../formats/history-file.ts";
+import { parseHistory } from "../../formats/history-file.ts";
 import { builtInSpecifications } from "../../objects/specifications.ts";
 import { canonicalText } from "../../operations/value.ts";
 
@@ -12,7 +12,7 @@ describe("a value", () => {
   test("keeps numbers apart that a number of the machine cannot, and knows those that are only written differently", () => {
     const read = (text: string): string => {
       const event = `{"process":0,"type":"invoke","f":"write","value":${text},"took":0.10000000000000000001}`;
-      return canonicalText(parseJsonLines(event, ofRegister).history[0]!.args[0]!);
+      return canonicalText(parseHistory(event, ofRegister).history[0]!.args[0]!);
     };
     const apart = [
       "0.1",
@@ -35,7 +35,7 @@ describe("a value", () => {
     fc.assert(
       fc.property(values, (value) => {
         const line = JSON.stringify({ process: 0, type: "invoke", f: "write", value });
-        const [operation] = parseJsonLines(line, ofRegister).history;
+        const [operation] = parseHistory(line, ofRegister).history;
         expect(canonicalText(operation!.args[0]!)).toBe(canonicalText(JSON.parse(JSON.stringify(value))));
       }),
     );
@@ -54,7 +54,7 @@ describe("a value", () => {
     fc.assert(
       fc.property(unmistakable, (value) => {
         const text = `{:process 0 :type :invoke :f :write :value ${edn(value)}}`;
-        const [operation] = parseEdn(text, { ...ofRegister, hasKeyPairs: false }).history;
+        const [operation] = parseHistory(text, { ...ofRegister, hasKeyPairs: false }).history;
         expect(canonicalText(operation!.args[0]!)).toBe(canonicalText(JSON.parse(JSON.stringify(value))));
       }),
     );
