@@ -30,9 +30,11 @@ export interface RecordedHistory {
 }
 
 /**
- * The history in a file of any format that `readRecords` knows. Its records are events as Jepsen has them (`{"process": 0,
- * "type": "invoke", "f": "read", "value": null}`, then `ok`, `fail` or `info`), or whole operations (`{"client": 0, "method":
- * "read", "args": [], "result": 1, "invoked": 10, "returned": 20}`).
+ * The history in a file of any format that `readRecords` knows.
+ *
+ * Its records are events as Jepsen has them (`{"process": 0, "type": "invoke", "f": "read", "value": null}`, then `ok`,
+ * `fail` or `info`), or whole operations (`{"client": 0, "method": "read", "args": [], "result": 1, "invoked": 10,
+ * "returned": 20}`).
  * @throws HistoryFileError
  */
 export function parseHistory(text: string, options: HistoryFileOptions): RecordedHistory {
