@@ -1,14 +1,11 @@
 /** The command, `check(model)`, `check(file)` and the MCP server give the same answers. */
 
 import { execFile } from "node:child_process";
-import { mkdirSync, symlinkSync } from "node:fs";
-import { join } from "node:path";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import type { CheckOptions } from "../../embed/check.ts";
-import { packageFolder } from "../../model/stack.ts";
 import type { Run } from "../../verdict/run.ts";
-import { folder, muchado } from "./fixtures/command.ts";
+import { muchado, project } from "./fixtures/command.ts";
 import { connect, type McpClient } from "./fixtures/mcp-client.ts";
 
 interface Case {
@@ -101,13 +98,11 @@ interface Answer {
 }
 
 const files = Object.entries(CASES).map(([name, one]) => [`${name}.mjs`, source(name, one)]);
-const cwd = folder({ ...Object.fromEntries(files), "program.mjs": PROGRAM });
+const cwd = project({ ...Object.fromEntries(files), "program.mjs": PROGRAM });
 let calls: { readonly [name: string]: { readonly model: Answer; readonly file: Answer } };
 let assistant: McpClient;
 
 beforeAll(async () => {
-  mkdirSync(join(cwd, "node_modules"));
-  symlinkSync(packageFolder, join(cwd, "node_modules/muchado"), "junction");
   assistant = await connect(cwd);
   calls = JSON.parse((await promisify(execFile)(process.execPath, ["program.mjs"], { cwd })).stdout);
 });

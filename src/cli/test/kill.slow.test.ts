@@ -3,16 +3,7 @@ import { existsSync, mkdirSync, readdirSync, rmSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { isLong, sliceOf } from "../../test/fixtures/length.ts";
-import type { Document } from "../../verdict/document.ts";
-import type { Run } from "../../verdict/run.ts";
-import { counting, folder, muchado, type Outcome } from "./fixtures/command.ts";
-
-/** The answer of a run, without what may differ from run to run. */
-function answerOf({ stdout }: Outcome): Partial<Run> {
-  const { seconds, bytes, workers, repeat, reductionAdvice, ...answer } = (JSON.parse(stdout) as Document)
-    .runs[0]!;
-  return answer;
-}
+import { counting, folder, muchado, stableAnswer } from "./fixtures/command.ts";
 
 /** Random milliseconds, the same in every test run. */
 function* delays(seed: number, most: number): Generator<number> {
@@ -48,7 +39,7 @@ describe("a run that is killed again and again", () => {
     const properties = "near: always((s) => s.hands.get(0) < 690 || s.hands.get(1) < 690)";
     const cwd = folder({ "model.ts": counting({ properties }) });
     const words = ["check", ...target.split(" "), "--json", "--quiet"];
-    const whole = answerOf(await muchado(words, { cwd }));
+    const whole = stableAnswer(await muchado(words, { cwd }));
     const here = join(cwd, "here");
     let killed = 0;
     for (const delay of delays(7, isLong ? 1000 : 50)) {
@@ -75,7 +66,7 @@ describe("a run that is killed again and again", () => {
         continue;
       }
       // It may have been quicker than the kill; then the next one begins anew.
-      expect(answerOf(outcome)).toEqual(whole);
+      expect(stableAnswer(outcome)).toEqual(whole);
       expect(readdirSync(cwd)).toEqual(["model.ts"]);
       if (isLast) break;
     }

@@ -1,12 +1,12 @@
 import { execFile } from "node:child_process";
-import { mkdirSync, readFileSync, symlinkSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { transformSync } from "esbuild";
 import { describe, expect, test } from "vitest";
 import * as muchado from "../../index.ts";
-import { folder } from "./fixtures/command.ts";
+import { project } from "./fixtures/command.ts";
 import { blocksOf, codeIn, filesAfter, tableRows } from "./fixtures/guide.ts";
 
 const root = fileURLToPath(new URL("../../../../", import.meta.url));
@@ -92,9 +92,7 @@ describe("docs/modelling.md", () => {
       `import { ${names} } from "muchado"; ${examples}; make();`,
     ];
     const files = Object.fromEntries([...new Set(programs)].map((text, i) => [`version-${i}.ts`, text]));
-    const cwd = folder(files);
-    mkdirSync(join(cwd, "node_modules"));
-    symlinkSync(root, join(cwd, "node_modules/muchado"));
+    const cwd = project(files);
     const options = ["--noEmit", "--strict", "--module", "nodenext", "--target", "es2023", "--skipLibCheck"];
     const compiler = join(root, "node_modules/.bin/tsc");
     const run = promisify(execFile)(compiler, [...options, ...Object.keys(files)], { cwd });

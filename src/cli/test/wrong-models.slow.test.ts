@@ -1,7 +1,6 @@
 /** No wrong model holds, by the command or by `check`, and a refusal names the line. */
 
 import { execFileSync } from "node:child_process";
-import { mkdirSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { beforeAll, describe, expect, test } from "vitest";
@@ -9,23 +8,11 @@ import { check } from "../../embed/check.ts";
 import { exploreBriefly } from "../../explore/explore-briefly.ts";
 import { instantiate } from "../../model/instance.ts";
 import { type Model, system } from "../../model/model.ts";
-import { packageFolder } from "../../model/stack.ts";
 import { openExports } from "../../runner/targets/model-file.ts";
 import { flag } from "../../schema/schema.ts";
 import type { Document } from "../../verdict/document.ts";
-import { counting, folder, muchado } from "./fixtures/command.ts";
+import { counting, folder, muchado, project } from "./fixtures/command.ts";
 import { WRONG_MODELS } from "./fixtures/wrong-models.ts";
-
-/** A folder with these files, in which these packages are installed. */
-function project(files: { readonly [name: string]: string }, packages: readonly string[]): string {
-  const cwd = folder(files);
-  mkdirSync(join(cwd, "node_modules"));
-  for (const name of packages) {
-    const installed = name === "muchado" ? packageFolder : join(packageFolder, "node_modules", name);
-    symlinkSync(installed, join(cwd, "node_modules", name), "junction");
-  }
-  return cwd;
-}
 
 /** A process that has reserved much memory cannot start another one. */
 const SMALL = { maxBytes: 2 ** 24 };

@@ -1,12 +1,12 @@
 import { execFile } from "node:child_process";
-import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { transformSync } from "esbuild";
 import { describe, expect, test } from "vitest";
-import { folder } from "../../cli/test/fixtures/command.ts";
+import { project } from "../../cli/test/fixtures/command.ts";
 import { blocksOf } from "../../cli/test/fixtures/guide.ts";
 import { type Model, model, system } from "../../model/model.ts";
 import { array, node, oneOf, option, range, set } from "../../schema/schema.ts";
@@ -157,9 +157,7 @@ test("docs/testing.md shows what its test prints; `vitest -u` has it show what i
   const path = join(root, "docs/testing.md");
   const page = readFileSync(path, "utf8");
   const [file, printed] = blocksOf(page);
-  const cwd = folder({});
-  mkdirSync(join(cwd, "node_modules"));
-  symlinkSync(root, join(cwd, "node_modules/muchado"));
+  const cwd = project({});
   const script = join(cwd, "store.test.mjs");
   writeFileSync(script, transformSync(file!.text, { loader: "ts" }).code);
   const errors = await new Promise<string>((done) => {

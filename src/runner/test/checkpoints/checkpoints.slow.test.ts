@@ -1,18 +1,15 @@
 import { readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { counting, folder, knowingThreads, muchado } from "../../../cli/test/fixtures/command.ts";
-import type { Document } from "../../../verdict/document.ts";
-import type { Run } from "../../../verdict/run.ts";
+import {
+  counting,
+  folder,
+  knowingThreads,
+  muchado,
+  stableAnswer,
+} from "../../../cli/test/fixtures/command.ts";
 
 const check = ["check", "model.ts", "--bound", "top=40"];
-
-/** The answer of a run, without what differs from run to run. */
-function answerOf(stdout: string): Partial<Run> {
-  const { seconds, bytes, workers, repeat, reductionAdvice, ...answer } = (JSON.parse(stdout) as Document)
-    .runs[0]!;
-  return answer;
-}
 
 describe.concurrent("muchado check --checkpoint, end to end", () => {
   test("leaves a file to go on from, and the answer is that of one run", async () => {
@@ -28,7 +25,7 @@ describe.concurrent("muchado check --checkpoint, end to end", () => {
       muchado([...check, "--json"], { cwd }),
       muchado([...check, "--json", "--resume", "here", "--checkpoint", "here", "--workers", "1"], { cwd }),
     ]);
-    expect(answerOf(rest.stdout)).toEqual(answerOf(whole.stdout));
+    expect(stableAnswer(rest)).toEqual(stableAnswer(whole));
     expect(rest.exitCode).toBe(0);
     expect(readdirSync(cwd)).toEqual(["model.ts"]);
   });
