@@ -1,17 +1,14 @@
 /** Formats the result of `muchado linearize` for a terminal: the verdict first, then the explanation. */
 
+import type { Attempt } from "../../history/linearizability/explain.ts";
 import { canonicalText } from "../../history/operations/value.ts";
-import type {
-  HistoryAttempt,
-  HistoryExplanation,
-  HistoryProgress,
-  JudgedOperation,
-} from "../../verdict/judge-history.ts";
+import type { HistoryExplanation, HistoryProgress, JudgedOperation } from "../../verdict/judge-history.ts";
 import { count, duration, plural } from "../text/figures.ts";
 import type { Painter } from "../text/paint.ts";
 import { printable } from "../text/printable.ts";
 import { shellWord } from "../text/shell-word.ts";
-import { callText, mismatchText, shortened, valueText } from "./call-text.ts";
+import { shortened } from "../text/wrap.ts";
+import { callText, mismatchText, valueText } from "./call-text.ts";
 import { diagramLines } from "./history-diagram.ts";
 import type { HistoryAnswer } from "./history-document.ts";
 
@@ -145,7 +142,7 @@ function resultText({ result }: JudgedOperation): string {
 }
 
 function attemptLines(
-  { steps, state, stuck, answer }: HistoryAttempt,
+  { steps, state, stuck, answer }: Attempt,
   number: number,
   operations: readonly JudgedOperation[],
   room: number,
