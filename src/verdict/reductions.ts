@@ -54,7 +54,7 @@ export function assumptionsOf(
   );
   const limited = (dead?.rules ?? []).flatMap(({ part }) => {
     const { type, pattern } = leavesIn(instance)[part.leaf]!;
-    if (!(type instanceof SetPlace) || !type.canOverflow) return [];
+    if (!(type instanceof SetPlace) || type.sparse === undefined) return [];
     const elements = part.kind === "messages" ? "messages" : "elements";
     return `${pattern} never overflows: its dead ${elements} were dropped, and took no room`;
   });

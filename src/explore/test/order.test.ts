@@ -20,19 +20,6 @@ describe("a search reduced by partial order", () => {
     compareOnRandomModels(1);
   });
 
-  test("finds that a small set exceeds its capacity only if an element is removed late", () => {
-    const state = { held: set(range(0, 1), { capacity: 1 }), clock: range(0, 3), drops: range(0, 1) };
-    const made = system(state, ({ action }) => ({
-      init: action({}, (s) => void s.held.add(0)),
-      actions: {
-        drop: action({}, (s) => s.drops === 0 && s.held.delete(0) && void s.drops++),
-        tick: action({}, (s) => s.clock < 3 && void s.clock++),
-        add: action({}, (s) => s.clock === 3 && void s.held.add(1)),
-      },
-    }));
-    expect(reduced(made).fault?.message).toMatch(/its capacity of 1/);
-  });
-
   test("heeds that clearing a set changes something once an element is added", () => {
     const state = { epoch: range(0, 1), keys: set(flag()), puts: range(0, 1), isLost: flag() };
     const made = system(state, ({ action, always }) => ({

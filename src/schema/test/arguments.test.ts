@@ -10,8 +10,6 @@ const digit = range(0, 3);
 const type = record({
   seen: set(digit),
   sent: messages({ vote: { x: digit }, wide: { x: range(0, 2 ** 40) } }, { wide: 2 }),
-  pair: set(digit, { capacity: 2 }),
-  dozen: set(range(0, 39), { capacity: 12 }),
   log: list(digit, 2.5),
   votes: array(2, digit),
   notes: set(interned({}), { capacity: 3 }),
@@ -47,9 +45,6 @@ describe.each<[string, () => unknown]>([
     ["s.seen.some(Boolean, Boolean)", "seen.some takes one argument and got 2"],
     ["s.seen.values((x) => x > 1)", "seen.values takes no argument and got 1"],
     ["s.seen.clear(1)", "seen.clear takes no argument and got 1: it removes all elements"],
-    ["s.pair.add(0).add(1).add(2)", "its capacity of 2"],
-    ["s.pair = [0, 1, 2]", "its capacity of 2"],
-    ["for (let i = 27; i < 40; i++) s.dozen.add(i)", "its capacity of 12"],
     ["s.log.values(1)", "log.values takes no argument"],
     ["s.log.at(0, 1)", "log.at takes one argument and got 2"],
     ["s.log.set(0, 1, 2)", "log.set takes two arguments and got 3"],
@@ -64,7 +59,6 @@ describe.each<[string, () => unknown]>([
   });
 
   test.each([
-    "s.pair.add(0).add(1).add(1).delete(0) && s.pair.add(2).size === 2",
     "s.seen.some(Boolean)",
     "s.seen.some(Number.parseInt)",
     "s.seen.some((x, least = 1) => x >= least)",

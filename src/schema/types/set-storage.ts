@@ -33,12 +33,14 @@ const clearing: Note = (word, mask) => `w[${word}] &= ~(${mask});`;
 
 /** A set over `universe` codes, one bit each. */
 export class Bits implements Storage {
-  readonly capacity: number;
   readonly #universe: number;
 
-  constructor(universe: number, capacity = universe) {
-    this.capacity = Math.min(capacity, universe);
+  constructor(universe: number) {
     this.#universe = universe;
+  }
+
+  get capacity(): number {
+    return this.#universe;
   }
 
   get isShort(): boolean {
@@ -125,33 +127,17 @@ export class Bits implements Storage {
   }
 
   get size(): string {
-    return `${this.#counting} return size;`;
-  }
-
-  /** Source that declares `size`. */
-  get #counting(): string {
-    if (this.isShort) return `const size = bitCount((w[this.o] >>> this.b) & ${this.#mask});`;
-    return `let size = 0; for (let k = 0; k < ${this.#words}; k++) size += bitCount(w[this.o + k]);`;
-  }
-
-  /** Source of the bit of `code`. */
-  get #bit(): string {
-    return `((${this.isShort ? "w[this.o] >>> (this.b + code)" : "w[this.o + (code >>> 5)] >>> code"}) & 1)`;
+    if (this.isShort) return `return bitCount((w[this.o] >>> this.b) & ${this.#mask});`;
+    return `let size = 0; for (let k = 0; k < ${this.#words}; k++) size += bitCount(w[this.o + k]); return size;`;
   }
 
   has(unit: Unit): string {
-    return `${this.noteCode(unit.touch)} return ${this.#bit} === 1;`;
+    const bit = this.isShort ? "w[this.o] >>> (this.b + code)" : "w[this.o + (code >>> 5)] >>> code";
+    return `${this.noteCode(unit.touch)} return ((${bit}) & 1) === 1;`;
   }
 
   get add(): string {
-    const add = this.isShort
-      ? "w[this.o] |= 1 << (this.b + code);"
-      : "w[this.o + (code >>> 5)] |= 1 << code;";
-    if (this.capacity === this.#universe) return add;
-    return `if (${this.#bit} === 1) return;
-      ${this.#counting}
-      if (size >= ${Math.floor(this.capacity)}) overflow(this.$path, ${this.capacity});
-      ${add}`;
+    return this.isShort ? "w[this.o] |= 1 << (this.b + code);" : "w[this.o + (code >>> 5)] |= 1 << code;";
   }
 
   get delete(): string {

@@ -64,11 +64,6 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
     return this.#packed?.capacity ?? Infinity;
   }
 
-  /** Whether its capacity may be too small. */
-  get canOverflow(): boolean {
-    return this.isBag || this.capacity < this.item.size;
-  }
-
   get initial(): readonly V[] {
     return [];
   }
@@ -233,14 +228,6 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
       write: storage.add,
       kind: isDense ? "added" : "inserted",
     });
-    // To remove one element makes room for any other, so that does not commute with adding.
-    const makesRoom = this.canOverflow && unit.watcher === undefined;
-    const remove = unit.writes({
-      prepare: encode,
-      note: makesRoom ? (note) => storage.noteAll(note) : note,
-      write: storage.delete,
-      kind: isDense ? "wrote" : "removed",
-    });
     const refuse = unit.onlyLooks ? "readonly();" : "";
     const own = this.isBag
       ? `take(value) {
@@ -252,7 +239,7 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
         delete(value) { ${one("delete")} ${refuse} const was = this.has(value); this.$remove(value); return was; }`;
     return `${own}
       send(value) { ${one("send")} ${add} }
-      $remove(value) { ${remove} }
+      $remove(value) { ${unit.writes({ prepare: encode, note, write: storage.delete, kind: isDense ? "wrote" : "removed" })} }
       clear${methodSource(unit, "clear")} ${unit.writes({ note: (note) => storage.noteAll(note), write: storage.clear })} }`;
   }
 
@@ -294,7 +281,7 @@ function chooseStorage(item: Scalar<unknown>, capacity: number | undefined, isBa
   if (!(capacity >= 0))
     throw new TypeError(`a capacity is a number from 0, such as 3, not ${show(capacity)}`);
   const sorted = new SortedCodes(item.size, capacity, isBag);
-  return !isBag && item.size <= sorted.bits ? new Bits(item.size, capacity) : sorted;
+  return !isBag && item.size <= sorted.bits ? new Bits(item.size) : sorted;
 }
 
 function isPosition(address: Address): address is Position {
