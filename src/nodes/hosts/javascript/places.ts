@@ -1,9 +1,8 @@
 /** Turns places in running code into `file:line` of its sources, in a form that does not depend on folders. */
 
-import { readFileSync } from "node:fs";
-import { SourceMap } from "node:module";
 import { basename, dirname, isAbsolute, relative, sep } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
+import { MappedScript } from "../../../explore/calls/source-position.ts";
 import { isEngineFile } from "../../../model/stack.ts";
 import { thrownText } from "../../../model/thrown.ts";
 import { bundleOf, type Setup } from "./setup.ts";
@@ -20,10 +19,15 @@ const FRAME = /^\s+at (?:.*? \(|async )?(.+):(\d+):(\d+)\)?$/gm;
 
 export class Places {
   readonly #setup: Setup;
-  #map: SourceMap | undefined;
+  readonly #bundle: MappedScript;
 
   constructor(setup: Setup) {
     this.#setup = setup;
+    // The map names the sources as if the bundle stood beside the harness.
+    this.#bundle = new MappedScript(
+      pathToFileURL(setup.harness),
+      pathToFileURL(`${bundleOf(setup)}.map`).href,
+    );
   }
 
   /** What was thrown and where, in one line. */
@@ -46,7 +50,7 @@ export class Places {
 
   /** Whether the bundle has code from more than one file. */
   get hasOtherSources(): boolean {
-    return this.#sourceMap.payload.sources.length > 1;
+    return this.#bundle.map!.payload.sources.length > 1;
   }
 
   #topOf(thrown: unknown): Position | undefined {
@@ -58,23 +62,13 @@ export class Places {
     })).find((position) => this.of(position) !== undefined);
   }
 
-  get #sourceMap(): SourceMap {
-    this.#map ??= new SourceMap(JSON.parse(readFileSync(`${bundleOf(this.#setup)}.map`, "utf8")));
-    return this.#map;
-  }
-
   /** A path from the folder of the harness, or from `node_modules`; `undefined` for the code of Node and Muchado. */
   of({ url, line, column }: Position): string | undefined {
     const file = url.startsWith("file:") ? fileURLToPath(url) : url;
     if (!isAbsolute(file) || isEngineFile(file)) return undefined;
     if (file !== bundleOf(this.#setup)) return this.#short(file, line);
-    const found = this.#sourceMap.findEntry(line, column);
-    if (!("originalSource" in found)) return undefined;
-    const { originalSource, originalLine } = found;
-    return this.#short(
-      fileURLToPath(new URL(originalSource, pathToFileURL(this.#setup.harness))),
-      originalLine,
-    );
+    const found = this.#bundle.sourceOf(line, column);
+    return found && this.#short(found.file, found.line);
   }
 
   #short(file: string, line: number): string {

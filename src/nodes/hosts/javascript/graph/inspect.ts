@@ -1,10 +1,7 @@
 /** Asks the inspector what neither reflection nor inserted code can tell. Each answer takes long. */
 
-import { type Runtime, Session } from "node:inspector";
-
-const objectGroup = "muchado";
-const slot: { value?: unknown } = {};
-let connection: { readonly session: Session; readonly slotId: string } | undefined;
+import type { Runtime } from "node:inspector";
+import { inspecting, objectGroup, post, valuesOf } from "../../../../explore/calls/own-inspector.ts";
 
 /** All functions that exist. It collects garbage first. */
 export function allFunctions(): readonly object[] {
@@ -29,49 +26,4 @@ export function innerValues(object: object): unknown[] {
       [...(found.privateProperties ?? []), ...(parts ?? [])].flatMap(({ value }) => value ?? []),
     );
   });
-}
-
-function inspecting<T>(value: unknown, use: (objectId: string) => T): T {
-  connection ??= connect();
-  slot.value = value;
-  try {
-    return use(callOnSlot("function () { return this.value; }", []).objectId!);
-  } finally {
-    slot.value = undefined;
-    post("Runtime.releaseObjectGroup", { objectGroup });
-  }
-}
-
-function connect(): NonNullable<typeof connection> {
-  const session = new Session();
-  session.connect();
-  Reflect.set(globalThis, "$slot", slot);
-  const { result } = post<Runtime.EvaluateReturnType>("Runtime.evaluate", { expression: "$slot" }, session);
-  Reflect.deleteProperty(globalThis, "$slot");
-  return { session, slotId: result.objectId! };
-}
-
-function valuesOf(remote: readonly Runtime.RemoteObject[]): unknown[] {
-  const given = remote.map(({ objectId, value, unserializableValue }) => ({
-    objectId,
-    value,
-    unserializableValue,
-  }));
-  callOnSlot("function (...values) { this.value = values; }", given);
-  return slot.value as unknown[];
-}
-
-function callOnSlot(functionDeclaration: string, given: readonly object[]): Runtime.RemoteObject {
-  const call = { objectId: connection!.slotId, functionDeclaration, arguments: given, objectGroup };
-  return post<Runtime.CallFunctionOnReturnType>("Runtime.callFunctionOn", call).result;
-}
-
-/** A session on its own thread answers at once. */
-function post<Answer>(method: string, params: object, session = connection!.session): Answer {
-  let [failure, answer]: [Error | null, unknown] = [null, undefined];
-  session.post(method, params, (...given) => {
-    [failure, answer] = given;
-  });
-  if (failure !== null) throw failure;
-  return answer as Answer;
 }
