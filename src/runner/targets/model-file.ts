@@ -1,7 +1,6 @@
 /** Bundles and loads the TypeScript or JavaScript files that export models, specifications, mappings or configurations. */
 
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { writeFileSync } from "node:fs";
 import { basename, extname, join, resolve } from "node:path";
 import { setTimeout as wait } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
@@ -12,6 +11,7 @@ import type { ModelReference } from "../../model/load.ts";
 import type { Bound, Model } from "../../model/model.ts";
 import { locate } from "../../model/stack.ts";
 import { thrownText } from "../../model/thrown.ts";
+import { temporaryFolder } from "../../toolchain/temporary-folder.ts";
 import { type Task, withWatchdog } from "../process/command-thread.ts";
 import { UsageError } from "../process/usage-error.ts";
 
@@ -122,11 +122,7 @@ let bundles = 0;
 
 /** A fresh file in a folder that does not outlive the process. */
 export function temporaryFile(path: string, extension: string): string {
-  if (folder === undefined) {
-    const made = mkdtempSync(join(tmpdir(), "muchado-"));
-    process.on("exit", () => rmSync(made, { recursive: true, force: true }));
-    folder = made;
-  }
+  folder ??= temporaryFolder();
   return join(folder, `${bundles++}-${basename(path, extname(path))}${extension}`);
 }
 

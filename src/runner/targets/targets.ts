@@ -7,7 +7,7 @@ import { loadModel, type ModelReference } from "../../model/load.ts";
 import type { Model } from "../../model/model.ts";
 import { nearest } from "../../model/stack.ts";
 import { didYouMean } from "../../schema/plain/suggestion.ts";
-import { extensionOf } from "../files/extension.ts";
+import { extensionOf, pathAndExport } from "../files/extension.ts";
 import { readText, requireFile } from "../files/text-file.ts";
 import { ProgramError, UsageError } from "../process/usage-error.ts";
 import { type FoundModel, noteSources, openModule } from "./model-file.ts";
@@ -97,7 +97,7 @@ export async function findTargets(
   loadCatalog: LoadCatalog,
   { folder = ".", stepSeconds }: { readonly folder?: string; readonly stepSeconds?: number } = {},
 ): Promise<Target[]> {
-  const { path, wanted } = partsOf(name);
+  const { path, wanted } = pathAndExport(name);
   const open = openers[extensionOf(path)];
   if (open !== undefined) {
     const file = folder === "." ? path : nearest(resolve(folder, path));
@@ -115,14 +115,8 @@ export async function findTargets(
 
 /** The file of models that a target names, if it names one. */
 export function modelFileOf(name: string): string | undefined {
-  const { path } = partsOf(name);
+  const { path } = pathAndExport(name);
   return openers[extensionOf(path)] === undefined ? undefined : path;
-}
-
-/** `path:wanted`, or a path alone. */
-function partsOf(name: string): { readonly path: string; readonly wanted: string | undefined } {
-  const [, path = name, wanted] = /^(.+\.\w+):([\p{L}_$][\p{L}\d_$]*)$/u.exec(name) ?? [];
-  return { path, wanted };
 }
 
 async function openFile(

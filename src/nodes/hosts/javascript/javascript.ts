@@ -1,10 +1,10 @@
 /** Runs nodes that are JavaScript objects, in a child process whose clocks, randomness and I/O belong to the host. */
 
-import { existsSync, mkdtempSync, realpathSync, rmSync, writeSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { existsSync, mkdtempSync, realpathSync, writeSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { requireOptions } from "../../../schema/arguments.ts";
+import { temporaryFolder } from "../../../toolchain/temporary-folder.ts";
 import { DUMP_IS_WHOLE, type Host, HostError, type Input, type Outcome } from "../host.ts";
 import { type Built, ProgramHost } from "../process/program-host.ts";
 import { oncePerRun, runTool } from "../process/toolchain.ts";
@@ -43,7 +43,7 @@ export function javascript(file: string | URL, options: JavaScriptOptions = {}):
   const host = new ProgramHost(
     () => {
       built = oncePerRun(["javascript", file, callSeconds, random], () =>
-        build({ harness: harnessAt(file), folder: temporaryFolder(), callSeconds, random }),
+        build({ harness: harnessAt(file), folder: harnessFolder(), callSeconds, random }),
       );
       return built;
     },
@@ -95,12 +95,8 @@ function harnessAt(file: string | URL): string {
 let parent: string | undefined;
 
 /** It is removed when the process ends. The path is the real one, as in stack traces. */
-function temporaryFolder(): string {
-  if (parent === undefined) {
-    const made = realpathSync(mkdtempSync(join(tmpdir(), "muchado-")));
-    process.on("exit", () => rmSync(made, { recursive: true, force: true }));
-    parent = made;
-  }
+function harnessFolder(): string {
+  parent ??= realpathSync(temporaryFolder());
   return mkdtempSync(join(parent, "harness-"));
 }
 
