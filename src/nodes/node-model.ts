@@ -92,6 +92,9 @@ function nodeSystem(options: NodeOptions, host: Host, bounds: Bounds, budgets: B
   const assumptions = [
     ...(prepared?.assumptions ?? []),
     ...(host.isDeterministic ? [] : [SAME_TWICE]),
+    OBSERVED_BETWEEN_CALLS,
+    ...OF_NETWORK[world.network],
+    ...(world.canCrash ? [STORES_LAST] : []),
     ...(world.requests.length > 1 ? [REQUESTS_IN_ORDER] : []),
     ...(read.has(ANY_FIELD) && !world.isEveryMessageDue ? [NETWORK_UNREAD] : []),
   ];
@@ -122,8 +125,18 @@ const REQUESTS_IN_ORDER =
   "a node takes each request before the next one is made: none is overtaken or lost on its way from the client";
 const NETWORK_UNREAD =
   "the model's own properties do not look into the network, which lacks ignored messages";
-const SNAPSHOTS =
-  "a node's snapshot holds just the committed entries that it replaces: only a list as `applied` would show that";
+const APPLIES_ITS_LOG =
+  "a node applies, and keeps in snapshots, just the committed entries of its log: only a list as `applied` would show that";
+const OBSERVED_BETWEEN_CALLS =
+  "observing a node does not change it, and no leadership, commit or other observed value comes and goes within one call";
+const STORES_LAST = "each store is atomic, and durable at once";
+const OF_NETWORK = {
+  bags: ["the network repeats no message, except by the fault duplicate"],
+  channels: [
+    "messages keep their order, and none is repeated or lost, even in a crash, except by the faults duplicate and lose",
+  ],
+  messages: [],
+};
 const COMPARING_ENTRIES = ["agreement", "log-match", "committed-on-quorum", "refines-ado"];
 
 /** What is known before the search: the assumptions of the host, and the built-in properties whose names the model has taken. */
@@ -139,14 +152,14 @@ function accountOf(nodes: RunningNodes, world: World, { assumptions, replaced }:
   const names = [...(unread?.names ?? [])].sort().join(", ");
   const unseen = unread && world.requests.length > 0 ? whyRequestsAreUnseen(calls) : undefined;
   const lost = [...calls.lost].sort().join(", ");
-  const hidesSnapshots = [...calls.all()].some(({ next }) => {
-    const { compacted = 0, applied } = calls.nodes.locals.decode(next);
-    return compacted > 0 && !Array.isArray(applied);
+  const hidesApplied = [...calls.all()].some(({ next }) => {
+    const { compacted = 0, committed = 0, applied = 0 } = calls.nodes.locals.decode(next);
+    return typeof applied === "number" && compacted + committed + applied > 0;
   });
   const assumed = [
     ...assumptions.filter((one) => calls.hasDump || one !== DUMP_IS_WHOLE),
     ...(lost === "" ? [] : [`what JSON leaves out of effects and observations does not matter: ${lost}`]),
-    ...(hidesSnapshots ? [SNAPSHOTS] : []),
+    ...(hidesApplied ? [APPLIES_ITS_LOG] : []),
     ...(names === "" ? [] : [`log entries with the same term and value are equal, whatever their ${names}`]),
     ...(world.isSymmetric && asymmetry === undefined ? [SYMMETRIC] : []),
   ];

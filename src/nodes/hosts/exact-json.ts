@@ -15,5 +15,23 @@ export function parseExactly(text: string): Json {
   return JSON.parse(MAY_ROUND.test(text) ? text.replace(TEXT_OR_NUMBER, wrap) : text);
 }
 
+const MAY_CHANGE = /"\d+"\s*:|\d\.0+\b|\d[eE]\+/;
+const TEXT_AND_COLON = /("[^"\\]*(?:\\.[^"\\]*)*")(\s*:)?/g;
+
+const keysIn = (text: string): string =>
+  [...text.matchAll(TEXT_AND_COLON)].flatMap(([, key, colon]) => (colon ? JSON.parse(key!) : [])).join();
+
+const isWholeFloat = (token: string): boolean => /^-?\d+[.eE]/.test(token) && /^-?\d+$/.test(String(+token));
+
+/** What other languages can tell in a valid JSON text, and {@link parseExactly} does not keep. */
+export function lostInParsing(text: string): string[] {
+  if (!MAY_CHANGE.test(text)) return [];
+  const isReordered = keysIn(text) !== keysIn(JSON.stringify(JSON.parse(text)));
+  return [
+    ...(isReordered ? ["the order of keys that are numbers"] : []),
+    ...(text.match(TEXT_OR_NUMBER)!.some(isWholeFloat) ? ["that a whole number is a float"] : []),
+  ];
+}
+
 /** The inverse of {@link parseExactly}. */
 export const printExactly = (value: unknown): string => JSON.stringify(value).replace(WRAPPED, "$1");

@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { check } from "../../embed/check.ts";
-import { parseExactly, printExactly } from "../hosts/exact-json.ts";
+import { lostInParsing, parseExactly, printExactly } from "../hosts/exact-json.ts";
 import { DUMP_IS_WHOLE } from "../hosts/host.ts";
 import { Wire } from "../hosts/javascript/wire.ts";
 import { textValue, Values } from "../hosts/wasm/values.ts";
@@ -28,6 +28,15 @@ test("integers of 64 bits keep their digits, and all else is read as usual", () 
   expect(parseExactly("[9007199254740992]")).toEqual([2 ** 53]);
 });
 
+test.for<[string, string[]]>([
+  ['{"2": 5, "1": 7}', ["the order of keys that are numbers"]],
+  ['[{"a": 5, "1": 7}]', ["the order of keys that are numbers"]],
+  ["[1.0]", ["that a whole number is a float"]],
+  ['{"1": "1.0", "2": 1.05, "\\u00e9": 1e+300}', []],
+])("what the reading of %s changes is named", ([text, lost]) => {
+  expect(lostInParsing(text)).toEqual(lost);
+});
+
 test("a text of C keeps bytes that are no UTF-8", () => {
   const values = new Values();
   for (const bytes of [Buffer.of(97, 200), Buffer.of(201), Buffer.from("é💀")])
@@ -43,7 +52,13 @@ test("the wire names what it leaves out", () => {
   const wire = new Wire();
   wire.display(new Status(), "it");
   wire.encode([Object.assign([1], { first: 5 }), new Error("a", { cause: 1 }), Buffer.of(1)], "it");
-  expect([...wire.lost]).toEqual(["Status.applied", "Array.first", "Error.cause"]);
+  wire.encode({ vote: undefined }, "it");
+  expect([...wire.lost]).toEqual([
+    "Status.applied",
+    "Array.first",
+    "Error.cause",
+    "Object.vote if undefined",
+  ]);
 });
 
 test("the verdict names what JSON has lost, a dump that comes late, and snapshots", async () => {
@@ -57,20 +72,34 @@ test("the verdict names what JSON has lost, a dump that comes late, and snapshot
     prepare: () => ({ digest: "", files: [], assumptions: [DUMP_IS_WHOLE] }),
   };
   const { remarks } = await run(host, { without: ["refines-ado", "agreement"] });
-  expect(remarks?.join("\n")).toMatch(/dump shows the whole.*\n.*JSON.*vote\.term\n.*snapshot/);
+  expect(remarks?.join("\n")).toMatch(/dump shows the whole.*\n(.*\n)*.*JSON.*vote\.term\n.*snapshot/);
 });
 
 test("the verdict says that a property has replaced a built-in one", async () => {
   const { remarks } = await run(hostOf({}), {
     properties: ({ always }) => ({ agreement: always((s) => s.nodes.values().length > 0) }),
   });
-  expect(remarks).toEqual([expect.stringMatching(/^the built-in property agreement is not checked/)]);
+  expect(remarks?.[0]).toMatch(/^the built-in property agreement is not checked/);
 });
 
 test("the verdict says that requests keep their order", async () => {
-  expect((await run(hostOf({}), { request: 2 })).remarks).toEqual([
-    expect.stringMatching(/none is overtaken/),
-  ]);
+  expect((await run(hostOf({}), { request: 2 })).remarks?.join()).toMatch(/none is overtaken/);
+});
+
+test.for<[Partial<NodeOptions>, RegExp]>([
+  [{ network: "messages" }, /^assumed: observing a node does not change it.*within one call$/],
+  [{}, /repeats no message/],
+  [{ network: "channels" }, /keep their order.*even in a crash/],
+  [{ faults: { crash: 1 } }, /each store is atomic/],
+])("the verdict says what the world of %j never does", async ([options, assumption]) => {
+  expect((await run(hostOf({}), options)).remarks?.join("\n")).toMatch(assumption);
+});
+
+test("the verdict says that a count hides what a node applies, and a list does not", async () => {
+  const remarksWith = async (applied: (count: number) => number | number[]) =>
+    (await run(hostOf({ observe: ({ count }) => ({ applied: applied(count) }) }))).remarks?.join();
+  expect(await remarksWith((count) => count)).toContain("a node applies");
+  expect(await remarksWith((count) => (count ? [7] : []))).not.toContain("a node applies");
 });
 
 test("a property that looks into the network sees ignored messages, or the verdict says that it may not", async () => {
@@ -87,7 +116,7 @@ test("a property that looks into the network sees ignored messages, or the verdi
   const { remarks } = await run(host, {
     properties: ({ always }) => ({ quiet: always((s) => isQuiet(s as never)) }),
   });
-  expect(remarks).toEqual([expect.stringMatching(/do not look into the network/)]);
+  expect(remarks?.join()).toMatch(/do not look into the network/);
 });
 
 const ANSWERED: Partial<NodeOptions> = {

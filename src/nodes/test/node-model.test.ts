@@ -33,6 +33,10 @@ describe("a small Raft as a black box", () => {
     expect(result).toMatchObject({ holds: true, states: 1527 });
     expect(result.remarks).toEqual([
       "assumed: the dump is whole",
+      expect.stringMatching(/^assumed: observing a node/),
+      expect.stringMatching(/^assumed: the network/),
+      expect.stringMatching(/^assumed: each store/),
+      expect.stringMatching(/^assumed: a node applies/),
       expect.stringMatching(/^assumed: the nodes differ only/),
     ]);
   });
@@ -55,7 +59,7 @@ describe("a small Raft as a black box", () => {
 
   test("says that a node fails, even if that is not checked", async () => {
     const { remarks } = await check(smallRaft("throws", { faults: {} }), { properties: ["one-leader"] });
-    expect(remarks).toEqual([expect.stringMatching(/it fails .*: a candidate got entries$/)]);
+    expect(remarks?.[0]).toMatch(/it fails .*: a candidate got entries$/);
   });
 
   test("has a trace with arrows, and with inputs that give the same effects again", async () => {

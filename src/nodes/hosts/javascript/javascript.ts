@@ -126,7 +126,8 @@ function build(setup: Setup): BuiltHarness {
     assumptions: [
       hasDump ? `${DUMP_IS_WHOLE}, and ${UNSHARED}` : UNSHARED,
       "other random numbers and clock readings than the host's lead to no other behaviour",
-      "immediates and timers without a delay run before a node's next input, other timers only when the harness fires them, and native code calls nothing back later",
+      "ticks, promises, immediates and timers without a delay run before a node's next input, and it does not matter which of these kinds comes first",
+      "other timers run only when the harness fires them, and native code calls nothing back later",
       "storage that a node awaits answers before its next input, unless the harness makes it wait for a timer",
     ],
     hasTold: new Int32Array(new SharedArrayBuffer(4)),

@@ -3,6 +3,7 @@
 import { types } from "node:util";
 import { entry } from "../../../schema/plain/entry.ts";
 import type { Json } from "../host.ts";
+import { holdersOf } from "./graph/notes.ts";
 import { stampsOn } from "./graph/probe.ts";
 
 type Class = { readonly name: string; readonly prototype: object };
@@ -175,9 +176,14 @@ function lostFields(value: object, isForDisplay: boolean): string[] {
   const privates = stampsOn(value).flatMap((stamp) =>
     stamp(value).map((read) => /#[^#]*$/.exec(String(read))![0]),
   );
+  // Compilers keep private fields in weak maps for older targets.
+  const isInWeakMap = ownClassOf(value) !== undefined && [...holdersOf(value)].some(types.isWeakMap);
+  const unset = isForDisplay ? [] : Object.entries(value).filter(([, item]) => item === undefined);
   return [
     ...hidden.map(String),
     ...privates,
+    ...(isInWeakMap ? ["(fields in weak maps)"] : []),
+    ...unset.map(([name]) => `${name} if undefined`),
     ...(isForDisplay ? gettersOf(Object.getPrototypeOf(value)) : []),
   ];
 }

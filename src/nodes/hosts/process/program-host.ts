@@ -1,7 +1,7 @@
 /** The host of programs that speak the protocol of `docs/harness-programs.md`, however they are built. */
 
 import { foreignExecutables } from "../../../model/foreign-code.ts";
-import { parseExactly, printExactly } from "../exact-json.ts";
+import { lostInParsing, parseExactly, printExactly } from "../exact-json.ts";
 import { type Host, HostError, type Input, type Outcome, type Prepared } from "../host.ts";
 import { brokerAddress } from "./broker.ts";
 import type { Ending } from "./broker-process.ts";
@@ -133,11 +133,12 @@ export class ProgramHost implements Host {
     if (!(effects === null || Array.isArray(effects)) || observed === undefined)
       this.#refuseLine(line, 'has neither "effects" and "observed", nor a text as "failure" or "error"');
     if (typeof (dump ?? "") !== "string") this.#refuse('gave a "dump" that is not a text');
+    const allLost = [...(Array.isArray(lost) ? lost : []), ...lostInParsing(line)];
     return {
       effects: effects ?? [],
       observed,
       ...(typeof dump === "string" && { dump }),
-      ...(Array.isArray(lost) && { lost }),
+      ...(allLost.length > 0 && { lost: allLost }),
     } as Outcome;
   }
 

@@ -1,7 +1,7 @@
 /** The functions that a harness imports from the module `muchado`. `harness/c/muchado.h` describes them. */
 
 import { Halt } from "../../../compiled/trap.ts";
-import { parseExactly } from "../exact-json.ts";
+import { lostInParsing, parseExactly } from "../exact-json.ts";
 import { type Effect, HostError, type Input, type Json } from "../host.ts";
 import type { Call, Imports } from "./call.ts";
 import { bytesValue, hasBytes, textValue } from "./values.ts";
@@ -19,7 +19,7 @@ const VALUES: Imports = {
     return values.add(number);
   },
   boolean: ({ values }, isTrue) => values.add(isTrue !== 0),
-  parse: ({ values }, text) => values.add(parse(values.text(text))),
+  parse: ({ values, lost }, text) => values.add(parse(values.text(text), lost)),
   list: ({ values }) => values.add([]),
   push: ({ values }, list, item) => values.push(list, item),
   item: ({ values }, list, index) => values.add(values.list(list)[index]),
@@ -100,8 +100,9 @@ function lookUp({ values }: Call, table: { readonly [key: string]: Json }, handl
   return Object.hasOwn(table, key) ? values.add(table[key]) : 0;
 }
 
-function parse(text: string): Json {
+function parse(text: string, lost: Set<string>): Json {
   try {
+    for (const name of lostInParsing(text)) lost.add(name);
     return parseExactly(text);
   } catch {
     throw new HostError(`the harness gives ${text} as JSON, which it is not`);

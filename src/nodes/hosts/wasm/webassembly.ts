@@ -37,8 +37,11 @@ const ASSUMPTION_OF_RUST =
 const ASSUMPTION_OF_SYSTEM =
   "the code does the same where it can open files and start threads; here both fail";
 
-const ASSUMPTION_OF_MEMORY =
-  "the code uses no memory that is unset, freed or beyond its block, and does the same without its assertions and with 64-bit pointers";
+const ASSUMPTION_OF_MEMORY = "the code uses no memory that is unset, freed or beyond its block";
+
+/** Rust's `HashMap` has one fixed order here, without asking the host for random numbers. */
+const ASSUMPTION_OF_TARGET =
+  "the code does the same as you ship it: without assertions, with 64-bit pointers and longs, at other addresses, and with its hash maps in any order";
 
 /**
  * The host for a harness that is compiled to WebAssembly.
@@ -63,6 +66,7 @@ export function webassembly(options: WebAssemblyOptions): Host {
       ...node.assumptions,
       ASSUMPTION_OF_SYSTEM,
       ASSUMPTION_OF_MEMORY,
+      ASSUMPTION_OF_TARGET,
       ...(isOfRust(module) ? [ASSUMPTION_OF_RUST] : []),
     ];
     loaded = { node, prepared: { digest, files, assumptions } };

@@ -99,7 +99,8 @@ packages: () => cached() + typeof util.parseArgs,`,
     expect(host.prepare!().assumptions).toEqual([
       "nodes change no module-level or global object",
       expect.stringMatching(/random numbers and clock/),
-      expect.stringMatching(/immediates/),
+      expect.stringMatching(/immediates .* which of these kinds comes first/),
+      expect.stringMatching(/^other timers/),
       expect.stringMatching(/^storage that a node awaits/),
     ]);
   });

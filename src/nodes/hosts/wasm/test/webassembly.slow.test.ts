@@ -156,11 +156,13 @@ describe("preparing", () => {
       expect.stringMatching(/random/),
       expect.stringMatching(/files and start threads/),
       expect.stringMatching(/memory/),
+      expect.stringMatching(/hash maps in any order/),
     ]);
     expect(cpp.prepare!().assumptions).toEqual([
       expect.stringMatching(/fingerprint/),
       expect.stringMatching(/files and start threads/),
       expect.stringMatching(/memory/),
+      expect.stringMatching(/as you ship it/),
     ]);
   });
 
