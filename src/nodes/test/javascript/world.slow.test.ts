@@ -24,6 +24,10 @@ function sentOn(host: Host, ...inputs: Input[]): Json[] {
 }
 
 describe("a call", () => {
+  test("names the fields in weak maps that its values lose", () => {
+    expect(run("answerPut")).toMatchObject({ lost: ["Put.(fields in weak maps)"] });
+  });
+
   test("ends when nothing is ready to run, even if its promise is pending", () => {
     expect(sent("defer")).toEqual(["stream", "timeout", "tick"]);
   });
