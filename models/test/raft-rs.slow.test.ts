@@ -4,7 +4,7 @@ import { muchado } from "../../src/cli/test/fixtures/command.ts";
 import { instantiate } from "../../src/index.ts";
 import { lacksCargo } from "../../src/nodes/test/fixtures/cargo.ts";
 import { searchDropping, searchWhole, sightsIn } from "../../src/nodes/test/fixtures/searches.ts";
-import { isLong } from "../../src/test/fixtures/length.ts";
+import { isDue } from "../../src/test/fixtures/length.ts";
 import raftRs from "../libraries/raft-rs.ts";
 
 const libraries = new URL("../../../models/libraries/", import.meta.url);
@@ -16,7 +16,7 @@ test("the harness of raft-rs and its model have at most 150 lines", () => {
 });
 
 // Its first build takes minutes.
-describe.skipIf(lacksCargo || !(isLong || process.env.MUCHADO_TEST_RUST === "1"))("raft-rs", () => {
+describe.skipIf(lacksCargo || !isDue(2))("raft-rs", () => {
   const check = async (...words: string[]): Promise<string> =>
     (await muchado(["check", "raft-rs", "--quiet", ...words], { cwd: process.cwd() })).stdout;
 

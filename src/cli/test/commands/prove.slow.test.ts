@@ -7,7 +7,7 @@ import { withInvariant } from "../../../../properties/proofs.ts";
 import { toBeProved } from "../../../embed/matchers.ts";
 import { prove } from "../../../index.ts";
 import { schemaErrors } from "../../../report/test/fixtures/schemas.ts";
-import { isDue, isLong, sliceOf } from "../../../test/fixtures/length.ts";
+import { isDue, sliceOf } from "../../../test/fixtures/length.ts";
 import { expectRefused, folder, muchado, type Surroundings } from "../fixtures/command.ts";
 import { CONJUNCTS, election } from "../fixtures/proofs.ts";
 
@@ -301,7 +301,8 @@ describe("the bundled protocols", () => {
     ["multi-paxos"],
     ["multi-paxos", "--bound", "inherited=1"],
     ["cas-paxos"],
-    ...(isLong ? [["vertical-paxos"], ["vertical-paxos", "--bound", "variant=2"]] : []),
+    ["vertical-paxos"],
+    ["vertical-paxos", "--bound", "variant=2"],
   ];
 
   test.for(sliceOf(PROOFS, PROOFS.length).map((words) => [words.join(" ")]))(
