@@ -2,11 +2,10 @@
 
 import { types } from "node:util";
 import type { Function as FunctionNode } from "acorn";
-import { entry } from "../../schema/plain/entry.ts";
 import type { Substitution } from "../logic/quantifiers.ts";
 import { literal, type Term } from "../logic/term.ts";
 import { Callable, type Source } from "../values/callable.ts";
-import { execution, refuse, Unprovable } from "../values/execution.ts";
+import { CHANGES_OUTSIDE, execution, refuse, Unprovable } from "../values/execution.ts";
 import { ANCIENT, Cell, Journal } from "../values/journal.ts";
 import { List } from "../values/list.ts";
 import { numberValue } from "../values/numbers.ts";
@@ -15,15 +14,13 @@ import { Opaque, type Thing, type Value } from "../values/value.ts";
 import { declare, evaluate } from "./expressions.ts";
 import { globalNamed } from "./globals.ts";
 import { slice } from "./lists.ts";
-import { OuterWrites } from "./outer-writes.ts";
-import { type RealFunction, type Reflection, reflect } from "./reflection.ts";
+import { outerWriteIn } from "./outer-writes.ts";
+import { type RealFunction, reflect } from "./reflection.ts";
 import { type EnclosingFunction, Scope } from "./scope.ts";
 import { runBody } from "./statements.ts";
 
 export class Program {
   readonly #values = new Map<unknown, Value>();
-  readonly #reflections = new Map<RealFunction, Reflection | undefined>();
-  readonly #writes = new OuterWrites((real) => this.#reflect(real));
   readonly #known: (real: object) => Value;
 
   /** @param known gives the values of the engine's own functions and objects, and `undefined` for any other */
@@ -44,12 +41,6 @@ export class Program {
     return this.#values.get(real);
   }
 
-  /** The value of a field of `holder`, which is the `this` of a method. */
-  fieldValue(holder: object, field: unknown): Value {
-    if (typeof field === "function") this.#writes.selfOf(field).add(holder);
-    return this.valueOf(field);
-  }
-
   #objectValue(real: object): Value {
     if (types.isProxy(real)) return new Opaque("a proxy", typeof real);
     if (typeof real === "function") return new Closure(() => this.#open(real as RealFunction), false);
@@ -68,22 +59,15 @@ export class Program {
         .frozen();
     }
     if (!isData || !isBelow("isPrototypeOf")) return new Instance(real, this);
-    const entries = Object.entries(real).map(
-      ([name, field]) => [name, this.fieldValue(real, field)] as const,
-    );
-    return new Fields(entries).frozen();
-  }
-
-  #reflect(real: RealFunction): Reflection | undefined {
-    return entry(this.#reflections, real, () => reflect(real));
+    return new Fields(Object.entries(real).map(([name, field]) => [name, this.valueOf(field)])).frozen();
   }
 
   #open(real: RealFunction): Definition {
-    const reflection = this.#reflect(real);
-    if (reflection === undefined || reflection.isClass)
+    const reflection =
+      reflect(real) ??
       refuse(`a proof cannot follow ${real.name || "this function"}, which has no source in JavaScript`);
-    // No proof rests on a small size, and all sizes are translated first.
-    if (!execution.isFinite) this.#writes.follow(real);
+    const write = outerWriteIn(reflection.syntax);
+    if (write !== undefined) throw new Unprovable(reflection.placeOf(write), CHANGES_OUTSIDE);
     const surroundings: EnclosingFunction = {
       find: (name) => {
         const scope = reflection.scopes.find((one) => Object.hasOwn(one, name));
@@ -114,7 +98,7 @@ class Instance extends Opaque {
   override read(key: Term): Value {
     return key.literal === undefined
       ? super.read(key)
-      : this.#program.fieldValue(this.#real, Reflect.get(this.#real, String(key.literal)));
+      : this.#program.valueOf(Reflect.get(this.#real, String(key.literal)));
   }
 }
 

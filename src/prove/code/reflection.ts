@@ -1,14 +1,7 @@
 /** Looks into real functions: their syntax, the variables that they close over, and where they were written. */
 
 import { isAbsolute } from "node:path";
-import {
-  type AnyNode,
-  type Function as FunctionNode,
-  type MethodDefinition,
-  type Node,
-  type Property,
-  parseExpressionAt,
-} from "acorn";
+import { type Function as FunctionNode, type Node, type Property, parseExpressionAt } from "acorn";
 import { type FunctionFacts, factsOf, scriptAt } from "../../explore/calls/own-inspector.ts";
 import { sourceOf } from "../../model/audit/probes.ts";
 import { isEngineFile, nearest } from "../../model/stack.ts";
@@ -19,13 +12,11 @@ import type { CodeLocation } from "../values/execution.ts";
 export type RealFunction = (...given: never[]) => unknown;
 
 export interface Reflection extends Pick<FunctionFacts, "scopes"> {
-  /** Of a class, its constructor. */
   readonly syntax: FunctionNode;
-  readonly isClass: boolean;
   placeOf(node: Node): CodeLocation;
 }
 
-/** `undefined` for a function without source, and for a class without a constructor. */
+/** `undefined` for a class, and for a function without source. */
 export function reflect(code: RealFunction): Reflection | undefined {
   // Blanks in place of the audit's probes keep the columns.
   const text = sourceOf(code, (length) => " ".repeat(length));
@@ -41,12 +32,8 @@ export function reflect(code: RealFunction): Reflection | undefined {
     isOfModel: () => !isEngineFile(scriptAt(start)?.file ?? ""),
     locate: () => locate(start, text.slice(origin, Math.max(origin, node.start - offset))),
   });
-  const isClass = /^class\b[^(]/.test(text);
-  return { syntax, isClass, scopes, placeOf: (node) => entry(places, node, () => placeOf(node)) };
+  return { syntax, scopes, placeOf: (node) => entry(places, node, () => placeOf(node)) };
 }
-
-const isConstructor = (node: AnyNode): node is MethodDefinition =>
-  node.type === "MethodDefinition" && node.kind === "constructor";
 
 function parse(
   text: string,
@@ -58,9 +45,7 @@ function parse(
       allowImportExportEverywhere: true,
       checkPrivateFields: false,
     });
-    const [member] = node.type === "ClassExpression" ? node.body.body.filter(isConstructor) : [];
-    const syntax =
-      node.type === "ObjectExpression" ? (node.properties[0] as Property).value : (member?.value ?? node);
+    const syntax = node.type === "ObjectExpression" ? (node.properties[0] as Property).value : node;
     return syntax.type.includes("Function") ? { syntax: syntax as FunctionNode, offset } : undefined;
   } catch {
     return undefined;

@@ -20,13 +20,36 @@ import type { Pace } from "./pace.ts";
 /** The steps that the solver gets to find the hypotheses contradictory. */
 const PROBE_STEPS = 50_000;
 
-/** What the stages of a proof share. */
-export interface Setting {
+/** What is to be proved, as plain data. */
+export interface ProofRequest {
   readonly scope: ProofScope;
   /** The faults whose budgets the user has set. */
   readonly overridden: readonly string[];
+}
+
+/** What the stages of a proof share. */
+export interface Setting extends ProofRequest {
   readonly queries: Queries;
   readonly pace: Pace;
+}
+
+/** Translates the system, its steps and its claims about states, so that a refusal comes before any counterexample.  @throws Unprovable */
+export function translate(
+  model: Model,
+  { scope, overridden }: ProofRequest,
+): Pick<AllSizes, "system" | "obligations" | "actions"> {
+  const system = new SymbolicSystem(model, { fixed: scope.fixed });
+  for (const fault of system.names("faults"))
+    if (![...scope.faults, ...overridden].includes(fault) && system.budgetOf(fault) !== ZERO)
+      throw new Unprovable(
+        NOWHERE,
+        `the budget of ${fault} depends on a bound, and a proof has no budgets: allow it at all sizes with --faults ${fault}=1, leave it out with --faults ${fault}=0, or fix the bound with --bound`,
+      );
+  const obligations = new Obligations(system, claimsOf(system, scope.properties));
+  const actions = [...system.names("actions"), ...scope.faults];
+  obligations.hypotheses([]);
+  for (const action of [undefined, ...actions]) obligations.step(action);
+  return { system, obligations, actions };
 }
 
 export class AllSizes implements Translation {
@@ -47,25 +70,16 @@ export class AllSizes implements Translation {
 
   /** Translates the model.  @throws Unprovable, as its methods do */
   constructor(model: Model, { scope, overridden, queries, pace }: Setting) {
-    const system = new SymbolicSystem(model, { fixed: scope.fixed });
-    for (const fault of system.names("faults"))
-      if (![...scope.faults, ...overridden].includes(fault) && system.budgetOf(fault) !== ZERO)
-        throw new Unprovable(
-          NOWHERE,
-          `the budget of ${fault} depends on a bound, and a proof has no budgets: allow it at all sizes with --faults ${fault}=1, leave it out with --faults ${fault}=0, or fix the bound with --bound`,
-        );
+    const { system, obligations, actions } = translate(model, { scope, overridden });
     this.system = system;
-    this.obligations = new Obligations(system, claimsOf(system, scope.properties));
+    this.obligations = obligations;
     this.scope = scope;
     this.overridden = overridden;
     this.unlimited = unlimitedIn(system.root);
-    this.actions = [...system.names("actions"), ...scope.faults];
+    this.actions = actions;
     this.lemmas = new Lemmas(queries);
     this.#queries = queries;
     this.#pace = pace;
-    // A refusal comes before any counterexample.
-    this.obligations.hypotheses([]);
-    for (const action of [undefined, ...this.actions]) this.obligations.step(action);
   }
 
   get open(): Obligation[] {

@@ -18,6 +18,16 @@ test.for(sliceOf(Object.entries(FALSE_MODELS), 6))("%s is not proved", async ([,
   expect([verdict, failure]).toEqual([parts.verdict, null]);
 });
 
+test("a value that system computes only the first time is refused", async () => {
+  const source = sourceOf({
+    before: "first ??= nodes;",
+    state: "owner: id",
+    parts: "actions: { stay: action({}, () => {}) }, properties: { small: always(() => first < 5) }",
+  });
+  const { refusal } = await prove(modelFrom(`((first) => ${source})()`), OPTIONS);
+  expect(refusal).toContain("this changes a variable or an object outside the state");
+});
+
 const COMMAND = fileURLToPath(new URL("../../../../bin/muchado.js", import.meta.url));
 const STAY = "actions: { stay: action({}, () => {}) }";
 
@@ -79,9 +89,9 @@ test("a Set as the result of a method is an error to exclude", () => {
   expect(messages).toContainEqual(expect.stringContaining("this has a Set in it"));
 });
 
-test("a value that a property keeps in an installed package is refused", () => {
+test("a value that a property of steps keeps in an installed package is refused", () => {
   const source = `import { model, node, system } from "muchado"; import { first, options } from "quorums";
-    export default ${sourceOf({ state: "owner: id", parts: `${STAY}, properties: { small: always(() => first(options, nodes) < 5) }` })};`;
+    export default ${sourceOf({ state: "owner: id", parts: `${STAY}, properties: { small: step(() => first(options, nodes) < 5) }` })};`;
   const cwd = folder({ "model.ts": source });
   const installed = join(cwd, "node_modules/quorums");
   mkdirSync(installed, { recursive: true });

@@ -7,7 +7,7 @@ import type { PropertyResult, Run } from "../../verdict/run.ts";
 
 export interface ProofReport
   extends Proof,
-    Pick<Run, "target" | "theorem" | "limit" | "vacuous" | "failure" | "seconds" | "repeat"> {
+    Pick<Run, "target" | "theorem" | "limit" | "vacuous" | "failure" | "seconds" | "repeat" | "assumptions"> {
   /** For the verdict `violated`: what is violated, and the bounds and budgets of its trace. */
   readonly violation: (PropertyResult & Pick<Run, "bounds" | "faults">) | null;
   /** Set if the model expects a violation, unless a run breaks only a conjunct. With the verdict `violated`, it is refuted. */
@@ -25,6 +25,7 @@ export function proofReport(run: Run): ProofReport {
     theorem,
     ...run.proof!,
     ...expectation,
+    ...(run.assumptions && { assumptions: run.assumptions }),
     violation,
     limit,
     vacuous,

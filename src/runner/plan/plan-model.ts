@@ -10,8 +10,8 @@ import { locate } from "../../model/stack.ts";
 import { thrownText } from "../../model/thrown.ts";
 import { HostError } from "../../nodes/hosts/host.ts";
 import { type FoundSolver, findSolver, NoSolver } from "../../prove/solver/solver.ts";
+import type { ProofRequest } from "../../prove/stages/all-sizes.ts";
 import { scopeOf } from "../../prove/stages/scope.ts";
-import type { ProofScope } from "../../verdict/proof.ts";
 import { reductionsOf } from "../../verdict/reductions.ts";
 import type { Reduction } from "../../verdict/run.ts";
 import { ProgramError, UsageError } from "../process/usage-error.ts";
@@ -46,10 +46,7 @@ export interface Plan extends Reducers {
   readonly proof?: ProofPlan;
 }
 
-export interface ProofPlan {
-  readonly scope: ProofScope;
-  /** The faults whose budgets the user has set. */
-  readonly overridden: readonly string[];
+export interface ProofPlan extends ProofRequest {
   readonly solver: FoundSolver;
 }
 

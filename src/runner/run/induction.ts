@@ -11,9 +11,12 @@ import { missing } from "../../verdict/vacuity.ts";
 import type { ProofPlan } from "../plan/plan-model.ts";
 import { hasUnheardSignal } from "../process/command-thread.ts";
 import { AnswerFile } from "./answer-file.ts";
+import { pristineRefusal } from "./pristine.ts";
 import type { RunContext } from "./run-context.ts";
 
 const PROGRESS_MILLISECONDS = 250;
+/** A model in hand cannot be loaded again. */
+const KEEPS_NOTHING = "the model keeps nothing from one size to the next, as `options.quorum ??= …` would";
 
 /** Turns the result of a search into that of a proof.  @throws Error if the solver breaks */
 export async function induce(
@@ -25,8 +28,15 @@ export async function induce(
   const limitOf = (): Limit | null => (ending.aborted ? (ending.reason as Limit) : null);
   if (search.verdict === "violated")
     return { ...search, proof: { ...blankProof(scope), verdict: "violated" } };
-  if (search.failure !== null || ending.aborted)
-    return { ...concluded(search, blankProof(scope)), limit: limitOf() };
+  const { file, reference } = plan;
+  const canBegin = (): boolean => search.failure === null && !ending.aborted;
+  // The built-in models are known to keep nothing.
+  if (canBegin() && file !== undefined && reference !== undefined) {
+    const refusal = await pristineRefusal({ reference, request: { scope, overridden } }, ending);
+    if (refusal !== undefined)
+      return concluded(search, { ...blankProof(scope), verdict: "refused", refusal });
+  }
+  if (!canBegin()) return { ...concluded(search, blankProof(scope)), limit: limitOf() };
 
   const done = new AbortController();
   const signal = AbortSignal.any([ending, done.signal]);
@@ -61,6 +71,7 @@ export async function induce(
         .filter(({ name, mayBeAbsent }) => prover.neverEnabled.includes(name) && !mayBeAbsent)
         .map(({ name, budget }) => missing[budget === undefined ? "action" : "fault"](name)),
       ...(queries.hasLackedMemory && proof.verdict !== "proved" && { warnings: withLack(search.warnings) }),
+      ...(proof.verdict === "proved" && reference === undefined && { assumptions: [KEEPS_NOTHING] }),
       workers: settings.workers,
       seconds: context.seconds,
     };

@@ -1,0 +1,36 @@
+/**
+ * Makes sure that a model keeps nothing from one size to the next.
+ *
+ * A proof refuses a write to what was there before it. But once `options.quorum ??= …` has run at the bounds of the search, that
+ * write is dead code, and the proof and its check would both take its value for the one of all sizes. So a new thread, with
+ * modules and globals of its own, translates the model first. If no size writes there, then the search has not written here.
+ */
+
+import { aborted } from "../../explore/paths/interruptible.ts";
+import type { ModelReference } from "../../model/load.ts";
+import type { ProofRequest } from "../../prove/stages/all-sizes.ts";
+import { runTask } from "../process/task-thread.ts";
+
+export interface PristineTask {
+  readonly reference: ModelReference;
+  readonly request: ProofRequest;
+}
+
+/** Why a proof refuses the model as it is loaded; `undefined` if it does not, or if `signal` ends the wait.  @throws Error */
+export function pristineRefusal(task: PristineTask, signal: AbortSignal): Promise<string | undefined> {
+  const done = new AbortController();
+  // The model has printed once already.
+  const options = { stdout: true, stderr: true, cancel: done.signal };
+  const refusal = runTask<{ refusal: string }>(
+    new URL("./pristine-worker.js", import.meta.url),
+    task,
+    options,
+  )
+    .then(({ replies, fault }) => {
+      if (fault !== undefined) throw new Error(fault);
+      return replies[0]?.refusal;
+    })
+    .finally(() => done.abort());
+  // The signal leaves the thread running: Node 20 cannot end one that is loading modules.
+  return Promise.race([aborted(signal).then(() => undefined), refusal]);
+}
