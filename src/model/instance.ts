@@ -97,7 +97,8 @@ export function instantiate(
   faults: { readonly [name: string]: number } = {},
 ): Instance {
   const chosen = chooseBounds(model, bounds);
-  const system = model.system(chosen, faults);
+  // A copy, since a model may change what it gets, and is built from these bounds again.
+  const system = model.system({ ...chosen }, faults);
   checkDeclarations(model, system);
   const budgets = chooseBudgets(model, system.faults ?? {}, faults);
   const instance = build(model, { chosen, system, budgets }, layOut);
@@ -124,7 +125,7 @@ export function instantiatePlainly(
 ): Instance {
   return boundlessly(() => {
     const chosen = chooseBounds(model, bounds, Number.MAX_SAFE_INTEGER);
-    const system = model.system(chosen);
+    const system = model.system({ ...chosen });
     checkDeclarations(model, system);
     const any = Object.fromEntries(Object.keys(system.faults ?? {}).map((name) => [name, ANY_NUMBER]));
     const budgets = chooseBudgets(model, system.faults ?? {}, { ...any, ...faults }, ANY_NUMBER);
@@ -139,7 +140,7 @@ export function instantiatePlainly(
 export function instantiateUnpacked(model: Model, bounds: Assignments, faults: Assignments): Instance {
   return withTypes("unpacked", () => {
     const chosen = chooseBounds(model, bounds, Number.MAX_SAFE_INTEGER);
-    const system = model.system(chosen, faults);
+    const system = model.system({ ...chosen }, faults);
     checkDeclarations(model, system);
     const known = Object.entries(faults).filter(([name]) => Object.hasOwn(system.faults ?? {}, name));
     const budgets = chooseBudgets(model, system.faults ?? {}, Object.fromEntries(known), ANY_NUMBER);

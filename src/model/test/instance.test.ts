@@ -36,6 +36,12 @@ const counter = model({
 });
 
 describe("bounds and budgets", () => {
+  test("stay as they were given if the model changes its own", () => {
+    const system: typeof counter.system = (bounds) =>
+      counter.system(Object.assign(bounds, { limit: bounds.limit + 1 }));
+    expect(instantiate({ ...counter, system }).bounds).toEqual({ limit: 2 });
+  });
+
   test("are the defaults unless others are given", () => {
     const instance = instantiate(counter, { limit: 4 }, { lose: 0 });
     expect(instance.bounds).toEqual({ limit: 4 });

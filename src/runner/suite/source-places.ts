@@ -22,7 +22,7 @@ export function fileOf({ file, origin }: PlannedRun): string | undefined {
  * are named, since reports point into it.
  */
 export function placesOfActions({ model, bounds }: Instance): { readonly [action: string]: FileLocation } {
-  const { actions, faults } = model.system(bounds);
+  const { actions, faults } = model.system({ ...bounds });
   const found = Object.entries({ ...actions, ...faults }).flatMap(([name, { body }]) => {
     const place = placeOf(body);
     return place === undefined ? [] : [[name, place] as const];
