@@ -32,10 +32,23 @@ var encodesItself = map[reflect.Type]bool{}
 func hasOwnEncoding(t reflect.Type) bool {
 	has, isKnown := encodesItself[t]
 	if !isKnown {
-		has = slices.ContainsFunc(ownEncodings, t.Implements)
+		has = slices.ContainsFunc(ownEncodings, t.Implements) && !inheritsEncoding(t)
 		encodesItself[t] = has
 	}
 	return has
+}
+
+// inheritsEncoding is true of struct{ time.Time; Transfer bool }, whose JSON may be that of the embedded field alone.
+func inheritsEncoding(t reflect.Type) bool {
+	if t.Kind() == reflect.Pointer {
+		t = t.Elem()
+	}
+	for i := 0; t.Kind() == reflect.Struct && t.NumField() > 1 && i < t.NumField(); i++ {
+		if one := t.Field(i); one.Anonymous && slices.ContainsFunc(ownEncodings, one.Type.Implements) {
+			return true
+		}
+	}
+	return false
 }
 
 // find takes a value that has been encoded, and so has no cycle.

@@ -24,11 +24,16 @@ func TestWhatJSONLosesIsNamed(t *testing.T) {
 	type batch struct {
 		Entries []int `json:",omitempty"`
 	}
+	type stamped struct {
+		time.Time
+		Transfer bool
+	}
 	for expected, sent := range map[string]any{
 		"message.granted; the bytes in message.Key that are no UTF-8; the type of message.Body": &message{
 			head: head{1}, granted: true, Key: "\xff", Body: head{1}, Plain: "a", At: time.Now(),
 		},
-		"vote.Term": both{vote: vote{1}},
+		"stamped.Transfer": stamped{time.Now(), true},
+		"vote.Term":        both{vote: vote{1}},
 		"that batch.Entries is empty and not nil": batch{[]int{}},
 		"the type of a message":                   map[string]any{"term": 1},
 		"a key of a message":                      map[string]int{"\xff": 1},

@@ -54,7 +54,9 @@ export function checkOptions(options: NodeOptions): void {
     refuse("no client makes a request: say how many with `request: 1`");
   if (!NETWORKS.includes(network)) refuse(`network is ${show(network)}: write one of ${NETWORKS.join(", ")}`);
   if (network === "messages" && (faults.duplicate || faults.lose))
-    refuse("the network `messages` already repeats and loses any message: leave out duplicate and lose");
+    refuse(
+      "the network `messages` keeps every message for good, so any may come twice or late: leave out duplicate and lose",
+    );
   if (Array.isArray(timers)) refuse("timers is a list: give each timer its budget, as in { election: 2 }");
   if (Object.keys(timers).length > MAX_TIMERS) refuse(`it has more than ${MAX_TIMERS} timers`);
   for (const timer of Object.keys(timers)) {

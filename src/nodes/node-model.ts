@@ -95,7 +95,8 @@ function nodeSystem(options: NodeOptions, host: Host, bounds: Bounds, budgets: B
     OBSERVED_BETWEEN_CALLS,
     ...OF_NETWORK[world.network],
     ...(world.canCrash ? [STORES_LAST] : []),
-    ...(world.requests.length > 1 ? [REQUESTS_IN_ORDER] : []),
+    ...(world.requests.length > 0 ? [REQUESTS_IN_ORDER] : []),
+    ...(isAboutProgress(properties) ? [ALL_GOES_ON] : []),
     ...(read.has(ANY_FIELD) && !world.isEveryMessageDue ? [NETWORK_UNREAD] : []),
   ];
   const made = system(fields, () => ({
@@ -118,11 +119,14 @@ function nodeSystem(options: NodeOptions, host: Host, bounds: Bounds, budgets: B
 
 const NO_DUMP =
   "a node has no dump, so it is known by its inputs so far: that is exact, but makes many more states";
-const SYMMETRIC = "the nodes differ only in their numbers, so the first timer may as well fire at n1";
+const SYMMETRIC =
+  "the nodes differ only in their numbers and no property names one, so the first timer may as well fire at n1";
 const SAME_TWICE =
   "a node does the same whenever it gets the same inputs: no order of a hash map, clock, random number or thread has a say";
 const REQUESTS_IN_ORDER =
-  "a node takes each request before the next one is made: none is overtaken or lost on its way from the client";
+  "a node takes each request once, except by the fault resend, and before the next one is made: none is overtaken or lost";
+const ALL_GOES_ON =
+  "for properties of progress and of the end, every message arrives, even across a crash, except by the fault lose; crashed nodes restart, and timers fire while their bounds last";
 const NETWORK_UNREAD =
   "the model's own properties do not look into the network, which lacks ignored messages";
 const APPLIES_ITS_LOG =
@@ -191,6 +195,9 @@ function satisfiedBy(properties: Properties, seen: readonly Local[]): string[] {
   );
 }
 
+const isAboutProgress = (properties: Properties): boolean =>
+  Object.values(properties).some((one) => one && (one.kind === "atEnd" || isOfRuns(one)));
+
 function worldOf(
   options: NodeOptions,
   run: {
@@ -203,9 +210,6 @@ function worldOf(
   inputs: InternedType<Delivery>,
 ): World {
   const { bounds, properties, read } = run;
-  const isAboutProgress = Object.values(properties).some(
-    (one) => one && (one.kind === "atEnd" || isOfRuns(one)),
-  );
   const { network = "bags", timers = {}, requests = (id) => [`r${id}`] } = options;
   const budgets = [...Object.keys(timers), "request"].map((name) => [name, bounds[name] ?? 0] as const);
   return {
@@ -218,7 +222,7 @@ function worldOf(
       return choices;
     }),
     canCrash: (run.budgets.crash ?? 0) > 0,
-    isEveryMessageDue: isAboutProgress || network === "channels" || read.has("network"),
+    isEveryMessageDue: isAboutProgress(properties) || network === "channels" || read.has("network"),
     isEveryRequestSeen: [...read].some((name) => name !== "nodes"),
     quorum: (options.quorum ?? majorityOf)(bounds.nodes!),
     reaccepts: options.reaccepts === true,

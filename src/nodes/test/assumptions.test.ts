@@ -233,6 +233,10 @@ describe("a liveness property, with a host that needs every history to begin wit
     return check(modelOf(host, { ...TICKS, timers: { tick: ticks }, properties }));
   }
 
+  test("assumes that every message arrives", async () => {
+    expect((await verdictOf(true, 2)).remarks?.join()).toContain("every message arrives");
+  });
+
   test("is undecided where a bound is used up", async () => {
     expect(await verdictOf(true, 1)).toMatchObject({ verdict: "inconclusive", failure: null });
   });

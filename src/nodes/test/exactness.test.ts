@@ -87,7 +87,10 @@ test("the verdict says that requests keep their order", async () => {
 });
 
 test.for<[Partial<NodeOptions>, RegExp]>([
-  [{ network: "messages" }, /^assumed: observing a node does not change it.*within one call$/],
+  [
+    { network: "messages" },
+    /^assumed: observing a node does not change it.*within one call\nassumed: a node takes each request/,
+  ],
   [{}, /repeats no message/],
   [{ network: "channels" }, /keep their order.*even in a crash/],
   [{ faults: { crash: 1 } }, /each store is atomic/],

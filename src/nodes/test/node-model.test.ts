@@ -36,6 +36,7 @@ describe("a small Raft as a black box", () => {
       expect.stringMatching(/^assumed: observing a node/),
       expect.stringMatching(/^assumed: the network/),
       expect.stringMatching(/^assumed: each store/),
+      expect.stringMatching(/^assumed: a node takes each request/),
       expect.stringMatching(/^assumed: a node applies/),
       expect.stringMatching(/^assumed: the nodes differ only/),
     ]);

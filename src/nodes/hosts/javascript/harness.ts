@@ -93,5 +93,8 @@ function problemOf(node: unknown): string | undefined {
   if (typeof timers !== "object" || timers === null || !Object.values(timers).every(isFunction))
     return "`timers` must have a function for each name, as in { election(node, env) { … } }";
   if (!Array.isArray(classes) || !classes.every(isFunction)) return "`classes` must be a list of classes";
-  return undefined;
+  const names = [...new Set(classes)].map(({ name }) => name);
+  const twin = names.find((name, i) => names.indexOf(name) < i);
+  if (twin === undefined) return undefined;
+  return `two of its \`classes\` are named ${twin}, and a message keeps only that name: encode one of them yourself`;
 }

@@ -35,9 +35,10 @@ const ASSUMPTION_OF_RUST =
 
 /** The standard libraries return an error without asking the host, and the code may ignore that. */
 const ASSUMPTION_OF_SYSTEM =
-  "the code does the same where it can open files and start threads; here both fail";
+  "the code does the same where files open, threads start and a held lock blocks; here none of them does";
 
-const ASSUMPTION_OF_MEMORY = "the code uses no memory that is unset, freed or beyond its block";
+const ASSUMPTION_OF_MEMORY =
+  "the code uses no memory that is unset, freed or beyond its block, writes to no constant, and defines each `extern` variable";
 
 /** Rust's `HashMap` has one fixed order here, without asking the host for random numbers. */
 const ASSUMPTION_OF_TARGET =

@@ -101,6 +101,7 @@ packages: () => cached() + typeof util.parseArgs,`,
       expect.stringMatching(/random numbers and clock/),
       expect.stringMatching(/immediates .* which of these kinds comes first/),
       expect.stringMatching(/^other timers/),
+      expect.stringMatching(/in plain Node/),
       expect.stringMatching(/^storage that a node awaits/),
     ]);
   });

@@ -154,13 +154,13 @@ describe("preparing", () => {
     expect(corners.prepare!().assumptions).toEqual([
       expect.stringMatching(/clock/),
       expect.stringMatching(/random/),
-      expect.stringMatching(/files and start threads/),
+      expect.stringMatching(/threads start/),
       expect.stringMatching(/memory/),
       expect.stringMatching(/hash maps in any order/),
     ]);
     expect(cpp.prepare!().assumptions).toEqual([
       expect.stringMatching(/fingerprint/),
-      expect.stringMatching(/files and start threads/),
+      expect.stringMatching(/threads start/),
       expect.stringMatching(/memory/),
       expect.stringMatching(/as you ship it/),
     ]);
