@@ -22,6 +22,7 @@ import { drawTree } from "../ado/tree.ts";
 import type { Explanation, Specification } from "../model/property.ts";
 import { ONE_OBJECT, requireNoMore, requireSpelling } from "../schema/arguments.ts";
 import { requireArity } from "../schema/drafts/callbacks.ts";
+import { firstDefined } from "../schema/plain/first-defined.ts";
 import { isSameData } from "../schema/plain/same.ts";
 import { type AdoView, type Answered, requireAdoView, wrongCommit } from "./ado-view.ts";
 
@@ -61,8 +62,8 @@ export function adoSpecification(options: RefinesAdoOptions = {}, ...more: []): 
       requireAdoView(view);
       const { rounds, answers } = view;
       return (
-        firstWrong(rounds, wrongCommit) ??
-        firstWrong(answers, (answer) => wrongAnswer(rounds, answer, options))
+        firstDefined(rounds, wrongCommit) ??
+        firstDefined(answers, (answer) => wrongAnswer(rounds, answer, options))
       );
     },
     explain: (before, after) => explain(before.rounds, after.rounds, options),
@@ -159,12 +160,4 @@ function printView({ rounds, answers }: AdoView): string[] {
 /** `(1,2) = "x"` */
 function showAnswer({ at, result }: Answered): string {
   return showPosition(at) + (result === undefined ? "" : ` = ${JSON.stringify(result)}`);
-}
-
-function firstWrong<T>(items: readonly T[], test: (item: T) => string | undefined): string | undefined {
-  for (const item of items) {
-    const wrong = test(item);
-    if (wrong !== undefined) return wrong;
-  }
-  return undefined;
 }

@@ -3,6 +3,7 @@
 import { createRequire } from "node:module";
 import type { Ajv2020, ErrorObject, ValidateFunction } from "ajv/dist/2020.js";
 import type { Packr } from "msgpackr";
+import { firstDefined } from "../schema/plain/first-defined.ts";
 import { jsonText } from "../schema/plain/json-text.ts";
 import { tellingError } from "../schema/plain/schema-error.ts";
 import type { Shape } from "../schema/shape.ts";
@@ -165,12 +166,4 @@ function misfitOf(shape: Shape, value: unknown, path: string, fitting: Fitting):
       return wrong(isOne, "one of the messages it can be");
     }
   }
-}
-
-function firstDefined<T, R>(items: readonly T[], of: (item: T, i: number) => R | undefined): R | undefined {
-  for (const [i, item] of items.entries()) {
-    const found = of(item, i);
-    if (found !== undefined) return found;
-  }
-  return undefined;
 }

@@ -8,6 +8,7 @@ import type { SetWatcher, Watcher } from "../../schema/drafts/watcher.ts";
 import { valuesIn } from "../../schema/leaves.ts";
 import { PlainReruns } from "../steps/body-call.ts";
 import { choiceLoops } from "../steps/choice-loops.ts";
+import { draftSource } from "../steps/word-source.ts";
 import { offHeap } from "../steps/words.ts";
 import { type Codes, codeIn, setCode } from "./cells.ts";
 import { NeedLog } from "./need-log.ts";
@@ -72,7 +73,7 @@ export class Observer implements Watcher, CallWatcher {
     this.log = new NeedLog(map);
     this.#codes = map.leaves.map((_, leaf) => (triesValues ? map.fewCodesOf(leaf) : undefined));
     const unit = new Unit(this.#after, this, instance.accessPatterns);
-    const draft = `${instance.root.accessor(unit)}("", ${unit.bind(instance.address as object, "address")})`;
+    const draft = draftSource(unit, instance);
     const [runs, before] = [new PlainReruns(unit, instance), unit.bind(this.#before, "before")];
     const loops = instance.transitions.map((transition, action) =>
       choiceLoops(

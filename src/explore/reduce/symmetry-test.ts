@@ -2,6 +2,7 @@
 
 import { type Instance, propertiesNamed } from "../../model/instance.ts";
 import { muted } from "../../schema/drafts/alarm.ts";
+import { firstDefined } from "../../schema/plain/first-defined.ts";
 import { EnabledSteps } from "../steps/enabled-steps.ts";
 import { Images } from "./images.ts";
 import type { Tour } from "./permutations.ts";
@@ -46,7 +47,7 @@ export class SymmetryTest {
 
   /** Tests what specifications say about the initial states. */
   firstViews(exchange: number, states: readonly Int32Array[]): string | undefined {
-    return firstOf(states, (state) => this.#difference(this.#firstViews, [[exchange]], state));
+    return firstDefined(states, (state) => this.#difference(this.#firstViews, [[exchange]], state));
   }
 
   /** Tests the steps of a state.  @throws what an action throws in `state` itself, or Breach */
@@ -57,8 +58,8 @@ export class SymmetryTest {
   /** Tests the properties in a state, on its steps, and in the states that they lead to. */
   answers(tour: Tour, state: Int32Array): string | undefined {
     const ends = [state, ...this.#steps.of(state).map(({ after }) => after)];
-    return firstOf(this.#properties, (subject) =>
-      firstOf(ends, (after) =>
+    return firstDefined(this.#properties, (subject) =>
+      firstDefined(ends, (after) =>
         subject.kind === "step"
           ? this.#difference([subject], tour, state, after)
           : this.#difference([subject], tour, after),
@@ -69,20 +70,12 @@ export class SymmetryTest {
   /** Tests steps and properties under each single exchange. */
   all(state: Int32Array): string | undefined {
     const tours = this.#images.exchanges.map((_, exchange) => [[exchange]]);
-    return firstOf(tours, (tour) => this.steps(tour, state) ?? this.answers(tour, state));
+    return firstDefined(tours, (tour) => this.steps(tour, state) ?? this.answers(tour, state));
   }
 
   #difference(subjects: readonly Subject[], tour: Tour, before: Int32Array, after?: Int32Array) {
     if (subjects.length === 0) return undefined;
     const images = this.#images.make(tour, before, after);
-    return muted(() => firstOf(subjects, (subject) => subject.difference(images)));
+    return muted(() => firstDefined(subjects, (subject) => subject.difference(images)));
   }
-}
-
-function firstOf<T>(items: readonly T[], reasonIn: (item: T) => string | undefined): string | undefined {
-  for (const item of items) {
-    const reason = reasonIn(item);
-    if (reason !== undefined) return reason;
-  }
-  return undefined;
 }
