@@ -17,7 +17,7 @@ import { QUICK, THOROUGH } from "./solver/strategies.ts";
 import { AllSizes, type Setting } from "./stages/all-sizes.ts";
 import { MissedBranches } from "./stages/missed-branches.ts";
 import { PlainInduction } from "./stages/plain-induction.ts";
-import { SmallSize, smallSizes } from "./stages/small-size.ts";
+import { SmallSize, smallSizes, TooLarge } from "./stages/small-size.ts";
 import { NOWHERE, Unprovable } from "./values/execution.ts";
 
 export interface ProofTask extends Setting {
@@ -210,7 +210,7 @@ export class Prover {
       if (mostSteps === WRITING.refute && (await pace.run(() => size.isLarge))) this.#large.push(instance);
       return await use(size);
     } catch (error) {
-      if (!(error instanceof Unprovable)) throw error;
+      if (!(error instanceof TooLarge)) throw error;
       this.#large.push(instance);
       return undefined;
     }

@@ -13,7 +13,7 @@ import { withinSteps } from "../logic/work.ts";
 import { claimsOf } from "../system/claims.ts";
 import { type Obligation, Obligations } from "../system/obligations.ts";
 import { SymbolicSystem } from "../system/symbolic-system.ts";
-import { type Branch, execute, type Hazard, isDefined, type Probe, refuse } from "../values/execution.ts";
+import { type Branch, execute, type Hazard, isDefined, type Probe, Unprovable } from "../values/execution.ts";
 import type { Value } from "../values/value.ts";
 import type { Setting } from "./all-sizes.ts";
 import { PlainInduction } from "./plain-induction.ts";
@@ -50,6 +50,11 @@ interface Sought {
   readonly steps: number;
 }
 
+/** The model cannot be written out at a small size. That is no reason to refuse it. */
+export class TooLarge extends Error {
+  override readonly name = "TooLarge";
+}
+
 export class SmallSize {
   readonly plain: PlainInduction;
   readonly #root: Instance["root"];
@@ -59,7 +64,7 @@ export class SmallSize {
   readonly #contents: Value;
   readonly #steps = new Map<string | undefined, readonly Obligation[]>();
 
-  /** @throws Unprovable, as its methods do */
+  /** @throws TooLarge, as its methods do */
   constructor(instance: Instance, setting: SmallSetting) {
     const [{ model, bounds }, { scope }] = [instance, setting];
     const slots = Math.max(MIN_SLOTS, ...scope.free.map((name) => Math.min(bounds[name]!, 9) + 1));
@@ -68,14 +73,20 @@ export class SmallSize {
     this.plain = new PlainInduction(instance, scope);
     this.#root = instance.root;
     this.#system = system;
-    this.#obligations = new Obligations(system, claimsOf(system, scope.properties));
+    this.#obligations = this.#writtenOut(() => new Obligations(system, claimsOf(system, scope.properties)));
     this.#contents = this.#writtenOut(
       () => execute(true, () => system.draft(system.arbitrary).contents()).result,
     );
   }
 
   #writtenOut<T>(code: () => T): T {
-    return withinSteps(this.#setting.mostSteps, code) ?? refuse("this size is too large to be written out");
+    try {
+      const result = withinSteps(this.#setting.mostSteps, code);
+      if (result !== undefined) return result;
+    } catch (error) {
+      if (!(error instanceof Unprovable)) throw error;
+    }
+    throw new TooLarge();
   }
 
   /** Whether its formulas are so large that those of a larger size would take too long. */
@@ -129,8 +140,10 @@ export class SmallSize {
     steps: number,
     confirm: (state: object) => T | undefined,
   ): Promise<T | undefined> {
-    const [all, { queries, pace }] = [this.#obligations.hypotheses([]), this.#setting];
-    const reader = readerOf([this.#contents]);
+    const { queries, pace } = this.#setting;
+    const [all, reader] = this.#writtenOut(
+      () => [this.#obligations.hypotheses([]), readerOf([this.#contents])] as const,
+    );
     for (const hypotheses of condition === FALSE ? [] : [all.filter(({ isMinor }) => !isMinor), all]) {
       const assertions = [this.#system.setup.term, ...hypotheses.map(({ term }) => term), condition];
       const { outcome, values } = await queries.ask(assertions, { ...EFFORT, steps }, reader.watched);
@@ -147,7 +160,9 @@ export class SmallSize {
     const { queries, pace } = this.#setting;
     const taken = await pace.run(() => this.#writtenOut(() => this.#taken(origin, sought)));
     const parameters = origin === "state" ? [] : this.#obligations.step(origin.action).parameters;
-    const reader = readerOf([this.#contents, ...parameters.map(({ value }) => value), ...taken]);
+    const reader = this.#writtenOut(() =>
+      readerOf([this.#contents, ...parameters.map(({ value }) => value), ...taken]),
+    );
     const assertions = [this.#system.setup.term, or(...taken)];
     if (or(...taken) === FALSE) return undefined;
     // Rare branches are often about sums, which overflow in bit vectors. But without those, large formulas take too long.

@@ -16,7 +16,7 @@ import {
   valuesOf,
 } from "../logic/sums.ts";
 import { literal, ONE, Term, variable, ZERO } from "../logic/term.ts";
-import { execution, hazard, refuse } from "./execution.ts";
+import { execution, hazard, noteLimit, refuse } from "./execution.ts";
 import {
   distribute,
   expecting,
@@ -110,11 +110,19 @@ export function negated(value: Value): Value {
   });
 }
 
+/** With a larger one, JavaScript rounds a fraction away beside numbers that models have, such as milliseconds since 1970. */
+const MAX_ADDED_BOTTOM = 1024;
+const ROUNDED_AWAY =
+  "a proof cannot add so fine a fraction, which JavaScript may round away: multiply both sides";
+
 export function add(a: Value, b: Value): Value {
   return both(a, b, (one, other) => {
     if (one instanceof Fraction) {
+      if (one.bottom > MAX_ADDED_BOTTOM) refuse(ROUNDED_AWAY);
+      const top = plus(one.top, times(integer(other), one.bottom));
+      for (const amount of [top, times(top, -1)]) noteLimit(amount, 2 ** 52, ROUNDED_AWAY);
       const isBlurred = !Number.isInteger(Math.log2(one.bottom));
-      return new Fraction(plus(one.top, times(integer(other), one.bottom)), one.bottom, isBlurred);
+      return new Fraction(top, one.bottom, isBlurred);
     }
     return other instanceof Fraction ? add(other, one) : plus(integer(one), integer(other));
   });
