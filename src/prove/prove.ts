@@ -15,6 +15,7 @@ import { TranslationCheck } from "./check/translation-check.ts";
 import { withinSteps } from "./logic/work.ts";
 import { QUICK, THOROUGH } from "./solver/strategies.ts";
 import { AllSizes, type Setting } from "./stages/all-sizes.ts";
+import { digestOfFormulas } from "./stages/digest.ts";
 import { MissedBranches } from "./stages/missed-branches.ts";
 import { PlainInduction } from "./stages/plain-induction.ts";
 import { SmallSize, smallSizes, TooLarge } from "./stages/small-size.ts";
@@ -25,6 +26,8 @@ export interface ProofTask extends Setting {
   readonly instance: Instance;
   /** The actions and faults that the search has seen. Its states satisfy the hypotheses. */
   readonly seen: readonly string[];
+  /** That of a copy of the model that has never run, if there is one. */
+  readonly pristineDigest: string | undefined;
   /** Aborted by a limit or an interrupt. */
   readonly signal: AbortSignal;
 }
@@ -127,11 +130,23 @@ export class Prover {
         NOWHERE,
         `the check of the translation found no state in which to compare ${untested.join(", ")}: let the least bounds give smaller states and shorter loops`,
       );
+    await this.#requireUnchanged();
     return {
       verdict: "proved",
       leftOut: [...(await all.leftOut()), ...check.unbuilt],
       translation: check.summary,
     };
+  }
+
+  /** Code that no translation covers has run too, such as `system` at other values of a fixed bound. */
+  async #requireUnchanged(): Promise<void> {
+    const { instance, pace, pristineDigest } = this.#task;
+    if (pristineDigest === undefined) return;
+    if ((await pace.run(() => digestOfFormulas(instance.model, this.#task))) !== pristineDigest)
+      throw new Unprovable(
+        NOWHERE,
+        "the model is not the same once it has run: let it change no variable or object outside the state, at any bounds, and let its file do the same whenever it is loaded",
+      );
   }
 
   /** Looks for a counterexample to the open obligations.  @param than only sizes smaller than these are tried */

@@ -5,7 +5,7 @@ import { not } from "./formulas.ts";
 import { markedTrigger, marksFor } from "./marks.ts";
 import { bitsFor, INTEGERS, type Numbers } from "./numerals.ts";
 import { anchor } from "./sizes.ts";
-import { type FunctionSymbol, type Sort, subterms, type Term } from "./term.ts";
+import { type Fact, type FunctionSymbol, type Sort, subterms, type Term } from "./term.ts";
 
 export interface Query {
   /** Declarations and assertions, without options and commands. */
@@ -20,6 +20,7 @@ export interface Query {
 export function theoryFor(
   terms: readonly Term[],
   level: number,
+  factsOf = (symbol: FunctionSymbol): readonly Fact[] => symbol.facts,
 ): { readonly symbols: readonly FunctionSymbol[]; readonly facts: readonly Term[] } {
   const [seen, symbols, facts] = [new Set<Term>(), new Set<FunctionSymbol>(), new Set<Term>()];
   const note = (roots: readonly Term[]): void => {
@@ -27,7 +28,9 @@ export function theoryFor(
   };
   note(terms);
   for (const symbol of symbols) {
-    const own = symbol.facts.filter((fact) => fact.level <= level).map(({ term }) => term);
+    const own = factsOf(symbol)
+      .filter((fact) => fact.level <= level)
+      .map(({ term }) => term);
     for (const term of own) facts.add(term);
     note(own);
   }

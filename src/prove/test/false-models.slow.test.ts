@@ -8,6 +8,7 @@ import { check, prove } from "../../index.ts";
 import { instantiate } from "../../model/instance.ts";
 import { sliceOf } from "../../test/fixtures/length.ts";
 import { AllSizes } from "../stages/all-sizes.ts";
+import { digestOfFormulas } from "../stages/digest.ts";
 import { checked, settingOf } from "./fixtures/checked.ts";
 import { FALSE_MODELS, sourceOf, WIDE_SET } from "./fixtures/false-models.ts";
 import { modelFrom } from "./fixtures/random-program.ts";
@@ -60,6 +61,12 @@ test.for([
     "can exceed 32 bits",
   ],
   [
+    "a fraction that a large number swallows",
+    "seconds: range(0, 2 ** 30), nanos: range(0, 3)",
+    `${STAY}, properties: { early: always((s) => s.seconds + s.nanos / 1e9 > nodes) }`,
+    "so fine a fraction",
+  ],
+  [
     "a Set of parts of the state",
     "rows: array(2, record({ id }))",
     `${STAY}, properties: { same: always((s) => equal(new Set(s.rows), [])) }`,
@@ -79,6 +86,14 @@ test.for([
   ],
 ] as const)("%s is refused", async ([, state, parts, message]) => {
   await expect(checkedWith({ state, parts })).rejects.toThrow(message);
+});
+
+test("a shift that overflows in a state that only the solver finds is refused", async () => {
+  const parts = `properties: { right: always((s) => !s.isWrong) }, actions: { split: action({}, (s) => {
+    if (s.low + s.high === 3_999_999_000 && s.high - s.low === 754) s.isWrong = (s.low + s.high) >> 1 < 0; }) }`;
+  const state = "low: range(0, 2 ** 31 - 1), high: range(0, 2 ** 31 - 1), isWrong: flag()";
+  const { refusal } = await prove(modelFrom(sourceOf({ state, parts })), OPTIONS);
+  expect(refusal).toContain("can exceed 32 bits");
 });
 
 test("a Set as the result of a method is an error to exclude", () => {
@@ -107,7 +122,50 @@ test("a value that a property of steps keeps in an installed package is refused"
     cwd,
     encoding: "utf8",
   });
-  expect([status, stdout]).toEqual([64, expect.stringContaining("quorums/index.js:1:57: this changes")]);
+  expect([status, stdout]).toEqual([
+    64,
+    expect.stringContaining("quorums/index.js:1:57: a proof cannot change"),
+  ]);
+});
+
+test("a value that a model keeps in the environment is refused", () => {
+  const source = `import { model, node, system } from "muchado";
+    const [settings, first] = [process.env, (given, nodes) => Number((given.FIRST_NODES ??= String(nodes)))];
+    export default ${sourceOf({ state: "owner: id", parts: `${STAY}, properties: { small: always(() => first(settings, nodes) < 5) }` })};`;
+  const options = { cwd: folder({ "model.ts": source }), encoding: "utf8" } as const;
+  const { stdout, status } = spawnSync(process.execPath, [COMMAND, "prove", "model.ts"], options);
+  expect([status, stdout]).toEqual([64, expect.stringContaining("model.ts:2:")]);
+});
+
+test("a model that changes when it is built at another value of a fixed bound is refused", () => {
+  const source = `import { model, node, system } from "muchado"; const limits = { most: 3 };
+    const bounds = { nodes: { default: 2, min: 1, max: 9, about: "" }, lax: { default: 0, min: 0, max: 1, about: "" } };
+    export default model({ name: "lax", about: "", bounds, system({ nodes, lax }) {
+      const { most } = lax === 1 ? Object.assign(limits, { most: -1 }) : limits;
+      return system({ owner: node(nodes) }, ({ action, always }) => ({
+        actions: { pass: action({}, (s) => { s.owner = most > 0 && nodes > most ? most : 0; }) },
+        properties: { small: always((s) => s.owner < 3) } }));
+    } });`;
+  const { stdout, status } = spawnSync(process.execPath, [COMMAND, "prove", "model.ts"], {
+    cwd: folder({ "model.ts": source }),
+    encoding: "utf8",
+  });
+  expect([status, stdout]).toEqual([64, expect.stringContaining("is not the same once it has run")]);
+});
+
+test.for([
+  ["the field that a property reads", "s.last = null;", "s.last === null || s.last.FIELD < 3"],
+  ["the field that a body sets", "s.FIELD = true;", "!s.term"],
+  ["a property that is not asked for", "", "true", "FIELD: always(() => true)"],
+] as const)("models that differ only in %s have different digests", ([, body, test, extra = ""]) => {
+  const state = "last: option(record({ term: id, index: id })), term: flag(), index: flag()";
+  const parts = `actions: { go: action({}, (s) => { ${body} }) }, properties: { low: always((s) => ${test}) },
+    extraProperties: { ${extra} }, invariant: { known: (s) => s.last === null || s.last.term < 3 }`;
+  const [one, other, again] = ["term", "index", "term"].map((name) => {
+    const instance = instantiate(modelFrom(sourceOf({ state, parts: parts.replace("FIELD", name) })));
+    return digestOfFormulas(instance.model, settingOf(instance));
+  });
+  expect([one === other, one === again]).toEqual([false, true]);
 });
 
 test("a search and a proof agree on the order of a wide set", async () => {

@@ -7,7 +7,7 @@ import { labelThread, rest, watchThreads } from "../../explore/calls/watch-threa
 import { callSeconds } from "./call-limit.ts";
 import { hasRunUserCode } from "./command-thread.ts";
 
-interface TaskOptions<Reply> extends Pick<WorkerOptions, "resourceLimits" | "stdout" | "stderr"> {
+interface TaskOptions<Reply> extends Pick<WorkerOptions, "env" | "resourceLimits" | "stdout" | "stderr"> {
   /** Gets each reply as it arrives. */
   readonly hear?: (reply: Reply) => void;
   /** After its abort the task should end by itself, and a call of model code may take only a few seconds. */

@@ -11,7 +11,7 @@ import { missing } from "../../verdict/vacuity.ts";
 import type { ProofPlan } from "../plan/plan-model.ts";
 import { hasUnheardSignal } from "../process/command-thread.ts";
 import { AnswerFile } from "./answer-file.ts";
-import { pristineRefusal } from "./pristine.ts";
+import { translatePristine } from "./pristine.ts";
 import type { RunContext } from "./run-context.ts";
 
 const PROGRESS_MILLISECONDS = 250;
@@ -31,11 +31,12 @@ export async function induce(
   const { file, reference } = plan;
   const canBegin = (): boolean => search.failure === null && !ending.aborted;
   // The built-in models are known to keep nothing.
-  if (canBegin() && file !== undefined && reference !== undefined) {
-    const refusal = await pristineRefusal({ reference, request: { scope, overridden } }, ending);
-    if (refusal !== undefined)
-      return concluded(search, { ...blankProof(scope), verdict: "refused", refusal });
-  }
+  const pristine =
+    canBegin() && file !== undefined && reference !== undefined
+      ? await translatePristine({ reference, request: { scope, overridden } }, ending)
+      : undefined;
+  if (pristine !== undefined && "refusal" in pristine)
+    return concluded(search, { ...blankProof(scope), verdict: "refused", ...pristine });
   if (!canBegin()) return { ...concluded(search, blankProof(scope)), limit: limitOf() };
 
   const done = new AbortController();
@@ -54,6 +55,7 @@ export async function induce(
     scope,
     overridden,
     seen,
+    pristineDigest: pristine?.digest,
     queries,
     signal,
     pace,

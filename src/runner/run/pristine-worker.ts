@@ -1,17 +1,15 @@
 /** A thread that translates a model for all sizes before any of its code has run. See `pristine.ts`. */
 
 import { loadModel } from "../../model/load.ts";
-import { translate } from "../../prove/stages/all-sizes.ts";
+import { digestOfFormulas } from "../../prove/stages/digest.ts";
 import { Unprovable } from "../../prove/values/execution.ts";
 import { serveTask } from "../process/task-thread.ts";
-import type { PristineTask } from "./pristine.ts";
+import type { Pristine, PristineTask } from "./pristine.ts";
 
-void serveTask(async function* ({ reference, request }: PristineTask) {
+void serveTask(async function* ({ reference, request }: PristineTask): AsyncGenerator<Pristine> {
   const model = await loadModel(reference);
   try {
-    const { obligations, actions } = translate(model, request);
-    // Only these read the properties of steps, and specifications.
-    for (const action of [undefined, ...actions]) obligations.ofStep(action, obligations.properties);
+    yield { digest: digestOfFormulas(model, request) };
   } catch (error) {
     if (!(error instanceof Unprovable)) throw error;
     yield { refusal: error.message };

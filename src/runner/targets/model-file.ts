@@ -15,6 +15,9 @@ import { temporaryFolder } from "../../toolchain/temporary-folder.ts";
 import { type Task, withWatchdog } from "../process/command-thread.ts";
 import { UsageError } from "../process/usage-error.ts";
 
+/** The environment before any file was loaded, whose code may change it. */
+export const FIRST_ENVIRONMENT = { ...process.env };
+
 /** A model that was found in a file, and the export it was found under. */
 export interface FoundModel {
   readonly export: string;
