@@ -73,7 +73,7 @@ export function adoSpecification(options: RefinesAdoOptions = {}, ...more: []): 
     print: printView,
     tree: ({ rounds, answers }) => drawTree(rounds, answers.map(showAnswer)),
   };
-  adoSpecifications.set(specification, options);
+  adoSpecifications.set(specification, { options, made: { ...specification } });
   return specification;
 }
 
@@ -81,16 +81,21 @@ export function adoSpecification(options: RefinesAdoOptions = {}, ...more: []): 
 const EVENTS = ["PullOk", "InvokeOk", "PushOk"];
 const LATE_EVENTS = ["LatePull", "LatePush"];
 
-const adoSpecifications = new WeakMap<object, RefinesAdoOptions>();
+const adoSpecifications = new WeakMap<object, { options: RefinesAdoOptions; made: Specification<AdoView> }>();
 
-/** The options with which {@link adoSpecification} created it; `undefined` for any other object. */
-export const adoOptionsOf = (specification: object): RefinesAdoOptions | undefined =>
-  adoSpecifications.get(specification);
+/** The members that decide what a specification allows. */
+const RULES = ["initial", "invariant", "explain"] as const;
 
-/** Whether {@link adoSpecification} created it. No other specification proves refinement of the ADO, whatever its name. */
-export function isAdoSpecification(specification: object): boolean {
-  return adoSpecifications.has(specification);
+/** The options with which {@link adoSpecification} created it; `undefined` for any other object, or if a rule was replaced. */
+export function adoOptionsOf(specification: object): RefinesAdoOptions | undefined {
+  const known = adoSpecifications.get(specification);
+  const isAsMade = RULES.every((rule) => Reflect.get(specification, rule) === known?.made[rule]);
+  return isAsMade ? known?.options : undefined;
 }
+
+/** Whether it is as {@link adoSpecification} created it. No other specification proves refinement of the ADO, whatever its name. */
+export const isAdoSpecification = (specification: object): boolean =>
+  adoOptionsOf(specification) !== undefined;
 
 function explain(before: AdoR, after: AdoR, options: AdoROptions): Explanation {
   const events = eventsBetween(before, after);
