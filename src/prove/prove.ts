@@ -123,7 +123,7 @@ export class Prover {
     if (far !== undefined) return refutedBy(far);
     if (all.open.length > 0) return { open: await Promise.all(all.open.map((one) => all.explain(one))) };
 
-    await Promise.all(all.actions.map((action) => this.#requireEnabled(all, action)));
+    await Promise.all(all.actions.map((action) => this.#requireEnabled(all, check, action)));
     const untested = check.uncompared.filter((name) => !this.neverEnabled.includes(name));
     if (untested.length > 0)
       throw new Unprovable(
@@ -232,15 +232,21 @@ export class Prover {
   }
 
   /** From contradictory hypotheses everything follows. So each action needs a plain state that satisfies them and enables it. */
-  async #requireEnabled(all: AllSizes, action: string): Promise<void> {
-    let isEnabled = this.#task.seen.includes(action);
-    for (const instance of isEnabled ? [] : smallSizes(this.#task.instance, this.#task.scope.free, "near")) {
-      isEnabled = (await this.#at(instance, (size) => size.enables(action, SMALL_STEPS.later))) === true;
-      if (isEnabled) break;
-    }
-    if (!isEnabled) this.neverEnabled.push(action);
-    else if (await all.isContradictory(action))
-      throw new Error(`the formulas say that ${action} is never enabled, but it is`);
+  async #requireEnabled(all: AllSizes, check: TranslationCheck, action: string): Promise<void> {
+    const isMet = this.#task.seen.includes(action) || check.hasEnabled(action);
+    if (await all.isContradictory(action)) {
+      if (isMet || (await this.#findsEnabled(action, ["near"])))
+        throw new Error(`the formulas say that ${action} is never enabled, but it is`);
+    } else if (isMet || (await this.#findsEnabled(action, ["near", "far"]))) return;
+    this.neverEnabled.push(action);
+  }
+
+  async #findsEnabled(action: string, reaches: readonly ("near" | "far")[]): Promise<boolean> {
+    const { instance, scope } = this.#task;
+    for (const reach of reaches)
+      for (const other of smallSizes(instance, scope.free, reach))
+        if (await this.#at(other, (size) => size.enables(action, SMALL_STEPS.later))) return true;
+    return false;
   }
 }
 

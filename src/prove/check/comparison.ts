@@ -70,8 +70,9 @@ export class Comparison {
     const after = "error" in result ? undefined : result.value;
     if (after === undefined || trouble.kind === "limit") return after;
     this.#claims.ofStep(action, after);
-    if (action !== undefined && this.#claims.isAssumed)
-      this.#audit.step(scene.state, labelWith(transition, values), scene);
+    if (action === undefined || !this.#claims.isAssumed) return after;
+    scene.findings.enabled.add(action);
+    this.#audit.step(scene.state, labelWith(transition, values), scene);
     return after;
   }
 

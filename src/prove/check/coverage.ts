@@ -4,6 +4,7 @@ import { entry } from "../../schema/plain/entry.ts";
 import type { Interpretation } from "../evaluate/interpretation.ts";
 import type { Loop } from "../logic/loop.ts";
 import { dependsOnState } from "../logic/smt-lib.ts";
+import { ifExact } from "../logic/sums.ts";
 import { FALSE, type Term } from "../logic/term.ts";
 import { TooMuchWork } from "../logic/work.ts";
 import type { Branch, CodeLocation, Extent, Probe } from "../values/execution.ts";
@@ -95,7 +96,10 @@ export class Coverage {
 /** Runs every loop of some code, before the real code is tried.  @throws TooMuchWork if that would take long; Unprovable */
 export function requireQuick(world: Interpretation, probes: readonly Probe[]): void {
   for (const probe of probes) {
-    if (probe.kind === "extent" && (world.value(probe.amount) as number) > probe.most)
+    if (
+      probe.kind === "extent" &&
+      (ifExact(() => world.value(probe.amount) as number) ?? Infinity) > probe.most
+    )
       throw probe.refusal?.() ?? new TooMuchWork();
     if (probe.kind !== "loop" || !world.holds(probe.when)) continue;
     for (const data of probe.loop.run(world).iterations)

@@ -8,6 +8,7 @@ import { type Datum, FiniteSet, Sequence } from "../logic/data.ts";
 import { conjunctsOf } from "../logic/formulas.ts";
 import { theoryOf } from "../logic/sequences.ts";
 import { theoryFor } from "../logic/smt-lib.ts";
+import { ifExact } from "../logic/sums.ts";
 import { type FunctionSymbol, type Sort, subterms, type Term, variable } from "../logic/term.ts";
 import { withinSteps } from "../logic/work.ts";
 import type { Random } from "./random.ts";
@@ -60,7 +61,7 @@ export class Facts {
   testNext(source: Source): FunctionSymbol | undefined {
     const { symbol, term } = this.#facts[this.#next++ % this.#facts.length]!;
     for (let i = 0; i < (term.operator === "forall" ? TRIES : 1); i++)
-      if (withinSteps(MAX_STEPS, () => this.#seemsFalse(nodeOf(term), source))) return symbol;
+      if (withinSteps(MAX_STEPS, () => ifExact(() => this.#seemsFalse(nodeOf(term), source)))) return symbol;
     return undefined;
   }
 

@@ -25,6 +25,8 @@ export interface Findings {
   readonly compared: Set<object>;
   /** The first of each action at each size. */
   readonly breaches: Breach[];
+  /** The actions that a state has enabled which satisfies all claims. */
+  readonly enabled: Set<string>;
 }
 
 /** What the formulas say of errors. After a `limit` they do not say what the code does. */

@@ -5,6 +5,7 @@ import type { Instance } from "../../model/instance.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import { distinct } from "../../schema/plain/same.ts";
 import { atMost } from "../logic/formulas.ts";
+import { ifExact } from "../logic/sums.ts";
 import { subterms, type Term } from "../logic/term.ts";
 import { worldAt } from "./same-system.ts";
 import type { Translation } from "./translation.ts";
@@ -38,8 +39,7 @@ export function sizesFor(
   ];
   const turns = comparisonsOfBounds(formulas).flatMap((test) =>
     free.flatMap((name) => {
-      const holds = (value: number): boolean =>
-        worldAt(translation, { ...bounds, [name]: value }).holds(test);
+      const holds = (value: number): boolean => holdsAt(translation, { ...bounds, [name]: value }, test);
       const isUsed = subterms([test]).includes(translation.system.bounds.get(name)!);
       const values = isUsed ? turningPoints(model.bounds[name]!.min, holds) : [];
       return values.flatMap((value) => [at([name], () => value - 1), at([name], () => value)]);
@@ -66,12 +66,15 @@ export function sizesFor(
   return { all: withBuilt(all), ofNumbers: withBuilt([...reaching.toReversed(), ...turns.toReversed()]) };
 }
 
+const holdsAt = (translation: Translation, bounds: Assignments, test: Term): boolean =>
+  ifExact(() => worldAt(translation, bounds).holds(test)) ?? false;
+
 const MAX_RAISE = 128;
 
 /** If `system` throws at a size, one where it does not, with one bound raised: `nodes >= 3 * faulty + 1` needs more nodes. */
 function builtNear(translation: Translation, size: Assignments): Assignments[] {
   const { scope, system } = translation;
-  const isBuilt = (one: Assignments): boolean => worldAt(translation, one).holds(system.setup.term);
+  const isBuilt = (one: Assignments): boolean => holdsAt(translation, one, system.setup.term);
   if (isBuilt(size)) return [];
   for (let by = 1; by <= MAX_RAISE; by++) {
     const found = scope.free.map((name) => ({ ...size, [name]: size[name]! + by })).find(isBuilt);
@@ -84,9 +87,7 @@ function builtNear(translation: Translation, size: Assignments): Assignments[] {
 function comparisonsOfBounds(formulas: readonly Term[]): Term[] {
   const ofBounds = new Set<Term>();
   for (const term of subterms(formulas)) {
-    const { symbol } = term.details;
-    const isArithmetic = symbol?.isDefined && ["product", "remainder"].includes(symbol.name);
-    const isPlain = symbol === undefined ? term.free.length === 0 : symbol.isBound || isArithmetic;
+    const isPlain = term.free.length === 0 && (term.details.symbol?.isArithmetic ?? true);
     if (isPlain && term.operands.every((one) => ofBounds.has(one))) ofBounds.add(term);
   }
   return [...ofBounds].flatMap((term) => {

@@ -6,6 +6,7 @@
 import type { Assignments } from "../../model/assignments.ts";
 import type { Instance } from "../../model/instance.ts";
 import type { TranslationTest } from "../../verdict/proof.ts";
+import { ifExact } from "../logic/sums.ts";
 import { subterms, type Term } from "../logic/term.ts";
 import { stepsTaken, withinSteps } from "../logic/work.ts";
 import type { Store } from "../state/store.ts";
@@ -96,6 +97,7 @@ export class TranslationCheck {
       },
       compared: new Set(),
       breaches: [],
+      enabled: new Set(),
       counts: { states: 0, steps: 0 },
     };
     this.#instance = instance;
@@ -114,6 +116,11 @@ export class TranslationCheck {
     const sizeOf = ({ instance }: Breach): number =>
       Object.values(instance.bounds).reduce((sum, one) => sum + one, 0);
     return this.#bench.breaches.toSorted((a, b) => sizeOf(a) - sizeOf(b));
+  }
+
+  /** Whether some compared state satisfies all claims, and enables `action`. */
+  hasEnabled(action: string): boolean {
+    return this.#bench.enabled.has(action);
   }
 
   /** Looks for a breach at smaller bounds than the least so far, by halving the distance to those of the search. */
@@ -148,15 +155,14 @@ export class TranslationCheck {
   trialAt(bounds: Assignments): Trial | undefined {
     const [key, { translation, coverage }] = [JSON.stringify(bounds), this.#bench];
     if (!this.#trials.has(key)) {
-      const instance = withinSteps(MAX_STEPS_TO_BUILD, () =>
+      const ifSmall = <T>(code: () => T) => withinSteps(MAX_STEPS_TO_BUILD, () => ifExact(code));
+      const instance = ifSmall(() =>
         sameSystemAt(translation, this.#instance, { bounds, coverage, unbuilt: this.unbuilt }),
       );
       const world = worldAt(translation, bounds);
       const amounts =
         instance && cellsIn(translation.system.root, world) <= this.#cells + MAX_CELLS
-          ? withinSteps(MAX_STEPS_TO_BUILD, () =>
-              this.#extents.map(({ amount }) => world.value(amount) as number),
-            )
+          ? ifSmall(() => this.#extents.map(({ amount }) => world.value(amount) as number))
           : undefined;
       const isQuick = amounts?.every((amount, i) => amount <= this.#extents[i]!.most);
       this.#trials.set(

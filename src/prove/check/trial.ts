@@ -4,7 +4,9 @@
  */
 
 import type { Instance, Transition } from "../../model/instance.ts";
+import { INEXACT, ifExact } from "../logic/sums.ts";
 import { spend, stepsTaken, withinSteps } from "../logic/work.ts";
+import { Unprovable } from "../values/execution.ts";
 import { Comparison } from "./comparison.ts";
 import type { Facts } from "./facts.ts";
 import { anyPicks, hasLargePicks, type Picks } from "./plain-steps.ts";
@@ -112,9 +114,14 @@ export class Trial {
   /** Makes a comparison, and then spends half as much work on facts. */
   #testing(facts: Facts, sample: Sample, compare: () => void): boolean {
     const [{ scene }, { random, translation }, start] = [this.comparison, this.#bench, stepsTaken()];
+    const code = sample.step ? translation.obligations.step(sample.step.action) : translation.system.setup;
     const isDone = withinSteps(MAX_STEPS, () => {
       spend(this.#weight);
-      compare();
+      const isExact = ifExact(() => {
+        compare();
+        return true;
+      });
+      if (!isExact) throw new Unprovable(startOf(code), INEXACT);
       return true;
     });
     if (!isDone) return false;
@@ -123,9 +130,8 @@ export class Trial {
     const largest = Math.max(1, ...Object.values(this.instance.bounds));
     for (let i = 0; i < facts.count && (i < 2 || stepsTaken() < end); i++) {
       const symbol = facts.testNext({ world: scene.world, random, values: this.#values, largest });
-      if (symbol === undefined) continue;
-      const code = sample.step ? translation.obligations.step(sample.step.action) : translation.system.setup;
-      scene.differ(startOf(code), `a fact about the symbol "${symbol.name}" is false`);
+      if (symbol !== undefined)
+        scene.differ(startOf(code), `a fact about the symbol "${symbol.name}" is false`);
     }
     return true;
   }

@@ -1,10 +1,11 @@
 /**
  * Evaluates terms exactly, at concrete bounds and in a concrete state. It shares no code with the simplification of terms, so
- * it can check that.
+ * it can check that. It never rounds, but throws `InexactNumber`.
  */
 
 import { entry } from "../../schema/plain/entry.ts";
 import { blankDatum, type Datum, isSameDatum, keyOf } from "../logic/data.ts";
+import { exact } from "../logic/sums.ts";
 import type { FunctionSymbol, Sort, Term, World } from "../logic/term.ts";
 import { TooMuchWork, tick } from "../logic/work.ts";
 import { type Evaluator, narrowest } from "./candidates.ts";
@@ -117,14 +118,14 @@ export class Interpretation implements World, Evaluator {
       case "sum": {
         let total = term.details.value as number;
         for (let i = 0; i < operands.length; i++)
-          total += term.details.factors![i]! * (this.evaluate(operands[i]!) as number);
+          total = exact(total + exact(term.details.factors![i]! * (this.evaluate(operands[i]!) as number)));
         return total + 0;
       }
       case "div":
       case "mod": {
         const [top, divisor] = [this.evaluate(first), operands[1]!.datum] as [number, number];
         const quotient = Math.floor(top / divisor);
-        return operator === "div" ? quotient : top - quotient * divisor;
+        return operator === "div" ? quotient : top - exact(quotient * divisor);
       }
       case "forall": {
         const open = term.details.bound!.map(nodeOf);

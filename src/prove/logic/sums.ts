@@ -13,9 +13,27 @@ export function linear(term: Term): { readonly parts: ReadonlyMap<Term, number>;
   };
 }
 
-/** A constant of a sum lies beyond 2^53. */
+/** A number lies beyond 2^53. */
 export class InexactNumber extends Error {
   override readonly name = "InexactNumber";
+}
+
+export const INEXACT = "a proof cannot follow numbers beyond 2^53, which are not exact";
+
+/** @throws InexactNumber if JavaScript may have rounded it */
+export function exact(number: number): number {
+  if (Math.abs(number) > Number.MAX_SAFE_INTEGER) throw new InexactNumber();
+  return number;
+}
+
+/** Runs `code`.  @returns `undefined` if it meets a number beyond 2^53 */
+export function ifExact<T>(code: () => T): T | undefined {
+  try {
+    return code();
+  } catch (error) {
+    if (error instanceof InexactNumber) return undefined;
+    throw error;
+  }
 }
 
 export function sum(multiples: readonly (readonly [Term, number])[], constant = 0): Term {
@@ -23,13 +41,12 @@ export function sum(multiples: readonly (readonly [Term, number])[], constant = 
   let value = constant;
   for (const [term, times] of multiples) {
     const { parts, offset } = linear(term);
-    value += offset * times;
-    for (const [part, factor] of parts) all.set(part, (all.get(part) ?? 0) + factor * times);
+    value = exact(value + exact(offset * times));
+    for (const [part, factor] of parts) all.set(part, exact((all.get(part) ?? 0) + exact(factor * times)));
   }
   const operands = [...all.keys()].filter((part) => all.get(part) !== 0).sort(compareTerms);
   spend(operands.length);
   const factors = operands.map((part) => all.get(part)!);
-  if (![value, ...factors].every(Number.isSafeInteger)) throw new InexactNumber();
   if (operands.length === 0) return literal(value + 0);
   if (operands.length === 1 && factors[0] === 1 && value === 0) return operands[0]!;
   return make("sum", "Int", operands, { factors, value: value + 0 });

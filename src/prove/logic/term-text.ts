@@ -3,7 +3,7 @@
 import { not } from "./formulas.ts";
 import type { Term } from "./term.ts";
 
-/** `nodes > 5 or reads + writes <= nodes`. The term has no quantifiers, and its symbols take no arguments. */
+/** `nodes > 5 or reads + writes <= nodes`. The term has no quantifiers, and its symbols are of arithmetic. */
 export function termText(term: Term): string {
   const { operator, operands, details } = term;
   const [first, second, third] = operands as [Term, Term, Term];
@@ -33,12 +33,12 @@ export function termText(term: Term): string {
       return [...parts, ...(details.value === 0 ? [] : [details.value])].join(" + ").replaceAll("+ -", "- ");
     }
     default:
-      return details.symbol?.name ?? JSON.stringify(details.value);
+      return details.symbol?.print?.(operands) ?? details.symbol?.name ?? JSON.stringify(details.value);
   }
 }
 
-const enclosed = (term: Term): string =>
-  term.operands.length === 0 ? termText(term) : `(${termText(term)})`;
+export const enclosed = (term: Term): string =>
+  term.operands.length === 0 || term.operator === "apply" ? termText(term) : `(${termText(term)})`;
 
 /** A constant stands on the right. */
 function comparison({ operands }: Term, sign: string, mirrored: string): string {

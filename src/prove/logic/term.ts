@@ -68,6 +68,8 @@ export class FunctionSymbol {
   isDefined = false;
   /** Whether it stands for a bound of the model. */
   isBound = false;
+  /** If it stands for an operator of arithmetic: writes it for a person. */
+  print: ((operands: readonly Term[]) => string) | undefined;
   readonly name: string;
   readonly domain: readonly Sort[];
   readonly range: Sort;
@@ -80,6 +82,11 @@ export class FunctionSymbol {
     this.domain = domain;
     this.range = range;
     this.meaning = meaning;
+  }
+
+  /** Whether it may stand in a condition on the bounds. */
+  get isArithmetic(): boolean {
+    return this.isBound || this.print !== undefined;
   }
 
   of(...operands: readonly Term[]): Term {

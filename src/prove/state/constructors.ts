@@ -149,6 +149,14 @@ export const CONSTRUCTORS = functions("the types", {
 
 /** The symbolic form of a real type; `undefined` for any other object.  @param inner converts the types within it */
 export function declaredType(real: object, inner: (real: unknown) => Value): Value {
+  const type = typeOfClass(real, inner);
+  const isReplaced = (name: string): boolean =>
+    name !== "print" && name in Object.getPrototypeOf(real) && typeof Reflect.get(real, name) === "function";
+  const replaced = type && Object.keys(real).find(isReplaced);
+  return replaced ? refuse(`a proof cannot follow a type whose method ${replaced} was replaced`) : type;
+}
+
+function typeOfClass(real: object, inner: (real: unknown) => Value): Value {
   const scalarOf = (type: unknown): Scalar => asType(inner(type)).scalar;
   const scalarsOf = ({ fields }: RecordValueType<object>) =>
     new Map(fields.map(([name, type]) => [name, scalarOf(type)]));

@@ -212,7 +212,7 @@ const isRefusal = ({ kind, when, surely }: Hazard): boolean =>
   kind === "throws" &&
   when === surely &&
   subterms([when]).every(
-    ({ operator, details }) => operator !== "forall" && (details.symbol?.isBound ?? true),
+    ({ operator, details }) => operator !== "forall" && (details.symbol?.isArithmetic ?? true),
   );
 
 /** What a body gets as its second argument. */

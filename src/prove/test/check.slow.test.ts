@@ -94,6 +94,25 @@ test("a proof prints the sizes that it leaves out", async () => {
   expect(String(result)).toContain("but not where system throws:\n  - 2 * nodes > 15 and nodes != 9\n");
 });
 
+test("a proof leaves out sizes by a remainder or a product", async () => {
+  const before = `if ((nodes + 998) % 1000 || nodes * nodes > 4_000_000) throw new BoundsError("no");`;
+  const { verdict, leftOut } = await prove(modelWith("", before), OPTIONS);
+  expect([verdict, leftOut]).toEqual([
+    "proved",
+    ["((nodes + 998) % 1000) != 0 or (nodes * nodes) > 4000000"],
+  ]);
+});
+
+test.for([
+  ["two sizes above the default", "nodes > 3 && s.a === 31 && s.b === 17"],
+  ["at a large size", "nodes > 11"],
+])("a fault that is enabled only %s is not vacuous", async ([, guard]) => {
+  const parts = `actions: { stay: action({}, () => {}) }, properties: { fine: always((s) => s.a >= 0) },
+    faults: { split: fault({}, (s) => ${guard}) }`;
+  const source = sourceOf({ state: "a: range(0, 10 * nodes), b: range(0, 10 * nodes)", parts });
+  expect((await prove(modelFrom(source), OPTIONS)).verdict).toBe("proved");
+});
+
 test("a proof prints a small size at which a type is invalid", async () => {
   const { leftOut } = await prove(modelWith("", "sequence(flag(), 2 - nodes);"), OPTIONS);
   expect(leftOut).toEqual([expect.stringMatching(/^nodes=3: /)]);

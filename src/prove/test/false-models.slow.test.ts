@@ -61,6 +61,18 @@ test.for([
     "can exceed 32 bits",
   ],
   [
+    "a product beyond 2^53 that the formulas lose",
+    "seconds: range(0, 2 ** 30)",
+    `${STAY}, properties: { later: always((s) => s.seconds * 1e9 + 1 > s.seconds * 1e9) }`,
+    "beyond 2^53",
+  ],
+  [
+    "a sum beyond 2^53",
+    "a: range(0, 2 ** 30)",
+    `${STAY}, properties: { even: always((s) => (s.a + 9_007_199_254_740_000) % 2 >= 0) }`,
+    "beyond 2^53",
+  ],
+  [
     "a fraction that a large number swallows",
     "seconds: range(0, 2 ** 30), nanos: range(0, 3)",
     `${STAY}, properties: { early: always((s) => s.seconds + s.nanos / 1e9 > nodes) }`,
@@ -86,6 +98,24 @@ test.for([
   ],
 ] as const)("%s is refused", async ([, state, parts, message]) => {
   await expect(checkedWith({ state, parts })).rejects.toThrow(message);
+});
+
+/** Translates a model with a property that uses `changed`, to which its file has assigned something. */
+function translatedWith(assigned: string, property: string): AllSizes {
+  const source = sourceOf({ state: "owner: id", parts: `${STAY}, properties: { own: ${property} }` });
+  const instance = instantiate(modelFrom(`((changed) => ${source})(Object.assign(${assigned}))`));
+  return new AllSizes(instance.model, settingOf(instance));
+}
+
+test("a specification of the ADO with a replaced rule is one of the model's own", () => {
+  const property = "refines(changed, () => ({ rounds: [], answers: [] }))";
+  const { obligations } = translatedWith("adoSpecification(), { invariant: () => 'no' }", property);
+  expect(obligations.properties.map(({ name }) => name)).toEqual(["own/invariant"]);
+});
+
+test("a type with a replaced method is refused", () => {
+  const property = "always(() => changed.values().includes(9))";
+  expect(() => translatedWith("range(0, 9), { values: () => [0] }", property)).toThrow("values was replaced");
 });
 
 test("a shift that overflows in a state that only the solver finds is refused", async () => {

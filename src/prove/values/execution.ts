@@ -5,7 +5,7 @@
 
 import { and, given, ite, not, or } from "../logic/formulas.ts";
 import type { Loop } from "../logic/loop.ts";
-import { InexactNumber } from "../logic/sums.ts";
+import { INEXACT, InexactNumber } from "../logic/sums.ts";
 import { FALSE, type Term, TRUE, ZERO } from "../logic/term.ts";
 
 /** A piece of code. */
@@ -147,8 +147,7 @@ export function execute<T>(isSmall: boolean, code: () => T): { readonly result: 
     const { hazards, probes, constants, entered, listings } = execution;
     return { result, hazards, probes, constants, entered, listings };
   } catch (error) {
-    if (error instanceof InexactNumber)
-      refuse("a proof cannot follow numbers beyond 2^53, which are not exact");
+    if (error instanceof InexactNumber) refuse(INEXACT);
     if (error instanceof RangeError && error.message.includes("call stack"))
       refuse("a proof cannot follow an object that contains itself, or code that nests this deeply");
     throw error;

@@ -5,6 +5,8 @@ import { and, atMost, below, equals, implies, ite, not } from "../logic/formulas
 import { forall, type Substitution } from "../logic/quantifiers.ts";
 import { LEVELS } from "../logic/sizes.ts";
 import {
+  exact,
+  INEXACT,
   linear,
   literalsFrom,
   minus,
@@ -16,6 +18,7 @@ import {
   valuesOf,
 } from "../logic/sums.ts";
 import { literal, ONE, Term, variable, ZERO } from "../logic/term.ts";
+import { enclosed } from "../logic/term-text.ts";
 import { execution, hazard, noteLimit, refuse } from "./execution.ts";
 import {
   distribute,
@@ -147,13 +150,14 @@ export function byValue(term: Term, make: (value: Term) => Value): Value | undef
 
 /** A function of two integers, of which only some facts are known. */
 function partlyKnown(
-  name: string,
+  { name, sign }: { name: string; sign: string },
   compute: (a: number, b: number) => number,
   facts: (a: Term, b: Term, result: Term) => Term,
 ): (a: Term, b: Term) => Term {
   const [operation] = define({ name, terms: [], own: [] }, (declare) => {
     const own = declare("Int", (_, a, b) => compute(a as number, b as number) || 0, ["Int", "Int"]);
     const [a, b] = [variable("Int"), variable("Int")];
+    own.symbol.print = (operands) => `(${operands.map(enclosed).join(` ${sign} `)})`;
     own.symbol.state(forall([a, b], facts(a, b, own.of(a, b)), [[own.of(a, b)]]));
     return [own];
   });
@@ -161,8 +165,8 @@ function partlyKnown(
 }
 
 const product = partlyKnown(
-  "product",
-  (a, b) => a * b,
+  { name: "product", sign: "*" },
+  (a, b) => exact(a * b),
   (a, b, result) =>
     and(
       implies(and(atMost(ONE, a), atMost(ONE, b)), atMost(shifted(plus(a, b), -1), result)),
@@ -177,10 +181,11 @@ const product = partlyKnown(
 
 export function multiply(a: Term, b: Term): Term {
   const scaled = (one: Term, other: Term) => byValue(one, (factor) => times(other, factor.literal as number));
-  return (
-    ((b.literal === undefined ? (scaled(a, b) ?? scaled(b, a)) : scaled(b, a)) as Term | undefined) ??
-    product(a, b)
-  );
+  const known = b.literal === undefined ? (scaled(a, b) ?? scaled(b, a)) : scaled(b, a);
+  const result = (known as Term | undefined) ?? product(a, b);
+  // The formulas may lose it, as in `x * 1e9 + 1 > x * 1e9`.
+  noteLimit(result, Number.MAX_SAFE_INTEGER, INEXACT);
+  return result;
 }
 
 /** What is simple to say of `a % b`. */
@@ -194,7 +199,7 @@ const remainderFacts = (a: Term, b: Term, result: Term): Term =>
     ),
   );
 
-const unknownRemainder = partlyKnown("remainder", (a, b) => a % b, remainderFacts);
+const unknownRemainder = partlyKnown({ name: "remainder", sign: "%" }, (a, b) => a % b, remainderFacts);
 
 const exactRemainder = (a: Term, divisor: number): Term =>
   ite(atMost(ZERO, a), modulo(a, divisor), times(modulo(times(a, -1), divisor), -1));
@@ -205,10 +210,11 @@ function namedRemainder(a: Term, divisor: number): Term {
   const [named] = define(
     { name: "remainder", terms: [literal(divisor), literal(offset)], own: [] },
     (declare) => {
-      const own = declare("Int", (_, given) => ((given as number) + offset) % divisor || 0, ["Int"]);
+      const own = declare("Int", (_, given) => exact((given as number) + offset) % divisor || 0, ["Int"]);
       const base = variable("Int");
       const [whole, result] = [shifted(base, offset), own.of(base)];
       const isSmall = and(below(literal(-divisor), result), below(result, literal(divisor)));
+      own.symbol.print = ([given]) => `(${enclosed(shifted(given!, offset))} % ${divisor})`;
       own.symbol.values = literalsFrom(1 - divisor, divisor - 1);
       own.symbol.state(
         forall([base], and(isSmall, remainderFacts(whole, literal(divisor), result)), [[result]]),
@@ -227,6 +233,6 @@ function namedRemainder(a: Term, divisor: number): Term {
 export function remainder(a: Term, b: Term): Term {
   hazard("limit", atMost(b, ZERO), "a proof needs a positive number after %");
   const byConstant = execution.isFinite || a.literal !== undefined ? exactRemainder : namedRemainder;
-  const exact = byValue(b, (divisor) => byConstant(a, Math.max(1, divisor.literal as number)));
-  return (exact as Term | undefined) ?? unknownRemainder(a, b);
+  const known = byValue(b, (divisor) => byConstant(a, Math.max(1, divisor.literal as number)));
+  return (known as Term | undefined) ?? unknownRemainder(a, b);
 }
