@@ -68,7 +68,7 @@ test.for([
   ],
   [
     "a sum beyond 2^53",
-    "a: range(0, 2 ** 30)",
+    "a: range(1000, 2 ** 30)",
     `${STAY}, properties: { even: always((s) => (s.a + 9_007_199_254_740_000) % 2 >= 0) }`,
     "beyond 2^53",
   ],
