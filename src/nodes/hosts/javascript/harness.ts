@@ -16,10 +16,16 @@ export interface Env {
   readonly stored: { readonly [key: string]: unknown };
   /** Sends a copy of the message. */
   send(to: number, message: unknown): void;
+  /** Sends like `send`. If it is the latest such message to that node, `sendFailed` may get it back, even if it arrives. */
+  trySend(to: number, message: unknown): void;
   /** Sends a request, and resolves to what `receive` returns at the other node. It stays pending while no reply comes. */
   call<Reply = unknown>(to: number, request: unknown): Promise<Reply>;
   /** Writes all these keys at once, durably. `null` and `undefined` delete a key. */
   store(values: { readonly [key: string]: unknown }): void;
+  /** Stores as a later step of the queue `disk`, and resolves then. Other inputs can come first, and a crash loses the write. */
+  storeLater(values: { readonly [key: string]: unknown }): Promise<void>;
+  /** Has `work` called with a copy of the job, as a later step and in order within the queue. A crash loses the job. */
+  later(queue: string, job: unknown): void;
   /** Answers the client of a request. */
   answer(id: number, result: unknown): void;
   /**
@@ -39,6 +45,13 @@ export interface Observed {
   readonly compacted?: number | bigint | undefined;
   readonly committed?: number | bigint | undefined;
   readonly applied?: number | bigint | readonly unknown[] | undefined;
+  readonly members?:
+    | {
+        readonly voters: readonly number[];
+        readonly outgoing?: readonly number[] | undefined;
+        readonly learners?: readonly number[] | undefined;
+      }
+    | undefined;
   readonly [name: string]: unknown;
 }
 
@@ -50,6 +63,10 @@ export interface Harness<Node> {
   /** A handler for each timer of the model. Without `timers`, each of them is `env.fire()`. */
   readonly timers?: { readonly [name: string]: (node: Node, env: Env) => unknown };
   request?(node: Node, request: Json, id: number, env: Env): unknown;
+  /** Does a job of `env.later`. */
+  work?(node: Node, job: unknown, queue: string, env: Env): unknown;
+  /** Tells the node that a message of `env.trySend` has failed. */
+  sendFailed?(node: Node, message: unknown, peer: number, env: Env): unknown;
   observe(node: Node, env: Env): Observed | Promise<Observed>;
   /** A value that shows the whole state of the node, in place of its object graph and clock. The delays of its timers are added. */
   dump?(node: Node): unknown;
@@ -67,7 +84,7 @@ export function defineNode<Node>(harness: Harness<Node>): Harness<Node> {
 }
 
 const REQUIRED = ["start", "receive", "observe"];
-const FUNCTIONS = [...REQUIRED, "request", "dump", "text"];
+const FUNCTIONS = [...REQUIRED, "request", "work", "sendFailed", "dump", "text"];
 const MEMBERS = [...FUNCTIONS, "timers", "classes"];
 
 /** Validates what a file exports as `node`.  @throws HostError if it is missing or malformed */

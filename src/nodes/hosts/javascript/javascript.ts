@@ -125,7 +125,7 @@ function build(setup: Setup): BuiltHarness {
       "ticks, promises, immediates and timers without a delay run before a node's next input, and it does not matter which of these kinds comes first",
       "other timers run only when the harness fires them, and native code calls nothing back later",
       "the code does the same in plain Node, where Buffers are pooled and not zeroed, timers keep their async context, `refresh` revives no cleared timer, `clearTimeout` and `clearImmediate` cancel only their own kind, and no bundler renames a class",
-      "storage that a node awaits answers before its next input, unless the harness makes it wait for a timer",
+      "storage that a node awaits answers before its next input, unless the harness makes it wait for `env.storeLater` or a timer",
     ],
     hasTold: new Int32Array(new SharedArrayBuffer(4)),
   };

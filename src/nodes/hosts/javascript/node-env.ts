@@ -24,6 +24,11 @@ type Envelope =
   | { readonly call: string; readonly request: Json }
   | { readonly call: string; readonly reply: Json };
 
+/** The job of `env.storeLater`. The wire never gives a harness's own job this shape. */
+type Write = { readonly $store: Stored };
+
+const DISK = "disk";
+
 /**
  * The stored key that counts the starts after which a node has used `env.call`, random numbers or the clock. With it, the ids
  * of calls, random numbers and times do not repeat after a crash. Other nodes do without it, which keeps more states equal.
@@ -32,11 +37,15 @@ const STARTS = "$starts";
 
 export const startsIn = (stored: Stored): number => Number(stored[STARTS] ?? 0);
 
+type Deferring = Pick<Env, "trySend" | "storeLater" | "later">;
+
 export class NodeEnv {
   readonly env: Env;
   readonly #around: NodeContext;
   readonly #stored: { [key: string]: Json };
   readonly #pending = new Map<string, { readonly sent: Json; readonly resolve: (reply: unknown) => void }>();
+  /** For each write of `env.storeLater` that is under way, in order, what resumes the code that waits for it. */
+  readonly #writing: (() => void)[] = [];
   readonly #earlierStarts: number;
   readonly #first: Pick<Env, "peers" | "settings">;
   #calls = 0;
@@ -54,16 +63,17 @@ export class NodeEnv {
           .filter(([key]) => key !== STARTS)
           .map(([key, json]) => [key, wire.decode(json)]),
       );
-    this.env = Object.freeze({
+    const listed: Omit<Env, keyof Deferring> = {
       id: node,
       nodes,
       ...structuredClone(this.#first),
       get stored() {
         return decoded();
       },
-      send: (to: number, message: unknown) => this.#send(to, this.#encode(message, "message"), message),
+      send: (to: number, message: unknown) =>
+        around.emit(this.#sending(to, this.#encode(message, "message"), message)),
       call: <Reply>(to: number, request: unknown) => this.#call(to, request) as Promise<Reply>,
-      store: (values: Env["stored"]) => this.#store(values),
+      store: (values: Env["stored"]) => this.#store(this.#encodeValues(values, "store")),
       answer: (id: number, result: unknown) =>
         around.emit({ kind: "answer", id, result: this.#encode(result, "result", "display") }),
       fire(hasDelay = (_: number) => true) {
@@ -76,7 +86,45 @@ export class NodeEnv {
           around.refuse(`env.advance takes milliseconds, and got ${show(milliseconds)}`);
         clock.ahead += milliseconds;
       },
-    });
+    };
+    // Were these enumerable, a node that keeps a copy of `env` would not have the dumps that its checkpoints know.
+    for (const [name, value] of Object.entries(this.#deferring()))
+      Object.defineProperty(listed, name, { value });
+    this.env = Object.freeze(listed as Env);
+  }
+
+  /** The members of `env` whose outcome comes as a later input. */
+  #deferring(): Deferring {
+    const { harness, wire, emit, refuse } = this.#around;
+    return {
+      trySend: (to, message) => {
+        if (harness.sendFailed === undefined)
+          refuse("the node uses env.trySend, but the harness has no `sendFailed(node, message, peer, env)`");
+        emit({ ...this.#sending(to, this.#encode(message, "message"), message), canFail: true });
+      },
+      storeLater: (values) => {
+        const job: Write = { $store: this.#encodeValues(values, "storeLater") };
+        emit({
+          kind: "job",
+          queue: DISK,
+          job,
+          text: `store ${JSON.stringify(wire.display(values, "values"))}`,
+        });
+        return new Promise((resolve) => this.#writing.push(resolve));
+      },
+      later: (queue, job) => {
+        if (typeof queue !== "string")
+          refuse(`env.later takes the name of a queue first, and got ${show(queue)}`);
+        if (harness.work === undefined)
+          refuse("the node uses env.later, but the harness has no `work(node, job, queue, env)`");
+        emit({ kind: "job", queue, job: this.#encode(job, "job") });
+      },
+    };
+  }
+
+  /** Whether code may be waiting for `env.storeLater`. No dump can show what that code holds. */
+  get isWriting(): boolean {
+    return this.#writing.length > 0;
   }
 
   /** All that can make `env` behave differently later, as plain data. */
@@ -137,30 +185,44 @@ export class NodeEnv {
     }
   }
 
-  #send(to: number, message: Json, shown: unknown, title?: string): void {
-    const { harness, wire, emit, refuse } = this.#around;
+  /** Gives a job to the harness, or finishes the earliest write of `env.storeLater`. */
+  work(node: unknown, job: Json, queue: string): unknown {
+    const { harness, wire } = this.#around;
+    const values = (job as Partial<Write> | null)?.$store;
+    if (values === undefined || Object.keys(job!).length > 1)
+      return harness.work?.(node, wire.decode(job), queue, this.env);
+    this.#store(values);
+    return this.#writing.shift()?.();
+  }
+
+  #sending(to: number, message: Json, shown: unknown, title?: string): Extract<Effect, { kind: "send" }> {
+    const { harness, wire, refuse } = this.#around;
     if (!Number.isInteger(to) || to < 0 || to >= this.env.nodes)
       refuse(`a message goes to ${show(to)}, but nodes are the numbers from 0 to ${this.env.nodes - 1}`);
     let text = harness.text?.(shown);
     if (title !== undefined) text = `${title} ${text ?? JSON.stringify(wire.display(shown, "request"))}`;
-    emit({ kind: "send", to, message, ...(text !== undefined && { text: String(text) }) });
+    return { kind: "send", to, message, ...(text !== undefined && { text: String(text) }) };
   }
 
   #call(to: number, request: unknown): Promise<unknown> {
     const call = `${this.#earlierStarts + 1}.${++this.#calls}`;
     const message = { $rpc: { call, request: this.#encode(request, "request") } };
-    this.#send(to, message, request, `call ${call}`);
+    this.#around.emit(this.#sending(to, message, request, `call ${call}`));
     return new Promise((resolve) => this.#pending.set(call, { sent: [to, message], resolve }));
   }
 
-  #store(given: Env["stored"]): void {
+  #encodeValues(given: Env["stored"], method: keyof Env): Stored {
     if (typeof given !== "object" || given === null || Symbol.iterator in given)
-      this.#around.refuse(`env.store takes an object such as { term: 2 }, and got ${show(given)}`);
+      this.#around.refuse(`env.${method} takes an object such as { term: 2 }, and got ${show(given)}`);
     const entries = Object.entries(given).map(
       ([key, value]) => [key, this.#encode(value ?? null, key)] as const,
     );
-    this.#around.emit({ kind: "store", values: Object.fromEntries(entries) });
-    for (const [key, json] of entries)
+    return Object.fromEntries(entries);
+  }
+
+  #store(values: Stored): void {
+    this.#around.emit({ kind: "store", values });
+    for (const [key, json] of Object.entries(values))
       if (json === null) delete this.#stored[key];
       else this.#stored[key] = json;
   }

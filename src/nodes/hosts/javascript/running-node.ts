@@ -103,12 +103,15 @@ export class RunningNode {
       return {
         error: `a node changes an object in the module-level \`${variable}\`, which all nodes share; make that object in \`start\`, or keep it in the node`,
       };
-    const dump = await dumps.of(...this.#graph(harness.dump ? "dump" : "node"));
+    // Without a dump, the node is known by its inputs.
+    const dump = this.#env.isWriting
+      ? undefined
+      : await dumps.of(...this.#graph(harness.dump ? "dump" : "node"));
     return (
       this.trouble ?? {
         effects: this.#effects,
         observed: this.#observed as object,
-        dump: typeof dump === "string" ? dump : HIDDEN + dump.message,
+        ...(dump !== undefined && { dump: typeof dump === "string" ? dump : HIDDEN + dump.message }),
         ...(wire.lost.size > 0 && { lost: [...wire.lost] }),
       }
     );
@@ -153,7 +156,7 @@ export class RunningNode {
   }
 
   #handle(input: Exclude<Input, Start>): unknown {
-    const { harness } = this.#shared;
+    const { harness, wire } = this.#shared;
     const [node, { env }] = [this.#node, this.#env];
     switch (input.kind) {
       case "message":
@@ -162,6 +165,10 @@ export class RunningNode {
         if (harness.request === undefined)
           this.refuse("the model has requests, but the harness has no `request`");
         return harness.request(node, input.request, input.id, env);
+      case "job":
+        return this.#env.work(node, input.job, input.queue);
+      case "sendFailed":
+        return harness.sendFailed?.(node, wire.decode(input.message), input.peer, env);
       case "timer": {
         const { timers } = harness;
         if (timers === undefined) return env.fire();
@@ -189,7 +196,7 @@ export class RunningNode {
     }
     if (settled === undefined)
       this.trouble ??= {
-        error: `\`${name}\` does not finish; it must not await a timer, a message or real I/O`,
+        error: `\`${name}\` does not finish; it must not await a timer, a message, env.storeLater or real I/O`,
       };
     else if (settled.value === undefined) this.trouble ??= { error: `\`${name}\` returns nothing` };
     return settled?.value;
