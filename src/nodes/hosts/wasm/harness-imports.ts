@@ -1,4 +1,4 @@
-/** The functions that a harness imports from the module `muchado`. `harness/c/muchado.h` describes them. */
+/** The functions that a harness imports from the module `muchado`. The headers in `harness/c` describe them. */
 
 import { Halt } from "../../../compiled/trap.ts";
 import { lostInParsing, parseExactly } from "../exact-json.ts";
@@ -33,13 +33,21 @@ const VALUES: Imports = {
 };
 
 const EFFECTS: Imports = {
-  send(call, to, handle, text) {
-    const message = call.values.get(handle);
-    if (text === 0 && hasBytes(message))
+  send: (call, to, message, text) => cause(call, sending(call, to, message, text)),
+  try_send: (call, to, message, text) => cause(call, { ...sending(call, to, message, text), canFail: true }),
+  later(call, queue, handle, text) {
+    const { values } = call;
+    const job = values.get(handle);
+    if (text === 0 && hasBytes(job))
       throw new HostError(
-        "the harness sends bytes without a text: give one that says what the message means",
+        "the harness gives bytes as a job without a text: give one that says what the job is",
       );
-    cause(call, { kind: "send", to, message, ...(text !== 0 && { text: call.values.text(text) }) });
+    cause(call, {
+      kind: "job",
+      queue: values.text(queue),
+      job,
+      ...(text !== 0 && { text: values.text(text) }),
+    });
   },
   store: (call, key, value) =>
     cause(call, { kind: "store", values: { [call.values.text(key)]: call.values.get(value) } }),
@@ -74,6 +82,13 @@ export const HARNESS_IMPORTS: Imports = {
     throw new Halt(values.text(text));
   },
 };
+
+function sending({ values }: Call, to: number, handle: number, text: number): Effect & { kind: "send" } {
+  const message = values.get(handle);
+  if (text === 0 && hasBytes(message))
+    throw new HostError("the harness sends bytes without a text: give one that says what the message means");
+  return { kind: "send", to, message, ...(text !== 0 && { text: values.text(text) }) };
+}
 
 /** A handler with more effects is taken to loop. */
 const MAX_EFFECTS = 10_000;

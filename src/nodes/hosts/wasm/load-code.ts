@@ -25,10 +25,11 @@ export interface LoadedCode {
 export function loadCode(code: Code): LoadedCode {
   if (code instanceof Uint8Array) return { module: code, digest: codeDigest(code), files: [] };
   if (typeof code === "string" || "href" in code) return readModule(sourceAt(code));
-  const runtime = runtimeFor(code);
   try {
+    const files = sourceFiles(code);
+    const runtime = runtimeFor(code, files);
     const module = compileModule(code, runtime);
-    return { module, digest: codeDigest(code, runtime), files: sourceFiles(code) };
+    return { module, digest: codeDigest(code, runtime), files };
   } catch (error) {
     throw error instanceof CompileError ? new HostError(error.message) : error;
   }
@@ -56,6 +57,8 @@ export function isOfRust(module: Uint8Array): boolean {
 
 const FOLDER = "muchado-runtime";
 const UNITS = ["muchado", "muchado-allocator"];
+/** Only code that names this header gets it, since a digest covers the runtime, and checkpoints hold digests. */
+const LATER = "muchado-later.h";
 const OPTIONS = [
   `-I${FOLDER}`,
   // Otherwise the padding of a local struct carries old bytes of the stack into messages and the heap.
@@ -66,15 +69,18 @@ const OPTIONS = [
 /** @param file without its folder */
 export const isRuntimeFile = (file: string): boolean => UNITS.includes(file.replace(/\.c(pp)?$/, ""));
 
-function runtimeFor({ files }: Sources): Runtime {
+/** @param paths of the sources and their headers */
+function runtimeFor({ files, replace = [] }: Sources, paths: readonly string[]): Runtime {
   const isCpp = (file: string | URL): boolean => /\.(cc|cpp|cxx)$/.test(String(file));
   // One command compiles all files, and an option such as -std=c++20 is an error for a C file.
   const ending = files.every(isCpp) ? "cpp" : "c";
   const read = (file: string): string =>
     readFileSync(new URL(`../../../../../harness/c/${file}`, import.meta.url), "utf8");
   const units = UNITS.map((name) => [`${FOLDER}/${name}.${ending}`, read(`${name}.c`)] as const);
+  const texts = [...paths.map((path) => readFileSync(path, "utf8")), ...replace.map(({ by }) => by)];
+  const headers = ["muchado.h", ...(texts.some((text) => text.includes(LATER)) ? [LATER] : [])];
   return {
-    texts: Object.fromEntries([[`${FOLDER}/muchado.h`, read("muchado.h")], ...units]),
+    texts: Object.fromEntries([...headers.map((name) => [`${FOLDER}/${name}`, read(name)]), ...units]),
     command: [
       ...units.map(([file]) => file),
       ...OPTIONS,

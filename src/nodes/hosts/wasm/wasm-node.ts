@@ -20,6 +20,8 @@ export interface WasmState extends ExternalState {
 }
 
 const FINGERPRINT = "muchado_on_fingerprint";
+/** The handlers that are not named after their inputs. */
+const HANDLERS: { readonly [kind: string]: string } = { job: "work", sendFailed: "send_failed" };
 /** A call into the host takes far longer than a round of a loop, so these calls have a limit of their own. */
 const ROUNDS_PER_HOST_CALL = 100;
 
@@ -121,7 +123,7 @@ export class WasmNode {
   }
 
   #require(kind: Input["kind"]): string {
-    const handler = `muchado_on_${kind}`;
+    const handler = `muchado_on_${HANDLERS[kind] ?? kind}`;
     if (!this.#sandbox.exports(handler)) throw new HostError(`the harness does not define ${handler}`);
     return handler;
   }
@@ -163,5 +165,9 @@ function argumentsOf(input: Input, values: Values): number[] {
       return [values.add(input.name)];
     case "request":
       return [input.id, values.add(input.request)];
+    case "job":
+      return [values.add(input.queue), values.add(input.job)];
+    case "sendFailed":
+      return [input.peer, values.add(input.message)];
   }
 }

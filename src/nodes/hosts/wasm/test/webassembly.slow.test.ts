@@ -37,6 +37,31 @@ const outcomeOf = (...timers: string[]) =>
 const told = (...timers: string[]): unknown[] =>
   outcomeOf(...timers).effects.map((effect) => effect.kind === "answer" && effect.result);
 
+describe("with muchado-later.h", () => {
+  const host = webassembly({ code: { files: [fixture("later.c")] } });
+  const job: Input = { kind: "job", queue: "disk", job: 7 };
+
+  test("a node hands out a job, and does it later", () => {
+    expect(host.run([START, { kind: "message", from: 1, message: 7 }])).toHaveProperty("effects", [job]);
+    expect(host.run([START, job])).toHaveProperty("effects", [
+      { kind: "store", values: { last: 7 } },
+      { kind: "send", to: 1, message: 7, text: "stored", canFail: true },
+    ]);
+  });
+
+  test("a node hears of a send that has failed", () => {
+    expect(host.run([START, { kind: "sendFailed", peer: 1, message: 7 }])).toHaveProperty("effects", [
+      { kind: "answer", id: 1, result: 7 },
+    ]);
+  });
+
+  test("a job of bytes needs a text, and any job a handler", () => {
+    const bytes: Input = { kind: "message", from: 1, message: { $bytes: "00" } };
+    expect(() => host.run([START, bytes])).toThrow("bytes as a job without a text");
+    expect(() => corners.run([START, job])).toThrow("does not define muchado_on_work");
+  });
+});
+
 describe("the state of a node", () => {
   test.for(["churn", "printf", "puts", "random", "litter and pad"])("keeps no trace of %s", (name) => {
     expect(outcomeOf(name)).not.toHaveProperty("failure");
