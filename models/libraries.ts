@@ -7,10 +7,14 @@ import { mutants as etcdRaftMutants } from "./libraries/etcd-raft-mutants.ts";
 import liferaft from "./libraries/liferaft.ts";
 import multiPaxosWasm from "./libraries/multi-paxos-wasm/multi-paxos-wasm.ts";
 import { mutants as multiPaxosWasmMutants } from "./libraries/multi-paxos-wasm/mutants.ts";
+import { mutants as raftJsMutants } from "./libraries/raft-js/mutants.ts";
+import raftJs from "./libraries/raft-js/raft-js.ts";
 import raftRs from "./libraries/raft-rs.ts";
 
 const entries: readonly CatalogEntry[] = [
   entry("protocol", liferaft, "libraries/liferaft", []),
+  entry("protocol", raftJs, "libraries/raft-js/raft-js", []),
+  ...mutantsOf(raftJsMutants, "libraries/raft-js/mutants"),
   entry("protocol", etcdRaft, "libraries/etcd-raft", []),
   ...mutantsOf(etcdRaftMutants, "libraries/etcd-raft-mutants"),
   entry("protocol", multiPaxosWasm, "libraries/multi-paxos-wasm/multi-paxos-wasm", []),

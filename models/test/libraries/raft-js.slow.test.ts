@@ -1,0 +1,34 @@
+import { describe, expect, test } from "vitest";
+import { folder, muchado } from "../../../src/cli/test/fixtures/command.ts";
+import type { PinnedRun } from "../../../src/index.ts";
+import { sliceOf } from "../../../src/test/fixtures/length.ts";
+import { mutants } from "../../libraries/raft-js/mutants.ts";
+
+/** The command drops ignored messages, which these searches need. */
+function check(target: string, { bounds = {}, faults = {} }: PinnedRun) {
+  const flags = (flag: string, values: object): string[] =>
+    Object.entries(values).flatMap(([name, value]) => [flag, `${name}=${value}`]);
+  const words = ["check", target, ...flags("--bound", bounds), ...flags("--faults", faults)];
+  return muchado([...words, "--workers", "1"], { cwd: folder() });
+}
+
+describe.each(sliceOf(mutants, mutants.length))("$model.name", ({ model, at }) => {
+  const isOnlyStuck = at.bounds!.recovers === 1;
+
+  test(isOnlyStuck ? "is stuck, and safe" : "is unsafe", async () => {
+    const { stdout } = await check(model.name, at);
+    expect(stdout).toMatch(/^violated /);
+    expect(/^ {2}recovers: /m.test(stdout)).toBe(isOnlyStuck);
+    if (isOnlyStuck) {
+      const safety = await check(model.name, { ...at, bounds: { ...at.bounds, recovers: 0 } });
+      expect(safety.stdout).toMatch(/^holds /);
+    }
+  });
+
+  test("holds at the same bounds without its defect", async () => {
+    expect(await check("raft-js", at)).toMatchObject({
+      exitCode: 0,
+      stdout: expect.stringMatching(/^holds /),
+    });
+  });
+});
