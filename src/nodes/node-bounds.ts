@@ -2,11 +2,14 @@
 
 import type { Bound } from "../model/model.ts";
 import { noField, show } from "../schema/drafts/errors.ts";
-import { BUILT_IN_PROPERTIES, type Budget, type NodeOptions } from "./node-options.ts";
+import { BUILT_IN_PROPERTIES, type Budget, type ByBounds, type NodeOptions } from "./node-options.ts";
 
 const OPTIONS: readonly (keyof NodeOptions)[] = [
   ...(["name", "about", "theorem", "expected", "host", "nodes", "timers", "request", "requests"] as const),
   ...([
+    "queues",
+    "sendFailed",
+    "recovery",
     "object",
     "network",
     "faults",
@@ -30,6 +33,7 @@ const NETWORKS = ["bags", "messages", "channels"];
 /** The names of the other actions, faults and bounds. */
 const TAKEN = ["receive", "request", "restart", "nodes", ...FAULTS];
 
+const NAME = /^[a-z]\w*$/i;
 const [MAX_NODES, MAX_TIMERS, MAX_BUDGET] = [16, 16, 255];
 
 /** @throws TypeError */
@@ -50,7 +54,11 @@ export function checkOptions(options: NodeOptions): void {
   for (const [option, example] of Object.entries(FUNCTIONS))
     if (typeof (options[option as keyof NodeOptions] ?? (() => {})) !== "function")
       refuse(`${option} must be a function, as in ${example}`);
-  if (options.request === undefined && (options.requests ?? options.object) !== undefined)
+  if (
+    options.request === undefined &&
+    options.recovery === undefined &&
+    (options.requests ?? options.object) !== undefined
+  )
     refuse("no client makes a request: say how many with `request: 1`");
   if (!NETWORKS.includes(network)) refuse(`network is ${show(network)}: write one of ${NETWORKS.join(", ")}`);
   if (network === "messages" && (faults.duplicate || faults.lose))
@@ -60,8 +68,12 @@ export function checkOptions(options: NodeOptions): void {
   if (Array.isArray(timers)) refuse("timers is a list: give each timer its budget, as in { election: 2 }");
   if (Object.keys(timers).length > MAX_TIMERS) refuse(`it has more than ${MAX_TIMERS} timers`);
   for (const timer of Object.keys(timers)) {
-    if (!/^[a-z]\w*$/i.test(timer)) refuse(`the timer ${show(timer)} needs a name of letters, digits and _`);
-    if (TAKEN.includes(timer) || timer in bounds)
+    if (!NAME.test(timer)) refuse(`the timer ${show(timer)} needs a name of letters, digits and _`);
+    if (
+      TAKEN.includes(timer) ||
+      timer in bounds ||
+      (timer === "sendFailed" && options.sendFailed !== undefined)
+    )
       refuse(`the name of the timer ${timer} is taken: rename it`);
   }
   for (const [bound, { default: value, min, max }] of Object.entries(boundsOf(options)))
@@ -69,7 +81,7 @@ export function checkOptions(options: NodeOptions): void {
       refuse(`${bound} is ${show(value)}: write a whole number in ${min}..${max}`);
 }
 
-export function boundsOf({ nodes = 3, timers = {}, request, bounds }: NodeOptions): {
+export function boundsOf({ nodes = 3, timers = {}, request, sendFailed, bounds }: NodeOptions): {
   [name: string]: Bound;
 } {
   const boundOf = (budget: Budget, rest: Omit<Bound, "default">): Bound => ({
@@ -86,6 +98,26 @@ export function boundsOf({ nodes = 3, timers = {}, request, bounds }: NodeOption
     nodes: boundOf(nodes, { min: 1, max: MAX_NODES, about: "nodes" }),
     ...Object.fromEntries(ofTimers),
     ...(request !== undefined && { request: budgetOf(request, "how many requests clients make") }),
+    ...(sendFailed !== undefined && {
+      sendFailed: budgetOf(sendFailed, "how often a send is reported as failed"),
+    }),
     ...bounds,
   };
+}
+
+export const atBounds = <T>(option: ByBounds<T>, bounds: { readonly [name: string]: number }): T =>
+  typeof option === "function" ? (option as (bounds: object) => T)(bounds) : option;
+
+/** @throws TypeError */
+export function queuesOf(options: NodeOptions, bounds: { readonly [name: string]: number }): string[] {
+  const { name, timers = {} } = options;
+  const queues = atBounds(options.queues, bounds) ?? [];
+  if (!Array.isArray(queues)) throw new TypeError(`${name}: queues must be a list of names, as in ["disk"]`);
+  for (const queue of queues) {
+    if (typeof queue !== "string" || !NAME.test(queue))
+      throw new TypeError(`${name}: the queue ${show(queue)} needs a name of letters, digits and _`);
+    if ([...TAKEN, "sendFailed", ...Object.keys(timers)].includes(queue))
+      throw new TypeError(`${name}: the name of the queue ${queue} is taken: rename it`);
+  }
+  return [...new Set(queues)];
 }

@@ -12,8 +12,8 @@ import {
 } from "../model/model.ts";
 import { packedSteps } from "../model/packed-steps.ts";
 import { isOfRuns, type Property } from "../model/property.ts";
+import { majorityOf } from "../refine/members.ts";
 import type { Observation } from "../refine/observation.ts";
-import { majorityOf } from "../refine/observed-commits.ts";
 import { drawObserved, observerProperties, observerType, unlessObjected } from "../refine/observer-parts.ts";
 import { entry } from "../schema/plain/entry.ts";
 import { asJson } from "../schema/plain/json.ts";
@@ -24,8 +24,10 @@ import { UnreadFields } from "./calls/unread-fields.ts";
 import { type Delivery, deliveryType, type Local, LocalType, MAX_VALUES } from "./calls/values.ts";
 import { ANY_FIELD, fieldsReadBy } from "./fields-read.ts";
 import { DUMP_IS_WHOLE, type Host } from "./hosts/host.ts";
-import { boundsOf, checkOptions } from "./node-bounds.ts";
+import { atBounds, boundsOf, checkOptions, queuesOf } from "./node-bounds.ts";
 import type { NodeOptions } from "./node-options.ts";
+import { planOf, recoveryAssumption } from "./recovery/plan.ts";
+import { RecoveryTest } from "./recovery/recovery-test.ts";
 import { RunningNodes } from "./running-nodes.ts";
 import type { World } from "./steps/cluster.ts";
 import { areLinearizable, requestsType } from "./steps/requests.ts";
@@ -71,15 +73,17 @@ function nodeSystem(options: NodeOptions, host: Host, bounds: Bounds, budgets: B
   );
   const words = vocabulary as Vocabulary<Draft>;
   const own = options.properties?.(words as never, bounds) as Properties | undefined;
-  const builtIn = builtInProperties(options, words, bounds);
+  const plan = planOf(options, bounds);
+  const recovery = plan && new RecoveryTest(() => nodes.calls, plan);
+  const builtIn = builtInProperties(options, { words, bounds, recovery });
   const properties = { ...builtIn, ...own };
   const replaced = Object.keys(own ?? {}).filter((name) => name in builtIn);
   const read = fieldsReadBy(own ?? {});
   const world = worldOf(options, { bounds, budgets, properties, read }, inputs);
   const comparesEntries = COMPARING_ENTRIES.some((name) => name in properties);
   const unread = comparesEntries ? new UnreadFields(world.requests.flat()) : undefined;
-  const nodes = new RunningNodes(
-    { host, count: bounds.nodes!, settings, locals, inputs, unread },
+  const nodes: RunningNodes = new RunningNodes(
+    { host, count: bounds.nodes!, settings, queues: world.queues, locals, inputs, unread },
     world,
     own && ((seen) => satisfiedBy(own, seen)),
   );
@@ -95,6 +99,7 @@ function nodeSystem(options: NodeOptions, host: Host, bounds: Bounds, budgets: B
     OBSERVED_BETWEEN_CALLS,
     ...OF_NETWORK[world.network],
     ...(world.canCrash ? [STORES_LAST] : []),
+    ...(plan && "recovers" in builtIn ? [recoveryAssumption(plan)] : []),
     ...(world.requests.length > 0 ? [REQUESTS_IN_ORDER] : []),
     ...(isAboutProgress(properties) ? [ALL_GOES_ON] : []),
     ...(read.has(ANY_FIELD) && !world.isEveryMessageDue ? [NETWORK_UNREAD] : []),
@@ -211,12 +216,16 @@ function worldOf(
 ): World {
   const { bounds, properties, read } = run;
   const { network = "bags", timers = {}, requests = (id) => [`r${id}`] } = options;
-  const budgets = [...Object.keys(timers), "request"].map((name) => [name, bounds[name] ?? 0] as const);
+  const hasFailingSends = options.sendFailed !== undefined;
+  const names = [...Object.keys(timers), ...(hasFailingSends ? ["sendFailed"] : []), "request"];
+  const budgets = names.map((name) => [name, bounds[name] ?? 0] as const);
   return {
     network,
+    queues: queuesOf(options, bounds),
+    hasFailingSends,
     budgets: budgets.filter(([, most]) => most > 0),
     requests: Array.from({ length: bounds.request ?? 0 }, (_, i) => {
-      const choices = asJson(requests(i + 1), `requests(${i + 1})`);
+      const choices = asJson(requests(i + 1, bounds), `requests(${i + 1})`);
       if (!Array.isArray(choices))
         throw new TypeError("requests must return a list of what a client may ask");
       return choices;
@@ -224,9 +233,9 @@ function worldOf(
     canCrash: (run.budgets.crash ?? 0) > 0,
     isEveryMessageDue: isAboutProgress(properties) || network === "channels" || read.has("network"),
     isEveryRequestSeen: [...read].some((name) => name !== "nodes"),
-    quorum: (options.quorum ?? majorityOf)(bounds.nodes!),
+    quorum: options.quorum ?? majorityOf,
     reaccepts: options.reaccepts === true,
-    isSymmetric: options.symmetric === true,
+    isSymmetric: atBounds(options.symmetric, bounds) === true,
     types: {
       inbox: new InboxType(inputs, { capacity: MAX_VALUES, isSet: network === "messages" }),
       ado: observerType(MAX_VALUES),
@@ -235,7 +244,15 @@ function worldOf(
   };
 }
 
-function builtInProperties(options: NodeOptions, words: Vocabulary<Draft>, bounds: Bounds): Properties {
+function builtInProperties(
+  options: NodeOptions,
+  run: {
+    readonly words: Vocabulary<Draft>;
+    readonly bounds: Bounds;
+    readonly recovery: RecoveryTest | undefined;
+  },
+): Properties {
+  const { words, bounds, recovery } = run;
   const { object, without = [] } = options;
   const hasRequests = (bounds.request ?? 0) > 0;
   const builtIn = {
@@ -247,6 +264,7 @@ function builtInProperties(options: NodeOptions, words: Vocabulary<Draft>, bound
         linearizable: words.always((s) => areLinearizable(s.requests, object)),
         answered: words.sometimes((s) => s.requests.some(({ results }) => results.length > 0)),
       }),
+    ...(recovery && { recovers: words.always((s) => recovery.answerFor(s)) }),
   };
   const kept = Object.entries(builtIn).filter(([name]) => !(without as readonly string[]).includes(name));
   return Object.fromEntries(kept);

@@ -12,6 +12,19 @@ type Bounds = { readonly [name: string]: number };
 /** How often an input can come in a run, at all nodes together: the default, or the defaults for searches and random runs. */
 export type Budget = number | { readonly default: number; readonly simulated: number };
 
+/** A value, or a function that gives it for the bounds of a run. */
+export type ByBounds<T> = T | ((bounds: Bounds) => T);
+
+/** What the property `recovers` must know. Its timers fire in its test even if their bounds are 0. */
+export interface Recovery {
+  /** The timers of a node that hears no leader. */
+  readonly elects: string | readonly string[];
+  /** The timers of a leader. */
+  readonly keepsAlive: string | readonly string[];
+  /** A request that a leader appends to its log; the first of `requests(id)` unless given. */
+  readonly request?: (id: number) => Json;
+}
+
 /** The options of `nodeModel`. */
 export interface NodeOptions<Observed extends Observation = Observation> {
   readonly name: string;
@@ -27,10 +40,16 @@ export interface NodeOptions<Observed extends Observation = Observation> {
   readonly nodes?: Budget;
   /** The timers by name. Each becomes an action and a bound. */
   readonly timers?: { readonly [name: string]: Budget };
+  /** The queues to which nodes hand jobs, such as `disk`. Each becomes an action. */
+  readonly queues?: ByBounds<readonly string[]>;
+  /** The default of the bound `sendFailed`: how often a node is told that a send has failed. */
+  readonly sendFailed?: Budget;
+  /** Adds the property `recovers`. */
+  readonly recovery?: ByBounds<Recovery | undefined>;
   /** The default of the bound `request`. Without it, no client makes a request. */
   readonly request?: Budget;
   /** What the client of request `id` may ask; by default the text `r1`, `r2` and so on. */
-  readonly requests?: (id: number) => readonly Json[];
+  readonly requests?: (id: number, bounds: Bounds) => readonly Json[];
   /** The object that the nodes implement. Requests are then `[method, ...arguments]`, and answers must be linearizable. */
   // biome-ignore lint/suspicious/noExplicitAny: only the object looks into its states
   readonly object?: SequentialObject<any>;
@@ -52,8 +71,8 @@ export interface NodeOptions<Observed extends Observation = Observation> {
   /** Values that each node gets when it starts. */
   readonly settings?: (bounds: Bounds) => { readonly [name: string]: Json };
   /** Declares that the nodes differ only in their numbers. The first timer of a run then fires at the first node. */
-  readonly symmetric?: boolean;
-  /** How many nodes must hold a committed entry; a majority unless given. */
+  readonly symmetric?: ByBounds<boolean>;
+  /** How many of so many voters must hold a committed entry; a majority unless given. */
   readonly quorum?: (nodes: number) => number;
   /** Whether a new leader has the entries that it adopts accepted anew, as in Paxos, and so may commit them without one of its own. */
   readonly reaccepts?: boolean;
@@ -76,6 +95,7 @@ export const BUILT_IN_PROPERTIES = [
   "refines-ado",
   "linearizable",
   "answered",
+  "recovers",
 ] as const;
 
 /** What properties can read. */

@@ -1,5 +1,6 @@
 /** `muchado/nodes`: checks code that was not written for Muchado, by running each node as a black box. */
 
+export type { Members } from "../refine/members.ts";
 export type { Entry, Observation } from "../refine/observation.ts";
 export {
   type Effect,
@@ -18,5 +19,5 @@ export { type ProgramOptions, program } from "./hosts/process/program.ts";
 export { type RustProgramOptions, rustProgram } from "./hosts/rust-program.ts";
 export { type WebAssemblyOptions, webassembly } from "./hosts/wasm/webassembly.ts";
 export { nodeModel } from "./node-model.ts";
-export type { Budget, NodeOptions, NodeState } from "./node-options.ts";
+export type { Budget, ByBounds, NodeOptions, NodeState, Recovery } from "./node-options.ts";
 export type { Request } from "./steps/requests.ts";

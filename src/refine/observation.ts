@@ -1,8 +1,9 @@
 /** What a harness or a model tells about one node. Muchado derives the ADO from these observations alone. */
 
 import type { Method } from "../ado/ado-r.ts";
-import { show } from "../schema/drafts/errors.ts";
+import { noField, show } from "../schema/drafts/errors.ts";
 import { nearestTo } from "../schema/plain/suggestion.ts";
+import { type Members, membersOf } from "./members.ts";
 
 /** A node as its own code sees it. All fields are optional, and further fields show in traces and properties. */
 export interface Observation {
@@ -17,6 +18,8 @@ export interface Observation {
   readonly committed?: number;
   /** How many entries it has applied; or the values that its state machine has got, in order and without no-ops. */
   readonly applied?: number | readonly Method[];
+  /** The configuration on which it acts, if members can change or some nodes have no vote. */
+  readonly members?: Members;
 }
 
 /** An entry of a node's replicated log. */
@@ -31,7 +34,7 @@ export interface Entry {
  * Validates an observation, because harnesses are written in any language. A `null` field counts as absent.
  * @throws TypeError naming the field that does not fit {@link Observation}
  */
-export function asObservation(given: unknown): Observation {
+export function asObservation(given: unknown, nodes: number): Observation {
   if (typeof given !== "object" || given === null || Array.isArray(given))
     refuse("the observation", given, "an object such as { term: 1, leads: false }");
   const fields = given as { readonly [name: string]: unknown };
@@ -49,7 +52,28 @@ export function asObservation(given: unknown): Observation {
   const own = Object.entries(fields).filter(([name]) => !OBSERVED.includes(name));
   for (const [name, value] of own) refuseNearMiss(name, value, fields);
   const known = Object.entries({ term, leads, log: entries, compacted, committed, applied });
-  return Object.fromEntries([...known, ...own].filter(([, value]) => value !== undefined));
+  const seen = Object.fromEntries([...known, ...own].filter(([, value]) => value !== undefined));
+  const members = membersOf(fields);
+  return members === undefined ? seen : { ...seen, members: asMembers(members, nodes) };
+}
+
+const ROLES = ["voters", "outgoing", "learners"];
+
+/** Sorts each list, and leaves out the empty ones but `voters`. */
+function asMembers(given: Members, nodes: number): Members {
+  const stray = Object.keys(given).find((name) => !ROLES.includes(name));
+  if (stray !== undefined) throw noField("the observation", stray, "members", ROLES);
+  const lists = ROLES.map((role) => {
+    const list: unknown = given[role as keyof Members] ?? [];
+    if (!Array.isArray(list) || !list.every((node) => Number.isInteger(node) && node >= 0 && node < nodes))
+      refuse(
+        `the observed members.${role}`,
+        list,
+        `a list of nodes, which are numbered from 0 to ${nodes - 1}`,
+      );
+    return [role, [...new Set<number>(list)].sort((a, b) => a - b)] as const;
+  });
+  return { voters: [], ...Object.fromEntries(lists.filter(([, list]) => list.length > 0)) };
 }
 
 const OBSERVED = ["term", "leads", "log", "compacted", "committed", "applied"];

@@ -2,6 +2,7 @@
 
 import { type Method, showMethod, showOwner } from "../ado/ado-r.ts";
 import { isSameData } from "../schema/plain/same.ts";
+import { isQuorum, showMembers } from "./members.ts";
 import type { Entry, Observation } from "./observation.ts";
 import { type Observed, objecting, showEntries, showEntry } from "./observed.ts";
 
@@ -54,23 +55,43 @@ function firstDifference<T>(a: readonly T[], b: readonly T[]): number {
   return a.findIndex((item, i) => i < b.length && !isSameData(item, b[i]));
 }
 
-export const majorityOf = (nodes: number): number => Math.floor(nodes / 2) + 1;
-
 /** Whether a node holds the committed entries. One that cannot be observed, because it is down, counts as one that does. */
 export function holdsLog(seen: Observation | undefined, committed: readonly Entry[]): boolean {
   const { log = [], compacted = 0 } = seen ?? {};
   return seen === undefined || committed.slice(compacted).every((entry, i) => isSameData(entry, log[i]));
 }
 
-/** Objects unless a quorum of the nodes holds the committed entries. */
+/**
+ * @param holds by node, whether it holds the committed entries
+ * @param quorum how many of so many voters must hold them
+ */
+export function isHeldByQuorum(
+  { committed, committedBy }: Observed,
+  holds: readonly boolean[],
+  quorum: (voters: number) => number,
+): boolean {
+  const configurations = committedBy ?? [{ voters: [...holds.keys()] }];
+  return (
+    committed.length === 0 || configurations.some((one) => isQuorum(one, (node) => holds[node]!, quorum))
+  );
+}
+
+/** Objects unless a quorum holds the committed entries. */
 export function withQuorumChecked(
   observed: Observed,
   nodes: readonly (Observation | undefined)[],
-  quorum: number,
+  quorum: (voters: number) => number,
 ): Observed {
-  const { committed } = observed;
-  const holders = nodes.flatMap((seen, node) => (holdsLog(seen, committed) ? showOwner(node) : []));
-  if (holders.length >= quorum || committed.length === 0) return observed;
+  const { committed, committedBy } = observed;
+  const holds = nodes.map((seen) => holdsLog(seen, committed));
+  if (isHeldByQuorum(observed, holds, quorum)) return observed;
+  const holders = holds.flatMap((isHolder, node) => (isHolder ? showOwner(node) : []));
   const held = holders.length === 0 ? "no node holds it" : `it is held only by ${holders.join(" and ")}`;
-  return objecting(observed, "committed-on-quorum", `${showEntries(committed)} is committed, but ${held}`);
+  const among =
+    committedBy === undefined ? "" : ` among the voters ${committedBy.map(showMembers).join(" or ")}`;
+  return objecting(
+    observed,
+    "committed-on-quorum",
+    `${showEntries(committed)} is committed${among}, but ${held}`,
+  );
 }

@@ -1,6 +1,7 @@
 /** What the observer remembers of a run. It is a value, and a field of the state. */
 
 import { type AdoR, type Method, showMethod } from "../ado/ado-r.ts";
+import type { Members } from "./members.ts";
 import type { Entry } from "./observation.ts";
 
 export interface Observed {
@@ -13,6 +14,12 @@ export interface Observed {
   readonly heldByAll?: number;
   /** The longest list of applied values, from nodes that show no log. */
   readonly applied: readonly Method[];
+  /** By node, the voters on which it has last acted. This and the next two are absent unless members are observed. */
+  readonly configurations?: readonly (Members | null)[];
+  /** The latest commit needs a quorum of one of these: a step can both commit and change the voters, in either order. */
+  readonly committedBy?: readonly Members[];
+  /** The entries that have changed their leaders' voters, and are not committed. */
+  readonly changes?: readonly { readonly term: number; readonly index: number }[];
   /** Why the last step violates a property, by the property's name. */
   readonly wrong: Objections;
 }

@@ -1,9 +1,11 @@
 /** Derives the ADO from observations of nodes, so that nobody has to keep history variables. */
 
 import { roundAt, showOwner } from "../ado/ado-r.ts";
+import { membersOf } from "./members.ts";
 import type { Entry, Observation } from "./observation.ts";
 import { type Objections, type Observed, objecting, showEntries } from "./observed.ts";
 import { disagreeing, withApplied, withCommitted } from "./observed-commits.ts";
+import { withMembers } from "./observed-members.ts";
 import { entriesTo, type Holder, isBranch, lead, push } from "./observed-rounds.ts";
 
 /** What the observer learns in a step. */
@@ -44,6 +46,9 @@ function observeNode(before: Observed, node: number, seen: Observation, context:
   const count = Math.max(compacted, seen.committed ?? (typeof applied === "number" ? applied : 0));
   let observed = push(seen.leads ? lead(before, holder) : before, holder, count);
   observed = withCommitted(observed, node, log.slice(0, count));
+  const members = membersOf(seen);
+  if (members)
+    observed = withMembers(before, observed, { node, term, log, leads: seen.leads ?? false, members });
   if (!isBranch(observed.rounds, log))
     observed = objecting(
       observed,

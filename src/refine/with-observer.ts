@@ -12,9 +12,10 @@ import { requireArity } from "../schema/drafts/callbacks.ts";
 import { entry } from "../schema/plain/entry.ts";
 import { asJson } from "../schema/plain/json.ts";
 import type { NodeType } from "../schema/types/values.ts";
+import { majorityOf } from "./members.ts";
 import { asObservation, type Observation } from "./observation.ts";
 import type { Observed } from "./observed.ts";
-import { holdsLog, majorityOf, withQuorumChecked } from "./observed-commits.ts";
+import { holdsLog, withQuorumChecked } from "./observed-commits.ts";
 import { mayBeExcused, observe } from "./observer.ts";
 import { drawObserved, type HasObserver, observerProperties, observerType } from "./observer-parts.ts";
 
@@ -52,7 +53,7 @@ export function withObserver<D, Choices>(
     throw new RangeError("the observer needs the field ado: rename yours");
   const seenIn = (state: D): Observation[] => nodes.values().map((node) => options.observe(state, node));
   const observations = (state: D): Observation[] =>
-    asJson(seenIn(state), "the observations").map(asObservation);
+    asJson(seenIn(state), "the observations").map((seen) => asObservation(seen, nodes.size));
   const ado = observerType(MAX_TREES);
   const known = new Map<string, Observed>();
 
@@ -60,7 +61,11 @@ export function withObserver<D, Choices>(
     if (known.size > MAX_KEPT) known.clear();
     const [before, seen] = [state.ado, observations(state)];
     state.ado = entry(known, JSON.stringify([before, seen]), () =>
-      withQuorumChecked(observeAll(asJson(before, "ado"), seen), seen, quorum),
+      withQuorumChecked(
+        observeAll(asJson(before, "ado"), seen),
+        seen,
+        (voters) => options.quorum ?? majorityOf(voters),
+      ),
     );
   }
 

@@ -9,7 +9,7 @@
 import { entry } from "../../schema/plain/entry.ts";
 import { isSame } from "../../schema/plain/same.ts";
 import { DictionaryFull, type InternedType } from "../../schema/types/interned.ts";
-import type { Effect, Host, HostError, Json, Stored } from "../hosts/host.ts";
+import { type Effect, type Host, HostError, type Json, type Stored } from "../hosts/host.ts";
 import { checkedRun } from "./checked-run.ts";
 import { explain } from "./mismatch.ts";
 import { type NumberedOutcome, outcomeOf } from "./outcome.ts";
@@ -35,6 +35,7 @@ export interface Nodes {
   readonly host: Host;
   readonly count: number;
   readonly settings: { readonly [name: string]: Json };
+  readonly queues: readonly string[];
   readonly locals: LocalType;
   readonly inputs: InternedType<Delivery>;
   /** Absent if no property compares log entries. */
@@ -191,8 +192,13 @@ export class Calls {
   }
 
   #make(local: number, input: number): Call {
-    const { locals, inputs } = this.nodes;
+    const { locals, inputs, queues } = this.nodes;
     const { next, effects } = this.#run(local, this.historyOf(local), input);
+    for (const effect of effects)
+      if (effect.kind === "job" && !queues.includes(effect.queue))
+        throw new HostError(
+          `a node has a job for a queue that the model lacks: give it queues: ${JSON.stringify([...queues, effect.queue])}`,
+        );
     const numbered = effects.map((effect) => (effect.kind === "message" ? numberIn(inputs, effect) : effect));
     return { local, input, next: numberIn(locals, next), effects: numbered };
   }

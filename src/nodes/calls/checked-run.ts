@@ -34,7 +34,7 @@ export function checkedRun(host: Host, inputs: readonly Input[], nodes: number):
     const given = sortedKeys((observed ?? {}) as Json);
     return {
       effects: (effects ?? []).map((effect) => asEffect(effect, nodes)),
-      observed: asObservation(given),
+      observed: asObservation(given, nodes),
       digest: typeof dump === "string" ? sha256Of(dump) : undefined,
       ...(lost && { lost: lost.map(String) }),
       ...unreadIn(given as { readonly log?: readonly Unread[] | null }),
@@ -54,12 +54,24 @@ export const sha256Of = (text: string): string => createHash("sha256").update(te
 function asEffect(effect: Effect, nodes: number): Effect {
   switch (effect?.kind) {
     case "send": {
-      const { to, message = null, text } = effect;
+      const { to, message = null, text, canFail } = effect;
       if (!Number.isInteger(to) || to < 0 || to >= nodes)
         throw new TypeError(
           `it sends to node ${show(to)}, but the nodes are numbered from 0 to ${nodes - 1}`,
         );
-      return { kind: "send", to, message, ...(text && { text: String(text) }) };
+      return {
+        kind: "send",
+        to,
+        message,
+        ...(text && { text: String(text) }),
+        ...(canFail && { canFail: true }),
+      };
+    }
+    case "job": {
+      const { queue, job = null, text } = effect;
+      if (typeof queue !== "string")
+        throw new TypeError(`the queue of a job is ${show(queue)}, and must be a name`);
+      return { kind: "job", queue, job, ...(text && { text: String(text) }) };
     }
     case "store": {
       const { values } = effect;
@@ -72,7 +84,9 @@ function asEffect(effect: Effect, nodes: number): Effect {
         throw new TypeError(`it answers ${show(effect.id)}, which is no id of a request`);
       return { kind: "answer", id: effect.id, result: sortedKeys(effect.result ?? null) };
     default:
-      throw new TypeError(`${show(effect)} is no effect: its kind must be "send", "store" or "answer"`);
+      throw new TypeError(
+        `${show(effect)} is no effect: its kind must be "send", "store", "answer" or "job"`,
+      );
   }
 }
 

@@ -3,6 +3,7 @@
 import { isSame } from "../../schema/plain/same.ts";
 import type { Effect, Input, Json, Stored } from "../hosts/host.ts";
 import { type Result, sha256Of } from "./checked-run.ts";
+import { openAfter } from "./open-inputs.ts";
 import type { Delivery, Local } from "./values.ts";
 
 /** A send is the input of its receiver. */
@@ -18,7 +19,7 @@ export function outcomeOf({ _host: before }: Local, input: Input, result: Result
   let { stored } = before;
   const effects = result.effects.flatMap((effect): NumberedOutcome["effects"] => {
     if (effect.kind === "send") {
-      const { kind: _kind, ...sent } = effect;
+      const { kind: _kind, canFail: _canFail, ...sent } = effect;
       return [{ kind: "message", from: node, ...sent }];
     }
     const was = stored;
@@ -27,7 +28,9 @@ export function outcomeOf({ _host: before }: Local, input: Input, result: Result
     return effect.kind === "store" && isSame(was, stored) ? [] : [effect];
   });
   const identity = result.digest ?? sha256Of((before.identity ?? "") + JSON.stringify(input));
-  return { next: { ...result.observed, _host: { node, stored, identity } }, effects };
+  const open = openAfter(before.open ?? [], input, result.effects);
+  const _host = { node, stored, identity, ...(open.length > 0 && { open }) };
+  return { next: { ...result.observed, _host }, effects };
 }
 
 /** What is stored after some effects. */

@@ -1,12 +1,14 @@
 /** The values that a system of black-box nodes numbers as they appear, and how traces print them. */
 
 import { showMethod, showOwner } from "../../ado/ado-r.ts";
+import { membersOf, showMembers } from "../../refine/members.ts";
 import type { Observation } from "../../refine/observation.ts";
 import { showEntries } from "../../refine/observed.ts";
 import type { Scalar } from "../../schema/drafts/type.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import { InternedType } from "../../schema/types/interned.ts";
 import type { Input, Json, Stored } from "../hosts/host.ts";
+import type { OpenInput } from "./open-inputs.ts";
 
 /** The most different values of each kind in a run. */
 export const MAX_VALUES = 2 ** 24;
@@ -21,6 +23,8 @@ export interface Machine {
   /** SHA-256 of its dump, or of its inputs so far. */
   readonly identity?: string;
   readonly failure?: string;
+  /** Absent if nothing is open. */
+  readonly open?: readonly OpenInput[];
 }
 
 /** An input of a node. One that travels through the network names its receiver. */
@@ -58,18 +62,11 @@ export const deliveryType = (): InternedType<Delivery> =>
   new InternedType<Delivery>({ kind: "timer", name: "" }, MAX_VALUES, printDelivery);
 
 /** What the observer sees of a node; `undefined` if it is down or has failed. */
-export function observationOf({
-  term,
-  leads,
-  log,
-  compacted,
-  committed,
-  applied,
-  _host,
-}: Local): Observation | undefined {
-  return _host.identity === undefined
-    ? undefined
-    : ({ term, leads, log, compacted, committed, applied } as Observation);
+export function observationOf(local: Local): Observation | undefined {
+  if (local._host.identity === undefined) return undefined;
+  const { term, leads, log, compacted, committed, applied } = local;
+  const members = membersOf(local);
+  return { term, leads, log, compacted, committed, applied, ...(members && { members }) } as Observation;
 }
 
 const asInputs = new WeakMap<Delivery, Input>();
@@ -83,16 +80,22 @@ export function asInput(delivery: Delivery): Input {
 }
 
 /** `term 2; leads; log [2:no-op]; committed 1`. A trace shows which of these parts a step changes. */
-function printLocal({ _host, leads, log, ...fields }: Local): string {
+export function printLocal({ _host, leads, log, ...fields }: Local): string {
   if (_host.failure !== undefined) return "failed";
   if (_host.identity === undefined) return "down";
   const { term, ...others } = fields as { readonly [name: string]: Json };
+  const members = membersOf(fields);
+  const jobs = _host.open?.filter(({ kind }) => kind === "job") ?? [];
   return (
     [
       ...(term === undefined ? [] : [`term ${term}`]),
       ...(leads ? ["leads"] : []),
       ...(log === undefined ? [] : [`log ${showEntries(log)}`]),
-      ...Object.entries(others).map(([name, value]) => `${name} ${printJson(value)}`),
+      ...Object.entries(others).map(
+        ([name, value]) =>
+          `${name} ${members && name === "members" ? showMembers(members) : printJson(value)}`,
+      ),
+      ...(jobs.length === 0 ? [] : [`jobs [${jobs.map(printDelivery).join(", ")}]`]),
     ].join("; ") || "up"
   );
 }
@@ -107,6 +110,10 @@ export function printDelivery(delivery: Delivery): string {
       return `c${delivery.id}${receiver} ${printJson(delivery.request)}`;
     case "timer":
       return delivery.name;
+    case "job":
+      return `${delivery.queue}: ${delivery.text ?? printJson(delivery.job)}`;
+    case "sendFailed":
+      return `failed send to ${showOwner(delivery.peer)}: ${delivery.text ?? printJson(delivery.message)}`;
     case "start":
       return "restart";
   }

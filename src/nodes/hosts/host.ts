@@ -56,7 +56,11 @@ export type Input =
     }
   | { readonly kind: "message"; readonly from: number; readonly message: Json }
   | { readonly kind: "timer"; readonly name: string }
-  | { readonly kind: "request"; readonly id: number; readonly request: Json };
+  | { readonly kind: "request"; readonly id: number; readonly request: Json }
+  /** The oldest job that the node has put into this queue is due. */
+  | { readonly kind: "job"; readonly queue: string; readonly job: Json }
+  /** The latest message to `peer` that can fail is reported as failed. It may arrive all the same. */
+  | { readonly kind: "sendFailed"; readonly peer: number; readonly message: Json };
 
 /** The durable values of a node, by key. */
 export type Stored = { readonly [key: string]: Json };
@@ -64,7 +68,16 @@ export type Stored = { readonly [key: string]: Json };
 /** What a node does to the world. A crash can come between any two effects. */
 export type Effect =
   /** Traces show `text` in place of the message, if there is one. */
-  | { readonly kind: "send"; readonly to: number; readonly message: Json; readonly text?: string }
+  | {
+      readonly kind: "send";
+      readonly to: number;
+      readonly message: Json;
+      readonly text?: string;
+      /** Whether the node may get the input `sendFailed` for it. */
+      readonly canFail?: boolean;
+    }
+  /** The node gets the job back later, in order within its queue, unless it crashes before. */
+  | { readonly kind: "job"; readonly queue: string; readonly job: Json; readonly text?: string }
   /** Writes all these keys at once, durably. `null` deletes a key. */
   | { readonly kind: "store"; readonly values: Stored }
   | { readonly kind: "answer"; readonly id: number; readonly result: Json };

@@ -7,7 +7,7 @@ import { isSame } from "../../schema/plain/same.ts";
 import { Chosen } from "../../schema/received.ts";
 import { type Delivery, printDelivery, printJson } from "../calls/values.ts";
 import type { Json } from "../hosts/host.ts";
-import { type Cluster, type Given, LOCALS, RECEIVE, RESTART, type World } from "./cluster.ts";
+import { type Cluster, type Given, kindsOf, LOCALS, RECEIVE, RESTART, type World } from "./cluster.ts";
 import { offered } from "./offered.ts";
 import { type Draft, type fieldsOf, load, store } from "./state.ts";
 
@@ -27,7 +27,7 @@ interface NodeStep extends Given {
   readonly at: number;
 }
 
-type Choice = { at: number; message: Delivery; request: Json; point: CrashPoint };
+type Choice = { at: number; peer: number; message: Delivery; request: Json; point: CrashPoint };
 
 export class Actions {
   readonly #cluster: () => Cluster;
@@ -40,8 +40,8 @@ export class Actions {
     this.#cluster = cluster;
     this.#world = world;
     this.#fields = fields;
-    const budgets = world.budgets.map(([name], kind) => [name, kind] as const);
-    this.#kinds = new Map([...budgets, ["receive", RECEIVE], ["restart", RESTART]]);
+    const kinds = kindsOf(world);
+    this.#kinds = new Map([...kinds.filter(([, kind]) => kind >= 0), ...kinds.toReversed()]);
   }
 
   get init(): Action<Draft> {
@@ -54,10 +54,12 @@ export class Actions {
     const parameters: { [name: string]: Parameters } = {
       receive: { message: this.#arrivals },
       request: { at, request },
+      ...(this.#world.hasFailingSends && { sendFailed: { at, peer: at } }),
     };
-    const entries = [...this.#kinds.keys()].map((name) => {
+    const entries = [...this.#kinds].map(([name, kind]) => {
       const action = this.#nodeAction(name, parameters[name] ?? { at });
-      return [name, { ...action, fair: "weak", ...(name === "restart" && { mayBeAbsent: true }) }];
+      const mayBeAbsent = kind <= RESTART || (kind === RECEIVE && at.size === 1);
+      return [name, { ...action, fair: "weak", ...(mayBeAbsent && { mayBeAbsent }) }];
     });
     return Object.fromEntries(entries);
   }
@@ -119,6 +121,7 @@ export class Actions {
     const input = cluster.offers(at, kind).find((number) => {
       const input = inputs.decode(number);
       if (kind === RECEIVE) return isSame(input, choice.message);
+      if (input.kind === "sendFailed") return input.peer === choice.peer;
       return input.kind !== "request" || isSame(input.request, choice.request);
     });
     const move = input === undefined ? undefined : cluster.moveFor(at, kind, input);

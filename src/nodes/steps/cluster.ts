@@ -8,6 +8,7 @@ import type { Observed } from "../../refine/observed.ts";
 import type { InboxType } from "../../schema/types/inbox.ts";
 import type { InternedType } from "../../schema/types/interned.ts";
 import { type Calls, numberIn } from "../calls/calls.ts";
+import { firstIn } from "../calls/open-inputs.ts";
 import type { Delivery } from "../calls/values.ts";
 import type { Json } from "../hosts/host.ts";
 import { MemoTable } from "./memo-table.ts";
@@ -19,8 +20,11 @@ import { type Requests, withAnswers, withRequest } from "./requests.ts";
 /** The environment of the nodes at given bounds. */
 export interface World extends ObserverRules {
   readonly network: NetworkKind;
-  /** The timers that can fire, and then `request` if there can be any. */
+  readonly queues: readonly string[];
+  /** The timers that can fire and `sendFailed`, and then `request` if there can be any. */
   readonly budgets: readonly (readonly [name: string, most: number])[];
+  /** Whether the budget `sendFailed` is no timer of that name. */
+  readonly hasFailingSends: boolean;
   /** What each request may be. */
   readonly requests: readonly (readonly Json[])[];
   readonly isSymmetric: boolean;
@@ -41,6 +45,12 @@ export interface World extends ObserverRules {
 
 /** The kinds of input that have no budget; a crash between two calls counts as a restart. The others are indices into {@link World.budgets}. */
 export const [RECEIVE, RESTART] = [-1, -2];
+
+/** The names of the actions, each with its kind of input, from the least kind on. The kinds of the queues lie below {@link RESTART}. */
+export function kindsOf({ queues, budgets }: World): (readonly [name: string, kind: number])[] {
+  const names = [...queues, "restart", "receive", ...budgets.map(([name]) => name)];
+  return names.map((name, i) => [name, RESTART - queues.length + i]);
+}
 
 /** The slots of a state. Local states, inboxes and the used budgets follow them. */
 export const [ADO, REQUESTS, LOCALS] = [0, 1, 2];
@@ -73,6 +83,8 @@ export class Cluster {
   readonly #offers: readonly (readonly (readonly number[])[])[];
   /** The index of `request` among the budgets, which is also the number of timers. */
   readonly #request: number;
+  /** The index of `sendFailed` among them, if it is there. */
+  readonly #sendFailed: number | undefined;
   readonly #observer: ObserverTable;
   readonly #requested: MemoTable;
   readonly #answered: MemoTable;
@@ -98,6 +110,7 @@ export class Cluster {
     this.#drops = drops;
     this.#isSymmetric = world.isSymmetric && calls.asymmetry === undefined;
     this.#request = budgets.filter(([name]) => name !== "request").length;
+    this.#sendFailed = kindsOf(world).find(([name]) => world.hasFailingSends && name === "sendFailed")?.[1];
     const offered = (name: string, used: number): Delivery[] =>
       name === "request"
         ? world.requests[used]!.map((request) => ({ kind: "request", id: used + 1, request }))
@@ -136,9 +149,12 @@ export class Cluster {
   offers(at: number, kind: number): readonly number[] {
     const local = this.state[LOCALS + at]!;
     if (!this.moves.isUp(local)) return kind === RESTART ? this.#restartOf(local) : NONE;
+    if (kind < RESTART) return this.#openInputs(local, [this.world.queues.at(kind - RESTART)!]);
     if (kind < 0) return kind === RECEIVE ? this.arrivals(at) : NONE;
     if (at > 0 && kind < this.#request && this.#isSymmetric && !this.#hasTimerFired()) return NONE;
-    return this.#offers[kind]![this.state[this.used + kind]!] ?? NONE;
+    const offers = this.#offers[kind]![this.state[this.used + kind]!];
+    if (offers === undefined) return NONE;
+    return kind === this.#sendFailed ? this.#openInputs(local, [...this.locals.keys()]) : offers;
   }
 
   /** The messages that can arrive at a node next. */
@@ -245,6 +261,13 @@ export class Cluster {
     return (
       this.#drops && moves.isUp(local) && moves.of(local, message).isIgnored && !calls.isKept(local, message)
     );
+  }
+
+  /** The first open input of each line. */
+  #openInputs(local: number, lines: readonly (string | number)[]): number[] {
+    const { locals, inputs } = this.calls.nodes;
+    const { open } = locals.decode(local)._host;
+    return lines.flatMap((line) => firstIn(open, line) ?? []).map((input) => numberIn(inputs, input));
   }
 
   #restartOf(local: number): readonly number[] {

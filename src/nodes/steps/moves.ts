@@ -90,6 +90,7 @@ export class Moves {
     const { isEveryMessageDue, isEveryRequestSeen } = this.#rules;
     return effects.flatMap((effect, i) => {
       const kind = typeof effect === "number" ? "send" : effect.kind;
+      if (kind === "job") return [];
       if (isEveryMessageDue || (isEveryRequestSeen && kind === "answer"))
         return i > 0 || this.isUp(local) ? i : [];
       return i > 0 && kind === "store" ? i : [];

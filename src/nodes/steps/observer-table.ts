@@ -1,7 +1,7 @@
 /** The observer on numbers, memoized. */
 
 import { type Observed, objecting } from "../../refine/observed.ts";
-import { holdsLog, withQuorumChecked } from "../../refine/observed-commits.ts";
+import { holdsLog, isHeldByQuorum, withQuorumChecked } from "../../refine/observed-commits.ts";
 import { mayBeExcused, observe, type Sight } from "../../refine/observer.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import type { InternedType } from "../../schema/types/interned.ts";
@@ -18,14 +18,15 @@ const IN_DOUBT = 1;
 const EXCUSABLE = 2;
 
 export interface ObserverRules {
-  readonly quorum: number;
+  /** How many of so many voters must hold a committed entry. */
+  readonly quorum: (voters: number) => number;
   readonly reaccepts: boolean;
 }
 
 export class ObserverTable {
   readonly #type: InternedType<Observed>;
   readonly #locals: LocalType;
-  readonly #quorum: number;
+  readonly #quorum: ObserverRules["quorum"];
   readonly #reaccepts: boolean;
   readonly #sights: Sight[] = [];
   readonly #numbers = new Map<string, number>();
@@ -42,6 +43,10 @@ export class ObserverTable {
   readonly #holds = new MemoTable((ado, local) =>
     Number(holdsLog(observationOf(this.#locals.decode(local)), this.#type.decode(ado).committed)),
   );
+  readonly #isHeld = new MemoTable((ado, holders, nodes) => {
+    const holds = Array.from({ length: nodes }, (_, at) => ((holders >> at) & 1) === 1);
+    return Number(isHeldByQuorum(this.#type.decode(ado), holds, this.#quorum));
+  });
 
   constructor(type: InternedType<Observed>, locals: LocalType, { quorum, reaccepts }: ObserverRules) {
     this.#type = type;
@@ -67,19 +72,20 @@ export class ObserverTable {
   /** The observer after a step that has led to these local states. */
   after(before: number, sight: number, locals: Int32Array): number {
     const found = this.#after.at(before, sight, 0);
-    if (found & EXCUSABLE && this.#holders(found >> 2, locals) === locals.length)
+    if (found & EXCUSABLE && this.#holders(found >> 2, locals) === 2 ** locals.length - 1)
       return this.#after.at(before, sight, 1) >> 2;
     return found & IN_DOUBT ? this.#withQuorumChecked(found >> 2, locals) : found >> 2;
   }
 
+  /** The nodes that hold what is committed, as bits. */
   #holders(ado: number, locals: Int32Array): number {
     let holders = 0;
-    for (let at = 0; at < locals.length; at++) holders += this.#holds.at(ado, locals[at]!);
+    for (let at = 0; at < locals.length; at++) holders |= this.#holds.at(ado, locals[at]!) << at;
     return holders;
   }
 
   #withQuorumChecked(ado: number, locals: Int32Array): number {
-    if (this.#holders(ado, locals) >= this.#quorum) return ado;
+    if (this.#isHeld.at(ado, this.#holders(ado, locals), locals.length) === 1) return ado;
     const seen = Array.from(locals, (local) => observationOf(this.#locals.decode(local)));
     return numberIn(this.#type, withQuorumChecked(this.#type.decode(ado), seen, this.#quorum));
   }

@@ -5,7 +5,7 @@
 
 import type { Instance } from "../../model/instance.ts";
 import type { PackedSteps } from "../../model/packed-steps.ts";
-import { ADO, type Cluster, REQUESTS, RESTART } from "./cluster.ts";
+import { ADO, type Cluster, kindsOf, REQUESTS, RESTART } from "./cluster.ts";
 import { type Field, fieldAt } from "./fields.ts";
 import { NO_ANSWERS } from "./moves.ts";
 import { NO_SIGHT } from "./observer-table.ts";
@@ -43,7 +43,7 @@ class StepsSource {
       ...cells("network"),
       ...this.#budgets.map((name) => this.#field("used", name)),
     ];
-    return `const untold = [], transitions = [${["restart", "receive", ...this.#budgets].map((name) => this.#transitionOf(name))}];
+    return `const untold = [], transitions = [${kindsOf(this.#cluster.world).map(([name]) => this.#transitionOf(name))}];
       ${this.#takeListed()}
       return (before, after, take) => {
         ${slots.map((field, slot) => `state[${slot}] = ${read("before", field)};`).join("\n")}
@@ -81,7 +81,7 @@ class StepsSource {
         if (ado !== state[${ADO}]) ${write(this.#field("ado"), "ado")}
         const isCrash = list[next++] === 1;
         if (isCrash) { ${this.#spend("crash")} }
-        take(isCrash ? ${this.#transitionOf("crash")} : transitions[kind + ${-RESTART}], untold);
+        take(isCrash ? ${this.#transitionOf("crash")} : transitions[kind + ${this.#cluster.world.queues.length - RESTART}], untold);
       }
     }`;
   }

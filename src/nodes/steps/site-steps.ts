@@ -4,7 +4,7 @@
  */
 
 import { grown } from "../../explore/steps/words.ts";
-import { type Cluster, LOCALS, RESTART } from "./cluster.ts";
+import { type Cluster, kindsOf, LOCALS, RESTART } from "./cluster.ts";
 import { MemoTable } from "./memo-table.ts";
 import type { NodeMove } from "./moves.ts";
 
@@ -59,7 +59,7 @@ function listOf(cluster: Cluster, at: number, canCrash: boolean): number[] {
     numbers[sends] = (numbers.length - 1 - sends) / 2;
     numbers.push(move.sight, input, move.answers, Number(isCrash));
   };
-  for (let kind = RESTART; kind < cluster.world.budgets.length; kind++) {
+  for (const [, kind] of kindsOf(cluster.world)) {
     for (const input of cluster.offers(at, kind)) {
       const move = cluster.moveFor(at, kind, input);
       if (move !== undefined) add(kind, false, input, move);

@@ -11,6 +11,7 @@ import { randomBelow } from "../../explore/steps/sample.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import { without } from "../../schema/plain/without.ts";
 import { type Call, type Calls, numberIn } from "../calls/calls.ts";
+import { firstIn, isOpenInput } from "../calls/open-inputs.ts";
 import { type Local, printDelivery } from "../calls/values.ts";
 import { downAfter } from "../steps/moves.ts";
 import { Likeness } from "./likeness.ts";
@@ -125,6 +126,11 @@ class Rotation {
     const given = inputs.decode(input);
     if (given.kind === "start") return this.#calls.startOf(local);
     if (given.kind === "message") return this.#messages.get(input);
+    if (isOpenInput(given)) {
+      const line = given.kind === "job" ? given.queue : this.#likeness.imageOf(given.peer);
+      const image = firstIn(this.#calls.nodes.locals.decode(local)._host.open, line);
+      return image && numberIn(inputs, image);
+    }
     return given.to === undefined
       ? input
       : numberIn(inputs, { ...given, to: this.#likeness.imageOf(given.to) });

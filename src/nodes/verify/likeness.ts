@@ -1,6 +1,7 @@
 /** Compares a call with its image under a rotation of the nodes. Messages and stored values are opaque, and only counted. */
 
 import { showOwner } from "../../ado/ado-r.ts";
+import { membersOf } from "../../refine/members.ts";
 import { isSame } from "../../schema/plain/same.ts";
 import type { Call, Nodes } from "../calls/calls.ts";
 import { type Local, observationOf, printJson } from "../calls/values.ts";
@@ -36,6 +37,8 @@ export class Likeness {
     if ((one._host.failure === undefined) !== (other._host.failure === undefined))
       return "only one of them fails";
     const [seen, twin] = [this.#fieldsOf(one), this.#fieldsOf(other)];
+    if (!isSame(this.#membersOf(one, this.#options.by), this.#membersOf(other, 0)))
+      return "their members are not renamed with them";
     const name = Object.keys({ ...seen, ...twin }).find((name) =>
       COUNTS.includes(name) ? !isSame(seen[name], twin[name]) : !this.#isRenamed(seen[name], twin[name]),
     );
@@ -61,6 +64,12 @@ export class Likeness {
     return this.#nodes.inputs.decode(message).to!;
   }
 
+  /** The voters, outgoing voters and learners of a node, each moved on `by` places. */
+  #membersOf(local: Local, by: number): number[][] {
+    const lists: (readonly number[])[] = Object.values(membersOf(local) ?? {});
+    return lists.map((nodes) => nodes.map((node) => (node + by) % this.#nodes.count).sort((a, b) => a - b));
+  }
+
   #fieldsOf(local: Local): Fields {
     const { _host, ...all } = local;
     const { log, applied, ...others } = this.#options.readsAll ? all : (observationOf(local) ?? {});
@@ -76,6 +85,7 @@ export class Likeness {
     const words = effects.flatMap((effect) => {
       if (typeof effect === "number") return this.#receiverOf(effect) === to ? "send" : [];
       if (effect.kind === "answer") return effect.id;
+      if (effect.kind === "job") return `job ${effect.queue}`;
       return this.#options.canCrash ? "store" : [];
     });
     // Only a crash can tell the order.

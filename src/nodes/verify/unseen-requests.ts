@@ -1,6 +1,7 @@
 /** Finds out whether the observations ever show what a client has asked. If not, all logs are equal for lack of content. */
 
 import type { Call, Calls } from "../calls/calls.ts";
+import { isOpenInput } from "../calls/open-inputs.ts";
 import { isEmpty } from "../calls/unread-fields.ts";
 import type { Local } from "../calls/values.ts";
 import type { Json } from "../hosts/host.ts";
@@ -32,7 +33,7 @@ function callsWithoutRequests({ nodes: { inputs } }: Calls, all: readonly Call[]
   const isPossible = ({ local, input }: Call): boolean => {
     const given = inputs.decode(input);
     if (given.kind === "start") return Object.keys(given.stored).length === 0;
-    return locals.has(local) && (given.kind === "timer" || sent.has(input));
+    return locals.has(local) && (given.kind === "timer" || isOpenInput(given) || sent.has(input));
   };
   for (let size = -1; size < found.size; ) {
     size = found.size;

@@ -1,0 +1,89 @@
+/** A cluster after its last fault: the nodes that are up get all messages in order, and finish all jobs. */
+
+import { isSame } from "../../schema/plain/same.ts";
+import { firstIn } from "../calls/open-inputs.ts";
+import type { Delivery, Local } from "../calls/values.ts";
+import type { TrialNode, TrialNodes } from "./trial-nodes.ts";
+
+/** So many inputs for each node may follow from one timer or request. The others wait, for some nodes never fall silent. */
+const MAX_FOLLOWING = 100;
+
+/** Where a recovery begins. */
+export interface Start {
+  /** By node; `undefined` if it is down for good. */
+  readonly nodes: readonly (TrialNode | undefined)[];
+  /** The messages under way; `undefined` if they are lost. */
+  readonly messages: readonly Delivery[] | undefined;
+}
+
+export interface Given {
+  readonly at: number;
+  readonly input: Delivery;
+}
+
+export class CalmCluster {
+  readonly up: readonly number[];
+  /** The nodes that have got a message from a leader of their term. */
+  readonly led = new Set<number>();
+  readonly answered = new Set<number>();
+  /** A node that has failed. No input is given after that. */
+  failed: number | undefined;
+  readonly #known: TrialNodes;
+  readonly #nodes: (TrialNode | undefined)[];
+  #due: Given[] = [];
+
+  constructor(known: TrialNodes, { nodes, messages }: Start) {
+    this.#known = known;
+    this.#nodes = [...nodes];
+    this.up = nodes.flatMap((node, at) => (node === undefined ? [] : at));
+    for (const at of this.up) {
+      const { identity, open = [] } = this.localOf(at)._host;
+      if (identity === undefined) this.#due.push({ at, input: known.startOf(nodes[at]!) });
+      for (const input of open)
+        if (input.kind === "job" || messages === undefined || nodes[input.peer] === undefined)
+          this.#due.push({ at, input: known.inputOf(input) });
+    }
+    for (const input of messages ?? []) this.#due.push({ at: input.to!, input: known.inputOf(input) });
+  }
+
+  localOf(at: number): Local {
+    return this.#nodes[at]!.local;
+  }
+
+  /** Gives the inputs that are due, and those that follow from them.  @returns all that it has given */
+  settle(...more: Given[]): Given[] {
+    const [due, most] = [this.#due, MAX_FOLLOWING * this.up.length];
+    due.push(...more);
+    const given: Given[] = [];
+    let next = 0;
+    while (next < due.length && given.length < most && this.failed === undefined) {
+      const one = due[next++]!;
+      if (!this.#isStill(one)) continue;
+      this.#give(one);
+      given.push(one);
+    }
+    this.#due = due.slice(next);
+    return given;
+  }
+
+  /** A node that is down gets nothing, and only its latest send to a peer can fail. */
+  #isStill({ at, input }: Given): boolean {
+    if (this.#nodes[at] === undefined) return false;
+    return input.kind !== "sendFailed" || isSame(firstIn(this.localOf(at)._host.open, input.peer), input);
+  }
+
+  #give({ at, input }: Given): void {
+    const { next, caused, answered } = this.#known.call(this.#nodes[at]!, input);
+    this.#nodes[at] = next;
+    const { term, _host } = next.local;
+    if (_host.failure !== undefined) this.failed = at;
+    const sender = input.kind === "message" ? this.#nodes[input.from]?.local : undefined;
+    if (sender?.leads && sender.term === term) this.led.add(at);
+    for (const id of answered) this.answered.add(id);
+    for (const one of caused) {
+      const to = one.to ?? at;
+      const failure = this.#nodes[to] === undefined && firstIn(_host.open, to);
+      this.#due.push(failure ? { at, input: this.#known.inputOf(failure) } : { at: to, input: one });
+    }
+  }
+}

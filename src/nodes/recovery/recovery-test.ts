@@ -1,0 +1,116 @@
+/**
+ * The property `recovers`: once faults stop, and with any nodes down that the voters can spare, a new request is committed and
+ * reaches all members that are up. The answer depends only on the nodes that are up, so most states find it remembered.
+ */
+
+import type { Answer } from "../../model/property.ts";
+import { entry } from "../../schema/plain/entry.ts";
+import type { Calls } from "../calls/calls.ts";
+import type { Delivery } from "../calls/values.ts";
+import type { Draft } from "../steps/state.ts";
+import { Attempt, type Stimuli } from "./attempt.ts";
+import type { Start } from "./calm-cluster.ts";
+import type { Plan } from "./plan.ts";
+import { stuckText } from "./stuck-text.ts";
+import { TrialNodes } from "./trial-nodes.ts";
+
+/** When so many local states or answers are remembered, all are dropped. */
+const [MAX_NODES, MAX_ANSWERS] = [2 ** 18, 2 ** 22];
+
+export class RecoveryTest {
+  readonly #calls: () => Calls;
+  readonly #plan: Plan;
+  #memory: Memory | undefined;
+
+  constructor(calls: () => Calls, plan: Plan) {
+    this.#calls = calls;
+    this.#plan = plan;
+  }
+
+  answerFor(state: Draft): Answer {
+    const calls = this.#calls();
+    if (this.#memory?.calls !== calls || this.#memory.isFull) this.#memory = new Memory(calls, this.#plan);
+    const { locals } = calls.nodes;
+    const numbers = state.nodes.values().map((local) => locals.numberOf(local));
+    return this.#memory.answerFor(
+      numbers,
+      this.#plan.keepsMessages ? state.network.values().flat() : undefined,
+    );
+  }
+}
+
+class Memory {
+  readonly calls: Calls;
+  readonly known: TrialNodes;
+  readonly plan: Plan;
+  readonly stimuli: Stimuli;
+  /** The sets of nodes that may be down, the small ones first. */
+  readonly #downs: readonly (readonly number[])[];
+  /** By the local states, with a gap for each node that is down. */
+  readonly #answers = new Map<string, Answer>();
+
+  constructor(calls: Calls, plan: Plan) {
+    const known = new TrialNodes(calls);
+    const timer = (name: string): Delivery => known.inputOf({ kind: "timer", name });
+    const requests = new Map<number, Delivery>();
+    this.calls = calls;
+    this.known = known;
+    this.plan = plan;
+    this.stimuli = {
+      elects: plan.elects.map(timer),
+      keepsAlive: plan.keepsAlive.map(timer),
+      request: (id) => entry(requests, id, () => ({ kind: "request", id, request: plan.request(id) })),
+    };
+    this.#downs = properSubsets(calls.nodes.count);
+  }
+
+  get isFull(): boolean {
+    return this.known.size > MAX_NODES || this.#answers.size > MAX_ANSWERS;
+  }
+
+  answerFor(locals: readonly number[], messages: readonly Delivery[] | undefined): Answer {
+    const network = messages?.map((message) => this.calls.nodes.inputs.numberOf(message)).join() ?? "";
+    return entry(this.#answers, `all ${locals.join()} ${network}`, () => {
+      const all = locals.map((local) => this.known.nodeOf(local));
+      const failed = all.flatMap(({ local }, at) => (local._host.failure === undefined ? [] : at));
+      for (const down of this.#downs) {
+        if (!failed.every((at) => down.includes(at))) continue;
+        const nodes = all.map((node, at) => (down.includes(at) ? undefined : node));
+        const key = `${nodes.map((node) => node?.id).join()} ${network}`;
+        const answer = entry(this.#answers, key, () => this.#test({ nodes, messages }, down));
+        if (answer !== true) return answer;
+      }
+      return true;
+    });
+  }
+
+  #test(start: Start, down: readonly number[]): Answer {
+    const first = new Attempt(this, start);
+    const orders = timeoutOrders(first.cluster.up);
+    if (first.succeeds(orders.next().value!)) return true;
+    if (first.cluster.failed !== undefined) return stuckText(first, down);
+    for (const timeouts of orders) if (new Attempt(this, start).succeeds(timeouts)) return true;
+    return stuckText(first, down);
+  }
+}
+
+function properSubsets(count: number): number[][] {
+  const nodes = Array.from({ length: count }, (_, at) => at);
+  const subsets = Array.from({ length: 2 ** count - 1 }, (_, bits) => nodes.filter((at) => (bits >> at) & 1));
+  return subsets.sort((a, b) => a.length - b.length);
+}
+
+/** So many timeouts in a row, for a node whose timer is a tick and that counts to its election. */
+const LONG_TURN = 20;
+
+/**
+ * The orders in which nodes time out. Each turn is one timeout longer than the last, since equal turns can keep two candidates
+ * in one term for ever.
+ */
+function* timeoutOrders(up: readonly number[]): Generator<number[], undefined> {
+  const turns = (order: readonly number[], first: number): number[] =>
+    [...order, ...order, ...order].flatMap((node, turn) => Array<number>(first + turn).fill(node));
+  for (const i of up.keys()) yield turns([...up.slice(i), ...up.slice(0, i)], 1);
+  yield turns(up.toReversed(), 1);
+  yield turns(up, LONG_TURN);
+}

@@ -1,0 +1,49 @@
+/** Tells what the nodes of a cluster that does not recover keep doing. */
+
+import { showOwner } from "../../ado/ado-r.ts";
+import { printDelivery, printLocal } from "../calls/values.ts";
+import type { Attempt } from "./attempt.ts";
+import type { Given } from "./calm-cluster.ts";
+
+/** The most inputs that a line lists. */
+const MAX_LISTED = 6;
+
+/** A sentence, a line for each timer and request that still comes in the later half of the attempt, and a line for each node. */
+export function stuckText({ cluster, rounds }: Attempt, down: readonly number[]): string {
+  const { failed, up } = cluster;
+  const when = `once faults stop${down.length === 0 ? "" : `, with ${down.map(showOwner).join(" and ")} down for good`}`;
+  if (failed !== undefined) {
+    const last = rounds
+      .flat()
+      .filter((given) => given.length > 0)
+      .slice(-MAX_LISTED);
+    const { failure } = cluster.localOf(failed)._host;
+    return [`${when}, ${showOwner(failed)} fails: ${failure}`, "before that:", ...last.map(lineOf)].join(
+      "\n",
+    );
+  }
+  const late = rounds
+    .slice(rounds.length >> 1)
+    .flat()
+    .filter((given) => given.length > 0);
+  const latest = new Map(late.map((given) => [nameOf(given[0]!), given]));
+  return [
+    `${when}, no new request is committed and reaches all members that are up`,
+    "the nodes keep doing this:",
+    ...[...latest.keys()].sort().map((name) => lineOf(latest.get(name)!)),
+    `after ${rounds.length} rounds:`,
+    ...up.map((at) => `  ${showOwner(at)}: ${printLocal(cluster.localOf(at))}`),
+  ].join("\n");
+}
+
+const nameOf = ({ at, input }: Given): string =>
+  `${showOwner(at)} ${input.kind === "timer" ? input.name : input.kind}`;
+
+/** `n1 heartbeat: n1→n2 ping; n2→n1 pong` */
+function lineOf([first, ...following]: readonly Given[]): string {
+  const print = ({ at, input }: Given): string =>
+    `${input.kind === "message" ? "" : `${showOwner(at)} `}${printDelivery(input)}`;
+  const more = following.length > MAX_LISTED ? [`${following.length - MAX_LISTED} more`] : [];
+  const listed = [...following.slice(0, MAX_LISTED).map(print), ...more];
+  return `  ${nameOf(first!)}: ${listed.join("; ") || "nothing arrives"}`;
+}

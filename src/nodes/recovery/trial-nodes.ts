@@ -1,0 +1,100 @@
+/**
+ * Remembers the calls that the test of `recovers` makes. They go far beyond the bounds, so they stay out of the search's journal,
+ * whose calls are all tested after the search and saved in checkpoints.
+ */
+
+import { entry } from "../../schema/plain/entry.ts";
+import type { Calls } from "../calls/calls.ts";
+import { checkedRun } from "../calls/checked-run.ts";
+import { outcomeOf } from "../calls/outcome.ts";
+import { asInput, type Delivery, type Local } from "../calls/values.ts";
+import type { Input } from "../hosts/host.ts";
+
+/** A local state. Equal ones are one object. */
+export interface TrialNode {
+  readonly id: number;
+  readonly local: Local;
+  /** The last of the inputs that first led here. */
+  readonly history: Link | undefined;
+  readonly calls: Map<Delivery, TrialCall>;
+}
+
+interface Link {
+  readonly input: Input;
+  readonly before: Link | undefined;
+}
+
+export interface TrialCall {
+  readonly next: TrialNode;
+  /** The messages that it sends, and the jobs that it hands out. */
+  readonly caused: readonly Delivery[];
+  /** The ids of the requests that it answers. */
+  readonly answered: readonly number[];
+}
+
+export class TrialNodes {
+  readonly #calls: Calls;
+  readonly #nodes = new Map<string, TrialNode>();
+  readonly #ofSearch = new Map<number, TrialNode>();
+  readonly #inputs = new Map<string, Delivery>();
+  readonly #sameInputs = new WeakMap<Delivery, Delivery>();
+
+  constructor(calls: Calls) {
+    this.#calls = calls;
+  }
+
+  get size(): number {
+    return this.#nodes.size;
+  }
+
+  /** A local state of the search. */
+  nodeOf(number: number): TrialNode {
+    return entry(this.#ofSearch, number, () => {
+      const calls = this.#calls;
+      const { locals, inputs } = calls.nodes;
+      calls.catchUp();
+      let history: Link | undefined;
+      for (const input of calls.historyOf(number))
+        history = { input: asInput(inputs.decode(input)), before: history };
+      return this.#intern(locals.decode(number), history);
+    });
+  }
+
+  /** The one object for all inputs that equal this. */
+  inputOf(input: Delivery): Delivery {
+    return entry(this.#sameInputs, input, () => entry(this.#inputs, JSON.stringify(input), () => input));
+  }
+
+  startOf({ local }: TrialNode): Delivery {
+    const { node, stored } = local._host;
+    const { count: nodes, settings } = this.#calls.nodes;
+    return this.inputOf({ kind: "start", node, nodes, stored, settings });
+  }
+
+  /** @param input a result of {@link inputOf} */
+  call(node: TrialNode, input: Delivery): TrialCall {
+    return node.calls.get(input) ?? this.#make(node, input);
+  }
+
+  #make(node: TrialNode, delivery: Delivery): TrialCall {
+    const { host, count } = this.#calls.nodes;
+    const history: Link = { input: asInput(delivery), before: node.history };
+    const inputs: Input[] = [];
+    for (let link: Link | undefined = history; link; link = link.before) inputs.push(link.input);
+    const { next, effects } = outcomeOf(node.local, history.input, checkedRun(host, inputs.reverse(), count));
+    const call = {
+      next: this.#intern(next, history),
+      caused: effects.flatMap((one) =>
+        one.kind === "message" || one.kind === "job" ? this.inputOf(one) : [],
+      ),
+      answered: effects.flatMap((one) => (one.kind === "answer" ? one.id : [])),
+    };
+    node.calls.set(delivery, call);
+    return call;
+  }
+
+  #intern(local: Local, history: Link | undefined): TrialNode {
+    const id = this.#nodes.size;
+    return entry(this.#nodes, JSON.stringify(local._host), () => ({ id, local, history, calls: new Map() }));
+  }
+}

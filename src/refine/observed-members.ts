@@ -1,0 +1,86 @@
+/**
+ * Follows the members of a cluster by the rules of Adore (Honoré et al., PLDI 2022): quorums of successive configurations overlap
+ * (R1⁺), a change waits until the last one is committed (R2), and until its leader has committed in its own term (R3).
+ *
+ * Some libraries act on a change when they append it, and others when they apply it. R2 and R3 concern only the first kind, which
+ * shows in that a leader's log and voters change in one step.
+ */
+
+import { roundAt, showOwner } from "../ado/ado-r.ts";
+import { distinct, isSameData } from "../schema/plain/same.ts";
+import { type Members, quorumsOverlap, showMembers } from "./members.ts";
+import type { Entry } from "./observation.ts";
+import { type Observed, objecting } from "./observed.ts";
+
+/** A node after a step, with its whole log. */
+export interface Member {
+  readonly node: number;
+  readonly term: number;
+  readonly leads: boolean;
+  readonly log: readonly Entry[];
+  readonly members: Members;
+}
+
+/**
+ * @param before the observer before it saw the node
+ * @param after the observer that has seen the node's log and what it has committed
+ */
+export function withMembers(before: Observed, after: Observed, member: Member): Observed {
+  const { node, term, leads, members } = member;
+  const { learners: _learners, ...now } = members;
+  const { configurations: known = [], changes = [] } = before;
+  const earlier = known[node] ?? now;
+  const length = Math.max(known.length, node + 1);
+  const configurations = Array.from({ length }, (_, at) => (at === node ? now : (known[at] ?? null)));
+  // Only the leader of an interrupted call can commit without being seen to, and it may have acted on any of these.
+  const acted = [earlier, now, ...(leads ? [] : known.filter((one) => one !== null))];
+  const observed: Observed = {
+    ...after,
+    configurations,
+    changes: changes.filter(({ index }) => index > after.committed.length),
+    ...(after.committed.length > before.committed.length && { committedBy: distinct(acted) }),
+  };
+  if (!leads) return observed;
+  const round = roundAt(before.rounds, term);
+  if (round === undefined) return refusing(observed, objectionToElection(before, member, [earlier, now]));
+  if (isSameData(earlier, now)) return observed;
+  const index = member.log.findLastIndex((entry) => entry.term !== term) + 1 + round.methods.length + 1;
+  return changing(observed, member, { from: earlier, to: now, index });
+}
+
+const refusing = (observed: Observed, why: string | undefined): Observed =>
+  why === undefined ? observed : objecting(observed, "refines-ado", why);
+
+/** The voters of a new leader must include one that holds the latest commit. */
+function objectionToElection(
+  { committed, committedBy }: Observed,
+  { node, term }: Member,
+  acted: readonly Members[],
+): string | undefined {
+  if (committedBy === undefined || term <= committed.at(-1)!.term) return undefined;
+  if (acted.some((one) => committedBy.some((other) => quorumsOverlap(one, other)))) return undefined;
+  return `${showOwner(node)} wins term ${term} among the voters ${showMembers(acted[0]!)}, but index ${committed.length} was committed among ${showMembers(committedBy[0]!)}, and their quorums need not share a node (Adore's R1)`;
+}
+
+interface Change {
+  readonly from: Members;
+  readonly to: Members;
+  /** The first index of the log that the step may have filled. */
+  readonly index: number;
+}
+
+function changing(observed: Observed, { node, term, log }: Member, { from, to, index }: Change): Observed {
+  const { committed, changes = [] } = observed;
+  const what = `${showOwner(node)} changes the voters from ${showMembers(from)} to ${showMembers(to)} in term ${term}`;
+  if (!quorumsOverlap(from, to))
+    return refusing(observed, `${what}, but their quorums need not share a node (Adore's R1)`);
+  if (index > log.length || index <= committed.length) return observed;
+  const open = changes.find((change) => log[change.index - 1]?.term === change.term);
+  if (open !== undefined)
+    return refusing(observed, `${what}, but the change at index ${open.index} is not committed (Adore's R2)`);
+  // Joint consensus is safe without R3: all configurations that can follow one overlap with it and with each other.
+  const isJoint = from.outgoing !== undefined || to.outgoing !== undefined;
+  if (!isJoint && !committed.some((entry) => entry.term === term))
+    return refusing(observed, `${what}, but has committed no entry of that term (Adore's R3)`);
+  return { ...observed, changes: [...changes, { term, index }].sort((a, b) => a.term - b.term) };
+}
