@@ -19,6 +19,7 @@ import {
 import { isSameData } from "../schema/plain/same.ts";
 import type { Entry } from "./observation.ts";
 import { methodOf, NO_OP, type Observed, objecting, showEntries } from "./observed.ts";
+import { againstCommit, againstLeader, type Tree } from "./raft-reasons.ts";
 import { adoSpecification } from "./refines-ado.ts";
 
 /** A node with its whole log. */
@@ -47,7 +48,9 @@ export function lead(before: Observed, leader: Holder): Observed {
   };
   const rounds = [...before.rounds.filter((other) => other !== was), round].sort((a, b) => a.round - b.round);
   const what = `${showOwner(owner)} leads term ${term} with the log ${showEntries(log)}`;
-  const after = objectionToLack(before, log, what) ?? advance(before, rounds, what);
+  const after =
+    objectionToLack(before, log, what) ??
+    advance(before, rounds, (tree) => `${what}, but ${againstLeader(tree, round, log)}`);
   const first = was ?? before.strays.find((stray) => stray.round === term);
   if (first === undefined)
     return after.rounds === rounds ? after : { ...after, strays: [...after.strays, { round: term, owner }] };
@@ -77,14 +80,22 @@ export function push(before: Observed, holder: Holder, count: number): Observed 
   if (committed.length === 0 || isWithin(best(rounds))) return before;
   const what = `${showOwner(node)} commits ${showEntries(committed)}`;
   if (!isBranch(rounds, committed))
-    return objecting(before, "refines-ado", `${what}, which is not in the tree`);
+    return objecting(
+      before,
+      "refines-ado",
+      `${what}, but no valid leader had these entries (they are not in the ADO's tree)`,
+    );
   if (count <= heldByAll && startsWith(before.committed, committed)) return before;
   const lacking = objectionToLack(before, committed, what);
   if (lacking !== undefined) return lacking;
   const adopter = reaccepts && rounds.findLast(({ round, parent }) => round <= term && isWithin(parent));
   const at = adopter ? { round: adopter.round, index: 0 } : end;
   if (at.index <= roundAt(rounds, at.round)!.committed) return before;
-  const after = advance(before, apply(rounds, { kind: "push", ...at }), what);
+  const after = advance(
+    before,
+    apply(rounds, { kind: "push", ...at }),
+    (tree) => `${what}, but ${againstCommit(tree, at, committed)}`,
+  );
   const isExcused = after.rounds === rounds && isHeldByAll && startsWith(committed, before.committed);
   return isExcused ? { ...before, heldByAll: committed.length } : after;
 }
@@ -101,9 +112,12 @@ const startsWith = (log: readonly Entry[], first: readonly Entry[]): boolean =>
 
 const ADO = adoSpecification();
 
-function advance(before: Observed, rounds: AdoR, what: string): Observed {
+/** Takes the step to these rounds, or objects in Raft's words, with the ADO's rule after them. */
+function advance(before: Observed, rounds: AdoR, inWords: (tree: Tree) => string): Observed {
   const step = ADO.explain({ rounds: before.rounds, answers: [] }, { rounds, answers: [] });
-  return "why" in step ? objecting(before, "refines-ado", `${what}: ${step.why}`) : { ...before, rounds };
+  if (!("why" in step)) return { ...before, rounds };
+  const sentence = inWords({ rounds: before.rounds, logTo: (end) => entriesTo(before.rounds, end) });
+  return objecting(before, "refines-ado", `${sentence} (${step.why})`);
 }
 
 export const isBranch = (rounds: AdoR, log: readonly Entry[]): boolean => isAt(rounds, endOf(log), log);

@@ -100,7 +100,47 @@ describe("the observer", () => {
       [4, { term: 3, leads: true, log: log("3:b") }],
       [0, { term: 4, leads: true, log: log("2:a"), committed: 1 }],
     );
-    expect(wrong["refines-ado"]).toMatch(/n1 commits \[2:a\]: PushPre: later owner of round 3/);
+    expect(wrong["refines-ado"]).toBe(
+      "n1 commits [2:a], but n5 was elected for term 3 without the entry 2:a at index 1 (PushPre: later owner of round 3 adopted (0,0) < (2,1))",
+    );
+  });
+
+  test.for<[number, number, string, string]>([
+    [
+      1,
+      2,
+      "",
+      "it lacks the entry 1:a at index 1, which is committed (PullPre: parent (0,0) < committed (1,1))",
+    ],
+    [1, 1, "1:a", "n1 was elected for that term already (the owner of round 1 changed)"],
+    [
+      0,
+      1,
+      "1:b",
+      "it no longer has the entry 1:a at index 1, which it appended in that term (a method of round 1 was replaced or removed)",
+    ],
+    [2, 3, "", "it was elected for that term with [1:a] (the parent of round 3 changed)"],
+    [
+      1,
+      2,
+      "1:a 3:c",
+      "that log has an entry of the later term 3 (PullPre: parent (3,1) is not of an earlier round than 2)",
+    ],
+    [
+      1,
+      2,
+      "1:a 1:b",
+      "no leader of term 1 has appended all of these entries (PullPre: parent (1,2) is not in the tree)",
+    ],
+  ])("says in Raft's words why node %d may not lead term %d with [%s]", ([node, term, entries, why]) => {
+    const { wrong } = seeing(
+      committedA,
+      [2, { term: 3, leads: true, log: log("1:a 3:c") }],
+      [node, { term, leads: true, log: log(entries) }],
+    );
+    expect(wrong["refines-ado"]).toBe(
+      `n${node + 1} leads term ${term} with the log [${entries.replaceAll(" ", ", ")}], but ${why}`,
+    );
   });
 
   test("allows that commit if all nodes hold the entry, and then refuses leaders and commits without it", () => {
