@@ -30,6 +30,8 @@ export interface BlackBox {
   disagreementOn(path: Path): string | undefined;
   /** What the nodes get in a step from the state `before`; without arguments, what they get in the first state. */
   inputsOf(before?: object, step?: Pick<StepLabel, "action" | "choice">): NodeInput[];
+  /** What a node writes in a step from the state `before`, and what a crash loses. Empty in a run without crashes. */
+  notesOn(before: object, step: Pick<StepLabel, "action" | "choice">): string[];
 }
 
 /** One input of one node, with what the node did. Inputs and effects are JSON, as a harness reads and writes them. */

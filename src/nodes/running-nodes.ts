@@ -18,6 +18,7 @@ import { downAfter, type NodeMove } from "./steps/moves.ts";
 import { generateSteps } from "./steps/packed-steps.ts";
 import { SiteSteps } from "./steps/site-steps.ts";
 import { type Draft, fieldsOf } from "./steps/state.ts";
+import { notesOn } from "./steps/step-notes.ts";
 import { findAsymmetry, type SymmetryRules } from "./verify/find-asymmetry.ts";
 import { verifyCalls } from "./verify/verify-calls.ts";
 import { verifyDrops } from "./verify/verify-drops.ts";
@@ -205,6 +206,12 @@ export class RunningNodes implements BlackBox {
         return { node, input: asInput(inputs.decode(part.call.input)), effects };
       }),
     );
+  }
+
+  notesOn(before: object, step: Pick<StepLabel, "action" | "choice">): string[] {
+    if (!this.#world.canCrash) return [];
+    const { nodes } = before as { readonly nodes: readonly Local[] };
+    return this.#movesOf(before, step).flatMap(({ at, move }) => notesOn(this.#nodes, nodes[at]!, move));
   }
 
   /** The moves of the nodes in a step, or at their first start. */

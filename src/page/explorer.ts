@@ -16,7 +16,14 @@ import { documentTrace, type Origin, propertyNamed } from "../trace/document-tra
 import { replay } from "../trace/replay.ts";
 import type { DocumentedStep } from "../trace/trace.ts";
 import type { TraceDocument } from "../trace/trace-document.ts";
-import type { ChoicePath, Enabled, Mark, PathStory, TracePath } from "./page-data.ts";
+import {
+  type ChoicePath,
+  type Enabled,
+  type Mark,
+  type PathStory,
+  type TracePath,
+  violationMark,
+} from "./page-data.ts";
 
 /** The model does not have this path. The message says how far it exists. */
 export class NoSuchPath extends RangeError {
@@ -203,6 +210,6 @@ export class Explorer {
       };
     }
     const why = violationAt(this.#instance, property, arrival);
-    return why === undefined ? { tone: "good", text: `${watched}: holds here` } : { tone: "bad", text: why };
+    return why === undefined ? { tone: "good", text: `${watched}: holds here` } : violationMark(watched, why);
   }
 }

@@ -1,5 +1,6 @@
 /** The contract between a page and its producer: the data that is embedded in the page, and the explorer's responses. */
 
+import { reasonParts } from "../trace/reason-parts.ts";
 import type { StoredTrace } from "../trace/stored-trace.ts";
 import type { DocumentedTrace } from "../trace/trace.ts";
 import type { TraceDocument } from "../trace/trace-document.ts";
@@ -37,6 +38,13 @@ export interface Mark {
   readonly text: string;
   /** The verdict of a bad mark, if that is not `violated`. */
   readonly verdict?: "not inductive";
+  /** What a bad mark tells about the time after its state, line by line. */
+  readonly sequel?: readonly string[];
+}
+
+export function violationMark(property: string, why: string): Mark {
+  const { sentence, sequel } = reasonParts(property, why);
+  return sequel.length === 0 ? { tone: "bad", text: why } : { tone: "bad", text: sentence, sequel };
 }
 
 /** The description of a path. */

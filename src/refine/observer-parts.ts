@@ -14,8 +14,12 @@ export interface HasObserver {
   ado: Observed;
 }
 
+class ObserverType extends InternedType<Observed> {}
+
+export const isObserverType = (type: object): boolean => type instanceof ObserverType;
+
 export function observerType(capacity: number): InternedType<Observed> {
-  return new InternedType(NOTHING_OBSERVED, capacity, ({ rounds }) => rounds.map(showRound).join("; "));
+  return new ObserverType(NOTHING_OBSERVED, capacity, ({ rounds }) => rounds.map(showRound).join("; "));
 }
 
 /** An invariant that holds unless the observer has objected to the last step in its name. */

@@ -2,12 +2,14 @@
 
 import type { Path } from "../explore/paths/find-paths.ts";
 import { finish, type Interruptible } from "../explore/paths/interruptible.ts";
+import { blackBoxOf } from "../model/black-box.ts";
 import type { Instance } from "../model/instance.ts";
 import { initialStates } from "../model/plain.ts";
 import type { Property } from "../model/property.ts";
 import { diff } from "../schema/diff.ts";
 import { fieldLine, printedFields } from "../schema/fields.ts";
 import { eventsOf, viewOf } from "./abstraction.ts";
+import { objectionIn } from "./objections.ts";
 import type { Trace, TraceStep } from "./trace.ts";
 
 /** The trace of a path, with the abstract level of `property` where it has one. */
@@ -27,8 +29,12 @@ export function* describing(
   let before = path.first;
   const first = { state: before, view: print(before), chosen: chosenIn(instance, before) };
   const steps: TraceStep[] = [];
-  for (const { label, after } of path.steps) {
+  const wrongAt = path.steps
+    .slice(0, -1)
+    .findIndex(({ after }) => objectionIn(instance, after) !== undefined);
+  for (const [i, { label, after }] of path.steps.entries()) {
     yield;
+    const notes = blackBoxOf(instance)?.notesOn(before, label) ?? [];
     steps.push({
       action: label.action,
       choice: label.choice,
@@ -37,6 +43,8 @@ export function* describing(
       view: print(after),
       changes: diff(instance.root, before, after),
       events: refines ? eventsOf(instance, refines, label.action, { before, after }) : [],
+      ...(notes.length > 0 && { notes }),
+      ...(i === wrongAt && { firstWrong: objectionIn(instance, after)! }),
     });
     before = after;
   }

@@ -26,6 +26,7 @@ import { SetPlace } from "../schema/types/set.ts";
 import { WideType } from "../schema/types/wide.ts";
 import { eventsOf, viewOf } from "./abstraction.ts";
 import { propertyNamed } from "./document-trace.ts";
+import { withoutReasons } from "./objections.ts";
 import type { DocumentedState, DocumentedStep } from "./trace.ts";
 import type { TraceDocument } from "./trace-document.ts";
 import { watchedDraft } from "./watched-draft.ts";
@@ -163,8 +164,10 @@ function follow(instance: Instance, document: TraceDocument): Replay {
 }
 
 /** Whether a state is the recorded one. Traces of earlier versions list the elements of some sets in another order. */
-function isRecorded({ root }: Instance, recorded: object, state: object): boolean {
-  return isSameState(recorded, state) || isSameState(withSetsSorted(root, recorded), state);
+function isRecorded(instance: Instance, recorded: object, state: object): boolean {
+  const isState = (one: object) =>
+    isSameState(withoutReasons(instance, one), withoutReasons(instance, state));
+  return isState(recorded) || isState(withSetsSorted(instance.root, recorded));
 }
 
 /** A recorded state with its sets in order; the state itself if it does not fit the type. */

@@ -45,6 +45,10 @@ export interface TraceStep extends TraceState {
   readonly changes: readonly string[];
   /** Abstract events that explain the step; empty for a stutter. */
   readonly events: readonly string[];
+  /** What a black-box node writes and what its crash loses, each as `what: value`; absent if there is nothing to tell. */
+  readonly notes?: readonly string[];
+  /** `property: reason`, on the first step to which the observer objects, unless that is the last step. */
+  readonly firstWrong?: string;
 }
 
 /** A trace with the details for tables and diagrams. */

@@ -1,6 +1,7 @@
 /** The panel for the abstract level: the tree of caches, the committed log, and the abstract state as text. */
 
-import type { CacheTree, DrawnObject } from "../../model/property.ts";
+import type { CacheTree, DrawnCache, DrawnObject } from "../../model/property.ts";
+import { committedPositions } from "../shown-nodes.ts";
 import { type PlacedCache, treeLayout } from "../tree-layout.ts";
 import { classes, h, svg } from "./dom.ts";
 import type { DisplayedPath } from "./story.ts";
@@ -12,6 +13,10 @@ const ELECTION_RADIUS = 15;
 /** Width of a letter in the font of the drawing, in pixels. */
 const LETTER = 7.4;
 const MARGIN = 8;
+
+/** The ids of the caches that black-box nodes have committed. The tree shows only the commits that the ADO has allowed. */
+type Claimed = ReadonlySet<string>;
+const NONE: Claimed = new Set();
 
 export class AbstractPanel {
   readonly element: HTMLElement;
@@ -30,18 +35,21 @@ export class AbstractPanel {
   show(story: DisplayedPath, at: number): void {
     const { view, tree, objects } = story.stateAt(at);
     const before = at === 0 ? undefined : story.stateAt(at - 1);
+    const cluster = story.clusterAt(at);
+    const claimed = cluster === undefined ? NONE : committedPositions(cluster);
     this.element.hidden = view === null && objects === undefined;
     this.#title.textContent = view === null ? "Objects" : "Abstract level";
     if (view === null) {
       const known = new Map(before?.objects?.map((object) => [object.name, object]));
       this.#content.replaceChildren(
-        ...(objects ?? []).map((object) => objectPart(object, known.get(object.name) ?? object)),
+        ...(objects ?? []).map((object) => objectPart(object, known.get(object.name) ?? object, claimed)),
       );
       return;
     }
     this.#content.replaceChildren(
-      tree === null || tree.caches.length === 0 ? "" : drawing(tree, before?.tree ?? tree, view),
+      tree === null || tree.caches.length === 0 ? "" : drawing(tree, before?.tree ?? tree, view, claimed),
       tree === null ? "" : log(tree, before?.tree ?? tree),
+      (tree && refusedCommits(tree, claimed)) ?? "",
       h(
         "ul",
         { class: "view", "aria-label": "Abstract state" },
@@ -54,7 +62,7 @@ export class AbstractPanel {
 }
 
 /** Draws one object of a program: its owner, its committed state, and its uncommitted caches. */
-function objectPart({ name, owner, tree }: DrawnObject, before: DrawnObject): HTMLElement {
+function objectPart({ name, owner, tree }: DrawnObject, before: DrawnObject, claimed: Claimed): HTMLElement {
   const owned = owner === null ? "nobody owns it" : `owned by ${owner}`;
   return h(
     "section",
@@ -71,7 +79,8 @@ function objectPart({ name, owner, tree }: DrawnObject, before: DrawnObject): HT
       ),
     ),
     log(tree, before.tree, "committed"),
-    tree.caches.length === 0 ? null : drawing(tree, before.tree, [`${name}, ${owned}`]),
+    refusedCommits(tree, claimed),
+    tree.caches.length === 0 ? null : drawing(tree, before.tree, [`${name}, ${owned}`], claimed),
   );
 }
 
@@ -87,7 +96,21 @@ function log({ log }: CacheTree, before: CacheTree, caption = "committed log"): 
   );
 }
 
-function drawing(tree: CacheTree, before: CacheTree, view: readonly string[]): HTMLElement {
+const isRefused = ({ id, isCommitted }: DrawnCache, claimed: Claimed): boolean =>
+  !isCommitted && claimed.has(id);
+
+function refusedCommits({ caches }: CacheTree, claimed: Claimed): HTMLElement | null {
+  const refused = caches.filter((cache) => isRefused(cache, claimed));
+  if (refused.length === 0) return null;
+  return h(
+    "p",
+    { class: "log" },
+    h("span", { class: "caption" }, "committed by a node, without a push of the ADO"),
+    ...refused.map(({ label }) => h("span", { class: "method refused" }, label)),
+  );
+}
+
+function drawing(tree: CacheTree, before: CacheTree, view: readonly string[], claimed: Claimed): HTMLElement {
   const layout = treeLayout(tree);
   const known = new Map(before.caches.map((cache) => [cache.id, cache]));
   const widths = Array.from({ length: layout.columns }, (_, column) =>
@@ -122,6 +145,7 @@ function drawing(tree: CacheTree, before: CacheTree, view: readonly string[]): H
       y: y(place.row),
       isChanged,
       isLatest: place.cache.id === latest,
+      isRefused: isRefused(place.cache, claimed),
     });
   });
   const picture = svg(
@@ -150,11 +174,17 @@ const widthOf = (label: string): number =>
 
 function draw(
   { cache, from }: PlacedCache,
-  { x, y, isChanged, isLatest }: { x: number; y: number; isChanged: boolean; isLatest: boolean },
+  {
+    x,
+    y,
+    isChanged,
+    isLatest,
+    isRefused,
+  }: { x: number; y: number; isChanged: boolean; isLatest: boolean; isRefused: boolean },
 ): SVGElement {
   const { kind, isCommitted, round, owner, label, id } = cache;
   const name = label === "" ? `round ${round}` : label;
-  const about = `${kind === "election" ? `${name}, owned by ${owner}` : `${label} at ${id}`}${isCommitted ? ", committed" : ""}${from === null ? ", on a branch that is not there" : ""}`;
+  const about = `${kind === "election" ? `${name}, owned by ${owner}` : `${label} at ${id}`}${isCommitted || isRefused ? ", committed" : ""}${from === null ? ", on a branch that is not there" : ""}`;
   const group = svg(
     "g",
     {
@@ -164,6 +194,7 @@ function draw(
         isCommitted && "committed",
         isChanged && "changed",
         isLatest && "latest",
+        isRefused && "refused",
         from === null && "astray",
       ),
     },

@@ -1,5 +1,6 @@
 /** Draws the lanes, steps and messages of the visible rows as SVG. */
 
+import { shortened } from "../../report/text/wrap.ts";
 import type { Arrow, Point, Row } from "../../trace/space-time.ts";
 import { type DiagramLayout, MIN_LABELLED_LANE_WIDTH } from "./diagram-layout.ts";
 import { classes, svg } from "./dom.ts";
@@ -160,7 +161,7 @@ function drawNames(arrows: readonly Arrow[], layout: DiagramLayout): SVGElement[
   if (layout.laneWidth < MIN_LABELLED_LANE_WIDTH) return [];
   const names: Name[] = [];
   for (const arrow of arrows) {
-    let name = nameOf(arrow, bulgeOf(arrow, layout));
+    let name = within(nameOf(arrow, bulgeOf(arrow, layout)), layout);
     const away = arrow.kind === "waiting" ? NAME : -NAME;
     while (names.some((other) => overlap(name, other))) name = { ...name, y: name.y + away };
     names.push(name);
@@ -172,13 +173,27 @@ function drawNames(arrows: readonly Arrow[], layout: DiagramLayout): SVGElement[
 
 /** Places a message's name: beside its end if it is not received, and otherwise near the end of its arrow. */
 function nameOf({ kind, message, from, to }: Arrow, bulge: number): Name {
-  const [text = message] = message.split(/[{(]/);
+  const text = typeOf(message);
   if (kind === "waiting") return { text, x: to.x - 8, y: to.y + 7, anchor: "end" };
   const length = Math.hypot(to.x - from.x, to.y - from.y);
   const along = 1 - Math.min(0.5, FROM_END / Math.max(1, length));
   const x = from.x + (to.x - from.x) * along + bulge * 0.75;
   const y = from.y + (to.y - from.y) * along - 4;
   return { text, x, y, anchor: bulge > 0 ? "start" : "middle" };
+}
+
+/** The words of a message before its fields, and without its ends: `vote` of `n1→n2 vote term=1`. */
+function typeOf(message: string): string {
+  const body = message.replace(/^\w+→\w+ /, "");
+  return body.split(/ ?[{(]| \S*[=:[]/)[0] || body;
+}
+
+/** Shortens and moves a name so that it stays between the numbers of the steps and their text. */
+function within(name: Name, { width }: DiagramLayout): Name {
+  const text = shortened(name.text, Math.floor(width / LETTER));
+  const length = text.length * LETTER;
+  const left = Math.max(0, Math.min(width - length, name.x - BEFORE[name.anchor] * length));
+  return { ...name, text, x: left + BEFORE[name.anchor] * length };
 }
 
 /** For each anchor, the fraction of a name that lies to the left of its position. */

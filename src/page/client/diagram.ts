@@ -97,7 +97,13 @@ export class Diagram {
 
   /** The height that each row needs for its text. */
   #heights(story: DisplayedPath): number[] {
-    const letters = [0, ...story.steps.map(({ label, events }) => label.length + events.join().length)];
+    const letters = [
+      0,
+      ...story.steps.map(({ label, events, notes = [] }, i) => {
+        const told = [...story.milestonesAt(i + 1), ...notes.filter(isLostWork), story.suspicionAt(i + 1)?.tag];
+        return label.length + events.join().length + told.join("").length;
+      }),
+    ];
     const wordiest = [...letters.keys()].sort((a, b) => letters[b]! - letters[a]!).slice(0, MEASURED_ROWS);
     const rows = new Map([...wordiest, story.length].map((step) => [step, this.#row(story, step)]));
     this.#content.replaceChildren(...rows.values());
@@ -181,9 +187,11 @@ export class Diagram {
   #row(story: DisplayedPath, number: number): HTMLElement {
     const step = story.stepAt(number);
     const mark = story.markAt(number);
+    const suspicion = story.suspicionAt(number);
     const isCurrent = number === this.#at;
-    // The label of a client's move is clear without the parameter's name.
-    const parameters = step?.label.slice(step.action.length).replace(/^\((move: )?|\)$/g, "") ?? "";
+    // A client's move, and what a black-box node gets, are clear without the parameter's name.
+    const around = story.clusterAt(number) ? /^\((message: |point: )?|\)$/g : /^\((move: )?|\)$/g;
+    const parameters = step?.label.slice(step.action.length).replace(around, "") ?? "";
     return h(
       "div",
       {
@@ -198,6 +206,7 @@ export class Diagram {
           isCurrent && "current",
           number > this.#at && "ahead",
           mark?.tone === "bad" && "bad",
+          suspicion && "suspect",
         ),
       },
       h("span", { class: "number" }, String(number)),
@@ -210,6 +219,9 @@ export class Diagram {
           h("b", {}, step?.action ?? story.firstLabel),
           ...(step?.isFault === true ? [h("span", { class: "tag fault" }, "fault")] : []),
           ...(step?.events ?? []).map((event) => h("span", { class: "tag good" }, event)),
+          suspicion === undefined
+            ? null
+            : h("span", { class: "tag suspect", title: suspicion.text }, suspicion.tag),
           ...(mark === null
             ? []
             : [
@@ -221,6 +233,8 @@ export class Diagram {
               ]),
         ),
         parameters === "" ? null : h("span", { class: "parameters" }, parameters),
+        ...(step?.notes ?? []).filter(isLostWork).map((note) => h("span", { class: "parameters loss" }, note)),
+        ...story.milestonesAt(number).map((text) => h("span", { class: "milestone" }, text)),
       ),
     );
   }
@@ -233,5 +247,8 @@ export class Diagram {
 
 /** The sign that shows a mark beside its step. */
 const signs = { good: "✓", bad: "violated", plain: "·", loop: "↻ here" } as const;
+
+/** Lost messages and answers seldom explain anything, so only the panel of the step lists them. */
+const isLostWork = (note: string): boolean => /^lost (write|job)/.test(note);
 
 const rowId = (step: number): string => `step-${step}`;

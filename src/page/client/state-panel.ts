@@ -11,6 +11,7 @@ export class StatePanel {
   readonly element: HTMLElement;
   readonly #content = h("div", { class: "tables" });
   readonly #whole: HTMLDetailsElement;
+  #isFirst = true;
   #redraw = (): void => {};
 
   constructor() {
@@ -25,6 +26,9 @@ export class StatePanel {
   }
 
   show(story: DisplayedPath, at: number): void {
+    // The panel of the nodes shows most of it, and the messages under way are long.
+    if (this.#isFirst) this.#whole.open = story.clusterAt(at) === undefined;
+    this.#isFirst = false;
     this.#redraw = () => {
       if (!this.#whole.open) return;
       const fields = story.fieldsAt(at);

@@ -28,9 +28,13 @@ export class StepPanel {
   show(story: DisplayedPath, at: number): void {
     const step = story.stepAt(at);
     const mark = story.markAt(at);
-    const changes = differences(story, at);
+    const changes = changeLines(story, at);
+    const suspicion = story.suspicionAt(at);
+    const unchanged = story.clusterAt(at) ? "The nodes show no change." : "The step changes nothing.";
     const hasMoved = at > 0 && step?.view?.join("\n") !== story.stateAt(at - 1).view?.join("\n");
     const isEventless = step !== undefined && step.view !== null && step.events.length === 0;
+    // The observer keeps its tree when the ADO refuses a step.
+    const isRefused = story.clusterAt(at)?.ado.wrong["refines-ado"] !== undefined;
     this.#content.replaceChildren(
       h(
         "h2",
@@ -50,17 +54,21 @@ export class StepPanel {
         ...(step?.isFault === true ? [h("span", { class: "tag fault" }, "fault")] : []),
         ...(step?.events ?? []).map((event) => h("span", { class: "tag good" }, event)),
         isEventless && hasMoved ? h("span", { class: "tag bad" }, "no event explains this") : null,
-        isEventless && !hasMoved ? h("span", { class: "tag" }, "nothing on the abstract level") : null,
+        isEventless && !hasMoved && !isRefused
+          ? h("span", { class: "tag" }, "nothing on the abstract level")
+          : null,
+        suspicion === undefined ? null : h("span", { class: "tag suspect" }, suspicion.tag),
         mark !== null && mark.tone !== "bad" ? h("span", { class: `tag ${mark.tone}` }, mark.text) : null,
       ),
       ...(mark?.tone === "bad" ? [complaint(mark.text)] : []),
+      ...(suspicion === undefined ? [] : [complaint(suspicion.text)]),
       changes.length > 0
         ? h(
             "ul",
             { class: "changes", "aria-label": "What changed" },
-            ...changes.map((change) => h("li", {}, ...changeText(change))),
+            ...changes.map((change) => h("li", {}, ...change)),
           )
-        : h("p", { class: "nothing" }, at === 0 ? beginningOf(story) : "The step changes nothing."),
+        : h("p", { class: "nothing" }, at === 0 ? beginningOf(story) : unchanged),
     );
     this.#speak(
       `Step ${at} of ${story.length}: ${step?.label ?? story.firstLabel}. ${mark?.tone === "bad" ? `${mark.verdict ?? "Violated"}: ${mark.text}. ` : ""}${step?.events.join(", ") ?? ""}`,
@@ -77,13 +85,40 @@ function beginningOf({ first: { isAssumed, chosen = [] } }: DisplayedPath): stri
 
 /** Shows a violation, with the broken guard in plain English if it names one. */
 export function complaint(why: string): HTMLElement {
-  const rule = guardInWords(why);
+  const [sentence = "", ...details] = why.split("\n");
+  const rule = guardInWords(sentence);
   return h(
     "div",
     { class: "complaint" },
-    h("p", { class: "why" }, why),
+    h("p", { class: "why" }, sentence),
+    details.length === 0 ? null : textLines(details),
     rule === undefined ? null : h("p", { class: "rule" }, h("strong", {}, "The rule: "), rule),
   );
+}
+
+/** Shows lines of text with their indents, which their continuations keep. */
+export function textLines(lines: readonly string[]): HTMLElement {
+  const paragraphs = lines.map((text) => {
+    const paragraph = h("p", {}, text.trimStart());
+    paragraph.style.paddingLeft = `${text.length - text.trimStart().length + 2}ch`;
+    return paragraph;
+  });
+  return h("div", { class: "lines" }, ...paragraphs);
+}
+
+/** What a step changes. Of black-box nodes it lists no inbox and no tree, but what is sent, written and lost. */
+function changeLines(story: DisplayedPath, at: number): Child[][] {
+  const [all, step] = [differences(story, at), story.stepAt(at)];
+  if (step === undefined || story.clusterAt(at) === undefined) return all.map(changeText);
+  const line = (what: string, text: string): Child[] => [
+    h("span", { class: what.startsWith("lost ") ? "loss" : "path" }, what),
+    ` ${text}`,
+  ];
+  return [
+    ...all.filter(({ path }) => !/^(network|ado|used|spent)\b/.test(path)).map(changeText),
+    ...step.transfers.flatMap(({ kind, message }) => (kind === "sent" ? [line("sent", message)] : [])),
+    ...(step.notes ?? []).map((note) => line(...(note.split(/: (.*)/s) as [string, string]))),
+  ];
 }
 
 /** Shows a value, with its changed part before and after the step. */

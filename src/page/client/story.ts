@@ -4,7 +4,17 @@ import type { PrintedField } from "../../schema/fields.ts";
 import { returnTo } from "../../trace/describe-loop.ts";
 import { type DocumentedState, type DocumentedStep, type FirstState, firstLabel } from "../../trace/trace.ts";
 import type { TraceDocument } from "../../trace/trace-document.ts";
-import type { Mark } from "../page-data.ts";
+import { type Mark, violationMark } from "../page-data.ts";
+import { type ClusterState, contradictedStep, milestones } from "../shown-nodes.ts";
+
+/** A step before the last that a reader should look at: a short tag for its row, and a sentence. */
+interface Suspicion {
+  readonly tag: string;
+  readonly text: string;
+}
+
+/** The properties that two steps violate together. */
+const CONTRADICTIONS = ["one-leader", "agreement", "refines-ado"];
 
 export class DisplayedPath {
   readonly first: DocumentedState & Pick<FirstState, "isAssumed" | "chosen">;
@@ -12,6 +22,9 @@ export class DisplayedPath {
   /** The names of the nodes. */
   readonly nodes: readonly string[];
   readonly #marks: readonly (Mark | null)[];
+  readonly #clusters: readonly ClusterState[];
+  readonly #milestones: readonly string[][];
+  readonly #suspicions = new Map<number, Suspicion>();
   #fields: { at: number; byPath: Map<string, PrintedField> };
 
   /** @param marks indexed by the number of steps taken; a state need not have one */
@@ -25,13 +38,30 @@ export class DisplayedPath {
     this.nodes = nodes;
     this.#marks = marks;
     this.#fields = { at: 0, byPath: fieldsOf(first) };
+    this.#clusters = first.inputs === undefined ? [] : [first, ...steps].map(({ state }) => state as ClusterState);
+    this.#milestones = milestones(this.#clusters);
+    this.#findSuspects();
+  }
+
+  #findSuspects(): void {
+    const earlier = this.steps.findIndex(({ firstWrong }) => firstWrong !== undefined) + 1;
+    if (earlier > 0)
+      this.#suspicions.set(earlier, { tag: "first goes wrong", text: this.stepAt(earlier)!.firstWrong! });
+    const at = earlier || this.length;
+    const { wrong = {} } = this.clusterAt(at)?.ado ?? {};
+    if (at === 0 || !CONTRADICTIONS.some((property) => property in wrong)) return;
+    const other = contradictedStep(this.#clusters, at);
+    if (other === undefined) return;
+    const text = `Step ${at} contradicts this one: ${this.milestonesAt(at).join(", ")}`;
+    this.#suspicions.set(other, { tag: `conflicts with step ${at}`, text });
   }
 
   /** The story of a trace. It marks the last state with the violation or witness, and the start of a loop. */
   static of({ trace, nodes, property }: TraceDocument): DisplayedPath {
     const last: Mark = {
-      tone: property.verdict === "holds" ? "good" : "bad",
-      text: property.why ?? `${property.name} is witnessed`,
+      ...(property.verdict === "holds"
+        ? { tone: "good", text: property.why ?? `${property.name} is witnessed` }
+        : violationMark(property.name, property.why ?? "")),
       ...(trace.first.isAssumed && { verdict: "not inductive" }),
     };
     const marks = trace.steps.map((_, number): Mark | null => {
@@ -61,6 +91,20 @@ export class DisplayedPath {
 
   markAt(at: number): Mark | null {
     return this.#marks[at] ?? null;
+  }
+
+  suspicionAt(at: number): Suspicion | undefined {
+    return this.#suspicions.get(at);
+  }
+
+  /** The state after `at` steps, if its nodes are black boxes. */
+  clusterAt(at: number): ClusterState | undefined {
+    return this.#clusters[at];
+  }
+
+  /** What a step does to black-box nodes and their clients. */
+  milestonesAt(at: number): string[] {
+    return this.#milestones[at] ?? [];
   }
 
   /** All fields after `at` steps, by path. It continues from the previous call, so moving forward is cheap. */

@@ -59,7 +59,10 @@ function show(trace: StoredTrace, step: number | undefined): void {
       "div",
       { class: "verdict" },
       h("p", { class: "property" }, property.name),
-      property.why === null ? h("p", {}, "A way to what should be seen sometimes.") : complaint(property.why),
+      property.why === null
+        ? h("p", {}, "A way to what should be seen sometimes.")
+        : complaint(property.why.split("\n")[0]!),
+      ...firstWrong(story),
       trace.trace.first.isAssumed ? assumption(story, property.name) : null,
       ...[...fairnessOf(trace.trace), ...undecided].map((line) => h("p", { class: "remark" }, line)),
       h(
@@ -75,6 +78,15 @@ function show(trace: StoredTrace, step: number | undefined): void {
     ),
   );
   viewer.show(story, Math.min(step ?? story.length, story.length));
+}
+
+/** The page opens at the last step, so it names an earlier one that is wrong already. */
+function firstWrong({ steps }: DisplayedPath): HTMLElement[] {
+  return steps.flatMap(({ firstWrong }, i) => {
+    if (firstWrong === undefined) return [];
+    const link = h("button", { class: "tag suspect", click: () => viewer.select(i + 1) }, `first goes wrong at step ${i + 1}`);
+    return h("p", { class: "first-wrong" }, link, ` ${firstWrong}`);
+  });
 }
 
 /** The note on what a counterexample to induction does and does not show. */

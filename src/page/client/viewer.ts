@@ -3,7 +3,9 @@
 import { AbstractPanel } from "./abstract-panel.ts";
 import { Diagram } from "./diagram.ts";
 import { h } from "./dom.ts";
+import { NodesPanel } from "./nodes-panel.ts";
 import { Player } from "./player.ts";
+import { SequelPanel } from "./sequel-panel.ts";
 import { StatePanel } from "./state-panel.ts";
 import { StepPanel } from "./step-panel.ts";
 import type { DisplayedPath } from "./story.ts";
@@ -22,6 +24,8 @@ export class Viewer {
   readonly player: HTMLElement;
   readonly #diagram: Diagram;
   readonly #step = new StepPanel();
+  readonly #sequel = new SequelPanel();
+  readonly #nodes = new NodesPanel();
   readonly #abstract = new AbstractPanel();
   readonly #state = new StatePanel();
   readonly #player: Player;
@@ -38,11 +42,13 @@ export class Viewer {
       "main",
       {},
       this.#diagram.element,
+      this.#sequel.element,
       h(
         "div",
         { class: "details" },
         this.#step.element,
         ...(options.beside ? [options.beside] : []),
+        this.#nodes.element,
         this.#abstract.element,
         this.#state.element,
       ),
@@ -51,6 +57,7 @@ export class Viewer {
 
   show(story: DisplayedPath, at: number): void {
     this.#story = story;
+    this.#sequel.show(story);
     this.#diagram.show(story);
     this.select(at);
   }
@@ -61,6 +68,7 @@ export class Viewer {
     this.#diagram.select(step);
     this.#player.show(story, step);
     this.#step.show(story, step);
+    this.#nodes.show(story, step);
     this.#abstract.show(story, step);
     this.#state.show(story, step);
     this.#options.onSelect?.(step);

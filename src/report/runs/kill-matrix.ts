@@ -18,7 +18,8 @@ export function matrixText(tried: TriedMutant, paint: Painter): string {
   const { mutant, runs } = tried;
   const lines = runs.map(({ at, run }) => {
     const found = caught(run);
-    const how = found === undefined ? "" : ` by ${found.by} in ${found.length} steps: ${found.why}`;
+    const how =
+      found === undefined ? "" : ` by ${found.by} in ${found.length} steps: ${found.why?.split("\n")[0]}`;
     return `  ${mutantResultOf(run)} at ${showBounds(at)}${how} (${count(run.states)} states)`;
   });
   const wrong = unexpectedResults(tried).map((message) => paint.bad(printable(`  UNEXPECTED: ${message}`)));

@@ -5,7 +5,7 @@ import type { Refusal, Replay } from "../../trace/replay.ts";
 import { isJustRun, type TraceDocument } from "../../trace/trace-document.ts";
 import { plural } from "../text/figures.ts";
 import type { Painter } from "../text/paint.ts";
-import { printable } from "../text/printable.ts";
+import { printable, printableLines } from "../text/printable.ts";
 import { shownReason } from "../traces/shown-reason.ts";
 import { configuration } from "./run-text.ts";
 
@@ -25,13 +25,15 @@ export function replayText(
   const name = printable(property.name);
   const lines: string[] = [];
   if (outcome === "fails") {
+    const [reason, ...more] = printableLines(shownReason(why, { trace }) ?? "");
     const early = step !== null && step < all ? ` already at step ${step} of ${all}` : ` at step ${step}`;
     if (isWitness)
       lines.push(`${paint.good("still a witness")} of ${name}: ${where}, after ${plural(all, "step")}`);
     else
       lines.push(
         `${paint.bad("still fails")}: ${where},${early}`,
-        `  ${paint.bad(name)}: ${printable(shownReason(why, { trace }) ?? "")}`,
+        `  ${paint.bad(name)}: ${reason}`,
+        ...more.map((line) => `    ${line}`),
         ...(trace.first.isAssumed
           ? [`  not inductive: ${printable(unshownBy(trace, property.name))}`, `  ${ASSUMPTION}`]
           : []),

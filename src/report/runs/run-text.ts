@@ -2,6 +2,7 @@
 
 import type { Growing } from "../../explore/search/growing.ts";
 import { assignmentsText } from "../../model/assignments.ts";
+import { reasonParts } from "../../trace/reason-parts.ts";
 import type { Composed } from "../../verdict/compose.ts";
 import type { Document } from "../../verdict/document.ts";
 import type { ProofVerdict } from "../../verdict/proof.ts";
@@ -19,7 +20,7 @@ import type { Painter } from "../text/paint.ts";
 import { printable, printableLines } from "../text/printable.ts";
 import { shellWord } from "../text/shell-word.ts";
 import { wrap } from "../text/wrap.ts";
-import { traceLines } from "../traces/trace-text.ts";
+import { sequelLines, traceLines } from "../traces/trace-text.ts";
 import { proofFigures, proofLines, scopeText } from "./proof-text.ts";
 import { reductionLines } from "./reduction-lines.ts";
 
@@ -332,13 +333,15 @@ function violations(
 ): string[] {
   return properties.flatMap(({ name, kind, verdict, why, trace, missingSteps }) => {
     if (verdict !== "violated") return [];
-    const [reason, ...more] = printableLines(why ?? "");
+    const { sentence, details, sequel } = reasonParts(name, why ?? "");
+    const reason = printable(sentence);
     const file = traceFiles?.get(name);
     const broken = kind === "refines" ? reason : undefined;
     return [
       `  ${paint.bad(printable(name))}: ${reason}`,
-      ...more.map((line) => `    ${line}`),
+      ...details.map((line) => `    ${printable(line)}`),
       ...(trace === null ? [] : traceLines(trace, { paint, width }, broken).map((line) => `  ${line}`)),
+      ...sequelLines(sequel, { paint, width }).map((line) => `  ${line}`),
       ...(missingSteps === undefined
         ? []
         : [

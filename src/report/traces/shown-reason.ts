@@ -1,6 +1,7 @@
 /** Words the reason of a trace for people. Files and JSON keep the reason as it was found. */
 
 import { NO_REASON } from "../../model/violation.ts";
+import { reasonParts } from "../../trace/reason-parts.ts";
 import type { TraceDocument } from "../../trace/trace-document.ts";
 
 /** A counterexample to induction does not show that its property does not hold, so it gets another default reason. */
@@ -15,6 +16,8 @@ export function withShownReason(document: TraceDocument): TraceDocument {
 
 /** The reason for a diagram, which has no other place to tell that its first state is assumed. */
 export function captionOf(document: TraceDocument): string | null {
-  const why = shownReason(document.property.why, document);
+  const { name, why: whole } = document.property;
+  const parts = reasonParts(name, whole ?? "");
+  const why = shownReason(parts.sequel.length === 0 ? whole : parts.sentence, document);
   return document.trace.first.isAssumed ? `not inductive, from a state that no run need reach: ${why}` : why;
 }

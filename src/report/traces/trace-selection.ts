@@ -2,9 +2,10 @@
 
 import { fieldLine } from "../../schema/fields.ts";
 import { returnTo } from "../../trace/describe-loop.ts";
+import { reasonParts } from "../../trace/reason-parts.ts";
 import { type DocumentedState, type DocumentedStep, firstLabel } from "../../trace/trace.ts";
 import type { TraceDocument } from "../../trace/trace-document.ts";
-import type { Shown } from "./trace-text.ts";
+import { changeLines, firstWrongIn, type Shown } from "./trace-text.ts";
 import { objectLines, treeLines } from "./tree-text.ts";
 
 export interface Selection {
@@ -27,16 +28,19 @@ export function select({ property, trace }: TraceDocument, { isFull, only, from,
     for (const field of state.fields) fields.set(field.path, fieldLine(field));
     const step = number === 0 ? undefined : (state as DocumentedStep);
     const changes = (step?.changes ?? first.chosen ?? []).filter(isIn);
+    const told = step === undefined || only !== undefined ? changes : changeLines(step);
     return {
       number,
       label: step === undefined ? firstLabel(first) : stepHeading(step),
       fields: [
-        ...(isFull ? wholeState(fields, step === undefined ? [] : changes, isIn) : changes.map(withCallOnce)),
+        ...(isFull ? wholeState(fields, step === undefined ? [] : changes, isIn) : told.map(withCallOnce)),
+        ...(isFull && only === undefined ? (step?.notes ?? []) : []),
         ...returnTo(trace, number),
       ],
       events: step?.events ?? [],
       view: abstractLines(state, number === 0 ? undefined : states[number - 1]),
       hasChange: number === 0 || changes.length > 0,
+      ...(step && firstWrongIn(step)),
       ...(number === steps.length && property.why !== null && { wrong: wrongIn(property, property.why) }),
     };
   });
@@ -97,7 +101,7 @@ function wholeState(
 }
 
 function wrongIn({ kind, name }: TraceDocument["property"], why: string): NonNullable<Shown["wrong"]> {
-  return kind === "refines"
-    ? { level: "abstract", what: why }
-    : { level: "concrete", what: `${name}: ${why}` };
+  const { sentence, sequel } = reasonParts(name, why);
+  const what = sequel.length === 0 ? why : sentence;
+  return kind === "refines" ? { level: "abstract", what } : { level: "concrete", what: `${name}: ${what}` };
 }

@@ -1,7 +1,7 @@
 /** Prints a trace: each step with its changes, and the abstract level beside or below it. */
 
 import { fairnessOf, returnTo } from "../../trace/describe-loop.ts";
-import { firstLabel, type Trace } from "../../trace/trace.ts";
+import { firstLabel, type Trace, type TraceStep } from "../../trace/trace.ts";
 import type { Painter } from "../text/paint.ts";
 import { printable } from "../text/printable.ts";
 import { wrap } from "../text/wrap.ts";
@@ -62,12 +62,45 @@ export function traceLines(trace: Trace, options: TraceOptions, why?: string): s
     events: [],
     view: first.view,
   };
-  const rest = steps.map(({ label, changes, events, view }, i): Shown => {
-    const shown = { number: i + 1, label, fields: told(i + 1, changes), events, view };
+  const rest = steps.map((step, i): Shown => {
+    const { label, events, view } = step;
+    const shown = {
+      number: i + 1,
+      label,
+      fields: told(i + 1, changeLines(step)),
+      events,
+      view,
+      ...firstWrongIn(step),
+    };
     if (why === undefined || i + 1 < steps.length) return shown;
     return { ...shown, wrong: { level: "abstract", what: why } };
   });
   return [...shownLines([start, ...rest], options), ...fairnessOf(trace).map(printable)];
+}
+
+/** The changes of a step and its notes, without the message that a black-box node takes, which the label shows. */
+export function changeLines({ label, changes, notes = [] }: TraceStep): string[] {
+  const isInLabel = (change: string): boolean => {
+    const [, taken] = /^network\[n\d+\]: − (\w+→n\d+ .*)$/s.exec(change) ?? [];
+    return taken !== undefined && (label === `receive(message: ${taken})` || label.includes(` in ${taken} after `));
+  };
+  return [...changes.filter((change) => !isInLabel(change)), ...notes];
+}
+
+export function firstWrongIn({ firstWrong }: TraceStep): Pick<Shown, "wrong"> {
+  return firstWrong === undefined
+    ? {}
+    : { wrong: { level: "concrete", what: `first goes wrong: ${firstWrong}` } };
+}
+
+/** The lines of a reason that tell what happens after the last step, to be printed below it. */
+export function sequelLines(sequel: readonly string[], { width, paint }: TraceOptions): string[] {
+  const room = Math.max(MIN_WIDTH, (width ?? Infinity) - 2 * INDENT);
+  const lines = sequel.map(printable).flatMap((line) => {
+    const margin = " ".repeat(Math.min(line.length - line.trimStart().length, room / 4));
+    return wrap(line.trimStart(), room - margin.length, HANG).map((part) => `  ${margin}${part}`);
+  });
+  return lines.length === 0 ? [] : [paint.bad("from here on:"), ...lines];
 }
 
 export function shownLines(shown: readonly Shown[], { width, paint }: TraceOptions): string[] {

@@ -1,0 +1,43 @@
+/** Tells what a node writes in a step, and what a crash loses. A step's label only counts effects, since replays go by it. */
+
+import { isSame } from "../../schema/plain/same.ts";
+import type { Call, Nodes } from "../calls/calls.ts";
+import { storedAfter } from "../calls/outcome.ts";
+import { printJson } from "../calls/print-json.ts";
+import { type Local, printDelivery } from "../calls/values.ts";
+import type { Stored } from "../hosts/host.ts";
+import type { NodeMove } from "./moves.ts";
+
+/** Lines such as `written: vote = 2`, in the order of the effects.  @param before the node that moves */
+export function notesOn({ inputs }: Nodes, before: Local, { parts }: NodeMove): string[] {
+  const notes: string[] = [];
+  const lost = (effect: Call["effects"][number], stored: Stored): string => {
+    if (typeof effect === "number") return `lost message: ${printDelivery(inputs.decode(effect))}`;
+    if (effect.kind === "store") return `lost write: ${printWrite(stored, effect.values)}`;
+    return `lost answer: c${effect.id} = ${printJson(effect.result)}`;
+  };
+  let { stored } = before._host;
+  for (const part of parts) {
+    if (part === undefined) {
+      notes.push(`stored at the crash: ${printWrite({}, stored) || "nothing"}`);
+      continue;
+    }
+    let wanted = stored;
+    for (const [i, effect] of part.call.effects.entries()) {
+      if (i >= part.effects) notes.push(lost(effect, wanted));
+      else if (typeof effect !== "number" && effect.kind === "store")
+        notes.push(`written: ${printWrite(wanted, effect.values)}`);
+      wanted = storedAfter(wanted, [effect]);
+      if (i < part.effects) stored = wanted;
+    }
+  }
+  return notes;
+}
+
+/** `term = 2; vote deleted`, without the keys that keep their values. */
+function printWrite(before: Stored, values: Stored): string {
+  return Object.entries(values)
+    .filter(([key, value]) => !isSame(before[key] ?? null, value))
+    .map(([key, value]) => (value === null ? `${key} deleted` : `${key} = ${printJson(value)}`))
+    .join("; ");
+}
