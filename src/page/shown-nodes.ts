@@ -69,8 +69,7 @@ export const hasFailed = ({ _host }: Local): boolean => _host.failure !== undefi
 
 function milestonesBetween(before: ClusterState, after: ClusterState): string[] {
   const ofNodes = after.nodes.flatMap((local, node) => {
-    if (hasFailed(local) && !hasFailed(before.nodes[node]!))
-      return `${showOwner(node)} fails`;
+    if (hasFailed(local) && !hasFailed(before.nodes[node]!)) return `${showOwner(node)} fails`;
     if (!isUp(local) || !isUp(before.nodes[node]!)) return [];
     const [was, is] = [cellsOf(before, node), cellsOf(after, node)];
     const differs = (others: readonly Cell[]) => (cell: Cell, i: number) =>

@@ -100,7 +100,11 @@ export class Diagram {
     const letters = [
       0,
       ...story.steps.map(({ label, events, notes = [] }, i) => {
-        const told = [...story.milestonesAt(i + 1), ...notes.filter(isLostWork), story.suspicionAt(i + 1)?.tag];
+        const told = [
+          ...story.milestonesAt(i + 1),
+          ...notes.filter(isLostWork),
+          story.suspicionAt(i + 1)?.tag,
+        ];
         return label.length + events.join().length + told.join("").length;
       }),
     ];
@@ -233,7 +237,9 @@ export class Diagram {
               ]),
         ),
         parameters === "" ? null : h("span", { class: "parameters" }, parameters),
-        ...(step?.notes ?? []).filter(isLostWork).map((note) => h("span", { class: "parameters loss" }, note)),
+        ...(step?.notes ?? [])
+          .filter(isLostWork)
+          .map((note) => h("span", { class: "parameters loss" }, note)),
         ...story.milestonesAt(number).map((text) => h("span", { class: "milestone" }, text)),
       ),
     );

@@ -5,7 +5,15 @@ import { printJson } from "../../nodes/calls/print-json.ts";
 import type { Local } from "../../nodes/calls/values.ts";
 import type { Json } from "../../nodes/hosts/host.ts";
 import { methodOf } from "../../refine/observed.ts";
-import { type Cell, type ClusterState, cellsOf, hasFailed, isContested, isUp, textOf } from "../shown-nodes.ts";
+import {
+  type Cell,
+  type ClusterState,
+  cellsOf,
+  hasFailed,
+  isContested,
+  isUp,
+  textOf,
+} from "../shown-nodes.ts";
 import { type Child, classes, h } from "./dom.ts";
 import type { DisplayedPath } from "./story.ts";
 
@@ -43,13 +51,22 @@ export class NodesPanel {
 
 function logsTable(state: ClusterState, before: ClusterState): HTMLElement {
   const logs = state.nodes.map((_, node) => cellsOf(state, node));
-  const indices = [...Array(Math.max(state.ado.committed.length, ...logs.map(({ length }) => length))).keys()];
+  const indices = [
+    ...Array(Math.max(state.ado.committed.length, ...logs.map(({ length }) => length))).keys(),
+  ];
   const rows = state.nodes.map((local, node) => {
     const was = cellsOf(before, node);
     return h(
       "tr",
       {},
-      h("th", { scope: "row" }, showOwner(node), " ", ...standing(local), h("small", {}, facts(local, logs[node]!.length))),
+      h(
+        "th",
+        { scope: "row" },
+        showOwner(node),
+        " ",
+        ...standing(local),
+        h("small", {}, facts(local, logs[node]!.length)),
+      ),
       ...indices.map((i) => {
         const cell = logs[node]![i];
         if (cell === undefined) return h("td", {});
@@ -103,8 +120,7 @@ function cellBox(
 }
 
 function standing(local: Local): Child[] {
-  if (!isUp(local))
-    return [h("span", { class: "tag bad" }, hasFailed(local) ? "failed" : "down")];
+  if (!isUp(local)) return [h("span", { class: "tag bad" }, hasFailed(local) ? "failed" : "down")];
   return [
     local.term === undefined ? null : h("span", { class: "term" }, `term ${local.term} `),
     local.leads ? h("span", { class: "tag node" }, "leads") : null,

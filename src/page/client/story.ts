@@ -38,7 +38,8 @@ export class DisplayedPath {
     this.nodes = nodes;
     this.#marks = marks;
     this.#fields = { at: 0, byPath: fieldsOf(first) };
-    this.#clusters = first.inputs === undefined ? [] : [first, ...steps].map(({ state }) => state as ClusterState);
+    this.#clusters =
+      first.inputs === undefined ? [] : [first, ...steps].map(({ state }) => state as ClusterState);
     this.#milestones = milestones(this.#clusters);
     this.#findSuspects();
   }

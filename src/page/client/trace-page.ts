@@ -84,7 +84,11 @@ function show(trace: StoredTrace, step: number | undefined): void {
 function firstWrong({ steps }: DisplayedPath): HTMLElement[] {
   return steps.flatMap(({ firstWrong }, i) => {
     if (firstWrong === undefined) return [];
-    const link = h("button", { class: "tag suspect", click: () => viewer.select(i + 1) }, `first goes wrong at step ${i + 1}`);
+    const link = h(
+      "button",
+      { class: "tag suspect", click: () => viewer.select(i + 1) },
+      `first goes wrong at step ${i + 1}`,
+    );
     return h("p", { class: "first-wrong" }, link, ` ${firstWrong}`);
   });
 }

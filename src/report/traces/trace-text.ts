@@ -82,7 +82,9 @@ export function traceLines(trace: Trace, options: TraceOptions, why?: string): s
 export function changeLines({ label, changes, notes = [] }: TraceStep): string[] {
   const isInLabel = (change: string): boolean => {
     const [, taken] = /^network\[n\d+\]: − (\w+→n\d+ .*)$/s.exec(change) ?? [];
-    return taken !== undefined && (label === `receive(message: ${taken})` || label.includes(` in ${taken} after `));
+    return (
+      taken !== undefined && (label === `receive(message: ${taken})` || label.includes(` in ${taken} after `))
+    );
   };
   return [...changes.filter((change) => !isInLabel(change)), ...notes];
 }

@@ -1,0 +1,80 @@
+import { expect, test } from "vitest";
+import { check } from "../../embed/check.ts";
+import { instantiate } from "../../model/instance.ts";
+import type { Model } from "../../model/model.ts";
+import { showText } from "../../report/runs/show-text.ts";
+import { painter } from "../../report/text/paint.ts";
+import { documentTrace } from "../../trace/document-trace.ts";
+import { replay } from "../../trace/replay.ts";
+import type { TraceDocument } from "../../trace/trace-document.ts";
+import { findingsOf } from "../../verdict/run.ts";
+import { smallRaft } from "./fixtures/small-raft.ts";
+
+/** The document of a shortest trace that violates a property. */
+async function violationOf(model: Model, property: string): Promise<TraceDocument> {
+  const { properties } = await check(model, { properties: [property] });
+  const finding = findingsOf(properties).find(({ verdict }) => verdict === "violated")!;
+  const origin = { tool: { name: "muchado", version: "0" }, target: model.name, repeat: "muchado check" };
+  return documentTrace(instantiate(model), finding, origin);
+}
+
+const shown = (document: TraceDocument, width?: number): string =>
+  showText(document, {
+    file: "t",
+    width,
+    paint: painter(false),
+    isFull: false,
+    only: undefined,
+    from: 0,
+    to: 99,
+  });
+
+const WITHOUT_CRASHES = { symmetric: true, faults: {} };
+
+test("a crash tells which writes it loses, and what is stored", async () => {
+  const { trace } = await violationOf(smallRaft("sends-first", { symmetric: true }), "committed-on-quorum");
+  expect(trace.steps[0]!.notes).toEqual(["written: term = 1; log = []; vote = 0"]);
+  expect(trace.steps.find(({ action }) => action === "crash")!.notes).toEqual([
+    expect.stringMatching(/^lost write: .*log = \[\{term: 1, value: 1\}\]/),
+    expect.stringMatching(/^stored at the crash: (nothing|log = \[\]; term = 1)/),
+  ]);
+});
+
+test("a run without crashes tells no writes, and a message is printed where it is sent and where it is received", async () => {
+  const document = await violationOf(smallRaft("commits-alone", WITHOUT_CRASHES), "committed-on-quorum");
+  expect(document.trace.steps.flatMap(({ notes = [] }) => notes)).toEqual([]);
+  expect(shown(document).match(/→n1 vote/g)).toHaveLength(2);
+});
+
+test("the first step that violates another property is marked, unless the model is without that property", async () => {
+  const marks = async (without: "refines-ado"[]) => {
+    const model = smallRaft("commits-alone", { ...WITHOUT_CRASHES, request: 2, without });
+    return shown(await violationOf(model, "agreement")).match(/(?<=✗ first goes wrong: )[\w-]+/g);
+  };
+  expect(await marks([])).toEqual(["refines-ado"]);
+  expect(await marks(["refines-ado"])).toEqual(["committed-on-quorum"]);
+});
+
+test("a trace replays without a difference if its reasons were worded otherwise", async () => {
+  const model = smallRaft("commits-alone", WITHOUT_CRASHES);
+  const text = JSON.stringify(await violationOf(model, "committed-on-quorum"));
+  const reworded = text.replaceAll("held only by", "only at");
+  expect(reworded).not.toBe(text);
+  expect(replay(instantiate(model), JSON.parse(reworded))).toMatchObject({
+    outcome: "fails",
+    difference: null,
+  });
+});
+
+test("what the nodes do after the state that does not recover is printed after the steps, as lines of text", async () => {
+  const found = await violationOf(smallRaft("commits-alone", WITHOUT_CRASHES), "committed-on-quorum");
+  const why = `no request is committed\nthey keep doing:\n  n1 sends ${"more ".repeat(10)}\u001b[2J`;
+  const text = shown({ ...found, property: { ...found.property, name: "recovers", why } }, 50);
+  expect(text).toContain("  recovers: no request is committed\n  0  first state");
+  expect(text).toContain(`
+  from here on:
+    they keep doing:
+      n1 sends more more more more more more more
+        more more more \\u{1b}[2J
+  repeat:`);
+});
