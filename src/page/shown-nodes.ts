@@ -37,6 +37,17 @@ export const textOf = (entry: Entry | undefined): string => (entry === undefined
 
 export const isUp = ({ _host }: Local): boolean => _host.identity !== undefined;
 
+/** `voters n1 n2, outgoing n1, learners n3`; `undefined` if the node shows no members. */
+export function membersOf(local: Local): string | undefined {
+  const { members } = local as { readonly members?: { readonly [role: string]: unknown } };
+  if (!Array.isArray(members?.voters)) return undefined;
+  const groups = ["voters", "outgoing", "learners"].flatMap((role) => {
+    const nodes = members[role];
+    return Array.isArray(nodes) && nodes.length > 0 ? `${role} ${nodes.map(showOwner).join(" ")}` : [];
+  });
+  return groups.join(", ") || "no members";
+}
+
 /** Whether another entry than this one has been committed at an index, counted from 0. */
 export const isContested = ({ ado }: ClusterState, { entry }: Cell, index: number): boolean =>
   index < ado.committed.length && textOf(ado.committed[index]) !== textOf(entry);
@@ -85,6 +96,9 @@ function milestonesBetween(before: ClusterState, after: ClusterState): string[] 
       ...Object.entries(verbs).flatMap(([verb, cells]) =>
         cells.length === 0 ? [] : `${verb} ${cells.map(({ entry }) => textOf(entry)).join(", ")}`,
       ),
+      ...(membersOf(local) === membersOf(before.nodes[node]!)
+        ? []
+        : [`now has ${membersOf(local) ?? "no members"}`]),
     ];
     return deeds.length === 0 ? [] : `${showOwner(node)} ${deeds.join("; ")}`;
   });

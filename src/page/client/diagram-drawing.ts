@@ -162,7 +162,9 @@ function drawNames(arrows: readonly Arrow[], layout: DiagramLayout): SVGElement[
   const names: Name[] = [];
   for (const arrow of arrows) {
     let name = within(nameOf(arrow, bulgeOf(arrow, layout)), layout);
-    const away = arrow.kind === "waiting" ? NAME : -NAME;
+    // A broadcast is named once.
+    if (names.some((other) => other.text === name.text && overlap(name, other))) continue;
+    const away = arrow.kind === "waiting" && arrow.sentAt < layout.rows.length - 1 ? NAME : -NAME;
     while (names.some((other) => overlap(name, other))) name = { ...name, y: name.y + away };
     names.push(name);
   }
@@ -189,11 +191,11 @@ function typeOf(message: string): string {
 }
 
 /** Shortens and moves a name so that it stays between the numbers of the steps and their text. */
-function within(name: Name, { width }: DiagramLayout): Name {
+function within(name: Name, { width, height }: DiagramLayout): Name {
   const text = shortened(name.text, Math.floor(width / LETTER));
   const length = text.length * LETTER;
   const left = Math.max(0, Math.min(width - length, name.x - BEFORE[name.anchor] * length));
-  return { ...name, text, x: left + BEFORE[name.anchor] * length };
+  return { ...name, text, x: left + BEFORE[name.anchor] * length, y: Math.min(name.y, height - NAME / 3) };
 }
 
 /** For each anchor, the fraction of a name that lies to the left of its position. */

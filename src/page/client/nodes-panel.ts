@@ -12,6 +12,7 @@ import {
   hasFailed,
   isContested,
   isUp,
+  membersOf,
   textOf,
 } from "../shown-nodes.ts";
 import { type Child, classes, h } from "./dom.ts";
@@ -133,7 +134,8 @@ function facts(local: Local, cells: number): string {
   const isDrawn = (name: string, value: unknown): boolean =>
     ["compacted", "committed"].includes(name) && Number(value) <= cells;
   return Object.entries(fields)
-    .flatMap(([name, value]) => (isDrawn(name, value) ? [] : `${name} ${printJson(value as Json)}`))
+    .filter(([name, value]) => !isDrawn(name, value))
+    .map(([name, value]) => (name === "members" && membersOf(local)) || `${name} ${printJson(value as Json)}`)
     .join("; ");
 }
 

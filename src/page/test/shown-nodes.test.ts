@@ -50,6 +50,16 @@ test("a node that restarts is compared with what it was before its crash", () =>
   ]);
 });
 
+test("a change of members is told with the names of the nodes", () => {
+  const seen = [{ voters: [0] }, { voters: [0, 1], outgoing: [0], learners: [] }].map((members) => ({
+    term: 1,
+    members,
+  }));
+  expect(milestones(seen.map((one) => cluster([], one)))[1]).toEqual([
+    "n1 now has voters n1 n2, outgoing n1",
+  ]);
+});
+
 const first = { term: 1, leads: true, log: [a] };
 const commits = { ...first, committed: 1 };
 const second = { term: 2, leads: true, log: [] };
