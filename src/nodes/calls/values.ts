@@ -1,12 +1,13 @@
 /** The values that a system of black-box nodes numbers as they appear, and how traces print them. */
 
-import { showMethod, showOwner } from "../../ado/ado-r.ts";
+import { showOwner } from "../../ado/ado-r.ts";
 import type { Observation } from "../../refine/observation.ts";
 import { showEntries } from "../../refine/observed.ts";
 import type { Scalar } from "../../schema/drafts/type.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import { InternedType } from "../../schema/types/interned.ts";
 import type { Input, Json, Stored } from "../hosts/host.ts";
+import { printJson } from "./print-json.ts";
 
 /** The most different values of each kind in a run. */
 export const MAX_VALUES = 2 ** 24;
@@ -112,13 +113,4 @@ export function printDelivery(delivery: Delivery): string {
   }
 }
 
-/** JSON without quotes. An object with a `type` prints like a message of a model: `vote{term: 1}`. */
-export function printJson(value: Json): string {
-  if (Array.isArray(value)) return `[${value.map(printJson).join(", ")}]`;
-  if (typeof value !== "object" || value === null) return value === "" ? '""' : showMethod(value);
-  const { type, ...rest } = value as { readonly [field: string]: Json };
-  const [name, fields] = typeof type === "string" ? [type, rest] : ["", value];
-  return `${name}{${Object.entries(fields)
-    .map(([field, part]) => `${field}: ${printJson(part)}`)
-    .join(", ")}}`;
-}
+export { printJson };
