@@ -48,7 +48,7 @@ function observeNode(before: Observed, node: number, seen: Observation, context:
     observed = objecting(
       observed,
       "log-match",
-      `${who} holds ${showEntries(log)}, which is no branch of the ADO`,
+      `${who} holds ${showEntries(log)}, which no valid leader had (it is no branch of the ADO)`,
     );
   if (seen.log !== undefined && count > log.length)
     observed = disagreeing(observed, `${who} has committed ${count} entries, and holds only ${log.length}`);

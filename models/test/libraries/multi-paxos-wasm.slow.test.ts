@@ -15,8 +15,10 @@ const catches: { readonly [defect: string]: string } = {
     "no-trap, 4 steps: n1 failed: an entry without a ballot in muchado_on_observe, harness.c:76",
   "ballot-wraps": "term-grows, 3 steps: the term of n2 falls from 3 to 2",
   "role-not-reset": "one-leader, 6 steps: n1 and n2 both lead term 2",
-  "restart-forgets-promise": "log-match, 8 steps: n1 holds [2:1, 1:no-op], which is no branch of the ADO",
-  "log-cut-too-long": "log-match, 11 steps: n1 holds [2:1, 1:1], which is no branch of the ADO",
+  "restart-forgets-promise":
+    "log-match, 8 steps: n1 holds [2:1, 1:no-op], which no valid leader had (it is no branch of the ADO)",
+  "log-cut-too-long":
+    "log-match, 11 steps: n1 holds [2:1, 1:1], which no valid leader had (it is no branch of the ADO)",
   "answers-last-client":
     "linearizable, 7 steps: no order of the requests explains their answers: c1 [append, 1]; c2 [append, 2] = [1]",
   "request-appended-twice": "linearizable, 10 steps: c1 gets two different answers: [1] and [1, 1]",
