@@ -19,7 +19,7 @@ import {
 import { isSameData } from "../schema/plain/same.ts";
 import type { Entry } from "./observation.ts";
 import { methodOf, NO_OP, type Observed, objecting, showEntries } from "./observed.ts";
-import { againstCommit, againstLeader, type Tree } from "./raft-reasons.ts";
+import { againstCommit, againstLeader, type Tree } from "./observed-reasons.ts";
 import { adoSpecification } from "./refines-ado.ts";
 
 /** A node with its whole log. */
