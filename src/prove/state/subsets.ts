@@ -2,11 +2,10 @@
 
 import { slice } from "../code/lists.ts";
 import { FiniteSet, keyOf, type Literal } from "../logic/data.ts";
-import { and, atMost, greatest, ite, not } from "../logic/formulas.ts";
+import { allEqual, and, atMost, greatest, ite, not } from "../logic/formulas.ts";
 import { lengthOf, member, type Span, setOf, size, within } from "../logic/sizes.ts";
 import { plus } from "../logic/sums.ts";
 import { FALSE, literal, ONE, type Sort, Term, TRUE, variable, ZERO } from "../logic/term.ts";
-import { equal } from "../values/equality.ts";
 import { refuse } from "../values/execution.ts";
 import { List } from "../values/list.ts";
 import { isAtMost } from "../values/numbers.ts";
@@ -93,27 +92,34 @@ abstract class SubsetShape extends Shape {
     if (!(value instanceof List)) return FALSE;
     return allItems(value, (item) => and(shape.fits(item), allows(shape.flatten(item))));
   }
+
+  /** Compares terms, since a type takes a value in several forms: a subset in any order, a message for a record. */
+  protected has(items: Single, element: Tuple): Term {
+    return not(allItems(items as List, (item) => not(allEqual(this.of.shape.flatten(item), element))));
+  }
 }
 
 class FlagsShape extends SubsetShape {
   readonly sorts: readonly Sort[];
-  readonly #elements: readonly Value[];
+  readonly #elements: readonly Tuple[];
+  readonly #values: readonly Value[];
 
   constructor(of: Scalar, elements: readonly Tuple[]) {
     super(of, elements.flat());
     this.sorts = elements.map(() => "Bool");
-    this.#elements = elements.map((terms) => of.shape.inflate(terms));
+    this.#elements = elements;
+    this.#values = elements.map((terms) => of.shape.inflate(terms));
   }
 
   inflate(flags: Tuple): List {
     return new List(
-      this.#elements.map((element, i) => single(element, flags[i])),
+      this.#values.map((value, i) => single(value, flags[i])),
       true,
     );
   }
 
   protected flattenSingle(value: Single): Term[] {
-    return this.#elements.map((element) => not(allItems(value as List, (item) => not(equal(item, element)))));
+    return this.#elements.map((element) => this.has(value, element));
   }
 }
 
@@ -133,7 +139,7 @@ class SetShape extends SubsetShape {
 
   protected flattenSingle(value: Single): Term[] {
     const element = variable("Int");
-    const isThere = not(allItems(value as List, (item) => not(equal(item, element))));
+    const isThere = this.has(value, [element]);
     const [first] = (value as List).segments;
     const isWhole = first?.whole?.sort === "Set" && isThere === member(element, first.whole);
     return [isWhole ? first.whole! : setOf(element, isThere, this.#span)];
