@@ -158,7 +158,7 @@ export class Comparison {
     return offers;
   }
 
-  /** Whether a list is full that the proof takes to have no capacity. */
+  /** Whether a list or a set is full that the proof takes to have no capacity. */
   #isUnlimited(error: unknown): boolean {
     const path = error instanceof NoRoom ? error.path.replaceAll(/\[[^\]]*\]/g, "[*]") : undefined;
     return this.#translation.unlimited.some((part) => path?.startsWith(part));

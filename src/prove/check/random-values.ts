@@ -112,8 +112,8 @@ export class RandomValues {
     if (type instanceof SetPlace) {
       const isDense = !type.isBag && type.item.size <= MAX_ITEMS && this.#random.oneIn(3);
       return isDense
-        ? this.#some(type.item, this.number(0, type.item.size))
-        : many(type.item, this.#length(0, 16));
+        ? this.#some(type.item, this.number(0, Math.min(type.item.size, roomOf(type))))
+        : many(type.item, this.#length(0, Math.min(16, roomOf(type))));
     }
     if (type instanceof SubsetType) return this.#some(type.of, this.#length(type.atLeast, type.atMost));
     if (type instanceof OptionType) return this.#random.oneIn(3) ? null : this.of(type.some);
@@ -143,7 +143,7 @@ export class RandomValues {
     const hasLength = type instanceof ListPlace || type instanceof SequenceType || type instanceof SetPlace;
     if (!(hasLength || type instanceof CellsPlace || type instanceof RowsPlace)) return this.of(type);
     const [items, item] = [value as readonly unknown[], itemOf(type)];
-    const hasRoom = hasLength && items.length + 1 <= (type instanceof SetPlace ? MAX_ITEMS : type.max);
+    const hasRoom = hasLength && items.length + 1 <= (type instanceof SetPlace ? roomOf(type) : type.max);
     if (items.length === 0) return hasRoom ? [this.of(item)] : items;
     const at = this.number(0, items.length - 1);
     if (hasLength && random.oneIn(3)) return items.toSpliced(at, 1);
@@ -151,6 +151,10 @@ export class RandomValues {
     return hasRoom && random.oneIn(2) ? [...items, other] : items.with(at, other);
   }
 }
+
+/** A set that is declared outside `system` was built before the check, and so has kept its capacity. */
+const roomOf = ({ capacity }: { readonly capacity: number }): number =>
+  Math.min(Math.floor(capacity), MAX_ITEMS);
 
 const itemOf = (type: { readonly item: AnyType } | { readonly row: AnyType }): AnyType =>
   "item" in type ? type.item : type.row;

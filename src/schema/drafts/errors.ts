@@ -11,7 +11,7 @@ export class OutOfRange extends RangeError {
   }
 }
 
-/** A list or a sequence gets more items than its type has room for. */
+/** A list, a sequence or a set gets more items than its type has room for. */
 export class NoRoom extends OutOfRange {
   readonly path: string;
 

@@ -15,7 +15,7 @@
 
 import { noted } from "./alarm.ts";
 import { hide, seal } from "./collection.ts";
-import { join, OutOfRange } from "./errors.ts";
+import { join, NoRoom, OutOfRange } from "./errors.ts";
 import { GuardedArrays } from "./guarded-arrays.ts";
 import { bitCount } from "./layout.ts";
 import { OpenArrays } from "./open-arrays.ts";
@@ -286,7 +286,7 @@ function refuse(type: Encodable<unknown>, value: unknown, path: string): never {
 }
 
 export function overflow(path: string, capacity: number): never {
-  throw new OutOfRange(path, "one more element", `its capacity of ${capacity}; give it a larger one`);
+  throw new NoRoom(path, "one more element", `its capacity of ${capacity}; give it a larger one`);
 }
 
 export function missing<V>(path: string, type: { print(value: V): string }, value: V): never {
