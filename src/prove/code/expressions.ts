@@ -216,9 +216,9 @@ function reference(
 function assign({ operator, left, right }: AssignmentExpression, scope: Scope): Value {
   if (left.type !== "Identifier" && left.type !== "MemberExpression") {
     const value = evaluate(right, scope);
-    destructure(left, value, {
+    destructure(left, () => value, {
       evaluate: (inner) => evaluate(inner, scope),
-      store: (target, part) => reference(target, scope).set(part),
+      target: (node) => reference(node, scope).set,
     });
     return value;
   }
@@ -236,8 +236,8 @@ function assign({ operator, left, right }: AssignmentExpression, scope: Scope): 
 /** Declares the variables of a pattern in `scope`. */
 export function declare(pattern: Pattern, value: Value, scope: Scope): void {
   scope.visit(pattern);
-  destructure(pattern, value, {
+  destructure(pattern, () => value, {
     evaluate: (inner) => evaluate(inner, scope),
-    store: (target, part) => scope.declare((target as Identifier).name, part),
+    target: (node) => (part) => scope.declare((node as Identifier).name, part),
   });
 }

@@ -1,8 +1,18 @@
 /** Destructuring, in declarations, parameters and assignments. */
 
-import type { AssignmentProperty, Expression, Identifier, MemberExpression, Pattern, Property } from "acorn";
+import type {
+  ArrayPattern,
+  AssignmentProperty,
+  Expression,
+  Identifier,
+  MemberExpression,
+  ObjectPattern,
+  Pattern,
+  Property,
+} from "acorn";
 import { literal } from "../logic/term.ts";
 import { forked, hazard, refuse } from "../values/execution.ts";
+import type { List } from "../values/list.ts";
 import { Fields } from "../values/record.ts";
 import { concatenated } from "../values/texts.ts";
 import { distribute, expecting, fixedText, holdsOf, isNullish, Thing, type Value } from "../values/value.ts";
@@ -12,7 +22,8 @@ import { field } from "./members.ts";
 /** What a pattern needs from the code around it. */
 export interface Destination {
   evaluate(expression: Expression): Value;
-  store(target: Identifier | MemberExpression, value: Value): void;
+  /** Evaluates the object and the key of a target.  @returns what stores a value there */
+  target(node: Identifier | MemberExpression): (value: Value) => void;
 }
 
 export function keyOf(
@@ -22,58 +33,62 @@ export function keyOf(
   return key.type === "Identifier" && !computed ? key.name : fixedText(concatenated([evaluate(key)]));
 }
 
-export function destructure(pattern: Pattern, value: Value, to: Destination): void {
+/** @param read gives the value. As in JavaScript, it runs once a target is evaluated */
+export function destructure(pattern: Pattern, read: () => Value, to: Destination): void {
   switch (pattern.type) {
     case "Identifier":
     case "MemberExpression":
-      to.store(pattern, value);
+      to.target(pattern)(read());
       break;
     case "AssignmentPattern":
-      forked(
-        holdsOf(value, (one) => literal(one === undefined)),
-        "the need for a default",
-      );
-      destructure(
-        pattern.left,
-        distribute(value, (one) => (one === undefined ? to.evaluate(pattern.right) : one)),
-        to,
-      );
+      destructure(pattern.left, () => orDefault(read(), pattern.right, to), to);
       break;
-    case "ArrayPattern": {
-      const items = itemsOf(value);
-      const { version } = items;
-      for (const [i, element] of pattern.elements.entries()) {
-        // The items of a part of the state are a copy, which does not see later writes.
-        if (items.source !== undefined && items.hasChangedSince(version))
-          refuse("this changes the array that it takes apart: take apart a copy, such as values()");
-        if (element?.type === "RestElement") destructure(element.argument, slice(items, literal(i)), to);
-        else if (element) destructure(element, items.at(literal(i)), to);
-      }
+    case "ArrayPattern":
+      destructureArray(pattern, itemsOf(read()), to);
       break;
-    }
-    case "ObjectPattern": {
-      if (pattern.properties.length === 0) hazard("throws", isNullish(value), "this cannot be taken apart");
-      const taken: string[] = [];
-      const rest = (one: Value): Value =>
-        new Fields((one as Thing).entries().filter(([name]) => !taken.includes(name)));
-      for (const property of pattern.properties) {
-        if (property.type === "RestElement") {
-          destructure(
-            property.argument,
-            distribute(
-              expecting(value, "an object", (one) => one instanceof Thing),
-              rest,
-            ),
-            to,
-          );
-        } else {
-          taken.push(keyOf(property, to.evaluate));
-          destructure(property.value, field(value, taken.at(-1)!), to);
-        }
-      }
+    case "ObjectPattern":
+      destructureObject(pattern, read(), to);
       break;
-    }
     case "RestElement":
-      destructure(pattern.argument, value, to);
+      destructure(pattern.argument, read, to);
+  }
+}
+
+function orDefault(value: Value, otherwise: Expression, to: Destination): Value {
+  forked(
+    holdsOf(value, (one) => literal(one === undefined)),
+    "the need for a default",
+  );
+  return distribute(value, (one) => (one === undefined ? to.evaluate(otherwise) : one));
+}
+
+function destructureArray({ elements }: ArrayPattern, items: List, to: Destination): void {
+  const { version } = items;
+  for (const [i, element] of elements.entries()) {
+    const read = (): Value => {
+      // The items of a part of the state are a copy, which does not see later writes.
+      if (items.source !== undefined && items.hasChangedSince(version))
+        refuse("this changes the array that it takes apart: take apart a copy, such as values()");
+      return element!.type === "RestElement" ? slice(items, literal(i)) : items.at(literal(i));
+    };
+    if (element) destructure(element, read, to);
+  }
+}
+
+function destructureObject({ properties }: ObjectPattern, value: Value, to: Destination): void {
+  if (properties.length === 0) hazard("throws", isNullish(value), "this cannot be taken apart");
+  const taken: string[] = [];
+  const rest = (): Value =>
+    distribute(
+      expecting(value, "an object", (one) => one instanceof Thing),
+      (one) => new Fields((one as Thing).entries().filter(([name]) => !taken.includes(name))),
+    );
+  for (const property of properties) {
+    if (property.type === "RestElement") destructure(property, rest, to);
+    else {
+      const name = keyOf(property, to.evaluate);
+      taken.push(name);
+      destructure(property.value, () => field(value, name), to);
+    }
   }
 }

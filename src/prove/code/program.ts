@@ -49,8 +49,11 @@ export class Program {
     const isData = names.every(
       (name) => typeof name === "string" && "value" in fields[name]! && fields[name].enumerable,
     );
-    // Prototypes are told by a method of theirs, since a test runner has its own.
-    const isBelow = (method: string): boolean => Object.hasOwn(Object.getPrototypeOf(real) ?? {}, method);
+    // Prototypes are told by their form, since a test runner has its own.
+    const prototype: object = Object.getPrototypeOf(real) ?? {};
+    const isBelow = (method: string): boolean =>
+      Object.hasOwn(prototype, method) &&
+      (Array.isArray(real) ? Array.isArray(prototype) : Object.getPrototypeOf(prototype) === null);
     if (Array.isArray(real)) {
       const isDense = names.length === real.length && names.every((name, i) => name === String(i));
       if (!isData || !isDense || !isBelow("copyWithin")) return new Opaque("an array with holes or fields");
@@ -68,9 +71,10 @@ export class Program {
       refuse(`a proof cannot follow ${real.name || "this function"}, which has no source in JavaScript`);
     const write = outerWriteIn(reflection.syntax);
     if (write !== undefined) throw new Unprovable(reflection.placeOf(write), CHANGES_OUTSIDE);
+    const scopeOf = (name: string) => reflection.scopes.find((one) => Object.hasOwn(one, name));
     const surroundings: EnclosingFunction = {
       find: (name) => {
-        const scope = reflection.scopes.find((one) => Object.hasOwn(one, name));
+        const scope = scopeOf(name);
         return new Cell(
           scope && name !== "arguments" ? this.valueOf(scope[name]) : globalNamed(name),
           ANCIENT,
@@ -79,7 +83,16 @@ export class Program {
       placeOf: reflection.placeOf,
       close: (syntax, scope) => new Closure(() => ({ syntax, scope }), Journal.current !== undefined),
     };
-    return { syntax: reflection.syntax, scope: new Scope(surroundings) };
+    const name = reflection.syntax.id?.name ?? "";
+    // In a declaration the name means the outer variable, in an expression the function itself, and both have the same text.
+    const isAmbiguous = (scopeOf(name) ?? { [name]: real })[name] !== real;
+    return {
+      syntax: reflection.syntax,
+      scope: new Scope(surroundings),
+      ...(isAmbiguous && {
+        own: new Opaque(`${name}, which is another value outside this function`, "function"),
+      }),
+    };
   }
 }
 
@@ -105,6 +118,8 @@ class Instance extends Opaque {
 interface Definition {
   readonly syntax: FunctionNode;
   readonly scope: Scope;
+  /** What its name means within it, if not the function itself. */
+  readonly own?: Value;
 }
 
 const MAX_NESTED_CALLS = 12;
@@ -150,7 +165,7 @@ class Closure extends Callable {
   }
 
   call(self: Value, given: List): Value {
-    const [{ place }, { syntax, scope: outer }] = [execution, this.#defined];
+    const [{ place }, { syntax, scope: outer, own = this }] = [execution, this.#defined];
     const scope = new Scope(outer);
     if (syntax.async || syntax.generator) refuse("a proof cannot follow an async function or a generator");
     if (this.#depth >= MAX_NESTED_CALLS)
@@ -158,7 +173,7 @@ class Closure extends Callable {
     if (execution.entered.length < MAX_NOTED_CALLS)
       execution.entered.push(scope.surroundings.placeOf(syntax));
     if (syntax.type === "FunctionExpression" && syntax.id)
-      scope.declare(syntax.id.name, this, new Cell(this, ANCIENT));
+      scope.declare(syntax.id.name, own, new Cell(own, ANCIENT));
     for (const parameter of syntax.params) scope.reserve(parameter);
     if (syntax.type !== "ArrowFunctionExpression") scope.declare("this", self);
     this.#depth++;

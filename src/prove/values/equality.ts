@@ -12,6 +12,7 @@ import { List } from "./list.ts";
 import { Compound, Fields } from "./record.ts";
 import { allItems, type SequenceShape, shapeOf } from "./shapes.ts";
 import {
+  casesOf,
   contentsOf,
   holdsOf,
   kindOf,
@@ -100,11 +101,23 @@ function sameContents(a: Single, b: Single, how: Comparing): Term {
   return and(...names.map((name) => same(a.get(name), b.get(name), how)));
 }
 
+/** Whether a set or a bag is somewhere within a value. */
+const hasUnordered = (value: Value): boolean =>
+  casesOf(value).some(({ value: one }) => {
+    if (one instanceof Collection) return one.form !== "list" || hasUnordered(one.items());
+    if (one instanceof List) return one.segments.some(({ item }) => hasUnordered(item));
+    return one instanceof Fields && one.entries().some(([, field]) => hasUnordered(field));
+  });
+
 /** Order matters unless one side is a set or a bag. */
 function sameElements(a: List | Collection, b: List | Collection, how: Comparing): Term {
   const forms = [a, b].map((one) => (one instanceof Collection ? one.form : "list"));
   const [ours, theirs] = [a.items(), b.items()];
   if (forms.every((form) => form === "list")) return sameItems(ours, theirs, how);
+  if ([ours, theirs].some(hasUnordered))
+    refuse(
+      "a proof cannot match the elements of a set with sets, which equal arrays in any order: use values() of those",
+    );
   const isWithin = (some: List, all: List): Term =>
     allItems(some, (one) => not(allItems(all, (other) => not(same(one, other, how)))));
   if (forms.every((form) => form === "set")) return and(isWithin(ours, theirs), isWithin(theirs, ours));

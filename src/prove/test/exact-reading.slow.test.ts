@@ -1,0 +1,70 @@
+/** Code whose formulas need more than each built-in function by itself: the check of the translation must find no difference. */
+
+import { describe, expect, test } from "vitest";
+import { instantiate } from "../../model/instance.ts";
+import { checked } from "./fixtures/checked.ts";
+import { sourceOf } from "./fixtures/false-models.ts";
+import { modelFrom } from "./fixtures/random-program.ts";
+
+/** Checks a model whose one action runs `body` with two bits, `x` and `y`.  @param outside statements before the model */
+async function stepsCompared(state: string, body: string, outside = ""): Promise<number> {
+  const parts = `actions: { act: action({ x: bit, y: bit }, (s, { x, y }) => { ${body} }) }, properties: { fine: always(() => true) }`;
+  const model = sourceOf({ state: `owner: id, ${state}`, parts });
+  const source = `(() => { const bit = range(0, 1); ${outside} return ${model}; })()`;
+  return (await checked(instantiate(modelFrom(source)), { share: 0.04, sizes: 2 })).summary.steps;
+}
+
+/** Types, each with a value in another form than the one that it has in a state. */
+const FORMS = [
+  ["subset(bit)", "[x, y]"],
+  ["record({ a: bit })", "{ type: 'ack', a: x }"],
+  ["record({ a: bit, b: bit })", "{ b: y, a: x }"],
+  ["option(record({ some: subset(bit) }))", "{ some: [y, x] }"],
+] as const;
+
+/** Places for a value `V` of a type `T`, each with a way to store it. */
+const PLACES = [
+  ["subset(T)", "s.part = [V];"],
+  ["sequence(subset(T), 1)", "s.part = [[V]];"],
+  ["sequence(T, 1)", "s.part = [V];"],
+  ["set(T)", "s.part.add(V);"],
+  ["array(id, T)", "s.part[0] = V;"],
+] as const;
+
+describe.for(FORMS)("a value of %s that is written %s", ([type, value]) => {
+  test.for(PLACES)("is the same in %s", async ([place, store]) => {
+    const steps = await stepsCompared(`part: ${place.replace("T", type)}`, store.replace("V", value));
+    expect(steps).toBeGreaterThan(0);
+  });
+});
+
+test.for([
+  [
+    "a bag that is declared outside system, and so has its capacity",
+    ["net", "s.net.ping.send({ x });", "const net = bags({ ping: { x: bit } }, 2);"],
+  ],
+  [
+    "a set that is declared outside system, and so has its capacity",
+    ["seen", "s.seen.add(x + y);", "const seen = set(range(0, 9), { capacity: 2 });"],
+  ],
+  [
+    "a target in a pattern, which is evaluated before its default",
+    ["pair: array(2, bit)", "let i = 0; const own = [0, 0]; [own[i] = ++i] = []; s.pair = own;", ""],
+  ],
+  [
+    "an object whose prototype has a name of Object's",
+    ["bit", "s.bit = own.a ?? 0;", "const own = Object.create({ a: 1, isPrototypeOf: 0 });"],
+  ],
+] as const)("%s is read exactly", async ([, [state, body, outside]]) => {
+  expect(await stepsCompared(state, body, outside)).toBeGreaterThan(0);
+});
+
+test("sets that are matched with the elements of a set are refused", async () => {
+  const state = "tried: set(sequence(bit, 2)), groups: array(2, set(bit))";
+  await expect(stepsCompared(state, "return equal(s.tried, s.groups);")).rejects.toThrow("use values()");
+});
+
+test("a function that calls its own name, which has got another value, is refused", async () => {
+  const outside = "function last(n) { return n > 0 ? last(0) : 0; } const first = last; last = () => 1;";
+  await expect(stepsCompared("bit", "s.bit = first(1);", outside)).rejects.toThrow("another value outside");
+});
