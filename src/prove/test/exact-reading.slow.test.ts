@@ -45,7 +45,7 @@ test.for([
   ],
   [
     "a set that is declared outside system, and so has its capacity",
-    ["seen", "s.seen.add(x + y);", "const seen = set(range(0, 9), { capacity: 2 });"],
+    ["seen", "s.seen.add(x + y);", "const seen = set(range(0, 1999), { capacity: 2 });"],
   ],
   [
     "a target in a pattern, which is evaluated before its default",
