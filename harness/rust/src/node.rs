@@ -17,7 +17,17 @@ pub trait Node: Sized {
     /// Takes one input, and does all the work that follows from it.
     fn step(&mut self, input: Input<Self::Message>, world: &mut World);
 
-    /// An object with any of `term`, `leads`, `log`, `compacted`, `committed` and `applied`.
+    /// Does a job that the node has given to [`World::later`].
+    fn work(&mut self, _queue: &str, _job: Value, world: &mut World) {
+        world.lack("the node calls `world.later`, so it needs the method `work`");
+    }
+
+    /// Learns that a message that the node has given to [`World::try_send`] may not have reached `peer`.
+    fn send_failed(&mut self, _peer: u64, _message: Self::Message, world: &mut World) {
+        world.lack("the node calls `world.try_send`, so it needs the method `send_failed`");
+    }
+
+    /// An object with any of `term`, `leads`, `log`, `compacted`, `committed`, `applied` and `members`.
     fn observe(&self) -> Value;
 
     /// The whole state: nodes with equal dumps must behave alike from then on. Without a dump, a node is known by

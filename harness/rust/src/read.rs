@@ -22,12 +22,29 @@ pub(crate) fn start(input: &Value) -> Result<Start> {
     })
 }
 
-pub(crate) fn input<Message: DeserializeOwned>(input: &Value) -> Result<Input<Message>> {
+/// Any input but the start. Each variant goes to another method of the node.
+pub(crate) enum Event<Message> {
+    Input(Input<Message>),
+    Job { queue: String, job: Value },
+    SendFailed { peer: u64, message: Message },
+}
+
+pub(crate) fn event<Message: DeserializeOwned>(input: &Value) -> Result<Event<Message>> {
     match input["kind"].as_str().unwrap_or_default() {
+        "job" => Ok(Event::Job { queue: field(input, "queue")?, job: field(input, "job")? }),
+        "sendFailed" => {
+            Ok(Event::SendFailed { peer: field(input, "peer")?, message: field(input, "message")? })
+        }
+        kind => step(kind, input).map(Event::Input),
+    }
+}
+
+fn step<Message: DeserializeOwned>(kind: &str, input: &Value) -> Result<Input<Message>> {
+    match kind {
         "message" => Ok(Input::Message { from: field(input, "from")?, message: field(input, "message")? }),
         "timer" => Ok(Input::Timer { name: field(input, "name")? }),
         "request" => Ok(Input::Request { id: field(input, "id")?, request: field(input, "request")? }),
-        other => Err(Error::unknown_variant(other, &["message", "timer", "request"])),
+        other => Err(Error::unknown_variant(other, &["message", "timer", "request", "job", "sendFailed"])),
     }
 }
 

@@ -2,7 +2,8 @@
 
 use serde_json::{json, value::RawValue, Value};
 
-use crate::{read, Node, World};
+use crate::read::{self, Event};
+use crate::{Node, World};
 
 /// Keeps the node of the previous call, because the next call often only adds inputs.
 pub(crate) struct Replay<N> {
@@ -28,9 +29,13 @@ impl<N: Node> Replay<N> {
             let mut world = World::new(index + 1 == inputs.len());
             match &mut node {
                 None => node = Some(N::start(parse(input, read::start)?, &mut world)),
-                Some(node) => node.step(parse(input, read::input)?, &mut world),
+                Some(node) => match parse(input, read::event)? {
+                    Event::Input(input) => node.step(input, &mut world),
+                    Event::Job { queue, job } => node.work(&queue, job, &mut world),
+                    Event::SendFailed { peer, message } => node.send_failed(peer, message, &mut world),
+                },
             }
-            effects = world.into_effects();
+            effects = world.into_effects()?;
             self.history.push(input.to_owned());
         }
         let node = node.ok_or("a call needs at least the input `start`")?;

@@ -9,6 +9,8 @@ use serde_json::{json, Value};
 pub struct World {
     /// `None` while earlier inputs are replayed, whose effects nobody reads.
     effects: Option<Vec<Value>>,
+    /// What the harness lacks. A panic would blame the library for it.
+    lack: Option<&'static str>,
 }
 
 impl World {
@@ -20,6 +22,30 @@ impl World {
     /// Sends a message that traces show as `text`.
     pub fn send_as(&mut self, to: u64, message: impl Serialize, text: impl Display) {
         self.record(|| json!({ "kind": "send", "to": to, "message": message, "text": text.to_string() }));
+    }
+
+    /// Sends a message whose failure may be reported to [`Node::send_failed`](crate::Node::send_failed), even if it
+    /// arrives. That holds only for the latest such message to each node.
+    pub fn try_send(&mut self, to: u64, message: impl Serialize) {
+        self.record(|| json!({ "kind": "send", "to": to, "message": message, "canFail": true }));
+    }
+
+    /// Like [`try_send`](Self::try_send), for a message that traces show as `text`.
+    pub fn try_send_as(&mut self, to: u64, message: impl Serialize, text: impl Display) {
+        self.record(|| {
+            json!({ "kind": "send", "to": to, "message": message, "text": text.to_string(), "canFail": true })
+        });
+    }
+
+    /// Hands a job to one of the model's `queues`. [`Node::work`](crate::Node::work) gets it in a later step, after
+    /// the earlier jobs of that queue, unless a crash comes first.
+    pub fn later(&mut self, queue: &str, job: impl Serialize) {
+        self.record(|| json!({ "kind": "job", "queue": queue, "job": job }));
+    }
+
+    /// Like [`later`](Self::later), for a job that traces show as `text`.
+    pub fn later_as(&mut self, queue: &str, job: impl Serialize, text: impl Display) {
+        self.record(|| json!({ "kind": "job", "queue": queue, "job": job, "text": text.to_string() }));
     }
 
     /// Writes one key durably. A value that serializes to `null` deletes it.
@@ -38,11 +64,15 @@ impl World {
     }
 
     pub(crate) fn new(is_recorded: bool) -> Self {
-        Self { effects: is_recorded.then(Vec::new) }
+        Self { effects: is_recorded.then(Vec::new), lack: None }
     }
 
-    pub(crate) fn into_effects(self) -> Vec<Value> {
-        self.effects.unwrap_or_default()
+    pub(crate) fn lack(&mut self, what: &'static str) {
+        self.lack = Some(what);
+    }
+
+    pub(crate) fn into_effects(self) -> Result<Vec<Value>, &'static str> {
+        self.lack.map_or(Ok(self.effects.unwrap_or_default()), Err)
     }
 
     fn record(&mut self, effect: impl FnOnce() -> Value) {
