@@ -3,6 +3,7 @@
 import { type Method, showMethod, showOwner } from "../ado/ado-r.ts";
 import type { Local } from "../nodes/calls/values.ts";
 import type { Requests } from "../nodes/steps/requests.ts";
+import { membersOf as observedMembersOf } from "../refine/members.ts";
 import type { Entry } from "../refine/observation.ts";
 import { type Observed, showEntry } from "../refine/observed.ts";
 
@@ -39,11 +40,11 @@ export const isUp = ({ _host }: Local): boolean => _host.identity !== undefined;
 
 /** `voters n1 n2, outgoing n1, learners n3`; `undefined` if the node shows no members. */
 export function membersOf(local: Local): string | undefined {
-  const { members } = local as { readonly members?: { readonly [role: string]: unknown } };
-  if (!Array.isArray(members?.voters)) return undefined;
-  const groups = ["voters", "outgoing", "learners"].flatMap((role) => {
-    const nodes = members[role];
-    return Array.isArray(nodes) && nodes.length > 0 ? `${role} ${nodes.map(showOwner).join(" ")}` : [];
+  const members = observedMembersOf(local);
+  if (members === undefined) return undefined;
+  const groups = (["voters", "outgoing", "learners"] as const).flatMap((role) => {
+    const nodes = members[role] ?? [];
+    return nodes.length > 0 ? `${role} ${nodes.map(showOwner).join(" ")}` : [];
   });
   return groups.join(", ") || "no members";
 }

@@ -1,7 +1,7 @@
 /** The values that a system of black-box nodes numbers as they appear, and how traces print them. */
 
-import { membersOf, showMembers } from "../../refine/members.ts";
 import { showOwner } from "../../ado/ado-r.ts";
+import { membersOf, showMembers } from "../../refine/members.ts";
 import type { Observation } from "../../refine/observation.ts";
 import { showEntries } from "../../refine/observed.ts";
 import type { Scalar } from "../../schema/drafts/type.ts";

@@ -4,7 +4,7 @@ import { isSame } from "../../schema/plain/same.ts";
 import type { Call, Nodes } from "../calls/calls.ts";
 import { storedAfter } from "../calls/outcome.ts";
 import { printJson } from "../calls/print-json.ts";
-import { type Local, printDelivery } from "../calls/values.ts";
+import { type Delivery, type Local, printDelivery } from "../calls/values.ts";
 import type { Stored } from "../hosts/host.ts";
 import type { NodeMove } from "./moves.ts";
 
@@ -14,19 +14,29 @@ export function notesOn({ inputs }: Nodes, before: Local, { parts }: NodeMove): 
   const lost = (effect: Call["effects"][number], stored: Stored): string => {
     if (typeof effect === "number") return `lost message: ${printDelivery(inputs.decode(effect))}`;
     if (effect.kind === "store") return `lost write: ${printWrite(stored, effect.values)}`;
+    if (effect.kind === "job") return `lost job: ${printDelivery(effect)}`;
     return `lost answer: c${effect.id} = ${printJson(effect.result)}`;
   };
   let { stored } = before._host;
+  let jobs: readonly Delivery[] = before._host.open?.filter(({ kind }) => kind === "job") ?? [];
   for (const part of parts) {
     if (part === undefined) {
+      notes.push(...jobs.map((job) => `lost job: ${printDelivery(job)}`));
       notes.push(`stored at the crash: ${printWrite({}, stored) || "nothing"}`);
       continue;
     }
+    const input = inputs.decode(part.call.input);
+    if (input.kind === "job")
+      jobs = jobs.toSpliced(
+        jobs.findIndex((job) => isSame(job, input)),
+        1,
+      );
     let wanted = stored;
     for (const [i, effect] of part.call.effects.entries()) {
       if (i >= part.effects) notes.push(lost(effect, wanted));
       else if (typeof effect !== "number" && effect.kind === "store")
         notes.push(`written: ${printWrite(wanted, effect.values)}`);
+      else if (typeof effect !== "number" && effect.kind === "job") jobs = [...jobs, effect];
       wanted = storedAfter(wanted, [effect]);
       if (i < part.effects) stored = wanted;
     }

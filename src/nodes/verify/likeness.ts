@@ -74,7 +74,7 @@ export class Likeness {
     const { _host, ...all } = local;
     const { log, applied, ...others } = this.#options.readsAll ? all : (observationOf(local) ?? {});
     return {
-      ...others,
+      ...(others as Fields),
       "list of terms": log?.map(({ term }) => term),
       "list of values": log?.map(({ value = null }) => value),
       [Array.isArray(applied) ? "list of applied values" : "applied"]: applied,

@@ -13,7 +13,7 @@ const log = (text: string): Entry[] =>
 /** The observer after one step for each observation. */
 const seeing = (...steps: [node: number, observation: object][]): Observed =>
   steps.reduce(
-    (observed, [node, seen]) => observe(observed, { nodes: [[node, asObservation(seen)]] }),
+    (observed, [node, seen]) => observe(observed, { nodes: [[node, asObservation(seen, 3)]] }),
     NOTHING_OBSERVED,
   );
 
@@ -145,7 +145,7 @@ describe("the observer", () => {
 
   test("allows that commit if all nodes hold the entry, and then refuses leaders and commits without it", () => {
     const next = (before: Observed, node: number, seen: object, isHeldByAll = false): Observed =>
-      observe(before, { nodes: [[node, asObservation(seen)]] }, { isHeldByAll });
+      observe(before, { nodes: [[node, asObservation(seen, 3)]] }, { isHeldByAll });
     const elected = seeing(
       [0, { term: 2, leads: true, log: log("2:a") }],
       [4, { term: 3, leads: true, log: log("3:b") }],
@@ -162,7 +162,7 @@ describe("the observer", () => {
 
   test("allows that commit if adopted entries are accepted anew, and then refuses a leader without them", () => {
     const paxos = (before: Observed, node: number, seen: object): Observed =>
-      observe(before, { nodes: [[node, asObservation({ leads: true, ...seen })]] }, { reaccepts: true });
+      observe(before, { nodes: [[node, asObservation({ leads: true, ...seen }, 3)]] }, { reaccepts: true });
     const elected = [log("1:a"), log("2:b"), log("1:a")].reduce(
       (before, log, i) => paxos(before, i, { term: i + 1, log }),
       NOTHING_OBSERVED,
@@ -201,7 +201,7 @@ describe("the observer", () => {
 
   test("counts snapshots and nodes that are down towards a quorum", () => {
     const wrongWith = (second: Observation | undefined) =>
-      withQuorumChecked(seeing(committedA), [{ log: log("1:a") }, second, { log: [] }], 2).wrong;
+      withQuorumChecked(seeing(committedA), [{ log: log("1:a") }, second, { log: [] }], () => 2).wrong;
     expect([{ compacted: 1, log: [] }, undefined].map(wrongWith)).toEqual([{}, {}]);
     for (const second of [{ log: log("2:a") }, {}])
       expect(wrongWith(second)).toEqual({
@@ -220,5 +220,5 @@ test.for<[unknown, RegExp]>([
   [{ leads: true, term: 0 }, /term of a leader/],
   [{ log: [{ value: 1 }] }, /log\[0\].term is undefined/],
 ])("the observation %j is refused", ([given, message]) => {
-  expect(() => asObservation(given)).toThrow(message);
+  expect(() => asObservation(given, 3)).toThrow(message);
 });

@@ -1,0 +1,46 @@
+import { expect, test } from "vitest";
+import { majorityOf } from "../members.ts";
+import { asObservation } from "../observation.ts";
+import { NOTHING_OBSERVED, type Observed } from "../observed.ts";
+import { withQuorumChecked } from "../observed-commits.ts";
+import { observe } from "../observer.ts";
+
+const logOf = (length: number) => Array.from({ length }, (_, i) => ({ term: 1, value: `v${i}` }));
+
+/** The observer after n1 has led term 1 with these lengths of its log, commits and members. */
+function led(...steps: readonly (readonly [length: number, committed: number, members: object])[]): Observed {
+  return steps.reduce((before, [length, committed, members]) => {
+    const seen = asObservation({ term: 1, leads: true, log: logOf(length), committed, members }, 5);
+    return observe(before, { nodes: [[0, seen]] });
+  }, NOTHING_OBSERVED);
+}
+
+const [THREE, FOUR, FIVE] = [{ voters: [0, 1, 2] }, { voters: [0, 1, 2, 3] }, { voters: [0, 1, 2, 3, 4] }];
+
+test("a change that keeps Adore's rules is allowed", () => {
+  expect(led([1, 1, THREE], [2, 1, FOUR], [2, 2, FOUR], [3, 2, FIVE]).wrong).toEqual({});
+  expect(led([1, 0, THREE], [2, 0, { voters: [3, 4], outgoing: [0, 1, 2] }]).wrong).toEqual({});
+  expect(led([1, 0, THREE], [1, 1, FOUR]).wrong).toEqual({});
+});
+
+test("a change that breaks one of them is named", () => {
+  expect(led([1, 1, THREE], [2, 1, FIVE]).wrong["refines-ado"]).toContain("R1");
+  expect(led([1, 1, THREE], [2, 1, FOUR], [3, 1, FIVE]).wrong["refines-ado"]).toContain("R2");
+  expect(led([1, 0, THREE], [2, 0, FOUR]).wrong["refines-ado"]).toContain("R3");
+});
+
+test("a quorum is one of the voters, and of both sets if they are joint", () => {
+  const objection = (members: object, holders: readonly number[]) => {
+    const nodes = FIVE.voters.map((at) => ({ log: logOf(holders.includes(at) ? 1 : 0) }));
+    return withQuorumChecked(led([1, 1, members]), nodes, majorityOf).wrong["committed-on-quorum"];
+  };
+  expect(objection({ voters: [0], learners: [1, 2] }, [0])).toBeUndefined();
+  expect(objection({ voters: [0, 1], learners: [2, 3] }, [0, 2, 3])).toContain("among the voters {n1, n2}");
+  expect(objection({ voters: [0], outgoing: [0, 1, 2] }, [0])).toBeDefined();
+  expect(objection({ voters: [0], outgoing: [0, 1, 2] }, [0, 2])).toBeUndefined();
+});
+
+test("members must be nodes, and a field of another shape is the harness's own", () => {
+  expect(() => asObservation({ members: { voters: [1, 2, 3] } }, 3)).toThrow("numbered from 0 to 2");
+  expect(asObservation({ members: ["a"] }, 3)).toEqual({ members: ["a"] });
+});
