@@ -6,8 +6,7 @@ import type { Effect, Input } from "../hosts/host.ts";
 export type OpenInput = Extract<Input, { kind: "job" | "sendFailed" }> & { readonly text?: string };
 
 /** The line in which an input waits: the queue of a job, or the receiver of a send. */
-export const lineOf = (input: OpenInput): string | number =>
-  input.kind === "job" ? input.queue : input.peer;
+const lineOf = (input: OpenInput): string | number => (input.kind === "job" ? input.queue : input.peer);
 
 export const isOpenInput = (input: Input): input is OpenInput =>
   input.kind === "job" || input.kind === "sendFailed";
