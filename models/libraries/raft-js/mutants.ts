@@ -10,8 +10,8 @@ type Needs = { readonly [name: string]: number };
 
 const needs: { readonly [defect in Defect]: Needs } = {
   "skips-joint": { nodes: 2, outside: 1, replaceVoters: 1 },
-  "changes-overlap": { nodes: 3, removeVoter: 2 },
-  "changes-at-once": { nodes: 2, removeVoter: 1 },
+  "changes-overlap": { nodes: 4, removeVoter: 2 },
+  "changes-at-once": { nodes: 3, removeVoter: 1 },
   "joint-forgets-outgoing": { nodes: 3, replaceVoters: 1 },
   "learner-counts": { nodes: 3, outside: 1, addLearner: 1 },
   "reads-at-once": { nodes: 1, election: 2, request: 2, reads: 1, slowDisk: 1, crash: 1 },
@@ -25,8 +25,8 @@ const needs: { readonly [defect in Defect]: Needs } = {
   "learner-never-votes": { nodes: 2, outside: 1, addLearner: 1, addVoter: 1, crash: 1, recovers: 1 },
   "outdated-ignored": { nodes: 3, election: 2, preVote: 1, recovers: 1 },
   "loyal-for-ever": { nodes: 3, preVote: 1, checkQuorum: 1, recovers: 1 },
-  "transfer-never-ends": { nodes: 2, transfer: 1, recovers: 1 },
-  "lost-snapshot-ignored": { nodes: 3, snapshot: 1, recovers: 1 },
+  "transfer-never-ends": { nodes: 3, transfer: 1, recovers: 1 },
+  "lost-snapshot-ignored": { nodes: 3, snapshot: 1, heartbeat: 1, recovers: 1 },
   "window-stays-full": { nodes: 2, window: 1, recovers: 1 },
 };
 
