@@ -1,0 +1,37 @@
+/** The features of a Raft as it is deployed. Each is a bound that is off by default, and has one name in all bundled libraries. */
+
+import type { Bound } from "../../src/index.ts";
+
+export type Bounds = { readonly [name: string]: number };
+
+/** The timers by which an operator changes the members; `raft-js/operator.ts` says which nodes each of them picks. */
+const CHANGES = { addLearner: 0, addVoter: 0, removeVoter: 0, removeLeader: 0, replaceVoters: 0 };
+
+export const featureTimers = { checkQuorum: 0, transfer: 0, ...CHANGES };
+
+export const feature = (about: string): Bound => ({ default: 0, min: 0, max: 1, about: `1 if ${about}` });
+
+export const featureBounds = {
+  outside: { default: 0, min: 0, max: 15, about: "nodes that begin outside the cluster" },
+  reads: feature("clients also read, by index"),
+  preVote: feature("a pre-vote comes before each election"),
+  forward: feature("followers forward requests to their leader"),
+  slowDisk: feature("writes finish later"),
+  window: { default: 0, min: 0, max: 8, about: "unanswered appends for each follower; 0 for any number" },
+  recovers: feature("the property recovers is checked"),
+} satisfies { [name: string]: Bound };
+
+/** What a node is told of its features. */
+export function featuresAt(bounds: Bounds) {
+  const voters = bounds.nodes! - bounds.outside!;
+  if (voters < 1) throw new RangeError("outside must be less than nodes, so that one node votes");
+  return {
+    hasPreVote: bounds.preVote === 1,
+    checksQuorum: bounds.checkQuorum! > 0,
+    forwards: bounds.forward === 1,
+    hasSlowDisk: bounds.slowDisk === 1,
+    window: bounds.window!,
+    voters: Array.from({ length: voters }, (_, node) => node),
+    showsMembers: ["outside", ...Object.keys(CHANGES)].some((name) => bounds[name]! > 0),
+  };
+}
