@@ -5,19 +5,33 @@ import type { Bound } from "../../src/index.ts";
 export type Bounds = { readonly [name: string]: number };
 
 /** The timers by which an operator changes the members; `raft-js/operator.ts` says which nodes each of them picks. */
-const CHANGES = { addLearner: 0, addVoter: 0, removeVoter: 0, removeLeader: 0, replaceVoters: 0 };
+const CHANGES = {
+  addLearner: "off",
+  addVoter: "off",
+  removeVoter: "off",
+  removeLeader: "off",
+  replaceVoters: "off",
+} as const;
 
-export const featureTimers = { checkQuorum: 0, transfer: 0, ...CHANGES };
+export const featureTimers = { checkQuorum: "off", transfer: "off", ...CHANGES } as const;
 
-export const feature = (about: string): Bound => ({ default: 0, min: 0, max: 1, about: `1 if ${about}` });
+const optional = (max: number, about: string): Bound => ({
+  default: 0,
+  min: 0,
+  max,
+  about,
+  isOptional: true,
+});
+
+export const feature = (about: string): Bound => optional(1, `1 if ${about}`);
 
 export const featureBounds = {
-  outside: { default: 0, min: 0, max: 15, about: "nodes that begin outside the cluster" },
+  outside: optional(15, "nodes that begin outside the cluster"),
   reads: feature("clients also read, by index"),
   preVote: feature("a pre-vote comes before each election"),
   forward: feature("followers forward requests to their leader"),
   slowDisk: feature("writes finish later"),
-  window: { default: 0, min: 0, max: 8, about: "unanswered appends for each follower; 0 for any number" },
+  window: optional(8, "unanswered appends for each follower; 0 for any number"),
   recovers: feature("the property recovers is checked"),
 } satisfies { [name: string]: Bound };
 

@@ -1,6 +1,6 @@
 /** Validates the bounds and fault budgets of a run, and adds the defaults of those that are not given. */
 
-import { BoundsError, type Fault, type Model } from "./model.ts";
+import { type Bound, BoundsError, type Fault, type Model } from "./model.ts";
 
 /** The largest fault budget. */
 export const MAX_BUDGET = 255;
@@ -30,6 +30,17 @@ export function chooseBounds(
     ...Object.fromEntries(Object.entries(model.bounds).map(([name, bound]) => [name, bound.default])),
     ...bounds,
   };
+}
+
+export const isOff = (bound: Bound, value: number): boolean =>
+  bound.isOptional === true && [value, bound.default, bound.simulated ?? 0].every((one) => one === 0);
+
+/** The chosen bounds without those that are off, so that a model can gain features and keep its earlier runs. */
+export function statedBounds(
+  { bounds }: Model,
+  chosen: { readonly [name: string]: number },
+): { [name: string]: number } {
+  return Object.fromEntries(Object.entries(chosen).filter(([name, value]) => !isOff(bounds[name]!, value)));
 }
 
 export function chooseBudgets(

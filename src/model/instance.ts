@@ -14,7 +14,7 @@ import { RangeType } from "../schema/types/values.ts";
 import type { Assignments } from "./assignments.ts";
 import { checkDeclarations } from "./audit/declarations.ts";
 import { choiceMaker, type MakeChoice } from "./choice.ts";
-import { chooseBounds, chooseBudgets, MAX_BUDGET } from "./chosen-bounds.ts";
+import { chooseBounds, chooseBudgets, MAX_BUDGET, statedBounds } from "./chosen-bounds.ts";
 import { declarationOf } from "./declared.ts";
 import { foreignWarningsIn } from "./foreign-code.ts";
 import { type Action, BoundsError, type Fairness, type Model, type System, vocabulary } from "./model.ts";
@@ -41,6 +41,7 @@ export interface Transition {
 /** A model at given bounds and fault budgets, with the layout of its states. */
 export interface Instance {
   readonly model: Model;
+  /** Without the optional bounds that are 0. */
   readonly bounds: { readonly [name: string]: number };
   /** The budget of each fault. A fault with budget 0 cannot happen. */
   readonly budgets: { readonly [fault: string]: number };
@@ -213,7 +214,7 @@ function build(
   const accessPatterns = noAccessPatterns();
   const instance: Instance = {
     model,
-    bounds: chosen,
+    bounds: statedBounds(model, chosen),
     budgets,
     root,
     ...layOut(root),

@@ -338,6 +338,8 @@ export interface Bound {
    * grow with it, or if `system` throws for some of its values. Any other bound selects a variant, and stays fixed.
    */
   readonly isFree?: boolean;
+  /** Whether it switches on a feature. If its default is 0, reports and stored files leave it out until a run raises it. */
+  readonly isOptional?: boolean;
 }
 
 /** A family of systems, one for each choice of bounds. */

@@ -33,6 +33,8 @@ const NETWORKS = ["bags", "messages", "channels"];
 /** The names of the other actions, faults and bounds. */
 const TAKEN = ["receive", "request", "restart", "nodes", ...FAULTS];
 
+const OFF = { default: 0, isOptional: true };
+
 const NAME = /^[a-z]\w*$/i;
 const [MAX_NODES, MAX_TIMERS, MAX_BUDGET] = [16, 16, 255];
 
@@ -85,7 +87,7 @@ export function boundsOf({ nodes = 3, timers = {}, request, sendFailed, bounds }
   [name: string]: Bound;
 } {
   const boundOf = (budget: Budget, rest: Omit<Bound, "default">): Bound => ({
-    ...(typeof budget === "object" ? budget : { default: budget }),
+    ...(typeof budget === "object" ? budget : budget === "off" ? OFF : { default: budget }),
     ...rest,
   });
   const budgetOf = (budget: Budget, about: string): Bound =>

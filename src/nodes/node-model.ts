@@ -1,6 +1,7 @@
 /** Builds a model whose nodes are black boxes: foreign code that a host runs. */
 
 import { blackBoxes } from "../model/black-box.ts";
+import { isOff } from "../model/chosen-bounds.ts";
 import { foreignFiles, noteForeignCode } from "../model/foreign-code.ts";
 import {
   type Account,
@@ -105,6 +106,9 @@ function nodeSystem(options: NodeOptions, host: Host, bounds: Bounds, budgets: B
     ...(isAboutProgress(properties) ? [ALL_GOES_ON] : []),
     ...(read.has(ANY_FIELD) && !world.isEveryMessageDue ? [NETWORK_UNREAD] : []),
   ];
+  const off = Object.entries(boundsOf(options)).flatMap(([name, bound]) =>
+    isOff(bound, bounds[name]!) ? name : [],
+  );
   const made = system(fields, () => ({
     init: actions.init,
     actions: actions.actions,
@@ -114,7 +118,7 @@ function nodeSystem(options: NodeOptions, host: Host, bounds: Bounds, budgets: B
     // Bodies depend on the state alone if the harness does. `verify` tests that.
     isPure: true,
     warnings: lacksDump ? [NO_DUMP] : [],
-    account: () => accountOf(nodes, world, { assumptions, replaced }),
+    account: () => accountOf(nodes, world, { assumptions, replaced, off }),
   })) as System<Draft>;
   if (prepared !== undefined) noteForeignCode(fields.nodes, prepared.digest);
   for (const file of prepared?.files ?? []) foreignFiles.add(file);
@@ -153,9 +157,11 @@ const COMPARING_ENTRIES = ["agreement", "log-match", "committed-on-quorum", "ref
 interface Given {
   readonly assumptions: readonly string[];
   readonly replaced: readonly string[];
+  /** The optional bounds that are 0. */
+  readonly off: readonly string[];
 }
 
-function accountOf(nodes: RunningNodes, world: World, { assumptions, replaced }: Given): Account {
+function accountOf(nodes: RunningNodes, world: World, { assumptions, replaced, off }: Given): Account {
   const { calls } = nodes;
   const { asymmetry } = calls;
   const { unread } = calls.nodes;
@@ -181,6 +187,7 @@ function accountOf(nodes: RunningNodes, world: World, { assumptions, replaced }:
         (name) => `the built-in property ${name} is not checked: rename the model's own to have both`,
       ),
       ...(asymmetry === undefined ? [] : [`searched without \`symmetric\`, which seems false: ${asymmetry}`]),
+      ...(off.length === 0 ? [] : [`off, unless --bound raises them: ${off.join(", ")}`]),
       ...assumed.map((assumption) => `assumed: ${assumption}`),
     ],
   };

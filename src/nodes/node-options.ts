@@ -9,8 +9,11 @@ import type { Request } from "./steps/requests.ts";
 
 type Bounds = { readonly [name: string]: number };
 
-/** How often an input can come in a run, at all nodes together: the default, or the defaults for searches and random runs. */
-export type Budget = number | { readonly default: number; readonly simulated: number };
+/**
+ * How often an input can come in a run, at all nodes together: the default, or the defaults for searches and random runs.
+ * `"off"` is 0, and keeps the bound out of reports until a run raises it.
+ */
+export type Budget = number | "off" | { readonly default: number; readonly simulated: number };
 
 /** A value, or a function that gives it for the bounds of a run. */
 export type ByBounds<T> = T | ((bounds: Bounds) => T);

@@ -18,7 +18,7 @@ export function raftJs(name: string, about: string, defect: Defect | null = null
     timers: {
       election: { default: 2, simulated: 4 },
       heartbeat: { default: 0, simulated: 6 },
-      snapshot: 0,
+      snapshot: "off",
       ...featureTimers,
     },
     request: { default: 1, simulated: 4 },
@@ -31,7 +31,7 @@ export function raftJs(name: string, about: string, defect: Defect | null = null
     bounds: featureBounds,
     settings: (bounds): Settings => ({ ...featuresAt(bounds), defect }),
     queues: ({ slowDisk }) => (slowDisk === 1 ? ["disk"] : []),
-    sendFailed: 0,
+    sendFailed: "off",
     recovery: ({ recovers }) =>
       recovers === 1 ? { elects: "election", keepsAlive: ["heartbeat", "checkQuorum"] } : undefined,
     symmetric: ({ outside }) => outside === 0,

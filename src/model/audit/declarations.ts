@@ -24,7 +24,17 @@ type Names<T> = readonly (keyof T & string)[];
 
 const FAULT: Names<Fault<unknown>> = ["parameters", "body", "mayBeAbsent", "tells", "budget"];
 const ACTION: Names<Action<unknown>> = ["parameters", "body", "mayBeAbsent", "tells", "fair", "per"];
-const BOUND: Names<Bound> = ["default", "min", "max", "about", "simulated", "givenBy", "runsOut", "isFree"];
+const BOUND: Names<Bound> = [
+  "default",
+  "min",
+  "max",
+  "about",
+  "simulated",
+  "givenBy",
+  "runsOut",
+  "isFree",
+  "isOptional",
+];
 const SYSTEM: Names<System<unknown>> = [
   "state",
   "init",
@@ -81,7 +91,7 @@ function checkAll(declared: Model, system: System<unknown> | undefined): void {
     refuse(model, `expected is ${JSON.stringify(declared.expected)}: write "violated", or leave it out`);
   for (const [name, bound] of Object.entries(requireNamed(`${model}: its bounds`, declared.bounds))) {
     requireKnown(model, `bound ${name}`, bound, BOUND);
-    for (const flag of ["runsOut", "isFree"] as const)
+    for (const flag of ["runsOut", "isFree", "isOptional"] as const)
       requireFlag(`${model}: ${flag} of ${name}`, bound[flag]);
   }
   if (typeof system !== "object") refuse(model, `its system is ${kindOf(system)}: return system(state, …)`);

@@ -36,6 +36,18 @@ const counter = model({
 });
 
 describe("bounds and budgets", () => {
+  test("leave out an optional one only while it is 0 and would be without being named", () => {
+    const boundsWith = (declared: object, given = {}) => {
+      const extra = { default: 0, min: 0, max: 1, about: "a feature", isOptional: true, ...declared };
+      return instantiate({ ...counter, bounds: { ...counter.bounds, extra } } as never, given).bounds;
+    };
+    expect(boundsWith({})).toEqual({ limit: 2 });
+    expect(boundsWith({}, { extra: 0 })).toEqual({ limit: 2 });
+    expect(boundsWith({}, { extra: 1 })).toEqual({ limit: 2, extra: 1 });
+    expect(boundsWith({ default: 1 }, { extra: 0 })).toEqual({ limit: 2, extra: 0 });
+    expect(boundsWith({ simulated: 1 })).toEqual({ limit: 2, extra: 0 });
+  });
+
   test("stay as they were given if the model changes its own", () => {
     const system: typeof counter.system = (bounds) =>
       counter.system(Object.assign(bounds, { limit: bounds.limit + 1 }));
