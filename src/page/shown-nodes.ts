@@ -3,8 +3,8 @@
 import { type Method, showMethod, showOwner } from "../ado/ado-r.ts";
 import type { Local } from "../nodes/calls/values.ts";
 import type { Requests } from "../nodes/steps/requests.ts";
-import { membersOf as observedMembersOf } from "../refine/members.ts";
-import type { Entry } from "../refine/observation.ts";
+import { membersOf, showMembers } from "../refine/members.ts";
+import { committedCount, type Entry } from "../refine/observation.ts";
 import { type Observed, showEntry } from "../refine/observed.ts";
 
 /** The parts of a state of black-box nodes that a page draws. */
@@ -27,9 +27,9 @@ const MAX_UNKNOWN = 100;
 
 /** A node's whole log. The compacted entries are those that the observer knows to be committed. */
 export function cellsOf({ nodes, ado }: ClusterState, node: number): Cell[] {
-  const { log = [], compacted = 0, committed, applied } = nodes[node]!;
+  const { log = [], compacted = 0 } = nodes[node]!;
   if (compacted > ado.committed.length + MAX_UNKNOWN) return [];
-  const count = Math.max(compacted, committed ?? (typeof applied === "number" ? applied : 0));
+  const count = committedCount(nodes[node]!);
   const entries = [...Array.from({ length: compacted }, (_, i) => ado.committed[i]), ...log];
   return entries.map((entry, i) => ({ entry, isCommitted: i < count, isCompacted: i < compacted }));
 }
@@ -38,15 +38,10 @@ export const textOf = (entry: Entry | undefined): string => (entry === undefined
 
 export const isUp = ({ _host }: Local): boolean => _host.identity !== undefined;
 
-/** `voters n1 n2, outgoing n1, learners n3`; `undefined` if the node shows no members. */
-export function membersOf(local: Local): string | undefined {
-  const members = observedMembersOf(local);
-  if (members === undefined) return undefined;
-  const groups = (["voters", "outgoing", "learners"] as const).flatMap((role) => {
-    const nodes = members[role] ?? [];
-    return nodes.length > 0 ? `${role} ${nodes.map(showOwner).join(" ")}` : [];
-  });
-  return groups.join(", ") || "no members";
+/** `undefined` if the node shows no members. */
+export function membersText(local: Local): string | undefined {
+  const members = membersOf(local);
+  return members && `voters ${showMembers(members)}`;
 }
 
 /** Whether another entry than this one has been committed at an index, counted from 0. */
@@ -97,9 +92,9 @@ function milestonesBetween(before: ClusterState, after: ClusterState): string[] 
       ...Object.entries(verbs).flatMap(([verb, cells]) =>
         cells.length === 0 ? [] : `${verb} ${cells.map(({ entry }) => textOf(entry)).join(", ")}`,
       ),
-      ...(membersOf(local) === membersOf(before.nodes[node]!)
+      ...(membersText(local) === membersText(before.nodes[node]!)
         ? []
-        : [`now has ${membersOf(local) ?? "no members"}`]),
+        : [`now has ${membersText(local) ?? "no members"}`]),
     ];
     return deeds.length === 0 ? [] : `${showOwner(node)} ${deeds.join("; ")}`;
   });

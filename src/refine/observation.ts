@@ -106,3 +106,7 @@ function requireWhole(value: unknown, least: number, what: string): void {
 function refuse(what: string, value: unknown, wanted: string): never {
   throw new TypeError(`${what} is ${show(value)}, and must be ${wanted}`);
 }
+
+/** How many entries a node shows to be committed, in whichever way. */
+export const committedCount = ({ compacted = 0, committed, applied }: Observation): number =>
+  Math.max(compacted, committed ?? (typeof applied === "number" ? applied : 0));

@@ -2,7 +2,7 @@
 
 import { roundAt, showOwner } from "../ado/ado-r.ts";
 import { membersOf } from "./members.ts";
-import type { Entry, Observation } from "./observation.ts";
+import { committedCount, type Entry, type Observation } from "./observation.ts";
 import { type Objections, type Observed, objecting, showEntries } from "./observed.ts";
 import { disagreeing, withApplied, withCommitted } from "./observed-commits.ts";
 import { withMembers } from "./observed-members.ts";
@@ -37,13 +37,13 @@ export const mayBeExcused = (before: Observed, after: Observed): boolean =>
   "refines-ado" in after.wrong && after.committed.length > before.committed.length;
 
 function observeNode(before: Observed, node: number, seen: Observation, context: Context): Observed {
-  const { term = 1, compacted = 0, applied } = seen;
+  const { term = 1, compacted = 0 } = seen;
   const who = showOwner(node);
   const log = wholeLog(before, seen);
   if (log === undefined)
     return disagreeing(before, `${who} has compacted ${compacted} entries, which no node has committed`);
   const holder = { node, term, log, ...context };
-  const count = Math.max(compacted, seen.committed ?? (typeof applied === "number" ? applied : 0));
+  const count = committedCount(seen);
   let observed = push(seen.leads ? lead(before, holder) : before, holder, count);
   observed = withCommitted(observed, node, log.slice(0, count));
   const members = membersOf(seen);

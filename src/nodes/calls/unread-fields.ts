@@ -7,7 +7,8 @@ import { entry } from "../../schema/plain/entry.ts";
 import { isSame, isSameData } from "../../schema/plain/same.ts";
 import { HostError, type Input, type Json } from "../hosts/host.ts";
 import type { Result, Unread } from "./checked-run.ts";
-import { type Local, printJson } from "./values.ts";
+import { printJson } from "./print-json.ts";
+import type { Local } from "./values.ts";
 
 export class UnreadFields {
   /** The names of those that this thread has seen. */

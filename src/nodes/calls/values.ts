@@ -119,5 +119,3 @@ export function printDelivery(delivery: Delivery): string {
       return "restart";
   }
 }
-
-export { printJson };

@@ -6,7 +6,8 @@ import type { SequentialObject } from "../../history/operations/sequential-objec
 import type { Answer } from "../../model/property.ts";
 import { isSame } from "../../schema/plain/same.ts";
 import { InternedType } from "../../schema/types/interned.ts";
-import { MAX_VALUES, printJson } from "../calls/values.ts";
+import { printJson } from "../calls/print-json.ts";
+import { MAX_VALUES } from "../calls/values.ts";
 import type { Json } from "../hosts/host.ts";
 
 /** A client's request, with the results that it has received. */

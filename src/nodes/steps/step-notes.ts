@@ -2,9 +2,10 @@
 
 import { isSame } from "../../schema/plain/same.ts";
 import type { Call, Nodes } from "../calls/calls.ts";
+import { openAfter } from "../calls/open-inputs.ts";
 import { storedAfter } from "../calls/outcome.ts";
 import { printJson } from "../calls/print-json.ts";
-import { type Delivery, type Local, printDelivery } from "../calls/values.ts";
+import { type Local, printDelivery } from "../calls/values.ts";
 import type { Stored } from "../hosts/host.ts";
 import type { NodeMove } from "./moves.ts";
 
@@ -18,25 +19,21 @@ export function notesOn({ inputs }: Nodes, before: Local, { parts }: NodeMove): 
     return `lost answer: c${effect.id} = ${printJson(effect.result)}`;
   };
   let { stored } = before._host;
-  let jobs: readonly Delivery[] = before._host.open?.filter(({ kind }) => kind === "job") ?? [];
+  let { open = [] } = before._host;
   for (const part of parts) {
     if (part === undefined) {
+      const jobs = open.filter(({ kind }) => kind === "job");
       notes.push(...jobs.map((job) => `lost job: ${printDelivery(job)}`));
       notes.push(`stored at the crash: ${printWrite({}, stored) || "nothing"}`);
       continue;
     }
-    const input = inputs.decode(part.call.input);
-    if (input.kind === "job")
-      jobs = jobs.toSpliced(
-        jobs.findIndex((job) => isSame(job, input)),
-        1,
-      );
+    const done = part.call.effects.slice(0, part.effects).filter((effect) => typeof effect !== "number");
+    open = openAfter(open, inputs.decode(part.call.input), done);
     let wanted = stored;
     for (const [i, effect] of part.call.effects.entries()) {
       if (i >= part.effects) notes.push(lost(effect, wanted));
       else if (typeof effect !== "number" && effect.kind === "store")
         notes.push(`written: ${printWrite(wanted, effect.values)}`);
-      else if (typeof effect !== "number" && effect.kind === "job") jobs = [...jobs, effect];
       wanted = storedAfter(wanted, [effect]);
       if (i < part.effects) stored = wanted;
     }

@@ -4,7 +4,8 @@ import { showOwner } from "../../ado/ado-r.ts";
 import { membersOf } from "../../refine/members.ts";
 import { isSame } from "../../schema/plain/same.ts";
 import type { Call, Nodes } from "../calls/calls.ts";
-import { type Local, observationOf, printJson } from "../calls/values.ts";
+import { printJson } from "../calls/print-json.ts";
+import { type Local, observationOf } from "../calls/values.ts";
 import type { Json } from "../hosts/host.ts";
 
 interface Options {

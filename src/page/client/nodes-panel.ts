@@ -12,7 +12,7 @@ import {
   hasFailed,
   isContested,
   isUp,
-  membersOf,
+  membersText,
   textOf,
 } from "../shown-nodes.ts";
 import { type Child, classes, h } from "./dom.ts";
@@ -52,6 +52,7 @@ export class NodesPanel {
 
 function logsTable(state: ClusterState, before: ClusterState): HTMLElement {
   const logs = state.nodes.map((_, node) => cellsOf(state, node));
+  const isDisputed = disputeAmong(state, logs);
   const indices = [
     ...Array(Math.max(state.ado.committed.length, ...logs.map(({ length }) => length))).keys(),
   ];
@@ -73,7 +74,7 @@ function logsTable(state: ClusterState, before: ClusterState): HTMLElement {
         if (cell === undefined) return h("td", {});
         const isChanged =
           textOf(was[i]?.entry) !== textOf(cell.entry) || was[i]?.isCommitted !== cell.isCommitted;
-        return h("td", {}, cellBox(cell, { isChanged, isWrong: isDisputed(state, cell, i) }));
+        return h("td", {}, cellBox(cell, { isChanged, isWrong: isDisputed(cell, i) }));
       }),
     );
   });
@@ -91,9 +92,11 @@ function logsTable(state: ClusterState, before: ClusterState): HTMLElement {
 }
 
 /** Whether a cell is one of two different entries that are committed at its index. */
-function isDisputed(state: ClusterState, { isCommitted }: Cell, index: number): boolean {
-  const cells = state.nodes.map((_, node) => cellsOf(state, node)[index]);
-  return isCommitted && cells.some((other) => other?.isCommitted && isContested(state, other, index));
+type Dispute = (cell: Cell, index: number) => boolean;
+
+function disputeAmong(state: ClusterState, logs: readonly (readonly Cell[])[]): Dispute {
+  return ({ isCommitted }, index) =>
+    isCommitted && logs.some((cells) => cells[index]?.isCommitted && isContested(state, cells[index], index));
 }
 
 function cellBox(
@@ -135,7 +138,9 @@ function facts(local: Local, cells: number): string {
     ["compacted", "committed"].includes(name) && Number(value) <= cells;
   return Object.entries(fields)
     .filter(([name, value]) => !isDrawn(name, value))
-    .map(([name, value]) => (name === "members" && membersOf(local)) || `${name} ${printJson(value as Json)}`)
+    .map(
+      ([name, value]) => (name === "members" && membersText(local)) || `${name} ${printJson(value as Json)}`,
+    )
     .join("; ");
 }
 
@@ -145,9 +150,10 @@ function earlierCommits(state: ClusterState, logs: readonly (readonly Cell[])[])
   const shows = (cells: readonly Cell[]): boolean =>
     committed.every((entry, i) => cells[i]?.isCommitted && textOf(cells[i].entry) === textOf(entry));
   if (logs.some(shows)) return null;
+  const isDisputed = disputeAmong(state, logs);
   const cells = committed.map((entry, i) => {
     const cell = { entry, isCommitted: true, isCompacted: false };
-    return h("td", {}, cellBox(cell, { isChanged: false, isWrong: isDisputed(state, cell, i) }));
+    return h("td", {}, cellBox(cell, { isChanged: false, isWrong: isDisputed(cell, i) }));
   });
   return h("tr", { class: "earlier" }, h("th", { scope: "row" }, "committed earlier"), ...cells);
 }

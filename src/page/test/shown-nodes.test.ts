@@ -51,12 +51,12 @@ test("a node that restarts is compared with what it was before its crash", () =>
 });
 
 test("a change of members is told with the names of the nodes", () => {
-  const seen = [{ voters: [0] }, { voters: [0, 1], outgoing: [0], learners: [] }].map((members) => ({
+  const seen = [{ voters: [0] }, { voters: [0, 1], outgoing: [0] }].map((members) => ({
     term: 1,
     members,
   }));
   expect(milestones(seen.map((one) => cluster([], one)))[1]).toEqual([
-    "n1 now has voters n1 n2, outgoing n1",
+    "n1 now has voters {n1, n2} joint with {n1}",
   ]);
 });
 
