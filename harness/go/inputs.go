@@ -4,10 +4,10 @@ import "encoding/json"
 
 // input has the fields of all kinds of input.
 type input struct {
-	Kind, Name            string
-	Node, Nodes, From, ID int
-	Stored, Settings      map[string]json.RawMessage
-	Message, Request      json.RawMessage
+	Kind, Name, Queue           string
+	Node, Nodes, From, Peer, ID int
+	Stored, Settings            map[string]json.RawMessage
+	Message, Request, Job       json.RawMessage
 }
 
 // inputCache holds inputs by their JSON. Most of a call's inputs have come before.

@@ -29,7 +29,8 @@ type Describer[Message any] interface {
 	Describe(message Message) string
 }
 
-// Observation is what Muchado derives the ADO from. Fill in what the node has.
+// Observation is what Muchado derives the ADO from. Fill in what the node has. A node whose
+// members can change is also a [Member].
 type Observation struct {
 	Term  uint64 `json:"term"`
 	Leads bool   `json:"leads"`
@@ -65,8 +66,8 @@ func EntryOf(term uint64, data []byte) Entry {
 	return Entry{term, string(data)}
 }
 
-// Host is the world of one node. A crash can come between any two of its effects: Send, Store
-// and Answer.
+// Host is the world of one node. A crash can come between any two of its effects: Send,
+// TrySend, Store, Later and Answer.
 type Host struct {
 	// ID is the number of this node, from 0 to Nodes-1.
 	ID, Nodes int

@@ -74,7 +74,7 @@ func (s *server[Message, Request]) answer(line []byte) (outcome reply) {
 	if bytes.HasPrefix(line, []byte(`{"describe":"node",`)) {
 		return reply{"description": newLayouts(nil).describe(s.node)}
 	}
-	seen := s.host.observed(s.node.Observe())
+	seen := s.host.observed(withMembers(s.node.Observe(), s.node))
 	made := reply{
 		"effects":   s.describedEffects(),
 		"observed":  seen,
@@ -133,6 +133,10 @@ func (s *server[Message, Request]) give(in *input) {
 		s.node.Timer(in.Name)
 	case "request":
 		s.node.Request(in.ID, decoded[Request](in.Request))
+	case "job":
+		s.worker().Work(in.Queue, Job{in.Job})
+	case "sendFailed":
+		s.sender().SendFailed(in.Peer, decoded[Message](in.Message))
 	default:
 		refuse("%q is no kind of input", in.Kind)
 	}
@@ -143,13 +147,16 @@ func decoded[Value any](text []byte) (value Value) {
 	return value
 }
 
-// describedEffects adds the node's words to the messages among its effects.
+// describedEffects adds the node's words to the messages and jobs among its effects.
 func (s *server[Message, Request]) describedEffects() []effect {
-	if describer, canDescribe := s.node.(Describer[Message]); canDescribe {
-		for _, one := range s.host.effects {
-			if message, isSent := one["message"].(json.RawMessage); isSent {
-				one["text"] = describer.Describe(decoded[Message](message))
-			}
+	describer, describesMessages := s.node.(Describer[Message])
+	jobDescriber, describesJobs := s.node.(JobDescriber)
+	for _, one := range s.host.effects {
+		if message, isSent := one["message"].(json.RawMessage); isSent && describesMessages {
+			one["text"] = describer.Describe(decoded[Message](message))
+		}
+		if job, isJob := one["job"].(json.RawMessage); isJob && describesJobs {
+			one["text"] = jobDescriber.DescribeJob(one["queue"].(string), Job{job})
 		}
 	}
 	return s.host.effects
