@@ -33,6 +33,26 @@ export function over(
   return { kind: "implementation", implementation, reference };
 }
 
+/** The entries of the models that `file` exports as `findings`. */
+export function findingsOf(findings: readonly Model[], file: string): CatalogEntry[] {
+  return findings.map((model) => {
+    const { name } = model;
+    const reference = {
+      module: import.meta.url,
+      export: "findingModel",
+      argument: { file, name },
+      identity: identityOf(name),
+    };
+    return { kind: "protocol", model, reference };
+  });
+}
+
+/** The model of a finding, for worker threads. */
+export async function findingModel({ file, name }: { file: string; name: string }): Promise<Model> {
+  const { findings } = (await import(moduleOf(file))) as { findings: readonly Model[] };
+  return findings.find((model) => model.name === name)!;
+}
+
 /** The entries of the mutants that `file` exports as `mutants`. */
 export function mutantsOf(mutants: readonly Mutant[], file: string): CatalogEntry[] {
   return mutants.map((mutant) => {

@@ -1,8 +1,9 @@
 /** Harnesses of published libraries. Each needs its library and its toolchain. */
 
 import type { CatalogEntry } from "../src/index.ts";
-import { entry, mutantsOf } from "./entries.ts";
-import etcdRaft from "./libraries/etcd-raft.ts";
+import { entry, findingsOf, mutantsOf } from "./entries.ts";
+import etcdRaft from "./libraries/etcd-raft-deployed.ts";
+import { findings as etcdRaftFindings } from "./libraries/etcd-raft-findings.ts";
 import { mutants as etcdRaftMutants } from "./libraries/etcd-raft-mutants.ts";
 import liferaft from "./libraries/liferaft.ts";
 import multiPaxosWasm from "./libraries/multi-paxos-wasm/multi-paxos-wasm.ts";
@@ -15,7 +16,8 @@ const entries: readonly CatalogEntry[] = [
   entry("protocol", liferaft, "libraries/liferaft", []),
   entry("protocol", raftJs, "libraries/raft-js/raft-js", []),
   ...mutantsOf(raftJsMutants, "libraries/raft-js/mutants"),
-  entry("protocol", etcdRaft, "libraries/etcd-raft", []),
+  entry("protocol", etcdRaft, "libraries/etcd-raft-deployed", []),
+  ...findingsOf(etcdRaftFindings, "libraries/etcd-raft-findings"),
   ...mutantsOf(etcdRaftMutants, "libraries/etcd-raft-mutants"),
   entry("protocol", multiPaxosWasm, "libraries/multi-paxos-wasm/multi-paxos-wasm", []),
   ...mutantsOf(multiPaxosWasmMutants, "libraries/multi-paxos-wasm/mutants"),

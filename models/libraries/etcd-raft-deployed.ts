@@ -1,0 +1,71 @@
+/** The target `etcd-raft`: the small harness, or the one in `etcd-raft/deployed` once a bound switches on a feature. */
+
+import { goProgram, type Host, type NodeOptions, nodeModel } from "../../src/nodes/nodes.ts";
+import { options as small } from "./etcd-raft.ts";
+import { type Bounds, feature, featureBounds, featuresAt, featureTimers } from "./features.ts";
+
+/** How the harness avoids the defects in docs/findings.md. */
+const PRECAUTIONS = {
+  stepsDownOnRemoval: true,
+  reportsLostSnapshots: true,
+  writesAtomically: true,
+  guardsLoneReads: true,
+  holdsVoteRequests: true,
+  pausesBeforeLeaving: true,
+};
+
+export type Precaution = keyof typeof PRECAUTIONS;
+
+const timers = { ...featureTimers, leaveJoint: "off" } as const;
+
+const bounds = {
+  ...featureBounds,
+  upgrade: feature("a node begins to use pre-votes when it restarts"),
+  slowApplier: feature("committed entries are applied later"),
+  demote: feature("voters that are removed stay as learners"),
+};
+
+const folder = new URL("etcd-raft/deployed", import.meta.url);
+
+/** @param lacking a precaution that the harness does without */
+export function deployedOptions(lacking?: Precaution): NodeOptions & { readonly host: Host } {
+  const assumptions = ["the application takes the precautions in docs/findings.md"];
+  return {
+    ...small,
+    host: goProgram({ folder, ...(lacking === undefined && { assumptions }) }),
+    timers: { ...small.timers, ...timers },
+    bounds,
+    sendFailed: "off",
+    requests: (id, { reads }) => [["swap", `v${id}`], ...(reads === 1 ? [["read"]] : [])],
+    object: {
+      initial: "",
+      apply: (held, method, [value]) => [method === "read" ? held : value, held],
+      key: String,
+    },
+    settings: (at) => ({
+      features: {
+        ...featuresAt(at),
+        upgrades: at.upgrade === 1,
+        hasSlowApplier: at.slowApplier === 1,
+        leavesJointByHand: at.leaveJoint! > 0,
+        demotesToLearners: at.demote === 1,
+      },
+      precautions: { ...PRECAUTIONS, ...(lacking && { [lacking]: false }) },
+    }),
+    queues: (at) => [...(at.slowDisk === 1 ? ["disk"] : []), ...(at.slowApplier === 1 ? ["applier"] : [])],
+    recovery: ({ recovers }) =>
+      recovers === 1 ? { elects: "election", keepsAlive: "heartbeat" } : undefined,
+    symmetric: ({ outside }) => outside === 0,
+  };
+}
+
+const deployed = deployedOptions();
+
+const hasFeature = (at: Bounds): boolean =>
+  [...Object.keys({ ...timers, ...bounds }), "sendFailed"].some((name) => at[name]! > 0);
+
+export default nodeModel({
+  ...deployed,
+  host: (at) => (hasFeature(at) ? deployed.host : (small.host as Host)),
+  settings: (at) => (hasFeature(at) ? deployed.settings!(at) : {}),
+});

@@ -1,0 +1,76 @@
+/** Defects of etcd's raft v3.7.0, as docs/findings.md describes them. Each has a twin that takes the precaution, and holds. */
+
+import type { Model } from "../../src/index.ts";
+import { nodeModel } from "../../src/nodes/nodes.ts";
+import { deployedOptions, type Precaution } from "./etcd-raft-deployed.ts";
+import type { Bounds } from "./features.ts";
+
+interface Finding {
+  readonly about: string;
+  readonly lacks: Precaution;
+  /** Bounds and crashes. Unless given, there is one election and no request. */
+  readonly needs: Bounds;
+}
+
+const FINDINGS: { readonly [name: string]: Finding } = {
+  "read-removed-leader": {
+    about: "a leader that has removed itself from two voters answers reads alone",
+    lacks: "stepsDownOnRemoval",
+    needs: { nodes: 2, election: 2, request: 2, reads: 1, removeLeader: 1 },
+  },
+  "read-after-restart": {
+    about: "a single voter that has restarted reads at an old commit index",
+    lacks: "guardsLoneReads",
+    needs: { nodes: 1, election: 2, request: 2, reads: 1, slowDisk: 1, crash: 1 },
+  },
+  "term-led-twice": {
+    about: "a candidate wins before its term is stored, crashes, and wins the same term again",
+    lacks: "holdsVoteRequests",
+    needs: { nodes: 3, election: 2, request: 1, slowDisk: 1, crash: 1 },
+  },
+  "torn-change": {
+    about: "a crash between the entries and the commit index leaves a node two changes behind",
+    lacks: "writesAtomically",
+    needs: { nodes: 3, election: 2, replaceVoters: 1, crash: 1 },
+  },
+  "removed-leader": {
+    about: "a leader that has removed itself keeps the others from electing, and takes no writes",
+    lacks: "stepsDownOnRemoval",
+    needs: { nodes: 2, removeLeader: 1, recovers: 1 },
+  },
+  "removed-longest-log": {
+    about: "a leader that has removed itself has the longest log, and refuses a vote that is needed",
+    lacks: "pausesBeforeLeaving",
+    needs: { nodes: 2, request: 1, removeLeader: 1, recovers: 1 },
+  },
+  "lost-snapshot": {
+    about: "a follower never catches up if the application does not report a lost snapshot",
+    lacks: "reportsLostSnapshots",
+    needs: { nodes: 3, snapshot: 1, heartbeat: 1, recovers: 1 },
+  },
+};
+
+/** The model with other defaults, for searches and for random runs. */
+function withDefaults(model: Model, defaults: Bounds): Model {
+  const bounds = Object.entries(model.bounds).map(([name, { simulated: _, ...bound }]) => [
+    name,
+    { ...bound, default: defaults[name] ?? bound.default },
+  ]);
+  return { ...model, bounds: Object.fromEntries(bounds) };
+}
+
+function twinsOf(name: string, { about, lacks, needs: { crash = 0, ...needs } }: Finding): Model[] {
+  const violated = { ...deployedOptions(lacks), name, about, expected: "violated" } as const;
+  const avoided = {
+    ...deployedOptions(),
+    name: `${name}-avoided`,
+    about: `${name}, with the precaution ${lacks}`,
+  };
+  return [violated, avoided].map((options) =>
+    withDefaults(nodeModel({ ...options, faults: { crash } }), { election: 1, request: 0, ...needs }),
+  );
+}
+
+export const findings: readonly Model[] = Object.entries(FINDINGS).flatMap(([name, finding]) =>
+  twinsOf(`etcd-raft/${name}`, finding),
+);

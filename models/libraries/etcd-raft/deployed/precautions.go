@@ -1,0 +1,75 @@
+package main
+
+import (
+	"slices"
+
+	"go.etcd.io/raft/v3"
+	pb "go.etcd.io/raft/v3/raftpb"
+)
+
+// precautions avoid the defects in docs/findings.md. The target of each finding does without one.
+type precautions struct {
+	StepsDownOnRemoval   bool
+	ReportsLostSnapshots bool
+	// WritesAtomically stores entries and the hard state in one write, and not one after the other.
+	WritesAtomically bool
+	// For these, raft has no option.
+	GuardsLoneReads, HoldsVoteRequests, PausesBeforeLeaving bool
+}
+
+// refuses tells whether a read or a proposal must not reach raft now.
+func (s *server) refuses(kind pb.MessageType) bool {
+	switch kind {
+	case pb.MsgReadIndex:
+		return s.GuardsLoneReads && s.leads() && s.hasOneVoter() && !s.hasCommittedInTerm()
+	case pb.MsgProp:
+		return s.PausesBeforeLeaving && s.leads() && s.isLeaving()
+	}
+	return false
+}
+
+func (s *server) hasOneVoter() bool { return len(s.raft.Status().Config.Voters.IDs()) == 1 }
+
+func (s *server) hasCommittedInTerm() bool {
+	status := s.raft.BasicStatus()
+	term, err := s.storage.Term(status.GetCommit())
+	return err == nil && term == status.GetTerm()
+}
+
+// isLeaving tells whether an entry that is not applied yet takes this node's vote away. Further
+// entries could leave it with the longest log, with which it can neither lead nor vote for another.
+func (s *server) isLeaving() bool {
+	own := raftID(s.host.ID)
+	endsVote := func(one *pb.ConfChangeSingle) bool {
+		return one.GetNodeId() == own && one.GetType() != pb.ConfChangeAddNode
+	}
+	return slices.ContainsFunc(s.log.after(s.machine.Applied), func(entry *pb.Entry) bool {
+		change := changeIn(entry)
+		if change == nil {
+			return false
+		}
+		if change.LeaveJoint() {
+			return !slices.Contains(s.machine.Members.Voters, own)
+		}
+		_, entersJoint := change.EnterJoint()
+		return !entersJoint && slices.ContainsFunc(change.Changes, endsVote)
+	})
+}
+
+// withVotesHeld makes a candidate's requests for votes wait for the write of its own vote.
+func (s *server) withVotesHeld(messages []*pb.Message) []*pb.Message {
+	isWrite := func(message *pb.Message) bool { return message.GetTo() == raft.LocalAppendThread }
+	write := slices.IndexFunc(messages, isWrite)
+	if !s.HoldsVoteRequests || write < 0 {
+		return messages
+	}
+	var others []*pb.Message
+	for _, message := range messages {
+		if message.GetType() == pb.MsgVote {
+			messages[write].Responses = append(messages[write].Responses, message)
+		} else {
+			others = append(others, message)
+		}
+	}
+	return others
+}

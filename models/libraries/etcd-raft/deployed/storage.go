@@ -1,0 +1,60 @@
+package main
+
+import (
+	"math"
+
+	"go.etcd.io/raft/v3"
+	pb "go.etcd.io/raft/v3/raftpb"
+	"google.golang.org/protobuf/proto"
+	"muchado/node"
+)
+
+// load reads the disk, and tells whether an earlier life has stored its state there.
+func (s *server) load() bool {
+	// Nodes that begin outside the cluster know its first voters too, as no entry would tell them.
+	snapshot, state, entries := pb.EnsureSnapshot(nil), &pb.HardState{}, []*pb.Entry{}
+	if !s.host.Load("snapshot", snapshot) {
+		for _, voter := range s.Voters {
+			snapshot.Metadata.ConfState.Voters = append(snapshot.Metadata.ConfState.Voters, raftID(voter))
+		}
+	}
+	s.host.Load("entries", &entries)
+	hasState := s.host.Load("state", state)
+	// The commit index may not have been written yet when the snapshot was.
+	state.Commit = new(max(state.GetCommit(), snapshot.Metadata.GetIndex()))
+	must(s.storage.ApplySnapshot(snapshot))
+	must(s.storage.Append(entries))
+	must(s.storage.SetHardState(state))
+	s.machine.restore(snapshot)
+	s.log.update(snapshot, entries)
+	return hasState
+}
+
+// save makes a snapshot, entries and the hard state durable. Each of them may be empty.
+func (s *server) save(snapshot *pb.Snapshot, entries []*pb.Entry, state *pb.HardState) {
+	values := node.Values{}
+	if !raft.IsEmptySnap(snapshot) {
+		must(s.storage.ApplySnapshot(snapshot))
+		s.machine.restore(snapshot)
+	}
+	if len(entries) > 0 || !raft.IsEmptySnap(snapshot) {
+		must(s.storage.Append(entries))
+		values = s.storedLog()
+	}
+	if !s.WritesAtomically {
+		s.host.Store(values)
+		values = node.Values{}
+	}
+	if !raft.IsEmptyHardState(state) {
+		must(s.storage.SetHardState(proto.CloneOf(state)))
+		values["state"] = state
+	}
+	s.host.Store(values)
+}
+
+func (s *server) storedLog() node.Values {
+	snapshot, _ := s.storage.Snapshot()
+	last, _ := s.storage.LastIndex()
+	entries, _ := s.storage.Entries(snapshot.Metadata.GetIndex()+1, last+1, math.MaxUint64)
+	return node.Values{"snapshot": snapshot, "entries": entries}
+}
