@@ -10,7 +10,7 @@ import multiPaxosWasm from "./libraries/multi-paxos-wasm/multi-paxos-wasm.ts";
 import { mutants as multiPaxosWasmMutants } from "./libraries/multi-paxos-wasm/mutants.ts";
 import { mutants as raftJsMutants } from "./libraries/raft-js/mutants.ts";
 import raftJs from "./libraries/raft-js/raft-js.ts";
-import raftRs from "./libraries/raft-rs.ts";
+import raftRs from "./libraries/raft-rs-deployed.ts";
 
 const entries: readonly CatalogEntry[] = [
   entry("protocol", liferaft, "libraries/liferaft", []),
@@ -21,7 +21,7 @@ const entries: readonly CatalogEntry[] = [
   ...mutantsOf(etcdRaftMutants, "libraries/etcd-raft-mutants"),
   entry("protocol", multiPaxosWasm, "libraries/multi-paxos-wasm/multi-paxos-wasm", []),
   ...mutantsOf(multiPaxosWasmMutants, "libraries/multi-paxos-wasm/mutants"),
-  entry("protocol", raftRs, "libraries/raft-rs", []),
+  entry("protocol", raftRs, "libraries/raft-rs-deployed", []),
 ];
 
 export const libraries = entries.map((entry) => ({ ...entry, needsCompiler: true }));

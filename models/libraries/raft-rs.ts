@@ -1,13 +1,13 @@
-import { nodeModel, rustProgram } from "../../src/nodes/nodes.ts";
+import { type NodeOptions, rustProgram } from "../../src/nodes/nodes.ts";
 
 const budget = (searched: number, simulated: number) => ({ default: searched, simulated });
 
-/** The crate `raft`, unmodified, behind the harness in `raft-rs/src/main.rs`. */
-export default nodeModel({
+/** The crate `raft`, unmodified, behind the harness in `raft-rs/src/main.rs`. `raft-rs-deployed.ts` adds features to it. */
+export const basic = {
   name: "raft-rs",
   about: "a register on the crate raft 0.7.0; needs Rust",
   theorem: "raft-rs refines the ADO, and a register on it is linearizable",
-  host: rustProgram({ folder: new URL("raft-rs", import.meta.url) }),
+  host: rustProgram({ folder: new URL("raft-rs", import.meta.url), bin: "raft-rs-harness" }),
   nodes: budget(3, 5),
   timers: { election: budget(2, 4), heartbeat: budget(0, 4), snapshot: budget(0, 4) },
   request: budget(1, 3),
@@ -15,4 +15,4 @@ export default nodeModel({
   object: { initial: null, apply: (held, _swap, [value]) => [value, held], key: String },
   faults: { crash: 1 },
   symmetric: true,
-});
+} satisfies NodeOptions;

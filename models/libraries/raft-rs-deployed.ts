@@ -1,0 +1,74 @@
+/** The target `raft-rs`. With any feature on, it runs the harness in `raft-rs/src/bin/deployed`, and otherwise that in `raft-rs/src/main.rs`. */
+
+import type { Bound } from "../../src/index.ts";
+import { type NodeOptions, nodeModel, rustProgram } from "../../src/nodes/nodes.ts";
+import { type Bounds, feature, featureBounds, featuresAt, featureTimers } from "./features.ts";
+import { basic } from "./raft-rs.ts";
+
+/** What the harness does to stay safe and live. The documentation asks for the first; the others are in `workarounds.rs`. */
+export type Precaution =
+  | "report-snapshots"
+  | "step-down"
+  | "await-snapshot"
+  | "await-writes"
+  | "store-term-first";
+
+const timers = { ...featureTimers, demoteLeader: 0, leaveJoint: 0 };
+
+const bounds = {
+  ...featureBounds,
+  learners: { default: 0, min: 0, max: 15, about: "nodes that begin as learners" },
+  slowApply: feature("committed entries are applied later"),
+} satisfies { [name: string]: Bound };
+
+const FEATURES = [...Object.keys({ ...timers, ...bounds }), "sendFailed"];
+
+const hasFeatures = (at: Bounds): boolean => FEATURES.some((name) => at[name]! > 0);
+
+const WORKAROUNDS =
+  "the application works around the defects of 0.7.0 in docs/findings.md: a leader without a vote steps down, a single voter campaigns with no write open and stores its term before it sends, and no node campaigns while it writes a snapshot";
+
+const folder = new URL("raft-rs", import.meta.url);
+
+function settingsAt(at: Bounds) {
+  const { voters: members, showsMembers, ...features } = featuresAt(at);
+  const voters = members.length - at.learners!;
+  if (voters < 1)
+    throw new RangeError("outside and learners must be fewer than nodes, so that one node votes");
+  return {
+    ...features,
+    voters: members.slice(0, voters),
+    learners: members.slice(voters),
+    showsMembers: showsMembers || at.learners! > 0 || at.demoteLeader! > 0,
+    leavesJointByHand: at.leaveJoint! > 0,
+    hasSlowApplier: at.slowApply === 1,
+  };
+}
+
+/** The options of the target, or of a finding whose harness omits one precaution. */
+export function deployed(omits: Precaution | null = null) {
+  const host = rustProgram({ folder, bin: "deployed", assumptions: omits === null ? [WORKAROUNDS] : [] });
+  const isBasic = (at: Bounds): boolean => omits === null && !hasFeatures(at);
+  return {
+    ...basic,
+    host: (at) => (isBasic(at) ? basic.host : host),
+    timers: { ...basic.timers, ...timers },
+    requests: (id, { reads }) => [...basic.requests(id), ...(reads === 1 ? [["read"]] : [])],
+    object: {
+      ...basic.object,
+      apply: (held, method, [value]) => [method === "read" ? held : value, held],
+    },
+    bounds,
+    settings: (at) => (isBasic(at) ? {} : { ...settingsAt(at), omits }),
+    queues: ({ slowDisk, slowApply }) => [
+      ...(slowDisk === 1 ? ["disk"] : []),
+      ...(slowApply === 1 ? ["apply"] : []),
+    ],
+    sendFailed: 0,
+    recovery: ({ recovers }) =>
+      recovers === 1 ? { elects: "election", keepsAlive: ["heartbeat", "checkQuorum"] } : undefined,
+    symmetric: ({ outside, learners }) => outside === 0 && learners === 0,
+  } satisfies NodeOptions;
+}
+
+export default nodeModel(deployed());

@@ -1,0 +1,30 @@
+//! What the node does beyond the crate's documentation, to avoid the defects of 0.7.0 in `docs/findings.md`.
+
+use raft::{prelude::*, INVALID_ID};
+
+use crate::Server;
+
+impl Server {
+    /// Raft lets a leader go on after it has lost its vote. It then takes no writes, serves stale reads, or panics.
+    pub fn step_down_if_removed(&mut self) {
+        if self.settings.takes("step-down") && self.leads() && !self.raw.raft.promotable() {
+            let term = self.raw.raft.term;
+            self.raw.raft.become_follower(term, INVALID_ID);
+        }
+    }
+
+    /// Raft panics if it campaigns while a snapshot is being written, or wins while entries are. A single voter wins at once.
+    pub fn may_campaign(&self) -> bool {
+        let raft = &self.raw.raft;
+        let awaits_snapshot = raft.raft_log.applied + 1 < raft.raft_log.first_index();
+        let would_win_early = raft.promotable() && raft.prs().is_singleton() && !self.disk.is_idle();
+        !(awaits_snapshot && self.settings.takes("await-snapshot")
+            || would_win_early && self.settings.takes("await-writes"))
+    }
+
+    /// Raft lets a single voter send entries before its term is durable. After a crash it would lead that term again.
+    pub fn must_store_term_first(&self, ready: &Ready) -> bool {
+        let is_new = ready.hs().is_some_and(|state| state.term > self.raw.store().current_term());
+        self.settings.takes("store-term-first") && is_new && self.leads() && self.disk.is_idle()
+    }
+}
