@@ -1,0 +1,192 @@
+// Package findings confirms the defects in docs/findings.md on the library alone, without Muchado.
+// A test passes as long as its defect is there.
+package findings
+
+import (
+	"io"
+	"log"
+	"math"
+
+	"go.etcd.io/raft/v3"
+	pb "go.etcd.io/raft/v3/raftpb"
+	"google.golang.org/protobuf/proto"
+)
+
+// cluster has a network that delivers messages in order.
+type cluster struct {
+	nodes []*node
+	// loses may be nil.
+	loses func(*pb.Message) bool
+}
+
+type node struct {
+	*raft.RawNode
+	config  raft.Config
+	storage *raft.MemoryStorage
+	// writes wait for the disk, with AsyncStorageWrites.
+	writes      []*pb.Message
+	isDiskStuck bool
+	sent        []*pb.Message
+	applied     []*pb.Entry
+	reads       []raft.ReadState
+}
+
+// newCluster starts voters with the IDs from 1 to count. The options add to the usual configuration.
+func newCluster(count uint64, options raft.Config) *cluster {
+	first := pb.EnsureSnapshot(nil)
+	for id := range count {
+		first.Metadata.ConfState.Voters = append(first.Metadata.ConfState.Voters, id+1)
+	}
+	options.ElectionTick, options.HeartbeatTick = 10, 1
+	options.MaxSizePerMsg, options.MaxInflightMsgs = math.MaxUint64, 256
+	options.Logger = &raft.DefaultLogger{Logger: log.New(io.Discard, "", 0)}
+	c := &cluster{}
+	for _, id := range first.Metadata.ConfState.Voters {
+		n := &node{config: options, storage: raft.NewMemoryStorage()}
+		n.config.ID, n.config.Storage = id, n.storage
+		must(n.storage.ApplySnapshot(first))
+		n.restart()
+		c.nodes = append(c.nodes, n)
+	}
+	return c
+}
+
+func (c *cluster) node(id uint64) *node { return c.nodes[id-1] }
+
+// settle runs the nodes until no message is left.
+func (c *cluster) settle() {
+	for isBusy := true; isBusy; {
+		isBusy = false
+		for _, n := range c.nodes {
+			n.advance()
+			for _, message := range n.sent {
+				if isBusy = true; c.loses == nil || !c.loses(message) {
+					c.node(message.GetTo()).Step(proto.CloneOf(message))
+				}
+			}
+			n.sent = nil
+		}
+	}
+}
+
+func (c *cluster) elect(id uint64) {
+	must(c.node(id).Campaign())
+	c.settle()
+}
+
+func (c *cluster) propose(id uint64, value string) {
+	must(c.node(id).Propose([]byte(value)))
+	c.settle()
+}
+
+// wait lets a hundred election timeouts pass on a network that loses nothing.
+func (c *cluster) wait() {
+	c.loses = nil
+	for range 1000 {
+		for _, n := range c.nodes {
+			n.Tick()
+		}
+		c.settle()
+	}
+}
+
+// restart keeps only what is in the storage.
+func (n *node) restart() {
+	raw, err := raft.NewRawNode(&n.config)
+	must(err)
+	*n = node{RawNode: raw, config: n.config, storage: n.storage}
+}
+
+func (n *node) advance() {
+	for {
+		if n.HasReady() {
+			n.follow(n.Ready())
+		} else if len(n.writes) > 0 && !n.isDiskStuck {
+			n.finishWrite()
+		} else {
+			return
+		}
+	}
+}
+
+func (n *node) follow(ready raft.Ready) {
+	n.reads = append(n.reads, ready.ReadStates...)
+	if n.config.AsyncStorageWrites {
+		n.dispatch(ready.Messages)
+		return
+	}
+	if !raft.IsEmptySnap(ready.Snapshot) {
+		must(n.storage.ApplySnapshot(ready.Snapshot))
+	}
+	n.save(ready.Entries, ready.HardState)
+	n.dispatch(ready.Messages)
+	n.apply(ready.CommittedEntries)
+	n.Advance(ready)
+}
+
+func (n *node) dispatch(messages []*pb.Message) {
+	for _, message := range messages {
+		switch message.GetTo() {
+		case raft.LocalAppendThread:
+			n.writes = append(n.writes, message)
+		case raft.LocalApplyThread:
+			n.apply(message.Entries)
+			n.dispatch(message.Responses)
+		case n.config.ID:
+			must(n.Step(message))
+		default:
+			n.sent = append(n.sent, message)
+		}
+	}
+}
+
+func (n *node) finishWrite() {
+	write := n.writes[0]
+	n.writes = n.writes[1:]
+	n.save(write.Entries, &pb.HardState{Term: write.Term, Vote: write.Vote, Commit: write.Commit})
+	n.dispatch(write.Responses)
+}
+
+func (n *node) save(entries []*pb.Entry, state *pb.HardState) {
+	must(n.storage.Append(entries))
+	if !raft.IsEmptyHardState(state) {
+		must(n.storage.SetHardState(state))
+	}
+}
+
+func (n *node) apply(entries []*pb.Entry) {
+	n.applied = append(n.applied, entries...)
+	for _, entry := range entries {
+		if entry.GetType() == pb.EntryConfChangeV2 {
+			change := &pb.ConfChangeV2{}
+			must(proto.Unmarshal(entry.Data, change))
+			n.ApplyConfChange(change)
+		}
+	}
+}
+
+func (n *node) proposeRemoval(ids ...uint64) {
+	change := &pb.ConfChangeV2{}
+	for _, id := range ids {
+		change.Changes = append(change.Changes, &pb.ConfChangeSingle{Type: pb.ConfChangeRemoveNode.Enum(), NodeId: &id})
+	}
+	must(n.ProposeConfChange(change))
+}
+
+func (n *node) leads() bool { return n.BasicStatus().RaftState == raft.StateLeader }
+
+// indexOf is 0 if the node has not applied the value.
+func (n *node) indexOf(value string) uint64 {
+	for _, entry := range n.applied {
+		if string(entry.Data) == value {
+			return entry.GetIndex()
+		}
+	}
+	return 0
+}
+
+func must(err error) {
+	if err != nil {
+		panic(err)
+	}
+}

@@ -1,0 +1,22 @@
+import { describe, expect, test } from "vitest";
+import { lacksGo } from "../../../src/nodes/test/process/fixtures/go.ts";
+import { sliceOf } from "../../../src/test/fixtures/length.ts";
+import etcdRaft from "../../libraries/etcd-raft-deployed.ts";
+import { check, outcome } from "../fixtures/check.ts";
+import { watchedModel } from "./etcd-calls.ts";
+import { features, runs } from "./etcd-features.ts";
+
+describe.skipIf(lacksGo).each(sliceOf(runs, 48))("etcd's raft with $title", ({ names, at }) => {
+  // Without `recovers`, whose own calls would count too.
+  test("uses these features", () => {
+    const { model, calls } = watchedModel();
+    check(model, at);
+    expect(names.filter((name) => !features[name].happens(calls))).toEqual([]);
+  });
+
+  test("is safe and recovers", () => {
+    const run = check(etcdRaft, { ...at, bounds: { ...at.bounds, recovers: 1 } });
+    expect(outcome(run)).toEqual(expect.any(Array));
+    expect(run.verdict).toBe("holds");
+  });
+});

@@ -1,0 +1,157 @@
+/** The features of the deployed etcd-raft: the bounds at which each happens, how to see that it does, and the list of runs. */
+
+import { isDeepStrictEqual } from "node:util";
+import type { PinnedRun } from "../../../src/index.ts";
+import type { Bounds } from "../../libraries/features.ts";
+import type { Call } from "./etcd-calls.ts";
+
+interface Feature {
+  /** Bounds and crashes. Unless given, there are two nodes, one election and no request. */
+  readonly needs: Bounds;
+  happens(calls: readonly Call[]): boolean;
+}
+
+type Test = (call: Call) => boolean;
+
+const inSome = (test: Test) => (calls: readonly Call[]) => calls.some(test);
+
+const sends = ({ effects }: Call, text: RegExp): boolean =>
+  effects.some((effect) => effect.kind === "send" && text.test(effect.text!));
+
+const fires = ({ input }: Call, timer: string): boolean => input.kind === "timer" && input.name === timer;
+
+const works = (queue: string) => inSome(({ input }) => input.kind === "job" && input.queue === queue);
+
+const grows: Test = ({ before, after }) => after.log!.length > before.log!.length;
+
+const answersRead: Test = ({ inputs, effects }) =>
+  effects.some(
+    (effect) =>
+      effect.kind === "answer" &&
+      inputs.some((input) => isDeepStrictEqual(input, { kind: "request", id: effect.id, request: ["read"] })),
+  );
+
+/** Whether a timer makes a leader append a change, and some node applies it. */
+const changes = (timer: string) => (calls: readonly Call[]) => {
+  const proposed = new Set(
+    calls.flatMap((call) => (fires(call, timer) && grows(call) ? (call.after.log!.at(-1)!.value ?? []) : [])),
+  );
+  return calls.some(({ after: { log, applied, compacted } }) =>
+    log!.slice(0, Math.max(0, Number(applied) - compacted!)).some(({ value }) => proposed.has(value!)),
+  );
+};
+
+const demotes: Test = ({ before, after }) =>
+  [...before.members!.voters, ...(before.members!.outgoing ?? [])].some((node) =>
+    after.members!.learners?.includes(node),
+  );
+
+export const features = {
+  oneNode: { needs: { nodes: 1, request: 1, crash: 1 }, happens: inSome(({ after }) => after.committed === 2) },
+  reads: { needs: { reads: 1, request: 2 }, happens: inSome(answersRead) },
+  preVote: {
+    needs: { preVote: 1, election: 2 },
+    happens: inSome((call) => sends(call, /^MsgPreVoteResp/)),
+  },
+  upgrade: {
+    needs: { upgrade: 1, election: 2, crash: 1 },
+    happens: inSome((call) => sends(call, /^MsgPreVoteResp/)),
+  },
+  checkQuorum: {
+    needs: { checkQuorum: 1 },
+    happens: inSome((call) => fires(call, "checkQuorum") && call.before.leads! && !call.after.leads),
+  },
+  transfer: { needs: { transfer: 1 }, happens: inSome((call) => sends(call, /CampaignTransfer/)) },
+  forward: { needs: { forward: 1, request: 1 }, happens: inSome((call) => sends(call, /^MsgProp/)) },
+  snapshot: {
+    needs: { outside: 1, addVoter: 1, snapshot: 1, sendFailed: 1 },
+    happens: (calls) =>
+      calls.some(({ input }) => input.kind === "sendFailed") &&
+      calls.some(({ input, before, after }) => input.kind !== "timer" && after.compacted! > before.compacted!),
+  },
+  window: {
+    needs: { window: 1, request: 2 },
+    // After its first commit, a leader would otherwise send a new entry at once.
+    happens: inSome((call) => call.before.committed! > 0 && call.before.leads! && grows(call) && !sends(call, /\[/)),
+  },
+  slowDisk: { needs: { slowDisk: 1 }, happens: works("disk") },
+  slowApplier: { needs: { slowApplier: 1 }, happens: works("applier") },
+  addLearner: { needs: { outside: 1, addLearner: 1 }, happens: changes("addLearner") },
+  addVoter: { needs: { outside: 1, addVoter: 1 }, happens: changes("addVoter") },
+  removeVoter: { needs: { removeVoter: 1 }, happens: changes("removeVoter") },
+  removeLeader: { needs: { removeLeader: 1 }, happens: changes("removeLeader") },
+  demote: { needs: { removeLeader: 1, demote: 1 }, happens: inSome(demotes) },
+  replaceVoters: {
+    needs: { outside: 1, replaceVoters: 1 },
+    happens: inSome(({ before, after }) => "outgoing" in before.members! && !("outgoing" in after.members!)),
+  },
+  leaveJoint: {
+    needs: { outside: 1, replaceVoters: 1, leaveJoint: 1 },
+    happens: changes("leaveJoint"),
+  },
+} satisfies { readonly [name: string]: Feature };
+
+export type Name = keyof typeof features;
+
+/** Each feature alone also runs on three nodes, at these bounds. */
+const ON_THREE: { readonly [name in Name]?: Bounds } = {
+  reads: { request: 1 },
+  preVote: { election: 1 },
+  upgrade: {},
+  checkQuorum: { checkQuorum: 2 },
+  transfer: {},
+  forward: {},
+  snapshot: { outside: 0, addVoter: 0, heartbeat: 1 },
+  window: { request: 1 },
+  slowDisk: {},
+  slowApplier: {},
+  addLearner: {},
+  addVoter: {},
+  removeVoter: {},
+  removeLeader: {},
+  demote: {},
+  replaceVoters: {},
+  leaveJoint: { outside: 0 },
+};
+
+/** A pair has the larger of each bound, except for these. */
+const OF_PAIRS: { readonly [title: string]: Bounds } = {
+  "preVote+addLearner": { nodes: 3, election: 1 },
+  "upgrade+addLearner": { nodes: 3 },
+  "checkQuorum+addLearner": { nodes: 3 },
+  "transfer+addLearner": { nodes: 3 },
+  "addLearner+removeVoter": { nodes: 3 },
+  "addLearner+removeLeader": { nodes: 3 },
+  "addLearner+demote": { nodes: 3 },
+};
+
+/** The second of these pairs contains the first, or excludes it. */
+const POINTLESS = ["preVote+upgrade", "removeLeader+demote", "replaceVoters+leaveJoint", "snapshot+addVoter"];
+const FOR_ONE_NODE: readonly Name[] = ["reads", "slowDisk", "slowApplier"];
+
+function runOf(title: string, names: readonly Name[], other: Bounds = {}) {
+  const needs: { [name: string]: number } = {};
+  for (const name of names)
+    for (const [bound, value] of Object.entries(features[name].needs))
+      needs[bound] = Math.max(needs[bound] ?? 0, value);
+  const { crash, ...bounds } = { nodes: 2, election: 1, request: 0, crash: 0, ...needs, ...other };
+  const at: PinnedRun = { bounds, faults: { crash } };
+  return { title, names, at };
+}
+
+const names = Object.keys(features) as Name[];
+
+function pairsOf(name: Name) {
+  const others = name === "oneNode" ? FOR_ONE_NODE : names.slice(names.indexOf(name) + 1);
+  return others.flatMap((other) => {
+    const title = `${name}+${other}`;
+    return POINTLESS.includes(title) ? [] : runOf(title, [name, other], OF_PAIRS[title]);
+  });
+}
+
+/** Every feature alone, and every pair that makes sense. */
+export const runs = names.flatMap((name) => [
+  runOf(name, [name]),
+  ...(name in ON_THREE ? [runOf(`${name} on three nodes`, [name], { nodes: 3, ...ON_THREE[name] })] : []),
+  ...pairsOf(name),
+]);
