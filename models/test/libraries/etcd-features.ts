@@ -47,8 +47,11 @@ const demotes: Test = ({ before, after }) =>
   );
 
 export const features = {
-  oneNode: { needs: { nodes: 1, request: 1, crash: 1 }, happens: inSome(({ after }) => after.committed === 2) },
-  reads: { needs: { reads: 1, request: 2 }, happens: inSome(answersRead) },
+  oneNode: {
+    needs: { nodes: 1, request: 1, crash: 1 },
+    happens: inSome(({ after }) => after.committed === 2),
+  },
+  reads: { needs: { reads: 1, request: 1 }, happens: inSome(answersRead) },
   preVote: {
     needs: { preVote: 1, election: 2 },
     happens: inSome((call) => sends(call, /^MsgPreVoteResp/)),
@@ -67,12 +70,16 @@ export const features = {
     needs: { outside: 1, addVoter: 1, snapshot: 1, sendFailed: 1 },
     happens: (calls) =>
       calls.some(({ input }) => input.kind === "sendFailed") &&
-      calls.some(({ input, before, after }) => input.kind !== "timer" && after.compacted! > before.compacted!),
+      calls.some(
+        ({ input, before, after }) => input.kind !== "timer" && after.compacted! > before.compacted!,
+      ),
   },
   window: {
     needs: { window: 1, request: 2 },
     // After its first commit, a leader would otherwise send a new entry at once.
-    happens: inSome((call) => call.before.committed! > 0 && call.before.leads! && grows(call) && !sends(call, /\[/)),
+    happens: inSome(
+      (call) => call.before.committed! > 0 && call.before.leads! && grows(call) && !sends(call, /\[/),
+    ),
   },
   slowDisk: { needs: { slowDisk: 1 }, happens: works("disk") },
   slowApplier: { needs: { slowApplier: 1 }, happens: works("applier") },
@@ -95,7 +102,7 @@ export type Name = keyof typeof features;
 
 /** Each feature alone also runs on three nodes, at these bounds. */
 const ON_THREE: { readonly [name in Name]?: Bounds } = {
-  reads: { request: 1 },
+  reads: {},
   preVote: { election: 1 },
   upgrade: {},
   checkQuorum: { checkQuorum: 2 },

@@ -1,0 +1,26 @@
+import { spawnSync } from "node:child_process";
+import { describe, expect, test } from "vitest";
+import { folderAt } from "../../../src/nodes/hosts/process/toolchain.ts";
+import { lacksGo } from "../../../src/nodes/test/process/fixtures/go.ts";
+import { folder } from "../../libraries/etcd-raft.ts";
+import { findings } from "../../libraries/etcd-raft-findings.ts";
+import { check, outcome } from "../fixtures/check.ts";
+
+const outcomeOf = (name: string) => outcome(check(findings.find((one) => one.name === `etcd-raft/${name}`)!));
+
+describe.skipIf(lacksGo)("the findings in etcd's raft", () => {
+  test("are confirmed without Muchado", () => {
+    const { stdout } = spawnSync("go", ["test", "./findings"], { cwd: folderAt(folder), encoding: "utf8" });
+    expect(stdout).toMatch(/^ok/);
+  });
+
+  // The searches of the others are too long for a test.
+  test.for([
+    ["read-after-restart", /^linearizable, 9 steps/],
+    ["removed-leader", /^recovers, 4 steps/],
+    ["removed-longest-log", /^recovers, 9 steps/],
+  ] as const)("%s is violated, and its twin holds", ([name, violation]) => {
+    expect(outcomeOf(name)).toMatch(violation);
+    expect(outcomeOf(`${name}-avoided`)).toEqual(expect.any(Array));
+  });
+});
