@@ -1,6 +1,7 @@
 /** One attempt to recover: leaders keep alive and get a request, and the others time out in a given order. */
 
 import { isQuorum, type Members, membersOf, votersOf } from "../../refine/members.ts";
+import { committedCount } from "../../refine/observation.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import type { Delivery, Local } from "../calls/values.ts";
 import { CalmCluster, type Given, type Start } from "./calm-cluster.ts";
@@ -63,14 +64,17 @@ export class Attempt {
     return false;
   }
 
-  /** Whether some voter's configuration cannot spare the nodes that are down, or no node that is up has a vote. */
+  /** Whether the configuration of a voter, or of a node that has committed most, cannot spare the nodes that are down. */
   #lacksQuorum(): boolean {
     const { cluster } = this;
     if (cluster.up.length === this.#everyone.voters.length) return false;
     const running = cluster.up.filter((at) => cluster.localOf(at)._host.identity !== undefined);
+    const most = Math.max(...running.map((at) => committedCount(cluster.localOf(at))));
     const views = running.flatMap((at) => {
       const members = this.#membersAt(at);
-      return votersOf(members).includes(at) ? members : [];
+      // A removed node may be the only one that is up and knows the latest voters.
+      const isLatest = members.voters.length > 0 && committedCount(cluster.localOf(at)) === most;
+      return isLatest || votersOf(members).includes(at) ? members : [];
     });
     if (views.length === 0) return running.length === cluster.up.length;
     return views.some((members) => !isQuorum(members, (at) => cluster.up.includes(at), this.#plan.needed));
@@ -125,8 +129,10 @@ const lengthOf = ({ log = [], compacted = 0 }: Local): number => compacted + log
 
 /** Whether a node has committed and applied the entry at an index, as far as its observation tells. */
 function hasReached({ committed, applied }: Local, index: number, leader: Local): boolean {
-  if ((committed ?? index) < index) return false;
-  if (typeof applied !== "object") return (applied ?? index) >= index;
+  // A count that the leader shows and this node does not is 0.
+  const absent = (ofLeader: unknown): number => (ofLeader === undefined ? index : 0);
+  if ((committed ?? absent(leader.committed)) < index) return false;
+  if (typeof applied !== "object") return (applied ?? absent(leader.applied)) >= index;
   const { log = [], compacted = 0 } = leader;
   const values = log.slice(0, index - compacted).filter(({ value = null }) => value !== null);
   return applied.length >= Math.max(values.length, Array.isArray(leader.applied) ? leader.applied.length : 0);
