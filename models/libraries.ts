@@ -11,6 +11,7 @@ import { mutants as multiPaxosWasmMutants } from "./libraries/multi-paxos-wasm/m
 import { mutants as raftJsMutants } from "./libraries/raft-js/mutants.ts";
 import raftJs from "./libraries/raft-js/raft-js.ts";
 import raftRs from "./libraries/raft-rs-deployed.ts";
+import { findings as raftRsFindings } from "./libraries/raft-rs-findings.ts";
 
 const entries: readonly CatalogEntry[] = [
   entry("protocol", liferaft, "libraries/liferaft", []),
@@ -22,6 +23,7 @@ const entries: readonly CatalogEntry[] = [
   entry("protocol", multiPaxosWasm, "libraries/multi-paxos-wasm/multi-paxos-wasm", []),
   ...mutantsOf(multiPaxosWasmMutants, "libraries/multi-paxos-wasm/mutants"),
   entry("protocol", raftRs, "libraries/raft-rs-deployed", []),
+  ...findingsOf(raftRsFindings, "libraries/raft-rs-findings"),
 ];
 
 export const libraries = entries.map((entry) => ({ ...entry, needsCompiler: true }));

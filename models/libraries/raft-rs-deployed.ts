@@ -13,12 +13,12 @@ export type Precaution =
   | "await-writes"
   | "store-term-first";
 
-const timers = { ...featureTimers, demoteLeader: 0, leaveJoint: 0 };
+const timers = { ...featureTimers, demoteLeader: "off", leaveJoint: "off" } as const;
 
 const bounds = {
   ...featureBounds,
-  learners: { default: 0, min: 0, max: 15, about: "nodes that begin as learners" },
-  slowApply: feature("committed entries are applied later"),
+  learners: { default: 0, min: 0, max: 15, about: "nodes that begin as learners", isOptional: true },
+  slowApplier: feature("committed entries are applied later"),
 } satisfies { [name: string]: Bound };
 
 const FEATURES = [...Object.keys({ ...timers, ...bounds }), "sendFailed"];
@@ -41,7 +41,7 @@ function settingsAt(at: Bounds) {
     learners: members.slice(voters),
     showsMembers: showsMembers || at.learners! > 0 || at.demoteLeader! > 0,
     leavesJointByHand: at.leaveJoint! > 0,
-    hasSlowApplier: at.slowApply === 1,
+    hasSlowApplier: at.slowApplier === 1,
   };
 }
 
@@ -60,11 +60,11 @@ export function deployed(omits: Precaution | null = null) {
     },
     bounds,
     settings: (at) => (isBasic(at) ? {} : { ...settingsAt(at), omits }),
-    queues: ({ slowDisk, slowApply }) => [
+    queues: ({ slowDisk, slowApplier }) => [
       ...(slowDisk === 1 ? ["disk"] : []),
-      ...(slowApply === 1 ? ["apply"] : []),
+      ...(slowApplier === 1 ? ["applier"] : []),
     ],
-    sendFailed: 0,
+    sendFailed: "off",
     recovery: ({ recovers }) =>
       recovers === 1 ? { elects: "election", keepsAlive: ["heartbeat", "checkQuorum"] } : undefined,
     symmetric: ({ outside, learners }) => outside === 0 && learners === 0,

@@ -1,4 +1,4 @@
-//! Applies committed entries: at once, or with `slowApply` in jobs of the queue `apply`.
+//! Applies committed entries: at once, or with `slowApplier` in jobs of the queue `applier`.
 
 use muchado_node::{Value, World};
 use raft::prelude::*;
@@ -10,7 +10,11 @@ impl Server {
     pub fn hand_to_applier(&mut self, committed: Vec<Entry>, world: &mut World) {
         match committed.last() {
             Some(last) if self.settings.has_slow_applier => {
-                world.later_as("apply", entries::to_json(&committed), format!("apply up to {}", last.index));
+                world.later_as(
+                    "applier",
+                    entries::to_json(&committed),
+                    format!("apply up to {}", last.index),
+                );
                 self.report_applied();
             }
             _ => self.apply(committed, world),

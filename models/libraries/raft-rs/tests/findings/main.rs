@@ -1,0 +1,104 @@
+//! The defects of the crate raft 0.7.0 in `docs/findings.md`, without Muchado. A test passes while its defect is there.
+
+mod node;
+
+use node::{leader_and_follower, settle, Node};
+use raft::{prelude::*, Error};
+
+#[test]
+fn read_removed_leader() {
+    let (mut old, mut new) = leader_and_follower();
+    old.remove_itself();
+    settle(&mut old, &mut new);
+    new.time_out();
+    new.write("new");
+    let written = new.applied.last().unwrap();
+    assert_eq!(&written.data[..], b"new");
+
+    old.raw.read_index(b"read".to_vec());
+    old.drain();
+    assert!(old.reads[0].index < written.index);
+}
+
+#[test]
+fn term_led_twice() {
+    let mut learner = Node::new(2, &[1], &[2]);
+    let mut voter = Node::new(1, &[1], &[2]);
+    voter.is_disk_stalled = true;
+    voter.time_out();
+    voter.write("lost");
+    settle(&mut voter, &mut learner);
+
+    // It crashes before any write is durable.
+    let mut voter = Node::new(1, &[1], &[2]);
+    voter.time_out();
+    voter.write("kept");
+    settle(&mut voter, &mut learner);
+    assert_eq!(&voter.applied[1].data[..], b"kept");
+    assert_eq!(&learner.applied[1].data[..], b"lost");
+}
+
+#[test]
+fn removed_leader() {
+    let (mut removed, mut voter) = leader_and_follower();
+    removed.remove_itself();
+    for _ in 0..1000 {
+        settle(&mut removed, &mut voter);
+        for node in [&mut removed, &mut voter] {
+            node.raw.tick();
+            node.drain();
+        }
+    }
+    assert!(removed.leads() && !voter.leads());
+    assert_eq!(removed.raw.propose(vec![], b"write".to_vec()), Err(Error::ProposalDropped));
+}
+
+#[test]
+#[should_panic(expected = "on a `None` value")]
+fn commit_after_removal() {
+    let (mut leader, mut follower) = leader_and_follower();
+    leader.remove_itself();
+    leader.write("later");
+    settle(&mut leader, &mut follower);
+}
+
+#[test]
+#[should_panic(expected = "on a `None` value")]
+fn write_after_removal() {
+    let (mut leader, mut follower) = leader_and_follower();
+    leader.remove_itself();
+    leader.deliver_to(&mut follower);
+    leader.is_disk_stalled = true;
+    leader.write("later");
+    follower.deliver_to(&mut leader);
+    leader.is_disk_stalled = false;
+    leader.drain();
+}
+
+#[test]
+#[should_panic(expected = "unexpected error getting unapplied entries")]
+fn campaign_during_snapshot() {
+    let mut follower = Node::new(2, &[1, 2, 3], &[]);
+    let mut message =
+        Message { msg_type: MessageType::MsgSnapshot, from: 1, to: 2, term: 1, ..Message::new() };
+    let metadata = message.mut_snapshot().mut_metadata();
+    (metadata.index, metadata.term) = (5, 1);
+    metadata.mut_conf_state().voters = vec![1, 2, 3];
+    follower.is_disk_stalled = true;
+    follower.raw.step(message).unwrap();
+    follower.drain();
+    follower.time_out();
+}
+
+#[test]
+#[should_panic(expected = "left: 3\n right: 2")]
+fn campaign_during_write() {
+    let (mut leader, mut follower) = leader_and_follower();
+    leader.remove_itself();
+    leader.deliver_to(&mut follower);
+    leader.write("later");
+    follower.deliver_to(&mut leader);
+    follower.is_disk_stalled = true;
+    leader.deliver_to(&mut follower);
+    follower.time_out();
+}
