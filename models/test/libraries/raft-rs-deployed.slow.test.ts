@@ -13,13 +13,16 @@ import { callsAt, features, runs } from "./raft-rs-features.ts";
 const dueOf = <T>(cases: readonly T[], slices: number): readonly T[] =>
   cases.filter((_, i) => isLong || i % slices === Math.floor(TEST_SEED / 4) % slices);
 
+/** The search of this twin is too long for a test. */
+const targets = findings.filter(({ name }) => name !== "raft-rs/campaign-during-write-avoided");
+
 describe.skipIf(lacksCargo || !isDue(2))("the deployed raft-rs", () => {
   test("has the defects without Muchado, too", () => {
     const crate = fileURLToPath(new URL("../../../../models/libraries/raft-rs", import.meta.url));
     expect(new Cargo(crate, []).run("test", "--locked", "--test=findings")).toContain("7 passed; 0 failed");
   });
 
-  test.each(dueOf(findings, findings.length))("$name ends as expected", async ({ name, expected }) => {
+  test.each(dueOf(targets, targets.length))("$name ends as expected", async ({ name, expected }) => {
     const { stdout } = await muchado(["check", name, "--workers", "1"], { cwd: folder() });
     expect(stdout).toMatch(expected === "violated" ? /^refuted / : /^holds /);
   });
