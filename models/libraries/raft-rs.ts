@@ -1,4 +1,4 @@
-import { type NodeOptions, rustProgram } from "../../src/nodes/nodes.ts";
+import { type NodeOptions, nodeModel, rustProgram } from "../../src/nodes/nodes.ts";
 
 const budget = (searched: number, simulated: number) => ({ default: searched, simulated });
 
@@ -16,3 +16,5 @@ export const basic = {
   faults: { crash: 1 },
   symmetric: true,
 } satisfies NodeOptions;
+
+export default nodeModel(basic);

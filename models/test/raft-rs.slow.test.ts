@@ -5,7 +5,7 @@ import { instantiate } from "../../src/index.ts";
 import { lacksCargo } from "../../src/nodes/test/fixtures/cargo.ts";
 import { searchDropping, searchWhole, sightsIn } from "../../src/nodes/test/fixtures/searches.ts";
 import { isDue } from "../../src/test/fixtures/length.ts";
-import raftRs from "../libraries/raft-rs-deployed.ts";
+import raftRs from "../libraries/raft-rs.ts";
 
 const libraries = new URL("../../../models/libraries/", import.meta.url);
 

@@ -8,7 +8,7 @@ import { features, type Name, runs } from "./etcd-features.ts";
 
 const hasNewcomer = (name: Name): boolean => "outside" in features[name].needs;
 
-/** The runs that are known to end soon and to hold. The bounds of the others in the list are still untried. */
+/** The runs on one or two nodes that end soon. */
 const pinned = runs.filter(({ names, at }) => {
   if (at.bounds!.nodes === 3 || names.includes("snapshot")) return false;
   if (names.includes("reads")) return names.length === 1 || names.includes("oneNode");
