@@ -1,4 +1,4 @@
-/** Defects of the crate raft 0.7.0, as docs/findings.md describes them. Each has a twin that takes the precaution. */
+/** Defects of the crate raft 0.7.0, as docs/findings-raft-rs.md describes them. Each has a twin that takes the precaution. */
 
 import type { Model } from "../../src/index.ts";
 import { type NodeOptions, nodeModel } from "../../src/nodes/nodes.ts";

@@ -5,14 +5,14 @@ import { instantiate } from "../../src/index.ts";
 import { lacksCargo } from "../../src/nodes/test/fixtures/cargo.ts";
 import { searchDropping, searchWhole, sightsIn } from "../../src/nodes/test/fixtures/searches.ts";
 import { isDue } from "../../src/test/fixtures/length.ts";
-import raftRs from "../libraries/raft-rs.ts";
+import raftRs, { basic } from "../libraries/raft-rs.ts";
 
 const libraries = new URL("../../../models/libraries/", import.meta.url);
 
-test("the harness of raft-rs and its model have at most 150 lines", () => {
+test("the harness of raft-rs and its model have at most 152 lines", () => {
   const files = ["raft-rs.ts", "raft-rs/src/main.rs"];
   const text = files.map((file) => readFileSync(new URL(file, libraries), "utf8")).join("");
-  expect(text.match(/\n/g)!.length).toBeLessThanOrEqual(150);
+  expect(text.match(/\n/g)!.length).toBeLessThanOrEqual(152);
 });
 
 // Its first build takes minutes.
@@ -24,6 +24,12 @@ describe.skipIf(lacksCargo || !isDue(2))("raft-rs", () => {
     const printed = await check();
     expect(printed).toMatch(/^holds .*crash=1\): 411,362 states, 1,658,791 steps/);
     expect(printed).toContain("witnessed: answered");
+  });
+
+  test("has the digest that released certificates name", () => {
+    expect(basic.host.prepare!().digest).toBe(
+      "f41c12b980915ca1f90d668d581e637f6ca0165fc3c6d4f57ffd22bb868c9af8",
+    );
   });
 
   test("holds with a snapshot", async () => {

@@ -7,6 +7,7 @@ import { DUMP_IS_WHOLE, type Host, HostError } from "./host.ts";
 import { type Artifact, Cargo } from "./process/cargo.ts";
 import { isLibrary, keep } from "./process/executables.ts";
 import { type Built, ProgramHost } from "./process/program-host.ts";
+import { digestOfCrate } from "./process/rust-digest.ts";
 import { digestOf, filesAt, folderAt, oncePerRun } from "./process/toolchain.ts";
 
 /** The options of `rustProgram`. */
@@ -66,7 +67,7 @@ function build({ bin, features = [], assumptions = [], ...options }: RustProgram
     command: [path],
     name: basename(executable),
     folder,
-    digest: digestOf(folder, files, choice),
+    digest: digestOfCrate(folder, files, choice),
     executableDigest,
     files,
     assumptions: [DUMP_IS_WHOLE, ASSUMPTION, ASSUMPTION_OF_RELEASE, ASSUMPTION_OF_JSON, ...assumptions],

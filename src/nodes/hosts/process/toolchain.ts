@@ -30,10 +30,21 @@ export function filesAt(path: string): string[] {
   return names.sort().flatMap((name) => filesAt(join(path, name)));
 }
 
-/** SHA-256, in hexadecimal, of files with their paths from `folder`, and of any JSON that also decides what is built. */
-export function digestOf(folder: string, files: readonly string[], more: unknown): string {
+/**
+ * SHA-256, in hexadecimal, of files with their paths from `folder`, and of any JSON that also decides what is built.
+ * @param fixed the hashes that stand for some files, whatever they contain
+ */
+export function digestOf(
+  folder: string,
+  files: readonly string[],
+  more: unknown,
+  fixed?: ReadonlyMap<string, string>,
+): string {
   const hash = (contents: string | Buffer): string => createHash("sha256").update(contents).digest("hex");
-  const named = files.map((file) => [relative(folder, file).split(sep).join("/"), hash(readFileSync(file))]);
+  const named = files.map((file) => [
+    relative(folder, file).split(sep).join("/"),
+    fixed?.get(file) ?? hash(readFileSync(file)),
+  ]);
   return hash(JSON.stringify([named, more]));
 }
 
