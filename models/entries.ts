@@ -35,40 +35,33 @@ export function over(
 
 /** The entries of the models that `file` exports as `findings`. */
 export function findingsOf(findings: readonly Model[], file: string): CatalogEntry[] {
-  return findings.map((model) => {
-    const { name } = model;
-    const reference = {
-      module: import.meta.url,
-      export: "findingModel",
-      argument: { file, name },
-      identity: identityOf(name),
-    };
-    return { kind: "protocol", model, reference };
-  });
-}
-
-/** The model of a finding, for worker threads. */
-export async function findingModel({ file, name }: { file: string; name: string }): Promise<Model> {
-  const { findings } = (await import(moduleOf(file))) as { findings: readonly Model[] };
-  return findings.find((model) => model.name === name)!;
+  return findings.map((model) => listedEntry("protocol", { file, list: "findings" }, model));
 }
 
 /** The entries of the mutants that `file` exports as `mutants`. */
 export function mutantsOf(mutants: readonly Mutant[], file: string): CatalogEntry[] {
-  return mutants.map((mutant) => {
-    const { name } = mutant.model;
-    const reference = {
-      module: import.meta.url,
-      export: "mutantModel",
-      argument: { file, name },
-      identity: identityOf(name),
-    };
-    return { kind: "mutant", model: mutant.model, reference, mutant };
-  });
+  return mutants.map((mutant) => ({
+    ...listedEntry("mutant", { file, list: "mutants" }, mutant.model),
+    mutant,
+  }));
 }
 
-/** The model of a mutant, for worker threads. */
-export async function mutantModel({ file, name }: { file: string; name: string }): Promise<Model> {
-  const { mutants } = (await import(moduleOf(file))) as { mutants: readonly Mutant[] };
-  return mutants.find(({ model }) => model.name === name)!.model;
+/** Where a list of models or mutants is exported. */
+type Listing = { readonly file: string; readonly list: string };
+
+function listedEntry(kind: CatalogEntry["kind"], listing: Listing, model: Model): CatalogEntry {
+  const { name } = model;
+  const reference = {
+    module: import.meta.url,
+    export: "listedModel",
+    argument: { ...listing, name },
+    identity: identityOf(name),
+  };
+  return { kind, model, reference };
+}
+
+/** A model from such a list, for worker threads. */
+export async function listedModel({ file, list, name }: Listing & { readonly name: string }): Promise<Model> {
+  const items: readonly (Model | Mutant)[] = (await import(moduleOf(file)))[list];
+  return items.map((item) => ("model" in item ? item.model : item)).find((model) => model.name === name)!;
 }

@@ -1,18 +1,9 @@
-/** Defects of etcd's raft v3.7.0, as docs/findings.md describes them. Each has a twin that takes the precaution, and holds. */
+/** Defects of etcd's raft v3.7.0, as docs/findings.md describes them. */
 
-import type { Model } from "../../src/index.ts";
-import { nodeModel } from "../../src/nodes/nodes.ts";
 import { deployedOptions, type Precaution } from "./etcd-raft-deployed.ts";
-import type { Bounds } from "./features.ts";
+import { type Finding, targetsOf } from "./findings.ts";
 
-interface Finding {
-  readonly about: string;
-  readonly lacks: Precaution;
-  /** Bounds and crashes. Unless given, there is one election and no request. */
-  readonly needs: Bounds;
-}
-
-const FINDINGS: { readonly [name: string]: Finding } = {
+const FINDINGS: { readonly [name: string]: Finding<Precaution> } = {
   "read-removed-leader": {
     about: "a leader that has removed itself from two voters answers reads alone",
     lacks: "stepsDownOnRemoval",
@@ -50,27 +41,4 @@ const FINDINGS: { readonly [name: string]: Finding } = {
   },
 };
 
-/** The model with other defaults, for searches and for random runs. */
-function withDefaults(model: Model, defaults: Bounds): Model {
-  const bounds = Object.entries(model.bounds).map(([name, { simulated: _, ...bound }]) => [
-    name,
-    { ...bound, default: defaults[name] ?? bound.default },
-  ]);
-  return { ...model, bounds: Object.fromEntries(bounds) };
-}
-
-function twinsOf(name: string, { about, lacks, needs: { crash = 0, ...needs } }: Finding): Model[] {
-  const violated = { ...deployedOptions(lacks), name, about, expected: "violated" } as const;
-  const avoided = {
-    ...deployedOptions(),
-    name: `${name}-avoided`,
-    about: `${name}, with the precaution ${lacks}`,
-  };
-  return [violated, avoided].map((options) =>
-    withDefaults(nodeModel({ ...options, faults: { crash } }), { election: 1, request: 0, ...needs }),
-  );
-}
-
-export const findings: readonly Model[] = Object.entries(FINDINGS).flatMap(([name, finding]) =>
-  twinsOf(`etcd-raft/${name}`, finding),
-);
+export const findings = targetsOf(FINDINGS, deployedOptions);

@@ -26,7 +26,7 @@ const FEATURES = [...Object.keys({ ...timers, ...bounds }), "sendFailed"];
 const hasFeatures = (at: Bounds): boolean => FEATURES.some((name) => at[name]! > 0);
 
 const WORKAROUNDS =
-  "the application works around the defects of 0.7.0 in docs/findings-raft-rs.md: a leader without a vote steps down, a single voter campaigns with no write open and stores its term before it sends, and no node campaigns while it writes a snapshot";
+  "the application works around the defects of 0.7.0 in docs/findings.md: a leader without a vote steps down, a single voter campaigns with no write open and stores its term before it sends, and no node campaigns while it writes a snapshot";
 
 const folder = new URL("raft-rs", import.meta.url);
 

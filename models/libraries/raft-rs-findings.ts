@@ -1,20 +1,9 @@
-/** Defects of the crate raft 0.7.0, as docs/findings-raft-rs.md describes them. Each has a twin that takes the precaution. */
+/** Defects of the crate raft 0.7.0, as docs/findings.md describes them. */
 
-import type { Model } from "../../src/index.ts";
-import { type NodeOptions, nodeModel } from "../../src/nodes/nodes.ts";
-import type { Bounds } from "./features.ts";
+import { type Finding, targetsOf } from "./findings.ts";
 import { deployed, type Precaution } from "./raft-rs-deployed.ts";
 
-interface Finding {
-  readonly about: string;
-  readonly lacks: Precaution;
-  /** Bounds and crashes. Unless given, there are two nodes, one election and no request. */
-  readonly needs: Bounds;
-  /** Properties that another finding violates first. */
-  readonly without?: NodeOptions["without"];
-}
-
-const FINDINGS: { readonly [name: string]: Finding } = {
+const FINDINGS: { readonly [name: string]: Finding<Precaution> } = {
   "read-removed-leader": {
     about: "a leader that has removed itself from two voters answers reads alone",
     lacks: "step-down",
@@ -58,23 +47,4 @@ const FINDINGS: { readonly [name: string]: Finding } = {
   },
 };
 
-function twinsOf(
-  name: string,
-  { about, lacks, needs: { crash = 0, ...needs }, without = [] }: Finding,
-): Model[] {
-  const defaults: Bounds = { nodes: 2, election: 1, request: 0, ...needs };
-  const violated = { ...deployed(lacks), name, about, without, expected: "violated" } as const;
-  const avoided = { ...deployed(), name: `${name}-avoided`, about: `${name}, with the precaution ${lacks}` };
-  return [violated, avoided].map((options) => {
-    const model = nodeModel({ ...options, faults: { crash } });
-    const bounds = Object.entries(model.bounds).map(([key, { simulated: _, ...bound }]) => [
-      key,
-      { ...bound, default: defaults[key] ?? bound.default },
-    ]);
-    return { ...model, bounds: Object.fromEntries(bounds) };
-  });
-}
-
-export const findings: readonly Model[] = Object.entries(FINDINGS).flatMap(([name, finding]) =>
-  twinsOf(`raft-rs/${name}`, finding),
-);
+export const findings = targetsOf(FINDINGS, deployed);

@@ -1,4 +1,4 @@
-//! The defects of the crate raft 0.7.0 in `docs/findings-raft-rs.md`, without Muchado. A test passes while its defect is there.
+//! The defects of the crate raft 0.7.0 in `docs/findings.md`, without Muchado. A test passes while its defect is there.
 
 mod node;
 

@@ -1,4 +1,4 @@
-//! What the node does beyond the crate's documentation, to avoid the defects of 0.7.0 in `docs/findings-raft-rs.md`.
+//! What the node does beyond the crate's documentation, to avoid the defects of 0.7.0 in `docs/findings.md`.
 
 use raft::{prelude::*, INVALID_ID};
 
