@@ -20,7 +20,7 @@ func (s *server) dispatch(messages []*pb.Message) {
 			s.host.Later("applier", message)
 		case raft.IsLocalMsgTarget(to):
 			s.finish(message)
-		case to == raftID(s.host.ID):
+		case to == s.id():
 			s.raft.Step(message)
 		default:
 			s.send(message)
@@ -35,7 +35,7 @@ func (s *server) Work(_ string, job node.Job) {
 
 func (s *server) finish(job *pb.Message) {
 	if job.GetTo() == raft.LocalAppendThread {
-		s.save(job.Snapshot, job.Entries, &pb.HardState{Term: job.Term, Vote: job.Vote, Commit: job.Commit})
+		s.save(job.Snapshot, job.Entries, stateIn(job))
 	} else {
 		s.apply(job.Entries)
 	}
@@ -46,4 +46,8 @@ func messageIn(job node.Job) *pb.Message {
 	message := &pb.Message{}
 	job.Decode(message)
 	return message
+}
+
+func stateIn(write *pb.Message) *pb.HardState {
+	return &pb.HardState{Term: write.Term, Vote: write.Vote, Commit: write.Commit}
 }

@@ -4,7 +4,6 @@ import (
 	"crypto/rand"
 	"slices"
 
-	"go.etcd.io/raft/v3"
 	pb "go.etcd.io/raft/v3/raftpb"
 )
 
@@ -44,7 +43,7 @@ func (s *server) timeOut() {
 // waitInSilence lets the least election timeout pass. A follower's lease ends. A leader checks its
 // quorum, and the heartbeats of that time are lost.
 func (s *server) waitInSilence() {
-	if !s.leads() && s.raft.BasicStatus().Lead != raft.None {
+	if !s.leads() && s.knowsLeader() {
 		s.tickUntilReady(electionTicks)
 	}
 	for tick := 0; tick < electionTicks && s.leads(); tick++ {

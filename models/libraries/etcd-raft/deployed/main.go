@@ -48,7 +48,7 @@ func start(host *node.Host) node.Node[*pb.Message, []string] {
 	host.Setting("precautions", &s.precautions)
 	isRestart := s.load()
 	config := &raft.Config{
-		ID:                        raftID(host.ID),
+		ID:                        s.id(),
 		Storage:                   freshSnapshots{s.storage, &s.machine},
 		Applied:                   s.machine.Applied,
 		ElectionTick:              electionTicks,
@@ -108,6 +108,10 @@ func (s *server) Timer(name string) {
 }
 
 func (s *server) leads() bool { return s.raft.BasicStatus().RaftState == raft.StateLeader }
+
+func (s *server) knowsLeader() bool { return s.raft.BasicStatus().Lead != raft.None }
+
+func (s *server) id() uint64 { return raftID(s.host.ID) }
 
 func raftID(number int) uint64 { return uint64(number + 1) }
 

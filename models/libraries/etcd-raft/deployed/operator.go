@@ -9,7 +9,7 @@ import (
 // transfer has a leader hand over to the next voter. Any other node asks to lead.
 func (s *server) transfer() {
 	if voters, _ := s.others(); !s.leads() {
-		s.raft.TransferLeader(raftID(s.host.ID))
+		s.raft.TransferLeader(s.id())
 	} else if len(voters) > 0 {
 		s.raft.TransferLeader(voters[0])
 	}
@@ -35,7 +35,7 @@ func (s *server) proposeChange(name string) {
 // stepsOf is empty if there is no node that the change could apply to.
 func (s *server) stepsOf(name string) []*pb.ConfChangeSingle {
 	voters, nonVoters := s.others()
-	members, own := s.machine.Members, []uint64{raftID(s.host.ID)}
+	members := s.machine.Members
 	removal := pb.ConfChangeRemoveNode
 	if s.DemotesToLearners {
 		removal = pb.ConfChangeAddLearnerNode
@@ -49,10 +49,10 @@ func (s *server) stepsOf(name string) []*pb.ConfChangeSingle {
 	case name == "removeVoter" && len(members.Voters) > 1:
 		return stepsFor(removal, firstOf(voters))
 	case name == "removeLeader" && len(voters) > 0:
-		return stepsFor(removal, own)
+		return stepsFor(removal, []uint64{s.id()})
 	case name == "replaceVoters" && len(nonVoters) > 0:
 		return append(stepsFor(pb.ConfChangeAddNode, nonVoters), stepsFor(removal, members.Voters)...)
-	case name == "replaceVoters" && slices.Contains(members.Voters, own[0]):
+	case name == "replaceVoters" && slices.Contains(members.Voters, s.id()):
 		return stepsFor(removal, voters)
 	}
 	return nil

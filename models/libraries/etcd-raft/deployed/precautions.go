@@ -39,9 +39,8 @@ func (s *server) hasCommittedInTerm() bool {
 // isLeaving tells whether an entry that is not applied yet takes this node's vote away. Further
 // entries could leave it with the longest log, with which it can neither lead nor vote for another.
 func (s *server) isLeaving() bool {
-	own := raftID(s.host.ID)
 	endsVote := func(one *pb.ConfChangeSingle) bool {
-		return one.GetNodeId() == own && one.GetType() != pb.ConfChangeAddNode
+		return one.GetNodeId() == s.id() && one.GetType() != pb.ConfChangeAddNode
 	}
 	return slices.ContainsFunc(s.log.after(s.machine.Applied), func(entry *pb.Entry) bool {
 		change := changeIn(entry)
@@ -49,7 +48,7 @@ func (s *server) isLeaving() bool {
 			return false
 		}
 		if change.LeaveJoint() {
-			return !slices.Contains(s.machine.Members.Voters, own)
+			return !slices.Contains(s.machine.Members.Voters, s.id())
 		}
 		_, entersJoint := change.EnterJoint()
 		return !entersJoint && slices.ContainsFunc(change.Changes, endsVote)

@@ -17,7 +17,7 @@ type read struct {
 
 func (s *server) read(client int) {
 	// Raft drops a read if it knows no leader.
-	if s.raft.BasicStatus().Lead != raft.None && !s.refuses(pb.MsgReadIndex) {
+	if s.knowsLeader() && !s.refuses(pb.MsgReadIndex) {
 		s.reads = append(s.reads, read{client: client})
 		s.raft.ReadIndex([]byte(strconv.Itoa(client)))
 	}

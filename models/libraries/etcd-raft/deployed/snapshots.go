@@ -5,6 +5,7 @@ import (
 
 	"go.etcd.io/raft/v3"
 	pb "go.etcd.io/raft/v3/raftpb"
+	"muchado/node"
 )
 
 // compact replaces the applied entries with a snapshot.
@@ -13,11 +14,11 @@ func (s *server) compact() {
 	if applied <= s.log.compacted {
 		return
 	}
-	_, err := s.storage.CreateSnapshot(applied, s.machine.Members, s.machine.data())
+	snapshot, err := s.storage.CreateSnapshot(applied, s.machine.Members, s.machine.data())
 	must(err)
 	must(s.storage.Compact(applied))
 	s.log.compact(applied)
-	s.host.Store(s.storedLog())
+	s.host.Store(node.Values{"snapshot": snapshot, "entries": s.storedEntries()})
 }
 
 // SendFailed reports a lost snapshot. Raft sends that follower no entries until then.

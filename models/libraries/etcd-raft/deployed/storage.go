@@ -36,10 +36,11 @@ func (s *server) save(snapshot *pb.Snapshot, entries []*pb.Entry, state *pb.Hard
 	if !raft.IsEmptySnap(snapshot) {
 		must(s.storage.ApplySnapshot(snapshot))
 		s.machine.restore(snapshot)
+		values["snapshot"] = snapshot
 	}
 	if len(entries) > 0 || !raft.IsEmptySnap(snapshot) {
 		must(s.storage.Append(entries))
-		values = s.storedLog()
+		values["entries"] = s.storedEntries()
 	}
 	if !s.WritesAtomically {
 		s.host.Store(values)
@@ -52,9 +53,9 @@ func (s *server) save(snapshot *pb.Snapshot, entries []*pb.Entry, state *pb.Hard
 	s.host.Store(values)
 }
 
-func (s *server) storedLog() node.Values {
-	snapshot, _ := s.storage.Snapshot()
+func (s *server) storedEntries() []*pb.Entry {
+	first, _ := s.storage.FirstIndex()
 	last, _ := s.storage.LastIndex()
-	entries, _ := s.storage.Entries(snapshot.Metadata.GetIndex()+1, last+1, math.MaxUint64)
-	return node.Values{"snapshot": snapshot, "entries": entries}
+	entries, _ := s.storage.Entries(first, last+1, math.MaxUint64) // An empty log is an error.
+	return entries
 }

@@ -39,8 +39,7 @@ func (s *server) DescribeJob(_ string, job node.Job) string {
 		parts = append(parts, entriesText(message.Entries))
 	}
 	if message.Commit != nil {
-		state := &pb.HardState{Term: message.Term, Vote: message.Vote, Commit: message.Commit}
-		parts = append(parts, raft.DescribeHardState(state))
+		parts = append(parts, raft.DescribeHardState(stateIn(message)))
 	}
 	return cmp.Or(strings.Join(parts, " "), "nothing new")
 }
