@@ -9,6 +9,7 @@ const PRECAUTIONS = {
   stepsDownOnRemoval: true,
   reportsLostSnapshots: true,
   writesAtomically: true,
+  answersOldLeaders: true,
   guardsLoneReads: true,
   holdsVoteRequests: true,
   pausesBeforeLeaving: true,

@@ -34,6 +34,11 @@ const FINDINGS: { readonly [name: string]: Finding<Precaution> } = {
     lacks: "pausesBeforeLeaving",
     needs: { nodes: 2, request: 1, removeLeader: 1, recovers: 1 },
   },
+  "ignored-leader": {
+    about: "a new voter that knows a later term, and not its own addition, ignores the leader for ever",
+    lacks: "answersOldLeaders",
+    needs: { nodes: 3, outside: 1, addVoter: 1, transfer: 1, recovers: 1 },
+  },
   "lost-snapshot": {
     about: "a follower never catches up if the application does not report a lost snapshot",
     lacks: "reportsLostSnapshots",

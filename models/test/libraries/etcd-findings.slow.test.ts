@@ -19,6 +19,7 @@ describe.skipIf(lacksGo)("the findings in etcd's raft", () => {
     ["read-after-restart", /^linearizable, 9 steps/],
     ["removed-leader", /^recovers, 4 steps/],
     ["removed-longest-log", /^recovers, 9 steps/],
+    ["ignored-leader", /^recovers, 12 steps/],
   ] as const)("%s is violated, and its twin holds", ([name, violation]) => {
     expect(outcomeOf(name)).toMatch(violation);
     expect(outcomeOf(`${name}-avoided`)).toEqual(expect.any(Array));

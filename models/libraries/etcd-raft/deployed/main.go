@@ -77,6 +77,9 @@ func (s *server) Receive(_ int, message *pb.Message) {
 	if !s.refuses(message.GetType()) {
 		s.raft.Step(message) // Its errors only say that raft has dropped the message.
 	}
+	if s.AnswersOldLeaders && !s.raft.HasReady() {
+		s.answerOldLeader(message)
+	}
 	s.advance()
 }
 

@@ -13,6 +13,8 @@ type precautions struct {
 	ReportsLostSnapshots bool
 	// WritesAtomically stores entries and the hard state in one write, and not one after the other.
 	WritesAtomically bool
+	// AnswersOldLeaders does what raft does only with PreVote or CheckQuorum.
+	AnswersOldLeaders bool
 	// For these, raft has no option.
 	GuardsLoneReads, HoldsVoteRequests, PausesBeforeLeaving bool
 }
@@ -71,4 +73,15 @@ func (s *server) withVotesHeld(messages []*pb.Message) []*pb.Message {
 		}
 	}
 	return others
+}
+
+// answerOldLeader tells a leader of a later term, if raft has ignored its message for that reason.
+// Raft counts on this node's next campaign to do so, but only voters campaign, and only among voters.
+func (s *server) answerOldLeader(message *pb.Message) {
+	term, voters := s.raft.BasicStatus().GetTerm(), s.raft.Status().Config.Voters.IDs()
+	_, isVoter := voters[s.id()]
+	_, isFromVoter := voters[message.GetFrom()]
+	if isHeartbeat(message) && message.GetTerm() < term && !(isVoter && isFromVoter) {
+		s.send(&pb.Message{Type: pb.MsgAppResp.Enum(), From: new(s.id()), To: message.From, Term: &term})
+	}
 }

@@ -14,7 +14,11 @@ import (
 
 // cluster has a network that delivers messages in order.
 type cluster struct {
-	nodes []*node
+	options raft.Config
+	first   *pb.Snapshot
+	nodes   []*node
+	// down is the ID of a node whose messages are all lost, or 0.
+	down uint64
 	// loses may be nil.
 	loses func(*pb.Message) bool
 }
@@ -33,22 +37,26 @@ type node struct {
 
 // newCluster starts voters with the IDs from 1 to count. The options add to the usual configuration.
 func newCluster(count uint64, options raft.Config) *cluster {
-	first := pb.EnsureSnapshot(nil)
-	for id := range count {
-		first.Metadata.ConfState.Voters = append(first.Metadata.ConfState.Voters, id+1)
-	}
 	options.ElectionTick, options.HeartbeatTick = 10, 1
 	options.MaxSizePerMsg, options.MaxInflightMsgs = math.MaxUint64, 256
 	options.Logger = &raft.DefaultLogger{Logger: log.New(io.Discard, "", 0)}
-	c := &cluster{}
-	for _, id := range first.Metadata.ConfState.Voters {
-		n := &node{config: options, storage: raft.NewMemoryStorage()}
-		n.config.ID, n.config.Storage = id, n.storage
-		must(n.storage.ApplySnapshot(first))
-		n.restart()
-		c.nodes = append(c.nodes, n)
+	c := &cluster{options: options, first: pb.EnsureSnapshot(nil)}
+	for id := range count {
+		c.first.Metadata.ConfState.Voters = append(c.first.Metadata.ConfState.Voters, id+1)
+	}
+	for range count {
+		c.startNode()
 	}
 	return c
+}
+
+// startNode starts a node with the next ID, which knows the first voters.
+func (c *cluster) startNode() {
+	n := &node{config: c.options, storage: raft.NewMemoryStorage()}
+	n.config.ID, n.config.Storage = uint64(len(c.nodes)+1), n.storage
+	must(n.storage.ApplySnapshot(c.first))
+	n.restart()
+	c.nodes = append(c.nodes, n)
 }
 
 func (c *cluster) node(id uint64) *node { return c.nodes[id-1] }
@@ -60,13 +68,17 @@ func (c *cluster) settle() {
 		for _, n := range c.nodes {
 			n.advance()
 			for _, message := range n.sent {
-				if isBusy = true; c.loses == nil || !c.loses(message) {
+				if isBusy = true; c.delivers(message) {
 					c.node(message.GetTo()).Step(proto.CloneOf(message))
 				}
 			}
 			n.sent = nil
 		}
 	}
+}
+
+func (c *cluster) delivers(message *pb.Message) bool {
+	return message.GetFrom() != c.down && message.GetTo() != c.down && (c.loses == nil || !c.loses(message))
 }
 
 func (c *cluster) elect(id uint64) {
@@ -79,7 +91,7 @@ func (c *cluster) propose(id uint64, value string) {
 	c.settle()
 }
 
-// wait lets a hundred election timeouts pass on a network that loses nothing.
+// wait lets a hundred election timeouts pass on a network that loses nothing between nodes that are up.
 func (c *cluster) wait() {
 	c.loses = nil
 	for range 1000 {
@@ -165,10 +177,12 @@ func (n *node) apply(entries []*pb.Entry) {
 	}
 }
 
-func (n *node) proposeRemoval(ids ...uint64) {
+func (n *node) proposeRemoval(ids ...uint64) { n.proposeChange(pb.ConfChangeRemoveNode, ids...) }
+
+func (n *node) proposeChange(kind pb.ConfChangeType, ids ...uint64) {
 	change := &pb.ConfChangeV2{}
 	for _, id := range ids {
-		change.Changes = append(change.Changes, &pb.ConfChangeSingle{Type: pb.ConfChangeRemoveNode.Enum(), NodeId: &id})
+		change.Changes = append(change.Changes, &pb.ConfChangeSingle{Type: &kind, NodeId: &id})
 	}
 	must(n.ProposeConfChange(change))
 }

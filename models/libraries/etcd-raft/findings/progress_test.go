@@ -43,6 +43,27 @@ func TestRemovedLongestLog(t *testing.T) {
 	}
 }
 
+func TestIgnoredLeader(t *testing.T) {
+	for _, options := range []raft.Config{{}, {PreVote: true}, {CheckQuorum: true}} {
+		c := newCluster(2, options)
+		c.startNode()
+		c.elect(1)
+		c.loses = func(m *pb.Message) bool { return m.GetTo() == 3 }
+		c.node(1).proposeChange(pb.ConfChangeAddNode, 3)
+		c.settle()
+		// Only node 3, which does not know yet that it is a voter, hears that node 2 campaigns.
+		c.loses = func(m *pb.Message) bool {
+			return m.GetType() != pb.MsgTimeoutNow && (m.GetFrom() != 2 || m.GetTo() != 3)
+		}
+		c.node(1).TransferLeader(2)
+		c.settle()
+		c.down = 2
+		if recovers := takesWrite(c, 1); recovers != (options.PreVote || options.CheckQuorum) {
+			t.Errorf("PreVote is %v, CheckQuorum is %v, and the cluster recovers: %v", options.PreVote, options.CheckQuorum, recovers)
+		}
+	}
+}
+
 func TestLostSnapshot(t *testing.T) {
 	for _, isReported := range []bool{false, true} {
 		c := newCluster(3, raft.Config{})

@@ -91,7 +91,7 @@ func TestTornChange(t *testing.T) {
 		}
 		torn.restart()
 
-		c.loses = func(m *pb.Message) bool { return m.GetTo() == 1 || m.GetFrom() == 1 }
+		c.down, c.loses = 1, nil
 		c.settle()
 		c.elect(3)
 		c.propose(1, "x")
