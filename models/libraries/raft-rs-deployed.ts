@@ -1,4 +1,4 @@
-/** The target `raft-rs`. With any feature on, it runs the harness in `raft-rs/src/bin/deployed`, and otherwise that in `raft-rs/src/main.rs`. */
+/** The target `raft-rs`. With any feature on, it runs the harness in `raft-rs/deployed`, and otherwise that in `raft-rs/src/main.rs`. */
 
 import type { Bound } from "../../src/index.ts";
 import { type NodeOptions, nodeModel, rustProgram } from "../../src/nodes/nodes.ts";
@@ -11,7 +11,8 @@ export type Precaution =
   | "step-down"
   | "await-snapshot"
   | "await-writes"
-  | "store-term-first";
+  | "store-term-first"
+  | "tell-stale-leader";
 
 const timers = { ...featureTimers, demoteLeader: "off", leaveJoint: "off" } as const;
 
@@ -26,9 +27,9 @@ const FEATURES = [...Object.keys({ ...timers, ...bounds }), "sendFailed"];
 const hasFeatures = (at: Bounds): boolean => FEATURES.some((name) => at[name]! > 0);
 
 const WORKAROUNDS =
-  "the application works around the defects of 0.7.0 in docs/findings.md: a leader without a vote steps down, a single voter campaigns with no write open and stores its term before it sends, and no node campaigns while it writes a snapshot";
+  "the application works around the defects of 0.7.0 in docs/findings.md: a leader without a vote steps down, a single voter campaigns with no write open and stores its term before it sends, no node campaigns while it writes a snapshot, and a node without a vote tells a stale leader its term";
 
-const folder = new URL("raft-rs", import.meta.url);
+export const crate = new URL("raft-rs/deployed", import.meta.url);
 
 function settingsAt(at: Bounds) {
   const { voters: members, showsMembers, ...features } = featuresAt(at);
@@ -45,13 +46,11 @@ function settingsAt(at: Bounds) {
   };
 }
 
-/** The options of the target, or of a finding whose harness omits one precaution. */
-export function deployed(omits: Precaution | null = null) {
-  const host = rustProgram({ folder, bin: "deployed", assumptions: omits === null ? [WORKAROUNDS] : [] });
-  const isBasic = (at: Bounds): boolean => omits === null && !hasFeatures(at);
+/** @param omits a precaution that the harness does without */
+export function withFeatures(omits: Precaution | null = null) {
   return {
     ...basic,
-    host: (at) => (isBasic(at) ? basic.host : host),
+    host: rustProgram({ folder: crate, assumptions: omits === null ? [WORKAROUNDS] : [] }),
     timers: { ...basic.timers, ...timers },
     requests: (id, { reads }) => [...basic.requests(id), ...(reads === 1 ? [["read"]] : [])],
     object: {
@@ -59,7 +58,7 @@ export function deployed(omits: Precaution | null = null) {
       apply: (held, method, [value]) => [method === "read" ? held : value, held],
     },
     bounds,
-    settings: (at) => (isBasic(at) ? {} : { ...settingsAt(at), omits }),
+    settings: (at) => ({ ...settingsAt(at), omits }),
     queues: ({ slowDisk, slowApplier }) => [
       ...(slowDisk === 1 ? ["disk"] : []),
       ...(slowApplier === 1 ? ["applier"] : []),
@@ -71,4 +70,10 @@ export function deployed(omits: Precaution | null = null) {
   } satisfies NodeOptions;
 }
 
-export default nodeModel(deployed());
+const deployed = withFeatures();
+
+export default nodeModel({
+  ...deployed,
+  host: (at) => (hasFeatures(at) ? deployed.host : basic.host),
+  settings: (at) => (hasFeatures(at) ? deployed.settings(at) : {}),
+});

@@ -1,7 +1,7 @@
 /** Defects of the crate raft 0.7.0, as docs/findings.md describes them. */
 
 import { type Finding, targetsOf } from "./findings.ts";
-import { deployed, type Precaution } from "./raft-rs-deployed.ts";
+import { type Precaution, withFeatures } from "./raft-rs-deployed.ts";
 
 const FINDINGS: { readonly [name: string]: Finding<Precaution> } = {
   "read-removed-leader": {
@@ -38,7 +38,13 @@ const FINDINGS: { readonly [name: string]: Finding<Precaution> } = {
   "campaign-during-write": {
     about: "a node that has become the single voter panics if it times out while it writes entries",
     lacks: "await-writes",
-    needs: { election: 2, request: 1, removeLeader: 1, slowDisk: 1 },
+    // The defect does not need the window, which keeps the twin's search small.
+    needs: { election: 2, request: 1, removeLeader: 1, slowDisk: 1, window: 1 },
+  },
+  "ignored-leader": {
+    about: "a new voter that has heard of a later term ignores the leader, and cannot campaign",
+    lacks: "tell-stale-leader",
+    needs: { nodes: 3, outside: 1, addVoter: 1, transfer: 1, recovers: 1 },
   },
   "lost-snapshot": {
     about: "a follower never catches up if the application does not report a lost snapshot",
@@ -47,4 +53,4 @@ const FINDINGS: { readonly [name: string]: Finding<Precaution> } = {
   },
 };
 
-export const findings = targetsOf(FINDINGS, deployed);
+export const findings = targetsOf(FINDINGS, withFeatures);

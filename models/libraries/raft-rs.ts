@@ -7,7 +7,7 @@ export const basic = {
   name: "raft-rs",
   about: "a register on the crate raft 0.7.0; needs Rust",
   theorem: "raft-rs refines the ADO, and a register on it is linearizable",
-  host: rustProgram({ folder: new URL("raft-rs", import.meta.url), bin: "raft-rs-harness" }),
+  host: rustProgram({ folder: new URL("raft-rs", import.meta.url) }),
   nodes: budget(3, 5),
   timers: { election: budget(2, 4), heartbeat: budget(0, 4), snapshot: budget(0, 4) },
   request: budget(1, 3),

@@ -1,131 +1,120 @@
 /** The features of the deployed raft-rs: the bounds at which each happens, how to see that it does, and the list of runs. */
 
 import type { PinnedRun } from "../../../src/index.ts";
-import { type Host, nodeModel } from "../../../src/nodes/nodes.ts";
 import type { Bounds } from "../../libraries/features.ts";
-import { deployed } from "../../libraries/raft-rs-deployed.ts";
-import { check } from "../fixtures/check.ts";
+import {
+  answersRead,
+  type Call,
+  changes,
+  grows,
+  inSome,
+  losesQuorum,
+  sends,
+  sendsSnapshots,
+  type Test,
+  works,
+} from "./calls.ts";
 
 interface Feature {
-  /** Bounds and crashes. `voters` are the nodes that begin with a vote. */
+  /** Bounds and crashes. Unless given, there are two nodes, one election and no request. */
   readonly needs: Bounds;
-  /** Matches a call in which the feature happens, as `callsAt` writes it. */
-  readonly sign: RegExp;
+  happens(calls: readonly Call[]): boolean;
 }
 
-const applies = (change: string): RegExp => new RegExp(`; applied .*"${change}`);
+const isJoint = ({ members }: Call["after"]): boolean => members!.outgoing!.length > 0;
+
+/** Whether an answer makes a leader send an entry, and hold back its last one. */
+const fillsWindow: Test = (call) => {
+  const sendsEntry = sends(call, /^MsgAppend .*[["]/);
+  const last = JSON.stringify(call.after.log!.at(-1)?.value);
+  const sendsLast = call.effects.some((effect) => effect.kind === "send" && effect.text!.endsWith(last));
+  return call.input.kind === "message" && !grows(call) && sendsEntry && !sendsLast;
+};
 
 export const features = {
-  oneNode: { needs: { voters: 1, request: 1, crash: 1 }, sign: /; applied .*\[1,10\]/ },
-  reads: { needs: { voters: 2, reads: 1, request: 2 }, sign: /^message: .*answer read/ },
-  preVote: { needs: { voters: 2, preVote: 1, election: 2 }, sign: /MsgRequestVote / },
-  checkQuorum: { needs: { voters: 2, checkQuorum: 1 }, sign: /^checkQuorum: .*; has led/ },
-  transfer: { needs: { voters: 2, transfer: 1 }, sign: /CampaignTransfer/ },
-  forward: { needs: { voters: 2, forward: 1, request: 1 }, sign: /^request: MsgPropose/ },
-  snapshot: {
-    needs: { voters: 1, learners: 1, snapshot: 1, heartbeat: 1, sendFailed: 1, request: 1 },
-    sign: /^sendFailed: /,
+  oneNode: { needs: { nodes: 1, request: 1, crash: 1 }, happens: inSome(({ after }) => after.applied === 2) },
+  reads: { needs: { reads: 1, request: 2 }, happens: inSome(answersRead) },
+  preVote: {
+    needs: { preVote: 1, election: 2 },
+    happens: inSome((call) => sends(call, /^MsgRequestPreVoteResponse/)),
   },
-  // After its first commit, a leader would otherwise send a new entry at once.
-  window: { needs: { voters: 2, window: 1, request: 2 }, sign: /^request: (job)?; leads; applied \[null/ },
-  slowDisk: { needs: { voters: 2, slowDisk: 1 }, sign: /^disk: / },
-  slowApplier: { needs: { voters: 2, slowApplier: 1 }, sign: /^applier: / },
-  addLearner: { needs: { voters: 1, outside: 1, addLearner: 1 }, sign: applies("learner n") },
-  addVoter: { needs: { voters: 1, outside: 1, addVoter: 1 }, sign: applies("voter n") },
-  removeVoter: { needs: { voters: 2, removeVoter: 1 }, sign: /; leads; applied .*"remove n/ },
-  removeLeader: { needs: { voters: 2, removeLeader: 1 }, sign: /; has led; applied .*"remove n/ },
-  demoteLeader: { needs: { voters: 2, demoteLeader: 1 }, sign: /; has led; applied .*"learner n/ },
+  checkQuorum: { needs: { checkQuorum: 1 }, happens: inSome(losesQuorum) },
+  transfer: { needs: { transfer: 1 }, happens: inSome((call) => sends(call, /CampaignTransfer/)) },
+  forward: { needs: { forward: 1, request: 1 }, happens: inSome((call) => sends(call, /^MsgPropose/)) },
+  // The leader compacts the learner's promotion before it has sent it.
+  snapshot: { needs: { learners: 1, addVoter: 1, snapshot: 1, sendFailed: 1 }, happens: sendsSnapshots },
+  window: { needs: { window: 1, request: 2 }, happens: inSome(fillsWindow) },
+  slowDisk: { needs: { slowDisk: 1 }, happens: works("disk") },
+  slowApplier: { needs: { slowApplier: 1 }, happens: works("applier") },
+  addLearner: { needs: { outside: 1, addLearner: 1 }, happens: changes("addLearner") },
+  addVoter: { needs: { outside: 1, addVoter: 1 }, happens: changes("addVoter") },
+  removeVoter: { needs: { removeVoter: 1 }, happens: changes("removeVoter") },
+  removeLeader: { needs: { removeLeader: 1 }, happens: changes("removeLeader") },
+  demoteLeader: { needs: { demoteLeader: 1 }, happens: changes("demoteLeader") },
   // Raft sends the entry that leaves a joint configuration only with its next message.
-  replaceVoters: { needs: { voters: 2, replaceVoters: 1, heartbeat: 1 }, sign: applies("leave joint") },
-  leaveJoint: { needs: { voters: 2, replaceVoters: 1, leaveJoint: 1 }, sign: applies("leave joint") },
+  replaceVoters: {
+    needs: { replaceVoters: 1, heartbeat: 1 },
+    happens: inSome(({ before, after }) => isJoint(before) && !isJoint(after)),
+  },
+  leaveJoint: { needs: { replaceVoters: 1, leaveJoint: 1 }, happens: changes("leaveJoint") },
 } satisfies { readonly [name: string]: Feature };
 
 type Name = keyof typeof features;
 
-/** A search's calls, each as "input: effects; role; applied values". */
-export function callsAt(at: PinnedRun): Set<string> {
-  const [options, calls, leaders] = [deployed(), new Set<string>(), new Set<string>()];
-  const host = options.host({ recovers: 1 });
-  const run: Host["run"] = (inputs) => {
-    const outcome = host.run(inputs);
-    if ("failure" in outcome) return outcome;
-    const { leads, log = [], compacted = 0, applied } = outcome.observed;
-    const input = inputs.at(-1)!;
-    const cause = input.kind === "timer" ? input.name : input.kind === "job" ? input.queue : input.kind;
-    const isRead = (id: number) =>
-      inputs.some((one) => one.kind === "request" && one.id === id && String(one.request) === "read");
-    const effects = outcome.effects.flatMap((one) => {
-      if (one.kind === "answer") return isRead(one.id) ? "answer read" : [];
-      return one.kind === "store" ? [] : one.kind === "send" ? one.text! : one.kind;
-    });
-    if (leads) leaders.add(JSON.stringify(inputs));
-    const role = leads ? "leads" : leaders.has(JSON.stringify(inputs.slice(0, -1))) ? "has led" : "follows";
-    const values = log.slice(0, Number(applied) - compacted).map(({ value }) => value);
-    calls.add(`${cause}: ${effects.join(", ")}; ${role}; applied ${JSON.stringify(values)}`);
-    return outcome;
-  };
-  const settings = (bounds: Bounds) => options.settings({ ...bounds, recovers: 1 });
-  check(nodeModel({ ...options, host: { run }, settings }), at);
-  return calls;
-}
+/** A pair has the larger of each bound, except for these. */
+const OF_PAIRS: { readonly [title: string]: Bounds } = {
+  // A single voter and its learner have no votes to exchange, and nobody to remove.
+  "preVote+addLearner": { nodes: 3, election: 1 },
+  "checkQuorum+addLearner": { nodes: 3 },
+  "transfer+addLearner": { nodes: 3 },
+  "addLearner+removeVoter": { nodes: 3 },
+  "addLearner+removeLeader": { nodes: 3 },
+  "addLearner+demoteLeader": { nodes: 3 },
+  // A new voter counts as active in the first check.
+  "checkQuorum+addVoter": { checkQuorum: 2 },
+  // The partner has an entry to compact, or a newcomer that needs a snapshot.
+  "reads+snapshot": { addVoter: 0 },
+  "forward+snapshot": { addVoter: 0 },
+  "snapshot+window": { addVoter: 0 },
+  "snapshot+replaceVoters": { addVoter: 0 },
+  "snapshot+leaveJoint": { addVoter: 0 },
+  "snapshot+addLearner": { learners: 0, addVoter: 0 },
+  "snapshot+addVoter": { learners: 0 },
+  // A joint change fills the window, too.
+  "window+replaceVoters": { request: 1 },
+  // With two first voters, a read and a write make up to millions of states.
+  "reads+slowDisk": { learners: 1 },
+  "reads+replaceVoters": { outside: 1, heartbeat: 0 },
+  "reads+leaveJoint": { outside: 1 },
+};
 
-/** A pair has the larger of each bound. */
-function runOf(names: readonly Name[]): PinnedRun {
-  const needs: { [name: string]: number } = { election: 1, request: 0, outside: 0, learners: 0, crash: 0 };
+/** The pairs that make no sense, and why. */
+const POINTLESS: { readonly [title: string]: string } = {
+  "replaceVoters+leaveJoint": "leaveJoint alone replaces the voters",
+};
+
+/** All other features need a second node. */
+const FOR_ONE_NODE: readonly Name[] = ["reads", "slowDisk", "slowApplier"];
+
+function runOf(title: string, names: readonly Name[], other: Bounds = {}) {
+  const needs: { [name: string]: number } = {};
   for (const name of names)
     for (const [bound, value] of Object.entries(features[name].needs))
       needs[bound] = Math.max(needs[bound] ?? 0, value);
-  if (names.includes("oneNode")) needs.voters = 1;
-  const { voters, crash, ...bounds } = needs;
-  return {
-    bounds: { ...bounds, nodes: voters! + bounds.outside! + bounds.learners! },
-    faults: { crash: crash! },
-  };
+  const { crash, ...bounds } = { nodes: 2, election: 1, request: 0, crash: 0, ...needs, ...other };
+  const at: PinnedRun = { bounds, faults: { crash } };
+  return { title, names, at };
 }
 
 const names = Object.keys(features) as Name[];
 
-const WITH_ONE_NODE: readonly Name[] = ["slowDisk", "slowApplier"];
+function pairsOf(name: Name) {
+  const others = name === "oneNode" ? FOR_ONE_NODE : names.slice(names.indexOf(name) + 1);
+  return others.flatMap((other) => {
+    const title = `${name}+${other}`;
+    return title in POINTLESS ? [] : runOf(title, [name, other], OF_PAIRS[title]);
+  });
+}
 
-/** Pairs that are not known to end soon at these bounds, or to show both features. */
-const LEFT_OUT: { readonly [name in Name]?: readonly Name[] } = {
-  forward: ["replaceVoters", "leaveJoint", "snapshot", "addLearner", "addVoter"],
-  reads: [
-    "removeVoter",
-    "removeLeader",
-    "demoteLeader",
-    "replaceVoters",
-    "leaveJoint",
-    "preVote",
-    "slowDisk",
-    "snapshot",
-    "addLearner",
-    "addVoter",
-  ],
-  window: ["replaceVoters", "slowDisk", "addLearner", "addVoter"],
-  preVote: ["window", "addLearner", "addVoter", "snapshot"],
-  checkQuorum: ["addVoter", "snapshot"],
-  transfer: ["addLearner", "addVoter", "snapshot"],
-  addLearner: ["removeVoter", "removeLeader", "demoteLeader", "replaceVoters", "leaveJoint"],
-  addVoter: ["removeVoter", "removeLeader", "demoteLeader", "replaceVoters", "leaveJoint"],
-  snapshot: [
-    "slowApplier",
-    "addLearner",
-    "addVoter",
-    "removeVoter",
-    "removeLeader",
-    "demoteLeader",
-    "replaceVoters",
-    "leaveJoint",
-    "window",
-    "slowDisk",
-  ],
-  slowDisk: ["addLearner", "addVoter"],
-};
-
-/** Every feature alone, and pairs of them. */
-export const runs = names
-  .flatMap((name, i) => [[name], ...names.slice(i + 1).map((other) => [name, other])])
-  .filter(([one, other]) => one !== "oneNode" || other === undefined || WITH_ONE_NODE.includes(other))
-  .map((names) => ({ title: names.join("+"), names, at: runOf(names) }))
-  .filter(({ names: [one, other] }) => !LEFT_OUT[one!]?.includes(other!));
+/** Every feature alone, and every pair that makes sense. */
+export const runs = names.flatMap((name) => [runOf(name, [name]), ...pairsOf(name)]);

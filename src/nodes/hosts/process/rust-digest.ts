@@ -16,11 +16,7 @@ const OWN_HASHES = new Map(
   }).map(([name, hash]) => [join(OWN_SOURCES, name), hash]),
 );
 
-/** The binary of raft-rs was once the only one of its package, and had to be chosen by no option. */
-const FORMERLY_IMPLIED = "--bin=raft-rs-harness";
-
 /** @param choice the options that tell Cargo what to build */
 export function digestOfCrate(folder: string, files: readonly string[], choice: readonly string[]): string {
-  const options = choice.filter((option) => option !== FORMERLY_IMPLIED);
-  return digestOf(folder, files, options, OWN_HASHES);
+  return digestOf(folder, files, choice, OWN_HASHES);
 }

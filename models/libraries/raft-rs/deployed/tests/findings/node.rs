@@ -42,16 +42,20 @@ impl Node {
     }
 
     pub fn remove_itself(&mut self) {
-        let (change_type, node_id) = (ConfChangeType::RemoveNode, self.raw.raft.id);
+        self.change(ConfChangeType::RemoveNode, self.raw.raft.id);
+    }
+
+    pub fn change(&mut self, change_type: ConfChangeType, node_id: u64) {
         self.raw
             .propose_conf_change(vec![], ConfChange { change_type, node_id, ..Default::default() })
             .unwrap();
         self.drain();
     }
 
-    /// Gives another node all that this one has sent.
+    /// Gives another node what this one has sent to it. Messages to further nodes are lost.
     pub fn deliver_to(&mut self, other: &mut Node) {
-        for message in std::mem::take(&mut self.sent) {
+        let to = other.raw.raft.id;
+        for message in self.sent.drain(..).filter(|message| message.to == to) {
             _ = other.raw.step(message);
             other.drain();
         }
@@ -106,10 +110,29 @@ pub fn settle(one: &mut Node, other: &mut Node) {
     }
 }
 
+/// Lets many election timeouts pass, in which all messages between these two arrive.
+pub fn run_for_long(one: &mut Node, other: &mut Node) {
+    for _ in 0..1000 {
+        settle(one, other);
+        for node in [&mut *one, &mut *other] {
+            node.raw.tick();
+            node.drain();
+        }
+    }
+}
+
 /// Two voters, of which the first leads and has committed in its term.
 pub fn leader_and_follower() -> (Node, Node) {
     let (mut leader, mut follower) = (Node::new(1, &[1, 2], &[]), Node::new(2, &[1, 2], &[]));
     leader.time_out();
     settle(&mut leader, &mut follower);
+    (leader, follower)
+}
+
+/// The leader has proposed its own removal, and the follower's answer is under way.
+pub fn before_removal_commits() -> (Node, Node) {
+    let (mut leader, mut follower) = leader_and_follower();
+    leader.remove_itself();
+    leader.deliver_to(&mut follower);
     (leader, follower)
 }

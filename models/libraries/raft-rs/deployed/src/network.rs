@@ -13,6 +13,7 @@ impl Server {
         if kind == MsgTimeoutNow && !self.may_campaign() {
             return;
         }
+        self.tell_stale_leader(&message);
         // Raft refuses answers from strangers, and proposals that it cannot serve.
         _ = self.raw.step(message);
         if kind == MsgAppendResponse && term == self.raw.raft.term {

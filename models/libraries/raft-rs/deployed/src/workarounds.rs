@@ -1,6 +1,7 @@
 //! What the node does beyond the crate's documentation, to avoid the defects of 0.7.0 in `docs/findings.md`.
 
-use raft::{prelude::*, INVALID_ID};
+use raft::prelude::{MessageType::*, *};
+use raft::INVALID_ID;
 
 use crate::Server;
 
@@ -26,5 +27,16 @@ impl Server {
     pub fn must_store_term_first(&self, ready: &Ready) -> bool {
         let is_new = ready.hs().is_some_and(|state| state.term > self.raw.store().current_term());
         self.settings.takes("store-term-first") && is_new && self.leads() && self.disk.is_idle()
+    }
+
+    /// Raft ignores a leader of an earlier term, and counts on a campaign to depose it. A node without a vote never campaigns.
+    pub fn tell_stale_leader(&mut self, message: &Message) {
+        let raft = &mut self.raw.raft;
+        let is_stale = message.msg_type == MsgHeartbeat && message.term < raft.term;
+        let tells_by_itself = raft.pre_vote || raft.check_quorum;
+        if self.settings.takes("tell-stale-leader") && is_stale && !raft.promotable() && !tells_by_itself {
+            let (from, to, term) = (raft.id, message.from, raft.term);
+            raft.msgs.push(Message { msg_type: MsgAppendResponse, from, to, term, ..Message::new() });
+        }
     }
 }

@@ -1,4 +1,4 @@
-//! The crate `raft` as it is deployed: the register of `src/main.rs`, with each further feature in a file of its own.
+//! The crate `raft` as it is deployed: the register of the small harness, with each further feature in a file of its own.
 //! Raft numbers nodes from 1, and Muchado from 0.
 
 mod applier;

@@ -2,7 +2,7 @@
 
 mod node;
 
-use node::{leader_and_follower, settle, Node};
+use node::{before_removal_commits, leader_and_follower, run_for_long, settle, Node};
 use raft::{prelude::*, Error};
 
 #[test]
@@ -42,15 +42,26 @@ fn term_led_twice() {
 fn removed_leader() {
     let (mut removed, mut voter) = leader_and_follower();
     removed.remove_itself();
-    for _ in 0..1000 {
-        settle(&mut removed, &mut voter);
-        for node in [&mut removed, &mut voter] {
-            node.raw.tick();
-            node.drain();
-        }
-    }
+    run_for_long(&mut removed, &mut voter);
     assert!(removed.leads() && !voter.leads());
     assert_eq!(removed.raw.propose(vec![], b"write".to_vec()), Err(Error::ProposalDropped));
+}
+
+#[test]
+fn ignored_leader() {
+    let (mut leader, mut candidate) = leader_and_follower();
+    let mut newcomer = Node::new(3, &[1, 2], &[]);
+    leader.change(ConfChangeType::AddNode, 3);
+    settle(&mut leader, &mut candidate);
+    candidate.time_out();
+    candidate.deliver_to(&mut newcomer);
+
+    // The candidate is down for good, which leaves two of three voters.
+    let committed = leader.raw.raft.raft_log.committed;
+    leader.write("stuck");
+    run_for_long(&mut leader, &mut newcomer);
+    assert!(leader.leads() && newcomer.raw.raft.term > leader.raw.raft.term);
+    assert_eq!(leader.raw.raft.raft_log.committed, committed);
 }
 
 #[test]
@@ -65,9 +76,7 @@ fn commit_after_removal() {
 #[test]
 #[should_panic(expected = "on a `None` value")]
 fn write_after_removal() {
-    let (mut leader, mut follower) = leader_and_follower();
-    leader.remove_itself();
-    leader.deliver_to(&mut follower);
+    let (mut leader, mut follower) = before_removal_commits();
     leader.is_disk_stalled = true;
     leader.write("later");
     follower.deliver_to(&mut leader);
@@ -93,9 +102,7 @@ fn campaign_during_snapshot() {
 #[test]
 #[should_panic(expected = "left: 3\n right: 2")]
 fn campaign_during_write() {
-    let (mut leader, mut follower) = leader_and_follower();
-    leader.remove_itself();
-    leader.deliver_to(&mut follower);
+    let (mut leader, mut follower) = before_removal_commits();
     leader.write("later");
     follower.deliver_to(&mut leader);
     follower.is_disk_stalled = true;
