@@ -1,7 +1,5 @@
 /** The features of the deployed raft-rs: the bounds at which each happens, how to see that it does, and the list of runs. */
 
-import type { PinnedRun } from "../../../src/index.ts";
-import type { Bounds } from "../../libraries/features.ts";
 import {
   answersRead,
   type Call,
@@ -14,12 +12,7 @@ import {
   type Test,
   works,
 } from "./calls.ts";
-
-interface Feature {
-  /** Bounds and crashes. Unless given, there are two nodes, one election and no request. */
-  readonly needs: Bounds;
-  happens(calls: readonly Call[]): boolean;
-}
+import { type Feature, runsOf } from "./feature-runs.ts";
 
 const isJoint = ({ members }: Call["after"]): boolean => members!.outgoing!.length > 0;
 
@@ -59,62 +52,39 @@ export const features = {
   leaveJoint: { needs: { replaceVoters: 1, leaveJoint: 1 }, happens: changes("leaveJoint") },
 } satisfies { readonly [name: string]: Feature };
 
-type Name = keyof typeof features;
-
-/** A pair has the larger of each bound, except for these. */
-const OF_PAIRS: { readonly [title: string]: Bounds } = {
-  // A single voter and its learner have no votes to exchange, and nobody to remove.
-  "preVote+addLearner": { nodes: 3, election: 1 },
-  "checkQuorum+addLearner": { nodes: 3 },
-  "transfer+addLearner": { nodes: 3 },
-  "addLearner+removeVoter": { nodes: 3 },
-  "addLearner+removeLeader": { nodes: 3 },
-  "addLearner+demoteLeader": { nodes: 3 },
-  // A new voter counts as active in the first check.
-  "checkQuorum+addVoter": { checkQuorum: 2 },
-  // The partner has an entry to compact, or a newcomer that needs a snapshot.
-  "reads+snapshot": { addVoter: 0 },
-  "forward+snapshot": { addVoter: 0 },
-  "snapshot+window": { addVoter: 0 },
-  "snapshot+replaceVoters": { addVoter: 0 },
-  "snapshot+leaveJoint": { addVoter: 0 },
-  "snapshot+addLearner": { learners: 0, addVoter: 0 },
-  "snapshot+addVoter": { learners: 0 },
-  // A joint change fills the window, too.
-  "window+replaceVoters": { request: 1 },
-  // With two first voters, a read and a write make up to millions of states.
-  "reads+slowDisk": { learners: 1 },
-  "reads+replaceVoters": { outside: 1, heartbeat: 0 },
-  "reads+leaveJoint": { outside: 1 },
-};
-
-/** The pairs that make no sense, and why. */
-const POINTLESS: { readonly [title: string]: string } = {
-  "replaceVoters+leaveJoint": "leaveJoint alone replaces the voters",
-};
-
-/** All other features need a second node. */
-const FOR_ONE_NODE: readonly Name[] = ["reads", "slowDisk", "slowApplier"];
-
-function runOf(title: string, names: readonly Name[], other: Bounds = {}) {
-  const needs: { [name: string]: number } = {};
-  for (const name of names)
-    for (const [bound, value] of Object.entries(features[name].needs))
-      needs[bound] = Math.max(needs[bound] ?? 0, value);
-  const { crash, ...bounds } = { nodes: 2, election: 1, request: 0, crash: 0, ...needs, ...other };
-  const at: PinnedRun = { bounds, faults: { crash } };
-  return { title, names, at };
-}
-
-const names = Object.keys(features) as Name[];
-
-function pairsOf(name: Name) {
-  const others = name === "oneNode" ? FOR_ONE_NODE : names.slice(names.indexOf(name) + 1);
-  return others.flatMap((other) => {
-    const title = `${name}+${other}`;
-    return title in POINTLESS ? [] : runOf(title, [name, other], OF_PAIRS[title]);
-  });
-}
-
-/** Every feature alone, and every pair that makes sense. */
-export const runs = names.flatMap((name) => [runOf(name, [name]), ...pairsOf(name)]);
+export const runs = runsOf(features, {
+  onThree: {
+    reads: { request: 1 },
+    preVote: { election: 1 },
+    checkQuorum: { checkQuorum: 2 },
+    snapshot: { learners: 0, addVoter: 0, heartbeat: 1 },
+    replaceVoters: { outside: 1 },
+    leaveJoint: { outside: 1 },
+  },
+  ofPairs: {
+    // A single voter and its learner have no votes to exchange, and nobody to remove.
+    "preVote+addLearner": { nodes: 3, election: 1 },
+    "checkQuorum+addLearner": { nodes: 3 },
+    "transfer+addLearner": { nodes: 3 },
+    "addLearner+removeVoter": { nodes: 3 },
+    "addLearner+removeLeader": { nodes: 3 },
+    "addLearner+demoteLeader": { nodes: 3 },
+    // A new voter counts as active in the first check.
+    "checkQuorum+addVoter": { checkQuorum: 2 },
+    // The partner has an entry to compact, or a newcomer that needs a snapshot.
+    "reads+snapshot": { addVoter: 0 },
+    "forward+snapshot": { addVoter: 0 },
+    "snapshot+window": { addVoter: 0 },
+    "snapshot+replaceVoters": { addVoter: 0 },
+    "snapshot+leaveJoint": { addVoter: 0 },
+    "snapshot+addLearner": { learners: 0, addVoter: 0 },
+    "snapshot+addVoter": { learners: 0 },
+    // A joint change fills the window, too.
+    "window+replaceVoters": { request: 1 },
+    // With two first voters, a read and a write make up to millions of states.
+    "reads+slowDisk": { learners: 1 },
+    "reads+replaceVoters": { outside: 1, heartbeat: 0 },
+    "reads+leaveJoint": { outside: 1 },
+  },
+  pointless: { "replaceVoters+leaveJoint": "leaveJoint alone replaces the voters" },
+});
