@@ -4,18 +4,9 @@ import { sliceOf } from "../../../src/test/fixtures/length.ts";
 import etcdRaft from "../../libraries/etcd-raft-deployed.ts";
 import { check, outcome } from "../fixtures/check.ts";
 import { watchedModel } from "./etcd-calls.ts";
-import { features, type Name, runs } from "./etcd-features.ts";
+import { features, runs } from "./etcd-features.ts";
 
-const hasNewcomer = (name: Name): boolean => "outside" in features[name].needs;
-
-/** The runs on one or two nodes that end soon. */
-const pinned = runs.filter(({ names, at }) => {
-  if (at.bounds!.nodes === 3 || names.includes("snapshot")) return false;
-  if (names.includes("reads")) return names.length === 1 || names.includes("oneNode");
-  return names.every(hasNewcomer) || !names.some(hasNewcomer);
-});
-
-describe.skipIf(lacksGo).each(sliceOf(pinned, 32))("etcd's raft with $title", ({ names, at }) => {
+describe.skipIf(lacksGo).each(sliceOf(runs, 32))("etcd's raft with $title", ({ names, at }) => {
   // Without `recovers`, whose own calls would count too.
   test("uses these features", () => {
     const { model, calls } = watchedModel();

@@ -98,18 +98,17 @@ export const features = {
   },
 } satisfies { readonly [name: string]: Feature };
 
-export type Name = keyof typeof features;
+type Name = keyof typeof features;
 
-/** Each feature alone also runs on three nodes, at these bounds. */
+/** Features alone also run on three nodes, at these bounds. The search of `upgrade` would be too long. */
 const ON_THREE: { readonly [name in Name]?: Bounds } = {
   reads: {},
   preVote: { election: 1 },
-  upgrade: {},
   checkQuorum: { checkQuorum: 2 },
   transfer: {},
   forward: {},
   snapshot: { outside: 0, addVoter: 0, heartbeat: 1 },
-  window: { request: 1 },
+  window: {},
   slowDisk: {},
   slowApplier: {},
   addLearner: {},
@@ -118,11 +117,12 @@ const ON_THREE: { readonly [name in Name]?: Bounds } = {
   removeLeader: {},
   demote: {},
   replaceVoters: {},
-  leaveJoint: { outside: 0 },
+  leaveJoint: {},
 };
 
 /** A pair has the larger of each bound, except for these. */
 const OF_PAIRS: { readonly [title: string]: Bounds } = {
+  // A single voter and its learner have no votes to exchange, and nobody to remove.
   "preVote+addLearner": { nodes: 3, election: 1 },
   "upgrade+addLearner": { nodes: 3 },
   "checkQuorum+addLearner": { nodes: 3 },
@@ -130,10 +130,32 @@ const OF_PAIRS: { readonly [title: string]: Bounds } = {
   "addLearner+removeVoter": { nodes: 3 },
   "addLearner+removeLeader": { nodes: 3 },
   "addLearner+demote": { nodes: 3 },
+  "removeVoter+replaceVoters": { nodes: 3 },
+  "removeLeader+replaceVoters": { nodes: 3 },
+  // A new voter counts as active in the first check.
+  "checkQuorum+snapshot": { checkQuorum: 2 },
+  "checkQuorum+addVoter": { checkQuorum: 2 },
+  "checkQuorum+replaceVoters": { checkQuorum: 2 },
+  "checkQuorum+leaveJoint": { checkQuorum: 2 },
+  // `demote` and `leaveJoint` act on the change of their partner, and need none of their own.
+  "removeVoter+demote": { removeLeader: 0 },
+  "demote+replaceVoters": { removeLeader: 0 },
+  "addLearner+leaveJoint": { replaceVoters: 0 },
+  "addVoter+leaveJoint": { replaceVoters: 0 },
+  "removeVoter+leaveJoint": { outside: 0, replaceVoters: 0 },
+  "removeLeader+leaveJoint": { outside: 0, replaceVoters: 0 },
+  "demote+leaveJoint": { outside: 0, replaceVoters: 0 },
 };
 
-/** The second of these pairs contains the first, or excludes it. */
-const POINTLESS = ["preVote+upgrade", "removeLeader+demote", "replaceVoters+leaveJoint", "snapshot+addVoter"];
+/** The pairs that make no sense, and why. */
+const POINTLESS: { readonly [title: string]: string } = {
+  "preVote+upgrade": "a node that uses pre-votes from the start has nothing to upgrade",
+  "snapshot+addVoter": "snapshot alone adds a voter, which then needs the snapshot",
+  "removeLeader+demote": "demote alone removes the leader",
+  "replaceVoters+leaveJoint": "leaveJoint alone replaces the voters",
+};
+
+/** All other features need a second node. */
 const FOR_ONE_NODE: readonly Name[] = ["reads", "slowDisk", "slowApplier"];
 
 function runOf(title: string, names: readonly Name[], other: Bounds = {}) {
@@ -152,7 +174,7 @@ function pairsOf(name: Name) {
   const others = name === "oneNode" ? FOR_ONE_NODE : names.slice(names.indexOf(name) + 1);
   return others.flatMap((other) => {
     const title = `${name}+${other}`;
-    return POINTLESS.includes(title) ? [] : runOf(title, [name, other], OF_PAIRS[title]);
+    return title in POINTLESS ? [] : runOf(title, [name, other], OF_PAIRS[title]);
   });
 }
 
