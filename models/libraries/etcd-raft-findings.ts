@@ -8,6 +8,7 @@ const FINDINGS: { readonly [name: string]: Finding<Precaution> } = {
     about: "a leader that has removed itself from two voters answers reads alone",
     lacks: "stepsDownOnRemoval",
     needs: { nodes: 2, election: 2, request: 2, reads: 1, removeLeader: 1 },
+    narrowed: { requests: (id) => [id === 1 ? ["swap", "v1"] : ["read"]] },
   },
   "read-after-restart": {
     about: "a single voter that has restarted reads at an old commit index",
@@ -22,7 +23,8 @@ const FINDINGS: { readonly [name: string]: Finding<Precaution> } = {
   "torn-change": {
     about: "a crash between the entries and the commit index leaves a node two changes behind",
     lacks: "writesAtomically",
-    needs: { nodes: 3, election: 2, replaceVoters: 1, crash: 1 },
+    needs: { nodes: 3, election: 2, request: 1, replaceVoters: 1, crash: 1 },
+    narrowed: { network: "channels" },
   },
   "removed-leader": {
     about: "a leader that has removed itself keeps the others from electing, and takes no writes",

@@ -11,6 +11,8 @@ export interface Finding<Precaution> {
   readonly needs: Bounds;
   /** Properties that another finding violates first. */
   readonly without?: NodeOptions["without"];
+  /** Options that shorten the searches of both targets. */
+  readonly narrowed?: Pick<NodeOptions, "network" | "requests">;
 }
 
 /** @param harness the library's options, with all precautions or without one */
@@ -19,11 +21,16 @@ export function targetsOf<Precaution extends string>(
   harness: (lacks?: Precaution) => NodeOptions,
 ): Model[] {
   const safe = harness();
-  return Object.entries(findings).flatMap(([key, { about, lacks, needs, without = [] }]) => {
+  return Object.entries(findings).flatMap(([key, { about, lacks, needs, without = [], narrowed }]) => {
     const name = `${safe.name}/${key}`;
     return [
-      modelAt(needs, { ...harness(lacks), name, about, without, expected: "violated" }),
-      modelAt(needs, { ...safe, name: `${name}-avoided`, about: `${name}, with the precaution ${lacks}` }),
+      modelAt(needs, { ...harness(lacks), ...narrowed, name, about, without, expected: "violated" }),
+      modelAt(needs, {
+        ...safe,
+        ...narrowed,
+        name: `${name}-avoided`,
+        about: `${name}, with the precaution ${lacks}`,
+      }),
     ];
   });
 }

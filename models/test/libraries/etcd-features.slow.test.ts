@@ -1,15 +1,15 @@
 import { describe, expect, test } from "vitest";
 import { lacksGo } from "../../../src/nodes/test/process/fixtures/go.ts";
 import { sliceOf } from "../../../src/test/fixtures/length.ts";
-import etcdRaft from "../../libraries/etcd-raft-deployed.ts";
+import etcdRaft, { deployedOptions } from "../../libraries/etcd-raft-deployed.ts";
 import { check, outcome } from "../fixtures/check.ts";
-import { watchedModel } from "./etcd-calls.ts";
+import { watchedModel } from "./calls.ts";
 import { features, runs } from "./etcd-features.ts";
 
 describe.skipIf(lacksGo).each(sliceOf(runs, 32))("etcd's raft with $title", ({ names, at }) => {
   // Without `recovers`, whose own calls would count too.
   test("uses these features", () => {
-    const { model, calls } = watchedModel();
+    const { model, calls } = watchedModel(deployedOptions());
     check(model, at);
     expect(names.filter((name) => !features[name].happens(calls))).toEqual([]);
   });

@@ -1,45 +1,25 @@
 /** The features of the deployed etcd-raft: the bounds at which each happens, how to see that it does, and the list of runs. */
 
-import { isDeepStrictEqual } from "node:util";
 import type { PinnedRun } from "../../../src/index.ts";
 import type { Bounds } from "../../libraries/features.ts";
-import type { Call } from "./etcd-calls.ts";
+import {
+  answersRead,
+  type Call,
+  changes,
+  grows,
+  inSome,
+  losesQuorum,
+  sends,
+  sendsSnapshots,
+  type Test,
+  works,
+} from "./calls.ts";
 
 interface Feature {
   /** Bounds and crashes. Unless given, there are two nodes, one election and no request. */
   readonly needs: Bounds;
   happens(calls: readonly Call[]): boolean;
 }
-
-type Test = (call: Call) => boolean;
-
-const inSome = (test: Test) => (calls: readonly Call[]) => calls.some(test);
-
-const sends = ({ effects }: Call, text: RegExp): boolean =>
-  effects.some((effect) => effect.kind === "send" && text.test(effect.text!));
-
-const fires = ({ input }: Call, timer: string): boolean => input.kind === "timer" && input.name === timer;
-
-const works = (queue: string) => inSome(({ input }) => input.kind === "job" && input.queue === queue);
-
-const grows: Test = ({ before, after }) => after.log!.length > before.log!.length;
-
-const answersRead: Test = ({ inputs, effects }) =>
-  effects.some(
-    (effect) =>
-      effect.kind === "answer" &&
-      inputs.some((input) => isDeepStrictEqual(input, { kind: "request", id: effect.id, request: ["read"] })),
-  );
-
-/** Whether a timer makes a leader append a change, and some node applies it. */
-const changes = (timer: string) => (calls: readonly Call[]) => {
-  const proposed = new Set(
-    calls.flatMap((call) => (fires(call, timer) && grows(call) ? (call.after.log!.at(-1)!.value ?? []) : [])),
-  );
-  return calls.some(({ after: { log, applied, compacted } }) =>
-    log!.slice(0, Math.max(0, Number(applied) - compacted!)).some(({ value }) => proposed.has(value!)),
-  );
-};
 
 const demotes: Test = ({ before, after }) =>
   [...before.members!.voters, ...(before.members!.outgoing ?? [])].some((node) =>
@@ -62,17 +42,13 @@ export const features = {
   },
   checkQuorum: {
     needs: { checkQuorum: 1 },
-    happens: inSome((call) => fires(call, "checkQuorum") && call.before.leads! && !call.after.leads),
+    happens: inSome(losesQuorum),
   },
   transfer: { needs: { transfer: 1 }, happens: inSome((call) => sends(call, /CampaignTransfer/)) },
   forward: { needs: { forward: 1, request: 1 }, happens: inSome((call) => sends(call, /^MsgProp/)) },
   snapshot: {
     needs: { outside: 1, addVoter: 1, snapshot: 1, sendFailed: 1 },
-    happens: (calls) =>
-      calls.some(({ input }) => input.kind === "sendFailed") &&
-      calls.some(
-        ({ input, before, after }) => input.kind !== "timer" && after.compacted! > before.compacted!,
-      ),
+    happens: sendsSnapshots,
   },
   window: {
     needs: { window: 1, request: 2 },

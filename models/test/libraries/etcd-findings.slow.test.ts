@@ -14,12 +14,13 @@ describe.skipIf(lacksGo)("the findings in etcd's raft", () => {
     expect(stdout).toMatch(/^ok/);
   });
 
-  // The searches of the others are too long for a test.
+  // The searches of the others, or of their twins, are too long for a test.
   test.for([
     ["read-after-restart", /^linearizable, 9 steps/],
     ["removed-leader", /^recovers, 4 steps/],
     ["removed-longest-log", /^recovers, 9 steps/],
     ["ignored-leader", /^recovers, 12 steps/],
+    ["lost-snapshot", /^recovers, 9 steps/],
   ] as const)("%s is violated, and its twin holds", ([name, violation]) => {
     expect(outcomeOf(name)).toMatch(violation);
     expect(outcomeOf(`${name}-avoided`)).toEqual(expect.any(Array));
