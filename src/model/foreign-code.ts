@@ -16,6 +16,9 @@ export const foreignFiles = new Set<string>();
 /** By the digest of such code, that of the executable which this machine has built of it. */
 export const foreignExecutables = new Map<string, string>();
 
+/** Hears of each call of such code on this thread. Each has its own time limit, so work that makes many is not endless. */
+export const foreignCalls = { onReturn: (): void => {} };
+
 export function noteForeignCode(part: AnyType, digest: string): void {
   digests.set(part, digest);
 }

@@ -34,13 +34,19 @@ export function isQuorum(
   return voters.length > 0 && isQuorumOf(voters) && (outgoing === undefined || isQuorumOf(outgoing));
 }
 
-/** Whether every majority of one configuration shares a node with every majority of another. */
-export function quorumsOverlap(one: Members, other: Members): boolean {
+/** How many of so many voters may be needed to elect or to commit, if `quorum` of them commit. */
+export const neededWith =
+  (quorum: (voters: number) => number) =>
+  (voters: number): number =>
+    Math.max(quorum(voters), voters + 1 - quorum(voters));
+
+/** Whether every quorum of one configuration shares a node with every quorum of another. */
+export function quorumsOverlap(one: Members, other: Members, sizeOf: (voters: number) => number): boolean {
   const shared = votersOf(one).filter((node) => votersOf(other).includes(node));
   for (let chosen = 0; chosen < 2 ** shared.length; chosen++) {
     const mayJoin = (side: number) => (node: number) =>
       !shared.includes(node) || ((chosen >> shared.indexOf(node)) & 1) === side;
-    if (isQuorum(one, mayJoin(0)) && isQuorum(other, mayJoin(1))) return false;
+    if (isQuorum(one, mayJoin(0), sizeOf) && isQuorum(other, mayJoin(1), sizeOf)) return false;
   }
   return true;
 }

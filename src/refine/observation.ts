@@ -110,3 +110,6 @@ function refuse(what: string, value: unknown, wanted: string): never {
 /** How many entries a node shows to be committed, in whichever way. */
 export const committedCount = ({ compacted = 0, committed, applied }: Observation): number =>
   Math.max(compacted, committed ?? (typeof applied === "number" ? applied : 0));
+
+/** How many entries a node holds, the compacted ones included. */
+export const lengthOf = ({ log = [], compacted = 0 }: Observation): number => compacted + log.length;

@@ -8,7 +8,7 @@
 
 import { roundAt, showOwner } from "../ado/ado-r.ts";
 import { distinct, isSameData } from "../schema/plain/same.ts";
-import { type Members, quorumsOverlap, showMembers } from "./members.ts";
+import { type Members, neededWith, quorumsOverlap, showMembers } from "./members.ts";
 import type { Entry } from "./observation.ts";
 import { type Observed, objecting } from "./observed.ts";
 
@@ -19,6 +19,8 @@ export interface Member {
   readonly leads: boolean;
   readonly log: readonly Entry[];
   readonly members: Members;
+  /** How many of so many voters commit an entry. */
+  readonly quorum: (voters: number) => number;
 }
 
 /**
@@ -32,8 +34,13 @@ export function withMembers(before: Observed, after: Observed, member: Member): 
   const earlier = known[node] ?? now;
   const length = Math.max(known.length, node + 1);
   const configurations = Array.from({ length }, (_, at) => (at === node ? now : (known[at] ?? null)));
-  // Only the leader of an interrupted call can commit without being seen to, and it may have acted on any of these.
-  const acted = [earlier, now, ...(leads ? [] : known.filter((one) => one !== null))];
+  const round = roundAt(before.rounds, term);
+  // Another node may show what the leader of an interrupted call has committed, and that leader may have acted on any of these.
+  const acted = [
+    earlier,
+    now,
+    ...(leads || round?.owner === node ? [] : known.filter((one) => one !== null)),
+  ];
   const observed: Observed = {
     ...after,
     configurations,
@@ -41,11 +48,14 @@ export function withMembers(before: Observed, after: Observed, member: Member): 
     ...(after.committed.length > before.committed.length && { committedBy: distinct(acted) }),
   };
   if (!leads) return observed;
-  const round = roundAt(before.rounds, term);
-  if (round === undefined) return refusing(observed, objectionToElection(before, member, [earlier, now]));
-  if (isSameData(earlier, now)) return observed;
-  const index = member.log.findLastIndex((entry) => entry.term !== term) + 1 + round.methods.length + 1;
-  return changing(observed, member, { from: earlier, to: now, index });
+  const elected = round ? observed : refusing(observed, objectionToElection(before, member, [earlier, now]));
+  if (isSameData(earlier, now)) return elected;
+  const inherited = member.log.findLastIndex((entry) => entry.term !== term) + 1;
+  return changing(elected, member, {
+    from: earlier,
+    to: now,
+    index: inherited + (round?.methods.length ?? 0) + 1,
+  });
 }
 
 const refusing = (observed: Observed, why: string | undefined): Observed =>
@@ -54,11 +64,12 @@ const refusing = (observed: Observed, why: string | undefined): Observed =>
 /** The voters of a new leader must include one that holds the latest commit. */
 function objectionToElection(
   { committed, committedBy }: Observed,
-  { node, term }: Member,
+  { node, term, quorum }: Member,
   acted: readonly Members[],
 ): string | undefined {
   if (committedBy === undefined || term <= committed.at(-1)!.term) return undefined;
-  if (acted.some((one) => committedBy.some((other) => quorumsOverlap(one, other)))) return undefined;
+  if (acted.some((one) => committedBy.some((other) => quorumsOverlap(one, other, neededWith(quorum)))))
+    return undefined;
   return `${showOwner(node)} wins term ${term} among the voters ${showMembers(acted[0]!)}, but index ${committed.length} was committed among ${showMembers(committedBy[0]!)}, and their quorums need not share a node (Adore's R1)`;
 }
 
@@ -69,10 +80,14 @@ interface Change {
   readonly index: number;
 }
 
-function changing(observed: Observed, { node, term, log }: Member, { from, to, index }: Change): Observed {
+function changing(
+  observed: Observed,
+  { node, term, log, quorum }: Member,
+  { from, to, index }: Change,
+): Observed {
   const { committed, changes = [] } = observed;
   const what = `${showOwner(node)} changes the voters from ${showMembers(from)} to ${showMembers(to)} in term ${term}`;
-  if (!quorumsOverlap(from, to))
+  if (!quorumsOverlap(from, to, neededWith(quorum)))
     return refusing(observed, `${what}, but their quorums need not share a node (Adore's R1)`);
   if (index > log.length || index <= committed.length) return observed;
   const open = changes.find((change) => log[change.index - 1]?.term === change.term);

@@ -1,11 +1,11 @@
 /** Derives the ADO from observations of nodes, so that nobody has to keep history variables. */
 
 import { roundAt, showOwner } from "../ado/ado-r.ts";
-import { membersOf } from "./members.ts";
+import { majorityOf, membersOf } from "./members.ts";
 import { committedCount, type Entry, type Observation } from "./observation.ts";
 import { type Objections, type Observed, objecting, showEntries } from "./observed.ts";
 import { disagreeing, withApplied, withCommitted } from "./observed-commits.ts";
-import { withMembers } from "./observed-members.ts";
+import { type Member, withMembers } from "./observed-members.ts";
 import { entriesTo, type Holder, isBranch, lead, push } from "./observed-rounds.ts";
 
 /** What the observer learns in a step. */
@@ -16,19 +16,19 @@ export interface Sight {
 }
 
 /** What the observer must know besides a sight. */
-type Context = Pick<Holder, "reaccepts" | "isHeldByAll">;
+type Context = Pick<Holder, "reaccepts" | "isHeldByAll"> & Pick<Member, "quorum">;
 
 /** The observer after a step. If that {@link mayBeExcused}, ask again with `isHeldByAll`, provided that it is true. */
 export function observe(
   before: Observed,
   { nodes, wrong = {} }: Sight,
-  { reaccepts = false, isHeldByAll = false }: Partial<Context> = {},
+  { reaccepts = false, isHeldByAll = false, quorum = majorityOf }: Partial<Context> = {},
 ): Observed {
   // In one step of a model, followers may already hold what their leader appends.
   const leadersFirst = nodes.toSorted(([, a], [, b]) => Number(b.leads ?? false) - Number(a.leads ?? false));
   let observed = { ...before, wrong };
   for (const [node, seen] of leadersFirst)
-    observed = observeNode(observed, node, seen, { reaccepts, isHeldByAll });
+    observed = observeNode(observed, node, seen, { reaccepts, isHeldByAll, quorum });
   return observed;
 }
 
@@ -47,8 +47,7 @@ function observeNode(before: Observed, node: number, seen: Observation, context:
   let observed = push(seen.leads ? lead(before, holder) : before, holder, count);
   observed = withCommitted(observed, node, log.slice(0, count));
   const members = membersOf(seen);
-  if (members)
-    observed = withMembers(before, observed, { node, term, log, leads: seen.leads ?? false, members });
+  if (members) observed = withMembers(before, observed, { ...holder, leads: seen.leads ?? false, members });
   if (!isBranch(observed.rounds, log))
     observed = objecting(
       observed,

@@ -45,8 +45,9 @@ export function withObserver<D, Choices>(
 ): System<D, Choices> {
   requireNoMore("withObserver(system, options)", more, ONE_OBJECT);
   requireSpelling("withObserver", options, ["nodes", "observe", "quorum", "reaccepts"]);
-  const { nodes, quorum = majorityOf(nodes.size), reaccepts = false } = options;
-  requireLimit("the quorum of withObserver", quorum);
+  const { nodes, quorum: given = majorityOf(nodes.size), reaccepts = false } = options;
+  requireLimit("the quorum of withObserver", given);
+  const quorum = (voters: number): number => options.quorum ?? majorityOf(voters);
   requireFlag("reaccepts", reaccepts);
   requireArity(options.observe, 2, "observe", "the state and a node", "observe");
   if (inner.state.names.includes("ado"))
@@ -61,19 +62,15 @@ export function withObserver<D, Choices>(
     if (known.size > MAX_KEPT) known.clear();
     const [before, seen] = [state.ado, observations(state)];
     state.ado = entry(known, JSON.stringify([before, seen]), () =>
-      withQuorumChecked(
-        observeAll(asJson(before, "ado"), seen),
-        seen,
-        (voters) => options.quorum ?? majorityOf(voters),
-      ),
+      withQuorumChecked(observeAll(asJson(before, "ado"), seen), seen, quorum),
     );
   }
 
   function observeAll(before: Observed, seen: readonly Observation[]): Observed {
     const sight = { nodes: [...seen.entries()] };
-    const after = observe(before, sight, { reaccepts });
+    const after = observe(before, sight, { reaccepts, quorum });
     const isHeldByAll = mayBeExcused(before, after) && seen.every((one) => holdsLog(one, after.committed));
-    return isHeldByAll ? observe(before, sight, { reaccepts, isHeldByAll }) : after;
+    return isHeldByAll ? observe(before, sight, { reaccepts, isHeldByAll, quorum }) : after;
   }
 
   const observing = <A extends Action<D>>(action: A): A => ({

@@ -93,6 +93,7 @@ export class Simulation {
     this.#options = options;
     this.#shared = shared;
     this.#activity = new Activity(shared.activity, 0, instance.words);
+    this.#activity.watchForeignCalls();
     const isBlackBox = blackBoxOf(instance) !== undefined;
     const walker = (isAudited: boolean): Walker =>
       isBlackBox

@@ -51,6 +51,9 @@ export const defects = {
   "learner-never-votes": defect("a learner that has not heard of its promotion refuses to vote", {
     mayVote: (id, { learners }) => !learners.includes(id),
   }),
+  "strangers-refused": defect("a server does not vote for a candidate of which it has not heard", {
+    mayVote: (_id, { voters }, candidate) => voters.length === 0 || voters.includes(candidate),
+  }),
   "outdated-ignored": defect("a server does not answer messages of earlier terms, despite pre-votes", {
     answersOutdated: false,
   }),

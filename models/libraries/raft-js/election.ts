@@ -38,7 +38,7 @@ export const isLoyal = ({ options, leader }: Server, { kind }: Ask): boolean =>
 /** Grants a vote in the server's term or a pre-vote for a later one, or else stays silent. */
 export function considerVote(server: Server, ask: Ask, from: number): void {
   const { id, rules } = server.options;
-  if (!rules.mayVote(id, server.log.members) || !rules.isUpToDate(ask, server.log.last)) return;
+  if (!rules.mayVote(id, server.log.members, from) || !rules.isUpToDate(ask, server.log.last)) return;
   if (ask.kind !== "pre-vote") {
     server.vote ??= from;
     if (server.vote !== from) return;

@@ -23,6 +23,7 @@ const needs: { readonly [defect in Defect]: Needs } = {
   "counts-itself-early": { nodes: 1, slowDisk: 1, crash: 1 },
   "removed-never-campaigns": { nodes: 2, removeLeader: 1, crash: 1, recovers: 1 },
   "learner-never-votes": { nodes: 2, outside: 1, addLearner: 1, addVoter: 1, crash: 1, recovers: 1 },
+  "strangers-refused": { nodes: 3, outside: 1, addVoter: 1, recovers: 1 },
   "outdated-ignored": { nodes: 3, election: 2, preVote: 1, recovers: 1 },
   "loyal-for-ever": { nodes: 3, preVote: 1, checkQuorum: 1, recovers: 1 },
   "transfer-never-ends": { nodes: 3, transfer: 1, recovers: 1 },

@@ -23,8 +23,8 @@ export const properRules = {
       isVoterIn(log.members) || (log.changedAt > committed && isVoterIn(log.membersAt(log.changedAt - 1)))
     );
   },
-  /** The candidate may know of a change that makes this server a voter (4.1). */
-  mayVote: (_id: number, _members: Members): boolean => true,
+  /** The candidate may know of a change that makes either of the two a voter (4.1). */
+  mayVote: (_id: number, _members: Members, _candidate: number): boolean => true,
   isUpToDate: (ask: Ask, own: Position): boolean => isAtLeast(ask.last, own),
   countsFor: (grant: Ballot, ballot: Ballot): boolean =>
     grant.term === ballot.term && grant.kind === ballot.kind,

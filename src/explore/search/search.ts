@@ -79,6 +79,7 @@ export class Search implements Listener {
     this.#instance = instance;
     const activity = new Activity(memory.activity, worker, instance.words);
     this.#activity = activity;
+    activity.watchForeignCalls();
     const proof = dead?.rules.length ? new DeadProof(instance, { ...options, dead }, activity) : undefined;
     this.#proof = proof;
     // All elements of an open array count as read, which would weaken these reductions.

@@ -5,6 +5,7 @@
  * One worker writes the record without synchronization. A reader may see a stale value, and polls again.
  */
 
+import { foreignCalls } from "../../model/foreign-code.ts";
 import { LINE } from "./words.ts";
 
 /**
@@ -57,6 +58,11 @@ export class Activity {
     this.#stateAt = stateAt;
   }
 
+  /** Counts each call of foreign code on this thread as progress. */
+  watchForeignCalls(): void {
+    foreignCalls.onReturn = () => void this.#part[PROPERTY_CALLS]!++;
+  }
+
   /** From here until {@link resume}, the worker waits for other workers. */
   suspend(): void {
     this.#held = this.#part[STATE]!;
@@ -107,7 +113,7 @@ export class Activity {
     this.#part[SUSPECT] = rule === undefined ? 0 : rule + 1;
   }
 
-  /** How many times properties were called. */
+  /** How many times properties or foreign code were called. */
   get propertyCalls(): number {
     return this.#part[PROPERTY_CALLS]!;
   }

@@ -2,6 +2,7 @@
 
 import { createHash } from "node:crypto";
 import { unwatched } from "../../model/audit/built-ins/patch.ts";
+import { foreignCalls } from "../../model/foreign-code.ts";
 import { asObservation, type Observation } from "../../refine/observation.ts";
 import { show } from "../../schema/drafts/errors.ts";
 import { type Effect, type Host, HostError, type Input, type Json } from "../hosts/host.ts";
@@ -24,6 +25,7 @@ export type Unread = { readonly [name: string]: Json };
 /** @throws HostError if the outcome is malformed */
 export function checkedRun(host: Host, inputs: readonly Input[], nodes: number): Result {
   const outcome = unwatched(() => host.run(inputs));
+  foreignCalls.onReturn();
   if ("failure" in outcome) return { failure: String(outcome.failure) };
   const { effects, observed, dump, lost } = outcome;
   try {

@@ -3,6 +3,7 @@
  * there. A request does: entries that differ would count as equal.
  */
 
+import { lengthOf } from "../../refine/observation.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import { isSame, isSameData } from "../../schema/plain/same.ts";
 import { HostError, type Input, type Json } from "../hosts/host.ts";
@@ -35,7 +36,7 @@ export class UnreadFields {
           refuse(`a log entry has ${name} and no value, so it would count as a no-op`, name);
       }
     if (input.kind !== "request") return;
-    const first = Math.max(0, (before.compacted ?? 0) + (before.log?.length ?? 0) - compacted);
+    const first = Math.max(0, lengthOf(before) - compacted);
     const own = { request: input.request, unread: unread.slice(first) };
     const other = entry(this.#appended, JSON.stringify([before, log.slice(first)]), () => own);
     const name = firstDifferent(other.unread, own.unread);

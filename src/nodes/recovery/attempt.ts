@@ -1,15 +1,18 @@
 /** One attempt to recover: leaders keep alive and get a request, and the others time out in a given order. */
 
-import { isQuorum, type Members, membersOf, votersOf } from "../../refine/members.ts";
-import { committedCount } from "../../refine/observation.ts";
+import { membersOf, votersOf } from "../../refine/members.ts";
+import { lengthOf } from "../../refine/observation.ts";
 import { entry } from "../../schema/plain/entry.ts";
-import type { Delivery, Local } from "../calls/values.ts";
+import { type Delivery, type Local, observationOf } from "../calls/values.ts";
 import { CalmCluster, type Given, type Start } from "./calm-cluster.ts";
 import type { Plan } from "./plan.ts";
+import { canSpare } from "./spared-nodes.ts";
 import type { TrialNodes } from "./trial-nodes.ts";
 
 /** How often a leader's timers fire before another node times out. */
 const BEATS = 3;
+/** A leader that all its members hear gets so many rounds in a row. */
+const MAX_STEADY = 20;
 
 /** The timers and requests of the test, each as one object. */
 export interface Stimuli {
@@ -18,7 +21,7 @@ export interface Stimuli {
   request(id: number): Delivery;
 }
 
-/** The requests that a leader has got in its term. */
+/** The requests that a leader has taken in its term. One that leaves no trace does not count. */
 interface Asked {
   /** The length of its log before the first. */
   readonly after: number;
@@ -27,61 +30,76 @@ interface Asked {
 
 export class Attempt {
   readonly cluster: CalmCluster;
+  /** The inputs that were due at the start, and those that followed from them. */
+  readonly opening: Given[] = [];
   /** By round, each timer or request with the inputs that followed from it. */
   readonly rounds: Given[][][] = [];
+  /** How many rounds in a row have had a leader that all its members hear. */
+  #steady = 0;
   readonly #plan: Plan;
   readonly #stimuli: Stimuli;
   readonly #asked = new Map<string, Asked>();
-  readonly #everyone: Members;
   #nextId: number;
 
   constructor(test: { known: TrialNodes; plan: Plan; stimuli: Stimuli }, start: Start) {
     this.cluster = new CalmCluster(test.known, start);
     this.#plan = test.plan;
     this.#stimuli = test.stimuli;
-    this.#everyone = { voters: [...start.nodes.keys()] };
     this.#nextId = test.plan.firstId;
   }
 
+  /** Whether no other order of timeouts can excuse this attempt: a node has failed, or a leader stays and gets nothing done. */
+  get isFinal(): boolean {
+    return this.cluster.failed !== undefined || this.#steady === MAX_STEADY;
+  }
+
   /**
-   * @param timeouts for each round, the node that times out at its end unless it has heard a leader
+   * @param timeouts for each round without a steady leader, the node that times out at its end unless it has heard a leader
    * @returns whether the cluster recovers, or need not because too many voters are down
    */
   succeeds(timeouts: readonly number[]): boolean {
     const { cluster } = this;
     if (this.#lacksQuorum()) return true;
-    cluster.settle();
-    for (const next of timeouts) {
+    this.opening.push(...cluster.settle());
+    for (let turn = 0; turn < timeouts.length && !this.isFinal; ) {
       this.rounds.push([]);
       cluster.led.clear();
       for (let beat = 0; beat < BEATS; beat++) if (cluster.up.some((at) => this.#serves(at))) return true;
-      if (!cluster.led.has(next))
-        for (const timer of this.#stimuli.elects) if (!cluster.localOf(next).leads) this.#give(next, timer);
-      if (cluster.failed !== undefined) return false;
+      this.#steady = cluster.up.some((at) => this.#isHeardByAll(at)) ? this.#steady + 1 : 0;
+      if (this.#steady === 0) this.#timeOut(timeouts[turn++]!);
       // A change that was under way may have made a node that is down indispensable.
       if (this.#lacksQuorum()) return true;
     }
     return false;
   }
 
-  /** Whether the configuration of a voter, or of a node that has committed most, cannot spare the nodes that are down. */
-  #lacksQuorum(): boolean {
-    const { cluster } = this;
-    if (cluster.up.length === this.#everyone.voters.length) return false;
-    const running = cluster.up.filter((at) => cluster.localOf(at)._host.identity !== undefined);
-    const most = Math.max(...running.map((at) => committedCount(cluster.localOf(at))));
-    const views = running.flatMap((at) => {
-      const members = this.#membersAt(at);
-      // A removed node may be the only one that is up and knows the latest voters.
-      const isLatest = members.voters.length > 0 && committedCount(cluster.localOf(at)) === most;
-      return isLatest || votersOf(members).includes(at) ? members : [];
-    });
-    if (views.length === 0) return running.length === cluster.up.length;
-    return views.some((members) => !isQuorum(members, (at) => cluster.up.includes(at), this.#plan.needed));
+  /** All inputs that a node has got. */
+  inputsOf(node: number): Delivery[] {
+    return [...this.opening, ...this.rounds.flat(2)].flatMap(({ at, input }) => (at === node ? input : []));
   }
 
-  #membersAt(at: number): Members {
-    return membersOf(this.cluster.localOf(at)) ?? this.#everyone;
+  /** A node shows its voters only once it has started. */
+  #lacksQuorum(): boolean {
+    const { locals } = this.cluster;
+    if (!locals.includes(undefined) || locals.some((local) => local && !observationOf(local))) return false;
+    return !canSpare(locals, this.#plan.needed);
+  }
+
+  /** The members that are up, as a leader sees them. */
+  #followersOf(at: number): number[] {
+    const members = membersOf(this.cluster.localOf(at));
+    const all = members && [...votersOf(members), ...(members.learners ?? [])];
+    return this.cluster.up.filter((node) => node !== at && (all?.includes(node) ?? true));
+  }
+
+  #isHeardByAll(at: number): boolean {
+    const { cluster } = this;
+    return cluster.localOf(at).leads === true && this.#followersOf(at).every((node) => cluster.led.has(node));
+  }
+
+  #timeOut(at: number): void {
+    if (this.cluster.led.has(at)) return;
+    for (const timer of this.#stimuli.elects) if (!this.cluster.localOf(at).leads) this.#give(at, timer);
   }
 
   /** Lets a leader keep alive and take a request.  @returns whether that request has now reached all members that are up */
@@ -90,28 +108,26 @@ export class Attempt {
     for (const timer of this.#stimuli.keepsAlive) if (cluster.localOf(at).leads) this.#give(at, timer);
     const leader = cluster.localOf(at);
     if (!leader.leads) return false;
-    const asked = entry(this.#asked, `${at} ${leader.term}`, () => ({ after: lengthOf(leader), ids: [] }));
-    if (this.#indexOf(leader, asked) === undefined) this.#ask(at, asked);
+    const reign = `${at} ${leader.term}`;
+    if (this.#indexOf(leader, this.#asked.get(reign)) === undefined) this.#ask(at, reign);
     const now = cluster.localOf(at);
-    const index = now.term === leader.term ? this.#indexOf(now, asked) : undefined;
+    const index = now.term === leader.term ? this.#indexOf(now, this.#asked.get(reign)) : undefined;
     if (index === undefined || cluster.failed !== undefined) return false;
-    const members = this.#membersAt(at);
-    const isMember = (node: number) => votersOf(members).includes(node) || members.learners?.includes(node);
-    return cluster.up.every(
-      (node) => !(node === at || isMember(node)) || hasReached(cluster.localOf(node), index, now),
-    );
+    return [at, ...this.#followersOf(at)].every((node) => hasReached(cluster.localOf(node), index, now));
   }
 
-  #ask(at: number, asked: Asked): void {
+  #ask(at: number, reign: string): void {
     const [before, id] = [this.cluster.localOf(at), this.#nextId];
     const given = this.#give(at, this.#stimuli.request(id));
     if (given.length === 1 && this.cluster.localOf(at) === before) return;
-    asked.ids.push(id);
+    entry(this.#asked, reign, () => ({ after: lengthOf(before), ids: [] })).ids.push(id);
     this.#nextId++;
   }
 
   /** Where a leader has appended one of these requests. One without a log shows that only by its answer. */
-  #indexOf({ log, compacted = 0, committed = 0 }: Local, { after, ids }: Asked): number | undefined {
+  #indexOf({ log, compacted = 0, committed = 0 }: Local, asked: Asked | undefined): number | undefined {
+    if (asked === undefined) return undefined;
+    const { after, ids } = asked;
     if (log === undefined) return ids.some((id) => this.cluster.answered.has(id)) ? committed : undefined;
     if (compacted > after) return compacted;
     const found = log.findIndex(({ value = null }, i) => value !== null && compacted + i >= after);
@@ -124,8 +140,6 @@ export class Attempt {
     return given;
   }
 }
-
-const lengthOf = ({ log = [], compacted = 0 }: Local): number => compacted + log.length;
 
 /** Whether a node has committed and applied the entry at an index, as far as its observation tells. */
 function hasReached({ committed, applied }: Local, index: number, leader: Local): boolean {

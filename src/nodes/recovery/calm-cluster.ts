@@ -46,6 +46,11 @@ export class CalmCluster {
     for (const input of messages ?? []) this.#due.push({ at: input.to!, input: known.inputOf(input) });
   }
 
+  /** By node; `undefined` if it is down for good. */
+  get locals(): (Local | undefined)[] {
+    return this.#nodes.map((node) => node?.local);
+  }
+
   localOf(at: number): Local {
     return this.#nodes[at]!.local;
   }

@@ -85,12 +85,16 @@ class Memory {
   }
 
   #test(start: Start, down: readonly number[]): Answer {
-    const first = new Attempt(this, start);
-    const orders = timeoutOrders(first.cluster.up);
-    if (first.succeeds(orders.next().value!)) return true;
-    if (first.cluster.failed !== undefined) return stuckText(first, down);
-    for (const timeouts of orders) if (new Attempt(this, start).succeeds(timeouts)) return true;
-    return stuckText(first, down);
+    const failures: Attempt[] = [];
+    for (const timeouts of timeoutOrders(start.nodes.flatMap((node, at) => (node ? at : [])))) {
+      const attempt = new Attempt(this, start);
+      if (attempt.succeeds(timeouts)) return true;
+      failures.push(attempt);
+      if (attempt.isFinal) break;
+    }
+    const shown = failures.find(({ isFinal }) => isFinal) ?? failures[0]!;
+    for (const at of shown.cluster.up) this.known.confirm(start.nodes[at]!, shown.inputsOf(at));
+    return stuckText(shown, down);
   }
 }
 
@@ -107,7 +111,7 @@ const LONG_TURN = 20;
  * The orders in which nodes time out. Each turn is one timeout longer than the last, since equal turns can keep two candidates
  * in one term for ever.
  */
-function* timeoutOrders(up: readonly number[]): Generator<number[], undefined> {
+function* timeoutOrders(up: readonly number[]): Generator<number[]> {
   const turns = (order: readonly number[], first: number): number[] =>
     [...order, ...order, ...order].flatMap((node, turn) => Array<number>(first + turn).fill(node));
   for (const i of up.keys()) yield turns([...up.slice(i), ...up.slice(0, i)], 1);

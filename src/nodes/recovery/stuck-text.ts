@@ -9,7 +9,7 @@ import type { Given } from "./calm-cluster.ts";
 const MAX_LISTED = 6;
 
 /** A sentence, a line for each timer and request that still comes in the later half of the attempt, and a line for each node. */
-export function stuckText({ cluster, rounds }: Attempt, down: readonly number[]): string {
+export function stuckText({ cluster, opening, rounds }: Attempt, down: readonly number[]): string {
   const { failed, up } = cluster;
   const when = `once faults stop${down.length === 0 ? "" : `, with ${down.map(showOwner).join(" and ")} down for good`}`;
   if (failed !== undefined) {
@@ -29,6 +29,7 @@ export function stuckText({ cluster, rounds }: Attempt, down: readonly number[])
   const latest = new Map(late.map((given) => [nameOf(given[0]!), given]));
   return [
     `${when}, no new request is committed and reaches all members that are up`,
+    ...(opening.length === 0 ? [] : ["first:", `  ${listOf(opening)}`]),
     "the nodes keep doing this:",
     ...[...latest.keys()].sort().map((name) => lineOf(latest.get(name)!)),
     `after ${rounds.length} rounds:`,
@@ -40,10 +41,12 @@ const nameOf = ({ at, input }: Given): string =>
   `${showOwner(at)} ${input.kind === "timer" ? input.name : input.kind}`;
 
 /** `n1 heartbeat: n1→n2 ping; n2→n1 pong` */
-function lineOf([first, ...following]: readonly Given[]): string {
+const lineOf = ([first, ...following]: readonly Given[]): string =>
+  `  ${nameOf(first!)}: ${listOf(following) || "nothing arrives"}`;
+
+function listOf(inputs: readonly Given[]): string {
   const print = ({ at, input }: Given): string =>
     `${input.kind === "message" ? "" : `${showOwner(at)} `}${printDelivery(input)}`;
-  const more = following.length > MAX_LISTED ? [`${following.length - MAX_LISTED} more`] : [];
-  const listed = [...following.slice(0, MAX_LISTED).map(print), ...more];
-  return `  ${nameOf(first!)}: ${listed.join("; ") || "nothing arrives"}`;
+  const more = inputs.length > MAX_LISTED ? [`${inputs.length - MAX_LISTED} more`] : [];
+  return [...inputs.slice(0, MAX_LISTED).map(print), ...more].join("; ");
 }

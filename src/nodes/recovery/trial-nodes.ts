@@ -4,11 +4,12 @@
  */
 
 import { entry } from "../../schema/plain/entry.ts";
+import { isSame } from "../../schema/plain/same.ts";
 import type { Calls } from "../calls/calls.ts";
 import { checkedRun } from "../calls/checked-run.ts";
-import { outcomeOf } from "../calls/outcome.ts";
+import { explain } from "../calls/mismatch.ts";
+import { type NumberedOutcome, outcomeOf } from "../calls/outcome.ts";
 import { asInput, type Delivery, type Local } from "../calls/values.ts";
-import type { Input } from "../hosts/host.ts";
 
 /** A local state. Equal ones are one object. */
 export interface TrialNode {
@@ -20,7 +21,7 @@ export interface TrialNode {
 }
 
 interface Link {
-  readonly input: Input;
+  readonly input: Delivery;
   readonly before: Link | undefined;
 }
 
@@ -54,8 +55,7 @@ export class TrialNodes {
       const { locals, inputs } = calls.nodes;
       calls.catchUp();
       let history: Link | undefined;
-      for (const input of calls.historyOf(number))
-        history = { input: asInput(inputs.decode(input)), before: history };
+      for (const input of calls.historyOf(number)) history = { input: inputs.decode(input), before: history };
       return this.#intern(locals.decode(number), history);
     });
   }
@@ -76,20 +76,42 @@ export class TrialNodes {
     return node.calls.get(input) ?? this.#make(node, input);
   }
 
-  #make(node: TrialNode, delivery: Delivery): TrialCall {
+  /**
+   * Gives inputs to the real node, without a jump between histories that have the same dump.
+   * @throws HostError if it does something else than what is remembered
+   */
+  confirm(start: TrialNode, inputs: readonly Delivery[]): void {
+    let [node, history] = [start, start.history];
+    for (const input of inputs) {
+      if (history !== node.history) this.#requireSame(node, listOf(history), input);
+      node = this.call(node, input).next;
+      const isFirstWay = node.history?.input === input && node.history.before === history;
+      history = isFirstWay ? node.history : { input, before: history };
+    }
+  }
+
+  #requireSame(node: TrialNode, history: readonly Delivery[], input: Delivery): void {
+    const histories = [listOf(node.history), history] as const;
+    const outcomes = [this.#run(node, histories[0], input), this.#run(node, history, input)] as const;
+    if (!isSame(...outcomes))
+      throw explain(this.#calls.nodes, { local: node.local, histories, input, outcomes });
+  }
+
+  #run({ local }: TrialNode, history: readonly Delivery[], input: Delivery): NumberedOutcome {
     const { host, count } = this.#calls.nodes;
-    const history: Link = { input: asInput(delivery), before: node.history };
-    const inputs: Input[] = [];
-    for (let link: Link | undefined = history; link; link = link.before) inputs.push(link.input);
-    const { next, effects } = outcomeOf(node.local, history.input, checkedRun(host, inputs.reverse(), count));
+    return outcomeOf(local, asInput(input), checkedRun(host, [...history, input].map(asInput), count));
+  }
+
+  #make(node: TrialNode, input: Delivery): TrialCall {
+    const { next, effects } = this.#run(node, listOf(node.history), input);
     const call = {
-      next: this.#intern(next, history),
+      next: this.#intern(next, { input, before: node.history }),
       caused: effects.flatMap((one) =>
         one.kind === "message" || one.kind === "job" ? this.inputOf(one) : [],
       ),
       answered: effects.flatMap((one) => (one.kind === "answer" ? one.id : [])),
     };
-    node.calls.set(delivery, call);
+    node.calls.set(input, call);
     return call;
   }
 
@@ -97,4 +119,10 @@ export class TrialNodes {
     const id = this.#nodes.size;
     return entry(this.#nodes, JSON.stringify(local._host), () => ({ id, local, history, calls: new Map() }));
   }
+}
+
+function listOf(history: Link | undefined): Delivery[] {
+  const inputs: Delivery[] = [];
+  for (let link = history; link; link = link.before) inputs.push(link.input);
+  return inputs.reverse();
 }

@@ -26,14 +26,13 @@ export interface ObserverRules {
 export class ObserverTable {
   readonly #type: InternedType<Observed>;
   readonly #locals: LocalType;
-  readonly #quorum: ObserverRules["quorum"];
-  readonly #reaccepts: boolean;
+  readonly #rules: ObserverRules;
   readonly #sights: Sight[] = [];
   readonly #numbers = new Map<string, number>();
   /** Four times the next observer, plus {@link IN_DOUBT} and {@link EXCUSABLE} where they apply. */
   readonly #after = new MemoTable((ado, number, heldByAll) => {
     const [before, sight] = [this.#type.decode(ado), this.#sights[number]!];
-    const after = observe(before, sight, { reaccepts: this.#reaccepts, isHeldByAll: heldByAll === 1 });
+    const after = observe(before, sight, { ...this.#rules, isHeldByAll: heldByAll === 1 });
     const { committed } = after;
     const isInDoubt =
       committed !== before.committed || sight.nodes.some(([, seen]) => !holdsLog(seen, committed));
@@ -45,14 +44,13 @@ export class ObserverTable {
   );
   readonly #isHeld = new MemoTable((ado, holders, nodes) => {
     const holds = Array.from({ length: nodes }, (_, at) => ((holders >> at) & 1) === 1);
-    return Number(isHeldByQuorum(this.#type.decode(ado), holds, this.#quorum));
+    return Number(isHeldByQuorum(this.#type.decode(ado), holds, this.#rules.quorum));
   });
 
   constructor(type: InternedType<Observed>, locals: LocalType, { quorum, reaccepts }: ObserverRules) {
     this.#type = type;
     this.#locals = locals;
-    this.#quorum = quorum;
-    this.#reaccepts = reaccepts;
+    this.#rules = { quorum, reaccepts };
     this.numberOf({ nodes: [], wrong: {} });
   }
 
@@ -87,7 +85,7 @@ export class ObserverTable {
   #withQuorumChecked(ado: number, locals: Int32Array): number {
     if (this.#isHeld.at(ado, this.#holders(ado, locals), locals.length) === 1) return ado;
     const seen = Array.from(locals, (local) => observationOf(this.#locals.decode(local)));
-    return numberIn(this.#type, withQuorumChecked(this.#type.decode(ado), seen, this.#quorum));
+    return numberIn(this.#type, withQuorumChecked(this.#type.decode(ado), seen, this.#rules.quorum));
   }
 
   objecting(ado: number, property: string, why: string): number {

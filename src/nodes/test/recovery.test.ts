@@ -1,7 +1,9 @@
 import { expect, test } from "vitest";
 import { check } from "../../index.ts";
+import { majorityOf } from "../../refine/members.ts";
 import { nodeModel } from "../node-model.ts";
-import { plainHost } from "./fixtures/plain-host.ts";
+import { canSpare } from "../recovery/spared-nodes.ts";
+import { type PlainNode, plainHost } from "./fixtures/plain-host.ts";
 
 interface Replica {
   readonly id: number;
@@ -60,4 +62,60 @@ test("one that waits for a lost message for good does not, and the reason says w
   expect(result.verdict).toBe("violated");
   expect(JSON.stringify(result)).toContain("no new request is committed");
   expect(JSON.stringify(result)).toContain("n1 heartbeat: nothing arrives");
+});
+
+interface Single {
+  ticks: number;
+  log: string[];
+}
+
+/** One node that leads from its start, and commits each entry at once. */
+async function checkSingle(node: Pick<PlainNode<Single>, "step" | "dump">): Promise<string> {
+  const host = plainHost<Single>({
+    start: () => ({ ticks: 0, log: [] }),
+    observe: ({ log }) => ({
+      leads: true,
+      log: log.map((value) => ({ term: 1, value })),
+      committed: log.length,
+    }),
+    ...node,
+  });
+  const recovery = { elects: [], keepsAlive: "tick" };
+  const model = nodeModel({
+    name: "single",
+    about: "one node",
+    host,
+    nodes: 1,
+    timers: { tick: 0 },
+    recovery,
+  });
+  return JSON.stringify(await check(model));
+}
+
+test("entries that a leader appends on its own do not pass for the request", async () => {
+  const result = await checkSingle({ step: (s, { kind }) => kind === "timer" && s.log.push("lease") });
+  expect(result).toContain("no new request is committed");
+});
+
+test("a counter that the dump leaves out is blamed, and not the node", async () => {
+  const step: PlainNode<Single>["step"] = (s, { kind }) => {
+    if (kind === "timer") s.ticks++;
+    if (kind === "request" && s.ticks > 50) s.log.push("write");
+  };
+  expect(await checkSingle({ step })).toContain('"verdict":"holds"');
+  expect(await checkSingle({ step, dump: ({ log }) => log.join() })).toContain("the dump leaves out state");
+});
+
+test("the latest voters decide which nodes may be down", () => {
+  const knowing = (entries: number, voters: number[]) => ({
+    log: Array.from({ length: entries }, () => ({ term: 1 })),
+    committed: entries,
+    members: { voters },
+  });
+  // n2 has not heard that n3 was added.
+  expect(canSpare([undefined, knowing(1, [0, 1]), knowing(2, [0, 1, 2])], majorityOf)).toBe(true);
+  // Only the removed n1 knows that n3 is the last voter.
+  expect(canSpare([knowing(3, [2]), knowing(1, [0, 1, 2]), undefined], majorityOf)).toBe(false);
+  // n3 holds its addition, but has not acted on it.
+  expect(canSpare([undefined, knowing(1, [0, 1]), knowing(2, [])], majorityOf)).toBe(false);
 });

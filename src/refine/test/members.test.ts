@@ -29,6 +29,26 @@ test("a change that breaks one of them is named", () => {
   expect(led([1, 0, THREE], [2, 0, FOUR]).wrong["refines-ado"]).toContain("R3");
 });
 
+test("a change in the step that elects its leader is checked too", () => {
+  const follows = observe(NOTHING_OBSERVED, { nodes: [[0, { term: 1, members: THREE }]] });
+  const wins = observe(follows, { nodes: [[0, { term: 1, leads: true, log: logOf(1), members: FOUR }]] });
+  expect(wins.wrong["refines-ado"]).toContain("R3");
+});
+
+test("larger quorums overlap where majorities need not", () => {
+  const sight = {
+    nodes: [[0, { term: 1, leads: true, log: logOf(2), committed: 1, members: FIVE }]],
+  } as const;
+  expect(observe(led([1, 1, THREE]), sight, { quorum: (voters) => voters }).wrong).toEqual({});
+});
+
+test("a leader that steps down as it commits is judged by its own voters", () => {
+  const TWO = { voters: [1, 2] };
+  const before = observe(led([1, 1, THREE], [2, 1, TWO]), { nodes: [[2, { term: 1, members: THREE }]] });
+  const after = observe(before, { nodes: [[0, { term: 1, log: logOf(2), committed: 2, members: TWO }]] });
+  expect(after.committedBy).toEqual([TWO]);
+});
+
 test("a quorum is one of the voters, and of both sets if they are joint", () => {
   const objection = (members: object, holders: readonly number[]) => {
     const nodes = FIVE.voters.map((at) => ({ log: logOf(holders.includes(at) ? 1 : 0) }));
