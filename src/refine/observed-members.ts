@@ -30,20 +30,19 @@ export interface Member {
 export function withMembers(before: Observed, after: Observed, member: Member): Observed {
   const { node, term, leads, members } = member;
   const { learners: _learners, ...now } = members;
-  const { configurations: known = [], changes = [] } = before;
+  const { configurations: known = [], changes = [], forgotten = [] } = before;
   const earlier = known[node] ?? now;
   const length = Math.max(known.length, node + 1);
   const configurations = Array.from({ length }, (_, at) => (at === node ? now : (known[at] ?? null)));
   const round = roundAt(before.rounds, term);
-  // Another node may show what the leader of an interrupted call has committed, and that leader may have acted on any of these.
-  const acted = [
-    earlier,
-    now,
-    ...(leads || round?.owner === node ? [] : known.filter((one) => one !== null)),
-  ];
+  const isOwner = round?.owner === node;
+  // What the leader of an interrupted call has committed may first show at another node, or after its restart.
+  const unseen = leads ? [] : [...forgotten, ...(isOwner ? [] : known.filter((one) => one !== null))];
+  const acted = [earlier, now, ...unseen];
   const observed: Observed = {
     ...after,
     configurations,
+    ...(isOwner && !leads && !isSameData(earlier, now) && { forgotten: distinct([...forgotten, earlier]) }),
     changes: changes.filter(({ index }) => index > after.committed.length),
     ...(after.committed.length > before.committed.length && { committedBy: distinct(acted) }),
   };

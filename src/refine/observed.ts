@@ -14,10 +14,12 @@ export interface Observed {
   readonly heldByAll?: number;
   /** The longest list of applied values, from nodes that show no log. */
   readonly applied: readonly Method[];
-  /** By node, the voters on which it has last acted. This and the next two are absent unless members are observed. */
+  /** By node, the voters on which it has last acted. This and the next three are absent unless members are observed. */
   readonly configurations?: readonly (Members | null)[];
   /** The latest commit needs a quorum of one of these: a step can both commit and change the voters, in either order. */
   readonly committedBy?: readonly Members[];
+  /** The configurations that former leaders have left in their own terms, as by a restart. */
+  readonly forgotten?: readonly Members[];
   /** The entries that have changed their leaders' voters, and are not committed. */
   readonly changes?: readonly { readonly term: number; readonly index: number }[];
   /** Why the last step violates a property, by the property's name. */

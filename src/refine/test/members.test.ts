@@ -49,6 +49,14 @@ test("a leader that steps down as it commits is judged by its own voters", () =>
   expect(after.committedBy).toEqual([TWO]);
 });
 
+test("a commit that shows only after its leader's restart may be one of that leader's voters", () => {
+  const restarted = observe(led([1, 1, THREE], [2, 1, FOUR]), { nodes: [[0, { term: 1, members: THREE }]] });
+  const after = observe(restarted, {
+    nodes: [[1, { term: 1, log: logOf(2), committed: 2, members: THREE }]],
+  });
+  expect(after.committedBy).toEqual([THREE, FOUR]);
+});
+
 test("a quorum is one of the voters, and of both sets if they are joint", () => {
   const objection = (members: object, holders: readonly number[]) => {
     const nodes = FIVE.voters.map((at) => ({ log: logOf(holders.includes(at) ? 1 : 0) }));
