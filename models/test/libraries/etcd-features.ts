@@ -1,10 +1,8 @@
 /** The features of the deployed etcd-raft: the bounds at which each happens, how to see that it does, and the list of runs. */
 
-import type { PinnedRun } from "../../../src/index.ts";
 import type { Bounds } from "../../libraries/features.ts";
 import {
   answersRead,
-  type Call,
   changes,
   grows,
   inSome,
@@ -14,12 +12,7 @@ import {
   type Test,
   works,
 } from "./calls.ts";
-
-interface Feature {
-  /** Bounds and crashes. Unless given, there are two nodes, one election and no request. */
-  readonly needs: Bounds;
-  happens(calls: readonly Call[]): boolean;
-}
+import { type Feature, runsOf } from "./feature-runs.ts";
 
 const demotes: Test = ({ before, after }) =>
   [...before.members!.voters, ...(before.members!.outgoing ?? [])].some((node) =>
@@ -74,29 +67,13 @@ export const features = {
   },
 } satisfies { readonly [name: string]: Feature };
 
-type Name = keyof typeof features;
-
-/** Features alone also run on three nodes, at these bounds. The search of `upgrade` would be too long. */
-const ON_THREE: { readonly [name in Name]?: Bounds } = {
-  reads: {},
+const ON_THREE = {
   preVote: { election: 1 },
+  upgrade: "too large",
   checkQuorum: { checkQuorum: 2 },
-  transfer: {},
-  forward: {},
   snapshot: { outside: 0, addVoter: 0, heartbeat: 1 },
-  window: {},
-  slowDisk: {},
-  slowApplier: {},
-  addLearner: {},
-  addVoter: {},
-  removeVoter: {},
-  removeLeader: {},
-  demote: {},
-  replaceVoters: {},
-  leaveJoint: {},
-};
+} as const;
 
-/** A pair has the larger of each bound, except for these. */
 const OF_PAIRS: { readonly [title: string]: Bounds } = {
   // A single voter and its learner have no votes to exchange, and nobody to remove.
   "preVote+addLearner": { nodes: 3, election: 1 },
@@ -123,7 +100,6 @@ const OF_PAIRS: { readonly [title: string]: Bounds } = {
   "demote+leaveJoint": { outside: 0, replaceVoters: 0 },
 };
 
-/** The pairs that make no sense, and why. */
 const POINTLESS: { readonly [title: string]: string } = {
   "preVote+upgrade": "a node that uses pre-votes from the start has nothing to upgrade",
   "snapshot+addVoter": "snapshot alone adds a voter, which then needs the snapshot",
@@ -131,32 +107,4 @@ const POINTLESS: { readonly [title: string]: string } = {
   "replaceVoters+leaveJoint": "leaveJoint alone replaces the voters",
 };
 
-/** All other features need a second node. */
-const FOR_ONE_NODE: readonly Name[] = ["reads", "slowDisk", "slowApplier"];
-
-function runOf(title: string, names: readonly Name[], other: Bounds = {}) {
-  const needs: { [name: string]: number } = {};
-  for (const name of names)
-    for (const [bound, value] of Object.entries(features[name].needs))
-      needs[bound] = Math.max(needs[bound] ?? 0, value);
-  const { crash, ...bounds } = { nodes: 2, election: 1, request: 0, crash: 0, ...needs, ...other };
-  const at: PinnedRun = { bounds, faults: { crash } };
-  return { title, names, at };
-}
-
-const names = Object.keys(features) as Name[];
-
-function pairsOf(name: Name) {
-  const others = name === "oneNode" ? FOR_ONE_NODE : names.slice(names.indexOf(name) + 1);
-  return others.flatMap((other) => {
-    const title = `${name}+${other}`;
-    return title in POINTLESS ? [] : runOf(title, [name, other], OF_PAIRS[title]);
-  });
-}
-
-/** Every feature alone, and every pair that makes sense. */
-export const runs = names.flatMap((name) => [
-  runOf(name, [name]),
-  ...(name in ON_THREE ? [runOf(`${name} on three nodes`, [name], { nodes: 3, ...ON_THREE[name] })] : []),
-  ...pairsOf(name),
-]);
+export const runs = runsOf(features, { onThree: ON_THREE, ofPairs: OF_PAIRS, pointless: POINTLESS });

@@ -13,7 +13,7 @@ export interface Feature {
 /** Each is keyed by the name of a feature, or by the title of a pair: "reads+slowDisk". */
 interface Plan {
   /** Each feature alone also runs on three nodes, where one can be down, at these bounds. */
-  readonly onThree: { readonly [name: string]: Bounds };
+  readonly onThree: { readonly [name: string]: Bounds | "too large" };
   /** A pair has the larger of each bound, except for these. */
   readonly ofPairs: { readonly [title: string]: Bounds };
   /** The pairs that make no sense, and why. */
@@ -48,9 +48,11 @@ export function runsOf<Name extends string>(
     });
   }
 
-  return all.flatMap((name) => [
-    runOf(name, [name]),
-    ...(name === "oneNode" ? [] : [runOf(`${name} on three nodes`, [name], { nodes: 3, ...onThree[name] })]),
-    ...pairsOf(name),
-  ]);
+  function onThreeNodes(name: Name) {
+    const bounds = onThree[name];
+    if (name === "oneNode" || bounds === "too large") return [];
+    return [runOf(`${name} on three nodes`, [name], { nodes: 3, ...bounds })];
+  }
+
+  return all.flatMap((name) => [runOf(name, [name]), ...onThreeNodes(name), ...pairsOf(name)]);
 }
