@@ -23,7 +23,7 @@ export interface Given {
 
 export class CalmCluster {
   readonly up: readonly number[];
-  /** The nodes that have got a message from a leader of their term. */
+  /** The nodes that have heard a leader of their term: its message has changed them, or they have answered it. */
   readonly led = new Set<number>();
   readonly answered = new Set<number>();
   /** A node that has failed. No input is given after that. */
@@ -78,12 +78,13 @@ export class CalmCluster {
   }
 
   #give({ at, input }: Given): void {
-    const { next, caused, answered } = this.#known.call(this.#nodes[at]!, input);
+    const before = this.#nodes[at]!;
+    const { next, caused, answered } = this.#known.call(before, input);
     this.#nodes[at] = next;
     const { term, _host } = next.local;
     if (_host.failure !== undefined) this.failed = at;
     const sender = input.kind === "message" ? this.#nodes[input.from]?.local : undefined;
-    if (sender?.leads && sender.term === term) this.led.add(at);
+    if (sender?.leads && sender.term === term && (next !== before || caused.length > 0)) this.led.add(at);
     for (const id of answered) this.answered.add(id);
     for (const one of caused) {
       const to = one.to ?? at;

@@ -106,6 +106,26 @@ test("a counter that the dump leaves out is blamed, and not the node", async () 
   expect(await checkSingle({ step, dump: ({ log }) => log.join() })).toContain("the dump leaves out state");
 });
 
+test("a node that ignores its leader times out, and takes over", async () => {
+  const host = plainHost({
+    start: ({ node }) => ({ id: node, term: 1, leads: node === 0, done: 0 }),
+    step(s, input, effects) {
+      if (input.kind === "timer" && input.name === "election" && s.id === 1) [s.term, s.leads] = [2, true];
+      if (input.kind === "timer" && s.leads) effects.push({ kind: "send", to: 1 - s.id, message: s.done });
+      if (input.kind === "message" && s.id === 0)
+        [s.term, s.leads, s.done] = [2, false, Number(input.message)];
+      if (input.kind !== "request" || !s.leads || s.id === 0) return;
+      s.done = 1;
+      effects.push({ kind: "answer", id: input.id, result: null });
+    },
+    observe: ({ term, leads, done }) => ({ term, leads, committed: done }),
+  });
+  const timers = { election: 0, heartbeat: 0 };
+  const recovery = { elects: "election", keepsAlive: "heartbeat" };
+  const model = nodeModel({ name: "deaf", about: "n2 ignores n1", host, nodes: 2, timers, recovery });
+  expect((await check(model, { properties: ["recovers"] })).verdict).toBe("holds");
+});
+
 test("the latest voters decide which nodes may be down", () => {
   const knowing = (entries: number, voters: number[]) => ({
     log: Array.from({ length: entries }, () => ({ term: 1 })),
