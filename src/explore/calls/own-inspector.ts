@@ -97,6 +97,8 @@ export function scriptAt(start: FunctionFacts["start"]): MappedScript | undefine
         isNamed ? new MappedScript(new URL(url, "file:///"), sourceMapURL) : null,
       );
     });
+    // A watching debugger may pause this thread here. V8 resumes it only once no debugger accepts the pause.
+    post("Debugger.setSkipAllPauses", { skip: true });
     post("Debugger.enable");
     post("Debugger.disable");
     session.removeAllListeners();
