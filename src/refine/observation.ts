@@ -54,7 +54,10 @@ export function asObservation(given: unknown, nodes: number): Observation {
   const known = Object.entries({ term, leads, log: entries, compacted, committed, applied });
   const seen = Object.fromEntries([...known, ...own].filter(([, value]) => value !== undefined));
   const members = membersOf(fields);
-  return members === undefined ? seen : { ...seen, members: asMembers(members, nodes) };
+  if (members === undefined) return seen;
+  if (applied !== undefined && committed === undefined)
+    throw new TypeError("an observation with members needs committed, since applied may lag behind a change");
+  return { ...seen, members: asMembers(members, nodes) };
 }
 
 const ROLES = ["voters", "outgoing", "learners"];

@@ -50,11 +50,8 @@ export function withMembers(before: Observed, after: Observed, member: Member): 
   const elected = round ? observed : refusing(observed, objectionToElection(before, member, [earlier, now]));
   if (isSameData(earlier, now)) return elected;
   const inherited = member.log.findLastIndex((entry) => entry.term !== term) + 1;
-  return changing(elected, member, {
-    from: earlier,
-    to: now,
-    index: inherited + (round?.methods.length ?? 0) + 1,
-  });
+  const settled = Math.max(inherited + (round?.methods.length ?? 0), after.committed.length);
+  return changing(elected, member, { from: earlier, to: now, index: settled + 1 });
 }
 
 const refusing = (observed: Observed, why: string | undefined): Observed =>
@@ -75,7 +72,7 @@ function objectionToElection(
 interface Change {
   readonly from: Members;
   readonly to: Members;
-  /** The first index of the log that the step may have filled. */
+  /** The first index of the log that the step may have filled and has not committed. */
   readonly index: number;
 }
 
@@ -88,7 +85,7 @@ function changing(
   const what = `${showOwner(node)} changes the voters from ${showMembers(from)} to ${showMembers(to)} in term ${term}`;
   if (!quorumsOverlap(from, to, neededWith(quorum)))
     return refusing(observed, `${what}, but their quorums need not share a node (Adore's R1)`);
-  if (index > log.length || index <= committed.length) return observed;
+  if (index > log.length) return observed;
   const open = changes.find((change) => log[change.index - 1]?.term === change.term);
   if (open !== undefined)
     return refusing(observed, `${what}, but the change at index ${open.index} is not committed (Adore's R2)`);

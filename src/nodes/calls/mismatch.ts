@@ -40,9 +40,10 @@ export function explain(nodes: Runner, mismatch: Mismatch): HostError {
   );
 }
 
-function outcomeAfter(
+/** What the real node does with an input after a history that leads to `local`. */
+export function outcomeAfter(
   { host, count }: Runner,
-  { local, input }: Mismatch,
+  { local, input }: Pick<Mismatch, "local" | "input">,
   history: History,
 ): NumberedOutcome {
   return outcomeOf(local, asInput(input), checkedRun(host, [...history, input].map(asInput), count));

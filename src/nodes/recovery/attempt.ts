@@ -3,10 +3,11 @@
 import { membersOf, votersOf } from "../../refine/members.ts";
 import { lengthOf } from "../../refine/observation.ts";
 import { entry } from "../../schema/plain/entry.ts";
+import { isSame } from "../../schema/plain/same.ts";
 import { type Delivery, type Local, observationOf } from "../calls/values.ts";
 import { CalmCluster, type Given, type Start } from "./calm-cluster.ts";
 import type { Plan } from "./plan.ts";
-import { canSpare } from "./spared-nodes.ts";
+import { canSpare, mayDecide } from "./spared-nodes.ts";
 import type { TrialNodes } from "./trial-nodes.ts";
 
 /** How often a leader's timers fire before another node times out. */
@@ -25,6 +26,8 @@ export interface Stimuli {
 interface Asked {
   /** The length of its log before the first. */
   readonly after: number;
+  /** How many values it had applied by then, if it lists them. */
+  readonly applied: number;
   readonly ids: number[];
 }
 
@@ -94,7 +97,10 @@ export class Attempt {
 
   #isHeardByAll(at: number): boolean {
     const { cluster } = this;
-    return cluster.localOf(at).leads === true && this.#followersOf(at).every((node) => cluster.led.has(node));
+    if (!cluster.localOf(at).leads || !this.#followersOf(at).every((node) => cluster.led.has(node)))
+      return false;
+    // A stale leader may lack a member that is ahead of it, and that will time out.
+    return this.#followersOf(at).length === cluster.up.length - 1 || mayDecide(cluster.locals, at);
   }
 
   #timeOut(at: number): void {
@@ -111,16 +117,22 @@ export class Attempt {
     const reign = `${at} ${leader.term}`;
     if (this.#indexOf(leader, this.#asked.get(reign)) === undefined) this.#ask(at, reign);
     const now = cluster.localOf(at);
-    const index = now.term === leader.term ? this.#indexOf(now, this.#asked.get(reign)) : undefined;
+    const asked = this.#asked.get(reign);
+    const index = now.term === leader.term ? this.#indexOf(now, asked) : undefined;
     if (index === undefined || cluster.failed !== undefined) return false;
-    return [at, ...this.#followersOf(at)].every((node) => hasReached(cluster.localOf(node), index, now));
+    const goal = { index, leader: now, appliedBefore: asked!.applied };
+    return [at, ...this.#followersOf(at)].every((node) => hasReached(cluster.localOf(node), goal));
   }
 
   #ask(at: number, reign: string): void {
     const [before, id] = [this.cluster.localOf(at), this.#nextId];
     const given = this.#give(at, this.#stimuli.request(id));
     if (given.length === 1 && this.cluster.localOf(at) === before) return;
-    entry(this.#asked, reign, () => ({ after: lengthOf(before), ids: [] })).ids.push(id);
+    entry(this.#asked, reign, () => ({
+      after: lengthOf(before),
+      applied: listedBy(before),
+      ids: [],
+    })).ids.push(id);
     this.#nextId++;
   }
 
@@ -141,13 +153,25 @@ export class Attempt {
   }
 }
 
-/** Whether a node has committed and applied the entry at an index, as far as its observation tells. */
-function hasReached({ committed, applied }: Local, index: number, leader: Local): boolean {
+const listedBy = ({ applied }: Local): number => (Array.isArray(applied) ? applied.length : 0);
+
+/** A request in a leader's log. */
+interface Goal {
+  readonly leader: Local;
+  readonly index: number;
+  /** How many applied values the leader listed before it got the request. */
+  readonly appliedBefore: number;
+}
+
+/** Whether a node has committed and applied a request, as far as its observation tells. */
+function hasReached({ committed, applied }: Local, { leader, index, appliedBefore }: Goal): boolean {
   // A count that the leader shows and this node does not is 0.
   const absent = (ofLeader: unknown): number => (ofLeader === undefined ? index : 0);
   if ((committed ?? absent(leader.committed)) < index) return false;
   if (typeof applied !== "object") return (applied ?? absent(leader.applied)) >= index;
   const { log = [], compacted = 0 } = leader;
   const values = log.slice(0, index - compacted).filter(({ value = null }) => value !== null);
-  return applied.length >= Math.max(values.length, Array.isArray(leader.applied) ? leader.applied.length : 0);
+  // A snapshot hides how many values came before, so the list must also have grown, and hold the last one.
+  const isLong = applied.length >= Math.max(values.length, listedBy(leader), appliedBefore + 1);
+  return isLong && values.slice(-1).every(({ value }) => applied.some((one) => isSame(one, value)));
 }

@@ -3,6 +3,9 @@
 import { isQuorum, type Members, membersOf, votersOf } from "../../refine/members.ts";
 import { committedCount, lengthOf, type Observation } from "../../refine/observation.ts";
 
+/** By node; `undefined` if it is down. */
+type Nodes = readonly (Observation | undefined)[];
+
 /** A node that is up, with the configuration on which it acts. */
 interface View {
   readonly at: number;
@@ -11,24 +14,27 @@ interface View {
 }
 
 /**
- * Whether a configuration that may still decide has a quorum among the nodes that are up, and no such configuration lacks one. That
- * of a node which lags behind a voter decides nothing, since the voter can win an election and bring it up to date.
- *
- * @param nodes by node; `undefined` if it is down
+ * Whether a configuration that may still decide has a quorum among the nodes that are up, and no such configuration lacks one.
  * @param needed how many of so many voters are a quorum
  */
-export function canSpare(
-  nodes: readonly (Observation | undefined)[],
-  needed: (voters: number) => number,
-): boolean {
+export function canSpare(nodes: Nodes, needed: (voters: number) => number): boolean {
+  const deciding = decidingViews(nodes);
+  const isUp = (at: number): boolean => nodes[at] !== undefined;
+  return deciding.length > 0 && deciding.every(({ members }) => isQuorum(members, isUp, needed));
+}
+
+/** Whether the configuration of a node may still decide. */
+export const mayDecide = (nodes: Nodes, node: number): boolean =>
+  decidingViews(nodes).some(({ at }) => at === node);
+
+/** The view of a node that lags behind a voter decides nothing, since the voter can win an election and bring it up to date. */
+function decidingViews(nodes: Nodes): View[] {
   const everyone = { voters: [...nodes.keys()] };
   const views = nodes
     .flatMap((seen, at) => (seen ? { at, seen, members: membersOf(seen) ?? everyone } : []))
     .filter(({ members }) => members.voters.length > 0);
   const voters = views.filter(({ at, members }) => votersOf(members).includes(at));
-  const deciding = views.filter((view) => !voters.some((voter) => lagsBehind(view, voter)));
-  const isUp = (at: number): boolean => nodes[at] !== undefined;
-  return deciding.length > 0 && deciding.every(({ members }) => isQuorum(members, isUp, needed));
+  return views.filter((view) => !voters.some((voter) => lagsBehind(view, voter)));
 }
 
 /** Whether a node has an older log or fewer commits than another, and is ahead in neither. */

@@ -18,9 +18,8 @@ export function stuckText({ cluster, opening, rounds }: Attempt, down: readonly 
       .filter((given) => given.length > 0)
       .slice(-MAX_LISTED);
     const { failure } = cluster.localOf(failed)._host;
-    return [`${when}, ${showOwner(failed)} fails: ${failure}`, "before that:", ...last.map(lineOf)].join(
-      "\n",
-    );
+    const lines = last.length > 0 ? last.map(lineOf) : [`  ${listOf(opening.slice(-MAX_LISTED))}`];
+    return [`${when}, ${showOwner(failed)} fails: ${failure}`, "before that:", ...lines].join("\n");
   }
   const late = rounds
     .slice(rounds.length >> 1)
@@ -42,7 +41,7 @@ const nameOf = ({ at, input }: Given): string =>
 
 /** `n1 heartbeat: n1→n2 ping; n2→n1 pong` */
 const lineOf = ([first, ...following]: readonly Given[]): string =>
-  `  ${nameOf(first!)}: ${listOf(following) || "nothing arrives"}`;
+  `  ${nameOf(first!)}: ${listOf(following) || "reaches nobody"}`;
 
 function listOf(inputs: readonly Given[]): string {
   const print = ({ at, input }: Given): string =>

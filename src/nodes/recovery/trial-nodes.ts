@@ -6,10 +6,9 @@
 import { entry } from "../../schema/plain/entry.ts";
 import { isSame } from "../../schema/plain/same.ts";
 import type { Calls } from "../calls/calls.ts";
-import { checkedRun } from "../calls/checked-run.ts";
-import { explain } from "../calls/mismatch.ts";
-import { type NumberedOutcome, outcomeOf } from "../calls/outcome.ts";
-import { asInput, type Delivery, type Local } from "../calls/values.ts";
+import { explain, outcomeAfter } from "../calls/mismatch.ts";
+import type { NumberedOutcome } from "../calls/outcome.ts";
+import type { Delivery, Local } from "../calls/values.ts";
 
 /** A local state. Equal ones are one object. */
 export interface TrialNode {
@@ -98,8 +97,7 @@ export class TrialNodes {
   }
 
   #run({ local }: TrialNode, history: readonly Delivery[], input: Delivery): NumberedOutcome {
-    const { host, count } = this.#calls.nodes;
-    return outcomeOf(local, asInput(input), checkedRun(host, [...history, input].map(asInput), count));
+    return outcomeAfter(this.#calls.nodes, { local, input }, history);
   }
 
   #make(node: TrialNode, input: Delivery): TrialCall {

@@ -61,7 +61,7 @@ test("one that waits for a lost message for good does not, and the reason says w
   const result = await check(primary(false));
   expect(result.verdict).toBe("violated");
   expect(JSON.stringify(result)).toContain("no new request is committed");
-  expect(JSON.stringify(result)).toContain("n1 heartbeat: nothing arrives");
+  expect(JSON.stringify(result)).toContain("n1 heartbeat: reaches nobody");
 });
 
 interface Single {
@@ -104,6 +104,24 @@ test("a counter that the dump leaves out is blamed, and not the node", async () 
   };
   expect(await checkSingle({ step })).toContain('"verdict":"holds"');
   expect(await checkSingle({ step, dump: ({ log }) => log.join() })).toContain("the dump leaves out state");
+});
+
+test("a value that was applied before a snapshot does not pass for the request", async () => {
+  const host = plainHost<Single>({
+    start: () => ({ ticks: 0, log: [] }),
+    step: (s, input) => input.kind === "request" && s.log.push(String(input.request)),
+    // It compacts and applies its first entry, and applies no other.
+    observe: ({ log }) => ({
+      leads: true,
+      compacted: log.length > 1 ? 1 : 0,
+      log: log.slice(log.length > 1 ? 1 : 0).map((value) => ({ term: 1, value })),
+      committed: log.length,
+      applied: log.slice(0, 1),
+    }),
+  });
+  const options = { name: "stalled", about: "one node", host, nodes: 1, timers: { tick: 0 }, request: 1 };
+  const model = nodeModel({ ...options, recovery: { elects: [], keepsAlive: "tick" } });
+  expect((await check(model, { properties: ["recovers"] })).verdict).toBe("violated");
 });
 
 test("a node that ignores its leader times out, and takes over", async () => {

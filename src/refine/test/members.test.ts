@@ -72,3 +72,11 @@ test("members must be nodes, and a field of another shape is the harness's own",
   expect(() => asObservation({ members: { voters: [1, 2, 3] } }, 3)).toThrow("numbered from 0 to 2");
   expect(asObservation({ members: ["a"] }, 3)).toEqual({ members: ["a"] });
 });
+
+test("a change stays open although its step commits another new entry", () => {
+  expect(led([1, 1, THREE], [3, 2, FOUR], [4, 2, FIVE]).wrong["refines-ado"]).toContain("R2");
+});
+
+test("members need the count of commits", () => {
+  expect(() => asObservation({ applied: 0, members: THREE }, 3)).toThrow("needs committed");
+});
