@@ -2,6 +2,7 @@
 
 export type { Members } from "../refine/members.ts";
 export type { Entry, Observation } from "../refine/observation.ts";
+export { type ConformanceTest, conformanceTests } from "./hosts/conformance.ts";
 export {
   type Effect,
   type Host,
@@ -12,6 +13,7 @@ export {
   type Prepared,
   type Stored,
 } from "./hosts/host.ts";
+export { type JavaProgramOptions, javaProgram } from "./hosts/java/java-program.ts";
 export { defineNode, type Env, type Harness, type Observed } from "./hosts/javascript/harness.ts";
 export { type JavaScriptOptions, javascript } from "./hosts/javascript/javascript.ts";
 export { type GoProgramOptions, goProgram } from "./hosts/process/go-program.ts";

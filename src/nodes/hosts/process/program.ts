@@ -32,7 +32,8 @@ export function program(options: ProgramOptions): Host {
   return new ProgramHost(() => oncePerRun(["program", options], () => built(options)), options.callSeconds);
 }
 
-function requireCommand(given: unknown, option: string): void {
+/** @throws TypeError unless the option lists a program and its arguments */
+export function requireCommand(given: unknown, option: string): void {
   const isWord = (word: unknown): boolean => typeof word === "string" && !word.includes("\0");
   if (!Array.isArray(given) || !given[0] || !given.every(isWord))
     throw new TypeError(`${option} must list a program and its arguments, such as ["python3", "node.py"]`);

@@ -1,0 +1,243 @@
+package muchado;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.TreeMap;
+import java.util.concurrent.AbstractExecutorService;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Delayed;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.RunnableFuture;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * An executor without a thread. Tasks without a delay run in order before the node's next input. A task with a delay
+ * is a timer, and runs only when the harness fires it.
+ *
+ * <p>A timer is named after its class, as {@code HeartbeatTask}. A lambda is named after the method in which it
+ * stands, and a method reference after its method, as {@code Server.onTimeout}.
+ *
+ * <p>An exception that ends a {@code Runnable} is a failure of the node. That of a {@code Callable} goes to its future.
+ */
+public final class Scheduler extends AbstractExecutorService implements ScheduledExecutorService {
+  private final Queue<Runnable> ready = new ArrayDeque<>();
+  /** By name, so that it makes no difference to the dump in which order different timers were set. */
+  private final Map<String, List<Task<?>>> timers = new TreeMap<>();
+
+  private boolean isShutdown;
+
+  Scheduler(String... names) {
+    for (String name : names) timers.put(name, new ArrayList<>());
+  }
+
+  /** Runs the timers with these names that are set now, in the order of the names, each with all that it submits. */
+  public void fire(String... names) {
+    List<Task<?>> due = new ArrayList<>();
+    for (String name : names) {
+      due.addAll(timersNamed(name));
+      timersNamed(name).clear();
+    }
+    for (Task<?> task : due) {
+      ready.add(task);
+      drain();
+    }
+  }
+
+  /** Runs tasks until none is ready. That happens by itself at the end of each input. */
+  public void drain() {
+    while (!ready.isEmpty()) ready.remove().run();
+  }
+
+  @Override
+  public void execute(Runnable task) {
+    requireOpen();
+    ready.add(task);
+  }
+
+  @Override
+  public ScheduledFuture<?> schedule(Runnable task, long delay, TimeUnit unit) {
+    return set(new Task<>(failing(task, null), nameOf(task), false), unit.toNanos(delay));
+  }
+
+  @Override
+  public <Result> ScheduledFuture<Result> schedule(Callable<Result> task, long delay, TimeUnit unit) {
+    return set(new Task<>(task, nameOf(task), false), unit.toNanos(delay));
+  }
+
+  @Override
+  public ScheduledFuture<?> scheduleAtFixedRate(Runnable task, long delay, long period, TimeUnit unit) {
+    return set(new Task<>(failing(task, null), nameOf(task), true), unit.toNanos(delay));
+  }
+
+  @Override
+  public ScheduledFuture<?> scheduleWithFixedDelay(Runnable task, long delay, long period, TimeUnit unit) {
+    return scheduleAtFixedRate(task, delay, period, unit);
+  }
+
+  @Override
+  protected <Result> RunnableFuture<Result> newTaskFor(Runnable task, Result result) {
+    return newTaskFor(failing(task, result));
+  }
+
+  @Override
+  protected <Result> RunnableFuture<Result> newTaskFor(Callable<Result> task) {
+    return new Task<>(task, null, false);
+  }
+
+  @Override
+  public void shutdown() {
+    isShutdown = true;
+    for (List<Task<?>> tasks : timers.values())
+      for (Task<?> task : List.copyOf(tasks)) if (task.isPeriodic) task.cancel(false);
+  }
+
+  @Override
+  public List<Runnable> shutdownNow() {
+    isShutdown = true;
+    List<Runnable> open = new ArrayList<>(ready);
+    ready.clear();
+    timers.values().forEach(open::addAll);
+    timers.values().forEach(List::clear);
+    return open;
+  }
+
+  @Override
+  public boolean isShutdown() {
+    return isShutdown;
+  }
+
+  @Override
+  public boolean isTerminated() {
+    return isShutdown && ready.isEmpty() && timers.values().stream().allMatch(List::isEmpty);
+  }
+
+  @Override
+  public boolean awaitTermination(long timeout, TimeUnit unit) {
+    drain();
+    return isTerminated();
+  }
+
+  private void requireOpen() {
+    Failures.requireOwnThread();
+    if (isShutdown) throw new RejectedExecutionException("the executor has been shut down");
+  }
+
+  private <Result> ScheduledFuture<Result> set(Task<Result> task, long delayNanos) {
+    requireOpen();
+    if (delayNanos > 0) timersNamed(task.name).add(task);
+    else ready.add(task);
+    return new Handle<>(task, delayNanos);
+  }
+
+  private List<Task<?>> timersNamed(String name) {
+    List<Task<?>> tasks = timers.get(name);
+    if (tasks == null)
+      throw Failures.misuse("the timer " + name + " is none of those given to host.scheduler: " + timers.keySet());
+    return tasks;
+  }
+
+  private static String nameOf(Object task) {
+    return ClassNames.readable(task.getClass());
+  }
+
+  /** A real executor would keep the exception in a future that seldom anyone reads. */
+  private static <Result> Callable<Result> failing(Runnable task, Result result) {
+    Runnable watched =
+        () -> {
+          try {
+            task.run();
+          } catch (RuntimeException | Error thrown) {
+            Failures.fail(thrown);
+            throw thrown;
+          }
+        };
+    return Executors.callable(watched, result);
+  }
+
+  private final class Task<Result> extends FutureTask<Result> {
+    final String name;
+    final boolean isPeriodic;
+
+    Task(Callable<Result> work, String name, boolean isPeriodic) {
+      super(work);
+      this.name = name;
+      this.isPeriodic = isPeriodic;
+    }
+
+    @Override
+    public void run() {
+      if (!isPeriodic) super.run();
+      else if (runAndReset() && !isShutdown) timersNamed(name).add(this);
+    }
+
+    @Override
+    public boolean cancel(boolean mayInterrupt) {
+      if (name != null && timers.containsKey(name)) timers.get(name).remove(this);
+      return super.cancel(false);
+    }
+
+    @Override
+    public Result get() throws InterruptedException, ExecutionException {
+      runUntilDone();
+      return super.get();
+    }
+
+    @Override
+    public Result get(long timeout, TimeUnit unit) throws InterruptedException, ExecutionException, TimeoutException {
+      runUntilDone();
+      return super.get(0, unit);
+    }
+
+    /** No other thread could do the work that the caller waits for. */
+    private void runUntilDone() {
+      while (!isDone() && !ready.isEmpty()) ready.remove().run();
+    }
+  }
+
+  /** Only this knows the delay, which is often random: it is in the dump only if the library keeps the future. */
+  private record Handle<Result>(Task<Result> task, long delayNanos) implements ScheduledFuture<Result> {
+    @Override
+    public long getDelay(TimeUnit unit) {
+      return unit.convert(delayNanos, TimeUnit.NANOSECONDS);
+    }
+
+    @Override
+    public int compareTo(Delayed other) {
+      return Long.compare(delayNanos, other.getDelay(TimeUnit.NANOSECONDS));
+    }
+
+    @Override
+    public boolean cancel(boolean mayInterrupt) {
+      return task.cancel(mayInterrupt);
+    }
+
+    @Override
+    public boolean isCancelled() {
+      return task.isCancelled();
+    }
+
+    @Override
+    public boolean isDone() {
+      return task.isDone();
+    }
+
+    @Override
+    public Result get() throws InterruptedException, ExecutionException {
+      return task.get();
+    }
+
+    @Override
+    public Result get(long timeout, TimeUnit unit) throws InterruptedException, ExecutionException, TimeoutException {
+      return task.get(timeout, unit);
+    }
+  }
+}

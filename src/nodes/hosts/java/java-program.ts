@@ -1,0 +1,127 @@
+/** Builds and runs a harness on the JVM that uses the kit in `harness/java`. */
+
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { delimiter, join, resolve } from "node:path";
+import { packageFolder } from "../../../model/stack.ts";
+import { requireOptions } from "../../../schema/arguments.ts";
+import { type Replacement, sourceAt } from "../../../toolchain/sources.ts";
+import { type Host, HostError } from "../host.ts";
+import { requireCommand } from "../process/program.ts";
+import { type Built, ProgramHost } from "../process/program-host.ts";
+import { digestOf, folderAt, oncePerRun, replacedIn, runTool } from "../process/toolchain.ts";
+import { entriesAt, filesBelow, keepEntry } from "./class-path.ts";
+import { Jdk } from "./jdk.ts";
+import { MavenProject } from "./maven.ts";
+
+/** The options of `javaProgram`. Paths are relative to `folder`. */
+export interface JavaProgramOptions {
+  /** The folder of the harness. The `.java` files that lie directly in it are compiled. */
+  readonly folder: string | URL;
+  /** The full name of the class whose `main` calls `Harness.serve`. */
+  readonly main: string;
+  /** The `pom.xml` of the module whose classes and dependencies the harness uses; by default that in `folder`, if any. */
+  readonly pom?: string | URL;
+  /** Further `.java` files, and folders of them, to compile with the harness. */
+  readonly sources?: readonly (string | URL)[];
+  /** Jars and folders of classes. `libs/*` stands for all jars in `libs`. */
+  readonly classPath?: readonly (string | URL)[];
+  /** A command that brings `classPath` up to date before each run, such as `["gradle", "installDist"]`. */
+  readonly build?: readonly [string, ...string[]];
+  /** Further options of `java`, such as `-Dname=value`. */
+  readonly jvmOptions?: readonly string[];
+  /** Text to be replaced before the build, in the harness, `sources` or the Maven project. The files stay as they are. */
+  readonly replace?: readonly Replacement[];
+  /** How long a call may take before it counts as endless; 5 unless given. */
+  readonly callSeconds?: number;
+  /** What "holds" rests on besides the dump, each as a clause. */
+  readonly assumptions?: readonly string[];
+}
+
+/** The host for a harness on the JVM. It needs a JDK from 17 on, in JAVA_HOME or the PATH, and `mvn` if there is a `pom.xml`. */
+export function javaProgram(options: JavaProgramOptions): Host {
+  requireOptions("javaProgram", options, [
+    "folder",
+    "main",
+    "pom",
+    "sources",
+    "classPath",
+    "build",
+    "jvmOptions",
+    "replace",
+    "callSeconds",
+    "assumptions",
+  ]);
+  if (typeof options.main !== "string") throw new TypeError('main must name a class, such as "check.Main"');
+  if (options.build !== undefined) requireCommand(options.build, "build");
+  return new ProgramHost(() => oncePerRun(["java", options], () => built(options)), options.callSeconds);
+}
+
+const KIT = join(packageFolder, "harness", "java");
+const KIT_OPTIONS = join(KIT, "jvm.options");
+
+const ASSUMPTIONS = [
+  "static fields, files and what the harness omits hold no state of a node, and no other thread works for it",
+  "the code does not tell equal strings, numbers or records apart by `==`, nor equal constants of other classes",
+  "other identity hash codes, orders of `Set.of` and `Map.of`, random numbers and clock readings than the kit's lead to no other behaviour, nor does running without assertions",
+  "tasks without a delay run in order before a node's next input, and others only when the harness fires them",
+];
+
+function built(options: JavaProgramOptions): Built {
+  const { main, build, replace = [], jvmOptions = [], assumptions = [] } = options;
+  const folder = folderAt(options.folder);
+  const jdk = new Jdk(folder);
+  if (build !== undefined) runTool({ command: build, folder });
+
+  const sources = sourcesOf(folder, options.sources ?? []);
+  const project = projectOf(folder, options.pom, sources);
+  const files = [...sources, ...(project?.files ?? [])];
+  const texts = replacedIn(replace.length > 0 ? files.filter(isSource) : [], replace);
+  const given = (options.classPath ?? []).flatMap((entry) => entriesAt(pathOf(entry, folder)));
+  const [ofUser, ofMaven] = [given.map(keepEntry), project?.build(jdk, texts).map(keepEntry) ?? []];
+  const libraries = [...ofUser, ...ofMaven].map(({ path }) => path);
+
+  const kitSources = filesBelow(KIT).filter(isJava);
+  const kit = jdk.compile(kitSources, [], texts);
+  const harness = sources.length > 0 ? [jdk.compile(sources, [kit, ...libraries], texts)] : [];
+  const classPath = [kit, ...harness, ...libraries];
+  const settings = [readFileSync(KIT_OPTIONS, "utf8"), jvmOptions, main];
+  // Maven's own classes depend on the compiler, so their sources stand for them.
+  const jars = [...ofUser, ...ofMaven.filter(({ isJar }) => isJar)].map(({ digest }) => digest);
+  return {
+    command: [jdk.java, `@${KIT_OPTIONS}`, ...jvmOptions, "-cp", classPath.join(delimiter), main],
+    name: main,
+    folder,
+    digest: digestOf(folder, files, [digestOf(KIT, kitSources, null), jars, settings, replace]),
+    executableDigest: digestOf(folder, [], [jdk.version, classPath, settings]),
+    // Watching what the build writes would start it again and again.
+    files: [...files, ...(build === undefined ? given.flatMap((entry) => filesBelow(entry)) : [])],
+    assumptions: [...ASSUMPTIONS, ...assumptions],
+  };
+}
+
+const isJava = (file: string): boolean => file.endsWith(".java");
+const isSource = (file: string): boolean => /\.(java|kt|scala)$/.test(file);
+
+const pathOf = (given: string | URL, folder: string): string =>
+  String(given).startsWith("file:") ? sourceAt(given) : resolve(folder, String(given));
+
+function sourcesOf(folder: string, further: readonly (string | URL)[]): string[] {
+  const own = readdirSync(folder).map((name) => join(folder, name));
+  const others = further.flatMap((source) => {
+    const path = pathOf(source, folder);
+    if (!existsSync(path)) throw new HostError(`${path} is among the harness's sources, and does not exist`);
+    return filesBelow(path);
+  });
+  return [...new Set([...own.sort(), ...others])].filter(isJava);
+}
+
+function projectOf(
+  folder: string,
+  pom: string | URL | undefined,
+  sources: readonly string[],
+): MavenProject | undefined {
+  const path = pathOf(pom ?? "pom.xml", folder);
+  if (existsSync(path)) return new MavenProject(path, sources);
+  if (pom !== undefined) throw new HostError(`the harness's pom, ${path}, does not exist`);
+  return undefined;
+}
