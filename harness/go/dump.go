@@ -24,6 +24,9 @@ func (l *layouts) digest(node any) string {
 func (l *layouts) dump(node any, words *description) []byte {
 	d := dump{layouts: l, words: words, numbers: make(map[target]int, 64), bytes: make([]byte, 0, 2048)}
 	d.value(reflect.ValueOf(&node).Elem())
+	if current != nil {
+		d.waits(current)
+	}
 	if len(l.unmatched) > 0 {
 		refuse(`the omission %q matches no field of a new node: write "package.Type", "Type.field" or "cap(Type.slice)"`, l.unmatched[0])
 	}
@@ -101,6 +104,11 @@ func (d *dump) structure(v reflect.Value) {
 		entries := map[any]any{}
 		(*sync.Map)(v.Addr().UnsafePointer()).Range(func(key, value any) bool { entries[key] = value; return true })
 		d.entries(reflect.ValueOf(entries))
+	case t == timeType && current != nil:
+		d.moment(v)
+	case t == condType && current != nil:
+		// The rest of it counts and lists the goroutines that wait.
+		d.value(v.FieldByName("L"))
 	case isAtomicPointer(t):
 		d.value(reflect.NewAt(t.Field(0).Type.Elem().Elem(), v.FieldByName("v").UnsafePointer()))
 	default:

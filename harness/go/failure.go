@@ -2,7 +2,6 @@ package node
 
 import (
 	"fmt"
-	"path"
 	"regexp"
 	"runtime"
 	"runtime/debug"
@@ -19,6 +18,9 @@ var (
 
 // replyToPanic must be called by the deferred function, while the stack still shows the panic.
 func replyToPanic(cause any) reply {
+	if how, isStuck := cause.(stuck); isStuck {
+		return reply{"failure": how.failure, "exits": how.isFinal}
+	}
 	counters := make([]uintptr, 256)
 	frames, _ := framesOf(counters[:runtime.Callers(0, counters)])
 	place := placeOfPanic(frames)
@@ -35,7 +37,7 @@ func placeOfPanic(frames []runtime.Frame) string {
 		if loggerMethod.MatchString(frame.Function) {
 			place = ""
 		} else if place == "" && isOfNode(frame) {
-			place = fmt.Sprintf(" at %s:%d", path.Base(frame.File), frame.Line)
+			place = " at " + lineOf(frame)
 		}
 	}
 	return place

@@ -8,6 +8,8 @@ type input struct {
 	Node, Nodes, From, Peer, ID int
 	Stored, Settings            map[string]json.RawMessage
 	Message, Request, Job       json.RawMessage
+	// text is its JSON.
+	text string
 }
 
 // inputCache holds inputs by their JSON. Most of a call's inputs have come before.
@@ -24,7 +26,8 @@ func (cache *inputCache) read(line []byte) (inputs []*input) {
 		in := (*cache)[string(text)]
 		if in == nil {
 			in = decoded[*input](text)
-			(*cache)[string(text)] = in
+			in.text = string(text)
+			(*cache)[in.text] = in
 		}
 		inputs = append(inputs, in)
 	}

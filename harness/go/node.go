@@ -16,6 +16,9 @@ import (
 //
 // The same inputs must always have the same effects. So a node keeps its state out of package
 // variables, reads no clock, and finishes its work before each method returns.
+//
+// With the option goroutines of goProgram, a node may have goroutines and timers, and read the
+// clock. An input then lasts until they are all blocked: see [Host.Call] and [Host.Fire].
 type Node[Message, Request any] interface {
 	Receive(from int, message Message)
 	Timer(name string)

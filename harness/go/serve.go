@@ -27,10 +27,15 @@ func Serve[Message, Request any](start func(*Host) Node[Message, Request], omit 
 	in, out := bufio.NewReaderSize(os.Stdin, 1<<16), json.NewEncoder(os.Stdout)
 	os.Stdout = os.Stderr
 	s := server[Message, Request]{start: start, layouts: newLayouts(omit)}
-	watchdog := startWatchdog(func(failure string) {
-		out.Encode(reply{"failure": failure, "exits": true})
+	exit := func(outcome reply) {
+		outcome["exits"] = true
+		out.Encode(outcome)
 		os.Exit(1)
-	})
+	}
+	watchdog := startWatchdog(func(failure string) { exit(reply{"failure": failure}) })
+	if patched != nil {
+		connectRuntime(exit)
+	}
 	s.goroutines = runtime.NumGoroutine()
 	for {
 		line, err := in.ReadBytes('\n')
@@ -39,6 +44,9 @@ func Serve[Message, Request any](start func(*Host) Node[Message, Request], omit 
 		}
 		var outcome reply
 		watchdog.watch(func() { outcome = s.answer(line) })
+		if outcome["exits"] == true {
+			exit(outcome)
+		}
 		out.Encode(outcome)
 	}
 }
@@ -74,7 +82,7 @@ func (s *server[Message, Request]) answer(line []byte) (outcome reply) {
 	if bytes.HasPrefix(line, []byte(`{"describe":"node",`)) {
 		return reply{"description": newLayouts(nil).describe(s.node)}
 	}
-	seen := s.host.observed(withMembers(s.node.Observe(), s.node))
+	seen := s.host.observed(s.observe())
 	made := reply{
 		"effects":   s.describedEffects(),
 		"observed":  seen,
@@ -85,6 +93,16 @@ func (s *server[Message, Request]) answer(line []byte) (outcome reply) {
 		made["lost"] = s.host.lost
 	}
 	return made
+}
+
+func (s *server[Message, Request]) observe() (seen Observation) {
+	method := func() { seen = withMembers(s.node.Observe(), s.node) }
+	if current == nil {
+		method()
+	} else {
+		current.run(method)
+	}
+	return seen
 }
 
 // replay goes on with the previous node if the inputs extend its history.
@@ -98,11 +116,20 @@ func (s *server[Message, Request]) replay(inputs []*input) {
 			s.boot(inputs[i], i == len(inputs)-1)
 		} else {
 			s.host.isLast, s.host.effects, s.host.lost = i == len(inputs)-1, nil, nil
-			s.give(inputs[i])
+			s.finish(inputs[i], func() { s.give(inputs[i]) })
 		}
-		s.yield()
 	}
 	s.history = inputs
+}
+
+// finish calls the method that takes an input, and lets the node's goroutines run.
+func (s *server[Message, Request]) finish(in *input, method func()) {
+	if current == nil {
+		method()
+		s.yield()
+	} else {
+		current.give(in, method)
+	}
 }
 
 // yield runs the goroutines that an input has left ready. Their effects would otherwise vanish.
@@ -118,17 +145,29 @@ func (s *server[Message, Request]) yield() {
 func (s *server[Message, Request]) boot(in *input, isLast bool) {
 	s.host = &Host{ID: in.Node, Nodes: in.Nodes, stored: in.Stored, settings: in.Settings, isLast: isLast}
 	s.host.message = reflect.TypeFor[Message]()
-	if s.node = s.start(s.host); s.node == nil {
-		refuse("the function that starts a node returned nil")
+	if patched != nil {
+		beginWorld(s.host)
 	}
+	s.finish(in, func() {
+		if s.node = s.start(s.host); s.node == nil {
+			refuse("the function that starts a node returned nil")
+		}
+		// The goroutines that it has started may load too.
+		s.host.hasStarted = current == nil
+	})
 	s.host.hasStarted = true
 }
 
 // give decodes a message or a request anew each time, because the node may keep and change it.
 func (s *server[Message, Request]) give(in *input) {
+	wrapped := envelopeOf(in.Message)
 	switch in.Kind {
 	case "message":
-		s.node.Receive(in.From, decoded[Message](in.Message))
+		if wrapped != nil {
+			s.receive(in.From, wrapped)
+		} else {
+			s.node.Receive(in.From, decoded[Message](in.Message))
+		}
 	case "timer":
 		s.node.Timer(in.Name)
 	case "request":
@@ -136,7 +175,12 @@ func (s *server[Message, Request]) give(in *input) {
 	case "job":
 		s.worker().Work(in.Queue, Job{in.Job})
 	case "sendFailed":
-		s.sender().SendFailed(in.Peer, decoded[Message](in.Message))
+		if current != nil {
+			current.fail(in.Peer)
+		}
+		if wrapped == nil {
+			s.sender().SendFailed(in.Peer, decoded[Message](in.Message))
+		}
 	default:
 		refuse("%q is no kind of input", in.Kind)
 	}
@@ -154,6 +198,9 @@ func (s *server[Message, Request]) describedEffects() []effect {
 	for _, one := range s.host.effects {
 		if message, isSent := one["message"].(json.RawMessage); isSent && describesMessages {
 			one["text"] = describer.Describe(decoded[Message](message))
+		}
+		if wrapped, isOfCall := one["message"].(envelope); isOfCall {
+			one["text"] = s.describeCall(wrapped)
 		}
 		if job, isJob := one["job"].(json.RawMessage); isJob && describesJobs {
 			one["text"] = jobDescriber.DescribeJob(one["queue"].(string), Job{job})

@@ -60,19 +60,30 @@ func (w *watchdog) awaitEndlessCall(tick time.Duration) (functions []*runtime.Fu
 
 // runningFunctions returns the node's functions on the stack of the call, outermost first.
 func runningFunctions() (functions []*runtime.Func) {
-	stacks := make([]runtime.StackRecord, runtime.NumGoroutine()+16)
-	runtime.GoroutineProfile(stacks)
-	for _, stack := range stacks {
-		frames, isInCall := framesOf(stack.Stack())
-		for _, frame := range frames {
-			// An inlined function has no Func.
-			if isInCall && frame.Func != nil && isOfNode(frame) {
-				functions = append(functions, frame.Func)
-			}
+	for _, frame := range runningFrames() {
+		// An inlined function has no Func.
+		if frame.Func != nil && isOfNode(frame) {
+			functions = append(functions, frame.Func)
 		}
 	}
 	slices.Reverse(functions)
 	return functions
+}
+
+func runningFrames() []runtime.Frame {
+	if patched != nil {
+		counters := make([]uintptr, 256)
+		frames, _ := framesOf(counters[:patched.Stack(patched.Running(), counters)])
+		return frames
+	}
+	records := make([]runtime.StackRecord, runtime.NumGoroutine()+16)
+	runtime.GoroutineProfile(records)
+	for _, record := range records {
+		if frames, isInCall := framesOf(record.Stack()); isInCall {
+			return frames
+		}
+	}
+	return nil
 }
 
 func commonPrefix(a, b []*runtime.Func) []*runtime.Func {

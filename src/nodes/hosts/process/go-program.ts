@@ -1,7 +1,7 @@
 /** Builds and runs a harness in Go that uses the package in `harness/go`. */
 
 import { randomUUID } from "node:crypto";
-import { copyFileSync, existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { copyFileSync, existsSync, mkdtempSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { requireOptions } from "../../../schema/arguments.ts";
 import { cacheFolder, readCached, writeCached } from "../../../toolchain/cache.ts";
@@ -18,7 +18,8 @@ import {
   usesC,
   watchedFilesOf,
 } from "./go-packages.ts";
-import { GoTool } from "./go-tool.ts";
+import { GOROUTINES_TAG, runtimeTexts } from "./go-runtime.ts";
+import { GoTool, writeOverlay } from "./go-tool.ts";
 import { type Built, ProgramHost } from "./program-host.ts";
 import { digestOf, folderAt, oncePerRun, replacedIn } from "./toolchain.ts";
 
@@ -28,6 +29,10 @@ export interface GoProgramOptions {
   readonly folder: string | URL;
   /** Text to be replaced before the build, in that module or in one that it takes from a folder. The files stay as they are. */
   readonly replace?: readonly Replacement[];
+  /** Lets a node have goroutines and timers, as `docs/harness-goroutines.md` describes. It needs Go 1.26 or later. */
+  readonly goroutines?: boolean;
+  /** Further flags of `go build`, such as `["-tags=debug"]`. */
+  readonly flags?: readonly string[];
   /** How long a call may take before it counts as endless; 5 unless given. */
   readonly callSeconds?: number;
   /** What "holds" rests on besides the dump, each as a clause. */
@@ -36,8 +41,23 @@ export interface GoProgramOptions {
 
 /** The host for a harness in Go. It needs `go` in the PATH, which downloads the modules that the harness requires. */
 export function goProgram(options: GoProgramOptions): Host {
-  requireOptions("goProgram", options, ["folder", "replace", "callSeconds", "assumptions"]);
+  requireOptions("goProgram", options, [
+    "folder",
+    "replace",
+    "goroutines",
+    "flags",
+    "callSeconds",
+    "assumptions",
+  ]);
+  requireFlags(options.flags ?? []);
   return new ProgramHost(() => oncePerRun(["go", options], () => built(options)), options.callSeconds);
+}
+
+function requireFlags(flags: unknown): void {
+  if (!Array.isArray(flags) || !flags.every((flag) => typeof flag === "string" && flag.startsWith("-")))
+    throw new TypeError('flags must list flags of `go build` with their values, such as ["-tags=debug"]');
+  const own = flags.find((flag) => /^--?(o|overlay|C)(=|$)/.test(flag));
+  if (own !== undefined) throw new TypeError(`flags cannot have ${own}, which Muchado sets itself`);
 }
 
 const ASSUMPTIONS = [
@@ -45,25 +65,39 @@ const ASSUMPTIONS = [
   "goroutines, timers, files and the omitted capacities hold no state of a node, nor does which of two equal objects outside it a pointer leads to",
   "a node's goroutines and timers do nothing between its inputs",
 ];
+const ASSUMPTIONS_OF_GOROUTINES = [
+  "closures, package variables, files and the omitted fields and capacities hold no state of a node, nor does which of two equal objects outside it a pointer leads to",
+  "the locals of a blocked goroutine hold no state beyond where and for what it waits, and a call that the harness says no longer matters changes nothing",
+  "one order of goroutines, select cases and maps is explored within an input, without preemption, and other orders and random numbers lead to no other behaviour",
+  "timers expire only when the harness fires them, each after a long time and while it is awaited, and of a time it only matters whether it is past, now or future",
+];
 const ASSUMPTION_OF_C = "the memory of C holds no state of a node";
 
-function built({ replace = [], assumptions = [], ...options }: GoProgramOptions): Built {
+function built(options: GoProgramOptions): Built {
+  const { replace = [], assumptions = [], flags = [], goroutines = false } = options;
   const folder = folderAt(options.folder);
-  const go = new GoTool(folder);
+  const go = new GoTool(folder, { flags, tags: goroutines ? [GOROUTINES_TAG] : [] });
   const packages = go.packages();
   refuseStaleVendor(packages, go.moduleFolder);
   const editable = packages.filter(isEditable);
   const libraries = packages.flatMap(librariesOf);
-  const { path, digest } = build(go, packages, replacedIn(editable.flatMap(filesOf), replace));
+  const texts = [...replacedIn(editable.flatMap(filesOf), replace), ...(goroutines ? runtimeTexts(go) : [])];
+  const { path, digest } = build(go, packages, new Map(texts));
+  // A harness without these options keeps the digest that its certificates have.
+  const choices = goroutines || flags.length > 0 ? [{ goroutines, flags }] : [];
   const watched = editable.flatMap((one) => watchedFilesOf(one, go.moduleFolder));
   return {
     command: [path],
     name: packages.at(-1)!.ImportPath,
     folder,
-    digest: digestOf(folder, libraries, [packages.map(digestOfPackage), replace]),
+    digest: digestOf(folder, libraries, [packages.map(digestOfPackage), replace, ...choices]),
     executableDigest: digest,
     files: [...new Set([...watched, ...libraries])],
-    assumptions: [...ASSUMPTIONS, ...(packages.some(usesC) ? [ASSUMPTION_OF_C] : []), ...assumptions],
+    assumptions: [
+      ...(goroutines ? ASSUMPTIONS_OF_GOROUTINES : ASSUMPTIONS),
+      ...(packages.some(usesC) ? [ASSUMPTION_OF_C] : []),
+      ...assumptions,
+    ],
   };
 }
 
@@ -72,7 +106,7 @@ function build(go: GoTool, packages: readonly Package[], texts: ReadonlyMap<stri
   const scratch = mkdtempSync(join(cacheFolder(), "go-"));
   try {
     const made = join(scratch, "harness");
-    const latest = `go-${digestOf(go.folder, [], [go.folder, [...texts]])}.txt`;
+    const latest = `go-${digestOf(go.folder, [], [go.folder, [...texts], ...go.flags])}.txt`;
     const hasC = packages.some(usesC);
     // Go does not link again if it finds its output up to date.
     if (!hasC) restore(latest, made);
@@ -80,7 +114,7 @@ function build(go: GoTool, packages: readonly Package[], texts: ReadonlyMap<stri
     const overlay = writeOverlay([...texts, ...fresh], scratch);
     // The build id would tell the fresh files apart.
     const linking = hasC ? [`-ldflags=${go.linkerFlags} -buildid=`] : [];
-    go.run("build", "-buildvcs=false", "-overlay", overlay, ...linking, "-o", made, ".");
+    go.run("build", "-buildvcs=false", ...go.flags, "-overlay", overlay, ...linking, "-o", made, ".");
     const executable = keep(made);
     writeCached(latest, executable.digest);
     return executable;
@@ -101,15 +135,3 @@ const freshFileOf = (one: Package): [string, string] => [
   join(one.Dir, "muchado-fresh.go"),
   `package ${one.Name} // ${randomUUID()}\n`,
 ];
-
-/** Writes the file that makes `go build` read these texts in place of their files, and returns its path. */
-function writeOverlay(texts: readonly (readonly [string, string])[], folder: string): string {
-  const copies = texts.map(([file, text], i) => {
-    const copy = join(folder, `replaced-${i}`);
-    writeFileSync(copy, text);
-    return [file, copy];
-  });
-  const overlay = join(folder, "overlay.json");
-  writeFileSync(overlay, JSON.stringify({ Replace: Object.fromEntries(copies) }));
-  return overlay;
-}

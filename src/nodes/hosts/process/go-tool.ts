@@ -1,12 +1,12 @@
 /** Runs `go` for one harness, without the settings that are meant for other modules. */
 
-import { existsSync, realpathSync } from "node:fs";
+import { existsSync, realpathSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve, sep } from "node:path";
 import { packageFolder } from "../../../model/stack.ts";
 import { canWrite, toolCache } from "../../../toolchain/cache.ts";
 import { HostError } from "../host.ts";
 import { type Module, PACKAGE_FIELDS, type Package } from "./go-packages.ts";
-import { isDeniedAccess, runTool } from "./toolchain.ts";
+import { digestOf, isDeniedAccess, runTool } from "./toolchain.ts";
 
 const SETTINGS = ["GOMOD", "GOWORK", "GOFLAGS", "GOCACHE", "GOHOSTOS", "GOHOSTARCH"] as const;
 type Settings = { readonly [name in (typeof SETTINGS)[number]]: string };
@@ -17,6 +17,21 @@ interface Workspace {
   readonly Replace: readonly { readonly Old: { readonly Path: string } }[] | null;
 }
 
+/** The user's flags, and the tags that Muchado adds to the user's own. */
+interface Build {
+  readonly flags: readonly string[];
+  readonly tags: readonly string[];
+}
+
+/** The Go that builds a harness. */
+interface Toolchain {
+  readonly root: string;
+  readonly version: string;
+  /** What else decides which files of the standard library are compiled. */
+  readonly target: readonly string[];
+}
+
+const ADVICE = "install Go from https://go.dev/dl";
 const BUNDLED = join(packageFolder, "models", sep);
 /** An empty GOFLAGS would not override what `go env -w` has stored. */
 const OF_BUNDLED = { GOWORK: "off", GOFLAGS: "-mod=readonly", GO111MODULE: "on" };
@@ -26,13 +41,16 @@ export class GoTool {
   readonly folder: string;
   /** That of `go.mod`, or of `go.work` if the harness is in a workspace. */
   readonly moduleFolder: string;
-  /** What GOFLAGS passes to the linker. */
+  /** What `go list` and `go build` get. */
+  readonly flags: readonly string[];
+  /** What they or GOFLAGS pass to the linker. */
   readonly linkerFlags: string;
+  #command = "go";
   readonly #env: { [name: string]: string } = {};
   /** The `go.work` above a harness that is none of its modules. */
   readonly #passedWorkspace: string | undefined;
 
-  constructor(folder: string) {
+  constructor(folder: string, build: Build = { flags: [], tags: [] }) {
     this.folder = folder;
     const isBundled = (folder + sep).startsWith(BUNDLED);
     if (isBundled) Object.assign(this.#env, OF_BUNDLED);
@@ -47,17 +65,43 @@ export class GoTool {
     this.moduleFolder = dirname(isMember ? work : module);
     if (!existsSync(join(this.moduleFolder, "vendor")) && flags.includes("-mod=vendor"))
       this.#env.GOFLAGS = flags.replaceAll("-mod=vendor", "-mod=readonly");
-    this.linkerFlags = /(?:^|\s)(['"]?)--?ldflags=(.*?)\1(?=\s|$)/.exec(flags)?.[2] ?? "";
+    const flagged = (name: string): string => valueOfFlag(name, build.flags, flags);
+    const tags = [...flagged("tags").split(/[ ,]/).filter(Boolean), ...build.tags];
+    this.flags = [...build.flags, ...(build.tags.length > 0 ? [`-tags=${tags.join()}`] : [])];
+    this.linkerFlags = flagged("ldflags");
   }
 
   run(...words: string[]): string {
-    const advice = "install Go from https://go.dev/dl";
-    return runTool({ command: ["go", ...words], folder: this.folder, env: this.#env, advice });
+    return runTool({
+      command: [this.#command, ...words],
+      folder: this.folder,
+      env: this.#env,
+      advice: ADVICE,
+    });
+  }
+
+  /** Runs the same Go on a folder of Muchado's own, without the harness's workspace and flags. */
+  runAlone(folder: string, ...words: string[]): string {
+    const env = { ...this.#env, ...OF_BUNDLED, GOFLAGS: "-buildvcs=false" };
+    return runTool({ command: [this.#command, ...words], folder, env, advice: ADVICE });
+  }
+
+  /** Keeps to the Go that the harness's module selects, in any folder, and lets an overlay replace its files. */
+  pinToolchain(): Toolchain {
+    const printed = this.run("env", "GOROOT", "GOMODCACHE", "GOVERSION", "GOOS", "GOARCH", "GOEXPERIMENT");
+    const [found, modules, version, ...target] = printed.split(/\r?\n/) as [string, string, string];
+    // No overlay may replace a file in the cache of modules, where Go keeps a toolchain that it has downloaded.
+    const root = found.startsWith(modules + sep) ? linkTo(found) : found;
+    const command = join(root, "bin", process.platform === "win32" ? "go.exe" : "go");
+    if (existsSync(command)) this.#command = command;
+    Object.assign(this.#env, { GOROOT: root, GOTOOLCHAIN: "local" });
+    return { root, version, target };
   }
 
   /** All that the harness imports, except the standard library, and then the harness. Downloads what is missing. */
   packages(): Package[] {
-    const list = (): string => this.run("list", "-deps", `-json=${PACKAGE_FIELDS.join()}`, ".");
+    const list = (): string =>
+      this.run("list", ...this.flags, "-deps", `-json=${PACKAGE_FIELDS.join()}`, ".");
     let printed: string;
     try {
       printed = list();
@@ -102,7 +146,36 @@ export class GoTool {
   }
 }
 
+/** The value of a flag of `go build`. One among the user's flags replaces one in GOFLAGS. */
+function valueOfFlag(name: string, flags: readonly string[], stored: string): string {
+  const given = flags.map((flag) => new RegExp(`^--?${name}=(.*)`).exec(flag)?.[1]).findLast(Boolean);
+  return given ?? new RegExp(`(?:^|\\s)(['"]?)--?${name}=(.*?)\\1(?=\\s|$)`).exec(stored)?.[2] ?? "";
+}
+
+/** A link in Muchado's cache that leads to a folder. */
+function linkTo(folder: string): string {
+  const link = join(toolCache("go-roots"), digestOf(folder, [], folder).slice(0, 16));
+  try {
+    symlinkSync(folder, link, "junction");
+  } catch (error) {
+    if (!existsSync(link)) throw error;
+  }
+  return link;
+}
+
 const realPathOf = (path: string): string => (existsSync(path) ? realpathSync(path) : path);
 
 const objectsIn = <Value>(printed: string): Value[] =>
   printed.split(/^(?=\{)/m).map((text) => JSON.parse(text));
+
+/** Writes the file that makes `go build` read these texts in place of their files, and returns its path. */
+export function writeOverlay(texts: readonly (readonly [string, string])[], folder: string): string {
+  const copies = texts.map(([file, text], i) => {
+    const copy = join(folder, `replaced-${i}`);
+    writeFileSync(copy, text);
+    return [file, copy];
+  });
+  const overlay = join(folder, "overlay.json");
+  writeFileSync(overlay, JSON.stringify({ Replace: Object.fromEntries(copies) }));
+  return overlay;
+}

@@ -1,0 +1,144 @@
+package node
+
+import (
+	"fmt"
+	"hash/fnv"
+	"runtime"
+	"time"
+	"unsafe"
+)
+
+// patchedRuntime is what the folder overlay adds to Go's runtime. It knows goroutines by numbers from 1.
+type patchedRuntime interface {
+	// Go starts a goroutine of the node, as are all that it starts in turn. They wait for RunNext.
+	Go(f func()) uint64
+	// RunNext runs one goroutine until it blocks, and is false if all are blocked.
+	RunNext() bool
+	// EndAll ends the goroutines, which must be blocked.
+	EndAll()
+	// Current is the goroutine that calls it, and Running the one that RunNext has chosen last.
+	Current() uint64
+	Running() uint64
+	Goroutines(visit func(id, parent uint64))
+	Stack(id uint64, counters []uintptr) int
+	// Channels visits those that a goroutine waits for. If it wants to send, sent points to the item.
+	Channels(id uint64, visit func(channel unsafe.Pointer, ofItemType any, sent unsafe.Pointer))
+	// OnPanic reports a panic that nothing has recovered, while its stack is still there.
+	OnPanic(report func(cause any))
+
+	SetOrder(runsNewestFirst, reversesCases, rotatesMaps bool)
+	BeginInput(seed uint64)
+
+	SetClock(nanoseconds int64)
+	OnTimers(
+		arm func(timer, channel unsafe.Pointer, nanoseconds int64, repeats bool),
+		disarm func(timer unsafe.Pointer) bool,
+		sleep func(nanoseconds int64),
+	)
+	Expire(timer unsafe.Pointer)
+	// Functions visits the names of all functions of the program.
+	Functions(visit func(name string))
+}
+
+// patched is nil unless the harness is built with the option goroutines.
+var patched patchedRuntime
+
+// world is what a node with goroutines has besides its heap.
+type world struct {
+	clock
+	calls
+	// inputs has the text of the input that each goroutine was started for, since its locals come from there.
+	inputs map[uint64]string
+}
+
+// current is the world of the one node that exists; nil without the option goroutines.
+var current *world
+
+// mostTurns ends goroutines that wake each other for ever.
+const mostTurns = 200_000
+
+// stuck is the failure of a node whose goroutines do not all block, or block too early.
+type stuck struct {
+	failure string
+	// isFinal is true if the goroutines cannot be ended.
+	isFinal bool
+}
+
+// connectRuntime prepares the process for nodes with goroutines. It calls exit if one of them panics.
+func connectRuntime(exit func(reply)) {
+	// The first collection waits for a channel, which would look as if a node's goroutine had blocked.
+	runtime.GC()
+	patched.OnPanic(func(cause any) { exit(replyToPanic(cause)) })
+	patched.OnTimers(
+		func(timer, channel unsafe.Pointer, nanoseconds int64, repeats bool) {
+			current.arm(timer, channel, time.Duration(nanoseconds), repeats)
+		},
+		func(timer unsafe.Pointer) bool { return current.disarm(timer) },
+		func(nanoseconds int64) { <-time.After(time.Duration(nanoseconds)) },
+	)
+}
+
+// beginWorld ends the previous node.
+func beginWorld(h *Host) {
+	patched.EndAll()
+	current = &world{clock: newClock(), inputs: map[uint64]string{}}
+	order, callsFail := 0, true
+	h.optionalSetting("order", &order)
+	h.optionalSetting("callsFail", &callsFail)
+	if order < 0 || order > 7 {
+		refuse("the setting order is %d, and must be from 0 to 7", order)
+	}
+	patched.SetOrder(order&1 != 0, order&2 != 0, order&4 != 0)
+	current.canFail = callsFail
+}
+
+func (h *Host) optionalSetting(name string, into any) {
+	if text, isSet := h.settings[name]; isSet {
+		decode(text, into)
+	}
+}
+
+func requireGoroutines(method string) {
+	if current == nil {
+		refuse("%s needs the option `goroutines: true` of goProgram", method)
+	}
+}
+
+// give calls a method of the node with an input, and runs its goroutines until all are blocked.
+func (w *world) give(in *input, method func()) {
+	// Random numbers that depend on earlier inputs would be state that no dump shows.
+	seed := fnv.New64a()
+	seed.Write([]byte(in.text))
+	patched.BeginInput(seed.Sum64())
+	id := w.run(method)
+	if in.Kind != "start" {
+		w.inputs[id] = in.text
+	}
+	w.review()
+}
+
+// run returns the goroutine in which it has called the method.
+func (w *world) run(method func()) uint64 {
+	hasReturned := false
+	id := patched.Go(func() {
+		defer func() { hasReturned = true }()
+		method()
+	})
+	for turn := 0; patched.RunNext(); turn++ {
+		if turn >= mostTurns && len(stackOf(patched.Running()).ofNode) > 0 || turn == 2*mostTurns {
+			panic(stuck{"the goroutines never all block: one keeps waking" + whereIs(patched.Running()), true})
+		}
+	}
+	if !hasReturned {
+		panic(stuck{"deadlock: all goroutines are blocked, and the input waits" + whereIs(id), false})
+	}
+	return id
+}
+
+func whereIs(goroutine uint64) string {
+	frames := stackOf(goroutine).ofNode
+	if len(frames) == 0 {
+		return ""
+	}
+	return fmt.Sprintf(" in %s at %s", shortName(frames[0].Function), lineOf(frames[0]))
+}

@@ -1,0 +1,52 @@
+// Takes chance out of select statements, maps and math/rand.
+
+package runtime
+
+// muchadoFairAfter is the number of cases after which the selects of an input take varying orders. A
+// fixed order could starve the case that ends a loop.
+const muchadoFairAfter = 10000
+
+func (Muchado) SetOrder(runsNewestFirst, reversesCases, rotatesMaps bool) {
+	muchado.runsNewestFirst, muchado.reversesCases = runsNewestFirst, reversesCases
+	// The lowest bits choose the first item of a map. Package maphash waits for a seed other than 0.
+	muchado.mapSeed = 1 << 40
+	if rotatesMaps {
+		muchado.mapSeed++
+	}
+}
+
+func (Muchado) BeginInput(seed uint64) {
+	muchado.random, muchado.selects = seed, 0
+}
+
+// muchadoPlaceOfCase takes the place of the random number by which select shuffles its cases.
+func muchadoPlaceOfCase(places uint32) uint32 {
+	if !muchadoIsNode() {
+		return cheaprandn(places)
+	}
+	if muchado.selects++; muchado.selects > muchadoFairAfter {
+		return uint32(muchadoNext(&muchado.random) % uint64(places))
+	}
+	// The compiler lists the receiving cases from the last to the first.
+	if muchado.reversesCases {
+		return places - 1
+	}
+	return 0
+}
+
+// MuchadoRandom is the source of math/rand.
+func MuchadoRandom() uint64 {
+	if muchadoIsNode() {
+		return muchadoNext(&muchado.random)
+	}
+	return rand()
+}
+
+// muchadoNext is SplitMix64, by Steele, Lea and Flood (2014).
+func muchadoNext(state *uint64) uint64 {
+	*state += 0x9e3779b97f4a7c15
+	z := *state
+	z = (z ^ z>>30) * 0xbf58476d1ce4e5b9
+	z = (z ^ z>>27) * 0x94d049bb133111eb
+	return z ^ z>>31
+}

@@ -1,0 +1,9 @@
+//go:build muchado_goroutines
+
+package node
+
+import "runtime"
+
+func init() {
+	patched = runtime.Muchado{}
+}
