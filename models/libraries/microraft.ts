@@ -21,6 +21,8 @@ export const options: NodeOptions = {
   request: { default: 1, simulated: 4 },
   requests: (id) => [["swap", `v${id}`]],
   object: { initial: "", apply: (held, _swap, [value]) => [value, held], key: String },
+  // Half of an even number of voters commit, since an election needs more than half.
+  quorum: (voters) => (voters === 2 ? 2 : Math.ceil(voters / 2)),
   symmetric: true,
 };
 

@@ -26,9 +26,9 @@ class Server implements Node<RaftMessage, String[]>, Transport, RaftNodeExecutor
     "io.microraft.impl.RaftNodeImpl.installSnapshotCount"
   };
 
-  // The log is an array with room for both counts.
-  static final RaftConfig CONFIG = RaftConfig.newBuilder().setCommitCountToTakeSnapshot(100)
-      .setMaxPendingLogEntryCount(100).setTransferSnapshotsFromFollowersEnabled(false).build();
+  // The log is an array with room for both counts. Below 20, it keeps just one entry that a snapshot covers.
+  static final RaftConfig CONFIG = RaftConfig.newBuilder().setCommitCountToTakeSnapshot(19)
+      .setMaxPendingLogEntryCount(40).setTransferSnapshotsFromFollowersEnabled(false).build();
 
   final Host host;
   final Scheduler scheduler;
@@ -44,7 +44,7 @@ class Server implements Node<RaftMessage, String[]>, Transport, RaftNodeExecutor
   Server(Host host, int voters, boolean startsConnected) {
     this.host = host;
     scheduler = host.scheduler("HeartbeatTask", "PreVoteTimeoutTask", "LeaderElectionTimeoutTask",
-        "LeaderBackoffResetTask", "RaftStateSummaryPublishTask");
+        "LeaderBackoffResetTask", "RaftStateSummaryPublishTask", "TransferLeadershipTask.scheduleRetry");
     Storage storage = new Storage(host);
     var builder = RaftNode.newBuilder().setGroupId("register").setConfig(CONFIG).setStateMachine(new Register())
         .setStore(storage).setTransport(this).setExecutor(this).setClock(host.clock()).setRandom(host.random());

@@ -1,0 +1,48 @@
+/** The target `microraft`: the small harness, or the one in `microraft/deployed` once a bound switches on a feature. */
+
+import { type Host, javaProgram, type NodeOptions, nodeModel } from "../../src/nodes/nodes.ts";
+import { type Bounds, feature, featureBounds, featuresAt, featureTimers } from "./features.ts";
+import { harness, options as small } from "./microraft.ts";
+
+// MicroRaft changes one member at a time, and always has a pre-vote.
+const { replaceVoters: _, ...operations } = featureTimers;
+const timers = { snapshot: "off", ...operations } as const;
+
+const { outside, reads, recovers } = featureBounds;
+const bounds = {
+  outside,
+  reads,
+  recovers,
+  startVote: feature("the pre-vote with which a node starts is not lost"),
+};
+
+const host = javaProgram({ ...harness, sources: ["deployed"], main: "DeployedServer" });
+
+export const deployed: NodeOptions = {
+  ...small,
+  host,
+  timers: { ...small.timers, ...timers },
+  bounds,
+  requests: (id, { reads }) => [["swap", `v${id}`], ...(reads === 1 ? [["read"]] : [])],
+  object: {
+    initial: "",
+    apply: (held, method, [value]) => [method === "read" ? held : value, held],
+    key: String,
+  },
+  settings: (at) => {
+    const { voters, showsMembers } = featuresAt(at);
+    return { features: { voters: voters.length, showsMembers, campaignsAtStart: at.startVote === 1 } };
+  },
+  recovery: ({ recovers }) => (recovers === 1 ? { elects: "election", keepsAlive: "heartbeat" } : undefined),
+  // A campaign that needs no timer may have set the nodes apart before the first one fires.
+  symmetric: ({ outside, startVote }) => outside === 0 && startVote === 0,
+};
+
+const hasFeature = (at: Bounds): boolean =>
+  Object.keys({ ...timers, ...bounds }).some((name) => at[name]! > 0);
+
+export default nodeModel({
+  ...deployed,
+  host: (at) => (hasFeature(at) ? host : (small.host as Host)),
+  settings: (at) => (hasFeature(at) ? deployed.settings!(at) : {}),
+});

@@ -1,0 +1,65 @@
+import io.microraft.model.groupop.UpdateRaftGroupMembersOp;
+import io.microraft.model.message.RaftMessage;
+import java.util.List;
+import java.util.logging.Level;
+import muchado.*;
+
+/** The small harness with the features of a deployment, each of which a bound switches on. */
+class DeployedServer extends Server {
+  /** As `microraft-deployed.ts` sends them. */
+  record Features(int voters, boolean showsMembers, boolean campaignsAtStart) {}
+
+  private final Features features;
+  private final Operator operator = new Operator(this);
+
+  public static void main(String[] arguments) {
+    Failures.failOnLogged(Level.SEVERE);
+    Harness.serve(host -> new DeployedServer(host, host.setting("features", Features.class)),
+        RaftMessage.class, String[].class, OMISSIONS);
+  }
+
+  DeployedServer(Host host, Features features) {
+    super(host, features.voters(), features.campaignsAtStart());
+    this.features = features;
+  }
+
+  @Override
+  public void request(int id, String[] call) {
+    if (call[0].equals("read")) Reads.begin(this, id);
+    else super.request(id, call);
+  }
+
+  @Override
+  public void timer(String name) {
+    switch (name) {
+      case "election" -> super.timer(name);
+      case "heartbeat" -> {
+        super.timer(name);
+        if (leads()) scheduler.fire("TransferLeadershipTask.scheduleRetry");
+      }
+      case "snapshot" -> raft.takeSnapshot();
+      case "checkQuorum" -> missQuorum();
+      default -> operator.act(name);
+    }
+  }
+
+  /** A leader that has heard nobody for a timeout steps down, unless it is a quorum by itself. */
+  private void missQuorum() {
+    if (!leads() || state().logReplicationQuorumSize() == 1) return;
+    idle();
+    scheduler.fire("HeartbeatTask");
+  }
+
+  @Override
+  public Observation observe() {
+    Observation seen = super.observe();
+    return features.showsMembers() ? seen.members(operator.voters(), List.of(), operator.learners()) : seen;
+  }
+
+  @Override
+  Object valueOf(Object operation) {
+    if (operation instanceof UpdateRaftGroupMembersOp change)
+      return change.getMode() + " n" + ((int) change.getEndpoint().getId() + 1);
+    return super.valueOf(operation);
+  }
+}
