@@ -4,6 +4,11 @@ import { type Host, javaProgram, type NodeOptions, nodeModel } from "../../src/n
 import { type Bounds, feature, featureBounds, featuresAt, featureTimers } from "./features.ts";
 import { harness, options as small } from "./microraft.ts";
 
+/** How the harness avoids the defects in docs/findings.md. */
+const PRECAUTIONS = { learnsTermFromPreVote: true, dropsSendsToNobody: true };
+
+export type Precaution = keyof typeof PRECAUTIONS;
+
 // MicroRaft changes one member at a time, and always has a pre-vote.
 const { replaceVoters: _, ...operations } = featureTimers;
 const timers = { snapshot: "off", ...operations } as const;
@@ -16,33 +21,43 @@ const bounds = {
   startVote: feature("the pre-vote with which a node starts is not lost"),
 };
 
-const host = javaProgram({ ...harness, sources: ["deployed"], main: "DeployedServer" });
+/** @param lacking a precaution that the harness does without */
+export function deployedOptions(lacking?: Precaution): NodeOptions & { readonly host: Host } {
+  const precautions =
+    lacking === undefined ? ["the application takes the precautions in docs/findings.md"] : [];
+  const assumptions = [...harness.assumptions, ...precautions];
+  return {
+    ...small,
+    host: javaProgram({ ...harness, sources: ["deployed"], main: "DeployedServer", assumptions }),
+    timers: { ...small.timers, ...timers },
+    bounds,
+    requests: (id, { reads }) => [["swap", `v${id}`], ...(reads === 1 ? [["read"]] : [])],
+    object: {
+      initial: "",
+      apply: (held, method, [value]) => [method === "read" ? held : value, held],
+      key: String,
+    },
+    settings: (at) => {
+      const { voters, showsMembers } = featuresAt(at);
+      return {
+        features: { voters: voters.length, showsMembers, campaignsAtStart: at.startVote === 1 },
+        precautions: { ...PRECAUTIONS, ...(lacking && { [lacking]: false }) },
+      };
+    },
+    recovery: ({ recovers }) =>
+      recovers === 1 ? { elects: "election", keepsAlive: "heartbeat" } : undefined,
+    // A campaign that needs no timer may have set the nodes apart before the first one fires.
+    symmetric: ({ outside, startVote }) => outside === 0 && startVote === 0,
+  };
+}
 
-export const deployed: NodeOptions = {
-  ...small,
-  host,
-  timers: { ...small.timers, ...timers },
-  bounds,
-  requests: (id, { reads }) => [["swap", `v${id}`], ...(reads === 1 ? [["read"]] : [])],
-  object: {
-    initial: "",
-    apply: (held, method, [value]) => [method === "read" ? held : value, held],
-    key: String,
-  },
-  settings: (at) => {
-    const { voters, showsMembers } = featuresAt(at);
-    return { features: { voters: voters.length, showsMembers, campaignsAtStart: at.startVote === 1 } };
-  },
-  recovery: ({ recovers }) => (recovers === 1 ? { elects: "election", keepsAlive: "heartbeat" } : undefined),
-  // A campaign that needs no timer may have set the nodes apart before the first one fires.
-  symmetric: ({ outside, startVote }) => outside === 0 && startVote === 0,
-};
+const deployed = deployedOptions();
 
 const hasFeature = (at: Bounds): boolean =>
   Object.keys({ ...timers, ...bounds }).some((name) => at[name]! > 0);
 
 export default nodeModel({
   ...deployed,
-  host: (at) => (hasFeature(at) ? host : (small.host as Host)),
+  host: (at) => (hasFeature(at) ? deployed.host : (small.host as Host)),
   settings: (at) => (hasFeature(at) ? deployed.settings!(at) : {}),
 });

@@ -1,6 +1,6 @@
 package muchado;
 
-import java.lang.invoke.MethodType;
+import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
@@ -71,7 +71,7 @@ final class Types {
   static Class<?> classOf(Type type) {
     if (type instanceof ParameterizedType generic) return (Class<?>) generic.getRawType();
     if (!(type instanceof Class<?> plain)) return Object.class;
-    return plain.isPrimitive() ? MethodType.methodType(plain).wrap().returnType() : plain;
+    return plain.isPrimitive() ? Array.get(Array.newInstance(plain, 1), 0).getClass() : plain;
   }
 
   /** The type of the items of one of the JDK's collections, or of the keys (0) or values (1) of its maps. */

@@ -15,7 +15,9 @@ import muchado.*;
 
 /** A register on MicroRaft. */
 class Server implements Node<RaftMessage, String[]>, Transport, RaftNodeExecutor {
-  record Endpoint(Integer getId) implements RaftEndpoint {}
+  record Endpoint(int id) implements RaftEndpoint {
+    public Object getId() { return id; }
+  }
 
   static final String[] OMISSIONS = {
     // Random numbers only lengthen timeouts. A leader's times are always fresh, and those of others stale: see idle.

@@ -1,3 +1,4 @@
+import io.microraft.RaftEndpoint;
 import io.microraft.model.groupop.UpdateRaftGroupMembersOp;
 import io.microraft.model.message.RaftMessage;
 import java.util.List;
@@ -21,6 +22,22 @@ class DeployedServer extends Server {
   DeployedServer(Host host, Features features) {
     super(host, features.voters(), features.campaignsAtStart());
     this.features = features;
+  }
+
+  @Override
+  public void receive(int from, RaftMessage message) {
+    precautions().beforeReceiving(this, message);
+    super.receive(from, message);
+  }
+
+  @Override
+  public void send(RaftEndpoint to, RaftMessage message) {
+    if (precautions().letsSend(to)) super.send(to, message);
+  }
+
+  /** No field keeps them, since the node sends before its constructor could set one. */
+  private Precautions precautions() {
+    return host.setting("precautions", Precautions.class);
   }
 
   @Override

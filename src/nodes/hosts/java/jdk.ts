@@ -45,7 +45,8 @@ export class Jdk {
       const words = ["-cp", [out, ...classPath].join(delimiter), "-sourcepath", scratch, "-d", out, ...paths];
       // A command line has room for few files.
       const list = written(scratch, "arguments", words.map((word) => JSON.stringify(word)).join("\n"));
-      this.#javac("-g", "-encoding", "UTF-8", "-Xmaxerrs", "4", `@${list}`);
+      // With equal hash codes, the JVM takes long to link each concatenation of strings in the usual way.
+      this.#javac("-g", "-XDstringConcat=inline", "-encoding", "UTF-8", "-Xmaxerrs", "4", `@${list}`);
       rmSync(scratch, { recursive: true });
     });
   }

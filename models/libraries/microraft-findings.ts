@@ -1,0 +1,20 @@
+/** Defects of MicroRaft 0.9, as docs/findings.md describes them. */
+
+import { type Finding, targetsOf } from "./findings.ts";
+import { deployedOptions, type Precaution } from "./microraft-deployed.ts";
+
+const FINDINGS: { readonly [name: string]: Finding<Precaution> } = {
+  "stuck-pre-vote": {
+    about:
+      "one node has the longer log and the other a later term, and each refuses the other's pre-vote for ever",
+    lacks: "learnsTermFromPreVote",
+    needs: { nodes: 3, election: 3, checkQuorum: 1, recovers: 1 },
+  },
+  "send-to-nobody": {
+    about: "a node that installs a snapshot after it has given up on its leader sends its answer to null",
+    lacks: "dropsSendsToNobody",
+    needs: { nodes: 3, election: 2, heartbeat: 1, snapshot: 1, checkQuorum: 1 },
+  },
+};
+
+export const findings = targetsOf(FINDINGS, deployedOptions);

@@ -1,0 +1,84 @@
+import io.microraft.model.message.*;
+import java.util.Optional;
+import java.util.logging.LogManager;
+
+/** The defects in docs/findings.md, shown on MicroRaft alone. Each test passes as long as its defect is there. */
+public class Findings {
+  public static void main(String[] arguments) throws InterruptedException {
+    LogManager.getLogManager().reset();
+    try (Cluster cluster = new Cluster()) {
+      stuckPreVote(cluster);
+      System.out.println("confirmed: stuck-pre-vote");
+    }
+    try (Cluster cluster = new Cluster()) {
+      sendToNobody(cluster);
+      System.out.println("confirmed: send-to-nobody");
+    }
+  }
+
+  static void stuckPreVote(Cluster cluster) throws InterruptedException {
+    // Node 0 wins a term, and its entry reaches nobody.
+    cluster.arrives = (message, to) -> isOfCampaign(0, message, to);
+    cluster.await("node 0 has led", () -> cluster.logOf(0).getLastLogOrSnapshotIndex() > 0);
+    cluster.arrives = (message, to) -> false;
+    cluster.await("node 0 has stepped down", () -> !cluster.knowsLeader(0));
+
+    // Node 1 campaigns again and again. Only node 2 hears it, and its votes are lost.
+    cluster.arrives = (message, to) -> isOfCampaign(1, message, to) && to != 0 && !(message instanceof VoteResponse);
+    cluster.await("node 2 is two terms ahead", () -> cluster.termOf(2) >= cluster.termOf(0) + 2);
+
+    // Node 1 is down. The others are a majority, and lose no message.
+    cluster.node(1).terminate().join();
+    cluster.arrives = (message, to) -> true;
+    int term = cluster.termOf(0);
+    cluster.sent.clear();
+    cluster.await("each has refused the other 20 times", () -> refusalsBy(0, cluster) >= 20 && refusalsBy(2, cluster) >= 20);
+    if (cluster.termOf(0) != term || cluster.knowsLeader(0) || cluster.knowsLeader(2))
+      throw new AssertionError("the cluster has moved on");
+  }
+
+  static void sendToNobody(Cluster cluster) throws InterruptedException {
+    // Nodes 0 and 1 commit an entry, and take a snapshot.
+    cluster.arrives = (message, to) -> to != 2 && (isOfCampaign(0, message, to) || !isOfElection(message));
+    cluster.await("node 0 has committed", () -> cluster.logOf(0).getCommitIndex() > 0);
+    cluster.node(0).takeSnapshot().join();
+
+    // Node 2 asks for the snapshot. Its request is delayed until the leader has stepped down, and it knows none.
+    cluster.arrives = (message, to) -> !isOfElection(message) && !(message instanceof InstallSnapshotResponse);
+    cluster.await("node 2 has asked", () -> firstRequestForChunk(cluster).isPresent());
+    cluster.arrives = (message, to) -> false;
+    cluster.await("node 0 has stepped down", () -> !cluster.knowsLeader(0));
+    cluster.await("node 2 knows no leader", () -> !cluster.knowsLeader(2));
+
+    // The former leader answers as a follower.
+    cluster.arrives = (message, to) -> hasChunk(message);
+    cluster.node(0).handle(firstRequestForChunk(cluster).orElseThrow());
+    cluster.await("a message is sent to null", () -> cluster.sent.stream().anyMatch(sent -> sent.to() == null));
+  }
+
+  static boolean isOfElection(RaftMessage message) {
+    return isAsking(message) || message instanceof PreVoteResponse || message instanceof VoteResponse;
+  }
+
+  /** Whether a message asks for a vote for the candidate, or answers it. */
+  static boolean isOfCampaign(int candidate, RaftMessage message, int to) {
+    return isOfElection(message) && candidate == (isAsking(message) ? Cluster.senderOf(message) : to);
+  }
+
+  static boolean isAsking(RaftMessage message) {
+    return message instanceof PreVoteRequest || message instanceof VoteRequest;
+  }
+
+  static boolean hasChunk(RaftMessage message) {
+    return message instanceof InstallSnapshotRequest request && request.getSnapshotChunk() != null;
+  }
+
+  static Optional<RaftMessage> firstRequestForChunk(Cluster cluster) {
+    return cluster.sent.stream().map(Cluster.Sent::message).filter(InstallSnapshotResponse.class::isInstance).findFirst();
+  }
+
+  static long refusalsBy(int node, Cluster cluster) {
+    return cluster.sent.stream().map(Cluster.Sent::message).filter(message -> Cluster.senderOf(message) == node)
+        .filter(message -> message instanceof PreVoteResponse response && !response.isGranted()).count();
+  }
+}
