@@ -64,7 +64,7 @@ func (h *Host) sendWithin(wrapped envelope, to int, body any) {
 
 // envelopeOf returns nil for a message of Send.
 func envelopeOf(message json.RawMessage) *envelope {
-	if current == nil || !bytes.Contains(message, []byte(`"$`)) {
+	if patched == nil || !bytes.Contains(message, []byte(`"$`)) {
 		return nil
 	}
 	var wrapped envelope

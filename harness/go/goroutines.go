@@ -23,6 +23,7 @@ type patchedRuntime interface {
 	Stack(id uint64, counters []uintptr) int
 	// Channels visits those that a goroutine waits for. If it wants to send, sent points to the item.
 	Channels(id uint64, visit func(channel unsafe.Pointer, ofItemType any, sent unsafe.Pointer))
+	StartStacksAt(bytes uint32)
 	// OnPanic reports a panic that nothing has recovered, while its stack is still there.
 	OnPanic(report func(cause any))
 
@@ -68,6 +69,8 @@ type stuck struct {
 func connectRuntime(exit func(reply)) {
 	// The first collection waits for a channel, which would look as if a node's goroutine had blocked.
 	runtime.GC()
+	// Goroutines live for one call, and would spend a sixth of it on growing their stacks.
+	patched.StartStacksAt(16 << 10)
 	patched.OnPanic(func(cause any) { exit(replyToPanic(cause)) })
 	patched.OnTimers(
 		func(timer, channel unsafe.Pointer, nanoseconds int64, repeats bool) {

@@ -10,6 +10,8 @@ type input struct {
 	Message, Request, Job       json.RawMessage
 	// text is its JSON.
 	text string
+	// envelope is nil unless the message belongs to a call.
+	envelope *envelope
 }
 
 // inputCache holds inputs by their JSON. Most of a call's inputs have come before.
@@ -26,7 +28,7 @@ func (cache *inputCache) read(line []byte) (inputs []*input) {
 		in := (*cache)[string(text)]
 		if in == nil {
 			in = decoded[*input](text)
-			in.text = string(text)
+			in.text, in.envelope = string(text), envelopeOf(in.Message)
 			(*cache)[in.text] = in
 		}
 		inputs = append(inputs, in)

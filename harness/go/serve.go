@@ -160,11 +160,10 @@ func (s *server[Message, Request]) boot(in *input, isLast bool) {
 
 // give decodes a message or a request anew each time, because the node may keep and change it.
 func (s *server[Message, Request]) give(in *input) {
-	wrapped := envelopeOf(in.Message)
 	switch in.Kind {
 	case "message":
-		if wrapped != nil {
-			s.receive(in.From, wrapped)
+		if in.envelope != nil {
+			s.receive(in.From, in.envelope)
 		} else {
 			s.node.Receive(in.From, decoded[Message](in.Message))
 		}
@@ -178,7 +177,7 @@ func (s *server[Message, Request]) give(in *input) {
 		if current != nil {
 			current.fail(in.Peer)
 		}
-		if wrapped == nil {
+		if in.envelope == nil {
 			s.sender().SendFailed(in.Peer, decoded[Message](in.Message))
 		}
 	default:

@@ -2,7 +2,6 @@ package node
 
 import (
 	"cmp"
-	"fmt"
 	"runtime"
 	"slices"
 	"strconv"
@@ -111,7 +110,7 @@ func (t *timer) isMadeBy(name string) bool {
 func (t *timer) name() string {
 	var names []string
 	for _, frame := range t.namingFrames() {
-		names = append(names, fmt.Sprintf("%s:%d", shortName(frame.Function), frame.Line))
+		names = append(names, shortName(frame.Function)+":"+strconv.Itoa(frame.Line))
 	}
 	return strings.Join(names, " in ")
 }

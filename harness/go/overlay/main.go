@@ -25,7 +25,8 @@ var edits = map[string][]edit{
 		begin("preprintpanics", "if muchadoIsNode() { muchado.onPanic($1.arg) }"),
 
 		redirect("selectgo", "cheaprandn", "muchadoPlaceOfCase"),
-		begin("rand", "if muchadoIsNode() { return muchado.mapSeed }"),
+		// Outside nodes too: packages make maps when they start, and the dump lists those with equal keys.
+		begin("rand", "if true { return muchadoMapSeed + muchado.firstOfMap }"),
 		// The keys of the hash functions come from here, before any package starts.
 		begin("bootstrapRand", "if true { return muchadoNext(&muchado.bootstrap) }"),
 		// A mutex changes its order once a goroutine has waited for a millisecond.

@@ -6,12 +6,13 @@ package runtime
 // fixed order could starve the case that ends a loop.
 const muchadoFairAfter = 10000
 
+// muchadoMapSeed is not 0, which package maphash would reject. Its lowest bits choose the first item of a map.
+const muchadoMapSeed = 1 << 40
+
 func (Muchado) SetOrder(runsNewestFirst, reversesCases, rotatesMaps bool) {
 	muchado.runsNewestFirst, muchado.reversesCases = runsNewestFirst, reversesCases
-	// The lowest bits choose the first item of a map. Package maphash waits for a seed other than 0.
-	muchado.mapSeed = 1 << 40
-	if rotatesMaps {
-		muchado.mapSeed++
+	if muchado.firstOfMap = 0; rotatesMaps {
+		muchado.firstOfMap = 1
 	}
 }
 
@@ -39,7 +40,7 @@ func MuchadoRandom() uint64 {
 	if muchadoIsNode() {
 		return muchadoNext(&muchado.random)
 	}
-	return rand()
+	return muchadoNext(&muchado.bootstrap)
 }
 
 // muchadoNext is SplitMix64, by Steele, Lea and Flood (2014).

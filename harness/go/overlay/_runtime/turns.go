@@ -37,7 +37,7 @@ var muchado struct {
 	running uint64
 
 	runsNewestFirst, reversesCases bool
-	mapSeed                        uint64
+	firstOfMap                     uint64
 	// selects counts the cases that have been placed within this input.
 	selects           int
 	random, bootstrap uint64
@@ -52,6 +52,10 @@ var muchado struct {
 //go:nosplit
 func muchadoIsNode() bool {
 	return getg().muchado.id != 0
+}
+
+func (Muchado) StartStacksAt(bytes uint32) {
+	debug.adaptivestackstart, startingStackSize = 0, bytes
 }
 
 func (Muchado) OnPanic(report func(cause any)) {

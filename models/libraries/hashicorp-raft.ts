@@ -1,0 +1,70 @@
+/** hashicorp/raft, unmodified, behind the harness in `hashicorp-raft/main.go`. */
+
+import { goProgram, type NodeOptions, nodeModel } from "../../src/nodes/nodes.ts";
+import { type Bounds, featureBounds, featuresAt, featureTimers } from "./features.ts";
+
+export const harness = { folder: new URL("hashicorp-raft", import.meta.url), goroutines: true };
+
+const { outside, reads, preVote, recovers } = featureBounds;
+const { checkQuorum, addLearner, addVoter, removeVoter, removeLeader } = featureTimers;
+
+/** With any of these, the goroutines that wait for a deposed leader's appends can still do something. */
+const OUTLASTING = ["heartbeat", "commit", "reads", "sendFailed", "recovers"];
+
+export const recoveryWith =
+  ({ snapshotsAtLeader }: { readonly snapshotsAtLeader: boolean }) =>
+  (at: Bounds) => {
+    const keepsAlive = [
+      "heartbeat",
+      "commit",
+      ...(snapshotsAtLeader && at.snapshot! > 0 ? ["snapshot"] : []),
+    ];
+    return at.recovers === 1 ? { elects: "election", keepsAlive } : undefined;
+  };
+
+export const options: NodeOptions = {
+  name: "hashicorp-raft",
+  about: "a register on github.com/hashicorp/raft v1.8.0; needs Go",
+  theorem: "hashicorp/raft refines the ADO, and a register on it is linearizable",
+  host: goProgram(harness),
+  timers: {
+    election: { default: 2, simulated: 5 },
+    heartbeat: "off",
+    commit: "off",
+    snapshot: "off",
+    ...{ checkQuorum, addLearner, addVoter, removeVoter, removeLeader },
+  },
+  sendFailed: "off",
+  bounds: {
+    order: {
+      default: 0,
+      min: 0,
+      max: 7,
+      isOptional: true,
+      about: "which order goroutines take within an input",
+    },
+    ...{ outside, reads, preVote, recovers },
+  },
+  settings: (at) => {
+    const { voters, showsMembers, hasPreVote } = featuresAt(at);
+    const keepsOldAppends = OUTLASTING.some((name) => at[name]! > 0);
+    return {
+      order: at.order!,
+      callsFail: at.sendFailed! > 0 || at.recovers === 1,
+      features: { voters, showsMembers, hasPreVote, keepsOldAppends },
+      precautions: {},
+    };
+  },
+  request: { default: 1, simulated: 3 },
+  requests: (id, at) => [["swap", `v${id}`], ...(at.reads === 1 ? [["read"]] : [])],
+  object: {
+    initial: "",
+    apply: (held, method, [value]) => [method === "read" ? held : value, held],
+    key: String,
+  },
+  faults: { crash: 1 },
+  recovery: recoveryWith({ snapshotsAtLeader: true }),
+  symmetric: (at) => at.outside === 0,
+};
+
+export default nodeModel(options);

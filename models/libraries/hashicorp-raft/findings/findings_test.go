@@ -1,0 +1,106 @@
+package findings
+
+import (
+	"errors"
+	"testing"
+
+	"github.com/hashicorp/raft"
+)
+
+// crashInVote lets b commit x with c, and crashes c as it votes for itself. Then a, which lacks x,
+// asks for c's vote in the same term.
+func crashInVote(t *testing.T, beforeKey string) (a, b, c *server) {
+	servers := newCluster(t, defaults, "a", "b", "c")
+	a, b, c = servers[0], servers[1], servers[2]
+	a.campaign(c)
+	a.send("vote", c) // Now a is the last candidate on c's disk.
+	a.send("vote", b)
+
+	b.campaign(a)
+	b.exchange("vote", a)
+	a.campaign(c) // Its requests for term 4 are slow.
+	b.write("x", c)
+
+	c.disk.failsAt = beforeKey
+	c.campaign(a)
+	c.stop()
+	c.disk.failsAt = ""
+	c.start()
+
+	a.exchange("vote", c)
+	return a, b, c
+}
+
+func TestTornVoteLosesAnAcknowledgedWrite(t *testing.T) {
+	a, b, c := crashInVote(t, "LastVoteCand")
+	a.write("y", c)
+	a.await("append", c)
+	a.replicate(c)
+	b.expectApplied("x")
+	a.expectApplied("y")
+	c.expectApplied("y")
+}
+
+func TestCrashBeforeOrAfterBothWritesIsHarmless(t *testing.T) {
+	for _, key := range []string{"LastVoteTerm", ""} {
+		if a, _, _ := crashInVote(t, key); a.raft.State() == raft.Leader {
+			t.Errorf("a leads after a crash before %q", key)
+		}
+	}
+}
+
+func TestLateHeartbeatVerifiesADeposedLeader(t *testing.T) {
+	servers := newCluster(t, defaults, "a", "b", "c")
+	a, b, c := servers[0], servers[1], servers[2]
+	a.lead(b)
+	a.await("heartbeat", b)
+	lateReply := a.send("heartbeat", b)
+
+	b.lead(c)
+	b.write("x", c)
+
+	verified := a.begin(a.raft.VerifyLeader)
+	if lateReply(); *verified != nil {
+		t.Errorf("VerifyLeader gives: %v", *verified)
+	}
+	a.expectApplied()
+}
+
+func TestNonvoterVerifiesADeposedLeader(t *testing.T) {
+	servers := newCluster(t, defaults, "a", "b", "c", "d")
+	a, b, c, nonvoter := servers[0], servers[1], servers[2], servers[3]
+	a.lead(b)
+
+	b.lead(c)
+	b.write("x", c)
+
+	verified := a.begin(a.raft.VerifyLeader)
+	if a.exchange("heartbeat", nonvoter); *verified != nil {
+		t.Errorf("VerifyLeader gives: %v", *verified)
+	}
+	a.expectApplied()
+}
+
+func TestCompactedFollowerRefusesAppends(t *testing.T) {
+	servers := newCluster(t, func(config *raft.Config) { config.TrailingLogs = 0 }, "a", "b", "c")
+	a, b, c := servers[0], servers[1], servers[2]
+	a.lead(c)
+	a.write("x", c)
+	a.exchange("append", b)
+	a.send("append", b)
+	if taken := b.begin(func() raft.Future { return b.raft.Snapshot() }); *taken != nil {
+		t.Fatal(*taken)
+	}
+	unanswered := a.transport.latest("append", b.id)
+	a.do(func() { a.transport.finish(unanswered, raft.RPCResponse{Error: errors.New("the reply is lost")}) })
+
+	a.write("y", c)
+	// The leader goes back to its first entry, and then repeats that append after ever longer pauses.
+	for range 8 {
+		if a.transport.latest("append", b.id) == nil {
+			a.await("append", b)
+		}
+		a.exchange("append", b)
+	}
+	b.expectApplied("x")
+}

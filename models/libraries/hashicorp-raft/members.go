@@ -1,0 +1,88 @@
+package main
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/hashicorp/raft"
+	"muchado/node"
+)
+
+// changeMembers does what an operator asks of a leader. It takes the next node that fits, counted from
+// the leader, which keeps the model symmetric.
+func (s *server) changeMembers(change string) {
+	if s.raft.State() != raft.Leader {
+		return
+	}
+	members := membersOf(s.raft.GetConfiguration().Configuration())
+	for distance := 1; distance < s.host.Nodes; distance++ {
+		other := (s.host.ID + distance) % s.host.Nodes
+		id, votes := idOf(other), slices.Contains(members.Voters, other)
+		// Each call blocks until the leader can take another change.
+		switch {
+		case change == "addLearner" && !votes && !slices.Contains(members.Learners, other):
+			go s.raft.AddNonvoter(id, raft.ServerAddress(id), 0, 0)
+		case change == "addVoter" && !votes:
+			go s.raft.AddVoter(id, raft.ServerAddress(id), 0, 0)
+		case change == "removeVoter" && votes:
+			go s.raft.RemoveServer(id, 0, 0)
+		case change == "removeLeader" && votes:
+			go s.raft.RemoveServer(idOf(s.host.ID), 0, 0)
+		default:
+			continue
+		}
+		return
+	}
+}
+
+func (s *server) Members() *node.Members {
+	if !s.features.ShowsMembers {
+		return nil
+	}
+	return membersOf(s.raft.GetConfiguration().Configuration())
+}
+
+// StoreConfiguration makes the machine a raft.ConfigurationStore, which gets the committed changes.
+func (m *machine) StoreConfiguration(index uint64, configuration raft.Configuration) {
+	if index > 1 {
+		m.record(describeMembers(configuration))
+	}
+}
+
+func membersOf(configuration raft.Configuration) *node.Members {
+	members := &node.Members{}
+	for _, one := range configuration.Servers {
+		if one.Suffrage == raft.Voter {
+			members.Voters = append(members.Voters, nodeOf(one.ID))
+		} else {
+			members.Learners = append(members.Learners, nodeOf(one.ID))
+		}
+	}
+	return members
+}
+
+// describeMembers is as "members n1 n2 (n3)", where n3 has no vote.
+func describeMembers(configuration raft.Configuration) string {
+	text := "members"
+	for _, one := range configuration.Servers {
+		if one.Suffrage == raft.Voter {
+			text += fmt.Sprintf(" %s", one.ID)
+		} else {
+			text += fmt.Sprintf(" (%s)", one.ID)
+		}
+	}
+	return text
+}
+
+func readMembers(text string) (configuration raft.Configuration) {
+	for _, word := range strings.Fields(text)[1:] {
+		id := strings.Trim(word, "()")
+		one := raft.Server{ID: raft.ServerID(id), Address: raft.ServerAddress(id)}
+		if id != word {
+			one.Suffrage = raft.Nonvoter
+		}
+		configuration.Servers = append(configuration.Servers, one)
+	}
+	return configuration
+}
