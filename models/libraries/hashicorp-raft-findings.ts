@@ -2,7 +2,7 @@
 
 import type { NodeOptions } from "../../src/nodes/nodes.ts";
 import { type Finding, targetsOf } from "./findings.ts";
-import { options, PRECAUTIONS, type Precaution } from "./hashicorp-raft.ts";
+import { options, recoveryWith } from "./hashicorp-raft.ts";
 
 /** How an application avoids them. The target `hashicorp-raft` takes only the last. */
 const PRECAUTIONS = { joinsVoteWrites: true, readsThroughLog: true, snapshotsAtLeader: true };
