@@ -107,7 +107,8 @@ export class GoTool {
       printed = list();
     } catch (error) {
       // A cache of modules that cannot be written is of use for as long as it has them all.
-      if (!isDeniedAccess(error) && !/module cache not found/.test(String(error))) throw error;
+      if (!isDeniedAccess(error) && !/module cache not found/.test(String(error)))
+        throw withoutListing(error);
       const flags = `${this.run("env", "GOFLAGS").trim()} -modcacherw`;
       const path = toolCache("go-path");
       Object.assign(this.#env, { GOPATH: path, GOMODCACHE: join(path, "pkg", "mod"), GOFLAGS: flags });
@@ -151,6 +152,10 @@ function valueOfFlag(name: string, flags: readonly string[], stored: string): st
   const given = flags.map((flag) => new RegExp(`^--?${name}=(.*)`).exec(flag)?.[1]).findLast(Boolean);
   return given ?? new RegExp(`(?:^|\\s)(['"]?)--?${name}=(.*?)\\1(?=\\s|$)`).exec(stored)?.[2] ?? "";
 }
+
+/** `go list` prints the packages that it has found before it says what is missing. */
+const withoutListing = (error: unknown): unknown =>
+  error instanceof HostError ? new HostError(error.message.replace(/\n[\s\S]*\n {2}\}(?=\n)/, "")) : error;
 
 /** A link in Muchado's cache that leads to a folder. */
 function linkTo(folder: string): string {

@@ -32,7 +32,7 @@ describe.skipIf(lacksGo)("with Go", () => {
 
   test("the package passes its own tests", () => {
     const own = fileURLToPath(new URL("../../../../../harness/go", import.meta.url));
-    expect(runTool({ command: ["go", "test", "."], folder: own })).toMatch(/^ok/);
+    expect(runTool({ command: ["go", "test", "./..."], folder: own })).toMatch(/^ok/);
   });
 
   test.for([

@@ -1,0 +1,71 @@
+import { spawnSync } from "node:child_process";
+import { describe, expect, test } from "vitest";
+import type { PinnedRun } from "../../../src/index.ts";
+import { folderAt } from "../../../src/nodes/hosts/process/toolchain.ts";
+import { type Host, type Input, nodeModel } from "../../../src/nodes/nodes.ts";
+import { lacksGo } from "../../../src/nodes/test/process/fixtures/go.ts";
+import { isLong } from "../../../src/test/fixtures/length.ts";
+import hashicorpRaft, { harness, options } from "../../libraries/hashicorp-raft.ts";
+import { findings } from "../../libraries/hashicorp-raft-findings.ts";
+import { mutants } from "../../libraries/hashicorp-raft-mutants.ts";
+import { check, outcome } from "../fixtures/check.ts";
+
+const host = options.host as Host;
+const findingOf = (name: string) => findings.find((one) => one.name === `hashicorp-raft/${name}`)!;
+const at = ({ crash = 0, ...bounds }: { readonly [name: string]: number }): PinnedRun => ({
+  bounds: { election: 1, request: 1, ...bounds },
+  faults: { crash },
+});
+
+describe.skipIf(lacksGo)("hashicorp/raft", () => {
+  test("holds with an election, a request and a crash, and gives equal replies to 10,000 repeated calls", () => {
+    const replies = new Map<readonly Input[], string>();
+    const run: Host["run"] = (inputs) => {
+      const reply = host.run(inputs);
+      replies.set([...inputs], JSON.stringify(reply));
+      return reply;
+    };
+    expect(outcome(check(nodeModel({ ...options, host: { run } }), at({ crash: 1 })))).toEqual([
+      2183, 4707, 14,
+    ]);
+    const calls = [...replies];
+    const repeated = Array.from({ length: 10_000 }, (_, i) => calls[i % calls.length]!);
+    expect(repeated.filter(([inputs, reply]) => JSON.stringify(host.run(inputs)) !== reply)).toEqual([]);
+  });
+});
+
+describe.skipIf(lacksGo || !isLong)("hashicorp/raft, at length,", () => {
+  test("has findings that are confirmed without Muchado", () => {
+    const cwd = folderAt(harness.folder);
+    expect(spawnSync("go", ["test", "./findings"], { cwd, encoding: "utf8" }).stdout).toMatch(/^ok/);
+  });
+
+  test.for([
+    ["torn-vote", /^log-match, 12 steps/],
+    ["read-late-heartbeat", /^linearizable, 19 steps/],
+    ["compacted-follower", /^recovers, 12 steps/],
+  ] as const)("is violated by %s", ([name, violation]) => {
+    expect(outcome(check(findingOf(name)))).toMatch(violation);
+  });
+
+  test.for([
+    { election: 2, request: 0, preVote: 1 },
+    { request: 2, reads: 1 },
+    { snapshot: 1, recovers: 1 },
+    { outside: 1, addVoter: 1 },
+    { removeVoter: 1, crash: 1 },
+    { sendFailed: 1, commit: 1 },
+    { order: 7, crash: 1 },
+  ])("holds with %o", (bounds) => {
+    expect(outcome(check(hashicorpRaft, at(bounds)))).toEqual(expect.any(Array));
+  });
+
+  test.for([
+    ["vote-not-stored", /^one-leader, 7 steps/],
+    ["log-written-late", /^committed-on-quorum, 6 steps/],
+    ["lost-leadership-ignored", /^linearizable, 8 steps/],
+  ] as const)("is used wrongly by %s", ([defect, caught]) => {
+    const { model, at } = mutants.find((mutant) => mutant.model.name === `hashicorp-raft/${defect}`)!;
+    expect(outcome(check(model, at))).toMatch(caught);
+  });
+});
