@@ -5,7 +5,12 @@ import { type Bounds, feature, featureBounds, featuresAt, featureTimers } from "
 import { harness, options as small } from "./microraft.ts";
 
 /** How the harness avoids the defects in docs/findings.md. */
-const PRECAUTIONS = { learnsTermFromPreVote: true, dropsSendsToNobody: true };
+const PRECAUTIONS = {
+  learnsTermFromPreVote: true,
+  dropsSendsToNobody: true,
+  addsOnlyNewNodes: true,
+  awaitsTransfer: true,
+};
 
 export type Precaution = keyof typeof PRECAUTIONS;
 

@@ -10,10 +10,20 @@ const FINDINGS: { readonly [name: string]: Finding<Precaution> } = {
     lacks: "learnsTermFromPreVote",
     needs: { nodes: 3, election: 3, checkQuorum: 1, recovers: 1 },
   },
+  "transfer-to-removed": {
+    about: "a leader that removes the node to which it is handing over takes no more writes",
+    lacks: "awaitsTransfer",
+    needs: { nodes: 2, heartbeat: 1, transfer: 1, removeVoter: 1 },
+  },
   "send-to-nobody": {
     about: "a node that installs a snapshot after it has given up on its leader sends its answer to null",
     lacks: "dropsSendsToNobody",
     needs: { nodes: 3, election: 2, heartbeat: 1, snapshot: 1, checkQuorum: 1 },
+  },
+  "added-again": {
+    about: "a node that is removed and added again applies its removal, and terminates while it is a voter",
+    lacks: "addsOnlyNewNodes",
+    needs: { nodes: 3, outside: 1, heartbeat: 1, removeVoter: 1, addVoter: 1 },
   },
 };
 

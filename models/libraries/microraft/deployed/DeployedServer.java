@@ -36,7 +36,7 @@ class DeployedServer extends Server {
   }
 
   /** No field keeps them, since the node sends before its constructor could set one. */
-  private Precautions precautions() {
+  Precautions precautions() {
     return host.setting("precautions", Precautions.class);
   }
 

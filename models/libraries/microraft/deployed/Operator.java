@@ -9,18 +9,16 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** What an operator asks of a leader. Nodes are chosen by their distance from it, which keeps the model symmetric. */
-record Operator(Server server) {
+record Operator(DeployedServer server) {
   /** Does nothing if there is no node that the operation could apply to. */
   void act(String operation) {
     if (!server.leads()) return;
-    List<Integer> voters = voters();
-    List<Integer> learners = learners();
     switch (operation) {
-      case "addLearner" -> change(ADD_LEARNER, next(node -> !voters.contains(node) && !learners.contains(node)));
-      case "addVoter" -> change(ADD_OR_PROMOTE_TO_FOLLOWER, next(node -> !voters.contains(node)));
-      case "removeVoter" -> change(REMOVE_MEMBER, next(voters::contains));
+      case "addLearner" -> change(ADD_LEARNER, next(node -> mayVoteLater(node) && !learners().contains(node)));
+      case "addVoter" -> change(ADD_OR_PROMOTE_TO_FOLLOWER, next(this::mayVoteLater));
+      case "removeVoter" -> change(REMOVE_MEMBER, next(voters()::contains));
       case "removeLeader" -> change(REMOVE_MEMBER, Optional.of(server.raft.getLocalEndpoint()));
-      case "transfer" -> next(voters::contains).ifPresent(server.raft::transferLeadership);
+      case "transfer" -> next(voters()::contains).ifPresent(server.raft::transferLeadership);
       default -> throw new IllegalArgumentException(operation);
     }
   }
@@ -33,7 +31,12 @@ record Operator(Server server) {
     return numbersOf(server.state().members()).stream().filter(node -> !voters().contains(node)).toList();
   }
 
+  private boolean mayVoteLater(int node) {
+    return !voters().contains(node) && server.precautions().letsAdd(server, new Server.Endpoint(node));
+  }
+
   private void change(MembershipChangeMode mode, Optional<RaftEndpoint> member) {
+    if (!server.precautions().letsChangeMembers(server)) return;
     long latestChange = server.raft.getCommittedMembers().getLogIndex();
     member.ifPresent(endpoint -> server.raft.changeMembership(endpoint, mode, latestChange));
   }

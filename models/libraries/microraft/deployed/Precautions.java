@@ -1,10 +1,14 @@
+import io.microraft.MembershipChangeMode;
 import io.microraft.RaftEndpoint;
 import io.microraft.impl.RaftNodeImpl;
+import io.microraft.impl.log.RaftLog;
+import io.microraft.model.groupop.UpdateRaftGroupMembersOp;
 import io.microraft.model.message.PreVoteResponse;
 import io.microraft.model.message.RaftMessage;
 
 /** How the harness avoids the defects in docs/findings.md. A target that shows one goes without its precaution. */
-record Precautions(boolean learnsTermFromPreVote, boolean dropsSendsToNobody) {
+record Precautions(
+    boolean learnsTermFromPreVote, boolean dropsSendsToNobody, boolean addsOnlyNewNodes, boolean awaitsTransfer) {
   /** MicroRaft ignores the term of a refused pre-vote. One above the term that the node has asked for is the voter's own. */
   void beforeReceiving(Server server, RaftMessage message) {
     boolean isBehind = message instanceof PreVoteResponse && message.getTerm() > server.state().term() + 1;
@@ -14,5 +18,20 @@ record Precautions(boolean learnsTermFromPreVote, boolean dropsSendsToNobody) {
   /** A node reports an installed snapshot to its leader even if it knows none. */
   boolean letsSend(RaftEndpoint to) {
     return to != null || !dropsSendsToNobody;
+  }
+
+  /** A transfer to a node that is removed meanwhile never ends, and the leader takes no writes during a transfer. */
+  boolean letsChangeMembers(Server server) {
+    return server.state().leadershipTransferState() == null || !awaitsTransfer;
+  }
+
+  /** A node that comes back applies its own removal as it catches up, and terminates. */
+  boolean letsAdd(Server server, RaftEndpoint node) {
+    if (!addsOnlyNewNodes) return true;
+    RaftLog log = server.state().log();
+    for (long index = log.lastLogOrSnapshotIndex(); log.containsLogEntry(index); index--)
+      if (log.getLogEntry(index).getOperation() instanceof UpdateRaftGroupMembersOp change
+          && change.getMode() == MembershipChangeMode.REMOVE_MEMBER && change.getEndpoint().equals(node)) return false;
+    return !server.raft.getInitialMembers().getMembers().contains(node);
   }
 }

@@ -8,6 +8,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** Three nodes of MicroRaft with its own threads and the real clock, on a network whose losses a test decides. */
@@ -20,7 +21,7 @@ class Cluster implements AutoCloseable {
   record Sent(RaftEndpoint to, RaftMessage message) {}
 
   private static final RaftConfig CONFIG = RaftConfig.newBuilder().setLeaderElectionTimeoutMillis(200)
-      .setLeaderHeartbeatPeriodSecs(1).setLeaderHeartbeatTimeoutSecs(2).setCommitCountToTakeSnapshot(10).build();
+      .setLeaderHeartbeatPeriodSecs(1).setLeaderHeartbeatTimeoutSecs(5).setCommitCountToTakeSnapshot(10).build();
   private static final long PATIENCE_MILLIS = 60_000;
 
   final List<Sent> sent = new CopyOnWriteArrayList<>();
@@ -45,6 +46,8 @@ class Cluster implements AutoCloseable {
   boolean knowsLeader(int id) { return node(id).getTerm().getLeaderEndpoint() != null; }
 
   RaftLogStats logOf(int id) { return node(id).getReport().join().getResult().getLog(); }
+
+  long countOf(Predicate<RaftMessage> isCounted) { return sent.stream().map(Sent::message).filter(isCounted).count(); }
 
   void await(String what, BooleanSupplier isSo) throws InterruptedException {
     for (long end = System.currentTimeMillis() + PATIENCE_MILLIS; !isSo.getAsBoolean(); Thread.sleep(10))

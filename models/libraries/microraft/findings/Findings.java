@@ -1,3 +1,5 @@
+import io.microraft.*;
+import io.microraft.exception.CannotReplicateException;
 import io.microraft.model.message.*;
 import java.util.Optional;
 import java.util.logging.LogManager;
@@ -6,14 +8,21 @@ import java.util.logging.LogManager;
 public class Findings {
   public static void main(String[] arguments) throws InterruptedException {
     LogManager.getLogManager().reset();
+    confirm("stuck-pre-vote", Findings::stuckPreVote);
+    confirm("transfer-to-removed", Findings::transferToRemoved);
+    confirm("added-again", Findings::addedAgain);
+    confirm("send-to-nobody", Findings::sendToNobody);
+  }
+
+  interface Test {
+    void run(Cluster cluster) throws InterruptedException;
+  }
+
+  static void confirm(String name, Test test) throws InterruptedException {
     try (Cluster cluster = new Cluster()) {
-      stuckPreVote(cluster);
-      System.out.println("confirmed: stuck-pre-vote");
+      test.run(cluster);
     }
-    try (Cluster cluster = new Cluster()) {
-      sendToNobody(cluster);
-      System.out.println("confirmed: send-to-nobody");
-    }
+    System.out.println("confirmed: " + name);
   }
 
   static void stuckPreVote(Cluster cluster) throws InterruptedException {
@@ -56,6 +65,39 @@ public class Findings {
     cluster.await("a message is sent to null", () -> cluster.sent.stream().anyMatch(sent -> sent.to() == null));
   }
 
+  static void transferToRemoved(Cluster cluster) throws InterruptedException {
+    RaftNode leader = electFirst(cluster);
+    RaftEndpoint successor = cluster.node(2).getLocalEndpoint();
+    cluster.node(2).terminate().join();
+    var transfer = leader.transferLeadership(successor);
+    leader.changeMembership(successor, MembershipChangeMode.REMOVE_MEMBER, 0).join();
+
+    // A transfer is to time out with the heartbeat timeout, after five heartbeats.
+    cluster.sent.clear();
+    cluster.await("node 1 has got 20 heartbeats", () -> cluster.countOf(AppendEntriesRequest.class::isInstance) >= 20);
+    Throwable refusal = leader.replicate("write").handle((done, thrown) -> thrown).join();
+    if (transfer.isDone() || !(refusal instanceof CannotReplicateException))
+      throw new AssertionError("the transfer has ended");
+  }
+
+  static void addedAgain(Cluster cluster) throws InterruptedException {
+    RaftNode leader = electFirst(cluster);
+    RaftEndpoint member = cluster.node(2).getLocalEndpoint();
+    long removal = leader.changeMembership(member, MembershipChangeMode.REMOVE_MEMBER, 0).join().getCommitIndex();
+    if (cluster.node(2).getStatus() == RaftNodeStatus.TERMINATED) throw new AssertionError("node 2 has left already");
+
+    leader.changeMembership(member, MembershipChangeMode.ADD_OR_PROMOTE_TO_FOLLOWER, removal).join();
+    cluster.await("node 2 has terminated", () -> cluster.node(2).getStatus() == RaftNodeStatus.TERMINATED);
+    if (!leader.getCommittedMembers().getVotingMembers().contains(member)) throw new AssertionError("node 2 is no voter");
+  }
+
+  /** From then on, only the campaigns of other nodes are lost. */
+  static RaftNode electFirst(Cluster cluster) throws InterruptedException {
+    cluster.arrives = (message, to) -> isOfCampaign(0, message, to) || !isOfElection(message);
+    cluster.await("node 0 has committed", () -> cluster.logOf(0).getCommitIndex() > 0);
+    return cluster.node(0);
+  }
+
   static boolean isOfElection(RaftMessage message) {
     return isAsking(message) || message instanceof PreVoteResponse || message instanceof VoteResponse;
   }
@@ -78,7 +120,7 @@ public class Findings {
   }
 
   static long refusalsBy(int node, Cluster cluster) {
-    return cluster.sent.stream().map(Cluster.Sent::message).filter(message -> Cluster.senderOf(message) == node)
-        .filter(message -> message instanceof PreVoteResponse response && !response.isGranted()).count();
+    return cluster.countOf(message ->
+        Cluster.senderOf(message) == node && message instanceof PreVoteResponse response && !response.isGranted());
   }
 }

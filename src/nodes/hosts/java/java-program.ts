@@ -74,7 +74,7 @@ function built(options: JavaProgramOptions): Built {
 
   const sources = sourcesOf(folder, options.sources ?? []);
   const project = projectOf(folder, options.pom, sources);
-  const files = [...sources, ...(project?.files ?? [])];
+  const files = [...sources, ...(project?.sources ?? [])];
   const texts = replacedIn(replace.length > 0 ? files.filter(isSource) : [], replace);
   const given = (options.classPath ?? []).flatMap((entry) => entriesAt(pathOf(entry, folder)));
   const [ofUser, ofMaven] = [given.map(keepEntry), project?.build(jdk, texts).map(keepEntry) ?? []];

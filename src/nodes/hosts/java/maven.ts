@@ -10,11 +10,14 @@ import type { Jdk } from "./jdk.ts";
 
 const LIST_CLASS_PATH = "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath";
 const LIST = join("target", "muchado-class-path");
+const SOURCE = /(^|[\\/])(src|\.mvn)[\\/]|(pom\.xml|\.java|\.kt|\.scala)$/;
 const ADVICE = "install Maven from https://maven.apache.org";
 
 export class MavenProject {
+  /** Its poms, code and resources. A checkpoint or a trace that a run writes into the project is none of them. */
+  readonly sources: readonly string[];
   /** All that Maven gets to see. */
-  readonly files: readonly string[];
+  readonly #files: readonly string[];
   readonly #pom: string;
   /** The outermost folder of the project. Its other modules are built from their sources, not taken from a repository. */
   readonly #root: string;
@@ -25,7 +28,8 @@ export class MavenProject {
     this.#root = rootOf(dirname(pom));
     const isLeftOut = (path: string): boolean =>
       path !== this.#root && (isForeign(path) || harness.includes(path));
-    this.files = filesBelow(this.#root, isLeftOut);
+    this.#files = filesBelow(this.#root, isLeftOut);
+    this.sources = this.#files.filter((file) => SOURCE.test(relative(this.#root, file)));
   }
 
   /**
@@ -33,9 +37,9 @@ export class MavenProject {
    * @param texts what stands in place of some files
    */
   build(jdk: Jdk, texts: ReadonlyMap<string, string>): string[] {
-    const replaced = this.files.map((file) => texts.get(file) ?? null);
+    const replaced = this.#files.map((file) => texts.get(file) ?? null);
     const settings = [this.#pom, jdk.version, process.env.MAVEN_ARGS, process.env.MAVEN_OPTS];
-    const name = `maven-${digestOf(this.#root, this.files, [replaced, settings])}.json`;
+    const name = `maven-${digestOf(this.#root, this.#files, [replaced, settings])}.json`;
     const known: string[] | undefined = JSON.parse(readCached(name)?.toString() ?? "null") ?? undefined;
     // Only Maven knows whether a snapshot has a successor.
     if (known?.every((entry) => existsSync(entry) && !entry.includes("-SNAPSHOT"))) return known;
@@ -48,7 +52,7 @@ export class MavenProject {
     const scratch = mkdtempSync(join(cacheFolder(), "maven-"));
     const copyOf = (path: string): string => join(scratch, relative(this.#root, path));
     try {
-      for (const file of this.files) {
+      for (const file of this.#files) {
         cpSync(file, copyOf(file), { dereference: true });
         if (texts.has(file)) writeFileSync(copyOf(file), texts.get(file)!);
       }

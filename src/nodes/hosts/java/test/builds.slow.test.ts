@@ -93,12 +93,13 @@ const MODULES = {
 test.skipIf(lacksMaven)(
   "Maven builds the modules that a harness needs as they are now, and elsewhere",
   () => {
-    const root = projectOf(MODULES);
+    const root = projectOf({ ...MODULES, "runs/earlier.trace": "" });
     const options = { pom: "../app/pom.xml" };
     expect(termIn(root, options)).toBe(1);
     backdate(root, "core/src/main/java/target/Library.java", library(2));
     expect(termIn(root, options)).toBe(2);
     expect(existsSync(join(root, "core/target"))).toBe(false);
+    expect(hostIn(root, options).prepare!().files).toHaveLength(Object.keys(MODULES).length);
   },
 );
 
