@@ -2,6 +2,7 @@ import { execFileSync, spawnSync } from "node:child_process";
 import { existsSync, utimesSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test, vi } from "vitest";
+import { isLong } from "../../../../test/fixtures/length.ts";
 import { START } from "../../../test/process/fixtures/inputs.ts";
 import { projectOf, writeFiles } from "../../../test/process/fixtures/project.ts";
 import { type JavaProgramOptions, javaProgram } from "../java-program.ts";
@@ -90,7 +91,8 @@ const MODULES = {
   "check/Main.java": HARNESS,
 };
 
-test.skipIf(lacksMaven)(
+// Maven first downloads its compiler.
+test.skipIf(lacksMaven || !isLong)(
   "Maven builds the modules that a harness needs as they are now, and elsewhere",
   () => {
     const root = projectOf({ ...MODULES, "runs/earlier.trace": "" });
