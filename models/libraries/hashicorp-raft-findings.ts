@@ -1,4 +1,4 @@
-/** Defects of hashicorp/raft v1.8.0, as docs/findings.md describes them. */
+/** Defects of hashicorp/raft v1.7.3, as docs/findings.md describes them. */
 
 import type { NodeOptions } from "../../src/nodes/nodes.ts";
 import { type Finding, targetsOf } from "./findings.ts";

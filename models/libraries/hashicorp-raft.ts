@@ -24,7 +24,7 @@ export const recoveryWith =
 
 export const options: NodeOptions = {
   name: "hashicorp-raft",
-  about: "a register on github.com/hashicorp/raft v1.8.0; needs Go",
+  about: "a register on github.com/hashicorp/raft v1.7.3; needs Go",
   theorem: "hashicorp/raft refines the ADO, and a register on it is linearizable",
   host: goProgram(harness),
   timers: {
