@@ -18,6 +18,7 @@ export { replaySorted } from "./ado/sorted.ts";
 export { type CheckFileOptions, type CheckOptions, check } from "./embed/check.ts";
 export type { CheckResult, Counterexample, ProofResult } from "./embed/check-result.ts";
 export { type ProveOptions, prove } from "./embed/prove.ts";
+export { type SweepOptions, sweep } from "./embed/sweep.ts";
 export { findDeadValues, NoDeadValues } from "./explore/dead/find-dead-values.ts";
 export type { DeadValues } from "./explore/dead/rules.ts";
 export {

@@ -17,7 +17,7 @@ import type { Document, documentToJson } from "../../src/verdict/document.ts";
 export interface Documents {
   /** What any command of `muchado` prints with `--json` where it has no answer */
   readonly failure: ReturnType<typeof failureDocument>;
-  /** The answer of `muchado check --json` and `muchado simulate --json`, and of each file that `--out` writes */
+  /** The answer of `muchado check`, `sweep` and `simulate` with `--json`, and of each file that `--out` writes */
   readonly check: ReturnType<typeof documentToJson>;
   /** The answer of `muchado mutants --json` */
   readonly mutants: ReturnType<typeof matrixDocument>;

@@ -40,6 +40,7 @@ type Handler = (typed: Typed, loadCatalog: LoadCatalog) => number | Promise<numb
 
 const COMMANDS: { readonly [C in Command]: () => Promise<Handler> } = {
   check: async () => (await import("./commands/check.ts")).check,
+  sweep: async () => (await import("./commands/sweep.ts")).sweep,
   prove: async () => (await import("./commands/prove.ts")).prove,
   simulate: async () => (await import("./commands/simulate.ts")).simulate,
   worker: async () => (await import("./commands/worker.ts")).worker,

@@ -3,7 +3,7 @@
 import { fileURLToPath } from "node:url";
 import type { Model } from "../model/model.ts";
 import { nearest } from "../model/stack.ts";
-import type { CheckFileOptions, CheckOptions, Proving } from "../runner/plan/request.ts";
+import type { CheckFileOptions, CheckOptions, CheckRequest } from "../runner/plan/request.ts";
 import type { Run } from "../verdict/run.ts";
 import type { CheckResult } from "./check-result.ts";
 import { isNamed, requireOptions } from "./require-options.ts";
@@ -32,10 +32,10 @@ export async function check(
   return checkResult(await runOf(model, options));
 }
 
-/** Checks or proves one model: on this thread if it is in hand, and otherwise in a child process. */
+/** Checks, proves or sweeps one model: on this thread if it is in hand, and otherwise in a child process. */
 export async function runOf(
   model: Model | URL | string,
-  { signal, ...options }: CheckFileOptions & Proving,
+  { signal, ...options }: CheckFileOptions & Omit<CheckRequest, "target">,
 ): Promise<Run> {
   if (!isNamed(model)) return (await import("../runner/check-in-hand.ts")).checkInHand(model, options);
   const { checkInChild } = await import("../runner/check-in-child.ts");

@@ -1,10 +1,10 @@
 /**
- * Validates the options of `check` and `prove` at run time. Not every caller has types, and an ignored option would change the
+ * Validates the options of `check`, `prove` and `sweep` at run time. Not every caller has types, and an ignored option would change the
  * answer.
  */
 
 import { inspect } from "node:util";
-import type { CheckFileOptions, ProveOptions } from "../runner/plan/request.ts";
+import type { CheckFileOptions, ProveOptions, SweepOptions } from "../runner/plan/request.ts";
 import { didYouMean } from "../schema/plain/suggestion.ts";
 
 type Rule = readonly [wanted: string, accepts: (value: unknown) => boolean];
@@ -21,11 +21,19 @@ const byName: Rule = [
 const text: Rule = ["a text", (value) => typeof value === "string"];
 const flag: Rule = ["true or false", (value) => typeof value === "boolean"];
 
+const isRange = (value: unknown): boolean =>
+  typeof value === "object" && value !== null
+    ? Object.entries(value).every(([end, number]) => ["min", "max"].includes(end) && whole(0)[1](number))
+    : whole(0)[1](value);
+const ranges: Rule = [
+  "a whole number or { min, max } for each name",
+  (value) => byName[1](value) && Object.values(value as object).every(isRange),
+];
+
 const COMMON = {
   bounds: byName,
   faults: byName,
   properties: ["a list of names", Array.isArray],
-  maxStates: whole(1),
   maxSeconds: ["a number above 0", (value) => typeof value === "number" && value > 0],
   workers: whole(1),
   signal: ["an AbortSignal", (value) => "aborted" in Object(value)],
@@ -33,9 +41,14 @@ const COMMON = {
 
 type Rules<Options> = { readonly [name in keyof Required<Options>]: Rule };
 
-const RULES: { readonly check: Rules<CheckFileOptions>; readonly prove: Rules<ProveOptions> } = {
-  check: { ...COMMON, reduce: text, all: flag, maxDepth: whole(0), maxBytes: whole(1) },
-  prove: { ...COMMON, solver: text, fresh: flag },
+const RULES: {
+  readonly check: Rules<CheckFileOptions>;
+  readonly prove: Rules<ProveOptions>;
+  readonly sweep: Rules<SweepOptions>;
+} = {
+  check: { ...COMMON, maxStates: whole(1), reduce: text, all: flag, maxDepth: whole(0), maxBytes: whole(1) },
+  prove: { ...COMMON, maxStates: whole(1), solver: text, fresh: flag },
+  sweep: { ...COMMON, bounds: ranges, faults: ranges, reduce: text, maxBytes: whole(1), results: text },
 };
 
 /** Whether another process searches the model. */

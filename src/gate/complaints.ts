@@ -2,7 +2,7 @@
 
 import { NO_REASON } from "../model/violation.ts";
 import { shortfallOf } from "../verdict/proof.ts";
-import { endAt } from "../verdict/run.ts";
+import { endAt, lacksAnswer } from "../verdict/run.ts";
 import type { Gate } from "./gates.ts";
 import { mutantResultOf } from "./mutants.ts";
 import type { SuiteOutcome } from "./outcome.ts";
@@ -55,7 +55,7 @@ export function complaintsOf({ runs, mutants, failures }: SuiteOutcome): Complai
         shortfallOf(proof),
         proof.counterexample?.name,
       );
-    } else if (verdict === "inconclusive") {
+    } else if (lacksAnswer(runs[i]!)) {
       add("inconclusive", endAt(limit));
     }
     if (expected === "violated") continue;

@@ -1,15 +1,18 @@
 /** The configuration of `muchado ci`: the runs, their expected results, and the reporters. */
 
 import type { ReductionText } from "../verdict/run.ts";
+import type { Ranges } from "../verdict/sweep.ts";
 
 /** The content of `muchado.config.ts`, `.js` or `.json`. It is validated against `config.schema.json`. */
 export interface Config {
   /** The JSON schema, for editors. Muchado ignores it. */
   readonly $schema?: string;
-  /** The runs to check, in order. Without `runs`, `proofs` and `logs`, the pinned suite is checked. @minItems 1 */
+  /** The runs to check, in order. Without `runs`, `proofs`, `sweeps` and `logs`, the pinned suite is checked. @minItems 1 */
   readonly runs?: readonly ConfiguredRun[];
   /** The models to prove for all sizes, after the runs. @minItems 1 */
   readonly proofs?: readonly ConfiguredProof[];
+  /** The models to sweep, after the proofs. @minItems 1 */
+  readonly sweeps?: readonly ConfiguredSweep[];
   /** Logs of real systems, each with the model that must explain it. @minItems 1 */
   readonly logs?: readonly ConfiguredLog[];
   /**
@@ -58,6 +61,17 @@ export interface ConfiguredRun {
 export interface ConfiguredProof
   extends Pick<ConfiguredRun, "target" | "bounds" | "faults" | "properties" | "expected" | "absent"> {
   readonly budget?: Pick<Budget, "seconds">;
+}
+
+/** A model to sweep, as with `muchado sweep`. It passes if nothing is violated and some bounds hold. */
+export interface ConfiguredSweep extends Pick<ConfiguredRun, "target" | "properties" | "reduce"> {
+  /** A number fixes a bound, and `{ min, max }` limits it. */
+  readonly bounds?: Ranges;
+  readonly faults?: Ranges;
+  /** The folder in which results are kept for the next sweep, relative to the configuration. */
+  readonly results?: string;
+  /** It takes five minutes unless `seconds` says otherwise. */
+  readonly budget?: Pick<Budget, "seconds" | "memory">;
 }
 
 /** A log that a model must explain, as with `muchado validate`. Its files are relative to the configuration. */

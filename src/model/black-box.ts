@@ -10,6 +10,10 @@ interface Path {
 }
 
 export interface BlackBox {
+  /** With 0, the faults that the network is known to have, but that exist only in runs that name them. */
+  readonly unnamedFaults: { readonly [fault: string]: 0 };
+  /** From now on, calls may take their outcomes from other instances on this thread. Such a search can give no verdict. */
+  shareCalls(): void;
   /** From now on, steps drop each message that its receiver ignores, unless {@link verify} has objected or every message counts. */
   dropIgnored(): void;
   /**

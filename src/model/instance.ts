@@ -171,9 +171,10 @@ export function isPlainOnly(
 }
 
 /** The same model at other bounds, which may lie beyond those of a search.  @throws as {@link instantiate} does */
-export function instanceAt(instance: Instance, bounds: Assignments): Instance {
-  const { model, budgets } = instance;
-  if (Object.entries(bounds).every(([name, value]) => instance.bounds[name] === value)) return instance;
+export function instanceAt(instance: Instance, bounds: Assignments, budgets = instance.budgets): Instance {
+  const { model } = instance;
+  const hasBounds = Object.entries(bounds).every(([name, value]) => instance.bounds[name] === value);
+  if (hasBounds && budgets === instance.budgets) return instance;
   return (isPlainOnly(model, { bounds, faults: {} }) ? instantiatePlainly : instantiate)(
     model,
     bounds,

@@ -9,6 +9,7 @@ import { entry } from "../schema/plain/entry.ts";
 import { isSame } from "../schema/plain/same.ts";
 import { RecordPlace } from "../schema/types/record.ts";
 import { Calls, type Nodes, numberIn } from "./calls/calls.ts";
+import { sharedCalls } from "./calls/shared-calls.ts";
 import { asInput, type Local } from "./calls/values.ts";
 import { variedFields } from "./calls/varied-fields.ts";
 import { HostError } from "./hosts/host.ts";
@@ -71,6 +72,14 @@ export class RunningNodes implements BlackBox {
       cluster,
       entry(this.#lists, cluster, () => new SiteSteps(cluster)),
     );
+  }
+
+  get unnamedFaults(): BlackBox["unnamedFaults"] {
+    return this.#world.network === "bags" ? { duplicate: 0 } : {};
+  }
+
+  shareCalls(): void {
+    this.calls.recall = sharedCalls(this.#nodes);
   }
 
   dropIgnored(): void {

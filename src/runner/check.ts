@@ -9,6 +9,7 @@ import { carryOut } from "./run/carry-out.ts";
 import type { Results, RunListener } from "./run/run-jobs.ts";
 import { runJobs } from "./run/run-jobs.ts";
 import type { Job } from "./run/scheduler.ts";
+import { sweep } from "./sweep/sweep.ts";
 
 /** A Redis server that shares each search among several processes. */
 export interface Queue {
@@ -35,7 +36,8 @@ async function localJobs(plans: readonly PlannedRun[], settings: CheckSettings):
   return plans.map((planned, i) => {
     const checkpoints = all[i];
     const plan = checkpoints?.planToResume(planned) ?? planned;
-    return { plan, carryOut: (resources) => carryOut(plan, { ...settings, checkpoints }, resources) };
+    const run = plan.sweep ? sweep : carryOut;
+    return { plan, carryOut: (resources) => run(plan, { ...settings, checkpoints }, resources) };
   });
 }
 

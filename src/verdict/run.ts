@@ -7,6 +7,7 @@ import type { Finding } from "../trace/document-trace.ts";
 import type { Trace } from "../trace/trace.ts";
 import { FAULT, gravest, INCONCLUSIVE, USAGE, VACUOUS, VIOLATED } from "./exit-codes.ts";
 import type { Proof } from "./proof.ts";
+import type { Sweep } from "./sweep.ts";
 
 /** State-space reductions: symmetry of interchangeable ids, symmetry of one role, dead values, and partial order. */
 export const REDUCTIONS = ["symmetry", "roles", "dead", "order"] as const;
@@ -59,15 +60,17 @@ export function findingsOf(results: readonly PropertyResult[]): Finding[] {
   );
 }
 
-/** The traces of a run, and the bounds that they are of. A counterexample to induction has bounds of its own. */
-export function tracesOf({ properties, proof, bounds, expected }: Run): {
+/** The traces of a run, and the bounds that they are of. A counterexample to induction has bounds of its own, and a sweep faults too. */
+export function tracesOf({ properties, proof, bounds, faults, expected, sweep }: Run): {
   readonly findings: readonly Finding[];
   readonly bounds: Run["bounds"];
+  readonly faults?: Run["faults"];
 } {
   const counterexample = proof?.counterexample;
   if (counterexample)
     return { findings: [{ ...counterexample, isUnexpected: true }], bounds: counterexample.bounds };
   const findings = findingsOf(properties);
+  if (sweep) return { findings, bounds, faults };
   const isUnexpected = proof !== undefined && expected === "holds";
   return { findings: isUnexpected ? findings.map((one) => ({ ...one, isUnexpected })) : findings, bounds };
 }
@@ -211,6 +214,11 @@ export interface Run {
   readonly simulation?: SimulationFigures;
   /** Present only for a proof. The figures above are then those of its search, and `holds` means proved. */
   readonly proof?: Proof;
+  /**
+   * Present only for a sweep. The other fields are then those of the check that is violated or has failed. Without one, the run
+   * is inconclusive, and `bounds` and `faults` have only the fixed values.
+   */
+  readonly sweep?: Sweep;
   /** The command that repeats the run. */
   readonly repeat: string;
 }
@@ -225,11 +233,13 @@ export function exitCodeOf(
     ...(runs.some(({ proof }) => proof?.verdict === "refused") ? [USAGE] : []),
     ...(runs.some(isViolation) ? [VIOLATED] : []),
     ...(runs.some(({ vacuous }) => vacuous.length > 0) ? [VACUOUS] : []),
-    ...(runs.some(({ verdict }) => verdict === "inconclusive") && inconclusive === "fail"
-      ? [INCONCLUSIVE]
-      : []),
+    ...(runs.some(lacksAnswer) && inconclusive === "fail" ? [INCONCLUSIVE] : []),
   ]);
 }
+
+/** A sweep never ends with "holds", so its table is its answer. */
+export const lacksAnswer = ({ verdict, sweep }: Run): boolean =>
+  verdict === "inconclusive" && !sweep?.held.length;
 
 /** The combined verdict of several runs. An expected violation counts as a pass. */
 export function verdictOf(runs: readonly Run[]): Verdict {

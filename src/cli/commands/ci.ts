@@ -13,10 +13,10 @@ import { runSuite } from "../../runner/suite/run-suite.ts";
 import { fromRoot } from "../../runner/suite/source-places.ts";
 import type { SuiteListener } from "../../runner/suite/suite-settings.ts";
 import { FAULT } from "../../verdict/exit-codes.ts";
+import { ciOptions } from "../options/ci-options.ts";
 import type { Typed } from "../options/command-line.ts";
 import { hasColor, print, terminalWidth } from "../output/streams.ts";
 import { TerminalProgress } from "../output/terminal-progress.ts";
-import { ciOptions } from "./ci-options.ts";
 
 /** @returns the exit code.  @throws UsageError */
 export async function ci(typed: Typed, loadCatalog: LoadCatalog): Promise<number> {

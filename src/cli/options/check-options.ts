@@ -23,8 +23,8 @@ export interface CheckOptions extends CheckSettings {
 const MAX_DISK_BYTES = 2 ** 50;
 const MAX_WORKERS = 256;
 
-/** @throws UsageError */
-export function checkOptions(typed: Typed): CheckOptions {
+/** @param values the bounds and faults, for a command that reads them in its own way  @throws UsageError */
+export function checkOptions(typed: Typed, values?: Pick<CheckSettings, "bounds" | "faults">): CheckOptions {
   for (const [option, needed] of NEEDS)
     if (typed.value(option) !== undefined && typed.value(needed) === undefined)
       throw new UsageError(`--${option} needs --${needed}`);
@@ -43,8 +43,8 @@ export function checkOptions(typed: Typed): CheckOptions {
   const [checkpoint, resume] = [typed.value("checkpoint"), typed.value("resume")];
   return {
     targets: typed.targets,
-    bounds: assignments(typed, "bound"),
-    faults: assignments(typed, "faults"),
+    bounds: values?.bounds ?? assignments(typed, "bound"),
+    faults: values?.faults ?? assignments(typed, "faults"),
     properties: typed.values("property"),
     reductions: reductionsNamed(typed.value("reduce") ?? "none"),
     mayReduce: typed.value("reduce") === "auto",

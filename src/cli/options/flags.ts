@@ -11,6 +11,7 @@ import {
   MEMORY_PERCENT,
   PROOF_STATES,
   STANDARD_PARTS,
+  SWEEP_SECONDS,
 } from "../../runner/plan/defaults.ts";
 import { STRATEGIES } from "../../simulate/strategy.ts";
 import { defaultLimits } from "../../validate/limits.ts";
@@ -123,6 +124,27 @@ export const commands = {
       ),
       machines: text("N", `how many processes share the states, including this one; by default ${MACHINES}`),
       ...runs,
+      ...output,
+    },
+  },
+  sweep: {
+    about: "check one choice of bounds and faults after another, cheapest first, until one is violated",
+    operand: targets("as for `check`"),
+    options: {
+      "max-seconds": text("N", "how long to sweep each target", String(SWEEP_SECONDS)),
+      bound: text("NAME=N", "fix a bound, or limit it as in nodes=3..5 or request=..2 (repeatable)"),
+      faults: text("NAME=N,…", "fix or limit how often each fault can happen (repeatable)"),
+      results: text("FOLDER", "keep the results in this folder, and go on from those that it has"),
+      reduce: text("HOW", "check with these reductions, as `check` takes them", "auto"),
+      workers: search.workers,
+      "max-memory": search["max-memory"],
+      "step-seconds": search["step-seconds"],
+      quiet: search.quiet,
+      property: runs.property,
+      out: runs.out,
+      html: runs.html,
+      "trace-format": runs["trace-format"],
+      "no-types": runs["no-types"],
       ...output,
     },
   },

@@ -6,6 +6,7 @@ import { byteCount } from "../../runner/plan/amounts.ts";
 import { MAX_SECONDS } from "../../runner/plan/defaults.ts";
 import { MIN_BYTES } from "../../runner/plan/settings.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
+import type { Ranges } from "../../verdict/sweep.ts";
 import type { Typed } from "./command-line.ts";
 
 interface Range {
@@ -66,16 +67,38 @@ export function asTyped(typed: Typed, options: readonly string[]): string[] {
 
 /** Parses the values of `--bound a=1 --bound b=2` or `--faults a=1,b=2`. */
 export function assignments(typed: Typed, option: string): Assignments {
-  const values = new Map<string, number>();
+  return namedValues(typed, option, "name=number", naturalIn);
+}
+
+/** Like {@link assignments}, but a value may also be a range: `1..3`, `..3` or `2..`. */
+export function ranges(typed: Typed, option: string): Ranges {
+  return namedValues(typed, option, "name=number or name=from..to", (text) => {
+    const [, from, to] = /^(\d{1,15})?\.\.(\d{1,15})?$/.exec(text) ?? [];
+    if ((from ?? to) === undefined) return naturalIn(text);
+    return { ...(from && { min: Number(from) }), ...(to && { max: Number(to) }) };
+  });
+}
+
+const naturalIn = (text: string): number | undefined =>
+  /^\d+$/.test(text) && Number.isSafeInteger(Number(text)) ? Number(text) : undefined;
+
+function namedValues<V>(
+  typed: Typed,
+  option: string,
+  form: string,
+  parse: (text: string) => V | undefined,
+): { [name: string]: V } {
+  const values = new Map<string, V>();
   for (const text of typed.values(option).flatMap((list) => list.split(","))) {
-    const [, name, digits] = /^([\p{L}_][\p{L}\d_-]*)=(\d+)$/u.exec(text) ?? [];
-    if (name === undefined || !Number.isSafeInteger(Number(digits))) {
+    const [, name, given = ""] = /^([\p{L}_][\p{L}\d_-]*)=(.*)$/u.exec(text) ?? [];
+    const value = parse(given);
+    if (name === undefined || value === undefined) {
       throw new UsageError(
-        `--${option}: ${JSON.stringify(text)} is not name=number, for instance --${option} ${example(option)}`,
+        `--${option}: ${JSON.stringify(text)} is not ${form}, for instance --${option} ${example(option)}`,
       );
     }
     if (values.has(name)) throw new UsageError(`--${option}: ${name} is given twice`);
-    values.set(name, Number(digits));
+    values.set(name, value);
   }
   return Object.fromEntries(values);
 }

@@ -6,7 +6,10 @@ import type { CheckRequest } from "../../runner/plan/request.ts";
 import { type LaunchOptions, launch } from "../../runner/process/launch.ts";
 import { noticeLine } from "../../runner/process/notices.ts";
 import { USAGE } from "../../verdict/exit-codes.ts";
+import type { Ranges } from "../../verdict/sweep.ts";
 import { textOfRun, textOfSummary } from "../output/print-runs.ts";
+
+type ToolContext = LaunchOptions & { readonly folder: string };
 
 export interface Tool {
   readonly name: string;
@@ -14,7 +17,7 @@ export interface Tool {
   /** A JSON Schema of the fields. */
   readonly inputSchema: object;
   /** Runs the tool on fields that match the schema. It writes its files to `folder`. */
-  call(fields: never, context: LaunchOptions & { readonly folder: string }): Promise<ToolAnswer>;
+  call(fields: never, context: ToolContext): Promise<ToolAnswer>;
 }
 
 export interface ToolAnswer {
@@ -41,13 +44,20 @@ const numbers = (description: string): object => ({
   additionalProperties: { type: "integer", minimum: 0 },
   description,
 });
-const fields = (properties: object, ...required: string[]): object => ({
+const fields = (named: object, ...required: string[]): object => ({
   type: "object",
-  properties,
+  properties: named,
   required,
   additionalProperties: false,
 });
 
+const target = text("a name from `list`, or a model file (.ts, .js, .ado), perhaps with :export or :theorem");
+const properties = { type: "array", items: { type: "string" }, description: "check these only" };
+const maxSeconds = {
+  type: "number",
+  exclusiveMinimum: 0,
+  description: `stop then; ${STANDARD_LIMITS.maxSeconds} unless given. More needs a longer timeout in the client`,
+};
 const trace = text("the file of a counterexample, as `check` names it");
 
 export const TOOLS: readonly Tool[] = [
@@ -57,27 +67,34 @@ export const TOOLS: readonly Tool[] = [
       "Checks a model of a replicated system exhaustively within its bounds: every reachable state. Answers whether its properties hold, with the figures of the search, or a shortest counterexample step by step and the file that holds it.",
     inputSchema: fields(
       {
-        target: text(
-          "a name from `list`, or a model file (.ts, .js, .ado), perhaps with :export or :theorem",
-        ),
+        target,
         bounds: numbers("bounds of the model by name, such as nodes: 3; smaller ones are quicker"),
         faults: numbers("how often each fault can happen, by name"),
-        properties: { type: "array", items: { type: "string" }, description: "check these only" },
+        properties,
         reduce: { enum: ["none", "all", "symmetry", "order", "symmetry,order"], description: "search less" },
         all: { type: "boolean", description: "go on after a violation, until every property is decided" },
-        maxSeconds: {
-          type: "number",
-          exclusiveMinimum: 0,
-          description: `stop then; ${STANDARD_LIMITS.maxSeconds} unless given. More needs a longer timeout in the client`,
-        },
+        maxSeconds,
       },
       "target",
     ),
-    call(request: CheckRequest, { folder, ...options }) {
-      const { maxSeconds = STANDARD_LIMITS.maxSeconds } = request;
-      const wholeSeconds = request.maxSeconds === undefined ? STANDARD_LIMITS.wholeSeconds : undefined;
-      return check({ ...request, maxSeconds, out: folder }, { ...options, wholeSeconds });
-    },
+    call: checkInTime,
+  },
+  {
+    name: "sweep",
+    description:
+      "Searches for a defect without being told its bounds: checks one choice of bounds and faults after another, cheapest first. Answers with a counterexample, or with the largest bounds that hold. Start here with a model that is new to you.",
+    inputSchema: fields(
+      {
+        target,
+        bounds: numbers("bounds to keep fixed; all others are varied"),
+        faults: numbers("faults to keep fixed; all others are varied"),
+        properties,
+        maxSeconds,
+      },
+      "target",
+    ),
+    call: ({ bounds = {}, faults = {}, ...request }: CheckRequest, context) =>
+      checkInTime({ ...request, sweeping: { bounds: bounds as Ranges, faults: faults as Ranges } }, context),
   },
   {
     name: "explain",
@@ -118,6 +135,12 @@ export const TOOLS: readonly Tool[] = [
     },
   },
 ];
+
+function checkInTime(request: CheckRequest, { folder, ...options }: ToolContext): Promise<ToolAnswer> {
+  const { maxSeconds = STANDARD_LIMITS.maxSeconds } = request;
+  const wholeSeconds = request.maxSeconds === undefined ? STANDARD_LIMITS.wholeSeconds : undefined;
+  return check({ ...request, maxSeconds, out: folder }, { ...options, wholeSeconds });
+}
 
 async function check(request: CheckRequest, options: ChildOptions): Promise<ToolAnswer> {
   const reply = await checkInChild(request, options);

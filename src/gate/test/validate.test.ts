@@ -47,6 +47,7 @@ const full = defineConfig({
       budget: { seconds: 5 },
     },
   ],
+  sweeps: [{ target: "a", bounds: { uses: { min: 1, max: 2 } }, faults: { crash: 1 }, results: "sweeps" }],
   certificates: "certificates",
   reporters: ["text", "junit=report.xml"],
   workers: 4,

@@ -13,6 +13,7 @@ import { type Effect, type Host, HostError, type Json, type Stored } from "../ho
 import { checkedRun } from "./checked-run.ts";
 import { explain } from "./mismatch.ts";
 import { type NumberedOutcome, outcomeOf } from "./outcome.ts";
+import type { Recall } from "./shared-calls.ts";
 import type { UnreadFields } from "./unread-fields.ts";
 import { asInput, type Delivery, type LocalType } from "./values.ts";
 
@@ -49,6 +50,8 @@ export class Calls {
   /** What JSON has lost in the calls that this thread has run, and whether any of them gave a dump. */
   readonly lost = new Set<string>();
   hasDump = false;
+  /** Gives the outcome of a call that is new to this instance. */
+  recall: Recall = (_local, _input, run) => run();
   /** The call that first led to each local state. */
   readonly #origins = new Map<number, Call>();
   /** By message, the local states that ignore it but must not drop it. */
@@ -193,7 +196,8 @@ export class Calls {
 
   #make(local: number, input: number): Call {
     const { locals, inputs, queues } = this.nodes;
-    const { next, effects } = this.#run(local, this.historyOf(local), input);
+    const run = (): NumberedOutcome => this.#run(local, this.historyOf(local), input);
+    const { next, effects } = this.recall(locals.decode(local), inputs.decode(input), run);
     for (const effect of effects)
       if (effect.kind === "job" && !queues.includes(effect.queue))
         throw new HostError(

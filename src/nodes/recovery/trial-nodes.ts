@@ -101,7 +101,8 @@ export class TrialNodes {
   }
 
   #make(node: TrialNode, input: Delivery): TrialCall {
-    const { next, effects } = this.#run(node, listOf(node.history), input);
+    const run = (): NumberedOutcome => this.#run(node, listOf(node.history), input);
+    const { next, effects } = this.#calls.recall(node.local, input, run);
     const call = {
       next: this.#intern(next, { input, before: node.history }),
       caused: effects.flatMap((one) =>

@@ -7,9 +7,9 @@ import type { ProofScope } from "../../verdict/proof.ts";
 
 /** @param given the bounds that the user has set */
 export function scopeOf(instance: Instance, properties: readonly string[], given: Assignments): ProofScope {
-  const { model, bounds, budgets, conjuncts } = instance;
+  const { bounds, budgets, conjuncts } = instance;
   const free = Object.keys(bounds).filter(
-    (name) => !Object.hasOwn(given, name) && (model.bounds[name]!.isFree ?? isSize(instance, name)),
+    (name) => !Object.hasOwn(given, name) && isFreeBound(instance, name),
   );
   const asked = propertiesNamed(instance, properties).filter(([name]) => !conjuncts.includes(name));
   const covered = asked.filter(([, { kind }]) => ["always", "step", "refines"].includes(kind));
@@ -22,6 +22,10 @@ export function scopeOf(instance: Instance, properties: readonly string[], given
     conjuncts,
   };
 }
+
+/** Whether a bound is a size of the system, and does not select a variant. */
+export const isFreeBound = (instance: Instance, name: string): boolean =>
+  instance.model.bounds[name]!.isFree ?? isSize(instance, name);
 
 /** Larger values than this far above the default are not tried. */
 const REACH = 8;

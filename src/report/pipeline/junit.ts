@@ -7,7 +7,7 @@ import type { GateFailure } from "../../gate/gates.ts";
 import { mutantResultOf, type TriedMutant, unexpectedResults } from "../../gate/mutants.ts";
 import { NO_REASON } from "../../model/violation.ts";
 import { shortfallOf } from "../../verdict/proof.ts";
-import { endAt, type PropertyResult, type Run } from "../../verdict/run.ts";
+import { endAt, lacksAnswer, type PropertyResult, type Run } from "../../verdict/run.ts";
 import { configuration, runText } from "../runs/run-text.ts";
 import { painter } from "../text/paint.ts";
 import { type Element, element, xmlDocument } from "../text/xml.ts";
@@ -87,7 +87,9 @@ function suiteOfRun(run: Run, failures: readonly GateFailure[]): Suite {
   const name = runTitle(run);
   const { bounds, faults, states, transitions, depth, workers } = run;
   const classname = classOf(run.target) + configuration(run);
-  const asked = run.properties.map((property): Case => {
+  // The properties of a sweep are undecided unless one is violated.
+  const results = run.sweep && run.verdict !== "violated" ? [] : run.properties;
+  const asked = results.map((property): Case => {
     return { name: property.name, classname, seconds: 0, end: endOf(property, run) };
   });
   const gates = [...new Set(failures.map(({ gate }) => gate))].map((gate): Case => {
@@ -99,7 +101,11 @@ function suiteOfRun(run: Run, failures: readonly GateFailure[]): Suite {
     name,
     cases: [
       {
-        name: run.proof ? "the proof is complete" : "the search was not cut short",
+        name: run.proof
+          ? "the proof is complete"
+          : run.sweep
+            ? "the sweep has an answer"
+            : "the search was not cut short",
         classname,
         seconds: run.seconds,
         end: endOfSearch(run),
@@ -126,12 +132,13 @@ function prefixed(prefix: string, values: { readonly [name: string]: number }): 
 }
 
 /** The result of the search itself. A search that stops at a counterexample passes. */
-function endOfSearch({ failure, verdict, limit, proof }: Run): End | undefined {
+function endOfSearch(run: Run): End | undefined {
+  const { failure, limit, proof } = run;
   if (failure !== null) {
     const text = failure.step === null ? failure.message : `${failure.message}\nat the step ${failure.step}`;
     return { kind: "error", type: "failure", text };
   }
-  if (verdict !== "inconclusive") return undefined;
+  if (!lacksAnswer(run)) return undefined;
   if (proof !== undefined && limit === null)
     return { kind: "failure", type: proof.verdict, text: shortfallOf(proof) };
   return { kind: "skipped", type: "inconclusive", text: `inconclusive: ${endAt(limit)}` };

@@ -11,6 +11,7 @@ import {
   endAt,
   type Limit,
   type LogFigures,
+  lacksAnswer,
   type PropertyResult,
   type Run,
   undecided,
@@ -23,6 +24,7 @@ import { wrap } from "../text/wrap.ts";
 import { sequelLines, traceLines } from "../traces/trace-text.ts";
 import { proofFigures, proofLines, scopeText } from "./proof-text.ts";
 import { reductionLines } from "./reduction-lines.ts";
+import { sweepFigures, sweepLines } from "./sweep-text.ts";
 
 export interface TextOptions {
   /** The terminal width; `undefined` disables wrapping. */
@@ -37,15 +39,24 @@ export interface TextOptions {
 /**
  * The word that heads a run's report. It refines the verdict: `failed` if an error left no verdict, `vacuous` if the run
  * holds only vacuously, `refuted` if a counterexample was expected, and `false` if all its properties are `sometimes` and
- * none has a witness. A proof has verdicts of its own.
+ * none has a witness. A sweep that ends with its table is `swept`. A proof has verdicts of its own.
  */
 type RunStatus = SearchStatus | ProofVerdict;
-type SearchStatus = "holds" | "refuted" | "vacuous" | "false" | "violated" | "inconclusive" | "failed";
+type SearchStatus =
+  | "holds"
+  | "refuted"
+  | "vacuous"
+  | "false"
+  | "violated"
+  | "swept"
+  | "inconclusive"
+  | "failed";
 
 export const STATUS_COLOURS: { readonly [S in RunStatus]: "good" | "bad" | "doubtful" } = {
   holds: "good",
   proved: "good",
   refuted: "good",
+  swept: "good",
   vacuous: "doubtful",
   false: "bad",
   violated: "bad",
@@ -77,6 +88,10 @@ export function runText(run: Run, options: TextOptions): string {
           ...fileLines(options.traceFiles?.get(run.proof.counterexample?.name ?? ""), paint),
         ]
       : statusLines(run, status as SearchStatus, options)
+    ).map((line) => `  ${line}`),
+    ...(run.sweep
+      ? sweepLines(run, run.sweep).flatMap((line) => wrap(line, (options.width ?? Infinity) - 2, 4))
+      : []
     ).map((line) => `  ${line}`),
     ...(run.warnings ?? []).map((warning) => `  warning: ${printable(warning)}`),
     ...(run.isRecalled
@@ -153,6 +168,7 @@ export function statusOf(run: Run): RunStatus {
   if (failure !== null) return "failed";
   if (isInduction(run)) return vacuous.length === 0 ? proof!.verdict : "vacuous";
   if (verdict === "violated" && expected === "violated") return "refuted";
+  if (verdict === "inconclusive" && !lacksAnswer(run)) return "swept";
   if (verdict !== "holds" || vacuous.length === 0) return verdict;
   // The missing witnesses must be the only vacuity: no action may be missing, for instance.
   const isFalse =
@@ -193,6 +209,7 @@ function figures(run: Run): string {
       `${duration(seconds)} with ${plural(workers, "worker")}`,
     ].join(", ");
   }
+  if (run.sweep && run.verdict === "inconclusive" && run.failure === null) return sweepFigures(run.sweep);
   if (log !== undefined) return logFigures(log, seconds);
   if (isInduction(run)) return proofFigures(run.proof!, seconds);
   return [
@@ -230,7 +247,10 @@ function statusLines(run: Run, status: SearchStatus, { traceFiles }: TextOptions
         `false within these bounds, for no reachable state is a witness: ${printable(theorem ?? properties.map(({ name }) => name).join(", "))}`,
         ...remarks.map(printable),
       ];
+    case "swept":
+      return [];
     case "inconclusive":
+      if (run.sweep) return [];
       if (properties.some(({ why }) => why !== null)) return unsettledLines(properties);
       return [
         `${cutBy(limit)}: nothing is violated so far, which says nothing of the rest`,

@@ -9,6 +9,7 @@ export const BLACK_BOX_RUNS = 256;
 export const DEFAULT_STEPS = 100;
 /** The states that a proof searches before it turns to the solver. */
 export const PROOF_STATES = 30_000;
+export const SWEEP_SECONDS = 300;
 export const ESTIMATE_SECONDS = 20;
 export const STANDARD_PARTS = "muchado-parts";
 

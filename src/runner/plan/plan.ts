@@ -8,6 +8,7 @@ import type { ModelReference } from "../../model/load.ts";
 import type { Model } from "../../model/model.ts";
 import { printable } from "../../report/text/printable.ts";
 import { shellWord } from "../../report/text/shell-word.ts";
+import { type Axis, assignmentsOf, type Choice } from "../../sweep/axes.ts";
 import { extensionOf } from "../files/extension.ts";
 import { withWatchdog } from "../process/command-thread.ts";
 import { deliverSignals, suspendHandlers } from "../process/interrupts.ts";
@@ -16,7 +17,8 @@ import { ProgramError, UsageError } from "../process/usage-error.ts";
 import { findTargets, pinnedSuite, provedSuite, type Target, withInvariant } from "../targets/targets.ts";
 import type { Guard, ModelOptions, Plan } from "./plan-model.ts";
 import { buildInstance, planModel, ReductionRefused } from "./plan-model.ts";
-import type { CheckSettings } from "./settings.ts";
+import type { CheckSettings, Sweeping } from "./settings.ts";
+import { axesOf, firstValues, sweepWords } from "./sweep-plan.ts";
 
 /** The command that a run is planned for. The same command repeats the run. */
 type Command = "check" | "simulate" | "prove";
@@ -27,6 +29,14 @@ export interface PlannedRun extends Plan {
   /** Where the model's author wrote it. */
   readonly origin: ModelReference;
   readonly file: string | undefined;
+  /** Set if the run is a sweep. Its instance is then only the model at its usual bounds. */
+  readonly sweep?: SweepPlan;
+}
+
+export interface SweepPlan extends Pick<Sweeping, "folder"> {
+  readonly axes: readonly Axis[];
+  /** @throws UsageError if the model refuses the choice */
+  planAt(choice: Choice): PlannedRun;
 }
 
 /** @throws UsageError for an unknown target, bound, fault or property. */
@@ -100,7 +110,7 @@ function planReduced(
 /** The settings of a run besides its target. */
 export interface RunOptions
   extends ModelOptions,
-    Partial<Pick<CheckSettings, "inconclusive" | "stepSeconds">> {
+    Partial<Pick<CheckSettings, "inconclusive" | "stepSeconds" | "sweeping">> {
   readonly limits: { readonly typed: readonly string[] };
 }
 
@@ -110,12 +120,24 @@ export function planRun(
   options: RunOptions,
   command: Command = options.proving ? "prove" : "check",
 ): PlannedRun {
+  if (options.sweeping !== undefined) return planSweep(target, options, options.sweeping);
   const simulated = command === "simulate" ? simulatedBounds(target.model) : {};
   const bounds = { ...simulated, ...options.bounds };
   const plan = planModel(target, { ...options, bounds }, guardOf(target, options.stepSeconds));
   const { reference, origin, file } = target;
   const repeat = [`muchado ${command}`, ...words(target.name, plan, options)].join(" ");
   return { ...plan, reference, origin, file, repeat };
+}
+
+/** A sweep is not told the bounds at which a mutant is known to fail. */
+function planSweep({ pinned: _, ...target }: Target, given: RunOptions, sweeping: Sweeping): PlannedRun {
+  const options = { ...given, sweeping: undefined, limits: { typed: [] } };
+  const usual = planRun(target, { ...options, ...firstValues(target.model, sweeping), reductions: [] });
+  const axes = axesOf(usual.instance, sweeping);
+  const planAt = (choice: Choice): PlannedRun =>
+    planReduced(target, { ...options, ...assignmentsOf(axes, choice) }, "check", []);
+  const repeat = ["muchado sweep", shellWord(target.name), ...sweepWords(sweeping), ...optionWords(given)];
+  return { ...usual, repeat: repeat.join(" "), sweep: { axes, planAt, folder: sweeping.folder } };
 }
 
 /** The bounds that have another default in simulations. */
@@ -157,6 +179,12 @@ function words(target: string, { instance, proof }: Omit<Plan, "repeat">, option
     shellWord(target),
     ...Object.entries(bounds).map(([name, value]) => `--bound ${name}=${value}`),
     ...(Object.keys(budgets).length > 0 ? [`--faults ${assignmentsText(budgets, ",")}`] : []),
+    ...optionWords(options),
+  ];
+}
+
+function optionWords(options: RunOptions): string[] {
+  return [
     ...[...new Set(options.properties)].map((name) => `--property ${shellWord(name)}`),
     ...(options.reductions.length > 0 ? [`--reduce ${options.reductions.join(",")}`] : []),
     ...options.limits.typed,

@@ -1,8 +1,9 @@
-/** The options of `check()`, `prove()` and the MCP server, and their translation into settings. */
+/** The options of `check()`, `prove()`, `sweep()` and the MCP server, and their translation into settings. */
 
 import { STEP_SECONDS } from "../../explore/threads/watchdog.ts";
 import type { ReductionText } from "../../verdict/run.ts";
-import { CHECKPOINT_SECONDS, MAX_SECONDS } from "./defaults.ts";
+import type { Ranges } from "../../verdict/sweep.ts";
+import { CHECKPOINT_SECONDS, MAX_SECONDS, SWEEP_SECONDS } from "./defaults.ts";
 import { reductionsNamed } from "./reductions.ts";
 import type { CheckSettings } from "./settings.ts";
 import { defaultBytes, usableWorkers } from "./settings.ts";
@@ -45,11 +46,24 @@ export interface ProveOptions<B extends string = string>
   readonly fresh?: boolean;
 }
 
+/** What to sweep. The defaults are those of `muchado sweep`. */
+export interface SweepOptions
+  extends Pick<CheckFileOptions, "properties" | "reduce" | "maxSeconds" | "maxBytes" | "workers" | "signal"> {
+  /** A number fixes a bound, and `{ min, max }` limits it. */
+  readonly bounds?: Ranges;
+  readonly faults?: Ranges;
+  /** The folder in which results are kept for the next sweep. */
+  readonly results?: string;
+}
+
 /** What turns a check into a proof. */
 export type Proving = Pick<CheckSettings, "proving" | "isFresh">;
 
 /** A check as plain data, which can be sent to another process. */
-export interface CheckRequest extends Omit<CheckFileOptions, "signal">, Proving {
+export interface CheckRequest
+  extends Omit<CheckFileOptions, "signal">,
+    Proving,
+    Pick<CheckSettings, "sweeping"> {
   readonly target: string;
   /** The folder for trace files. */
   readonly out?: string;
@@ -57,7 +71,8 @@ export interface CheckRequest extends Omit<CheckFileOptions, "signal">, Proving 
 
 /** @throws UsageError for an unknown reduction */
 export function settingsOf(request: CheckRequest): CheckSettings {
-  const { maxStates, maxDepth, maxSeconds, maxBytes, all = false, workers } = request;
+  const { maxStates, maxDepth, maxBytes, all = false, workers, sweeping } = request;
+  const { maxSeconds = sweeping && SWEEP_SECONDS } = request;
   const reduce: string = request.reduce ?? "auto";
   const given = { states: maxStates, depth: maxDepth, seconds: maxSeconds, memory: maxBytes };
   const typed = definedIn(given).map(([name, value]) => `--max-${name} ${value}`);
@@ -88,6 +103,7 @@ export function settingsOf(request: CheckRequest): CheckSettings {
     html: undefined,
     traceEncoding: "msgpack",
     checksTypes: true,
+    sweeping,
     ...(request.proving && { proving: request.proving, isFresh: request.isFresh === true }),
   };
 }

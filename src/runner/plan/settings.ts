@@ -5,6 +5,7 @@ import type { Assignments } from "../../model/assignments.ts";
 import { mostThreads } from "../../schema/plain/address-space.ts";
 import type { StrategyName } from "../../simulate/strategy.ts";
 import type { TraceEncoding } from "../../trace/trace-bytes.ts";
+import type { Ranges } from "../../verdict/sweep.ts";
 import type { DiskLimits } from "../files/disk-file.ts";
 import { remark } from "../process/notices.ts";
 import { MEMORY_PERCENT } from "./defaults.ts";
@@ -42,6 +43,15 @@ export interface CheckSettings extends CheckpointSettings {
   readonly proving?: { readonly solver?: string | undefined } | undefined;
   /** Whether a proof asks the solver again what it has answered before. */
   readonly isFresh?: boolean;
+  /** Set for `muchado sweep`. Its ranges take the place of `bounds` and `faults`. */
+  readonly sweeping?: Sweeping | undefined;
+}
+
+export interface Sweeping {
+  readonly bounds: Ranges;
+  readonly faults: Ranges;
+  /** Where results are kept for the next sweep. */
+  readonly folder?: string | undefined;
 }
 
 export interface CheckLimits {

@@ -41,10 +41,10 @@ export class ResultFiles {
     const origin = { tool: document.tool, target, repeat, ...(simulation && { seed: simulation.seed }) };
     const grace = withGrace(interrupt);
     const files: [string, string][] = [];
-    const { findings, bounds } = tracesOf(run);
+    const { findings, bounds, faults } = tracesOf(run);
     for (const finding of findings) {
       const trace = await unlessInterrupted(
-        documenting(instanceAt(instance, bounds), finding, origin),
+        documenting(instanceAt(instance, bounds, faults), finding, origin),
         grace,
       );
       if (trace === undefined) {

@@ -29,6 +29,11 @@ export async function recall(
 ): Promise<readonly Recalled[]> {
   const all: Recalled[] = [];
   for (const { plan, demands, certifiedAs } of runs) {
+    // A sweep never holds, so it has no certificate.
+    if (plan.sweep !== undefined) {
+      all.push({ digest: undefined });
+      continue;
+    }
     const kept = certificates?.of(certifiedRunOf(plan, certifiedAs));
     const digest = await digestOf(plan, signal, isCertifying ? undefined : kept);
     const isDue = isFresh || isMerging || plan.proof !== undefined || !canBeSealed(demands);

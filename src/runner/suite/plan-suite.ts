@@ -1,14 +1,21 @@
-/** Plans the runs, proofs, logs and mutants of a configuration. All are built and validated before the first search starts. */
+/** Plans the runs, proofs, sweeps, logs and mutants of a configuration. All are built and validated before the first search starts. */
 
-import { posix } from "node:path";
-import type { Budget, ConfiguredMutant, ConfiguredProof, ConfiguredRun } from "../../gate/config.ts";
+import { posix, resolve } from "node:path";
+import type {
+  Budget,
+  ConfiguredMutant,
+  ConfiguredProof,
+  ConfiguredRun,
+  ConfiguredSweep,
+} from "../../gate/config.ts";
 import type { GateRequirements } from "../../gate/gates.ts";
 import type { CatalogEntry, LoadCatalog, PinnedRun } from "../../model/catalog.ts";
 import { propertiesNamed } from "../../model/instance.ts";
 import { witnessesOf } from "../../model/property.ts";
+import { nearest } from "../../model/stack.ts";
 import { didYouMean } from "../../schema/plain/suggestion.ts";
 import { type PlannedLog, planConfiguredLogs } from "../logs/planned-logs.ts";
-import { PROOF_STATES } from "../plan/defaults.ts";
+import { PROOF_STATES, SWEEP_SECONDS } from "../plan/defaults.ts";
 import { type PlannedRun, planRun, type RunOptions } from "../plan/plan.ts";
 import { chosenMutants, type PlannedMutant, planMutantRuns } from "../plan/planned-mutants.ts";
 import { reductionsNamed } from "../plan/reductions.ts";
@@ -37,7 +44,7 @@ export interface SuiteMutant extends PlannedMutant {
 }
 
 export interface Suite {
-  /** Searches, and then proofs. */
+  /** Searches, and then proofs and sweeps. */
   readonly runs: readonly SuiteRun[];
   readonly mutants: readonly SuiteMutant[];
   /** They are read on the main thread, after all runs. */
@@ -60,12 +67,14 @@ export async function planSuite(file: ConfigFile, loadCatalog: LoadCatalog): Pro
   }
   for (const [i, proof] of (config.proofs ?? []).entries())
     runs.push(...(await locating(place(["proofs", i]), () => planProof(proof, file, loadCatalog))));
+  for (const [i, sweep] of (config.sweeps ?? []).entries())
+    runs.push(...(await locating(place(["sweeps", i]), () => planSweep(sweep, file, loadCatalog))));
   const logs: PlannedLog[] = [];
   for (const [i, log] of (config.logs ?? []).entries()) {
     const surroundings = { folder: file.folder, loadCatalog, runBudget: config.runBudget ?? {} };
     logs.push(...(await locating(place(["logs", i]), () => planConfiguredLogs(log, surroundings))));
   }
-  if ((config.runs ?? config.proofs ?? config.logs) === undefined) {
+  if ((config.runs ?? config.proofs ?? config.sweeps ?? config.logs) === undefined) {
     for (const target of await pinnedSuite(loadCatalog)) {
       if (target.pinned?.isOnlyChecked) continue;
       const demands: GateRequirements = { ...(config.coverage !== undefined && { floor: config.coverage }) };
@@ -136,6 +145,21 @@ async function planProof(
       budget: plan.instance.model.expected === "violated" ? budget : { ...budget, states: PROOF_STATES },
       certifiedAs: certifiedName(name, target, targets),
     };
+  });
+}
+
+async function planSweep(
+  { target: name, bounds = {}, faults = {}, results, budget: own, ...configured }: ConfiguredSweep,
+  { folder }: ConfigFile,
+  loadCatalog: LoadCatalog,
+): Promise<SuiteRun[]> {
+  const targets = await findTargets(name, loadCatalog, { folder });
+  const budget: Budget = { seconds: SWEEP_SECONDS, ...own };
+  bytesOf(budget.memory);
+  const sweeping = { bounds, faults, folder: results && nearest(resolve(folder, results)) };
+  return targets.map((target) => {
+    const plan = planRun(target, { ...optionsOf(configured, budget), sweeping });
+    return { plan, demands: {}, budget, certifiedAs: certifiedName(name, target, targets) };
   });
 }
 

@@ -62,7 +62,7 @@ export async function mergeParts(
 function digestsOf(suite: Suite, { isOld = false } = {}): Promise<string[]> {
   return Promise.all(
     runsIn(suite).map(async ({ plan, budget }) => {
-      const { origin, instance, properties, reductions, proof } = plan;
+      const { origin, instance, properties, reductions, proof, sweep } = plan;
       const { bounds, budgets, model } = instance;
       const { version, digest } = isOld
         ? await oldFormatsOf(plan).partKey()
@@ -75,6 +75,7 @@ function digestsOf(suite: Suite, { isOld = false } = {}): Promise<string[]> {
         reductions,
         budget,
         ...(proof ? [proof.scope] : []),
+        ...(sweep ? [sweep.axes] : []),
       ];
       return sha256(JSON.stringify([digest, model.expected ?? "holds", search]));
     }),

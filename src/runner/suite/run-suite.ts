@@ -145,14 +145,14 @@ function hasOtherFigures({ failures, certificate }: Gated, { certificates }: Sui
 
 /** The source positions of a run's model and its counterexamples, for reports. */
 async function sourceOf(plan: PlannedRun, run: Run, signal: AbortSignal): Promise<RunSource> {
-  const { findings, bounds } = tracesOf(run);
+  const { findings, bounds, faults } = tracesOf(run);
   const violations = findings.filter(({ verdict }) => verdict === "violated");
   const origin = { tool: readTool(), target: run.target, repeat: run.repeat };
   const patience = withGrace(signal);
   const traces: TraceDocument[] = [];
   for (const finding of violations) {
     const trace = await unlessInterrupted(
-      documenting(instanceAt(plan.instance, bounds), finding, origin),
+      documenting(instanceAt(plan.instance, bounds, faults), finding, origin),
       patience,
     );
     if (trace !== undefined) traces.push(trace);

@@ -7,6 +7,7 @@ import { callSeconds } from "../process/call-limit.ts";
 import { carryOut, notBegun } from "../run/carry-out.ts";
 import type { ProgressDisplay } from "../run/progress.ts";
 import { type Job, schedule } from "../run/scheduler.ts";
+import { sweep } from "../sweep/sweep.ts";
 import { BudgetTracker } from "./budget.ts";
 
 export interface BudgetedRun {
@@ -38,7 +39,7 @@ export async function* runWithinBudget(
         const { exhausted } = tracker;
         if (exhausted !== undefined) return notBegun(plan, exhausted, workers);
         const options = { workers, isFresh, limits: tracker.limits(budget), stepSeconds: callSeconds() };
-        const run = await carryOut(plan, options, resources);
+        const run = await (plan.sweep ? sweep : carryOut)(plan, options, resources);
         tracker.add(run);
         return run;
       },

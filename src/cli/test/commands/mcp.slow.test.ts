@@ -15,6 +15,7 @@ test("an assistant checks a model, looks at a state of its counterexample, and i
   const { ask, call, close } = await connect(cwd);
   expect((await ask("tools/list", {})).tools.map(({ name }) => name)).toEqual([
     "check",
+    "sweep",
     "explain",
     "state",
     "list",

@@ -9,9 +9,9 @@ import { CertificateFolder } from "../../runner/suite/certificate-folder.ts";
 import { type ConfigFile, readConfig } from "../../runner/suite/config-file.ts";
 import { type Shard, shardOf } from "../../runner/suite/suite-parts.ts";
 import type { SuiteSettings } from "../../runner/suite/suite-settings.ts";
-import { workersOf } from "../options/check-options.ts";
-import type { Typed } from "../options/command-line.ts";
 import { type Asked, Reporters } from "../output/reporters.ts";
+import { workersOf } from "./check-options.ts";
+import type { Typed } from "./command-line.ts";
 
 export interface CiOptions extends SuiteSettings {
   readonly reporters: Reporters;

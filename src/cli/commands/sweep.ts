@@ -1,0 +1,22 @@
+/** `muchado sweep`: has the runner check one choice of bounds after another, and prints the violation or what holds. */
+
+import type { LoadCatalog } from "../../model/catalog.ts";
+import { checkTargets } from "../../runner/check.ts";
+import { UsageError } from "../../runner/process/usage-error.ts";
+import { checkOptions } from "../options/check-options.ts";
+import type { Typed } from "../options/command-line.ts";
+import { ranges } from "../options/option-values.ts";
+import { printRuns } from "../output/print-runs.ts";
+
+/** @returns the exit code.  @throws UsageError */
+export function sweep(typed: Typed, loadCatalog: LoadCatalog): Promise<number> {
+  if (typed.targets.length === 0)
+    throw new UsageError("sweep needs a target, as `check` takes them: try `muchado sweep paxos`");
+  const sweeping = {
+    bounds: ranges(typed, "bound"),
+    faults: ranges(typed, "faults"),
+    folder: typed.value("results"),
+  };
+  const options = { ...checkOptions(typed, { bounds: {}, faults: {} }), sweeping, isSequential: true };
+  return printRuns(options, (listener) => checkTargets(options, loadCatalog, listener));
+}

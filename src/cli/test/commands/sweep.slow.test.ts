@@ -1,0 +1,119 @@
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { describe, expect, test } from "vitest";
+import { sweep } from "../../../index.ts";
+import type { Run } from "../../../verdict/run.ts";
+import { muchado, project } from "../fixtures/command.ts";
+
+/** A counter whose property is `test`. The default bounds reach the count 1, without a reset. */
+const counter = (test: string): string => `
+import { model, range, system } from "muchado";
+
+export default model({
+  name: "counter",
+  about: "a counter that a fault resets",
+  bounds: {
+    top: { default: 1, min: 0, max: 4, about: "the highest count" },
+    twice: { default: 0, min: 0, max: 1, about: "1 if a reset counts twice" },
+  },
+  system: ({ top, twice }) =>
+    system({ count: range(0, top), resets: range(0, 600) }, ({ action, always, fault }) => ({
+      actions: { count: action({}, (s) => { if (s.count === top) return false; s.count++; }) },
+      faults: { reset: fault({}, (s) => { s.count = 0; s.resets += 1 + twice; }, { budget: 0 }) },
+      properties: { fine: always((s) => ${test}) },
+    })),
+});
+`;
+
+const DEEP = "s.count < 3 || s.resets === 0";
+
+async function swept(cwd: string, ...words: string[]): Promise<Run & { exitCode: number }> {
+  const { stdout, exitCode } = await muchado(["sweep", "m.js", "--json", ...words], { cwd });
+  return { ...JSON.parse(stdout).runs[0], exitCode };
+}
+
+const rowsOf = ({ sweep }: Run) => sweep!.held.map(({ bounds, faults }) => ({ ...bounds, ...faults }));
+
+describe.concurrent("muchado sweep", () => {
+  test("finds a defect beyond the default bounds, and its command and trace repeat it", async () => {
+    const cwd = project({ "m.js": counter(DEEP) });
+    const run = await swept(cwd, "--out", "out");
+    expect([run.exitCode, run.verdict]).toEqual([1, "violated"]);
+    expect((await muchado(run.repeat.split(" ").slice(1), { cwd })).stdout).toMatch(/^violated/);
+    const trace = readdirSync(join(cwd, "out")).find((name) => !name.endsWith(".json"))!;
+    expect((await muchado(["replay", join("out", trace)], { cwd })).exitCode).toBe(1);
+  });
+
+  test("ends with the largest bounds of each variant, and never says that the model holds", async () => {
+    const cwd = project({ "m.js": counter(DEEP) });
+    const words = ["sweep", "m.js", "--bound", "top=..2", "--faults", "reset=0..1"];
+    const { stdout, exitCode } = await muchado(words, { cwd });
+    expect(exitCode).toBe(0);
+    expect(stdout).toMatch(/^swept m.js: \d+ choices of bounds searched/);
+    expect(stdout.match(/\d+ states .*/g)?.sort()).toEqual([
+      "6 states  top=2, twice=0; reset=1",
+      "6 states  top=2, twice=1; reset=1",
+    ]);
+    expect(stdout).toContain(`repeat: muchado ${words.join(" ")}`);
+  });
+
+  test("does not count a vacuous choice", async () => {
+    const run = await swept(project({ "m.js": counter("true") }), "--bound", "top=0", "--faults", "reset=0");
+    expect([run.exitCode, run.verdict, rowsOf(run)]).toEqual([2, "inconclusive", []]);
+  });
+
+  test("reports a model that fails at larger bounds", async () => {
+    const cwd = project({ "m.js": counter("s.count < 3 || s.missing.field") });
+    const run = await swept(cwd, "--bound", "twice=0", "--faults", "reset=0");
+    expect([run.exitCode, run.bounds.top, rowsOf(run)]).toEqual([70, 3, [{ top: 2, twice: 0, reset: 0 }]]);
+  });
+
+  test("goes on from kept results, unless the model has changed", async () => {
+    const cwd = project({ "m.js": counter("true") });
+    const words = ["--results", "kept", "--faults", "reset=..1"];
+    const first = await swept(cwd, ...words);
+    const kept = (): string => readFileSync(join(cwd, "kept", "m.js.sweep.jsonl"), "utf8");
+    const keys = (): number => new Set(kept().match(/^\["\w+"/gm)).size;
+    expect(keys()).toBe(first.sweep!.searched);
+    const again = await swept(cwd, ...words);
+    // Equal times show that no check was repeated.
+    expect(new Set(again.sweep!.held)).toEqual(new Set(first.sweep!.held));
+    writeFileSync(join(cwd, "m.js"), counter(DEEP));
+    expect((await swept(cwd, ...words)).verdict).toBe("violated");
+  });
+
+  test.for([
+    [["m.js", "--bound", "top=3..2"], "top=3..2 leaves no value"],
+    [["m.js", "--bound", "top=.."], "is not name=number or name=from..to"],
+    [["m.js", "--bound", "tops=..2"], 'has no bound "tops"'],
+    [["m.js", "--bound", "top=7.."], "top=7 is not an integer in 0..4"],
+    [[], "sweep needs a target"],
+  ] as const)("refuses %j", async ([words, message]) => {
+    const { exitCode, stderr } = await muchado(["sweep", ...words], {
+      cwd: project({ "m.js": counter("true") }),
+    });
+    expect([exitCode, stderr]).toEqual([64, expect.stringContaining(message)]);
+  });
+
+  test("is an entry of ci, also in shards", async () => {
+    const sweeps = [2, 3].map((max) => ({ target: "m.js", bounds: { top: { max } }, faults: { reset: 1 } }));
+    const cwd = project({ "m.js": counter(DEEP), "muchado.config.json": JSON.stringify({ sweeps }) });
+    expect((await muchado(["ci", "--shard", "1/2"], { cwd })).exitCode).toBe(0);
+    expect((await muchado(["ci", "--shard", "2/2"], { cwd })).exitCode).toBe(1);
+    const { stdout, exitCode } = await muchado(["ci", "--merge", "muchado-parts"], { cwd });
+    expect([exitCode, stdout.match(/^(swept|violated) /gm)]).toEqual([1, ["swept ", "violated "]]);
+  });
+
+  test("is a function for test runners", async () => {
+    const model = pathToFileURL(join(project({ "m.js": counter(DEEP) }), "m.js"));
+    expect((await sweep(model, { bounds: { twice: 0 } })).counterexample?.name).toBe("fine");
+    await expect(sweep(model, { bounds: { top: { to: 2 } as never } })).rejects.toThrow("{ min, max }");
+  });
+
+  test("finds the feature that the defect of a library needs", async () => {
+    const words = ["sweep", "raft-js/learner-counts", "--bound", "nodes=2,election=..1,request=..1", "--json"];
+    const [run] = JSON.parse((await muchado(words, { cwd: project({}) })).stdout).runs as Run[];
+    expect([run!.verdict, run!.bounds.outside]).toEqual(["violated", 1]);
+  });
+});

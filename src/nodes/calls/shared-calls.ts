@@ -1,0 +1,36 @@
+/** Outcomes that the instances of one thread share, so that a search at other bounds need not repeat the calls of earlier ones. */
+
+import { entry } from "../../schema/plain/entry.ts";
+import type { Host, Json } from "../hosts/host.ts";
+import type { NumberedOutcome } from "./outcome.ts";
+import { asInput, type Delivery, type Local } from "./values.ts";
+
+/** When a thread has so many outcomes, it drops them all. */
+const MAX_OUTCOMES = 2 ** 18;
+
+/** By host, then by the number of nodes and their settings, then by local state and input. */
+const outcomes = new Map<Host, Map<string, Map<string, NumberedOutcome>>>();
+let size = 0;
+
+/** Returns a known outcome of a call, or else runs it. */
+export type Recall = (local: Local, input: Delivery, run: () => NumberedOutcome) => NumberedOutcome;
+
+export function sharedCalls(nodes: {
+  readonly host: Host;
+  readonly count: number;
+  readonly settings: Json;
+}): Recall {
+  const setup = JSON.stringify([nodes.count, nodes.settings]);
+  return (local, input, run) => {
+    if (size > MAX_OUTCOMES) {
+      outcomes.clear();
+      size = 0;
+    }
+    const ofHost = entry(outcomes, nodes.host, () => new Map());
+    const known = entry(ofHost, setup, () => new Map<string, NumberedOutcome>());
+    return entry(known, JSON.stringify([local._host, asInput(input)]), () => {
+      size++;
+      return run();
+    });
+  };
+}

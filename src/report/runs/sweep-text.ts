@@ -1,0 +1,52 @@
+/** Formats what a sweep has checked: a table with a row for each of the largest choices that hold. */
+
+import type { Assignments } from "../../model/assignments.ts";
+import { assignmentsText } from "../../model/assignments.ts";
+import type { Run } from "../../verdict/run.ts";
+import type { HeldChoice, Sweep } from "../../verdict/sweep.ts";
+import { count, duration, plural } from "../text/figures.ts";
+import { printable } from "../text/printable.ts";
+
+const MAX_ROWS = 12;
+
+export const sweepFigures = ({ searched, seconds }: Sweep): string =>
+  `${plural(searched, "choice")} of bounds searched, ${duration(seconds)}`;
+
+/** The lines below the head of a sweep's report. */
+export function sweepLines({ verdict, failure, limit }: Run, sweep: Sweep): string[] {
+  const { held } = sweep;
+  if (verdict === "violated") return [`found by a sweep: ${sweepFigures(sweep)}`];
+  const end =
+    limit === "interrupted" ? "interrupted" : limit === null ? "no choice is left" : "the time is up";
+  const lead =
+    failure === null ? `${end}, and nothing is violated so far` : "at smaller bounds, nothing is violated";
+  if (held.length === 0)
+    return failure === null ? [`${end}, and no check was complete without being vacuous`] : [];
+  const more = held.length - MAX_ROWS;
+  return [
+    `${lead}; the largest bounds that hold:`,
+    ...tableLines(held.slice(0, MAX_ROWS)),
+    ...(more > 0 ? [`  and ${count(more)} more, which --json lists`] : []),
+    "this says nothing of other bounds",
+  ];
+}
+
+/** Names that are 0 in all rows stand once, below the table. */
+function tableLines(held: readonly HeldChoice[]): string[] {
+  const isUsed = (which: "bounds" | "faults", name: string): boolean => held.some((row) => row[which][name]);
+  const textOf = (row: HeldChoice, which: "bounds" | "faults"): string => {
+    const used: Assignments = Object.fromEntries(
+      Object.entries(row[which]).filter(([name]) => isUsed(which, name)),
+    );
+    return assignmentsText(used);
+  };
+  const unused = (["bounds", "faults"] as const).flatMap((which) =>
+    Object.keys(held[0]![which]).filter((name) => !isUsed(which, name)),
+  );
+  const width = count(held[0]!.states).length;
+  const rows = held.map((row) => {
+    const values = [textOf(row, "bounds"), textOf(row, "faults")].filter((text) => text !== "");
+    return `  ${count(row.states).padStart(width)} states  ${printable(values.join("; "))}`;
+  });
+  return unused.length === 0 ? rows : [...rows, `  0 in these rows: ${printable(unused.join(", "))}`];
+}

@@ -1,0 +1,87 @@
+/** Plans a sweep: finds the axes of a model, within the ranges that the user has set. */
+
+import type { Assignments } from "../../model/assignments.ts";
+import { blackBoxOf } from "../../model/black-box.ts";
+import { MAX_BUDGET } from "../../model/chosen-bounds.ts";
+import type { Instance } from "../../model/instance.ts";
+import type { Model } from "../../model/model.ts";
+import { isFreeBound } from "../../prove/stages/scope.ts";
+import { shellWord } from "../../report/text/shell-word.ts";
+import { type Axis, assignmentsOf } from "../../sweep/axes.ts";
+import type { Range, Ranges } from "../../verdict/sweep.ts";
+import { UsageError } from "../process/usage-error.ts";
+import type { Sweeping } from "./settings.ts";
+
+type Values = { readonly bounds: Assignments; readonly faults: Assignments };
+
+const limitsOf = (range: Range = {}): Exclude<Range, number> =>
+  typeof range === "number" ? { min: range, max: range } : range;
+
+/** The values at which the model is built to find its axes: within each range the nearest to the default.  @throws UsageError */
+export function firstValues({ bounds }: Model, sweeping: Sweeping): Values {
+  const nearest = (ranges: Ranges, usualOf: (name: string) => number): Assignments => {
+    const values = Object.entries(ranges).map(([name, range]) => {
+      const { min = 0, max = Infinity } = limitsOf(range);
+      if (!(min <= max)) throw new UsageError(`${name}=${rangeText(range)} leaves no value`);
+      return [name, Math.min(max, Math.max(min, usualOf(name)))];
+    });
+    return Object.fromEntries(values);
+  };
+  return {
+    bounds: nearest(sweeping.bounds, (name) => bounds[name]?.default ?? 0),
+    faults: nearest(sweeping.faults, () => 1),
+  };
+}
+
+/** @param instance the model at its {@link firstValues} */
+export function axesOf(instance: Instance, sweeping: Sweeping): Axis[] {
+  const ofBounds = Object.entries(instance.model.bounds).map(([name, { min, max }]): Axis => {
+    return {
+      name,
+      isFault: false,
+      kind: kindOf(instance, name),
+      min,
+      max,
+      usual: instance.bounds[name] ?? 0,
+    };
+  });
+  const budgets = { ...blackBoxOf(instance)?.unnamedFaults, ...instance.budgets };
+  const ofFaults = Object.entries(budgets).map(([name, usual]): Axis => {
+    return { name, isFault: true, kind: "budget", min: 0, max: MAX_BUDGET, usual };
+  });
+  return [...ofBounds, ...ofFaults].map((axis) => {
+    const { min = 0, max = Infinity } = limitsOf(
+      (axis.isFault ? sweeping.faults : sweeping.bounds)[axis.name],
+    );
+    return { ...axis, min: Math.max(min, axis.min), max: Math.min(max, axis.max) };
+  });
+}
+
+function kindOf(instance: Instance, name: string): Axis["kind"] {
+  const { runsOut, isOptional, min, max } = instance.model.bounds[name]!;
+  if (runsOut) return isOptional ? "feature" : "budget";
+  if (min === max || isOptional) return "variant";
+  // To build a library at many bounds could start as many harnesses.
+  const isSize = blackBoxOf(instance) ? name === "nodes" : isFreeBound(instance, name);
+  return isSize ? "size" : "variant";
+}
+
+/** The values of the axes that have only one. */
+export function fixedValues(axes: readonly Axis[]): Values {
+  const fixed = axes.filter(({ min, max }) => min === max);
+  return assignmentsOf(
+    fixed,
+    fixed.map(({ min }) => min),
+  );
+}
+
+/** The ranges and the folder as options, for the command that repeats a sweep. */
+export function sweepWords({ bounds, faults, folder }: Sweeping): string[] {
+  const words = (option: string, ranges: Ranges): string[] =>
+    Object.entries(ranges).map(([name, range]) => `--${option} ${name}=${rangeText(range)}`);
+  const results = folder === undefined ? [] : [`--results ${shellWord(folder)}`];
+  return [...words("bound", bounds), ...words("faults", faults), ...results];
+}
+
+const rangeText = (range: Range): string =>
+  typeof range === "number" ? `${range}` : `${range.min ?? ""}..${range.max ?? ""}`;

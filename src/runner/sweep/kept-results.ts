@@ -1,0 +1,73 @@
+/** The results of earlier sweeps of the same model, in a file of JSON lines to which each search adds one. */
+
+import { appendFileSync, existsSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { foreignCodeIn, foreignExecutables } from "../../model/foreign-code.ts";
+import type { Report } from "../../sweep/frontier.ts";
+import { identityOf } from "../checkpoints/identity.ts";
+import { makeFolder } from "../files/make-folder.ts";
+import { safeName } from "../files/run-name.ts";
+import type { PlannedRun } from "../plan/plan.ts";
+import { remark } from "../process/notices.ts";
+import { UsageError } from "../process/usage-error.ts";
+import { sha256 } from "../targets/model-digest.ts";
+import type { Row } from "./table.ts";
+
+/** What is known of one choice. */
+export interface Result extends Report {
+  /** Whether a check gave it, and not a scout. */
+  readonly isChecked: boolean;
+  /** Set if it holds. */
+  readonly row?: Row;
+}
+
+const FORMAT = 1;
+const MAX_NAME_BYTES = 160;
+
+export class KeptResults {
+  readonly #file: string;
+  readonly #results = new Map<string, Result>();
+
+  /** Results of another model, other properties or another version of Muchado are dropped.  @throws UsageError */
+  static async open(folder: string, plan: PlannedRun): Promise<KeptResults> {
+    const { version, code, inputs, properties } = await identityOf(plan);
+    const model = sha256(JSON.stringify([version, code, inputs, properties]));
+    const file = join(folder, `${safeName(plan.target, MAX_NAME_BYTES)}.sweep.jsonl`);
+    try {
+      makeFolder(folder);
+      return new KeptResults(file, JSON.stringify({ format: FORMAT, model }));
+    } catch (error) {
+      throw new UsageError(`--results: ${file} cannot be used: ${(error as Error).message}`);
+    }
+  }
+
+  private constructor(file: string, head: string) {
+    this.#file = file;
+    const [first, ...lines] = existsSync(file) ? readFileSync(file, "utf8").split(/\r?\n/) : [head];
+    if (first !== head) remark(`${file} is of another model or version: the sweep begins anew`);
+    for (const line of first === head ? lines : []) {
+      try {
+        const [key, result] = JSON.parse(line) as [string, Result];
+        if (result.seconds >= 0) this.#results.set(key, result);
+      } catch {
+        // A sweep that was killed may have left half a line.
+      }
+    }
+    writeFileSync(file, [head, ...Array.from(this.#results, (one) => JSON.stringify(one)), ""].join("\n"));
+  }
+
+  get(plan: PlannedRun): Result | undefined {
+    return this.#results.get(keyOf(plan));
+  }
+
+  set(plan: PlannedRun, result: Result): void {
+    this.#results.set(keyOf(plan), result);
+    appendFileSync(this.#file, `${JSON.stringify([keyOf(plan), result])}\n`);
+  }
+}
+
+/** A library may run other code at other bounds. */
+function keyOf({ instance: { root, bounds, budgets }, properties }: PlannedRun): string {
+  const code = foreignCodeIn(root).map((one) => [one, foreignExecutables.get(one)]);
+  return sha256(JSON.stringify([bounds, budgets, properties, code]));
+}

@@ -1,0 +1,89 @@
+/**
+ * The two ways in which a sweep searches a choice. A *check* is an ordinary run. Most of a small check goes into starting threads
+ * and a harness, and into testing the model and the harness. A *scout* does none of that, so only checks give verdicts.
+ */
+
+import type { Piscina } from "piscina";
+import { workerPool } from "../../explore/threads/worker-pool.ts";
+import type { Report } from "../../sweep/frontier.ts";
+import type { Run } from "../../verdict/run.ts";
+import type { PlannedRun } from "../plan/plan.ts";
+import { releaseMemory, releaseReservations } from "../process/release-memory.ts";
+import { carryOut } from "../run/carry-out.ts";
+import { NO_PROGRESS } from "../run/progress.ts";
+import type { Resources, RunSettings } from "../run/run-context.ts";
+import type { ScoutTask } from "./scout-worker.ts";
+
+/** No search fills more memory in a second. */
+const BYTES_PER_SECOND = 2 ** 27;
+/** The states of finished checks that may wait for the collector. */
+const MAX_LEFT_BYTES = 2 ** 28;
+/** How long a scout may overrun its share before it is taken to be stuck, besides the time for one step. */
+const SPARE_SECONDS = 10;
+
+/** Each search has one thread, and its part of the memory. */
+export class Searches {
+  readonly #settings: RunSettings;
+  readonly #maxBytes: number;
+  #scouts: Promise<Piscina> | undefined;
+  #leftBytes = 0;
+
+  constructor(settings: RunSettings, { maxBytes }: Resources) {
+    this.#settings = settings;
+    this.#maxBytes = Math.floor(Math.min(maxBytes, settings.limits.maxBytes) / settings.workers);
+  }
+
+  async check(plan: PlannedRun, seconds: number, signal: AbortSignal): Promise<Run> {
+    if (this.#leftBytes > MAX_LEFT_BYTES) {
+      this.#leftBytes = 0;
+      await releaseMemory();
+    }
+    await releaseReservations();
+    const maxBytes = this.#bytesFor(seconds);
+    const maxSeconds = seconds === Infinity ? undefined : seconds;
+    const limits = { maxStates: undefined, maxDepth: undefined, maxSeconds, maxBytes, typed: [] };
+    const settings = { workers: 1, limits, stepSeconds: this.#settings.stepSeconds };
+    const run = await carryOut(plan, settings, {
+      signal,
+      others: undefined,
+      maxBytes,
+      line: NO_PROGRESS.begin(""),
+    });
+    this.#leftBytes += run.bytes;
+    return run;
+  }
+
+  /** @returns `undefined` if the choice needs a check: the scout has met a violation or a fault, or has broken */
+  async scout(plan: PlannedRun, seconds: number, signal: AbortSignal): Promise<Report | undefined> {
+    const { reference, properties, instance } = plan;
+    const { workers: threads, stepSeconds } = this.#settings;
+    const module = new URL("./scout-worker.js", import.meta.url);
+    this.#scouts ??= workerPool({ module, threads, keepsIdle: true });
+    const { bounds, budgets: faults } = instance;
+    const task: ScoutTask = {
+      reference,
+      bounds,
+      faults,
+      properties,
+      seconds,
+      maxBytes: this.#bytesFor(seconds),
+    };
+    const stuck = new AbortController();
+    const timer = setTimeout(() => stuck.abort(), 1000 * (seconds + stepSeconds + SPARE_SECONDS));
+    try {
+      return await (await this.#scouts).run(task, { signal: AbortSignal.any([signal, stuck.signal]) });
+    } catch {
+      return signal.aborted ? { ending: "cut", states: 0, seconds: 0 } : undefined;
+    } finally {
+      clearTimeout(timer);
+    }
+  }
+
+  async close(): Promise<void> {
+    await (await this.#scouts)?.destroy();
+  }
+
+  #bytesFor(seconds: number): number {
+    return Math.min(this.#maxBytes, Math.ceil(seconds) * BYTES_PER_SECOND);
+  }
+}

@@ -1,0 +1,208 @@
+/** Carries out a sweep: searches one choice of bounds after another on each core, until one is violated or the time is up. */
+
+import { blackBoxOf } from "../../model/black-box.ts";
+import type { Choice } from "../../sweep/axes.ts";
+import { Frontier, MIN_SHARE_SECONDS, type Turn } from "../../sweep/frontier.ts";
+import { blankRun } from "../../verdict/blank-run.ts";
+import { holdsFully, type Run } from "../../verdict/run.ts";
+import type { PlannedRun, SweepPlan } from "../plan/plan.ts";
+import { fixedValues } from "../plan/sweep-plan.ts";
+import { nextTurn } from "../process/next-turn.ts";
+import { ProgramError, UsageError } from "../process/usage-error.ts";
+import { startClock } from "../run/clock.ts";
+import type { Resources, RunSettings } from "../run/run-context.ts";
+import { KeptResults, type Result } from "./kept-results.ts";
+import { Searches } from "./searches.ts";
+import { type CheckCost, Table } from "./table.ts";
+
+/** The part of the time for checks of what scouts have finished. */
+const CHECKED_PART = 0.25;
+/** A model that fails at so many choices is wrong at all of them. */
+const MAX_FAILURES = 3;
+/** A library's harness is tested with thousands of further calls. */
+const LIBRARY_CHECK: CheckCost = { seconds: 5, timesScout: 5 };
+const MODEL_CHECK: CheckCost = { seconds: 0.5, timesScout: 1.5 };
+const PROGRESS_MILLISECONDS = 200;
+
+/** @returns the check that is violated or has failed, or else an inconclusive run; either has `sweep`  @throws UsageError */
+export async function sweep(plan: PlannedRun, settings: RunSettings, resources: Resources): Promise<Run> {
+  const { folder } = plan.sweep!;
+  const kept = folder === undefined ? undefined : await KeptResults.open(folder, plan);
+  return new Sweeper(plan, { settings, resources, kept }).run();
+}
+
+interface Means {
+  readonly settings: RunSettings;
+  readonly resources: Resources;
+  readonly kept: KeptResults | undefined;
+}
+
+class Sweeper {
+  readonly #plan: PlannedRun;
+  readonly #sweep: SweepPlan;
+  readonly #means: Means;
+  readonly #frontier: Frontier;
+  readonly #table: Table;
+  readonly #searches: Searches;
+  readonly #start = performance.now();
+  readonly #clock;
+  /** Aborted once the answer is known. */
+  readonly #answered = new AbortController();
+  /** Aborted by an answer or an interrupt, and the second also by the time limit. */
+  readonly #cancel: AbortSignal;
+  readonly #ending: AbortSignal;
+  readonly #failures: Run[] = [];
+  #violation: Run | undefined;
+  /** Settles when the check of a scout's suspicion is done. No other search begins before. */
+  #suspicion: Promise<unknown> | undefined;
+  #searched = 0;
+  #checkSeconds = 0;
+
+  constructor(plan: PlannedRun, means: Means) {
+    this.#plan = plan;
+    this.#sweep = plan.sweep!;
+    this.#means = means;
+    this.#frontier = new Frontier(this.#sweep.axes);
+    this.#table = new Table(this.#sweep.axes, blackBoxOf(plan.instance) ? LIBRARY_CHECK : MODEL_CHECK);
+    this.#searches = new Searches(means.settings, means.resources);
+    this.#clock = startClock(means.settings.limits);
+    this.#cancel = AbortSignal.any([means.resources.signal, this.#answered.signal]);
+    this.#ending = AbortSignal.any([this.#cancel, this.#clock.signal]);
+  }
+
+  get #seconds(): number {
+    return (performance.now() - this.#start) / 1000;
+  }
+
+  async run(): Promise<Run> {
+    const { settings, resources } = this.#means;
+    const show = (): void => resources.line.showCount(this.#searched, "choice", this.#seconds);
+    const progress = setInterval(show, PROGRESS_MILLISECONDS);
+    const running = new Set<Promise<void>>();
+    try {
+      do {
+        while (running.size < settings.workers && !this.#ending.aborted && !this.#suspicion) {
+          const task: Promise<void> | undefined = this.#nextTask(running.size === 0)?.then(
+            () => void running.delete(task!),
+          );
+          if (task === undefined) break;
+          running.add(task);
+        }
+        if (running.size === 0) break;
+        await Promise.race(running);
+        // Short searches must not keep timers and signals waiting.
+        await nextTurn();
+      } while (running.size > 0 || !this.#ending.aborted);
+      return this.#result();
+    } finally {
+      this.#answered.abort();
+      clearInterval(progress);
+      this.#clock.stop();
+      await Promise.allSettled(running);
+      await this.#searches.close();
+    }
+  }
+
+  /** Starts a search, if there is one to start. */
+  #nextTask(isIdle: boolean): Promise<void> | undefined {
+    const { workers, limits } = this.#means.settings;
+    const left = (limits.maxSeconds ?? Infinity) - this.#seconds;
+    const saved = CHECKED_PART * workers * this.#seconds - this.#checkSeconds;
+    // An empty table says nothing, so its first row may take more than its part.
+    const isUrgent = this.#checkSeconds === 0 && left < 2 * this.#seconds;
+    const scouted = this.#table.takeScouted(isUrgent ? left : Math.min(left, saved));
+    if (scouted !== undefined) return this.#confirm(scouted);
+    const turn = this.#frontier.next();
+    if (turn !== undefined) return this.#take(turn);
+    const last = isIdle ? this.#table.takeScouted(Infinity) : undefined;
+    return last && this.#confirm(last);
+  }
+
+  async #take(turn: Turn): Promise<void> {
+    const plan = this.#planAt(turn.choice);
+    if (plan === undefined) return this.#frontier.settle(turn, { ending: "refused", states: 0, seconds: 0 });
+    const earlier = this.#means.kept?.get(plan);
+    const isKnown = earlier !== undefined && (earlier.ending !== "cut" || earlier.seconds >= turn.seconds);
+    const result = isKnown ? earlier : await this.#search(plan, turn.seconds);
+    if (result.ending === "complete" || result.ending === "vacuous") this.#searched++;
+    if (result.row !== undefined) this.#table.add(turn.choice, result.row);
+    else if (result.ending === "complete" && !result.isChecked) this.#table.addScouted(turn.choice, result);
+    if (!isKnown) this.#keep(plan, result);
+    this.#frontier.settle(turn, result);
+  }
+
+  /** Checks a choice that a scout has finished. */
+  async #confirm({ choice, seconds }: Turn): Promise<void> {
+    const plan = this.#planAt(choice)!;
+    this.#checkSeconds += seconds;
+    const result = await this.#check(plan, Infinity, this.#ending);
+    this.#checkSeconds += result.seconds - seconds;
+    if (result.row !== undefined) this.#table.add(choice, result.row);
+    // A later sweep must guess from the scout's cost, as this one has.
+    const scouted = this.#means.kept?.get(plan);
+    if (result.ending !== "cut") this.#keep(plan, { ...result, seconds: scouted?.seconds ?? result.seconds });
+  }
+
+  #keep(plan: PlannedRun, result: Result): void {
+    const isBrokenOff = result.ending === "cut" && this.#ending.aborted;
+    if (result.ending !== "failed" && !isBrokenOff) this.#means.kept?.set(plan, result);
+  }
+
+  /** `undefined` if the model refuses these bounds. */
+  #planAt(choice: Choice): PlannedRun | undefined {
+    try {
+      return this.#sweep.planAt(choice);
+    } catch (error) {
+      // A harness that cannot be built is no refusal.
+      if (error instanceof UsageError && !(error instanceof ProgramError)) return undefined;
+      throw error;
+    }
+  }
+
+  async #search(plan: PlannedRun, seconds: number): Promise<Result> {
+    // A check of a large model is as quick as its scout, and quicker with reductions.
+    if (blackBoxOf(plan.instance) === undefined && seconds > MIN_SHARE_SECONDS)
+      return this.#check(plan, seconds, this.#ending);
+    const report = await this.#searches.scout(plan, seconds, this.#ending);
+    if (report !== undefined) return { ...report, isChecked: false };
+    // What a scout has found in time is checked, even if the time runs out meanwhile.
+    const checked = this.#check(plan, Infinity, this.#cancel);
+    this.#suspicion = checked;
+    return checked.finally(() => {
+      this.#suspicion = undefined;
+    });
+  }
+
+  async #check(plan: PlannedRun, share: number, signal: AbortSignal): Promise<Result> {
+    const run = await this.#searches.check(plan, share, signal);
+    const { bounds, faults, states, seconds, repeat, assumptions = [] } = run;
+    const cost = { states, seconds, isChecked: true };
+    if (run.failure !== null || run.verdict === "violated") {
+      if (run.failure !== null) this.#failures.push(run);
+      else this.#violation ??= run;
+      if (this.#violation !== undefined || this.#failures.length === MAX_FAILURES) this.#answered.abort();
+      return { ...cost, ending: "failed" };
+    }
+    if (!holdsFully(run)) return { ...cost, ending: run.limit === null ? "vacuous" : "cut" };
+    return { ...cost, ending: "complete", row: { bounds, faults, states, seconds, repeat, assumptions } };
+  }
+
+  #result(): Run {
+    const { rows } = this.#table;
+    const [seconds, searched] = [this.#seconds, this.#searched];
+    const sweep = { held: rows.map(({ assumptions: _, ...held }) => held), searched, seconds };
+    const found = this.#violation ?? this.#failures[0];
+    if (found !== undefined) return { ...found, sweep };
+    const { instance, target, repeat, properties } = this.#plan;
+    const { settings, resources } = this.#means;
+    const assumptions = [...new Set(rows.flatMap((row) => row.assumptions))];
+    return {
+      ...blankRun(instance, { target, repeat, properties, seconds, workers: settings.workers }),
+      ...fixedValues(this.#sweep.axes),
+      theorem: null,
+      limit: resources.signal.aborted ? "interrupted" : this.#clock.signal.aborted ? "time" : null,
+      ...(assumptions.length > 0 && { assumptions }),
+      sweep,
+    };
+  }
+}

@@ -1,0 +1,73 @@
+/** The table of a sweep: the largest choices that hold, and those that a scout has finished and that still need their check. */
+
+import { type Axis, type Choice, isAtLeast } from "../../sweep/axes.ts";
+import type { Cost } from "../../sweep/frontier.ts";
+import type { HeldChoice } from "../../verdict/sweep.ts";
+
+/** A choice that holds, and what its check has assumed. */
+export interface Row extends HeldChoice {
+  readonly assumptions: readonly string[];
+}
+
+/** How long the check of a choice takes: some seconds, and a multiple of its scout's time. */
+export interface CheckCost {
+  readonly seconds: number;
+  readonly timesScout: number;
+}
+
+interface Scouted {
+  readonly choice: Choice;
+  readonly states: number;
+  /** A guess of the time for its check. */
+  readonly seconds: number;
+}
+
+export class Table {
+  readonly #axes: readonly Axis[];
+  readonly #checkCost: CheckCost;
+  #rows: { readonly choice: Choice; readonly row: Row }[] = [];
+  #scouted: Scouted[] = [];
+
+  constructor(axes: readonly Axis[], checkCost: CheckCost) {
+    this.#checkCost = checkCost;
+    this.#axes = axes;
+  }
+
+  /** With the most states first. */
+  get rows(): Row[] {
+    return this.#rows.map(({ row }) => row).sort((a, b) => b.states - a.states);
+  }
+
+  add(choice: Choice, row: Row): void {
+    if (this.#hasAtLeast(choice)) return;
+    const isLeft = (other: { readonly choice: Choice }): boolean =>
+      !isAtLeast(this.#axes, choice, other.choice);
+    this.#rows = [...this.#rows.filter(isLeft), { choice, row }];
+    this.#scouted = this.#scouted.filter(isLeft);
+  }
+
+  addScouted(choice: Choice, { states, seconds }: Cost): void {
+    const cost = this.#checkCost;
+    if (!this.#hasAtLeast(choice))
+      this.#scouted.push({ choice, states, seconds: cost.seconds + cost.timesScout * seconds });
+  }
+
+  /**
+   * Removes and returns the scouted choice with the most states, among those whose check fits into the time. One with a value
+   * above all rows comes first.
+   */
+  takeScouted(seconds: number): Scouted | undefined {
+    const highest = this.#axes.map((_, i) =>
+      this.#rows.reduce((most, { choice }) => Math.max(most, choice[i]!), 0),
+    );
+    const fitting = this.#scouted.filter((one) => one.seconds <= seconds);
+    const higher = fitting.filter(({ choice }) => choice.some((value, i) => value > highest[i]!));
+    const [best] = (higher.length > 0 ? higher : fitting).sort((a, b) => b.states - a.states);
+    this.#scouted = this.#scouted.filter((other) => other !== best);
+    return best;
+  }
+
+  #hasAtLeast(choice: Choice): boolean {
+    return this.#rows.some((other) => isAtLeast(this.#axes, other.choice, choice));
+  }
+}

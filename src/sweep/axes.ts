@@ -1,0 +1,47 @@
+/** The bounds and faults that a sweep varies, and how two choices of them compare. */
+
+import type { Assignments } from "../model/assignments.ts";
+
+/** A bound or a fault. */
+export interface Axis {
+  readonly name: string;
+  readonly isFault: boolean;
+  /**
+   * - `budget`: a larger value allows all runs of a smaller one.
+   * - `feature`: a budget from 1 on. At 0, the system may be another.
+   * - `size`: the system grows with it, and its runs say nothing about a smaller system.
+   * - `variant`: each value selects another system.
+   */
+  readonly kind: "budget" | "feature" | "size" | "variant";
+  readonly min: number;
+  readonly max: number;
+  /** The value that a check takes by default. */
+  readonly usual: number;
+}
+
+/** A value for each axis. */
+export type Choice = readonly number[];
+
+/** Whether a search of one choice takes all steps that a search of the other takes. */
+export const covers = (axes: readonly Axis[], one: Choice, other: Choice): boolean =>
+  isAtLeast(axes, one, other) && axes.every(({ kind }, i) => kind !== "size" || one[i] === other[i]);
+
+/** Whether two choices select the same variant, and the first is nowhere smaller. */
+export function isAtLeast(axes: readonly Axis[], one: Choice, other: Choice): boolean {
+  return axes.every(({ kind }, i) => {
+    const isFixed = kind === "variant" || (kind === "feature" && other[i] === 0);
+    return isFixed ? one[i] === other[i] : one[i]! >= other[i]!;
+  });
+}
+
+/** The values of a choice by name. */
+export function assignmentsOf(
+  axes: readonly Axis[],
+  choice: Choice,
+): { readonly bounds: Assignments; readonly faults: Assignments } {
+  const valuesOf = (areFaults: boolean): Assignments =>
+    Object.fromEntries(
+      axes.flatMap(({ name, isFault }, i) => (isFault === areFaults ? [[name, choice[i]!]] : [])),
+    );
+  return { bounds: valuesOf(false), faults: valuesOf(true) };
+}

@@ -1,0 +1,29 @@
+/** What a sweep adds to a run: the choices of bounds that it has checked. */
+
+import type { Assignments } from "../model/assignments.ts";
+
+/** The values that a sweep may give to a bound or a fault: one, or all from `min` to `max`. */
+export type Range = number | { readonly min?: number; readonly max?: number };
+
+/** By the names of bounds or faults. Those that it does not name may take all their values. */
+export interface Ranges {
+  readonly [name: string]: Range;
+}
+
+export interface Sweep {
+  /** The largest choices whose check is complete, holds and is not vacuous, with the most states first. */
+  readonly held: readonly HeldChoice[];
+  /** How many choices were searched to their end without a violation, with the vacuous ones and those that were only scouted. */
+  readonly searched: number;
+  /** The time of the whole sweep. */
+  readonly seconds: number;
+}
+
+export interface HeldChoice {
+  readonly bounds: Assignments;
+  readonly faults: Assignments;
+  readonly states: number;
+  readonly seconds: number;
+  /** The command that repeats the check. */
+  readonly repeat: string;
+}
