@@ -3,15 +3,13 @@
  * search makes candidates of its neighbours. No verdict depends on this file: a bad guess only costs time.
  *
  * Most defects need few features, but there are many more choices with three features than with one. So candidates wait in
- * *lanes*, by their number of features, and the lanes share the time. Within a lane, the cheapest goes first.
+ * *lanes*, by their number of features, and the lanes share the time. Within a lane, the cheapest goes first. One more
+ * lane has *mixes*: small choices with many features drawn at random, which try many pairs and triples at once.
  */
 
+import { randomBelow } from "../explore/steps/sample.ts";
 import { type Axis, type Choice, covers, isAtLeast } from "./axes.ts";
-
-export interface Cost {
-  readonly states: number;
-  readonly seconds: number;
-}
+import { type Cost, Growth } from "./growth.ts";
 
 /** How the search of a choice has ended without a violation. */
 export interface Report extends Cost {
@@ -32,6 +30,7 @@ interface Candidate {
   dullness: number;
   /** How unlikely a defect is to need just this choice. */
   readonly oddness: number;
+  lane: Lane;
 }
 
 interface Lane {
@@ -40,36 +39,38 @@ interface Lane {
   seconds: number;
 }
 
+const emptyLane = (weight: number): Lane => ({ weight, waiting: new Set(), seconds: 0 });
+
 /** The parts of the time for choices with no feature, with one, with two, and with more. */
-const LANE_WEIGHTS = [4, 3, 2, 1];
+const LANE_WEIGHTS = [4, 3, 1, 0.5];
+const MIX_WEIGHT = 4;
+/** A mix may cost this part of what all earlier ones have. */
+const MIX_PART = 1 / 100;
 /** Searches below this time count as equally cheap. The largest of them goes first, since it covers others. */
 const CHEAP_SECONDS = 0.25;
 export const MIN_SHARE_SECONDS = 2;
 /** A search may take this many times its guess. */
 const PATIENCE = 3;
-/** By how much the states are taken to grow along an axis that has not been measured. */
-const GROWTH = 5;
-/** A search of few states takes mostly the time to start, which does not grow. */
-const MAX_SECONDS_PER_STATE = 0.001;
 const MAX_DULLNESS = 3;
 
 export class Frontier {
   readonly #axes: readonly Axis[];
-  readonly #lanes: readonly Lane[];
+  readonly #lanes = LANE_WEIGHTS.map(emptyLane);
+  readonly #mixes = emptyLane(MIX_WEIGHT);
   /** All choices that have been candidates. */
   readonly #known = new Map<string, Candidate>();
-  readonly #states = new Map<string, number>();
+  /** The finished choices without a feature that are not dull. Mixes add their features to these. */
+  readonly #bases: Candidate[] = [];
+  readonly #below = randomBelow();
   /** The finished choices that no other covers. */
   #largest: Choice[] = [];
   /** The choices that were cut or have failed. Larger ones cost at least as much. */
   readonly #obstacles = new Set<Candidate>();
-  /** By axis and value, the latest factor by which raising it to that value has multiplied the states. */
-  readonly #growth: number[][];
+  readonly #growth: Growth;
 
   constructor(axes: readonly Axis[]) {
     this.#axes = axes;
-    this.#lanes = LANE_WEIGHTS.map((weight) => ({ weight, waiting: new Set(), seconds: 0 }));
-    this.#growth = axes.map(() => []);
+    this.#growth = new Growth(axes);
     const lowering = (...kinds: Axis["kind"][]): Choice =>
       axes.map(({ kind, min, usual }) => (kinds.includes(kind) ? min : usual));
     this.#offer(lowering("budget", "feature", "size"), { states: 1, seconds: 0 }, 0);
@@ -79,14 +80,15 @@ export class Frontier {
 
   /** `undefined` if no candidate waits. A search that is under way may still bring some. */
   next(): Turn | undefined {
+    if (this.#mixes.waiting.size === 0) this.#offerMix();
     for (let best = this.#best(); best !== undefined; best = this.#best()) {
-      const { choice, guess } = best;
+      const { choice, guess, lane } = best;
       const least = this.#leastSeconds(choice);
       if (least > guess.seconds && least < Infinity) {
         best.guess = { ...guess, seconds: least };
+        this.#wait(best);
         continue;
       }
-      const lane = this.#laneOf(choice);
       lane.waiting.delete(best);
       if (least === Infinity) continue;
       if (this.#largest.some((other) => covers(this.#axes, other, choice))) {
@@ -103,51 +105,66 @@ export class Frontier {
   /** Learns how the search of a turn has ended. */
   settle({ choice, seconds: share }: Turn, { ending, states, seconds }: Report): void {
     const candidate = this.#known.get(choice.join())!;
-    const lane = this.#laneOf(choice);
+    const { lane } = candidate;
     lane.seconds += seconds - candidate.guess.seconds;
     if (ending === "cut" || ending === "failed") {
       candidate.guess = { states, seconds: ending === "cut" ? 2 * Math.max(share, seconds) : Infinity };
       this.#obstacles.add(candidate);
-      if (ending === "cut") lane.waiting.add(candidate);
+      if (ending === "cut") this.#wait(candidate);
       return;
     }
     this.#obstacles.delete(candidate);
-    const isNew = ending !== "refused" && this.#measure(choice, states);
-    if (ending !== "refused") candidate.guess = { states, seconds };
+    const isNew = ending !== "refused" && this.#growth.measure(choice, states, ending === "vacuous");
+    if (ending !== "refused") {
+      candidate.guess = { states, seconds };
+      this.#largest = [...this.#largest.filter((other) => !covers(this.#axes, choice, other)), choice];
+    }
     candidate.dullness = isNew && ending === "complete" ? 0 : Math.min(MAX_DULLNESS, candidate.dullness + 1);
+    if (candidate.dullness === 0 && lane === this.#lanes[0]) this.#bases.push(candidate);
     this.#offerNeighbours(candidate);
   }
 
-  /** Notes the states of a finished search.  @returns whether they differ from those of all lower neighbours */
-  #measure(choice: Choice, states: number): boolean {
-    const axes = this.#axes;
-    this.#states.set(choice.join(), states);
-    this.#largest = [...this.#largest.filter((other) => !covers(axes, choice, other)), choice];
-    const below = choice.map((value, i) => this.#states.get(choice.with(i, value - 1).join()));
-    for (const [i, fewer] of below.entries())
-      if (fewer && fewer !== states) this.#growth[i]![choice[i]!] = states / fewer;
-    return !below.includes(states);
+  /** A mix that turns out to be costly leaves its lane, so that the next one can be drawn. */
+  #wait(candidate: Candidate): void {
+    candidate.lane.waiting.delete(candidate);
+    candidate.lane = this.#laneOf(candidate.choice);
+    candidate.lane.waiting.add(candidate);
+  }
+
+  /** Switches on half of the features, as far as the cost allows. */
+  #offerMix(): void {
+    const most = Math.max(2 * CHEAP_SECONDS, MIX_PART * this.#mixes.seconds);
+    const bases = this.#bases.filter(({ guess, oddness }) => oddness <= 2 && guess.seconds <= most);
+    if (bases.length === 0) return;
+    let { choice, guess } = bases[this.#below(bases.length)]!;
+    const left = [...this.#axes.entries()].filter(
+      ([, axis]) => axis.usual < axis.max && isFeature(axis, axis.usual + 1),
+    );
+    for (let draws = Math.ceil(left.length / 2); draws > 0; draws--) {
+      const [i, { usual }] = left.splice(this.#below(left.length), 1)[0]!;
+      const larger = choice.with(i, usual + 1);
+      const cost = this.#growth.guess(larger, i, guess);
+      if (cost.seconds <= most) [choice, guess] = [larger, cost];
+    }
+    if (!this.#known.has(choice.join())) this.#offer(choice, guess, 0, this.#mixes);
   }
 
   #offerNeighbours({ choice, guess, dullness }: Candidate): void {
-    const seconds = Math.min(guess.seconds, guess.states * MAX_SECONDS_PER_STATE);
     for (const [i, { kind, min, max }] of this.#axes.entries()) {
       const value = choice[i]!;
       if (kind === "variant" && value > min) this.#offer(choice.with(i, value - 1), guess, dullness);
-      const factor = this.#growth[i]![value + 1] ?? this.#growth[i]![value] ?? GROWTH;
-      const larger = { states: factor * guess.states, seconds: factor * seconds };
-      if (value < max) this.#offer(choice.with(i, value + 1), larger, dullness);
+      const larger = choice.with(i, value + 1);
+      if (value < max) this.#offer(larger, this.#growth.guess(larger, i, guess), dullness);
     }
   }
 
-  #offer(choice: Choice, guess: Cost, dullness: number): void {
+  #offer(choice: Choice, guess: Cost, dullness: number, lane = this.#laneOf(choice)): void {
     const known = this.#known.get(choice.join());
-    const { waiting } = this.#laneOf(choice);
     if (known === undefined) {
-      const candidate = { choice, guess, dullness, oddness: oddnessOf(this.#axes, choice) };
+      const candidate = { choice, guess, dullness, lane, oddness: oddnessOf(this.#axes, choice) };
       this.#known.set(choice.join(), candidate);
-      waiting.add(candidate);
-    } else if (waiting.has(known)) {
+      lane.waiting.add(candidate);
+    } else if (known.lane.waiting.has(known)) {
       known.dullness = Math.min(known.dullness, dullness);
       if (guess.seconds > known.guess.seconds) known.guess = guess;
     }
@@ -156,7 +173,7 @@ export class Frontier {
   /** The first candidate of the lane that would then have had the least of its part. */
   #best(): Candidate | undefined {
     let [best, leastDue]: [Candidate | undefined, number] = [undefined, Infinity];
-    for (const { waiting, seconds, weight } of this.#lanes) {
+    for (const { waiting, seconds, weight } of [...this.#lanes, this.#mixes]) {
       let first: Candidate | undefined;
       for (const candidate of waiting) if (!first || comesBefore(candidate, first)) first = candidate;
       const due = first === undefined ? Infinity : (seconds + first.guess.seconds) / weight;
@@ -185,12 +202,12 @@ function comesBefore(one: Candidate, other: Candidate): boolean {
 const rankOf = ({ guess, oddness, dullness }: Candidate): number =>
   Math.max(CHEAP_SECONDS, guess.seconds) * oddness * 4 ** dullness;
 
-/** How many variants differ from the usual ones, and how many budgets are raised that usually are not. */
-function featuresIn(axes: readonly Axis[], choice: Choice): number {
-  const isFeature = ({ kind, min, usual }: Axis, i: number): boolean =>
-    kind !== "size" && choice[i] !== usual && (kind === "variant" || usual === min);
-  return axes.filter(isFeature).length;
-}
+/** Whether a value selects an unusual variant, or raises a budget that usually is at its least. */
+const isFeature = ({ kind, min, usual }: Axis, value: number): boolean =>
+  kind !== "size" && value !== usual && (kind === "variant" || usual === min);
+
+const featuresIn = (axes: readonly Axis[], choice: Choice): number =>
+  axes.filter((axis, i) => isFeature(axis, choice[i]!)).length;
 
 /** It doubles with each step beyond the usual value or a feature's first, and with each feature beyond the last lane. */
 function oddnessOf(axes: readonly Axis[], choice: Choice): number {

@@ -1,7 +1,7 @@
 /** The table of a sweep: the largest choices that hold, and those that a scout has finished and that still need their check. */
 
 import { type Axis, type Choice, isAtLeast } from "../../sweep/axes.ts";
-import type { Cost } from "../../sweep/frontier.ts";
+import type { Cost } from "../../sweep/growth.ts";
 import type { HeldChoice } from "../../verdict/sweep.ts";
 
 /** A choice that holds, and what its check has assumed. */

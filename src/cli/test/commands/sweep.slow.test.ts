@@ -112,7 +112,13 @@ describe.concurrent("muchado sweep", () => {
   });
 
   test("finds the feature that the defect of a library needs", async () => {
-    const words = ["sweep", "raft-js/learner-counts", "--bound", "nodes=2,election=..1,request=..1", "--json"];
+    const words = [
+      "sweep",
+      "raft-js/learner-counts",
+      "--bound",
+      "nodes=2,election=..1,request=..1",
+      "--json",
+    ];
     const [run] = JSON.parse((await muchado(words, { cwd: project({}) })).stdout).runs as Run[];
     expect([run!.verdict, run!.bounds.outside]).toEqual(["violated", 1]);
   });
