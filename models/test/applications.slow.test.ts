@@ -84,7 +84,7 @@ describe("the counterexample or mutant", () => {
 describe("the large theorem", () => {
   const tried = Object.entries(large).filter(([, { states }]) => isLong || states < 100_000);
 
-  it.each(sliceOf(tried, 5))("%s holds", async (name, figures) => {
+  it.each(sliceOf(tried, 8))("%s holds", async (name, figures) => {
     for (const workers of [1, 2]) {
       const { ending, states, transitions, depth } = await search(name, workers);
       expect({ ending, states, steps: transitions, depth }).toEqual({ ending: "complete", ...figures });

@@ -3,6 +3,7 @@
 import type { Bound } from "../model/model.ts";
 import { noField, show } from "../schema/drafts/errors.ts";
 import { BUILT_IN_PROPERTIES, type Budget, type ByBounds, type NodeOptions } from "./node-options.ts";
+import type { Script } from "./steps/preparation.ts";
 
 const OPTIONS: readonly (keyof NodeOptions)[] = [
   ...(["name", "about", "theorem", "expected", "host", "nodes", "timers", "request", "requests"] as const),
@@ -15,6 +16,7 @@ const OPTIONS: readonly (keyof NodeOptions)[] = [
     "faults",
     "bounds",
     "settings",
+    "script",
     "symmetric",
     "quorum",
     "reaccepts",
@@ -78,14 +80,53 @@ export function checkOptions(options: NodeOptions): void {
     )
       refuse(`the name of the timer ${timer} is taken: rename it`);
   }
+  const isLine = (line: Script[number]): boolean =>
+    Array.isArray(line) &&
+    [...Object.keys(timers), "request"].includes(line[0]) &&
+    Number.isInteger(line[1]) &&
+    line[1] >= 0;
+  if (!Array.isArray(scriptOf(options)) || !scriptOf(options).every(isLine))
+    refuse('script must list timers or "request", each with a node, as in [["election", 0]]');
   for (const [bound, { default: value, min, max }] of Object.entries(boundsOf(options)))
     if (!Number.isInteger(value) || value < min || value > max)
       refuse(`${bound} is ${show(value)}: write a whole number in ${min}..${max}`);
 }
 
-export function boundsOf({ nodes = 3, timers = {}, request, sendFailed, bounds }: NodeOptions): {
-  [name: string]: Bound;
-} {
+/** The bounds that leave out runs, so that a search reaches deeper states. No node sees them. */
+const RESTRICTIONS = {
+  deviations: {
+    ...OFF,
+    min: 0,
+    max: 8,
+    about:
+      "how often a run departs from delivering in order, with inputs when all is quiet; 0 for any number",
+  },
+  prepared: {
+    ...OFF,
+    min: 0,
+    max: 1,
+    about: "1 if all runs begin with the script, such as an election of n1",
+  },
+};
+
+/** Those of a model. A harness may have a timer or a bound of the same name, or nothing to put into a script. */
+export function restrictionsOf(options: NodeOptions): { [name: string]: Bound } {
+  const taken = {
+    ...options.timers,
+    ...options.bounds,
+    ...(scriptOf(options).length === 0 && { prepared: 0 }),
+  };
+  return Object.fromEntries(Object.entries(RESTRICTIONS).filter(([name]) => !(name in taken)));
+}
+
+export const scriptOf = ({ script, timers = {} }: NodeOptions): Script =>
+  script ??
+  Object.keys(timers)
+    .slice(0, 1)
+    .map((timer) => [timer, 0]);
+
+export function boundsOf(options: NodeOptions): { [name: string]: Bound } {
+  const { nodes = 3, timers = {}, request, sendFailed, bounds } = options;
   const boundOf = (budget: Budget, rest: Omit<Bound, "default">): Bound => ({
     ...(typeof budget === "object" ? budget : budget === "off" ? OFF : { default: budget }),
     ...rest,
@@ -104,6 +145,7 @@ export function boundsOf({ nodes = 3, timers = {}, request, sendFailed, bounds }
       sendFailed: budgetOf(sendFailed, "how often a send is reported as failed"),
     }),
     ...bounds,
+    ...restrictionsOf(options),
   };
 }
 

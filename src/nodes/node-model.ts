@@ -25,13 +25,15 @@ import { UnreadFields } from "./calls/unread-fields.ts";
 import { type Delivery, deliveryType, type Local, LocalType, MAX_VALUES } from "./calls/values.ts";
 import { ANY_FIELD, fieldsReadBy } from "./fields-read.ts";
 import { DUMP_IS_WHOLE, type Host } from "./hosts/host.ts";
-import { atBounds, boundsOf, checkOptions, queuesOf } from "./node-bounds.ts";
+import { atBounds, boundsOf, checkOptions, queuesOf, restrictionsOf, scriptOf } from "./node-bounds.ts";
 import type { NodeOptions } from "./node-options.ts";
 import { recoveryAssumption } from "./recovery/plan.ts";
 import { RecoveryTest } from "./recovery/recovery-test.ts";
 import { planOf } from "./recovery-option.ts";
 import { RunningNodes } from "./running-nodes.ts";
 import type { World } from "./steps/cluster.ts";
+import { Deviations, deviationsRemark, requireFitForDeviations } from "./steps/deviations.ts";
+import { requireRoomFor, type Script, scriptRemark } from "./steps/preparation.ts";
 import { areLinearizable, requestsType } from "./steps/requests.ts";
 import type { Draft } from "./steps/state.ts";
 import { whyRequestsAreUnseen } from "./verify/unseen-requests.ts";
@@ -58,12 +60,33 @@ export function nodeModel<Observed extends Observation = Observation>(given: Nod
     ...(expected && { expected }),
     bounds: boundsOf(options),
     ...(typeof host !== "function" && { prepare: () => void host.prepare?.() }),
-    system: (bounds, budgets = {}) =>
-      nodeSystem(options, hostAt(bounds), bounds, { ...options.faults, ...budgets }),
+    system(all, budgets = {}) {
+      const isRestriction = (name: string): boolean => name in restrictionsOf(options);
+      const bounds = Object.fromEntries(Object.entries(all).filter(([name]) => !isRestriction(name)));
+      const restriction = (name: string): number => (isRestriction(name) ? (all[name] ?? 0) : 0);
+      const script = restriction("prepared") === 1 ? scriptOf(options) : [];
+      requireRoomFor(name, script, bounds);
+      const run = {
+        bounds,
+        budgets: { ...options.faults, ...budgets },
+        deviations: restriction("deviations"),
+        script,
+      };
+      return nodeSystem(options, hostAt(bounds), run);
+    },
   };
 }
 
-function nodeSystem(options: NodeOptions, host: Host, bounds: Bounds, budgets: Bounds): System<Draft> {
+/** The bounds of a run. Its `bounds` are those that the harness sees. */
+interface RunBounds {
+  readonly bounds: Bounds;
+  readonly budgets: Bounds;
+  readonly deviations: number;
+  readonly script: Script;
+}
+
+function nodeSystem(options: NodeOptions, host: Host, run: RunBounds): System<Draft> {
+  const { bounds, budgets, deviations } = run;
   const prepared = host.prepare?.();
   const [locals, inputs] = [new LocalType(), deliveryType()];
   const settings = asJson(options.settings?.(bounds) ?? {}, "settings");
@@ -81,7 +104,8 @@ function nodeSystem(options: NodeOptions, host: Host, bounds: Bounds, budgets: B
   const properties = { ...builtIn, ...own };
   const replaced = Object.keys(own ?? {}).filter((name) => name in builtIn);
   const read = fieldsReadBy(own ?? {});
-  const world = worldOf(options, { bounds, budgets, properties, read }, inputs);
+  const world = worldOf(options, { ...run, properties, read }, inputs);
+  if (deviations > 0) requireFitForDeviations(options.name, world, isAboutProgress(properties));
   const comparesEntries = COMPARING_ENTRIES.some((name) => name in properties);
   const unread = comparesEntries ? new UnreadFields(world.requests.flat()) : undefined;
   const nodes: RunningNodes = new RunningNodes(
@@ -89,7 +113,9 @@ function nodeSystem(options: NodeOptions, host: Host, bounds: Bounds, budgets: B
     world,
     own && ((seen) => satisfiedBy(own, seen)),
   );
-  const { actions, fields } = nodes;
+  const { fields } = nodes;
+  const actions =
+    deviations > 0 ? new Deviations(nodes.actions, () => nodes.cluster, deviations) : nodes.actions;
   // A fault that neither the harness nor the run names would only lengthen every report.
   const faults = Object.entries(actions.faults)
     .filter(([name]) => name === "crash" || name in budgets)
@@ -107,7 +133,7 @@ function nodeSystem(options: NodeOptions, host: Host, bounds: Bounds, budgets: B
     ...(read.has(ANY_FIELD) && !world.isEveryMessageDue ? [NETWORK_UNREAD] : []),
   ];
   const off = Object.entries(boundsOf(options)).flatMap(([name, bound]) =>
-    isOff(bound, bounds[name]!) ? name : [],
+    name in bounds && isOff(bound, bounds[name]!) ? name : [],
   );
   const made = system(fields, () => ({
     init: actions.init,
@@ -122,7 +148,7 @@ function nodeSystem(options: NodeOptions, host: Host, bounds: Bounds, budgets: B
   })) as System<Draft>;
   if (prepared !== undefined) noteForeignCode(fields.nodes, prepared.digest);
   for (const file of prepared?.files ?? []) foreignFiles.add(file);
-  packedSteps.set(made, (instance) => nodes.packedSteps(instance));
+  if (deviations === 0) packedSteps.set(made, (instance) => nodes.packedSteps(instance));
   blackBoxes.set(made, nodes);
   return made;
 }
@@ -182,6 +208,10 @@ function accountOf(nodes: RunningNodes, world: World, { assumptions, replaced, o
   return {
     vacuous: unseen === undefined ? [] : [unseen],
     remarks: [
+      ...(world.deviations === 0
+        ? []
+        : [deviationsRemark(world.deviations, world.isSymmetric && !asymmetry)]),
+      ...(world.script.length === 0 ? [] : [scriptRemark(world.script)]),
       ...nodes.failureRemarks(),
       ...replaced.map(
         (name) => `the built-in property ${name} is not checked: rename the model's own to have both`,
@@ -213,16 +243,14 @@ const isAboutProgress = (properties: Properties): boolean =>
 
 function worldOf(
   options: NodeOptions,
-  run: {
-    readonly bounds: Bounds;
-    readonly budgets: Bounds;
+  run: RunBounds & {
     readonly properties: Properties;
     /** The fields of a state that the model's own properties read. */
     readonly read: ReadonlySet<string>;
   },
   inputs: InternedType<Delivery>,
 ): World {
-  const { bounds, properties, read } = run;
+  const { bounds, deviations, script, properties, read } = run;
   const { network = "bags", timers = {}, requests = (id) => [`r${id}`] } = options;
   const hasFailingSends = options.sendFailed !== undefined;
   const names = [...Object.keys(timers), ...(hasFailingSends ? ["sendFailed"] : []), "request"];
@@ -239,7 +267,10 @@ function worldOf(
       return choices;
     }),
     canCrash: (run.budgets.crash ?? 0) > 0,
-    isEveryMessageDue: isAboutProgress(properties) || network === "channels" || read.has("network"),
+    deviations,
+    script,
+    isEveryMessageDue:
+      deviations > 0 || isAboutProgress(properties) || network === "channels" || read.has("network"),
     isEveryRequestSeen: [...read].some((name) => name !== "nodes"),
     quorum: options.quorum ?? majorityOf,
     reaccepts: options.reaccepts === true,

@@ -5,6 +5,7 @@ import type { Bound, Vocabulary } from "../model/model.ts";
 import type { Property } from "../model/property.ts";
 import type { Observation } from "../refine/observation.ts";
 import type { Host, Json } from "./hosts/host.ts";
+import type { Script } from "./steps/preparation.ts";
 import type { Request } from "./steps/requests.ts";
 
 type Bounds = { readonly [name: string]: number };
@@ -73,6 +74,8 @@ export interface NodeOptions<Observed extends Observation = Observation> {
   readonly bounds?: { readonly [name: string]: Bound };
   /** Values that each node gets when it starts. */
   readonly settings?: (bounds: Bounds) => { readonly [name: string]: Json };
+  /** The inputs with which `--bound prepared=1` begins all runs, as in `[["election", 0]]`; by default the first timer at the first node. */
+  readonly script?: Script;
   /** Declares that the nodes differ only in their numbers. The first timer of a run then fires at the first node. */
   readonly symmetric?: ByBounds<boolean>;
   /** How many of so many voters must hold a committed entry; a majority unless given. */

@@ -213,5 +213,7 @@ const featuresIn = (axes: readonly Axis[], choice: Choice): number =>
 function oddnessOf(axes: readonly Axis[], choice: Choice): number {
   const steps = axes.map(({ min, usual }, i) => Math.max(0, choice[i]! - Math.max(usual, min + 1)));
   const further = Math.max(0, featuresIn(axes, choice) - LANE_WEIGHTS.length + 1);
-  return 2 ** steps.reduce((sum, one) => sum + one, further);
+  // A system that is smaller than usual stays cheap for long, and would take all the time.
+  const isSmall = axes.some(({ kind, usual }, i) => kind === "size" && choice[i]! < usual);
+  return (isSmall ? 3 : 2) ** steps.reduce((sum, one) => sum + one, further);
 }

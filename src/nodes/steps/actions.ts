@@ -10,6 +10,7 @@ import { type Delivery, printDelivery } from "../calls/values.ts";
 import type { Json } from "../hosts/host.ts";
 import { type Cluster, type Given, kindsOf, LOCALS, RECEIVE, RESTART, type World } from "./cluster.ts";
 import { offered } from "./offered.ts";
+import { BUSY, FREE } from "./preparation.ts";
 import { type Draft, type fieldsOf, load, store } from "./state.ts";
 
 /** Where a node crashes: between two calls, or within one. */
@@ -28,7 +29,7 @@ interface NodeStep extends Given {
   readonly at: number;
 }
 
-type Choice = { at: number; peer: number; message: Delivery; request: Json; point: CrashPoint };
+export type Choice = { at: number; peer: number; message: Delivery; request: Json; point: CrashPoint };
 
 export class Actions {
   readonly #cluster: () => Cluster;
@@ -45,8 +46,20 @@ export class Actions {
     this.#kinds = new Map([...kinds.filter(([, kind]) => kind >= 0), ...kinds.toReversed()]);
   }
 
+  /** The parameter that ranges over the nodes. */
+  get nodes(): Parameters[string] {
+    return this.#fields.nodes.index;
+  }
+
   get init(): Action<Draft> {
-    return this.#action({}, (cluster) => cluster.start());
+    const body = (draft: Draft): void => {
+      const cluster = this.#cluster();
+      cluster.start();
+      // The first state is not prepared.
+      cluster.phase = BUSY;
+      store(cluster, draft);
+    };
+    return { parameters: {}, body };
   }
 
   get actions(): { readonly [name: string]: Action<Draft> } {
@@ -74,6 +87,7 @@ export class Actions {
     const resends = this.#messages((cluster, at) => cluster.resends(at));
     const changing = (message: Parameters[string], fault: "duplicate" | "lose" | "resend") =>
       this.#action({ message }, (cluster, { message }) => {
+        if (cluster.phase !== FREE) return false;
         const number = cluster.calls.nodes.inputs.numberOf(message);
         cluster.state[cluster.inboxes + message.to!] = cluster.disturbed(fault, message.to!, number);
         return true;
@@ -115,7 +129,8 @@ export class Actions {
   }
 
   #find(cluster: Cluster, action: string, choice: Choice): NodeStep | undefined {
-    if (action === "crash") return this.#findCrash(cluster, choice.point);
+    if (action === "crash")
+      return cluster.phase === FREE ? this.#findCrash(cluster, choice.point) : undefined;
     const { inputs } = cluster.calls.nodes;
     const kind = this.#kinds.get(action)!;
     const at = kind === RECEIVE ? choice.message.to! : choice.at;

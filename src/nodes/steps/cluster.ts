@@ -15,6 +15,7 @@ import { MemoTable } from "./memo-table.ts";
 import { Moves, NO_ANSWERS, type NodeMove } from "./moves.ts";
 import { Network, type NetworkKind } from "./network.ts";
 import { NO_SIGHT, type ObserverRules, ObserverTable } from "./observer-table.ts";
+import { FREE, phaseOf, type Script } from "./preparation.ts";
 import { type Requests, withAnswers, withRequest } from "./requests.ts";
 
 /** The environment of the nodes at given bounds. */
@@ -29,6 +30,10 @@ export interface World extends ObserverRules {
   readonly requests: readonly (readonly Json[])[];
   readonly isSymmetric: boolean;
   readonly canCrash: boolean;
+  /** How often a run may depart from the calm schedule of `deviations.ts`; 0 if it need not keep to that. */
+  readonly deviations: number;
+  /** The inputs with which all runs begin; empty without a prepared start. */
+  readonly script: Script;
   /**
    * Whether it matters that a message does not arrive: on channels, and for properties of progress or of the network. Otherwise a message that stays
    * behind stands for one that is never sent, or is received and ignored.
@@ -76,6 +81,8 @@ export class Cluster {
   readonly calls: Calls;
   readonly moves: Moves;
   readonly world: World;
+  /** Where the current state is in its preparation; see {@link enter}. */
+  phase = FREE;
   readonly #network: Network;
   readonly #drops: boolean;
   readonly #isSymmetric: boolean;
@@ -145,13 +152,24 @@ export class Cluster {
     return moves;
   }
 
+  /** Finds the phase of a state that has been loaded. A step from a free state must mark its successor as prepared. */
+  enter(isPrepared: boolean): void {
+    this.phase = FREE;
+    if (isPrepared) return;
+    const used = this.state.subarray(this.used).reduce((sum, one) => sum + one, 0);
+    const kinds = kindsOf(this.world).filter(([, kind]) => kind < 0);
+    const isBusy = (at: number): boolean =>
+      kinds.some(([, kind]) => this.offers(at, kind).some((input) => this.moveFor(at, kind, input)));
+    this.phase = phaseOf(this.world.script, used, ![...this.locals.keys()].some(isBusy));
+  }
+
   /** The inputs of one kind that a node can get now. */
   offers(at: number, kind: number): readonly number[] {
     const local = this.state[LOCALS + at]!;
     if (!this.moves.isUp(local)) return kind === RESTART ? this.#restartOf(local) : NONE;
     if (kind < RESTART) return this.#openInputs(local, [this.world.queues.at(kind - RESTART)!]);
     if (kind < 0) return kind === RECEIVE ? this.arrivals(at) : NONE;
-    if (at > 0 && kind < this.#request && this.#isSymmetric && !this.#hasTimerFired()) return NONE;
+    if (!this.#hasTurn(at, kind)) return NONE;
     const offers = this.#offers[kind]![this.state[this.used + kind]!];
     if (offers === undefined) return NONE;
     return kind === this.#sendFailed ? this.#openInputs(local, [...this.locals.keys()]) : offers;
@@ -189,7 +207,7 @@ export class Cluster {
     let left = 2 * (state[used + this.#request] ?? 0) + Number(this.#hasTimerFired());
     for (let timer = 0; timer < this.#request; timer++)
       left = 2 * left + Number(state[used + timer]! < this.#offers[timer]!.length);
-    return left;
+    return (this.world.script.length - FREE) * left + this.phase - FREE;
   }
 
   /** Lets a node consume an offered input, and make a move that begins with it. */
@@ -274,6 +292,14 @@ export class Cluster {
     return this.calls.nodes.locals.decode(local)._host.failure === undefined
       ? [this.calls.startOf(local)]
       : NONE;
+  }
+
+  /** Whether the script and `symmetric` allow a node an input with a budget. */
+  #hasTurn(at: number, kind: number): boolean {
+    if (this.phase === FREE)
+      return at === 0 || kind >= this.#request || !this.#isSymmetric || this.#hasTimerFired();
+    const [name, node] = this.world.script[this.phase] ?? [];
+    return node === at && name === this.world.budgets[kind]![0];
   }
 
   #hasTimerFired(): boolean {

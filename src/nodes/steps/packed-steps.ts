@@ -9,6 +9,7 @@ import { ADO, type Cluster, kindsOf, REQUESTS, RESTART } from "./cluster.ts";
 import { type Field, fieldAt } from "./fields.ts";
 import { NO_ANSWERS } from "./moves.ts";
 import { NO_SIGHT } from "./observer-table.ts";
+import { FREE } from "./preparation.ts";
 import type { SiteSteps } from "./site-steps.ts";
 
 const NETWORK_FAULTS = ["duplicate", "lose", "resend"];
@@ -47,6 +48,7 @@ class StepsSource {
       ${this.#takeListed()}
       return (before, after, take) => {
         ${slots.map((field, slot) => `state[${slot}] = ${read("before", field)};`).join("\n")}
+        cluster.enter(${this.#hasScript ? `${read("before", this.#field("prepared"))} === 1` : true});
         const budgets = 2 * cluster.budgetsLeft() + (${this.#isLeft("crash")} ? 1 : 0), unseen = cluster.observed(${NO_SIGHT});
         for (let at = 0; at < ${this.#nodes.length}; at++)
           takeListed(at, lists.startOf(locals[at], state[${this.#cluster.inboxes} + at], budgets), unseen, after, take);
@@ -81,6 +83,7 @@ class StepsSource {
         if (ado !== state[${ADO}]) ${write(this.#field("ado"), "ado")}
         const isCrash = list[next++] === 1;
         if (isCrash) { ${this.#spend("crash")} }
+        ${this.#markPrepared()}
         take(isCrash ? ${this.#transitionOf("crash")} : transitions[kind + ${this.#cluster.world.queues.length - RESTART}], untold);
       }
     }`;
@@ -92,6 +95,7 @@ class StepsSource {
       for (const message of cluster.${fault === "resend" ? "resends" : "arrivals"}(at)) {
         ${write(this.#cell("network", "at"), `cluster.disturbed("${fault}", at, message)`)}
         ${this.#spend(fault)}
+        ${this.#markPrepared()}
         take(${this.#transitionOf(fault)}, untold);
       }
     }`;
@@ -99,7 +103,16 @@ class StepsSource {
 
   #isLeft(fault: string): string {
     const budget = this.#instance.budgets[fault];
-    return budget ? `${read("before", this.#field("spent", fault))} < ${budget}` : "false";
+    if (!budget) return "false";
+    return `cluster.phase === ${FREE} && ${read("before", this.#field("spent", fault))} < ${budget}`;
+  }
+
+  get #hasScript(): boolean {
+    return this.#cluster.world.script.length > 0;
+  }
+
+  #markPrepared(): string {
+    return this.#hasScript ? `if (cluster.phase === ${FREE}) ${write(this.#field("prepared"), "1")}` : "";
   }
 
   #spend(fault: string): string {

@@ -2,13 +2,15 @@
 
 import { showOwner } from "../../ado/ado-r.ts";
 import type { Observed } from "../../refine/observed.ts";
-import { array, node, range, record } from "../../schema/schema.ts";
+import { array, flag, node, range, record } from "../../schema/schema.ts";
 import type { Cells } from "../../schema/types/array.ts";
 import { RangeType } from "../../schema/types/values.ts";
 import type { Nodes } from "../calls/calls.ts";
 import type { Delivery, Local } from "../calls/values.ts";
 import { ADO, type Cluster, LOCALS, REQUESTS, type World } from "./cluster.ts";
+import { FREE } from "./preparation.ts";
 import type { Requests } from "./requests.ts";
+import { scheduleType } from "./schedule.ts";
 
 export interface Draft {
   readonly nodes: Cells<Local>;
@@ -18,6 +20,8 @@ export interface Draft {
   ado: Observed;
   /** How often each timer has fired, and how many requests were made. */
   readonly used: { [name: string]: number };
+  /** Whether the run has left its prepared start; absent without one. */
+  prepared?: boolean;
 }
 
 /** Inboxes print with the names of their nodes, but are no part of them: a node does not act by being sent a message. */
@@ -27,13 +31,15 @@ class Receivers extends RangeType {
   }
 }
 
-export function fieldsOf({ count, locals }: Nodes, { types, budgets }: World) {
+export function fieldsOf({ count, locals }: Nodes, { types, budgets, deviations, script }: World) {
   return {
     nodes: array(node(count), locals),
     network: array(new Receivers(0, count - 1), types.inbox),
     requests: types.requests,
     ado: types.ado,
     used: record(Object.fromEntries(budgets.map(([name, most]) => [name, range(0, most)]))),
+    ...(script.length > 0 && { prepared: flag() }),
+    ...(deviations > 0 && { schedule: scheduleType() }),
   };
 }
 
@@ -47,10 +53,12 @@ export function load(cluster: Cluster, draft: Draft): Cluster {
     state[cluster.inboxes + at] = world.types.inbox.numberOf(draft.network.get(at));
   }
   for (const [i, [name]] of world.budgets.entries()) state[cluster.used + i] = draft.used[name]!;
+  cluster.enter(world.script.length === 0 || draft.prepared!);
   return cluster;
 }
 
-export function store({ state, world, calls, nodes, inboxes, used }: Cluster, draft: Draft): void {
+export function store({ state, world, calls, nodes, inboxes, used, phase }: Cluster, draft: Draft): void {
+  if (world.script.length > 0 && phase === FREE) draft.prepared = true;
   draft.ado = world.types.ado.decode(state[ADO]!);
   draft.requests = world.types.requests.decode(state[REQUESTS]!);
   for (let at = 0; at < nodes; at++) {

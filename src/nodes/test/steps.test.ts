@@ -9,8 +9,8 @@ import { randomNodes } from "./fixtures/random-nodes.ts";
 import { searchDropping, searchWhole, sightsIn } from "./fixtures/searches.ts";
 import { smallRaft } from "./fixtures/small-raft.ts";
 
-function expectSameSteps(model: Model): void {
-  const instance = instantiate(model);
+function expectSameSteps(model: Model, prepared = 0): void {
+  const instance = instantiate(model, { prepared });
   const [packed, plain] = [searchWhole(instance), searchPlainly(instance)];
   expect(new Set(statesIn(instance, packed.memory))).toEqual(
     new Set(plain.states.map(({ state }) => JSON.stringify(state))),
@@ -20,7 +20,7 @@ function expectSameSteps(model: Model): void {
   );
 }
 
-testForAll([randomNodes], { numRuns: sliced(100, 10) })(
+testForAll([randomNodes, fc.nat(1)], { numRuns: sliced(100, 10) })(
   "the packed steps of random nodes are those of their actions",
   expectSameSteps,
 );

@@ -14,7 +14,7 @@ import { FALSE_MODELS, sourceOf, WIDE_SET } from "./fixtures/false-models.ts";
 import { modelFrom } from "./fixtures/random-program.ts";
 import { OPTIONS } from "./fixtures/solver.ts";
 
-test.for(sliceOf(Object.entries(FALSE_MODELS), 6))("%s is not proved", async ([, parts]) => {
+test.for(sliceOf(Object.entries(FALSE_MODELS), 12))("%s is not proved", async ([, parts]) => {
   const { verdict, failure } = await prove(modelFrom(sourceOf(parts)), OPTIONS);
   expect([verdict, failure]).toEqual([parts.verdict, null]);
 });

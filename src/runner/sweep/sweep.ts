@@ -13,7 +13,7 @@ import { startClock } from "../run/clock.ts";
 import type { Resources, RunSettings } from "../run/run-context.ts";
 import { KeptResults, type Result } from "./kept-results.ts";
 import { Searches } from "./searches.ts";
-import { type CheckCost, Table } from "./table.ts";
+import { type CheckCost, type Scouted, Table } from "./table.ts";
 
 /** The part of the time for checks of what scouts have finished. */
 const CHECKED_PART = 0.25;
@@ -108,13 +108,13 @@ class Sweeper {
     const { workers, limits } = this.#means.settings;
     const left = (limits.maxSeconds ?? Infinity) - this.#seconds;
     const saved = CHECKED_PART * workers * this.#seconds - this.#checkSeconds;
-    // An empty table says nothing, so its first row may take more than its part.
-    const isUrgent = this.#checkSeconds === 0 && left < 2 * this.#seconds;
-    const scouted = this.#table.takeScouted(isUrgent ? left : Math.min(left, saved));
-    if (scouted !== undefined) return this.#confirm(scouted);
+    const allowed = this.#table.rows.length === 0 ? left : saved + CHECKED_PART * workers * left;
+    const best = this.#table.bestScouted(Math.min(left, allowed));
+    // A check waits until its time is saved up, unless it would then be too late.
+    if (best !== undefined && (best.seconds <= saved || 2 * best.seconds >= left)) return this.#confirm(best);
     const turn = this.#frontier.next();
     if (turn !== undefined) return this.#take(turn);
-    const last = isIdle ? this.#table.takeScouted(Infinity) : undefined;
+    const last = isIdle ? this.#table.bestScouted(Infinity) : undefined;
     return last && this.#confirm(last);
   }
 
@@ -132,15 +132,17 @@ class Sweeper {
   }
 
   /** Checks a choice that a scout has finished. */
-  async #confirm({ choice, seconds }: Turn): Promise<void> {
+  async #confirm(scouted: Scouted): Promise<void> {
+    const { choice, seconds } = scouted;
+    this.#table.dropScouted(scouted);
     const plan = this.#planAt(choice)!;
     this.#checkSeconds += seconds;
     const result = await this.#check(plan, Infinity, this.#ending);
     this.#checkSeconds += result.seconds - seconds;
     if (result.row !== undefined) this.#table.add(choice, result.row);
     // A later sweep must guess from the scout's cost, as this one has.
-    const scouted = this.#means.kept?.get(plan);
-    if (result.ending !== "cut") this.#keep(plan, { ...result, seconds: scouted?.seconds ?? result.seconds });
+    const earlier = this.#means.kept?.get(plan);
+    if (result.ending !== "cut") this.#keep(plan, { ...result, seconds: earlier?.seconds ?? result.seconds });
   }
 
   #keep(plan: PlannedRun, result: Result): void {

@@ -15,12 +15,14 @@ export interface CheckCost {
   readonly timesScout: number;
 }
 
-interface Scouted {
+export interface Scouted {
   readonly choice: Choice;
   readonly states: number;
   /** A guess of the time for its check. */
   readonly seconds: number;
 }
+
+const NEW_VALUE_WORTH = 10;
 
 export class Table {
   readonly #axes: readonly Axis[];
@@ -53,18 +55,24 @@ export class Table {
   }
 
   /**
-   * Removes and returns the scouted choice with the most states, among those whose check fits into the time. One with a value
-   * above all rows comes first.
+   * The scouted choice that would add most to the table, among those whose check fits into the time: that with the most states,
+   * but a value above all rows counts too.
    */
-  takeScouted(seconds: number): Scouted | undefined {
+  bestScouted(seconds: number): Scouted | undefined {
     const highest = this.#axes.map((_, i) =>
       this.#rows.reduce((most, { choice }) => Math.max(most, choice[i]!), 0),
     );
-    const fitting = this.#scouted.filter((one) => one.seconds <= seconds);
-    const higher = fitting.filter(({ choice }) => choice.some((value, i) => value > highest[i]!));
-    const [best] = (higher.length > 0 ? higher : fitting).sort((a, b) => b.states - a.states);
-    this.#scouted = this.#scouted.filter((other) => other !== best);
+    const worthOf = ({ choice, states }: Scouted): number =>
+      choice.some((value, i) => value > highest[i]!) ? NEW_VALUE_WORTH * states : states;
+    let best: Scouted | undefined;
+    for (const one of this.#scouted)
+      if (one.seconds <= seconds && (!best || worthOf(one) > worthOf(best))) best = one;
     return best;
+  }
+
+  /** Its check has begun. */
+  dropScouted(scouted: Scouted): void {
+    this.#scouted = this.#scouted.filter((other) => other !== scouted);
   }
 
   #hasAtLeast(choice: Choice): boolean {

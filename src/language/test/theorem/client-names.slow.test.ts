@@ -12,7 +12,7 @@ import {
 } from "../fixtures/client-symmetry.ts";
 
 test("many random programs are decided as in a full search, with one state for each orbit", () => {
-  compareOnRandomPrograms(sliced(200, 2));
+  compareOnRandomPrograms(sliced(200, 8));
 });
 
 test("so are the applications and their mutants, as far as their clients are interchangeable", () => {

@@ -4,7 +4,7 @@ import { pathToFileURL } from "node:url";
 import { beforeAll, expect, test } from "vitest";
 import { folder, muchado } from "../../../cli/test/fixtures/command.ts";
 import { PageFile } from "../../../runner/files/page-file.ts";
-import { isDue } from "../../../test/fixtures/length.ts";
+import { isDue, sliceOf } from "../../../test/fixtures/length.ts";
 import { documentsOf, unreliable } from "../../../trace/test/fixtures/documents.ts";
 import type { TraceDocument } from "../../../trace/trace-document.ts";
 import { accessibilityProblems, describeInBrowser, expectSilence, openPage } from "../fixtures/browser.ts";
@@ -226,12 +226,12 @@ describeInBrowser("the page of a trace", () => {
     expectSilence(opened);
   });
 
-  test.for([
+  test.for(sliceOf([
     ["dark", 1400],
     ["light", 1400],
     ["dark", 400],
     ["light", 400],
-  ] as const)("passes an accessibility check in %s at %d pixels", async ([colorScheme, width]) => {
+  ] as const, 2))("passes an accessibility check in %s at %d pixels", async ([colorScheme, width]) => {
     const opened = await openPage(urlOf("mutant.html"), { colorScheme, viewport: { width, height: 900 } });
     expect(await accessibilityProblems(opened.page)).toEqual([]);
     await opened.page.keyboard.press("Home");

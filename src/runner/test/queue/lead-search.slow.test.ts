@@ -1,3 +1,4 @@
+import { sliceOf } from "../../../test/fixtures/length.ts";
 import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test, vi } from "vitest";
@@ -42,10 +43,10 @@ function hold(cwd: string, pid: number): string {
 vi.setConfig({ maxConcurrency: 2 });
 
 describeWithRedis("a search on several machines", () => {
-  test.each([
+  test.each(sliceOf<[string, string[]]>([
     ["its last checkpoint", ["--checkpoint", "saved", "--checkpoint-every", "0.001"]],
     ["the first states", []],
-  ])("goes on from %s when a worker is killed and another comes late", async (from, words) => {
+  ]))("goes on from %s when a worker is killed and another comes late", async (from, words) => {
     const { redis, cwd, expected, shared } = await setUp();
     const [killed, other] = await Promise.all([startWorker(cwd, redis.url), startWorker(cwd, redis.url)]);
     hold(cwd, killed.pid());

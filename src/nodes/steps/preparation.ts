@@ -1,0 +1,36 @@
+/**
+ * A prepared start: runs begin with the inputs of a script, each when all is quiet, and with no other input or fault. Once all is
+ * quiet again, they are free.
+ */
+
+import { showOwner } from "../../ado/ado-r.ts";
+import { BoundsError } from "../../model/model.ts";
+
+/** Timers or `request`, each with the node that gets it. */
+export type Script = readonly (readonly [input: string, node: number])[];
+
+/** Where a state is in the preparation. From 0 on, it is quiet and waits for that line of the script. */
+export const [FREE, BUSY] = [-2, -1];
+
+/** @param used how many inputs with a budget a run has had, which are all the script's while it is not free */
+export function phaseOf(script: Script, used: number, isQuiet: boolean): number {
+  if (!isQuiet) return BUSY;
+  return used < script.length ? used : FREE;
+}
+
+export const scriptRemark = (script: Script): string =>
+  `only runs that begin with ${script.map(([input, node]) => `${input} at ${showOwner(node)}`).join(", then ")}, until all is quiet`;
+
+/** @throws BoundsError if the bounds leave no room for the script */
+export function requireRoomFor(
+  model: string,
+  script: Script,
+  bounds: { readonly [name: string]: number },
+): void {
+  for (const [input, node] of script) {
+    const times = script.filter(([other]) => other === input).length;
+    const lacking =
+      (bounds[input] ?? 0) < times ? `${input}=${times}` : node >= bounds.nodes! && `nodes=${node + 1}`;
+    if (lacking) throw new BoundsError(`${model}: the script of prepared=1 needs at least ${lacking}`);
+  }
+}

@@ -1,0 +1,119 @@
+/** The bounds `deviations` and `prepared` leave out runs, and add none. */
+
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { check } from "../../embed/check.ts";
+import { instantiate } from "../../model/instance.ts";
+import type { Model } from "../../model/model.ts";
+import { sliced } from "../../test/fixtures/length.ts";
+import type { Run } from "../../verdict/run.ts";
+import { nodeModel } from "../node-model.ts";
+import type { NodeOptions } from "../node-options.ts";
+import { plainHost } from "./fixtures/plain-host.ts";
+import { randomNodes } from "./fixtures/random-nodes.ts";
+import { searchWhole, sightsIn } from "./fixtures/searches.ts";
+import { smallRaft } from "./fixtures/small-raft.ts";
+
+/** The local states of all nodes together, in each reachable state. */
+function nodesIn(model: Model, bounds: { readonly [name: string]: number }): Set<string> {
+  const instance = instantiate(model, bounds);
+  const sights = [...sightsIn(instance, searchWhole(instance))];
+  return new Set(sights.map((sight) => JSON.stringify(JSON.parse(sight)[0].nodes)));
+}
+
+test("each restriction reaches only what a weaker one reaches, on random nodes", () => {
+  let fewer = 0;
+  const law = fc.property(randomNodes, (model) => {
+    const [one, two, prepared, all] = [{ deviations: 1 }, { deviations: 2 }, { prepared: 1 }, {}].map(
+      (bounds) => nodesIn(model, bounds),
+    );
+    for (const [part, whole] of [
+      [one!, two!],
+      [two!, all!],
+      [prepared!, all!],
+    ] as const)
+      expect([...part].filter((nodes) => !whole.has(nodes))).toEqual([]);
+    fewer += Number(Math.min(one!.size, prepared!.size) < all!.size);
+  });
+  fc.assert(law, { numRuns: sliced(120, 10), seed: 1 });
+  expect(fewer).toBeGreaterThan(0);
+});
+
+/** n1 sends c, b and a to n2 in this order, and n2 must not get them as `forbidden`. */
+const letters = (forbidden: string, options: Partial<NodeOptions> = {}): Model =>
+  nodeModel({
+    name: "letters",
+    about: "three messages",
+    nodes: 2,
+    timers: { send: 1 },
+    without: ["refines-ado"],
+    host: plainHost({
+      start: ({ node }) => ({ node, got: "" }),
+      step(s, input, effects) {
+        if (input.kind === "message") s.got += input.message;
+        else if (s.node === 0) for (const message of "cba") effects.push({ kind: "send", to: 1, message });
+      },
+      observe: ({ got }) => ({ got }) as object,
+    }),
+    properties: ({ always }) => ({
+      order: always((s) => (s.nodes.get(1) as { got?: string }).got !== forbidden),
+    }),
+    ...options,
+  });
+
+test.for([
+  ["cba", 1, "violated"],
+  ["bac", 1, "violated"],
+  ["abc", 1, "holds"],
+  ["abc", 2, "violated"],
+] as const)("the order %s with %i deviations: the model %s", async ([order, deviations, verdict]) => {
+  expect((await check(letters(order), { bounds: { deviations } })).verdict).toBe(verdict);
+});
+
+test("no deviation reorders a channel", async () => {
+  const model = letters("bac", { network: "channels" });
+  expect((await check(model, { bounds: { deviations: 3 } })).verdict).toBe("holds");
+});
+
+test("the verdict says which runs it is about", async () => {
+  const { remarks } = await check(letters(""), {
+    bounds: { deviations: 1, prepared: 1 },
+    properties: ["no-trap"],
+  });
+  expect(remarks?.filter((remark) => remark.startsWith("only runs"))).toEqual([
+    "only runs that depart at most once from delivering in order, with inputs when all is quiet",
+    "only runs that begin with send at n1, until all is quiet",
+  ]);
+});
+
+const labelsOf = ({ properties }: Run): string[] =>
+  properties.find(({ verdict }) => verdict === "violated")!.trace!.steps.map(({ label }) => label);
+
+test("a prepared start saves states, and its steps begin the trace", async () => {
+  const model = smallRaft("any-log", { faults: {} });
+  const [prepared, free] = [await check(model, { bounds: { prepared: 1 } }), await check(model)];
+  expect(prepared.states).toBeLessThan(free.states);
+  const [first, ...others] = labelsOf(prepared);
+  expect(first).toBe("election(at: n1)");
+  expect(others.slice(0, 3).every((label) => label.startsWith("receive"))).toBe(true);
+});
+
+test("a defect that needs a crash is found with two deviations", async () => {
+  const result = await check(smallRaft("forgets-vote"), { bounds: { deviations: 2, request: 0 } });
+  expect(result.counterexample?.name).toBe("one-leader");
+});
+
+test("what does not fit is refused", () => {
+  const waiting = letters("", { properties: ({ eventually }) => ({ ends: eventually(() => true) }) });
+  expect(() => instantiate(waiting, { deviations: 1 })).toThrow("properties of progress");
+  expect(() => instantiate(letters(""), { prepared: 1, send: 0 })).toThrow("needs at least send=1");
+  expect(() => letters("", { script: [["sent", 0]] })).toThrow("script must list timers");
+});
+
+test("a harness keeps a bound of its own with such a name", () => {
+  const bounds = { prepared: { default: 2, min: 0, max: 5, about: "its own" } };
+  const seen: number[] = [];
+  const settings = (at: { readonly [name: string]: number }) => ({ count: seen.push(...Object.values(at)) });
+  instantiate(letters("", { bounds, settings }), { prepared: 5, deviations: 7 });
+  expect(seen).toEqual([2, 1, 5]);
+});
