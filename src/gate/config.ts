@@ -1,7 +1,7 @@
 /** The configuration of `muchado ci`: the runs, their expected results, and the reporters. */
 
+import type { Ranges } from "../sweep/summary.ts";
 import type { ReductionText } from "../verdict/run.ts";
-import type { Ranges } from "../verdict/sweep.ts";
 
 /** The content of `muchado.config.ts`, `.js` or `.json`. It is validated against `config.schema.json`. */
 export interface Config {

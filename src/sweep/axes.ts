@@ -34,6 +34,10 @@ export function isAtLeast(axes: readonly Axis[], one: Choice, other: Choice): bo
   });
 }
 
+/** Whether a value selects an unusual variant, or raises a budget that usually is at its least. */
+export const isFeature = ({ kind, min, usual }: Axis, value: number): boolean =>
+  kind !== "size" && value !== usual && (kind === "variant" || usual === min);
+
 /** The values of a choice by name. */
 export function assignmentsOf(
   axes: readonly Axis[],

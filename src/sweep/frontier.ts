@@ -8,7 +8,7 @@
  */
 
 import { randomBelow } from "../explore/steps/sample.ts";
-import { type Axis, type Choice, covers, isAtLeast } from "./axes.ts";
+import { type Axis, type Choice, covers, isAtLeast, isFeature } from "./axes.ts";
 import { type Cost, Growth } from "./growth.ts";
 
 /** How the search of a choice has ended without a violation. */
@@ -201,10 +201,6 @@ function comesBefore(one: Candidate, other: Candidate): boolean {
 
 const rankOf = ({ guess, oddness, dullness }: Candidate): number =>
   Math.max(CHEAP_SECONDS, guess.seconds) * oddness * 4 ** dullness;
-
-/** Whether a value selects an unusual variant, or raises a budget that usually is at its least. */
-const isFeature = ({ kind, min, usual }: Axis, value: number): boolean =>
-  kind !== "size" && value !== usual && (kind === "variant" || usual === min);
 
 const featuresIn = (axes: readonly Axis[], choice: Choice): number =>
   axes.filter((axis, i) => isFeature(axis, choice[i]!)).length;

@@ -14,7 +14,7 @@ const MAX_SECONDS_PER_STATE = 0.001;
 
 export class Growth {
   readonly #axes: readonly Axis[];
-  readonly #states = new Map<string, number>();
+  readonly #measured = new Map<string, { readonly states: number; readonly isVacuous: boolean }>();
   /** The latest factor by which a step along an axis has multiplied the states, by each of its {@link #keysOf}. */
   readonly #factors = new Map<string, number>();
 
@@ -24,12 +24,14 @@ export class Growth {
 
   /** Learns from a complete search.  @returns whether its states differ from those of all choices one step smaller */
   measure(choice: Choice, states: number, isVacuous: boolean): boolean {
-    this.#states.set(choice.join(), states);
-    const below = choice.map((value, i) => this.#states.get(choice.with(i, value - 1).join()));
-    for (const [i, fewer] of below.entries())
-      if (fewer && !isVacuous)
-        for (const key of this.#keysOf(choice, i)) this.#factors.set(key, states / fewer);
-    return !below.includes(states);
+    this.#measured.set(choice.join(), { states, isVacuous });
+    const below = choice.map((value, i) => this.#measured.get(choice.with(i, value - 1).join()));
+    for (const [i, smaller] of below.entries()) {
+      // Where nothing happens, no step seems to cost anything.
+      if (!smaller?.states || (smaller.isVacuous && isVacuous)) continue;
+      for (const key of this.#keysOf(choice, i)) this.#factors.set(key, states / smaller.states);
+    }
+    return below.every((smaller) => smaller?.states !== states);
   }
 
   /** The cost of `choice`, if it costs `smaller` with one less on an axis. */

@@ -3,11 +3,11 @@
 import type { Growing } from "../explore/search/growing.ts";
 import type { Blame } from "../model/blame.ts";
 import type { Property } from "../model/property.ts";
+import type { Sweep } from "../sweep/summary.ts";
 import type { Finding } from "../trace/document-trace.ts";
 import type { Trace } from "../trace/trace.ts";
 import { FAULT, gravest, INCONCLUSIVE, USAGE, VACUOUS, VIOLATED } from "./exit-codes.ts";
 import type { Proof } from "./proof.ts";
-import type { Sweep } from "./sweep.ts";
 
 /** State-space reductions: symmetry of interchangeable ids, symmetry of one role, dead values, and partial order. */
 export const REDUCTIONS = ["symmetry", "roles", "dead", "order"] as const;

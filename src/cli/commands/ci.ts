@@ -15,17 +15,19 @@ import type { SuiteListener } from "../../runner/suite/suite-settings.ts";
 import { FAULT } from "../../verdict/exit-codes.ts";
 import { ciOptions } from "../options/ci-options.ts";
 import type { Typed } from "../options/command-line.ts";
+import { Reporters } from "../output/reporters.ts";
 import { hasColor, print, terminalWidth } from "../output/streams.ts";
 import { TerminalProgress } from "../output/terminal-progress.ts";
 
 /** @returns the exit code.  @throws UsageError */
 export async function ci(typed: Typed, loadCatalog: LoadCatalog): Promise<number> {
   const startedAt = new Date();
-  const { options, suite } = await preparing(async () => {
+  const { options, reporters, suite } = await preparing(async () => {
     const options = await ciOptions(typed);
-    return { options, suite: await planSuite(options.file, loadCatalog) };
+    const reporters = new Reporters(options.reporters, process.env.GITHUB_STEP_SUMMARY);
+    return { options, reporters, suite: await planSuite(options.file, loadCatalog) };
   });
-  const { reporters, file, part } = options;
+  const { file, part } = options;
   const paint = painter(hasColor(options.isPlain));
   const say = (text: string): void => {
     if (reporters.isText) print(text);

@@ -9,12 +9,20 @@ import { CertificateFolder } from "../../runner/suite/certificate-folder.ts";
 import { type ConfigFile, readConfig } from "../../runner/suite/config-file.ts";
 import { type Shard, shardOf } from "../../runner/suite/suite-parts.ts";
 import type { SuiteSettings } from "../../runner/suite/suite-settings.ts";
-import { type Asked, Reporters } from "../output/reporters.ts";
 import { workersOf } from "./check-options.ts";
 import type { Typed } from "./command-line.ts";
 
+export interface Asked {
+  /** `junit=report.xml` */
+  readonly text: string;
+  /** The folder that its file is relative to. */
+  readonly folder: string;
+  /** The option or the place in the configuration that names it, for messages. */
+  readonly by: string;
+}
+
 export interface CiOptions extends SuiteSettings {
-  readonly reporters: Reporters;
+  readonly reporters: readonly Asked[];
   /** The shard to run; `undefined` for the whole suite. */
   readonly part: Shard | undefined;
   readonly isQuiet: boolean;
@@ -42,7 +50,7 @@ export async function ciOptions(typed: Typed): Promise<CiOptions> {
     );
   return {
     file,
-    reporters: new Reporters(reportersAsked(typed, file), process.env.GITHUB_STEP_SUMMARY),
+    reporters: reportersAsked(typed, file),
     certificates: openCertificates(file, isCertifying),
     isCertifying,
     part: shard === undefined ? undefined : shardOf(shard),

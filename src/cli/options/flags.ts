@@ -1,6 +1,5 @@
 /** Declares the commands and their options as data, for the parser and the help. */
 
-import { STEP_SECONDS } from "../../explore/threads/watchdog.ts";
 import { count } from "../../report/text/figures.ts";
 import {
   CHECKPOINT_SECONDS,
@@ -8,22 +7,14 @@ import {
   DEFAULT_STEPS,
   ESTIMATE_SECONDS,
   MACHINES,
-  MEMORY_PERCENT,
   PROOF_STATES,
   STANDARD_PARTS,
   SWEEP_SECONDS,
 } from "../../runner/plan/defaults.ts";
 import { STRATEGIES } from "../../simulate/strategy.ts";
 import { defaultLimits } from "../../validate/limits.ts";
+import { bounds, flag, type Option, output, runs, search, text } from "./common-options.ts";
 import { optionWords } from "./option-words.ts";
-
-export interface Option {
-  readonly about: string;
-  /** The name of its value in the help. A flag has none. */
-  readonly value?: string;
-  /** Its default value. */
-  readonly standard?: string;
-}
 
 /** The positional arguments of a command: any number, or at most one. */
 interface Operand {
@@ -38,59 +29,12 @@ export interface CommandInfo {
   readonly options: { readonly [option: string]: Option };
 }
 
-const text = (value: string, about: string, standard?: string): Option => ({
-  value,
-  about,
-  ...(standard !== undefined && { standard }),
-});
-const flag = (about: string): Option => ({ about });
-
 const targets = (about: string): Operand => ({ name: "target", isMany: true, about });
 
 const traceFile: Operand = {
   name: "trace",
   isMany: false,
   about: "a file that `muchado check --out DIR` wrote",
-};
-
-const output = {
-  json: flag("print one JSON document and nothing else"),
-  "no-color": flag("print no colours (also NO_COLOR)"),
-};
-
-const search = {
-  workers: text("N", "worker threads; by default one for each core"),
-  "max-states": text("N", "stop after this many states"),
-  "max-depth": text("N", "stop at this depth, in steps from the first states"),
-  "max-seconds": text("N", "stop each run after this time, in seconds"),
-  "max-memory": text(
-    "SIZE",
-    `stop when states take this much memory, for instance 4G; by default ${MEMORY_PERCENT} % of what is free`,
-  ),
-  "step-seconds": text(
-    "N",
-    `fail if a step, or any other call of the model's code, takes more seconds than this; by default ${STEP_SECONDS}`,
-  ),
-  quiet: flag("print no progress"),
-};
-
-const bounds = {
-  bound: text("NAME=N", "set a bound of the model (repeatable)"),
-  faults: text("NAME=N,…", "how often each fault can happen (repeatable)"),
-};
-
-const runs = {
-  property: text("NAME", "check this property only (repeatable)"),
-  inconclusive: text("HOW", "warn or fail: how a run that was stopped early affects the exit code", "fail"),
-  out: text(
-    "FOLDER",
-    "write each run to a JSON file in this folder, and each trace to a file for `muchado show`",
-  ),
-  html: text("FILE", "write a page with the traces to this file; it opens in any browser"),
-  "trace-format": text("FORMAT", "msgpack or json: how traces are written, by default msgpack"),
-  coverage: flag("print how often each action, fault and event happened"),
-  "no-types": flag("do not type-check a model file, even if TypeScript is installed"),
-  verbose: flag("with several runs, print the theorem, the figures and the witnesses of each"),
 };
 
 export const commands = {

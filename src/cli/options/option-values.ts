@@ -6,7 +6,7 @@ import { byteCount } from "../../runner/plan/amounts.ts";
 import { MAX_SECONDS } from "../../runner/plan/defaults.ts";
 import { MIN_BYTES } from "../../runner/plan/settings.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
-import type { Ranges } from "../../verdict/sweep.ts";
+import type { Ranges } from "../../sweep/summary.ts";
 import type { Typed } from "./command-line.ts";
 
 interface Range {

@@ -14,6 +14,7 @@ import { checkFolder, checkWritable } from "../../runner/files/writable.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
 import { jsonText } from "../../schema/plain/json-text.ts";
 import { didYouMean } from "../../schema/plain/suggestion.ts";
+import type { Asked } from "../options/ci-options.ts";
 import { writePages } from "./report-pages.ts";
 import { print } from "./streams.ts";
 
@@ -33,15 +34,6 @@ const KINDS = [...SHARING, ...Object.keys(DOCUMENTS), PAGES];
 
 /** GitHub's size limit for the summary of a step. */
 const SUMMARY_BYTES = 1024 * 1024;
-
-export interface Asked {
-  /** `junit=report.xml` */
-  readonly text: string;
-  /** The folder that its file is relative to. */
-  readonly folder: string;
-  /** The option or the place in the configuration that names it, for messages. */
-  readonly by: string;
-}
 
 export class Reporters {
   /** Whether text is printed as the runs go. */

@@ -5,8 +5,8 @@ import { type ChildOptions, checkInChild } from "../../runner/check-in-child.ts"
 import type { CheckRequest } from "../../runner/plan/request.ts";
 import { type LaunchOptions, launch } from "../../runner/process/launch.ts";
 import { noticeLine } from "../../runner/process/notices.ts";
+import type { Ranges } from "../../sweep/summary.ts";
 import { USAGE } from "../../verdict/exit-codes.ts";
-import type { Ranges } from "../../verdict/sweep.ts";
 import { textOfRun, textOfSummary } from "../output/print-runs.ts";
 
 type ToolContext = LaunchOptions & { readonly folder: string };

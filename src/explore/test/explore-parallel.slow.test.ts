@@ -94,11 +94,14 @@ describe("workers that come later", () => {
     ? { ending: "complete", states: 1_745_408, transitions: 18_507_777, depth: 25 }
     : { ending: "complete", states: 296_448, transitions: 2_744_705, depth: 22 };
 
-  test.each(sliceOf([2, 3]))("take part in what is left, so that there are %i in the end", async (workers) => {
-    const slow = paced("slowCommit", gateFor(workers));
-    const { memory, ...found } = await run(slow, large, { workers, others: Promise.resolve() });
-    expect(found).toMatchObject({ ...counts, workers });
-  });
+  test.each(sliceOf([2, 3]))(
+    "take part in what is left, so that there are %i in the end",
+    async (workers) => {
+      const slow = paced("slowCommit", gateFor(workers));
+      const { memory, ...found } = await run(slow, large, { workers, others: Promise.resolve() });
+      expect(found).toMatchObject({ ...counts, workers });
+    },
+  );
 
   test("are not needed", async () => {
     const { memory, ...found } = await run(commit, large, { others: new Promise(() => {}) });

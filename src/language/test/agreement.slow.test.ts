@@ -7,11 +7,13 @@ const SEED = 5;
 /** Programs with more states than this are left out. A slice has a lower limit, at which all outcomes still come. */
 const MAX_STATES = 6000;
 
-it.each(sliceOf([
-  ["with all operations", program, 1200, 6, 1000],
-  ["with calling forms only", formedProgram, 400, 4, 1000],
-  ["that look at each failure", checkedProgram, 400, 3, 2500],
-] as const))(
+it.each(
+  sliceOf([
+    ["with all operations", program, 1200, 6, 1000],
+    ["with calling forms only", formedProgram, 400, 4, 1000],
+    ["that look at each failure", checkedProgram, 400, 3, 2500],
+  ] as const),
+)(
   "the models of theorems decide many random programs %s as whole trees and whole histories do",
   (_, kind, count, slices, statesInSlice) => {
     const seen = agreeOn(sliced(count, slices), isLong ? MAX_STATES : statesInSlice, kind, SEED);

@@ -2,8 +2,8 @@
 
 import type { Assignments } from "../../model/assignments.ts";
 import { assignmentsText } from "../../model/assignments.ts";
+import type { HeldChoice, Sweep } from "../../sweep/summary.ts";
 import type { Run } from "../../verdict/run.ts";
-import type { HeldChoice, Sweep } from "../../verdict/sweep.ts";
 import { count, duration, plural } from "../text/figures.ts";
 import { printable } from "../text/printable.ts";
 

@@ -1,8 +1,8 @@
 /** The options of `check()`, `prove()`, `sweep()` and the MCP server, and their translation into settings. */
 
 import { STEP_SECONDS } from "../../explore/threads/watchdog.ts";
+import type { Ranges } from "../../sweep/summary.ts";
 import type { ReductionText } from "../../verdict/run.ts";
-import type { Ranges } from "../../verdict/sweep.ts";
 import { CHECKPOINT_SECONDS, MAX_SECONDS, SWEEP_SECONDS } from "./defaults.ts";
 import { reductionsNamed } from "./reductions.ts";
 import type { CheckSettings } from "./settings.ts";

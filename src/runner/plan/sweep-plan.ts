@@ -8,7 +8,7 @@ import type { Model } from "../../model/model.ts";
 import { isFreeBound } from "../../prove/stages/scope.ts";
 import { shellWord } from "../../report/text/shell-word.ts";
 import { type Axis, assignmentsOf } from "../../sweep/axes.ts";
-import type { Range, Ranges } from "../../verdict/sweep.ts";
+import type { Range, Ranges } from "../../sweep/summary.ts";
 import { UsageError } from "../process/usage-error.ts";
 import type { Sweeping } from "./settings.ts";
 

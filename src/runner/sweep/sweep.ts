@@ -1,7 +1,7 @@
 /** Carries out a sweep: searches one choice of bounds after another on each core, until one is violated or the time is up. */
 
 import { blackBoxOf } from "../../model/black-box.ts";
-import type { Choice } from "../../sweep/axes.ts";
+import { type Choice, isFeature } from "../../sweep/axes.ts";
 import { Frontier, MIN_SHARE_SECONDS, type Turn } from "../../sweep/frontier.ts";
 import { blankRun } from "../../verdict/blank-run.ts";
 import { holdsFully, type Run } from "../../verdict/run.ts";
@@ -123,7 +123,7 @@ class Sweeper {
     if (plan === undefined) return this.#frontier.settle(turn, { ending: "refused", states: 0, seconds: 0 });
     const earlier = this.#means.kept?.get(plan);
     const isKnown = earlier !== undefined && (earlier.ending !== "cut" || earlier.seconds >= turn.seconds);
-    const result = isKnown ? earlier : await this.#search(plan, turn.seconds);
+    const result = isKnown ? earlier : await this.#search(plan, turn);
     if (result.ending === "complete" || result.ending === "vacuous") this.#searched++;
     if (result.row !== undefined) this.#table.add(turn.choice, result.row);
     else if (result.ending === "complete" && !result.isChecked) this.#table.addScouted(turn.choice, result);
@@ -161,18 +161,38 @@ class Sweeper {
     }
   }
 
-  async #search(plan: PlannedRun, seconds: number): Promise<Result> {
+  async #search(plan: PlannedRun, { choice, seconds }: Turn): Promise<Result> {
     // A check of a large model is as quick as its scout, and quicker with reductions.
     if (blackBoxOf(plan.instance) === undefined && seconds > MIN_SHARE_SECONDS)
       return this.#check(plan, seconds, this.#ending);
+    const start = this.#seconds;
     const report = await this.#searches.scout(plan, seconds, this.#ending);
     if (report !== undefined) return { ...report, isChecked: false };
-    // What a scout has found in time is checked, even if the time runs out meanwhile.
-    const checked = this.#check(plan, Infinity, this.#cancel);
+    const checked = this.#checkSuspect(
+      plan,
+      choice,
+      Math.max(MIN_SHARE_SECONDS, 2 * (this.#seconds - start)),
+    );
     this.#suspicion = checked;
     return checked.finally(() => {
-      this.#suspicion = undefined;
+      if (this.#suspicion === checked) this.#suspicion = undefined;
     });
+  }
+
+  /**
+   * Checks what a scout has found, even if the time runs out meanwhile. Features that it does not need are switched off first.
+   * @param seconds the time for each further scout
+   */
+  async #checkSuspect(plan: PlannedRun, suspect: Choice, seconds: number): Promise<Result> {
+    let [least, choice] = [plan, suspect];
+    for (const [i, axis] of this.#sweep.axes.entries()) {
+      const smaller = isFeature(axis, choice[i]!) ? this.#planAt(choice.with(i, axis.usual)) : undefined;
+      if (smaller === undefined || this.#ending.aborted) continue;
+      const report = await this.#searches.scout(smaller, seconds, this.#ending);
+      if (report === undefined) [least, choice] = [smaller, choice.with(i, axis.usual)];
+    }
+    const result = await this.#check(least, Infinity, this.#cancel);
+    return least === plan || result.ending === "failed" ? result : this.#check(plan, Infinity, this.#cancel);
   }
 
   async #check(plan: PlannedRun, share: number, signal: AbortSignal): Promise<Result> {

@@ -2,7 +2,7 @@
 
 import { type Axis, type Choice, isAtLeast } from "../../sweep/axes.ts";
 import type { Cost } from "../../sweep/growth.ts";
-import type { HeldChoice } from "../../verdict/sweep.ts";
+import type { HeldChoice } from "../../sweep/summary.ts";
 
 /** A choice that holds, and what its check has assumed. */
 export interface Row extends HeldChoice {

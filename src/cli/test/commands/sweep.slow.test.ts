@@ -111,15 +111,16 @@ describe.concurrent("muchado sweep", () => {
     await expect(sweep(model, { bounds: { top: { to: 2 } as never } })).rejects.toThrow("{ min, max }");
   });
 
-  test("finds the feature that the defect of a library needs", async () => {
+  test("finds the feature and the fault that the defect of a library needs", async () => {
     const words = [
       "sweep",
-      "raft-js/learner-counts",
+      "raft-js/counts-itself-early",
       "--bound",
-      "nodes=2,election=..1,request=..1",
+      "nodes=1,election=1,request=0",
       "--json",
     ];
     const [run] = JSON.parse((await muchado(words, { cwd: project({}) })).stdout).runs as Run[];
-    expect([run!.verdict, run!.bounds.outside]).toEqual(["violated", 1]);
+    expect([run!.verdict, run!.bounds.slowDisk, run!.faults.crash! > 0]).toEqual(["violated", 1, true]);
+    expect(run!.bounds.reads).toBeUndefined();
   });
 });

@@ -226,12 +226,17 @@ describeInBrowser("the page of a trace", () => {
     expectSilence(opened);
   });
 
-  test.for(sliceOf([
-    ["dark", 1400],
-    ["light", 1400],
-    ["dark", 400],
-    ["light", 400],
-  ] as const, 2))("passes an accessibility check in %s at %d pixels", async ([colorScheme, width]) => {
+  test.for(
+    sliceOf(
+      [
+        ["dark", 1400],
+        ["light", 1400],
+        ["dark", 400],
+        ["light", 400],
+      ] as const,
+      2,
+    ),
+  )("passes an accessibility check in %s at %d pixels", async ([colorScheme, width]) => {
     const opened = await openPage(urlOf("mutant.html"), { colorScheme, viewport: { width, height: 900 } });
     expect(await accessibilityProblems(opened.page)).toEqual([]);
     await opened.page.keyboard.press("Home");
