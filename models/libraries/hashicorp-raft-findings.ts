@@ -5,7 +5,12 @@ import { type Finding, targetsOf } from "./findings.ts";
 import { options, recoveryWith } from "./hashicorp-raft.ts";
 
 /** How an application avoids them. The target `hashicorp-raft` takes only the last. */
-const PRECAUTIONS = { joinsVoteWrites: true, readsThroughLog: true, snapshotsAtLeader: true };
+const PRECAUTIONS = {
+  joinsVoteWrites: true,
+  readsThroughLog: true,
+  hearsAnyCandidate: true,
+  snapshotsAtLeader: true,
+};
 
 type Precaution = keyof typeof PRECAUTIONS;
 
@@ -20,6 +25,11 @@ const FINDINGS: { readonly [name: string]: Finding<Precaution> } = {
     lacks: "readsThroughLog",
     needs: { nodes: 3, election: 2, request: 2, reads: 1, heartbeat: 1 },
     narrowed: { requests: (id) => [id === 1 ? ["swap", "v1"] : ["read"]] },
+  },
+  "refused-newcomer": {
+    about: "a voter that has not heard of a new one refuses it the vote, and cannot be elected itself",
+    lacks: "hearsAnyCandidate",
+    needs: { nodes: 3, outside: 1, addVoter: 1, recovers: 1 },
   },
   "compacted-follower": {
     about: "a follower that has compacted entries whose acknowledgement is lost refuses all appends",

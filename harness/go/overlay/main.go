@@ -24,7 +24,7 @@ var edits = map[string][]edit{
 		end("gopark", "muchadoExitIfEnded()"),
 		begin("preprintpanics", "if muchadoIsNode() { muchado.onPanic($1.arg) }"),
 
-		redirect("selectgo", "cheaprandn", "muchadoPlaceOfCase"),
+		redirect("selectgo", "cheaprandn", "muchadoCases(pollorder).place"),
 		// Outside nodes too: packages make maps when they start, and the dump lists those with equal keys.
 		begin("rand", "if true { return muchadoMapSeed + muchado.firstOfMap }"),
 		// The keys of the hash functions come from here, before any package starts.

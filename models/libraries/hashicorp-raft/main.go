@@ -30,7 +30,7 @@ type features struct {
 
 // precautions avoid the defects in docs/findings.md.
 type precautions struct {
-	JoinsVoteWrites, ReadsThroughLog bool
+	JoinsVoteWrites, ReadsThroughLog, HearsAnyCandidate bool
 }
 
 func main() {

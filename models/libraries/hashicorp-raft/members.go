@@ -50,6 +50,13 @@ func (m *machine) StoreConfiguration(index uint64, configuration raft.Configurat
 	}
 }
 
+// omitCandidateID keeps the library from refusing the vote to a node that it does not know as a voter.
+func omitCandidateID(request message) {
+	if request.Vote != nil {
+		request.Vote.ID = nil
+	}
+}
+
 func membersOf(configuration raft.Configuration) *node.Members {
 	members := &node.Members{}
 	for _, one := range configuration.Servers {

@@ -32,6 +32,9 @@ type transport struct {
 }
 
 func (s *server) Respond(_ int, request message) (reply message) {
+	if s.precautions.HearsAnyCandidate {
+		omitCandidateID(request)
+	}
 	replies := make(chan raft.RPCResponse, 1)
 	s.network.requests <- raft.RPC{Command: commandIn(request), Reader: bytes.NewBufferString(request.Snapshot), RespChan: replies}
 	got := <-replies

@@ -43,6 +43,7 @@ describe.skipIf(lacksGo || !isLong)("hashicorp/raft, at length,", () => {
   test.for([
     ["torn-vote", /^log-match, 12 steps/],
     ["read-late-heartbeat", /^linearizable, 19 steps/],
+    ["refused-newcomer", /^recovers, 9 steps/],
     ["compacted-follower", /^recovers, 12 steps/],
   ] as const)("is violated by %s", ([name, violation]) => {
     expect(outcome(check(findingOf(name)))).toMatch(violation);

@@ -20,18 +20,25 @@ func (Muchado) BeginInput(seed uint64) {
 	muchado.random, muchado.selects = seed, 0
 }
 
-// muchadoPlaceOfCase takes the place of the random number by which select shuffles its cases.
-func muchadoPlaceOfCase(places uint32) uint32 {
+// muchadoCases is the order in which a select tries its cases. It is built from the sending cases, and
+// then the receiving ones from the last to the first.
+type muchadoCases []uint16
+
+// place stands for the random place of the next case. The case that is there moves to the end.
+func (order muchadoCases) place(places uint32) uint32 {
 	if !muchadoIsNode() {
 		return cheaprandn(places)
 	}
 	if muchado.selects++; muchado.selects > muchadoFairAfter {
 		return uint32(muchadoNext(&muchado.random) % uint64(places))
 	}
-	// The compiler lists the receiving cases from the last to the first.
-	if muchado.reversesCases {
+	if muchado.reversesCases || places == 1 {
 		return places - 1
 	}
+	// With the last case in front, the others keep their order behind the next one.
+	last := order[places-2]
+	copy(order[1:places-1], order)
+	order[0] = last
 	return 0
 }
 

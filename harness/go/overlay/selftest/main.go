@@ -22,7 +22,7 @@ func main() {
 	runtime.GC()
 	patched.SetOrder(false, false, false)
 	expect("the order of goroutines", turns(), "a b c A B C ")
-	expect("the order of select", cases(), "aaaaaaaabbbbbbbb")
+	expect("the order of select", cases(), "abcd abcd abcd abcd ")
 	expect("timers", timers(), "7s stop 1m0s 2s")
 	expect("the goroutines left after a node", leftOver(), "0")
 	expect("maps and random numbers", chance(), chance())
@@ -63,18 +63,24 @@ func turns() (order string) {
 
 func cases() (order string) {
 	run(func() {
-		a, b := make(chan string, 8), make(chan string, 8)
-		for range 8 {
-			a <- "a"
-			b <- "b"
-		}
-		for range 16 {
-			select {
-			case name := <-a:
-				order += name
-			case name := <-b:
-				order += name
+		a, b, c, d := make(chan int, 1), make(chan int, 1), make(chan int, 1), make(chan int, 1)
+		for range 4 {
+			a <- 1
+			b <- 1
+			c <- 1
+			for range 4 {
+				select {
+				case d <- 1:
+					order += "d "
+				case <-a:
+					order += "a"
+				case <-b:
+					order += "b"
+				case <-c:
+					order += "c"
+				}
 			}
+			<-d
 		}
 	})
 	return order

@@ -30,31 +30,41 @@ type server struct {
 	transport *transport
 }
 
-// newCluster starts servers with the default configuration. The first three vote.
-func newCluster(t *testing.T, configure func(*raft.Config), ids ...raft.ServerID) (servers []*server) {
+// cluster counts servers of each kind, which get the names "a", "b" and so on in this order.
+type cluster struct {
+	voters, nonvoters, outsiders int
+	// The configuration is otherwise the default one.
+	keepsNoTrailingLogs bool
+}
+
+func (c cluster) start(t *testing.T) (servers []*server) {
 	var members raft.Configuration
-	for i, id := range ids {
-		members.Servers = append(members.Servers, raft.Server{ID: id, Address: raft.ServerAddress(id)})
-		if i >= 3 {
+	for i := range c.voters + c.nonvoters + c.outsiders {
+		s := &server{t: t, id: raft.ServerID(rune('a' + i)), config: raft.DefaultConfig(), work: make(chan func()),
+			done: make(chan bool), disk: &disk{InmemStore: raft.NewInmemStore()}, snapshots: raft.NewInmemSnapshotStore()}
+		s.config.LocalID, s.config.Logger = s.id, hclog.NewNullLogger()
+		if c.keepsNoTrailingLogs {
+			s.config.TrailingLogs = 0
+		}
+		servers = append(servers, s)
+	}
+	for i, s := range servers[:c.voters+c.nonvoters] {
+		members.Servers = append(members.Servers, raft.Server{ID: s.id, Address: raft.ServerAddress(s.id)})
+		if i >= c.voters {
 			members.Servers[i].Suffrage = raft.Nonvoter
 		}
 	}
-	for _, id := range ids {
-		s := &server{t: t, id: id, config: raft.DefaultConfig(), work: make(chan func()), done: make(chan bool),
-			disk: &disk{InmemStore: raft.NewInmemStore()}, snapshots: raft.NewInmemSnapshotStore()}
-		s.config.LocalID, s.config.Logger = id, hclog.NewNullLogger()
-		configure(s.config)
-		if err := raft.BootstrapCluster(s.config, s.disk, s.disk, s.snapshots, nil, members); err != nil {
-			t.Fatal(err)
+	for i, s := range servers {
+		if i < len(members.Servers) {
+			if err := raft.BootstrapCluster(s.config, s.disk, s.disk, s.snapshots, nil, members); err != nil {
+				t.Fatal(err)
+			}
 		}
 		s.openBubble()
 		s.start()
-		servers = append(servers, s)
 	}
 	return servers
 }
-
-func defaults(*raft.Config) {}
 
 func (s *server) openBubble() {
 	var bubble sync.WaitGroup

@@ -10,7 +10,7 @@ import (
 // crashInVote lets b commit x with c, and crashes c as it votes for itself. Then a, which lacks x,
 // asks for c's vote in the same term.
 func crashInVote(t *testing.T, beforeKey string) (a, b, c *server) {
-	servers := newCluster(t, defaults, "a", "b", "c")
+	servers := cluster{voters: 3}.start(t)
 	a, b, c = servers[0], servers[1], servers[2]
 	a.campaign(c)
 	a.send("vote", c) // Now a is the last candidate on c's disk.
@@ -50,7 +50,7 @@ func TestCrashBeforeOrAfterBothWritesIsHarmless(t *testing.T) {
 }
 
 func TestLateHeartbeatVerifiesADeposedLeader(t *testing.T) {
-	servers := newCluster(t, defaults, "a", "b", "c")
+	servers := cluster{voters: 3}.start(t)
 	a, b, c := servers[0], servers[1], servers[2]
 	a.lead(b)
 	a.await("heartbeat", b)
@@ -67,7 +67,7 @@ func TestLateHeartbeatVerifiesADeposedLeader(t *testing.T) {
 }
 
 func TestNonvoterVerifiesADeposedLeader(t *testing.T) {
-	servers := newCluster(t, defaults, "a", "b", "c", "d")
+	servers := cluster{voters: 3, nonvoters: 1}.start(t)
 	a, b, c, nonvoter := servers[0], servers[1], servers[2], servers[3]
 	a.lead(b)
 
@@ -82,7 +82,7 @@ func TestNonvoterVerifiesADeposedLeader(t *testing.T) {
 }
 
 func TestCompactedFollowerRefusesAppends(t *testing.T) {
-	servers := newCluster(t, func(config *raft.Config) { config.TrailingLogs = 0 }, "a", "b", "c")
+	servers := cluster{voters: 3, keepsNoTrailingLogs: true}.start(t)
 	a, b, c := servers[0], servers[1], servers[2]
 	a.lead(c)
 	a.write("x", c)
@@ -103,4 +103,24 @@ func TestCompactedFollowerRefusesAppends(t *testing.T) {
 		a.exchange("append", b)
 	}
 	b.expectApplied("x")
+}
+
+func TestVoterRefusesANewcomerThatItNeeds(t *testing.T) {
+	servers := cluster{voters: 2, outsiders: 1}.start(t)
+	a, b, c := servers[0], servers[1], servers[2]
+	a.lead(b)
+	a.begin(func() raft.Future { return a.raft.AddVoter(c.id, raft.ServerAddress(c.id), 0, 0) })
+	a.replicate(c)
+	if count := len(c.raft.GetConfiguration().Configuration().Servers); count != 3 {
+		t.Fatalf("c knows %d servers", count)
+	}
+
+	// From here on a is down. Two of the three voters are up, but b asks only a, and refuses c.
+	for range 20 {
+		b.await("pre-vote", a)
+		c.campaign(b)
+	}
+	if b.transport.latest("pre-vote", c.id) != nil || c.transport.latest("vote", b.id) != nil {
+		t.Error("an election has got further")
+	}
 }
