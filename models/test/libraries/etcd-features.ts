@@ -1,18 +1,8 @@
 /** The features of the deployed etcd-raft: the bounds at which each happens, how to see that it does, and the list of runs. */
 
 import type { Bounds } from "../../libraries/features.ts";
-import {
-  answersRead,
-  changes,
-  grows,
-  inSome,
-  losesQuorum,
-  sends,
-  sendsSnapshots,
-  type Test,
-  works,
-} from "./calls.ts";
-import { type Feature, runsOf } from "./feature-runs.ts";
+import { answersRead, changes, grows, inSome, sends, sendsSnapshots, type Test } from "./calls.ts";
+import { common, type Feature, runsOf } from "./feature-runs.ts";
 
 const demotes: Test = ({ before, after }) =>
   [...before.members!.voters, ...(before.members!.outgoing ?? [])].some((node) =>
@@ -33,11 +23,8 @@ export const features = {
     needs: { upgrade: 1, election: 2, crash: 1 },
     happens: inSome((call) => sends(call, /^MsgPreVoteResp/)),
   },
-  checkQuorum: {
-    needs: { checkQuorum: 1 },
-    happens: inSome(losesQuorum),
-  },
-  transfer: { needs: { transfer: 1 }, happens: inSome((call) => sends(call, /CampaignTransfer/)) },
+  checkQuorum: common.checkQuorum,
+  transfer: common.transfer,
   forward: { needs: { forward: 1, request: 1 }, happens: inSome((call) => sends(call, /^MsgProp/)) },
   snapshot: {
     needs: { outside: 1, addVoter: 1, snapshot: 1, sendFailed: 1 },
@@ -50,12 +37,12 @@ export const features = {
       (call) => call.before.committed! > 0 && call.before.leads! && grows(call) && !sends(call, /\[/),
     ),
   },
-  slowDisk: { needs: { slowDisk: 1 }, happens: works("disk") },
-  slowApplier: { needs: { slowApplier: 1 }, happens: works("applier") },
-  addLearner: { needs: { outside: 1, addLearner: 1 }, happens: changes("addLearner") },
-  addVoter: { needs: { outside: 1, addVoter: 1 }, happens: changes("addVoter") },
-  removeVoter: { needs: { removeVoter: 1 }, happens: changes("removeVoter") },
-  removeLeader: { needs: { removeLeader: 1 }, happens: changes("removeLeader") },
+  slowDisk: common.slowDisk,
+  slowApplier: common.slowApplier,
+  addLearner: common.addLearner,
+  addVoter: common.addVoter,
+  removeVoter: common.removeVoter,
+  removeLeader: common.removeLeader,
   demote: { needs: { removeLeader: 1, demote: 1 }, happens: inSome(demotes) },
   replaceVoters: {
     needs: { outside: 1, replaceVoters: 1 },

@@ -2,13 +2,25 @@
 
 import type { PinnedRun } from "../../../src/index.ts";
 import type { Bounds } from "../../libraries/features.ts";
-import type { Call } from "./calls.ts";
+import { type Call, changes, inSome, losesQuorum, sends, works } from "./calls.ts";
 
 export interface Feature {
   /** Bounds and crashes. Unless given, there are two nodes, one election and no request. */
   readonly needs: Bounds;
   happens(calls: readonly Call[]): boolean;
 }
+
+/** The features that show alike in all libraries. */
+export const common = {
+  checkQuorum: { needs: { checkQuorum: 1 }, happens: inSome(losesQuorum) },
+  transfer: { needs: { transfer: 1 }, happens: inSome((call) => sends(call, /CampaignTransfer/)) },
+  slowDisk: { needs: { slowDisk: 1 }, happens: works("disk") },
+  slowApplier: { needs: { slowApplier: 1 }, happens: works("applier") },
+  addLearner: { needs: { outside: 1, addLearner: 1 }, happens: changes("addLearner") },
+  addVoter: { needs: { outside: 1, addVoter: 1 }, happens: changes("addVoter") },
+  removeVoter: { needs: { removeVoter: 1 }, happens: changes("removeVoter") },
+  removeLeader: { needs: { removeLeader: 1 }, happens: changes("removeLeader") },
+} satisfies { readonly [name: string]: Feature };
 
 /** Each is keyed by the name of a feature, or by the title of a pair: "reads+slowDisk". */
 interface Plan {

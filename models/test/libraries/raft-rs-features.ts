@@ -1,18 +1,7 @@
 /** The features of the deployed raft-rs: the bounds at which each happens, how to see that it does, and the list of runs. */
 
-import {
-  answersRead,
-  type Call,
-  changes,
-  grows,
-  inSome,
-  losesQuorum,
-  sends,
-  sendsSnapshots,
-  type Test,
-  works,
-} from "./calls.ts";
-import { type Feature, runsOf } from "./feature-runs.ts";
+import { answersRead, type Call, changes, grows, inSome, sends, sendsSnapshots, type Test } from "./calls.ts";
+import { common, type Feature, runsOf } from "./feature-runs.ts";
 
 const isJoint = ({ members }: Call["after"]): boolean => members!.outgoing!.length > 0;
 
@@ -31,18 +20,18 @@ export const features = {
     needs: { preVote: 1, election: 2 },
     happens: inSome((call) => sends(call, /^MsgRequestPreVoteResponse/)),
   },
-  checkQuorum: { needs: { checkQuorum: 1 }, happens: inSome(losesQuorum) },
-  transfer: { needs: { transfer: 1 }, happens: inSome((call) => sends(call, /CampaignTransfer/)) },
+  checkQuorum: common.checkQuorum,
+  transfer: common.transfer,
   forward: { needs: { forward: 1, request: 1 }, happens: inSome((call) => sends(call, /^MsgPropose/)) },
   // The leader compacts the learner's promotion before it has sent it.
   snapshot: { needs: { learners: 1, addVoter: 1, snapshot: 1, sendFailed: 1 }, happens: sendsSnapshots },
   window: { needs: { window: 1, request: 2 }, happens: inSome(fillsWindow) },
-  slowDisk: { needs: { slowDisk: 1 }, happens: works("disk") },
-  slowApplier: { needs: { slowApplier: 1 }, happens: works("applier") },
-  addLearner: { needs: { outside: 1, addLearner: 1 }, happens: changes("addLearner") },
-  addVoter: { needs: { outside: 1, addVoter: 1 }, happens: changes("addVoter") },
-  removeVoter: { needs: { removeVoter: 1 }, happens: changes("removeVoter") },
-  removeLeader: { needs: { removeLeader: 1 }, happens: changes("removeLeader") },
+  slowDisk: common.slowDisk,
+  slowApplier: common.slowApplier,
+  addLearner: common.addLearner,
+  addVoter: common.addVoter,
+  removeVoter: common.removeVoter,
+  removeLeader: common.removeLeader,
   demoteLeader: { needs: { demoteLeader: 1 }, happens: changes("demoteLeader") },
   // Raft sends the entry that leaves a joint configuration only with its next message.
   replaceVoters: {
