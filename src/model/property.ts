@@ -197,6 +197,10 @@ export function isOfRuns<D>(property: Property<D>): property is RunProperty<D> {
   return ["eventually", "leadsTo", "infinitelyOften", "stable"].includes(property.kind);
 }
 
+/** Whether it matters to a property which steps are not enabled. */
+export const isOfProgress = <D>(property: Property<D>): boolean =>
+  property.kind === "atEnd" || isOfRuns(property);
+
 /** The names of a property's witnesses: the property itself, or its reported events as `property/event`. */
 export function witnessesOf(name: string, property: Property<unknown>): string[] {
   if (property.kind === "sometimes") return [name];

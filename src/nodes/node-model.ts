@@ -5,6 +5,7 @@ import { isOff } from "../model/chosen-bounds.ts";
 import { foreignFiles, noteForeignCode } from "../model/foreign-code.ts";
 import {
   type Account,
+  BoundsError,
   type Model,
   type System,
   system,
@@ -12,7 +13,7 @@ import {
   vocabulary,
 } from "../model/model.ts";
 import { packedSteps } from "../model/packed-steps.ts";
-import { isOfRuns, type Property } from "../model/property.ts";
+import { isOfProgress, type Property } from "../model/property.ts";
 import { majorityOf } from "../refine/members.ts";
 import type { Observation } from "../refine/observation.ts";
 import { drawObserved, observerProperties, observerType, unlessObjected } from "../refine/observer-parts.ts";
@@ -32,7 +33,7 @@ import { RecoveryTest } from "./recovery/recovery-test.ts";
 import { planOf } from "./recovery-option.ts";
 import { RunningNodes } from "./running-nodes.ts";
 import type { World } from "./steps/cluster.ts";
-import { Deviations, deviationsRemark, requireFitForDeviations } from "./steps/deviations.ts";
+import { Deviations, deviationsRemark, requireFreeNames } from "./steps/deviations.ts";
 import { requireRoomFor, type Script, scriptRemark } from "./steps/preparation.ts";
 import { areLinearizable, requestsType } from "./steps/requests.ts";
 import type { Draft } from "./steps/state.ts";
@@ -105,7 +106,12 @@ function nodeSystem(options: NodeOptions, host: Host, run: RunBounds): System<Dr
   const replaced = Object.keys(own ?? {}).filter((name) => name in builtIn);
   const read = fieldsReadBy(own ?? {});
   const world = worldOf(options, { ...run, properties, read }, inputs);
-  if (deviations > 0) requireFitForDeviations(options.name, world, isAboutProgress(properties));
+  if (deviations > 0) requireFreeNames(options.name, world);
+  // A step that is left out would look as if it were not enabled.
+  if ((deviations > 0 || run.script.length > 0) && isAboutProgress(properties))
+    throw new BoundsError(
+      `${options.name}: properties of progress and of the end need all runs: leave out deviations and prepared`,
+    );
   const comparesEntries = COMPARING_ENTRIES.some((name) => name in properties);
   const unread = comparesEntries ? new UnreadFields(world.requests.flat()) : undefined;
   const nodes: RunningNodes = new RunningNodes(
@@ -239,7 +245,7 @@ function satisfiedBy(properties: Properties, seen: readonly Local[]): string[] {
 }
 
 const isAboutProgress = (properties: Properties): boolean =>
-  Object.values(properties).some((one) => one && (one.kind === "atEnd" || isOfRuns(one)));
+  Object.values(properties).some((one) => one && isOfProgress(one));
 
 function worldOf(
   options: NodeOptions,

@@ -55,6 +55,7 @@ const MAX_DULLNESS = 3;
 
 export class Frontier {
   readonly #axes: readonly Axis[];
+  readonly #skipsCovered: boolean;
   readonly #lanes = LANE_WEIGHTS.map(emptyLane);
   readonly #mixes = emptyLane(MIX_WEIGHT);
   /** All choices that have been candidates. */
@@ -64,11 +65,13 @@ export class Frontier {
   readonly #below = randomBelow();
   /** The finished choices that no other covers. */
   #largest: Choice[] = [];
-  /** The choices that were cut or have failed. Larger ones cost at least as much. */
+  /** The choices that were cut or have failed. Larger ones cost at least as much, and larger budgets fail too. */
   readonly #obstacles = new Set<Candidate>();
   readonly #growth: Growth;
 
-  constructor(axes: readonly Axis[]) {
+  /** @param skipsCovered whether a violation at some budgets is one at larger budgets too */
+  constructor(axes: readonly Axis[], skipsCovered = true) {
+    this.#skipsCovered = skipsCovered;
     this.#axes = axes;
     this.#growth = new Growth(axes);
     const lowering = (...kinds: Axis["kind"][]): Choice =>
@@ -91,7 +94,7 @@ export class Frontier {
       }
       lane.waiting.delete(best);
       if (least === Infinity) continue;
-      if (this.#largest.some((other) => covers(this.#axes, other, choice))) {
+      if (this.#skipsCovered && this.#largest.some((other) => covers(this.#axes, other, choice))) {
         this.#obstacles.delete(best);
         this.#offerNeighbours(best);
         continue;
@@ -111,6 +114,7 @@ export class Frontier {
       candidate.guess = { states, seconds: ending === "cut" ? 2 * Math.max(share, seconds) : Infinity };
       this.#obstacles.add(candidate);
       if (ending === "cut") this.#wait(candidate);
+      else this.#offerNeighbours({ choice, guess: { states, seconds }, dullness: MAX_DULLNESS });
       return;
     }
     this.#obstacles.delete(candidate);
@@ -149,7 +153,7 @@ export class Frontier {
     if (!this.#known.has(choice.join())) this.#offer(choice, guess, 0, this.#mixes);
   }
 
-  #offerNeighbours({ choice, guess, dullness }: Candidate): void {
+  #offerNeighbours({ choice, guess, dullness }: Pick<Candidate, "choice" | "guess" | "dullness">): void {
     for (const [i, { kind, min, max }] of this.#axes.entries()) {
       const value = choice[i]!;
       if (kind === "variant" && value > min) this.#offer(choice.with(i, value - 1), guess, dullness);
@@ -185,7 +189,11 @@ export class Frontier {
   #leastSeconds(choice: Choice): number {
     let least = 0;
     for (const { choice: smaller, guess } of this.#obstacles)
-      if (guess.seconds > least && isAtLeast(this.#axes, choice, smaller)) least = guess.seconds;
+      if (
+        guess.seconds > least &&
+        (guess.seconds === Infinity ? covers : isAtLeast)(this.#axes, choice, smaller)
+      )
+        least = guess.seconds;
     return least;
   }
 

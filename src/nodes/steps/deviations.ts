@@ -10,6 +10,7 @@ import { numberIn } from "../calls/calls.ts";
 import type { Delivery } from "../calls/values.ts";
 import type { Actions, Choice } from "./actions.ts";
 import { type Cluster, kindsOf, RECEIVE, type World } from "./cluster.ts";
+import type { NodeMove } from "./moves.ts";
 import { FREE } from "./preparation.ts";
 import type { Pending, Schedule } from "./schedule.ts";
 import { type Draft, load } from "./state.ts";
@@ -17,12 +18,8 @@ import { type Draft, load } from "./state.ts";
 type Scheduled = Draft & { schedule: Schedule };
 type Named = { readonly [name: string]: Action<Draft> };
 
-/** @throws BoundsError */
-export function requireFitForDeviations(model: string, world: World, isAboutProgress: boolean): void {
-  if (isAboutProgress)
-    throw new BoundsError(
-      `${model}: deviations would make fair runs look unfair, so properties of progress and of the end rule it out`,
-    );
+/** @throws BoundsError if the harness has taken the name of a deviation */
+export function requireFreeNames(model: string, world: World): void {
   const [taken] = kindsOf(world).find(([name]) => ["delay", "isolate", "heal"].includes(name)) ?? [];
   if (taken !== undefined)
     throw new BoundsError(`${model}: deviations has an action ${taken}: rename the harness's`);
@@ -54,7 +51,12 @@ export class Deviations {
       ...init,
       body(draft: Scheduled, choice) {
         init.body(draft, choice);
-        draft.schedule = { ...draft.schedule, due: pendingIn(draft) };
+        draft.schedule = {
+          ...draft.schedule,
+          due: cluster()
+            .start()
+            .flatMap((move, at) => causedBy(cluster(), at, move)),
+        };
       },
     };
     this.actions = { ...restricted(free.actions), ...this.#deviating() };
@@ -102,8 +104,9 @@ export class Deviations {
       if (action.body(draft, choice as never) === false) return false;
       // A copy is held back.
       if (name !== "duplicate") {
-        const sent = step?.move.sends.map(({ message }) => message) ?? [];
-        const due = this.#dueAfter(schedule.due, { before, after: pendingIn(draft), taken, sent });
+        const after = pendingIn(draft);
+        const caused = step ? causedBy(this.#cluster(), step.at, step.move) : this.#without(after, before);
+        const due = this.#among([...this.#without(schedule.due, taken ? [taken] : []), ...caused], after);
         draft.schedule = { ...schedule, due, deviations };
       }
       return true;
@@ -146,14 +149,11 @@ export class Deviations {
     );
   }
 
-  /** What was due and still waits, and then the new jobs and messages. */
-  #dueAfter(due: readonly Pending[], { before, after, taken, sent }: Change): Pending[] {
-    const gone = taken === undefined ? [] : [taken];
-    const isKept = taken?.input.kind !== "job" && this.#cluster().world.network === "messages";
-    const left = isKept ? before : this.#without(before, gone);
-    const added = this.#without(after, left);
-    added.sort((a, b) => sent.indexOf(this.#numberOf(a)) - sent.indexOf(this.#numberOf(b)));
-    return [...this.#without(due, [...gone, ...this.#without(left, after)]), ...added];
+  /** What is due and still waits. A crash forgets jobs, and the network `messages` has one copy that stands for all. */
+  #among(due: readonly Pending[], waiting: readonly Pending[]): Pending[] {
+    const keepsAll = this.#cluster().world.network === "messages";
+    const lost = this.#without(due, waiting).filter(({ input }) => input.kind === "job" || !keepsAll);
+    return this.#without(due, lost);
   }
 
   /** A list without one copy of each of the others. */
@@ -175,12 +175,14 @@ export class Deviations {
   }
 }
 
-/** What waits before and after a step, what the step is about, and the messages that it sends. */
-interface Change {
-  readonly before: readonly Pending[];
-  readonly after: readonly Pending[];
-  readonly taken: Pending | undefined;
-  readonly sent: readonly number[];
+/** The messages and jobs of a move, in their order. */
+function causedBy({ calls }: Cluster, at: number, { parts }: NodeMove): Pending[] {
+  const effects = parts.flatMap((part) => part?.call.effects.slice(0, part.effects) ?? []);
+  return effects.flatMap((effect) => {
+    if (typeof effect !== "number") return effect.kind === "job" ? { at, input: effect } : [];
+    const input = calls.nodes.inputs.decode(effect);
+    return { at: input.to!, input };
+  });
 }
 
 function pendingIn({ nodes, network }: Draft): Pending[] {

@@ -39,8 +39,8 @@ test("each restriction reaches only what a weaker one reaches, on random nodes",
   expect(fewer).toBeGreaterThan(0);
 });
 
-/** n1 sends c, b and a to n2 in this order, and n2 must not get them as `forbidden`. */
-const letters = (forbidden: string, options: Partial<NodeOptions> = {}): Model =>
+/** n1 sends letters to n2, and n2 must not get them as `forbidden`. */
+const letters = (forbidden: string, options: Partial<NodeOptions> = {}, sent = "cba"): Model =>
   nodeModel({
     name: "letters",
     about: "three messages",
@@ -51,7 +51,7 @@ const letters = (forbidden: string, options: Partial<NodeOptions> = {}): Model =
       start: ({ node }) => ({ node, got: "" }),
       step(s, input, effects) {
         if (input.kind === "message") s.got += input.message;
-        else if (s.node === 0) for (const message of "cba") effects.push({ kind: "send", to: 1, message });
+        else if (s.node === 0) for (const message of sent) effects.push({ kind: "send", to: 1, message });
       },
       observe: ({ got }) => ({ got }) as object,
     }),
@@ -68,6 +68,11 @@ test.for([
   ["abc", 2, "violated"],
 ] as const)("the order %s with %i deviations: the model %s", async ([order, deviations, verdict]) => {
   expect((await check(letters(order), { bounds: { deviations } })).verdict).toBe(verdict);
+});
+
+test.for(["bags", "messages"] as const)("equal messages arrive in their order in %s", async (network) => {
+  const model = letters("ababab", { network }, "ababab");
+  expect((await check(model, { bounds: { deviations: 1 }, maxDepth: 7 })).verdict).toBe("violated");
 });
 
 test("no deviation reorders a channel", async () => {
@@ -106,6 +111,7 @@ test("a defect that needs a crash is found with two deviations", async () => {
 test("what does not fit is refused", () => {
   const waiting = letters("", { properties: ({ eventually }) => ({ ends: eventually(() => true) }) });
   expect(() => instantiate(waiting, { deviations: 1 })).toThrow("properties of progress");
+  expect(() => instantiate(waiting, { prepared: 1 })).toThrow("properties of progress");
   expect(() => instantiate(letters(""), { prepared: 1, send: 0 })).toThrow("needs at least send=1");
   expect(() => letters("", { script: [["sent", 0]] })).toThrow("script must list timers");
 });

@@ -13,21 +13,28 @@ export const sweepFigures = ({ searched, seconds }: Sweep): string =>
   `${plural(searched, "choice")} of bounds searched, ${duration(seconds)}`;
 
 /** The lines below the head of a sweep's report. */
-export function sweepLines({ verdict, failure, limit }: Run, sweep: Sweep): string[] {
-  const { held } = sweep;
+export function sweepLines({ verdict, failure, limit, expected }: Run, sweep: Sweep): string[] {
+  const { held, refusal } = sweep;
   if (verdict === "violated") return [`found by a sweep: ${sweepFigures(sweep)}`];
   const end =
     limit === "interrupted" ? "interrupted" : limit === null ? "no choice is left" : "the time is up";
   const lead =
-    failure === null ? `${end}, and nothing is violated so far` : "at smaller bounds, nothing is violated";
+    failure === null ? `${end}, and nothing is violated so far` : "at other bounds, nothing is violated";
+  const notes = [
+    ...(expected === "violated" && failure === null
+      ? ["the model expects a counterexample, and none was found"]
+      : []),
+    ...(refusal === undefined ? [] : [`the model refuses some choices, as in: ${printable(refusal)}`]),
+  ];
   if (held.length === 0)
-    return failure === null ? [`${end}, and no check was complete without being vacuous`] : [];
+    return failure === null ? [`${end}, and no check was complete without being vacuous`, ...notes] : [];
   const more = held.length - MAX_ROWS;
   return [
     `${lead}; the largest bounds that hold:`,
     ...tableLines(held.slice(0, MAX_ROWS)),
     ...(more > 0 ? [`  and ${count(more)} more, which --json lists`] : []),
     "this says nothing of other bounds",
+    ...notes,
   ];
 }
 

@@ -2,9 +2,11 @@
 
 import { appendFileSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { blackBoxOf } from "../../model/black-box.ts";
 import { foreignCodeIn, foreignExecutables } from "../../model/foreign-code.ts";
 import type { Report } from "../../sweep/frontier.ts";
 import { identityOf } from "../checkpoints/identity.ts";
+import { inputsOf } from "../checkpoints/model-inputs.ts";
 import { makeFolder } from "../files/make-folder.ts";
 import { safeName } from "../files/run-name.ts";
 import type { PlannedRun } from "../plan/plan.ts";
@@ -19,6 +21,12 @@ export interface Result extends Report {
   readonly isChecked: boolean;
   /** Set if it holds. */
   readonly row?: Row;
+}
+
+/** The place of one choice in the file. */
+export interface Entry {
+  readonly result: Result | undefined;
+  keep(result: Result): void;
 }
 
 const FORMAT = 1;
@@ -56,18 +64,26 @@ export class KeptResults {
     writeFileSync(file, [head, ...Array.from(this.#results, (one) => JSON.stringify(one)), ""].join("\n"));
   }
 
-  get(plan: PlannedRun): Result | undefined {
-    return this.#results.get(keyOf(plan));
-  }
-
-  set(plan: PlannedRun, result: Result): void {
-    this.#results.set(keyOf(plan), result);
-    appendFileSync(this.#file, `${JSON.stringify([keyOf(plan), result])}\n`);
+  /** `undefined` if nothing can be kept for these bounds. */
+  async entryFor(plan: PlannedRun): Promise<Entry | undefined> {
+    const key = await keyOf(plan);
+    if (key === undefined) return undefined;
+    const keep = (result: Result): void => {
+      this.#results.set(key, result);
+      appendFileSync(this.#file, `${JSON.stringify([key, result])}\n`);
+    };
+    return { result: this.#results.get(key), keep };
   }
 }
 
-/** A library may run other code at other bounds. */
-function keyOf({ instance: { root, bounds, budgets }, properties }: PlannedRun): string {
-  const code = foreignCodeIn(root).map((one) => [one, foreignExecutables.get(one)]);
-  return sha256(JSON.stringify([bounds, budgets, properties, code]));
+/** At other bounds, a model may read other files, and a library may run other code. */
+async function keyOf(plan: PlannedRun): Promise<string | undefined> {
+  const { instance, properties, reductions } = plan;
+  // To watch a library load would start its harness for each choice.
+  const inputs = blackBoxOf(instance) === undefined ? await inputsOf(plan) : [];
+  const code = foreignCodeIn(instance.root).map((one) => [one, foreignExecutables.get(one)]);
+  return (
+    inputs &&
+    sha256(JSON.stringify([instance.bounds, instance.budgets, properties, reductions, inputs, code]))
+  );
 }

@@ -24,8 +24,8 @@ const MAX_RESERVED_BYTES = 2 ** 31;
 
 let reservedBytes = 0;
 
-/** @returns `undefined` if the search has met a violation or a fault, which only a check can report */
-export default async function scout(task: ScoutTask): Promise<Report | undefined> {
+/** @returns `suspect` if the search has met a violation or a fault, which only a check can report */
+export default async function scout(task: ScoutTask): Promise<Report | "suspect"> {
   const { reference, bounds, faults, properties, maxBytes } = task;
   if (reservedBytes > MAX_RESERVED_BYTES) {
     reservedBytes = 0;
@@ -43,9 +43,9 @@ export default async function scout(task: ScoutTask): Promise<Report | undefined
   const report = (ending: Report["ending"]): Report => {
     return { ending, states: exploration.states, seconds: (performance.now() - start) / 1000 };
   };
-  if (exploration.ending === "violation" || exploration.ending === "fault") return undefined;
+  if (exploration.ending === "violation" || exploration.ending === "fault") return "suspect";
   if (exploration.ending !== "complete") return report("cut");
   const run = judge(instance, exploration, { target: "", repeat: "", workers: 1, seconds: 0, properties });
-  if (run.verdict === "violated" || run.failure !== null) return undefined;
+  if (run.verdict === "violated" || run.failure !== null) return "suspect";
   return report(run.vacuous.length === 0 ? "complete" : "vacuous");
 }

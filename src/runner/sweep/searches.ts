@@ -18,8 +18,6 @@ import type { ScoutTask } from "./scout-worker.ts";
 const BYTES_PER_SECOND = 2 ** 27;
 /** The states of finished checks that may wait for the collector. */
 const MAX_LEFT_BYTES = 2 ** 28;
-/** How long a scout may overrun its share before it is taken to be stuck, besides the time for one step. */
-const SPARE_SECONDS = 10;
 
 /** Each search has one thread, and its part of the memory. */
 export class Searches {
@@ -53,8 +51,12 @@ export class Searches {
     return run;
   }
 
-  /** @returns `undefined` if the choice needs a check: the scout has met a violation or a fault, or has broken */
-  async scout(plan: PlannedRun, seconds: number, signal: AbortSignal): Promise<Report | undefined> {
+  /** @returns a word if the choice needs a check: the scout has met a violation or a fault, or has broken or hung */
+  async scout(
+    plan: PlannedRun,
+    seconds: number,
+    signal: AbortSignal,
+  ): Promise<Report | "suspect" | "broken"> {
     const { reference, properties, instance } = plan;
     const { workers: threads, stepSeconds } = this.#settings;
     const module = new URL("./scout-worker.js", import.meta.url);
@@ -69,11 +71,11 @@ export class Searches {
       maxBytes: this.#bytesFor(seconds),
     };
     const stuck = new AbortController();
-    const timer = setTimeout(() => stuck.abort(), 1000 * (seconds + stepSeconds + SPARE_SECONDS));
+    const timer = setTimeout(() => stuck.abort(), 1000 * (seconds + stepSeconds));
     try {
       return await (await this.#scouts).run(task, { signal: AbortSignal.any([signal, stuck.signal]) });
     } catch {
-      return signal.aborted ? { ending: "cut", states: 0, seconds: 0 } : undefined;
+      return signal.aborted ? { ending: "cut", states: 0, seconds: 0 } : "broken";
     } finally {
       clearTimeout(timer);
     }

@@ -1,9 +1,12 @@
 /** Carries out a sweep: searches one choice of bounds after another on each core, until one is violated or the time is up. */
 
 import { blackBoxOf } from "../../model/black-box.ts";
-import { type Choice, isFeature } from "../../sweep/axes.ts";
+import { propertiesNamed } from "../../model/instance.ts";
+import { isOfProgress } from "../../model/property.ts";
+import { assignmentsOf, type Choice, isFeature } from "../../sweep/axes.ts";
 import { Frontier, MIN_SHARE_SECONDS, type Turn } from "../../sweep/frontier.ts";
-import { blankRun } from "../../verdict/blank-run.ts";
+import { blankRun, type Circumstances } from "../../verdict/blank-run.ts";
+import { brokenRun } from "../../verdict/broken-run.ts";
 import { holdsFully, type Run } from "../../verdict/run.ts";
 import type { PlannedRun, SweepPlan } from "../plan/plan.ts";
 import { fixedValues } from "../plan/sweep-plan.ts";
@@ -11,14 +14,14 @@ import { nextTurn } from "../process/next-turn.ts";
 import { ProgramError, UsageError } from "../process/usage-error.ts";
 import { startClock } from "../run/clock.ts";
 import type { Resources, RunSettings } from "../run/run-context.ts";
-import { KeptResults, type Result } from "./kept-results.ts";
+import { type Entry, KeptResults, type Result } from "./kept-results.ts";
 import { Searches } from "./searches.ts";
 import { type CheckCost, type Scouted, Table } from "./table.ts";
 
 /** The part of the time for checks of what scouts have finished. */
 const CHECKED_PART = 0.25;
-/** A model that fails at so many choices is wrong at all of them. */
-const MAX_FAILURES = 3;
+/** A model that fails at so many choices, and holds at none, is taken to be wrong at all. */
+const MAX_FAILURES = 5;
 /** A library's harness is tested with thousands of further calls. */
 const LIBRARY_CHECK: CheckCost = { seconds: 5, timesScout: 5 };
 const MODEL_CHECK: CheckCost = { seconds: 0.5, timesScout: 1.5 };
@@ -55,6 +58,7 @@ class Sweeper {
   #violation: Run | undefined;
   /** Settles when the check of a scout's suspicion is done. No other search begins before. */
   #suspicion: Promise<unknown> | undefined;
+  #refusal: string | undefined;
   #searched = 0;
   #checkSeconds = 0;
 
@@ -62,7 +66,10 @@ class Sweeper {
     this.#plan = plan;
     this.#sweep = plan.sweep!;
     this.#means = means;
-    this.#frontier = new Frontier(this.#sweep.axes);
+    const isAboutProgress = propertiesNamed(plan.instance, plan.properties).some(([, one]) =>
+      isOfProgress(one),
+    );
+    this.#frontier = new Frontier(this.#sweep.axes, !isAboutProgress);
     this.#table = new Table(this.#sweep.axes, blackBoxOf(plan.instance) ? LIBRARY_CHECK : MODEL_CHECK);
     this.#searches = new Searches(means.settings, means.resources);
     this.#clock = startClock(means.settings.limits);
@@ -121,13 +128,14 @@ class Sweeper {
   async #take(turn: Turn): Promise<void> {
     const plan = this.#planAt(turn.choice);
     if (plan === undefined) return this.#frontier.settle(turn, { ending: "refused", states: 0, seconds: 0 });
-    const earlier = this.#means.kept?.get(plan);
+    const entry = await this.#means.kept?.entryFor(plan);
+    const earlier = entry?.result;
     const isKnown = earlier !== undefined && (earlier.ending !== "cut" || earlier.seconds >= turn.seconds);
     const result = isKnown ? earlier : await this.#search(plan, turn);
     if (result.ending === "complete" || result.ending === "vacuous") this.#searched++;
     if (result.row !== undefined) this.#table.add(turn.choice, result.row);
     else if (result.ending === "complete" && !result.isChecked) this.#table.addScouted(turn.choice, result);
-    if (!isKnown) this.#keep(plan, result);
+    if (!isKnown) this.#keep(entry, result);
     this.#frontier.settle(turn, result);
   }
 
@@ -141,13 +149,14 @@ class Sweeper {
     this.#checkSeconds += result.seconds - seconds;
     if (result.row !== undefined) this.#table.add(choice, result.row);
     // A later sweep must guess from the scout's cost, as this one has.
-    const earlier = this.#means.kept?.get(plan);
-    if (result.ending !== "cut") this.#keep(plan, { ...result, seconds: earlier?.seconds ?? result.seconds });
+    const entry = await this.#means.kept?.entryFor(plan);
+    if (result.ending !== "cut")
+      this.#keep(entry, { ...result, seconds: entry?.result?.seconds ?? result.seconds });
   }
 
-  #keep(plan: PlannedRun, result: Result): void {
+  #keep(entry: Entry | undefined, result: Result): void {
     const isBrokenOff = result.ending === "cut" && this.#ending.aborted;
-    if (result.ending !== "failed" && !isBrokenOff) this.#means.kept?.set(plan, result);
+    if (result.ending !== "failed" && !isBrokenOff) entry?.keep(result);
   }
 
   /** `undefined` if the model refuses these bounds. */
@@ -156,8 +165,13 @@ class Sweeper {
       return this.#sweep.planAt(choice);
     } catch (error) {
       // A harness that cannot be built is no refusal.
-      if (error instanceof UsageError && !(error instanceof ProgramError)) return undefined;
-      throw error;
+      if (!(error instanceof UsageError) || error instanceof ProgramError) throw error;
+      const isMistake = error.cause instanceof TypeError || error.cause instanceof ReferenceError;
+      if (isMistake) {
+        const broken = brokenRun(this.#plan.instance, error.message, undefined, this.#circumstances());
+        this.#fail({ ...broken, ...assignmentsOf(this.#sweep.axes, choice) });
+      } else this.#refusal ??= error.message;
+      return undefined;
     }
   }
 
@@ -167,7 +181,10 @@ class Sweeper {
       return this.#check(plan, seconds, this.#ending);
     const start = this.#seconds;
     const report = await this.#searches.scout(plan, seconds, this.#ending);
-    if (report !== undefined) return { ...report, isChecked: false };
+    if (typeof report === "object") return { ...report, isChecked: false };
+    // The check has the time to find an endless step.
+    if (report === "broken")
+      return this.#check(plan, seconds + 2 * this.#means.settings.stepSeconds, this.#cancel);
     const checked = this.#checkSuspect(
       plan,
       choice,
@@ -189,7 +206,7 @@ class Sweeper {
       const smaller = isFeature(axis, choice[i]!) ? this.#planAt(choice.with(i, axis.usual)) : undefined;
       if (smaller === undefined || this.#ending.aborted) continue;
       const report = await this.#searches.scout(smaller, seconds, this.#ending);
-      if (report === undefined) [least, choice] = [smaller, choice.with(i, axis.usual)];
+      if (report === "suspect") [least, choice] = [smaller, choice.with(i, axis.usual)];
     }
     const result = await this.#check(least, Infinity, this.#cancel);
     return least === plan || result.ending === "failed" ? result : this.#check(plan, Infinity, this.#cancel);
@@ -200,26 +217,41 @@ class Sweeper {
     const { bounds, faults, states, seconds, repeat, assumptions = [] } = run;
     const cost = { states, seconds, isChecked: true };
     if (run.failure !== null || run.verdict === "violated") {
-      if (run.failure !== null) this.#failures.push(run);
-      else this.#violation ??= run;
-      if (this.#violation !== undefined || this.#failures.length === MAX_FAILURES) this.#answered.abort();
+      this.#fail(run);
       return { ...cost, ending: "failed" };
     }
     if (!holdsFully(run)) return { ...cost, ending: run.limit === null ? "vacuous" : "cut" };
     return { ...cost, ending: "complete", row: { bounds, faults, states, seconds, repeat, assumptions } };
   }
 
+  /** Notes a run that is violated or has failed. */
+  #fail(run: Run): void {
+    if (run.failure !== null) this.#failures.push(run);
+    else this.#violation ??= run;
+    const isHopeless = this.#failures.length >= MAX_FAILURES && this.#table.rows.length === 0;
+    if (this.#violation !== undefined || isHopeless) this.#answered.abort();
+  }
+
+  #circumstances(): Circumstances {
+    const { target, repeat, properties } = this.#plan;
+    return { target, repeat, properties, seconds: this.#seconds, workers: this.#means.settings.workers };
+  }
+
   #result(): Run {
     const { rows } = this.#table;
-    const [seconds, searched] = [this.#seconds, this.#searched];
-    const sweep = { held: rows.map(({ assumptions: _, ...held }) => held), searched, seconds };
+    const [seconds, searched, refusal] = [this.#seconds, this.#searched, this.#refusal];
+    const sweep = {
+      held: rows.map(({ assumptions: _, ...held }) => held),
+      searched,
+      seconds,
+      ...(refusal && { refusal }),
+    };
     const found = this.#violation ?? this.#failures[0];
     if (found !== undefined) return { ...found, sweep };
-    const { instance, target, repeat, properties } = this.#plan;
-    const { settings, resources } = this.#means;
+    const { resources } = this.#means;
     const assumptions = [...new Set(rows.flatMap((row) => row.assumptions))];
     return {
-      ...blankRun(instance, { target, repeat, properties, seconds, workers: settings.workers }),
+      ...blankRun(this.#plan.instance, this.#circumstances()),
       ...fixedValues(this.#sweep.axes),
       theorem: null,
       limit: resources.signal.aborted ? "interrupted" : this.#clock.signal.aborted ? "time" : null,

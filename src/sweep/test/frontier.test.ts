@@ -71,8 +71,11 @@ test("one budget is raised far while the others are 0, long before all are raise
   expect(seconds).toBeLessThan(states([4, 1, 1]) / 1000 / 10);
 });
 
-test("nothing above a choice that has failed is tried", () => {
+test.for([
+  ["budget", 4],
+  ["size", 9],
+] as const)("after a failure at 4, the largest %s that is tried is %i", ([kind, largest]) => {
   const tried: number[] = [];
-  order([axis("size", 1, 9, 2)], ([size]) => (tried.push(size!) && size! >= 4 ? "failed" : size!));
-  expect(Math.max(...tried)).toBe(4);
+  order([axis(kind, 1, 9, 2)], ([value]) => (tried.push(value!) && value === 4 ? "failed" : value!));
+  expect(Math.max(...tried)).toBe(largest);
 });

@@ -65,8 +65,20 @@ describe.concurrent("muchado sweep", () => {
 
   test("reports a model that fails at larger bounds", async () => {
     const cwd = project({ "m.js": counter("s.count < 3 || s.missing.field") });
-    const run = await swept(cwd, "--bound", "twice=0", "--faults", "reset=0");
+    const run = await swept(cwd, "--bound", "twice=0,top=..3", "--faults", "reset=0");
     expect([run.exitCode, run.bounds.top, rowsOf(run)]).toEqual([70, 3, [{ top: 2, twice: 0, reset: 0 }]]);
+  });
+
+  test("reports a mistake in building the model, and names a refusal", async () => {
+    const throwing = (error: string): string =>
+      counter("true").replace(
+        "range(0, top)",
+        `range(0, top < 3 ? top : (() => { throw new ${error}("too high"); })())`,
+      );
+    const words = ["--bound", "twice=0", "--faults", "reset=0"];
+    expect((await swept(project({ "m.js": throwing("TypeError") }), ...words)).exitCode).toBe(70);
+    const refused = await swept(project({ "m.js": throwing("RangeError") }), ...words);
+    expect([refused.exitCode, refused.sweep!.refusal]).toEqual([0, expect.stringContaining("too high")]);
   });
 
   test("goes on from kept results, unless the model has changed", async () => {
