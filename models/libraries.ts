@@ -6,6 +6,9 @@ import etcdRaft from "./libraries/etcd-raft-deployed.ts";
 import { findings as etcdRaftFindings } from "./libraries/etcd-raft-findings.ts";
 import { mutants as etcdRaftMutants } from "./libraries/etcd-raft-mutants.ts";
 import liferaft from "./libraries/liferaft.ts";
+import microraft from "./libraries/microraft-deployed.ts";
+import { findings as microraftFindings } from "./libraries/microraft-findings.ts";
+import { mutants as microraftMutants } from "./libraries/microraft-mutants.ts";
 import multiPaxosWasm from "./libraries/multi-paxos-wasm/multi-paxos-wasm.ts";
 import { mutants as multiPaxosWasmMutants } from "./libraries/multi-paxos-wasm/mutants.ts";
 import { mutants as raftJsMutants } from "./libraries/raft-js/mutants.ts";
@@ -20,6 +23,9 @@ const entries: readonly CatalogEntry[] = [
   entry("protocol", etcdRaft, "libraries/etcd-raft-deployed", []),
   ...findingsOf(etcdRaftFindings, "libraries/etcd-raft-findings"),
   ...mutantsOf(etcdRaftMutants, "libraries/etcd-raft-mutants"),
+  entry("protocol", microraft, "libraries/microraft-deployed", []),
+  ...findingsOf(microraftFindings, "libraries/microraft-findings"),
+  ...mutantsOf(microraftMutants, "libraries/microraft-mutants"),
   entry("protocol", multiPaxosWasm, "libraries/multi-paxos-wasm/multi-paxos-wasm", []),
   ...mutantsOf(multiPaxosWasmMutants, "libraries/multi-paxos-wasm/mutants"),
   entry("protocol", raftRs, "libraries/raft-rs-deployed", []),
