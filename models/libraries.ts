@@ -5,6 +5,9 @@ import { entry, findingsOf, mutantsOf } from "./entries.ts";
 import etcdRaft from "./libraries/etcd-raft-deployed.ts";
 import { findings as etcdRaftFindings } from "./libraries/etcd-raft-findings.ts";
 import { mutants as etcdRaftMutants } from "./libraries/etcd-raft-mutants.ts";
+import hashicorpRaft from "./libraries/hashicorp-raft.ts";
+import { findings as hashicorpRaftFindings } from "./libraries/hashicorp-raft-findings.ts";
+import { mutants as hashicorpRaftMutants } from "./libraries/hashicorp-raft-mutants.ts";
 import liferaft from "./libraries/liferaft.ts";
 import microraft from "./libraries/microraft-deployed.ts";
 import { findings as microraftFindings } from "./libraries/microraft-findings.ts";
@@ -23,6 +26,9 @@ const entries: readonly CatalogEntry[] = [
   entry("protocol", etcdRaft, "libraries/etcd-raft-deployed", []),
   ...findingsOf(etcdRaftFindings, "libraries/etcd-raft-findings"),
   ...mutantsOf(etcdRaftMutants, "libraries/etcd-raft-mutants"),
+  entry("protocol", hashicorpRaft, "libraries/hashicorp-raft", []),
+  ...findingsOf(hashicorpRaftFindings, "libraries/hashicorp-raft-findings"),
+  ...mutantsOf(hashicorpRaftMutants, "libraries/hashicorp-raft-mutants"),
   entry("protocol", microraft, "libraries/microraft-deployed", []),
   ...findingsOf(microraftFindings, "libraries/microraft-findings"),
   ...mutantsOf(microraftMutants, "libraries/microraft-mutants"),
