@@ -4,6 +4,7 @@ import { createHash } from "node:crypto";
 import Module from "node:module";
 import { types } from "node:util";
 import { entry } from "../../../../schema/plain/entry.ts";
+import { Clock, Timer } from "../world/clock.ts";
 import { allFunctions } from "./inspect.ts";
 import { numberOfWeak, partsOfBound } from "./notes.ts";
 import { siteIn } from "./probe.ts";
@@ -16,9 +17,18 @@ export const sourceOf = (code: object): string => functionText.call(code);
 export const nameOf = (code: object): string =>
   String(Object.getOwnPropertyDescriptor(code, "name")?.value ?? "");
 
+/**
+ * The host's own classes that dumps contain. Their text changes whenever the bundler renames a variable, and stored checkpoints
+ * know them by these names.
+ */
+const FIXED_NAMES = new Map<object, string>([
+  [Clock, "Clock vczIYWoIx3bMzz8PCeQk/5pIh6M="],
+  [Timer, "Timer 48rXh8Kycuh8lXwyFXZPkpGcqRw="],
+]);
+
 /** Tells apart functions without inserted code. */
 export const textName = (code: object): string =>
-  `${nameOf(code)} ${createHash("sha1").update(sourceOf(code)).digest("base64")}`;
+  FIXED_NAMES.get(code) ?? `${nameOf(code)} ${createHash("sha1").update(sourceOf(code)).digest("base64")}`;
 
 /** The names are the same in every process that loads the same modules. */
 export class Constants {
