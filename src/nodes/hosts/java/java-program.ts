@@ -64,6 +64,8 @@ const ASSUMPTIONS = [
   "the code does not tell equal strings, numbers or records apart by `==`, nor equal constants of other classes",
   "other identity hash codes, orders of `Set.of` and `Map.of`, random numbers and clock readings than the kit's lead to no other behaviour, nor does running without assertions",
   "tasks without a delay run in order before a node's next input, and others only when the harness fires them",
+  "timers that are fired together may run in the order of their names and then of their setting, whatever their delays",
+  "an exception that stays in a future is no failure: that of a Callable, such as a method reference with a result, or within a CompletableFuture",
 ];
 
 function built(options: JavaProgramOptions): Built {
