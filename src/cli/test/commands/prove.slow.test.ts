@@ -322,13 +322,15 @@ describe("the bundled protocols", () => {
     ({ mutant }) => mutant?.survives === undefined && mutant?.of.endsWith("-paxos"),
   );
 
-  test.for(sliceOf(killed, 16).map(({ model }) => model.name))(
+  test.for(sliceOf(killed, 16).map(({ model, mutant }) => [model.name, mutant!.at.faults ?? {}] as const))(
     "the mutant %s is not proved",
-    async (name) => {
+    async ([name, faults]) => {
+      // A proof refuses a budget that depends on a bound, unless the command names it.
+      const words = Object.entries(faults).flatMap(([fault, budget]) => ["--faults", `${fault}=${budget}`]);
       // This one sorts an array, which a proof cannot follow.
       const verdicts =
         name === "multi-paxos/merges-slot-by-slot" ? ["refused"] : ["violated", "not inductive"];
-      expect(verdicts).toContain((await proof(project(""), name)).verdict);
+      expect(verdicts).toContain((await proof(project(""), name, ...words)).verdict);
     },
   );
 
