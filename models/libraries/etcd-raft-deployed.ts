@@ -1,8 +1,8 @@
 /** The target `etcd-raft`: the small harness, or the one in `etcd-raft/deployed` once a bound switches on a feature. */
 
-import { goProgram, type Host, type NodeOptions, nodeModel } from "../../src/nodes/nodes.ts";
+import { goProgram, type Host, type NodeOptions } from "../../src/nodes/nodes.ts";
 import { options as small } from "./etcd-raft.ts";
-import { type Bounds, feature, featureBounds, featuresAt, featureTimers } from "./features.ts";
+import { feature, featureBounds, featuresAt, featureTimers, register, smallOrDeployed } from "./features.ts";
 
 /** How the harness avoids the defects in docs/findings.md. */
 const PRECAUTIONS = {
@@ -37,12 +37,7 @@ export function deployedOptions(lacking?: Precaution): NodeOptions & { readonly 
     timers: { ...small.timers, ...timers },
     bounds,
     sendFailed: "off",
-    requests: (id, { reads }) => [["swap", `v${id}`], ...(reads === 1 ? [["read"]] : [])],
-    object: {
-      initial: "",
-      apply: (held, method, [value]) => [method === "read" ? held : value, held],
-      key: String,
-    },
+    ...register,
     settings: (at) => ({
       features: {
         ...featuresAt(at),
@@ -60,13 +55,4 @@ export function deployedOptions(lacking?: Precaution): NodeOptions & { readonly 
   };
 }
 
-const deployed = deployedOptions();
-
-const hasFeature = (at: Bounds): boolean =>
-  [...Object.keys({ ...timers, ...bounds }), "sendFailed"].some((name) => at[name]! > 0);
-
-export default nodeModel({
-  ...deployed,
-  host: (at) => (hasFeature(at) ? deployed.host : (small.host as Host)),
-  settings: (at) => (hasFeature(at) ? deployed.settings!(at) : {}),
-});
+export default smallOrDeployed(small, deployedOptions());

@@ -1,19 +1,15 @@
 /** Mistakes in the use of etcd's raft. Each changes the harness, and none the library. */
 
 import type { Replacement } from "../../src/compiled/compiled-system.ts";
-import type { Mutant, PinnedRun } from "../../src/index.ts";
+import type { Mutant } from "../../src/index.ts";
 import { goProgram, nodeModel } from "../../src/nodes/nodes.ts";
 import { mutantsOf } from "../mutants/mutants-of.ts";
 import { folder, options } from "./etcd-raft.ts";
+import { at } from "./features.ts";
 
 const mutant = mutantsOf("etcd-raft", (name, about, replace: readonly Replacement[]) =>
   nodeModel({ ...options, name, about, host: goProgram({ folder, replace }) }),
 );
-
-const at = (election: number, request: number, crash: number, more = {}): PinnedRun => ({
-  bounds: { election, request, ...more },
-  faults: { crash },
-});
 
 const after = (text: string, added: string): Replacement => ({ text, by: `${text}; ${added}` });
 const READY = "ready := s.raft.Ready()";

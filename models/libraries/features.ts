@@ -1,6 +1,7 @@
 /** The features of a Raft as it is deployed. Each is a bound that is off by default, and has one name in all bundled libraries. */
 
-import type { Bound } from "../../src/index.ts";
+import type { Bound, Model, PinnedRun } from "../../src/index.ts";
+import { type Host, type NodeOptions, nodeModel } from "../../src/nodes/nodes.ts";
 
 export type Bounds = { readonly [name: string]: number };
 
@@ -49,3 +50,31 @@ export function featuresAt(bounds: Bounds) {
     showsMembers: ["outside", ...Object.keys(CHANGES)].some((name) => bounds[name]! > 0),
   };
 }
+
+/** A register whose clients swap its value, and also read it if `reads` is on. */
+export const register: Pick<NodeOptions, "requests" | "object"> = {
+  requests: (id, { reads }) => [["swap", `v${id}`], ...(reads === 1 ? [["read"]] : [])],
+  object: {
+    initial: "",
+    apply: (held, method, [value]) => [method === "read" ? held : value, held],
+    key: String,
+  },
+};
+
+/** A library's target: it runs the small harness, or the deployed one once a bound switches on something that only that has. */
+export function smallOrDeployed(small: NodeOptions, deployed: NodeOptions): Model {
+  const timers = Object.keys(deployed.timers ?? {}).filter((name) => small.timers?.[name] === undefined);
+  const features = [...timers, ...Object.keys(deployed.bounds ?? {}), "sendFailed"];
+  const hasFeature = (bounds: Bounds): boolean => features.some((name) => bounds[name]! > 0);
+  return nodeModel({
+    ...deployed,
+    host: (bounds) => (hasFeature(bounds) ? deployed : small).host as Host,
+    settings: (bounds) => (hasFeature(bounds) ? deployed.settings!(bounds) : {}),
+  });
+}
+
+/** The bounds and crashes at which a mutant of a library is tried. */
+export const at = (election: number, request: number, crash: number, more: Bounds = {}): PinnedRun => ({
+  bounds: { election, request, ...more },
+  faults: { crash },
+});

@@ -1,7 +1,7 @@
 /** hashicorp/raft, unmodified, behind the harness in `hashicorp-raft/main.go`. */
 
 import { goProgram, type NodeOptions, nodeModel } from "../../src/nodes/nodes.ts";
-import { type Bounds, featureBounds, featuresAt, featureTimers } from "./features.ts";
+import { type Bounds, featureBounds, featuresAt, featureTimers, register } from "./features.ts";
 
 export const harness = { folder: new URL("hashicorp-raft", import.meta.url), goroutines: true };
 
@@ -56,12 +56,7 @@ export const options: NodeOptions = {
     };
   },
   request: { default: 1, simulated: 3 },
-  requests: (id, at) => [["swap", `v${id}`], ...(at.reads === 1 ? [["read"]] : [])],
-  object: {
-    initial: "",
-    apply: (held, method, [value]) => [method === "read" ? held : value, held],
-    key: String,
-  },
+  ...register,
   faults: { crash: 1 },
   recovery: recoveryWith({ snapshotsAtLeader: true }),
   symmetric: (at) => at.outside === 0,

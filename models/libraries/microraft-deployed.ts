@@ -1,7 +1,7 @@
 /** The target `microraft`: the small harness, or the one in `microraft/deployed` once a bound switches on a feature. */
 
-import { type Host, javaProgram, type NodeOptions, nodeModel } from "../../src/nodes/nodes.ts";
-import { type Bounds, feature, featureBounds, featuresAt, featureTimers } from "./features.ts";
+import { type Host, javaProgram, type NodeOptions } from "../../src/nodes/nodes.ts";
+import { feature, featureBounds, featuresAt, featureTimers, register, smallOrDeployed } from "./features.ts";
 import { harness, options as small } from "./microraft.ts";
 
 /** How the harness avoids the defects in docs/findings.md. */
@@ -36,12 +36,7 @@ export function deployedOptions(lacking?: Precaution): NodeOptions & { readonly 
     host: javaProgram({ ...harness, sources: ["deployed"], main: "DeployedServer", assumptions }),
     timers: { ...small.timers, ...timers },
     bounds,
-    requests: (id, { reads }) => [["swap", `v${id}`], ...(reads === 1 ? [["read"]] : [])],
-    object: {
-      initial: "",
-      apply: (held, method, [value]) => [method === "read" ? held : value, held],
-      key: String,
-    },
+    ...register,
     settings: (at) => {
       const { voters, showsMembers } = featuresAt(at);
       return {
@@ -56,13 +51,4 @@ export function deployedOptions(lacking?: Precaution): NodeOptions & { readonly 
   };
 }
 
-const deployed = deployedOptions();
-
-const hasFeature = (at: Bounds): boolean =>
-  Object.keys({ ...timers, ...bounds }).some((name) => at[name]! > 0);
-
-export default nodeModel({
-  ...deployed,
-  host: (at) => (hasFeature(at) ? deployed.host : (small.host as Host)),
-  settings: (at) => (hasFeature(at) ? deployed.settings!(at) : {}),
-});
+export default smallOrDeployed(small, deployedOptions());

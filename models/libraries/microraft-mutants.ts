@@ -1,19 +1,15 @@
 /** Mistakes in the use of MicroRaft. Each changes the harness, and none the library. */
 
 import type { Replacement } from "../../src/compiled/compiled-system.ts";
-import type { Mutant, PinnedRun } from "../../src/index.ts";
+import type { Mutant } from "../../src/index.ts";
 import { javaProgram, nodeModel } from "../../src/nodes/nodes.ts";
 import { mutantsOf } from "../mutants/mutants-of.ts";
+import { at } from "./features.ts";
 import { harness, options } from "./microraft.ts";
 
 const mutant = mutantsOf("microraft", (name, about, replace: readonly Replacement[]) =>
   nodeModel({ ...options, name, about, host: javaProgram({ ...harness, replace }) }),
 );
-
-const at = (election: number, request: number, crash: number): PinnedRun => ({
-  bounds: { election, request },
-  faults: { crash },
-});
 
 export const mutants: readonly Mutant[] = [
   mutant(

@@ -1,8 +1,15 @@
 /** The target `raft-rs`. With any feature on, it runs the harness in `raft-rs/deployed`, and otherwise that in `raft-rs/src/main.rs`. */
 
 import type { Bound } from "../../src/index.ts";
-import { type NodeOptions, nodeModel, rustProgram } from "../../src/nodes/nodes.ts";
-import { type Bounds, feature, featureBounds, featuresAt, featureTimers } from "./features.ts";
+import { type NodeOptions, rustProgram } from "../../src/nodes/nodes.ts";
+import {
+  type Bounds,
+  feature,
+  featureBounds,
+  featuresAt,
+  featureTimers,
+  smallOrDeployed,
+} from "./features.ts";
 import { basic } from "./raft-rs.ts";
 
 /** What the harness does to stay safe and live. The documentation asks for the first; the others are in `workarounds.rs`. */
@@ -21,10 +28,6 @@ const bounds = {
   learners: { default: 0, min: 0, max: 15, about: "nodes that begin as learners", isOptional: true },
   slowApplier: feature("committed entries are applied later"),
 } satisfies { [name: string]: Bound };
-
-const FEATURES = [...Object.keys({ ...timers, ...bounds }), "sendFailed"];
-
-const hasFeatures = (at: Bounds): boolean => FEATURES.some((name) => at[name]! > 0);
 
 const WORKAROUNDS =
   "the application works around the defects of 0.7.0 in docs/findings.md: a leader without a vote steps down, a single voter campaigns with no write open and stores its term before it sends, no node campaigns while it writes a snapshot, and a node without a vote tells a stale leader its term";
@@ -70,10 +73,4 @@ export function withFeatures(omits: Precaution | null = null) {
   } satisfies NodeOptions;
 }
 
-const deployed = withFeatures();
-
-export default nodeModel({
-  ...deployed,
-  host: (at) => (hasFeatures(at) ? deployed.host : basic.host),
-  settings: (at) => (hasFeatures(at) ? deployed.settings(at) : {}),
-});
+export default smallOrDeployed(basic, withFeatures());

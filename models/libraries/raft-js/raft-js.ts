@@ -2,7 +2,7 @@
 
 import type { Model } from "../../../src/index.ts";
 import { javascript, nodeModel } from "../../../src/nodes/nodes.ts";
-import { featureBounds, featuresAt, featureTimers } from "../features.ts";
+import { featureBounds, featuresAt, featureTimers, register } from "../features.ts";
 import type { Defect } from "./defects.ts";
 import type { Settings } from "./node.ts";
 
@@ -22,12 +22,7 @@ export function raftJs(name: string, about: string, defect: Defect | null = null
       ...featureTimers,
     },
     request: { default: 1, simulated: 4 },
-    requests: (id, { reads }) => [["swap", `v${id}`], ...(reads === 1 ? [["read"]] : [])],
-    object: {
-      initial: "",
-      apply: (held, method, [value]) => [method === "read" ? held : value, held],
-      key: String,
-    },
+    ...register,
     bounds: featureBounds,
     settings: (bounds): Settings => ({ ...featuresAt(bounds), defect }),
     queues: ({ slowDisk }) => (slowDisk === 1 ? ["disk"] : []),
