@@ -9,7 +9,7 @@ import { carryOut } from "./run/carry-out.ts";
 import type { Results, RunListener } from "./run/run-jobs.ts";
 import { runJobs } from "./run/run-jobs.ts";
 import type { Job } from "./run/scheduler.ts";
-import { sweep } from "./sweep/sweep.ts";
+import { checkOrSweep } from "./sweep/check-or-sweep.ts";
 
 /** A Redis server that shares each search among several processes. */
 export interface Queue {
@@ -36,8 +36,7 @@ async function localJobs(plans: readonly PlannedRun[], settings: CheckSettings):
   return plans.map((planned, i) => {
     const checkpoints = all[i];
     const plan = checkpoints?.planToResume(planned) ?? planned;
-    const run = plan.sweep ? sweep : carryOut;
-    return { plan, carryOut: (resources) => run(plan, { ...settings, checkpoints }, resources) };
+    return { plan, carryOut: (resources) => checkOrSweep(plan, { ...settings, checkpoints }, resources) };
   });
 }
 

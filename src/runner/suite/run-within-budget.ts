@@ -4,10 +4,10 @@ import type { Budget } from "../../gate/config.ts";
 import type { Run } from "../../verdict/run.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import { callSeconds } from "../process/call-limit.ts";
-import { carryOut, notBegun } from "../run/carry-out.ts";
+import { notBegun } from "../run/carry-out.ts";
 import type { ProgressDisplay } from "../run/progress.ts";
 import { type Job, schedule } from "../run/scheduler.ts";
-import { sweep } from "../sweep/sweep.ts";
+import { checkOrSweep } from "../sweep/check-or-sweep.ts";
 import { BudgetTracker } from "./budget.ts";
 
 export interface BudgetedRun {
@@ -39,7 +39,7 @@ export async function* runWithinBudget(
         const { exhausted } = tracker;
         if (exhausted !== undefined) return notBegun(plan, exhausted, workers);
         const options = { workers, isFresh, limits: tracker.limits(budget), stepSeconds: callSeconds() };
-        const run = await (plan.sweep ? sweep : carryOut)(plan, options, resources);
+        const run = await checkOrSweep(plan, options, resources);
         tracker.add(run);
         return run;
       },

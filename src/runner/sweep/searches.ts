@@ -11,7 +11,7 @@ import type { PlannedRun } from "../plan/plan.ts";
 import { releaseMemory, releaseReservations } from "../process/release-memory.ts";
 import { carryOut } from "../run/carry-out.ts";
 import { NO_PROGRESS } from "../run/progress.ts";
-import type { Resources, RunSettings } from "../run/run-context.ts";
+import { type Resources, type RunSettings, wholeMachine } from "../run/run-context.ts";
 import type { ScoutTask } from "./scout-worker.ts";
 
 /** No search fills more memory in a second. */
@@ -41,12 +41,7 @@ export class Searches {
     const maxSeconds = seconds === Infinity ? undefined : seconds;
     const limits = { maxStates: undefined, maxDepth: undefined, maxSeconds, maxBytes, typed: [] };
     const settings = { workers: 1, limits, stepSeconds: this.#settings.stepSeconds };
-    const run = await carryOut(plan, settings, {
-      signal,
-      others: undefined,
-      maxBytes,
-      line: NO_PROGRESS.begin(""),
-    });
+    const run = await carryOut(plan, settings, wholeMachine(signal, NO_PROGRESS.begin("")));
     this.#leftBytes += run.bytes;
     return run;
   }

@@ -56,8 +56,8 @@ class Sweeper {
   readonly #ending: AbortSignal;
   readonly #failures: Run[] = [];
   #violation: Run | undefined;
-  /** Settles when the check of a scout's suspicion is done. No other search begins before. */
-  #suspicion: Promise<unknown> | undefined;
+  /** How many findings of scouts are being checked. No other search begins meanwhile. */
+  #suspects = 0;
   #refusal: string | undefined;
   #searched = 0;
   #checkSeconds = 0;
@@ -87,20 +87,19 @@ class Sweeper {
     const progress = setInterval(show, PROGRESS_MILLISECONDS);
     const running = new Set<Promise<void>>();
     try {
-      do {
-        while (running.size < settings.workers && !this.#ending.aborted && !this.#suspicion) {
+      for (;;) {
+        while (running.size < settings.workers && !this.#ending.aborted && this.#suspects === 0) {
           const task: Promise<void> | undefined = this.#nextTask(running.size === 0)?.then(
             () => void running.delete(task!),
           );
           if (task === undefined) break;
           running.add(task);
         }
-        if (running.size === 0) break;
+        if (running.size === 0) return this.#result();
         await Promise.race(running);
         // Short searches must not keep timers and signals waiting.
         await nextTurn();
-      } while (running.size > 0 || !this.#ending.aborted);
-      return this.#result();
+      }
     } finally {
       this.#answered.abort();
       clearInterval(progress);
@@ -115,7 +114,7 @@ class Sweeper {
     const { workers, limits } = this.#means.settings;
     const left = (limits.maxSeconds ?? Infinity) - this.#seconds;
     const saved = CHECKED_PART * workers * this.#seconds - this.#checkSeconds;
-    const allowed = this.#table.rows.length === 0 ? left : saved + CHECKED_PART * workers * left;
+    const allowed = this.#table.isEmpty ? left : saved + CHECKED_PART * workers * left;
     const best = this.#table.bestScouted(Math.min(left, allowed));
     // A check waits until its time is saved up, unless it would then be too late.
     if (best !== undefined && (best.seconds <= saved || 2 * best.seconds >= left)) return this.#confirm(best);
@@ -185,15 +184,9 @@ class Sweeper {
     // The check has the time to find an endless step.
     if (report === "broken")
       return this.#check(plan, seconds + 2 * this.#means.settings.stepSeconds, this.#cancel);
-    const checked = this.#checkSuspect(
-      plan,
-      choice,
-      Math.max(MIN_SHARE_SECONDS, 2 * (this.#seconds - start)),
-    );
-    this.#suspicion = checked;
-    return checked.finally(() => {
-      if (this.#suspicion === checked) this.#suspicion = undefined;
-    });
+    const patience = Math.max(MIN_SHARE_SECONDS, 2 * (this.#seconds - start));
+    this.#suspects++;
+    return this.#checkSuspect(plan, choice, patience).finally(() => this.#suspects--);
   }
 
   /**
@@ -228,7 +221,7 @@ class Sweeper {
   #fail(run: Run): void {
     if (run.failure !== null) this.#failures.push(run);
     else this.#violation ??= run;
-    const isHopeless = this.#failures.length >= MAX_FAILURES && this.#table.rows.length === 0;
+    const isHopeless = this.#failures.length >= MAX_FAILURES && this.#table.isEmpty;
     if (this.#violation !== undefined || isHopeless) this.#answered.abort();
   }
 

@@ -35,6 +35,10 @@ export class Table {
     this.#axes = axes;
   }
 
+  get isEmpty(): boolean {
+    return this.#rows.length === 0;
+  }
+
   /** With the most states first. */
   get rows(): Row[] {
     return this.#rows.map(({ row }) => row).sort((a, b) => b.states - a.states);
