@@ -51,6 +51,7 @@ export function nodeModel<Observed extends Observation = Observation>(given: Nod
   const options = given as unknown as NodeOptions;
   checkOptions(options);
   const { name, about, theorem, expected, host } = options;
+  const restrictions = restrictionsOf(options);
   const hosts = new Map<string, Host>();
   const hostAt = (bounds: Bounds): Host =>
     typeof host === "function" ? entry(hosts, JSON.stringify(bounds), () => host(bounds)) : host;
@@ -62,9 +63,8 @@ export function nodeModel<Observed extends Observation = Observation>(given: Nod
     bounds: boundsOf(options),
     ...(typeof host !== "function" && { prepare: () => void host.prepare?.() }),
     system(all, budgets = {}) {
-      const isRestriction = (name: string): boolean => name in restrictionsOf(options);
-      const bounds = Object.fromEntries(Object.entries(all).filter(([name]) => !isRestriction(name)));
-      const restriction = (name: string): number => (isRestriction(name) ? (all[name] ?? 0) : 0);
+      const bounds = Object.fromEntries(Object.entries(all).filter(([name]) => !(name in restrictions)));
+      const restriction = (name: string): number => (name in restrictions ? (all[name] ?? 0) : 0);
       const script = restriction("prepared") === 1 ? scriptOf(options) : [];
       requireRoomFor(name, script, bounds);
       const run = {

@@ -99,8 +99,9 @@ export class Deviations {
       const taken = this.#takenBy(draft, name, choice);
       const deviations = schedule.deviations + this.#priceOf(draft, name, taken);
       if (deviations > this.#most) return false;
-      const before = pendingIn(draft);
       const step = this.#free.stepOf(draft, { action: name, choice } as Pick<StepLabel, "action" | "choice">);
+      // Without a move, only a comparison shows what a fault has sent.
+      const before = step ? [] : pendingIn(draft);
       if (action.body(draft, choice as never) === false) return false;
       // A copy is held back.
       if (name !== "duplicate") {
