@@ -33,9 +33,10 @@ import { RecoveryTest } from "./recovery/recovery-test.ts";
 import { planOf } from "./recovery-option.ts";
 import { RunningNodes } from "./running-nodes.ts";
 import type { World } from "./steps/cluster.ts";
-import { Deviations, deviationsRemark, requireFreeNames } from "./steps/deviations.ts";
+import { deviationsRemark, requireFreeNames } from "./steps/deviations.ts";
 import { requireRoomFor, type Script, scriptRemark } from "./steps/preparation.ts";
 import { areLinearizable, requestsType } from "./steps/requests.ts";
+import { ScheduleType } from "./steps/schedule.ts";
 import type { Draft } from "./steps/state.ts";
 import { whyRequestsAreUnseen } from "./verify/unseen-requests.ts";
 
@@ -119,9 +120,7 @@ function nodeSystem(options: NodeOptions, host: Host, run: RunBounds): System<Dr
     world,
     own && ((seen) => satisfiedBy(own, seen)),
   );
-  const { fields } = nodes;
-  const actions =
-    deviations > 0 ? new Deviations(nodes.actions, () => nodes.cluster, deviations) : nodes.actions;
+  const { fields, actions } = nodes;
   // A fault that neither the harness nor the run names would only lengthen every report.
   const faults = Object.entries(actions.faults)
     .filter(([name]) => name === "crash" || name in budgets)
@@ -154,7 +153,7 @@ function nodeSystem(options: NodeOptions, host: Host, run: RunBounds): System<Dr
   })) as System<Draft>;
   if (prepared !== undefined) noteForeignCode(fields.nodes, prepared.digest);
   for (const file of prepared?.files ?? []) foreignFiles.add(file);
-  if (deviations === 0) packedSteps.set(made, (instance) => nodes.packedSteps(instance));
+  packedSteps.set(made, (instance) => nodes.packedSteps(instance));
   blackBoxes.set(made, nodes);
   return made;
 }
@@ -285,6 +284,7 @@ function worldOf(
       inbox: new InboxType(inputs, { capacity: MAX_VALUES, isSet: network === "messages" }),
       ado: observerType(MAX_VALUES),
       requests: requestsType(),
+      ...(deviations > 0 && { schedule: new ScheduleType(inputs) }),
     },
   };
 }

@@ -15,6 +15,7 @@ import { variedFields } from "./calls/varied-fields.ts";
 import { HostError } from "./hosts/host.ts";
 import { Actions } from "./steps/actions.ts";
 import { Cluster, type World } from "./steps/cluster.ts";
+import { DeviatingSteps } from "./steps/deviating-steps.ts";
 import { downAfter, type NodeMove } from "./steps/moves.ts";
 import { generateSteps } from "./steps/packed-steps.ts";
 import { SiteSteps } from "./steps/site-steps.ts";
@@ -67,6 +68,8 @@ export class RunningNodes implements BlackBox {
 
   packedSteps(instance: Instance): PackedSteps {
     const { cluster } = this;
+    const deviations = this.actions.deviationsOf(cluster);
+    if (deviations !== undefined) return new DeviatingSteps(instance, cluster, deviations);
     return generateSteps(
       instance,
       cluster,

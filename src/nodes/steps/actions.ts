@@ -3,12 +3,23 @@
 import { showOwner } from "../../ado/ado-r.ts";
 import type { Action, Parameters } from "../../model/model.ts";
 import type { StepLabel } from "../../model/plain.ts";
+import { entry } from "../../schema/plain/entry.ts";
 import { isSame } from "../../schema/plain/same.ts";
 import { Chosen } from "../../schema/received.ts";
 import { printJson } from "../calls/print-json.ts";
 import { type Delivery, printDelivery } from "../calls/values.ts";
 import type { Json } from "../hosts/host.ts";
-import { type Cluster, type Given, kindsOf, LOCALS, RECEIVE, RESTART, type World } from "./cluster.ts";
+import {
+  type Cluster,
+  type Given,
+  kindsOf,
+  LOCALS,
+  type NetworkFault,
+  RECEIVE,
+  RESTART,
+  type World,
+} from "./cluster.ts";
+import { Deviations } from "./deviations.ts";
 import { offered } from "./offered.ts";
 import { BUSY, FREE } from "./preparation.ts";
 import { type Draft, type fieldsOf, load, store } from "./state.ts";
@@ -29,7 +40,7 @@ interface NodeStep extends Given {
   readonly at: number;
 }
 
-export type Choice = { at: number; peer: number; message: Delivery; request: Json; point: CrashPoint };
+type Choice = { at: number; peer: number; message: Delivery; request: Json; point: CrashPoint };
 
 export class Actions {
   readonly #cluster: () => Cluster;
@@ -37,6 +48,7 @@ export class Actions {
   readonly #fields: ReturnType<typeof fieldsOf>;
   /** The kind of input of each action. */
   readonly #kinds: ReadonlyMap<string, number>;
+  readonly #deviations = new WeakMap<Cluster, Deviations>();
 
   constructor(cluster: () => Cluster, world: World, fields: ReturnType<typeof fieldsOf>) {
     this.#cluster = cluster;
@@ -46,15 +58,17 @@ export class Actions {
     this.#kinds = new Map([...kinds.filter(([, kind]) => kind >= 0), ...kinds.toReversed()]);
   }
 
-  /** The parameter that ranges over the nodes. */
-  get nodes(): Parameters[string] {
-    return this.#fields.nodes.index;
+  /** The rules for the steps of a cluster; `undefined` if it has no schedule to keep to. */
+  deviationsOf(cluster: Cluster): Deviations | undefined {
+    const { schedule } = this.#world.types;
+    return schedule && entry(this.#deviations, cluster, () => new Deviations(cluster, schedule));
   }
 
   get init(): Action<Draft> {
     const body = (draft: Draft): void => {
       const cluster = this.#cluster();
-      cluster.start();
+      const moves = cluster.start();
+      this.deviationsOf(cluster)?.start(moves);
       // The first state is not prepared.
       cluster.phase = BUSY;
       store(cluster, draft);
@@ -75,7 +89,7 @@ export class Actions {
       const mayBeAbsent = kind <= RESTART || (kind === RECEIVE && at.size === 1);
       return [name, { ...action, fair: "weak", ...(mayBeAbsent && { mayBeAbsent }) }];
     });
-    return Object.fromEntries(entries);
+    return { ...Object.fromEntries(entries), ...(this.#world.types.schedule && this.#deviating) };
   }
 
   get faults(): { readonly [name: string]: Action<Draft> } {
@@ -85,12 +99,11 @@ export class Actions {
       nodeOf: ({ at }) => at,
     });
     const resends = this.#messages((cluster, at) => cluster.resends(at));
-    const changing = (message: Parameters[string], fault: "duplicate" | "lose" | "resend") =>
+    const changing = (message: Parameters[string], fault: NetworkFault) =>
       this.#action({ message }, (cluster, { message }) => {
         if (cluster.phase !== FREE) return false;
         const number = cluster.calls.nodes.inputs.numberOf(message);
-        cluster.state[cluster.inboxes + message.to!] = cluster.disturbed(fault, message.to!, number);
-        return true;
+        return (this.deviationsOf(cluster) ?? cluster).disturb(fault, message.to!, number);
       });
     return {
       crash: this.#nodeAction("crash", { point }),
@@ -108,11 +121,24 @@ export class Actions {
     return moves ? this.#find(load(this.#cluster(), draft), action, choice as Choice) : undefined;
   }
 
+  get #deviating(): { readonly [name: string]: Action<Draft> } {
+    const deviating = (name: "delay" | "isolate" | "heal", parameters: Parameters = {}): Action<Draft> => ({
+      ...this.#action(parameters, (cluster, { at }) => this.deviationsOf(cluster)![name](at)),
+      mayBeAbsent: true,
+    });
+    return {
+      delay: deviating("delay"),
+      isolate: deviating("isolate", { at: this.#fields.nodes.index }),
+      heal: deviating("heal"),
+    };
+  }
+
   #action(parameters: Parameters, step: (cluster: Cluster, choice: Choice) => unknown): Action<Draft> {
     return {
       parameters,
       body: (draft, choice: Choice) => {
         const cluster = load(this.#cluster(), draft);
+        this.deviationsOf(cluster)?.enter();
         if (!step(cluster, choice)) return false;
         store(cluster, draft);
         return true;
@@ -123,8 +149,7 @@ export class Actions {
   #nodeAction(name: string, parameters: Parameters): Action<Draft> {
     return this.#action(parameters, (cluster, choice) => {
       const step = this.#find(cluster, name, choice);
-      if (step !== undefined) cluster.give(step.at, step);
-      return step;
+      return step !== undefined && (this.deviationsOf(cluster) ?? cluster).give(step.at, step);
     });
   }
 

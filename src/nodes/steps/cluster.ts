@@ -17,6 +17,7 @@ import { Network, type NetworkKind } from "./network.ts";
 import { NO_SIGHT, type ObserverRules, ObserverTable } from "./observer-table.ts";
 import { FREE, phaseOf, type Script } from "./preparation.ts";
 import { type Requests, withAnswers, withRequest } from "./requests.ts";
+import type { ScheduleType } from "./schedule.ts";
 
 /** The environment of the nodes at given bounds. */
 export interface World extends ObserverRules {
@@ -45,6 +46,8 @@ export interface World extends ObserverRules {
     readonly inbox: InboxType<Delivery>;
     readonly ado: InternedType<Observed>;
     readonly requests: InternedType<Requests>;
+    /** Absent without deviations. */
+    readonly schedule?: ScheduleType;
   };
 }
 
@@ -57,7 +60,7 @@ export function kindsOf({ queues, budgets }: World): (readonly [name: string, ki
   return names.map((name, i) => [name, RESTART - queues.length + i]);
 }
 
-/** The slots of a state. Local states, inboxes and the used budgets follow them. */
+/** The slots of a state. Local states, inboxes, the used budgets and perhaps the schedule follow them. */
 export const [ADO, REQUESTS, LOCALS] = [0, 1, 2];
 
 /** An input that a node consumes, and the move that it makes. */
@@ -67,6 +70,9 @@ export interface Given {
   readonly move: NodeMove;
 }
 
+export const NETWORK_FAULTS = ["duplicate", "lose", "resend"] as const;
+export type NetworkFault = (typeof NETWORK_FAULTS)[number];
+
 const NONE: readonly number[] = [];
 
 export class Cluster {
@@ -75,9 +81,10 @@ export class Cluster {
   /** Its slots for the local states. */
   readonly locals: Int32Array;
   readonly nodes: number;
-  /** Where the inboxes and the used budgets begin in the state. */
+  /** Where the inboxes, the used budgets and the schedule begin in the state. */
   readonly inboxes: number;
   readonly used: number;
+  readonly schedule: number;
   readonly calls: Calls;
   readonly moves: Moves;
   readonly world: World;
@@ -108,7 +115,8 @@ export class Cluster {
     this.nodes = count;
     this.inboxes = LOCALS + count;
     this.used = this.inboxes + count;
-    this.state = new Int32Array(this.used + budgets.length);
+    this.schedule = this.used + budgets.length;
+    this.state = new Int32Array(this.schedule + (types.schedule ? 1 : 0));
     this.locals = this.state.subarray(LOCALS, this.inboxes);
     this.#observer = new ObserverTable(types.ado, calls.nodes.locals, world);
     this.moves = new Moves(calls, this.#observer, world);
@@ -156,7 +164,7 @@ export class Cluster {
   enter(isPrepared: boolean): void {
     this.phase = FREE;
     if (isPrepared) return;
-    const used = this.state.subarray(this.used).reduce((sum, one) => sum + one, 0);
+    const used = this.state.subarray(this.used, this.schedule).reduce((sum, one) => sum + one, 0);
     const kinds = kindsOf(this.world).filter(([, kind]) => kind < 0);
     const isBusy = (at: number): boolean =>
       kinds.some(([, kind]) => this.offers(at, kind).some((input) => this.moveFor(at, kind, input)));
@@ -210,8 +218,8 @@ export class Cluster {
     return (this.world.script.length - FREE) * left + this.phase - FREE;
   }
 
-  /** Lets a node consume an offered input, and make a move that begins with it. */
-  give(at: number, given: Given): void {
+  /** Lets a node consume an offered input, and make a move that begins with it.  @returns true: only `Deviations` refuse a step */
+  give(at: number, given: Given): boolean {
     const { state, inboxes } = this;
     const { kind, input, move } = given;
     if (kind >= 0) state[this.used + kind]!++;
@@ -223,6 +231,7 @@ export class Cluster {
     const requests = this.requestsAfter(kind, input, move.answers);
     if (requests < 0) state[ADO] = this.withStrayAnswer(state[ADO]!, at);
     else state[REQUESTS] = requests;
+    return true;
   }
 
   /** A node's own inbox after its move: without the message that it got and those that it now drops, and with what it sent itself. */
@@ -260,10 +269,15 @@ export class Cluster {
   }
 
   /** A node's inbox after a fault has lost or copied one of its {@link arrivals}, or sent it one of the {@link resends}. */
-  disturbed(fault: "lose" | "duplicate" | "resend", at: number, message: number): number {
+  disturbed(fault: NetworkFault, at: number, message: number): number {
     const inbox = this.state[this.inboxes + at]!;
     if (fault === "resend") return this.inboxWith(this.state[LOCALS + at]!, inbox, message);
     return fault === "lose" ? this.#network.without(inbox, message) : this.#network.withCopy(inbox, message);
+  }
+
+  disturb(fault: NetworkFault, at: number, message: number): boolean {
+    this.state[this.inboxes + at] = this.disturbed(fault, at, message);
+    return true;
   }
 
   /** The earlier requests, as messages to a node. */

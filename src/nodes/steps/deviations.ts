@@ -4,19 +4,23 @@
  * cluster.
  */
 
-import { type Action, BoundsError } from "../../model/model.ts";
-import type { StepLabel } from "../../model/plain.ts";
+import { BoundsError } from "../../model/model.ts";
+import { entry } from "../../schema/plain/entry.ts";
 import { numberIn } from "../calls/calls.ts";
-import type { Delivery } from "../calls/values.ts";
-import type { Actions, Choice } from "./actions.ts";
-import { type Cluster, kindsOf, RECEIVE, type World } from "./cluster.ts";
+import type { OpenInput } from "../calls/open-inputs.ts";
+import {
+  type Cluster,
+  type Given,
+  kindsOf,
+  type NetworkFault,
+  RECEIVE,
+  RESTART,
+  type World,
+} from "./cluster.ts";
+import { MemoTable } from "./memo-table.ts";
 import type { NodeMove } from "./moves.ts";
 import { FREE } from "./preparation.ts";
-import type { Pending, Schedule } from "./schedule.ts";
-import { type Draft, load } from "./state.ts";
-
-type Scheduled = Draft & { schedule: Schedule };
-type Named = { readonly [name: string]: Action<Draft> };
+import type { Schedule, ScheduleType } from "./schedule.ts";
 
 /** @throws BoundsError if the harness has taken the name of a deviation */
 export function requireFreeNames(model: string, world: World): void {
@@ -30,168 +34,191 @@ export function deviationsRemark(most: number, isSymmetric: boolean): string {
   return `only runs that depart at most ${most === 1 ? "once" : `${most} times`} from delivering in order, with inputs when all is quiet${first}`;
 }
 
+/** What a step adds to what is due, and what becomes of the jobs there. */
+interface Change {
+  readonly caused: readonly number[];
+  /** The node that moves, and the jobs that it has afterwards. A crash forgets the others. */
+  readonly jobs?: { readonly at: number; readonly open: readonly number[] };
+}
+
+/** Stands for a message or a job where there is none. No message has this number. */
+const NOTHING = 0;
+const NO_CHANGE = 0;
+
+/** Its steps change the state of the cluster, and return false if the schedule forbids them. {@link enter} comes first. */
 export class Deviations {
-  readonly init: Action<Draft>;
-  readonly actions: Named;
-  readonly faults: Named;
-  readonly #free: Actions;
-  readonly #cluster: () => Cluster;
-  readonly #most: number;
+  readonly #cluster: Cluster;
+  readonly #type: ScheduleType;
+  readonly #schedules = new Map<number, Schedule<number>>();
+  readonly #changes: Change[] = [{ caused: [] }];
+  readonly #changeNumbers = new Map([[JSON.stringify(this.#changes[NO_CHANGE]), NO_CHANGE]]);
+  readonly #ofMoves = new Map<NodeMove, number>();
+  /** A job with its node, as it stands in a schedule. */
+  readonly #placed = new MemoTable((at, job) => {
+    const { inputs } = this.#cluster.calls.nodes;
+    return numberIn(inputs, { ...inputs.decode(job), to: at });
+  });
+  readonly #after = new MemoTable((schedule, change, step) =>
+    this.#scheduleAfter(schedule, this.#changes[change]!, step >>> 1, step & 1),
+  );
+  readonly #isolating = new MemoTable((schedule, at) => {
+    const before = this.#decode(schedule);
+    return this.#type.numberOfNumbered({ ...before, isolated: at, deviations: before.deviations + 1 });
+  });
+  #schedule!: Schedule<number>;
+  /** The first of what is due that can arrive now. */
+  #next = NOTHING;
 
-  constructor(free: Actions, cluster: () => Cluster, most: number) {
-    this.#free = free;
+  constructor(cluster: Cluster, type: ScheduleType) {
     this.#cluster = cluster;
-    this.#most = most;
-    const restricted = (actions: Named): Named =>
-      Object.fromEntries(
-        Object.entries(actions).map(([name, action]) => [name, this.#restrict(name, action)]),
-      );
-    const { init } = free;
-    this.init = {
-      ...init,
-      body(draft: Scheduled, choice) {
-        init.body(draft, choice);
-        draft.schedule = {
-          ...draft.schedule,
-          due: cluster()
-            .start()
-            .flatMap((move, at) => causedBy(cluster(), at, move)),
-        };
-      },
-    };
-    this.actions = { ...restricted(free.actions), ...this.#deviating() };
-    this.faults = restricted(free.faults);
+    this.#type = type;
   }
 
-  #deviating(): Named {
-    const changing = (
-      change: (draft: Scheduled, choice: Choice) => Partial<Schedule> | false,
-      parameters = {},
-    ) => ({
-      parameters,
-      mayBeAbsent: true,
-      body: (draft: Scheduled, choice: Choice): boolean => {
-        const changed = load(this.#cluster(), draft).phase === FREE && change(draft, choice);
-        if (!changed || (changed.deviations ?? 0) > this.#most) return false;
-        draft.schedule = { ...draft.schedule, ...changed };
-        return true;
-      },
-    });
-    const oneMore = ({ schedule }: Scheduled) => ({ deviations: schedule.deviations + 1 });
-    return {
-      delay: changing((draft) => {
-        const next = this.#next(draft);
-        return next !== undefined && { ...oneMore(draft), due: this.#without(draft.schedule.due, [next]) };
-      }),
-      isolate: changing(
-        (draft, { at }) => draft.schedule.isolated !== at && { ...oneMore(draft), isolated: at },
-        { at: this.#free.nodes },
-      ),
-      heal: changing(
-        (draft) => draft.schedule.isolated !== null && this.#next(draft) === undefined && { isolated: null },
-      ),
-    };
+  /** Reads the schedule of a state that has been loaded. */
+  enter(): void {
+    const { state, schedule } = this.#cluster;
+    this.#schedule = this.#decode(state[schedule]!);
+    this.#next = this.#schedule.due.find((one) => !this.#isCutOff(one) && this.#isOffered(one)) ?? NOTHING;
   }
 
-  #restrict(name: string, action: Action<Draft>): Action<Draft> {
-    const body = (draft: Scheduled, choice: Choice): boolean => {
-      const { schedule } = draft;
-      const taken = this.#takenBy(draft, name, choice);
-      const deviations = schedule.deviations + this.#priceOf(draft, name, taken);
-      if (deviations > this.#most) return false;
-      const step = this.#free.stepOf(draft, { action: name, choice } as Pick<StepLabel, "action" | "choice">);
-      // Without a move, only a comparison shows what a fault has sent.
-      const before = step ? [] : pendingIn(draft);
-      if (action.body(draft, choice as never) === false) return false;
-      // A copy is held back.
-      if (name !== "duplicate") {
-        const after = pendingIn(draft);
-        const caused = step ? causedBy(this.#cluster(), step.at, step.move) : this.#without(after, before);
-        const due = this.#among([...this.#without(schedule.due, taken ? [taken] : []), ...caused], after);
-        draft.schedule = { ...schedule, due, deviations };
-      }
-      return true;
-    };
-    return { ...action, body };
+  /** Makes due what the nodes send as they start. */
+  start(moves: readonly NodeMove[]): void {
+    for (const [at, move] of moves.entries()) this.#change(this.#changeOf(at, move), NOTHING, 0);
+  }
+
+  /** Whether a node may get an offered input, and perhaps crash. */
+  allows(at: number, kind: number, input: number, isCrash: boolean): boolean {
+    return this.#canPay(this.#priceOf(this.#takenBy(at, kind, input), isCrash, kind === RESTART));
+  }
+
+  give(at: number, given: Given): boolean {
+    const { kind, input, move } = given;
+    const taken = this.#takenBy(at, kind, input);
+    const price = this.#priceOf(taken, move.parts.includes(undefined), kind === RESTART);
+    if (!this.#canPay(price)) return false;
+    this.#cluster.give(at, given);
+    return this.#change(this.#changeOf(at, move), taken, price);
+  }
+
+  disturb(fault: NetworkFault, at: number, message: number): boolean {
+    const { state, inboxes } = this.#cluster;
+    const price = this.#priceOf(fault === "resend" ? NOTHING : message, false, false);
+    if (!this.#canPay(price)) return false;
+    const before = state[inboxes + at];
+    this.#cluster.disturb(fault, at, message);
+    // A copy is held back.
+    if (fault !== "resend") return fault === "duplicate" || this.#change(NO_CHANGE, message, price);
+    const caused = state[inboxes + at] === before ? [] : [message];
+    return this.#change(this.#numberOf({ caused }), NOTHING, price);
+  }
+
+  delay(): boolean {
+    return this.#mayDeviate && this.#next !== NOTHING && this.#change(NO_CHANGE, this.#next, 1);
+  }
+
+  isolate(at: number): boolean {
+    if (!this.#mayDeviate || this.#schedule.isolated === at) return false;
+    const { state, schedule } = this.#cluster;
+    state[schedule] = this.#isolating.at(state[schedule]!, at);
+    return true;
+  }
+
+  heal(): boolean {
+    if (this.#schedule.isolated === null || this.#next !== NOTHING) return false;
+    const { state, schedule } = this.#cluster;
+    state[schedule] = this.#type.numberOfNumbered({ ...this.#schedule, isolated: null });
+    return true;
+  }
+
+  get #mayDeviate(): boolean {
+    return this.#cluster.phase === FREE && this.#canPay(1);
+  }
+
+  #canPay(price: number): boolean {
+    return this.#schedule.deviations + price <= this.#cluster.world.deviations;
   }
 
   /** How many deviations a step is. What is held back can arrive only when nothing is due. */
-  #priceOf(draft: Scheduled, name: string, taken: Pending | undefined): number {
-    const next = this.#next(draft);
-    if (taken === undefined) return next === undefined || name === "restart" ? 0 : 1;
-    const isInTurn =
-      next === undefined ? !isCutOff(taken, draft.schedule) : this.#keyOf(next) === this.#keyOf(taken);
-    return isInTurn ? Number(name === "crash" && next !== undefined) : Infinity;
+  #priceOf(taken: number, isCrash: boolean, isRestart: boolean): number {
+    if (this.#next === NOTHING) return taken !== NOTHING && this.#isCutOff(taken) ? Infinity : 0;
+    if (taken === NOTHING) return Number(isCrash || !isRestart);
+    return taken === this.#next ? Number(isCrash) : Infinity;
   }
 
-  /** The message or job that a step is about, if any. */
-  #takenBy(draft: Draft, name: string, { at, message, point }: Choice): Pending | undefined {
-    const { queues } = this.#cluster().world;
-    if (["receive", "duplicate", "lose"].includes(name)) return { at: message.to!, input: message };
-    if (queues.includes(name))
-      return pendingIn(draft).find(
-        (one) => one.at === at && one.input.kind === "job" && one.input.queue === name,
-      );
-    const within = name === "crash" ? point.within : undefined;
-    return within && ["receive", ...queues].includes(within.action)
-      ? { at: point.at, input: within.input }
-      : undefined;
+  /** The message or job that an input is, if any. */
+  #takenBy(at: number, kind: number, input: number): number {
+    if (kind === RECEIVE) return input;
+    return kind < RESTART ? this.#placed.at(at, input) : NOTHING;
   }
 
-  /** The first of what is due that can arrive now. */
-  #next(draft: Scheduled): Pending | undefined {
-    const cluster = load(this.#cluster(), draft);
-    const kindOf = (input: Delivery): number =>
-      input.kind === "job" ? kindsOf(cluster.world).find(([name]) => name === input.queue)![1] : RECEIVE;
-    return draft.schedule.due.find(
-      (one) =>
-        !isCutOff(one, draft.schedule) &&
-        cluster.offers(one.at, kindOf(one.input)).includes(this.#numberOf(one)),
+  #isOffered(pending: number): boolean {
+    const cluster = this.#cluster;
+    const input = cluster.calls.nodes.inputs.decode(pending);
+    if (input.kind !== "job") return cluster.offers(input.to!, RECEIVE).includes(pending);
+    const { queues } = cluster.world;
+    const offers = cluster.offers(input.to!, RESTART - queues.length + queues.indexOf(input.queue));
+    return offers.some((job) => this.#placed.at(input.to!, job) === pending);
+  }
+
+  #isCutOff(pending: number): boolean {
+    const input = this.#cluster.calls.nodes.inputs.decode(pending);
+    const { isolated } = this.#schedule;
+    return (
+      input.kind === "message" &&
+      input.from !== input.to &&
+      (input.to === isolated || input.from === isolated)
     );
   }
 
-  /** What is due and still waits. A crash forgets jobs, and the network `messages` has one copy that stands for all. */
-  #among(due: readonly Pending[], waiting: readonly Pending[]): Pending[] {
-    const keepsAll = this.#cluster().world.network === "messages";
-    const lost = this.#without(due, waiting).filter(({ input }) => input.kind === "job" || !keepsAll);
-    return this.#without(due, lost);
+  #change(change: number, taken: number, price: number): true {
+    const { state, schedule } = this.#cluster;
+    state[schedule] = this.#after.at(state[schedule]!, change, 2 * taken + price);
+    return true;
   }
 
-  /** A list without one copy of each of the others. */
-  #without(list: readonly Pending[], others: readonly Pending[]): Pending[] {
-    const keys = others.map((one) => this.#keyOf(one));
-    return list.filter((one) => {
-      const i = keys.indexOf(this.#keyOf(one));
-      if (i >= 0) keys.splice(i, 1);
-      return i < 0;
+  #scheduleAfter(schedule: number, { caused, jobs }: Change, taken: number, price: number): number {
+    const { inputs } = this.#cluster.calls.nodes;
+    const before = this.#decode(schedule);
+    const due = [...without(before.due, [taken]), ...caused];
+    const isOwnJob = (one: number): boolean =>
+      inputs.decode(one).kind === "job" && inputs.decode(one).to === jobs?.at;
+    const forgotten = without(due.filter(isOwnJob), jobs?.open ?? []);
+    return this.#type.numberOfNumbered({
+      ...before,
+      due: without(due, forgotten),
+      deviations: before.deviations + price,
     });
   }
 
-  #numberOf({ input }: Pending): number {
-    return numberIn(this.#cluster().calls.nodes.inputs, input);
+  #changeOf(at: number, move: NodeMove): number {
+    return entry(this.#ofMoves, move, () => {
+      const { inputs, locals } = this.#cluster.calls.nodes;
+      const effects = move.parts.flatMap((part) => part?.call.effects.slice(0, part.effects) ?? []);
+      const numbersOf = (list: readonly ((typeof effects)[number] | OpenInput)[]): number[] =>
+        list.flatMap((one) => {
+          if (typeof one === "number") return one;
+          return one.kind === "job" ? this.#placed.at(at, numberIn(inputs, one)) : [];
+        });
+      const jobs = { at, open: numbersOf(locals.decode(move.local)._host.open ?? []) };
+      return this.#numberOf({
+        caused: numbersOf(effects),
+        ...(this.#cluster.world.queues.length > 0 && { jobs }),
+      });
+    });
   }
 
-  #keyOf(pending: Pending): number {
-    return this.#numberOf(pending) * this.#cluster().nodes + pending.at;
+  #numberOf(change: Change): number {
+    return entry(this.#changeNumbers, JSON.stringify(change), () => this.#changes.push(change) - 1);
+  }
+
+  #decode(schedule: number): Schedule<number> {
+    return entry(this.#schedules, schedule, () => this.#type.numbered(schedule));
   }
 }
 
-/** The messages and jobs of a move, in their order. */
-function causedBy({ calls }: Cluster, at: number, { parts }: NodeMove): Pending[] {
-  const effects = parts.flatMap((part) => part?.call.effects.slice(0, part.effects) ?? []);
-  return effects.flatMap((effect) => {
-    if (typeof effect !== "number") return effect.kind === "job" ? { at, input: effect } : [];
-    const input = calls.nodes.inputs.decode(effect);
-    return { at: input.to!, input };
-  });
+/** A list without the first copy of each of the others. */
+function without(list: readonly number[], others: readonly number[]): number[] {
+  const left = [...list];
+  for (const other of others) if (left.includes(other)) left.splice(left.indexOf(other), 1);
+  return left;
 }
-
-function pendingIn({ nodes, network }: Draft): Pending[] {
-  return nodes.values().flatMap(({ _host: { open = [] } }, at) => {
-    const jobs = open.filter(({ kind }) => kind === "job");
-    return [...jobs, ...network.get(at)].map((input) => ({ at, input }));
-  });
-}
-
-const isCutOff = ({ at, input }: Pending, { isolated }: Schedule): boolean =>
-  input.kind === "message" && input.from !== at && [at, input.from].includes(isolated ?? -1);

@@ -5,10 +5,11 @@ import type { Position } from "../../schema/drafts/layout.ts";
 import type { Scalar } from "../../schema/drafts/type.ts";
 import type { CellsPlace } from "../../schema/types/array.ts";
 import { part, type RecordPlace } from "../../schema/types/record.ts";
+import type { Cluster } from "./cluster.ts";
 
 /** Where a number lies. In generated code, `word` may be an expression. */
-export interface Field {
-  readonly word: number | string;
+export interface Field<Word = number> {
+  readonly word: Word;
   readonly shift: number;
   readonly mask: number;
 }
@@ -28,4 +29,24 @@ export function fieldAt({ root, address }: Instance, name: string, inner?: numbe
   }
   const fields = new Map((type as RecordPlace<object, unknown>).fields);
   return field(part(at, inner) as Position, fields.get(inner) as Scalar<unknown>);
+}
+
+/** Where each slot of a cluster's state lies. */
+export function slotsOf(instance: Instance, { locals, world }: Cluster): Field[] {
+  const cells = (name: string): Field[] => [...locals.keys()].map((at) => fieldAt(instance, name, at));
+  return [
+    fieldAt(instance, "ado"),
+    fieldAt(instance, "requests"),
+    ...cells("nodes"),
+    ...cells("network"),
+    ...world.budgets.map(([name]) => fieldAt(instance, "used", name)),
+    ...(world.types.schedule ? [fieldAt(instance, "schedule")] : []),
+  ];
+}
+
+export const readField = (words: Int32Array, { word, shift, mask }: Field): number =>
+  (words[word]! >>> shift) & mask;
+
+export function writeField(words: Int32Array, { word, shift, mask }: Field, number: number): void {
+  words[word] = (words[word]! & ~(mask << shift)) | (number << shift);
 }

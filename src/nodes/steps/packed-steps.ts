@@ -5,14 +5,14 @@
 
 import type { Instance } from "../../model/instance.ts";
 import type { PackedSteps } from "../../model/packed-steps.ts";
-import { ADO, type Cluster, kindsOf, REQUESTS, RESTART } from "./cluster.ts";
-import { type Field, fieldAt } from "./fields.ts";
+import { ADO, type Cluster, kindsOf, NETWORK_FAULTS, REQUESTS, RESTART } from "./cluster.ts";
+import { type Field, fieldAt, slotsOf } from "./fields.ts";
 import { NO_ANSWERS } from "./moves.ts";
 import { NO_SIGHT } from "./observer-table.ts";
 import { FREE } from "./preparation.ts";
 import type { SiteSteps } from "./site-steps.ts";
 
-const NETWORK_FAULTS = ["duplicate", "lose", "resend"];
+type SourceField = Field<number | string>;
 
 export function generateSteps(instance: Instance, cluster: Cluster, lists: SiteSteps): PackedSteps {
   const source = new StepsSource(instance, cluster).all();
@@ -36,14 +36,7 @@ class StepsSource {
   }
 
   all(): string {
-    const cells = (name: string): Field[] => this.#nodes.map((at) => this.#field(name, at));
-    const slots = [
-      this.#field("ado"),
-      this.#field("requests"),
-      ...cells("nodes"),
-      ...cells("network"),
-      ...this.#budgets.map((name) => this.#field("used", name)),
-    ];
+    const slots = slotsOf(this.#instance, this.#cluster);
     return `const untold = [], transitions = [${kindsOf(this.#cluster.world).map(([name]) => this.#transitionOf(name))}];
       ${this.#takeListed()}
       return (before, after, take) => {
@@ -128,16 +121,16 @@ class StepsSource {
   }
 
   /** The element of an array at the index in a variable. Each number is so large that it has a word to itself. */
-  #cell(name: string, index: string): Field {
+  #cell(name: string, index: string): SourceField {
     const first = this.#field(name, 0);
     return { ...first, word: `${first.word} + ${index}` };
   }
 }
 
-const read = (words: string, { word, shift, mask }: Field): string =>
+const read = (words: string, { word, shift, mask }: SourceField): string =>
   `((${words}[${word}] >>> ${shift}) & ${mask})`;
 
-const write = ({ word, shift, mask }: Field, number: string): string =>
+const write = ({ word, shift, mask }: SourceField, number: string): string =>
   `after[${word}] = (after[${word}] & ${~(mask << shift)}) | ((${number}) << ${shift});`;
 
-const increment = ({ word, shift }: Field): string => `after[${word}] += ${2 ** shift};`;
+const increment = ({ word, shift }: SourceField): string => `after[${word}] += ${2 ** shift};`;

@@ -1,18 +1,13 @@
 /** The part of a state that a search with deviations adds: the order of what is under way, and the deviations so far. */
 
 import { showOwner } from "../../ado/ado-r.ts";
-import { InternedType } from "../../schema/types/interned.ts";
+import type { Scalar } from "../../schema/drafts/type.ts";
+import { DictionaryFull, InternedType } from "../../schema/types/interned.ts";
 import { type Delivery, MAX_VALUES } from "../calls/values.ts";
 
-/** A message or a job that waits for a node. */
-export interface Pending {
-  readonly at: number;
-  readonly input: Delivery;
-}
-
-export interface Schedule {
-  /** In the order of sending. What waits and is not listed here is *held back*. */
-  readonly due: readonly Pending[];
+export interface Schedule<Input = Delivery> {
+  /** Messages and jobs in the order of sending, each with its node as `to`. What waits and is not listed here is *held back*. */
+  readonly due: readonly Input[];
   /** The node that is cut off, if any. */
   readonly isolated: number | null;
   readonly deviations: number;
@@ -21,5 +16,39 @@ export interface Schedule {
 const print = ({ isolated, deviations }: Schedule): string =>
   `deviations ${deviations}; cut off ${isolated === null ? "none" : showOwner(isolated)}`;
 
-export const scheduleType = (): InternedType<Schedule> =>
-  new InternedType<Schedule>({ due: [], isolated: null, deviations: 0 }, MAX_VALUES, print);
+/** Its dictionary holds the numbers of the inputs in their place. */
+export class ScheduleType extends InternedType<Schedule> {
+  readonly #inputs: InternedType<Delivery>;
+
+  constructor(inputs: InternedType<Delivery>) {
+    super({ deviations: 0, due: [], isolated: null }, MAX_VALUES, print);
+    this.#inputs = inputs;
+  }
+
+  override get inner(): readonly Scalar<unknown>[] {
+    return [this.#inputs];
+  }
+
+  override numberOf(schedule: Schedule): number {
+    return this.numberOfNumbered({
+      ...schedule,
+      due: schedule.due.map((one) => this.#inputs.encode(one, "due")),
+    });
+  }
+
+  /** @throws DictionaryFull */
+  numberOfNumbered({ deviations, due, isolated }: Schedule<number>): number {
+    const number = this.dictionary.numberOf(JSON.stringify({ deviations, due, isolated }));
+    if (number === undefined) throw new DictionaryFull("there is no room for more schedules");
+    return number;
+  }
+
+  numbered(schedule: number): Schedule<number> {
+    return JSON.parse(this.dictionary.textOf(schedule)) as Schedule<number>;
+  }
+
+  protected override make(schedule: number): Schedule {
+    const { due, ...others } = this.numbered(schedule);
+    return Object.freeze({ ...others, due: Object.freeze(due.map((one) => this.#inputs.decode(one))) });
+  }
+}

@@ -10,7 +10,7 @@ import type { Delivery, Local } from "../calls/values.ts";
 import { ADO, type Cluster, LOCALS, REQUESTS, type World } from "./cluster.ts";
 import { FREE } from "./preparation.ts";
 import type { Requests } from "./requests.ts";
-import { scheduleType } from "./schedule.ts";
+import type { Schedule } from "./schedule.ts";
 
 export interface Draft {
   readonly nodes: Cells<Local>;
@@ -22,6 +22,8 @@ export interface Draft {
   readonly used: { [name: string]: number };
   /** Whether the run has left its prepared start; absent without one. */
   prepared?: boolean;
+  /** Absent without deviations. */
+  schedule?: Schedule;
 }
 
 /** Inboxes print with the names of their nodes, but are no part of them: a node does not act by being sent a message. */
@@ -31,7 +33,7 @@ class Receivers extends RangeType {
   }
 }
 
-export function fieldsOf({ count, locals }: Nodes, { types, budgets, deviations, script }: World) {
+export function fieldsOf({ count, locals }: Nodes, { types, budgets, script }: World) {
   return {
     nodes: array(node(count), locals),
     network: array(new Receivers(0, count - 1), types.inbox),
@@ -39,7 +41,7 @@ export function fieldsOf({ count, locals }: Nodes, { types, budgets, deviations,
     ado: types.ado,
     used: record(Object.fromEntries(budgets.map(([name, most]) => [name, range(0, most)]))),
     ...(script.length > 0 && { prepared: flag() }),
-    ...(deviations > 0 && { schedule: scheduleType() }),
+    ...(types.schedule && { schedule: types.schedule }),
   };
 }
 
@@ -53,11 +55,15 @@ export function load(cluster: Cluster, draft: Draft): Cluster {
     state[cluster.inboxes + at] = world.types.inbox.numberOf(draft.network.get(at));
   }
   for (const [i, [name]] of world.budgets.entries()) state[cluster.used + i] = draft.used[name]!;
+  if (world.types.schedule) state[cluster.schedule] = world.types.schedule.numberOf(draft.schedule!);
   cluster.enter(world.script.length === 0 || draft.prepared!);
   return cluster;
 }
 
-export function store({ state, world, calls, nodes, inboxes, used, phase }: Cluster, draft: Draft): void {
+export function store(
+  { state, world, calls, nodes, inboxes, used, schedule, phase }: Cluster,
+  draft: Draft,
+): void {
   if (world.script.length > 0 && phase === FREE) draft.prepared = true;
   draft.ado = world.types.ado.decode(state[ADO]!);
   draft.requests = world.types.requests.decode(state[REQUESTS]!);
@@ -66,4 +72,5 @@ export function store({ state, world, calls, nodes, inboxes, used, phase }: Clus
     draft.network.set(at, world.types.inbox.decode(state[inboxes + at]!));
   }
   for (const [i, [name]] of world.budgets.entries()) draft.used[name] = state[used + i]!;
+  if (world.types.schedule) draft.schedule = world.types.schedule.decode(state[schedule]!);
 }
