@@ -340,6 +340,8 @@ export interface Bound {
   readonly isFree?: boolean;
   /** Whether it switches on a feature. If its default is 0, reports and stored files leave it out until a run raises it. */
   readonly isOptional?: boolean;
+  /** Whether it only leaves out runs: none at 0, and from 1 on the fewer, the larger it is. A sweep tries it where a search is costly. */
+  readonly isRestriction?: boolean;
 }
 
 /** A family of systems, one for each choice of bounds. */

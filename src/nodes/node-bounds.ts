@@ -96,6 +96,7 @@ export function checkOptions(options: NodeOptions): void {
 const RESTRICTIONS = {
   deviations: {
     ...OFF,
+    isRestriction: true,
     min: 0,
     max: 8,
     about:
@@ -103,6 +104,7 @@ const RESTRICTIONS = {
   },
   prepared: {
     ...OFF,
+    isRestriction: true,
     min: 0,
     max: 1,
     about: "1 if all runs begin with the script, such as an election of n1",

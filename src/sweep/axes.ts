@@ -11,8 +11,9 @@ export interface Axis {
    * - `feature`: a budget from 1 on. At 0, the system may be another.
    * - `size`: the system grows with it, and its runs say nothing about a smaller system.
    * - `variant`: each value selects another system.
+   * - `restriction`: 0 allows all runs. From 1 on it is a budget.
    */
-  readonly kind: "budget" | "feature" | "size" | "variant";
+  readonly kind: "budget" | "feature" | "size" | "variant" | "restriction";
   readonly min: number;
   readonly max: number;
   /** The value that a check takes by default. */
@@ -29,6 +30,7 @@ export const covers = (axes: readonly Axis[], one: Choice, other: Choice): boole
 /** Whether two choices select the same variant, and the first is nowhere smaller. */
 export function isAtLeast(axes: readonly Axis[], one: Choice, other: Choice): boolean {
   return axes.every(({ kind }, i) => {
+    if (kind === "restriction") return one[i] === 0 || (other[i]! > 0 && one[i]! >= other[i]!);
     const isFixed = kind === "variant" || (kind === "feature" && other[i] === 0);
     return isFixed ? one[i] === other[i] : one[i]! >= other[i]!;
   });
@@ -36,7 +38,10 @@ export function isAtLeast(axes: readonly Axis[], one: Choice, other: Choice): bo
 
 /** Whether a value selects an unusual variant, or raises a budget that usually is at its least. */
 export const isFeature = ({ kind, min, usual }: Axis, value: number): boolean =>
-  kind !== "size" && value !== usual && (kind === "variant" || usual === min);
+  kind !== "size" && kind !== "restriction" && value !== usual && (kind === "variant" || usual === min);
+
+export const isRestricted = (axes: readonly Axis[], choice: Choice): boolean =>
+  axes.some(({ kind, usual }, i) => kind === "restriction" && choice[i] !== usual);
 
 /** The values of a choice by name. */
 export function assignmentsOf(

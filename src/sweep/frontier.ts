@@ -4,24 +4,15 @@
  *
  * Most defects need few features, but there are many more choices with three features than with one. So candidates wait in
  * *lanes*, by their number of features, and the lanes share the time. Within a lane, the cheapest goes first. One more
- * lane has *mixes*: small choices with many features drawn at random, which try many pairs and triples at once.
+ * lane has *mixes*: small choices with many features drawn at random, which try many pairs and triples at once. A part of
+ * the time goes to probes.
  */
 
 import { randomBelow } from "../explore/steps/sample.ts";
 import { type Axis, type Choice, covers, isAtLeast, isFeature } from "./axes.ts";
 import { type Cost, Growth } from "./growth.ts";
-
-/** How the search of a choice has ended without a violation. */
-export interface Report extends Cost {
-  /** `vacuous` is complete too. The model `refuses` bounds that do not fit together. A search is `cut` at its share. */
-  readonly ending: "complete" | "vacuous" | "refused" | "cut" | "failed";
-}
-
-/** A choice to search, and its share of the time. */
-export interface Turn {
-  readonly choice: Choice;
-  readonly seconds: number;
-}
+import { Probes } from "./probes.ts";
+import { MIN_SHARE_SECONDS, type Report, type Turn } from "./turn.ts";
 
 interface Candidate {
   readonly choice: Choice;
@@ -44,11 +35,14 @@ const emptyLane = (weight: number): Lane => ({ weight, waiting: new Set(), secon
 /** The parts of the time for choices with no feature, with one, with two, and with more. */
 const LANE_WEIGHTS = [4, 3, 1, 0.5];
 const MIX_WEIGHT = 4;
+/** The part of the time for probes. They begin when the least choices have had their time. */
+const [PROBE_PART, PROBE_DELAY_SECONDS] = [0.4, 3];
+/** A choice that costs more than this is also tried with restrictions, which are guessed to save this factor. */
+const [COSTLY_SECONDS, RESTRICTION_SAVING] = [2, 8];
 /** A mix may cost this part of what all earlier ones have. */
 const MIX_PART = 1 / 100;
 /** Searches below this time count as equally cheap. The largest of them goes first, since it covers others. */
 const CHEAP_SECONDS = 0.25;
-export const MIN_SHARE_SECONDS = 2;
 /** A search may take this many times its guess. */
 const PATIENCE = 3;
 const MAX_DULLNESS = 3;
@@ -68,6 +62,8 @@ export class Frontier {
   /** The choices that were cut or have failed. Larger ones cost at least as much, and larger budgets fail too. */
   readonly #obstacles = new Set<Candidate>();
   readonly #growth: Growth;
+  readonly #probes: Probes;
+  #probeSeconds = 0;
 
   /** @param skipsCovered whether a violation at some budgets is one at larger budgets too */
   constructor(axes: readonly Axis[], skipsCovered = true) {
@@ -76,13 +72,31 @@ export class Frontier {
     this.#growth = new Growth(axes);
     const lowering = (...kinds: Axis["kind"][]): Choice =>
       axes.map(({ kind, min, usual }) => (kinds.includes(kind) ? min : usual));
-    this.#offer(lowering("budget", "feature", "size"), { states: 1, seconds: 0 }, 0);
+    this.#offer(lowering("budget", "feature", "size", "restriction"), { states: 1, seconds: 0 }, 0);
     this.#offer(lowering("budget", "feature"), { states: 1, seconds: 0 }, 0);
     this.#offer(lowering(), { states: 1, seconds: 1 }, 0);
+    this.#probes = new Probes(axes, lowering());
   }
 
   /** `undefined` if no candidate waits. A search that is under way may still bring some. */
   next(): Turn | undefined {
+    const spent = [...this.#lanes, this.#mixes].reduce((sum, lane) => sum + lane.seconds, this.#probeSeconds);
+    const isProbeDue = this.#probeSeconds < PROBE_PART * (spent - PROBE_DELAY_SECONDS);
+    return (isProbeDue ? this.#nextProbe() : undefined) ?? this.#nextCandidate();
+  }
+
+  #nextProbe(): Turn | undefined {
+    for (let turn = this.#probes.next(); turn !== undefined; turn = this.#probes.next()) {
+      if (!this.#isCovered(turn.choice)) {
+        this.#probeSeconds += turn.seconds;
+        return turn;
+      }
+      this.#probes.settle(turn, "complete");
+    }
+    return undefined;
+  }
+
+  #nextCandidate(): Turn | undefined {
     if (this.#mixes.waiting.size === 0) this.#offerMix();
     for (let best = this.#best(); best !== undefined; best = this.#best()) {
       const { choice, guess, lane } = best;
@@ -94,7 +108,7 @@ export class Frontier {
       }
       lane.waiting.delete(best);
       if (least === Infinity) continue;
-      if (this.#skipsCovered && this.#largest.some((other) => covers(this.#axes, other, choice))) {
+      if (this.#isCovered(choice)) {
         this.#obstacles.delete(best);
         this.#offerNeighbours(best);
         continue;
@@ -106,7 +120,17 @@ export class Frontier {
   }
 
   /** Learns how the search of a turn has ended. */
-  settle({ choice, seconds: share }: Turn, { ending, states, seconds }: Report): void {
+  settle(turn: Turn, report: Report): void {
+    const { choice, isProbe } = turn;
+    if (report.ending === "complete" || report.ending === "vacuous")
+      this.#largest = [...this.#largest.filter((other) => !covers(this.#axes, choice, other)), choice];
+    if (isProbe) {
+      this.#probeSeconds += report.seconds - turn.seconds;
+      this.#probes.settle(turn, report.ending);
+    } else this.#settleCandidate(turn, report);
+  }
+
+  #settleCandidate({ choice, seconds: share }: Turn, { ending, states, seconds }: Report): void {
     const candidate = this.#known.get(choice.join())!;
     const { lane } = candidate;
     lane.seconds += seconds - candidate.guess.seconds;
@@ -119,13 +143,14 @@ export class Frontier {
     }
     this.#obstacles.delete(candidate);
     const isNew = ending !== "refused" && this.#growth.measure(choice, states, ending === "vacuous");
-    if (ending !== "refused") {
-      candidate.guess = { states, seconds };
-      this.#largest = [...this.#largest.filter((other) => !covers(this.#axes, choice, other)), choice];
-    }
+    if (ending !== "refused") candidate.guess = { states, seconds };
     candidate.dullness = isNew && ending === "complete" ? 0 : Math.min(MAX_DULLNESS, candidate.dullness + 1);
     if (candidate.dullness === 0 && lane === this.#lanes[0]) this.#bases.push(candidate);
     this.#offerNeighbours(candidate);
+  }
+
+  #isCovered(choice: Choice): boolean {
+    return this.#skipsCovered && this.#largest.some((other) => covers(this.#axes, other, choice));
   }
 
   /** A mix that turns out to be costly leaves its lane, so that the next one can be drawn. */
@@ -133,6 +158,7 @@ export class Frontier {
     candidate.lane.waiting.delete(candidate);
     candidate.lane = this.#laneOf(candidate.choice);
     candidate.lane.waiting.add(candidate);
+    this.#offerRestricted(candidate);
   }
 
   /** Switches on half of the features, as far as the cost allows. */
@@ -157,8 +183,19 @@ export class Frontier {
     for (const [i, { kind, min, max }] of this.#axes.entries()) {
       const value = choice[i]!;
       if (kind === "variant" && value > min) this.#offer(choice.with(i, value - 1), guess, dullness);
+      if (value === max || (kind === "restriction" && value === 0)) continue;
       const larger = choice.with(i, value + 1);
-      if (value < max) this.#offer(larger, this.#growth.guess(larger, i, guess), dullness);
+      this.#offer(larger, this.#growth.guess(larger, i, guess), dullness);
+    }
+  }
+
+  #offerRestricted({ choice, guess, dullness }: Candidate): void {
+    if (guess.seconds <= COSTLY_SECONDS) return;
+    const less = { states: guess.states / RESTRICTION_SAVING, seconds: guess.seconds / RESTRICTION_SAVING };
+    for (const [i, axis] of this.#axes.entries()) {
+      if (axis.kind !== "restriction" || choice[i] !== 0) continue;
+      const restricted = choice.with(i, 1);
+      if (!this.#known.has(restricted.join())) this.#offer(restricted, less, dullness);
     }
   }
 
@@ -168,6 +205,7 @@ export class Frontier {
       const candidate = { choice, guess, dullness, lane, oddness: oddnessOf(this.#axes, choice) };
       this.#known.set(choice.join(), candidate);
       lane.waiting.add(candidate);
+      this.#offerRestricted(candidate);
     } else if (known.lane.waiting.has(known)) {
       known.dullness = Math.min(known.dullness, dullness);
       if (guess.seconds > known.guess.seconds) known.guess = guess;
@@ -215,9 +253,15 @@ const featuresIn = (axes: readonly Axis[], choice: Choice): number =>
 
 /** It doubles with each step beyond the usual value or a feature's first, and with each feature beyond the last lane. */
 function oddnessOf(axes: readonly Axis[], choice: Choice): number {
-  const steps = axes.map(({ min, usual }, i) => Math.max(0, choice[i]! - Math.max(usual, min + 1)));
+  const steps = axes.map((axis, i) => stepsOf(axis, choice[i]!));
   const further = Math.max(0, featuresIn(axes, choice) - LANE_WEIGHTS.length + 1);
   // A system that is smaller than usual stays cheap for long, and would take all the time.
   const isSmall = axes.some(({ kind, usual }, i) => kind === "size" && choice[i]! < usual);
   return (isSmall ? 3 : 2) ** steps.reduce((sum, one) => sum + one, further);
+}
+
+function stepsOf({ kind, min, usual }: Axis, value: number): number {
+  if (kind === "size") return value < usual ? 1 : 2 * (value - usual);
+  if (kind === "restriction") return value - usual;
+  return Math.max(0, value - Math.max(usual, min + 1));
 }

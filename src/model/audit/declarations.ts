@@ -32,6 +32,7 @@ const BOUND: Names<Bound> = [
   "simulated",
   "givenBy",
   "runsOut",
+  "isRestriction",
   "isFree",
   "isOptional",
 ];
@@ -91,7 +92,7 @@ function checkAll(declared: Model, system: System<unknown> | undefined): void {
     refuse(model, `expected is ${JSON.stringify(declared.expected)}: write "violated", or leave it out`);
   for (const [name, bound] of Object.entries(requireNamed(`${model}: its bounds`, declared.bounds))) {
     requireKnown(model, `bound ${name}`, bound, BOUND);
-    for (const flag of ["runsOut", "isFree", "isOptional"] as const)
+    for (const flag of ["runsOut", "isFree", "isOptional", "isRestriction"] as const)
       requireFlag(`${model}: ${flag} of ${name}`, bound[flag]);
   }
   if (typeof system !== "object") refuse(model, `its system is ${kindOf(system)}: return system(state, …)`);

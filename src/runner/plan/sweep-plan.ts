@@ -58,7 +58,8 @@ export function axesOf(instance: Instance, sweeping: Sweeping): Axis[] {
 }
 
 function kindOf(instance: Instance, name: string): Axis["kind"] {
-  const { runsOut, isOptional, min, max } = instance.model.bounds[name]!;
+  const { runsOut, isOptional, isRestriction, min, max } = instance.model.bounds[name]!;
+  if (isRestriction) return "restriction";
   if (runsOut) return isOptional ? "feature" : "budget";
   if (min === max || isOptional) return "variant";
   // To build a library at many bounds could start as many harnesses.

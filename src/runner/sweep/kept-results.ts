@@ -4,7 +4,7 @@ import { appendFileSync, existsSync, readFileSync, writeFileSync } from "node:fs
 import { join } from "node:path";
 import { blackBoxOf } from "../../model/black-box.ts";
 import { foreignCodeIn, foreignExecutables } from "../../model/foreign-code.ts";
-import type { Report } from "../../sweep/frontier.ts";
+import type { Report } from "../../sweep/turn.ts";
 import { identityOf } from "../checkpoints/identity.ts";
 import { inputsOf } from "../checkpoints/model-inputs.ts";
 import { makeFolder } from "../files/make-folder.ts";

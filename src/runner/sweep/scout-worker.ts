@@ -6,7 +6,7 @@ import { prepareLibraries } from "../../model/audit/audit.ts";
 import { blackBoxOf } from "../../model/black-box.ts";
 import { instantiate } from "../../model/instance.ts";
 import { loadModel, type ModelReference } from "../../model/load.ts";
-import type { Report } from "../../sweep/frontier.ts";
+import type { Report } from "../../sweep/turn.ts";
 import { judge } from "../../verdict/judge.ts";
 import { releaseMemory } from "../process/release-memory.ts";
 

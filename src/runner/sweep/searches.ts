@@ -5,7 +5,7 @@
 
 import type { Piscina } from "piscina";
 import { workerPool } from "../../explore/threads/worker-pool.ts";
-import type { Report } from "../../sweep/frontier.ts";
+import type { Report } from "../../sweep/turn.ts";
 import type { Run } from "../../verdict/run.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import { releaseMemory, releaseReservations } from "../process/release-memory.ts";

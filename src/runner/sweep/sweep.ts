@@ -3,8 +3,9 @@
 import { blackBoxOf } from "../../model/black-box.ts";
 import { propertiesNamed } from "../../model/instance.ts";
 import { isOfProgress } from "../../model/property.ts";
-import { assignmentsOf, type Choice, isFeature } from "../../sweep/axes.ts";
-import { Frontier, MIN_SHARE_SECONDS, type Turn } from "../../sweep/frontier.ts";
+import { assignmentsOf, type Choice, isFeature, isRestricted } from "../../sweep/axes.ts";
+import { Frontier } from "../../sweep/frontier.ts";
+import { MIN_SHARE_SECONDS, type Turn } from "../../sweep/turn.ts";
 import { blankRun, type Circumstances } from "../../verdict/blank-run.ts";
 import { brokenRun } from "../../verdict/broken-run.ts";
 import { holdsFully, type Run } from "../../verdict/run.ts";
@@ -169,7 +170,7 @@ class Sweeper {
       if (isMistake) {
         const broken = brokenRun(this.#plan.instance, error.message, undefined, this.#circumstances());
         this.#fail({ ...broken, ...assignmentsOf(this.#sweep.axes, choice) });
-      } else this.#refusal ??= error.message;
+      } else if (!isRestricted(this.#sweep.axes, choice)) this.#refusal ??= error.message;
       return undefined;
     }
   }

@@ -1,7 +1,8 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { type Axis, type Choice, covers } from "../axes.ts";
-import { Frontier, type Report } from "../frontier.ts";
+import { Frontier } from "../frontier.ts";
+import type { Report } from "../turn.ts";
 
 const axis = (kind: Axis["kind"], min: number, max: number, usual: number): Axis => {
   return { name: kind, isFault: false, kind, min, max, usual };
@@ -11,7 +12,7 @@ const axis = (kind: Axis["kind"], min: number, max: number, usual: number): Axis
 function order(
   axes: readonly Axis[],
   statesOf: (choice: Choice) => number | "refused" | "failed",
-  isLast: (choice: Choice) => boolean = () => false,
+  isLast: (choice: Choice, seconds: number) => boolean = () => false,
 ): { finished: Choice[]; seconds: number } {
   const frontier = new Frontier(axes);
   const finished: Choice[] = [];
@@ -27,7 +28,7 @@ function order(
     frontier.settle(turn, report);
     seconds += report.seconds;
     if (report.ending === "complete") finished.push(turn.choice);
-    if (report.ending === "complete" && isLast(turn.choice)) break;
+    if (isLast(turn.choice, report.seconds)) break;
   }
   return { finished, seconds };
 }
@@ -40,13 +41,20 @@ const allChoices = (axes: readonly Axis[]): Choice[] =>
   );
 
 const anyAxis = fc
-  .tuple(fc.constantFrom("budget", "feature", "size", "variant"), fc.nat(1), fc.nat(3), fc.nat(3))
+  .tuple(
+    fc.constantFrom("budget", "feature", "size", "variant", "restriction"),
+    fc.nat(1),
+    fc.nat(3),
+    fc.nat(3),
+  )
   .map(([kind, min, width, usual]) => axis(kind, min, min + width, min + Math.min(width, usual)));
 
 test("given the time, every choice that the model takes is searched once, or covered by one that is", () => {
   fc.assert(
     fc.property(fc.array(anyAxis, { maxLength: 4 }), fc.func(fc.nat(5)), (axes, chance) => {
-      const isRefused = (choice: Choice): boolean => chance(choice) === 0;
+      // What a model refuses, it refuses with a restriction too.
+      const isRefused = (choice: Choice): boolean =>
+        chance(choice.filter((_, i) => axes[i]!.kind !== "restriction")) === 0;
       const growing = (choice: Choice): number => choice.reduce((states, value) => states * 4 ** value, 1);
       const { finished } = order(axes, (choice) => (isRefused(choice) ? "refused" : growing(choice)));
       expect(new Set(finished.map(String)).size).toBe(finished.length);
@@ -66,9 +74,28 @@ test("a larger budget covers a smaller one, but no size, variant or feature that
 test("one budget is raised far while the others are 0, long before all are raised together", () => {
   const axes = [axis("budget", 0, 255, 2), axis("budget", 0, 255, 1), axis("budget", 0, 255, 1)];
   const states = ([a, b, c]: Choice): number => 20 ** a! * 50 ** b! * 8 ** c!;
-  const { finished, seconds } = order(axes, states, ([a]) => a! >= 4);
+  const { finished, seconds } = order(axes, states, ([a, b, c]) => a! >= 4 && b! + c! === 0);
   expect(finished.at(-1)).toEqual([4, 0, 0]);
   expect(seconds).toBeLessThan(states([4, 1, 1]) / 1000 / 10);
+});
+
+test("a choice without a restriction covers those with it, and a looser restriction covers a tighter one", () => {
+  const axes = [axis("restriction", 0, 2, 0)];
+  const covered = (value: number): number[] => [0, 1, 2].filter((other) => covers(axes, [value], [other]));
+  expect([0, 1, 2].map(covered)).toEqual([[0, 1, 2], [1], [1, 2]]);
+});
+
+test("a restriction is not tried where all searches are cheap", () => {
+  const { finished } = order([axis("budget", 0, 5, 2), axis("restriction", 0, 2, 0)], ([a]) => 2 ** a!);
+  expect(finished.filter(([, restriction]) => restriction !== 0)).toEqual([]);
+});
+
+test("a probe meets an early violation at bounds whose search would take days", () => {
+  const axes = [2, 1, 0, 0].map((usual) => axis("budget", 0, 255, usual));
+  const states = (choice: Choice): number => choice.reduce((product, value) => product * 30 ** value, 1);
+  const isViolated = ([a, b, c]: Choice, seconds: number): boolean =>
+    a! > 2 && b! > 1 && c! > 0 && seconds > 3;
+  expect(order(axes, states, isViolated).seconds).toBeLessThan(200);
 });
 
 test.for([

@@ -1,0 +1,19 @@
+/** What a sweep is told to search, and what it reports back. */
+
+import type { Choice } from "./axes.ts";
+import type { Cost } from "./growth.ts";
+
+/** A choice to search, and its share of the time. */
+export interface Turn {
+  readonly choice: Choice;
+  readonly seconds: number;
+  readonly isProbe?: boolean;
+}
+
+/** How the search of a choice has ended without a violation. */
+export interface Report extends Cost {
+  /** `vacuous` is complete too. The model `refuses` bounds that do not fit together. A search is `cut` at its share. */
+  readonly ending: "complete" | "vacuous" | "refused" | "cut" | "failed";
+}
+
+export const MIN_SHARE_SECONDS = 2;
