@@ -25,7 +25,10 @@ export function checkTargets(
 ): Promise<Results> {
   const { queue } = settings;
   const planJobs = async (): Promise<Job[]> => {
-    const plans = await planRuns({ ...settings, hasMachines: queue !== undefined }, loadCatalog);
+    const plans = await planRuns(
+      { ...settings, hasMachines: queue !== undefined, mayStayPlain: true },
+      loadCatalog,
+    );
     return queue === undefined ? localJobs(plans, settings) : queueJobs(plans, settings, queue);
   };
   return runJobs(planJobs, settings, listener);

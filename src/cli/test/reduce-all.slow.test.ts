@@ -80,7 +80,7 @@ const figuresOf = ({ verdict, states, transitions, depth, reductions }: Run) => 
 describe("--reduce all", () => {
   test("says what it has applied, and gives the same figures with any workers, from a checkpoint and on disk", async () => {
     const target = "multi-paxos --bound ballots=3 --reduce all";
-    const alone = await resultOf(`${target} --workers 1`);
+    const alone = await resultOf(`${target} --workers 1 --checkpoint whole`);
     expect(alone).toMatchObject({ verdict: "holds", vacuous: [], reductions: ["roles", "dead"] });
     expect(alone.dead).toContain("sent.promise");
     expect(alone.states).toBeLessThan(565_837 / 30);
@@ -106,11 +106,32 @@ describe("--reduce all", () => {
   });
 
   test("goes on unreduced where nothing suits, and says so", async () => {
-    const { stdout, exitCode } = await run("check peterson --reduce all");
+    const { stdout, exitCode } = await run("check peterson --reduce all --checkpoint unused");
     expect([exitCode, stdout]).toEqual([
       0,
       expect.stringContaining("not reduced: no reduction suits this run"),
     ]);
+  });
+
+  test("leaves a small search unreduced, unless a limit cuts that off", async () => {
+    expect(await resultOf("multi-paxos --reduce all")).toMatchObject({
+      states: 7733,
+      reductions: [],
+      reductionAdvice: "not reduced: that would take longer than this search",
+    });
+    expect(
+      await resultOf("two-phase-commit --bound participants=5 --reduce all --max-states 500"),
+    ).toMatchObject({
+      verdict: "holds",
+      reductions: ["symmetry", "dead"],
+    });
+  });
+
+  test("prepares within the time limit", async () => {
+    const { stdout, exitCode } = await run(
+      "check multi-paxos --bound ballots=4 --bound entries=2 --reduce all --max-seconds 2",
+    );
+    expect([exitCode, stdout]).toEqual([2, expect.stringContaining("stopped at the limit of time")]);
   });
 
   test("is named by a run that was cut off", async () => {

@@ -7,6 +7,7 @@ import type { Instance } from "../../model/instance.ts";
 import { gaugeOf, type Measure } from "../../schema/sizes.ts";
 import { BLOCK, Control, type Memory } from "../kernel/memory.ts";
 import { readState } from "../kernel/read-state.ts";
+import { widthOf } from "./forecast.ts";
 
 /** A part of the state whose size kept rising, or a number that kept falling, up to the newest level. */
 export interface Growing extends Measure {
@@ -39,13 +40,10 @@ interface Extent {
  * the states, which takes a few microseconds for each.
  */
 export function growingFields(instance: Instance, memory: Memory, samples = SAMPLES_A_LEVEL): Growing[] {
-  const { control, levels, fill } = memory;
-  const newest = control[Control.depth]!;
+  const newest = memory.control[Control.depth]!;
   if (newest < MIN_DEPTH) return [];
   const depths = Array.from({ length: LEVELS + 1 }, (_, i) => Math.round((newest * i) / LEVELS));
-  const widthOf = (depth: number): number =>
-    fill.subarray(levels[depth]!, levels[depth + 1]!).reduce((sum, states) => sum + states, 0);
-  if (widthOf(newest) < widthOf(depths.at(-2)!)) return [];
+  if (widthOf(memory, newest) < widthOf(memory, depths.at(-2)!)) return [];
   const found = [...extentsIn(instance, memory, depths, samples)].flatMap(([measure, extents]) => [
     ...growthOf(measure, depths, extents, 1),
     ...growthOf(measure, depths, extents, -1),

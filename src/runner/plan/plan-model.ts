@@ -1,6 +1,8 @@
 /** Plans the run of one model: builds it at its bounds, chooses its properties, and prepares the reductions that were asked for. */
 
 import { NoDeadValues } from "../../explore/dead/find-dead-values.ts";
+import { withinTime } from "../../explore/steps/within-time.ts";
+import { guarded } from "../../model/audit/audit.ts";
 import { chosenProperties, unknownPropertyError } from "../../model/chosen-properties.ts";
 import type { Instance } from "../../model/instance.ts";
 import { instantiate } from "../../model/instance.ts";
@@ -36,8 +38,10 @@ export interface Plan extends Reducers {
   readonly reductions: readonly Reduction[];
   /** Whether Muchado has chosen them, so that the run goes on without a symmetry that turns out false. */
   readonly isChosen?: boolean;
-  /** Whether it has yet to, when the run begins. */
-  readonly choosesLater?: boolean;
+  /** Set if it has yet to, when the run begins.  @throws TimedOut at the deadline, on the clock of `performance.now()` */
+  readonly choose?: ((deadline: number) => Reducers) | undefined;
+  /** Whether the run does without reductions if it turns out small. */
+  readonly isPlainFirst?: boolean;
   /** Whether to add symmetry unasked: the catalog says so, or there are enough clients for it to pay. */
   readonly canReduce: boolean;
   /** The command or the call that repeats the run. */
@@ -55,7 +59,10 @@ type Subject = Pick<Target, "name" | "model" | "pinned">;
 export interface ModelOptions
   extends Pick<CheckSettings, "bounds" | "faults" | "properties" | "reductions">,
     Partial<Pick<CheckSettings, "mayReduce" | "proving">>,
-    RunConstraints {}
+    RunConstraints {
+  /** Whether the counts of `--reduce all` may depend on what is quickest. Those of a certificate must not. */
+  readonly mayStayPlain?: boolean;
+}
 
 /** Runs model code that may never return. `lack` says what has not happened then; an analysis `isLong` even if it does return. */
 export type Guard = <T>(task: { readonly lack: string; readonly isLong: boolean }, code: () => T) => T;
@@ -82,7 +89,7 @@ export function planModel(subject: Subject, options: ModelOptions, guard: Guard)
   const properties = chosenProperties(instance, options.properties);
   const run: RunAnalysis = (goal, analysis) => {
     try {
-      return guard({ lack: `the search for ${goal} did not end`, isLong: true }, analysis);
+      return guard({ lack: lackOf(goal), isLong: true }, analysis);
     } catch (cause) {
       throw cause instanceof NoDeadValues && cause.isMistake
         ? new UsageError(renamed(subject, cause), { cause })
@@ -90,11 +97,19 @@ export function planModel(subject: Subject, options: ModelOptions, guard: Guard)
     }
   };
   const isChosen = options.reductions.includes("all");
+  const isPinned = subject.pinned?.reduce === "all";
+  const isPlainFirst = isChosen && !isPinned && mayStayPlain(instance, options);
   // The pinned suite cannot be wrong, so its analyses need not keep the first searches waiting.
-  const choosesLater = isChosen && subject.pinned?.reduce === "all" && !options.hasCheckpoints;
+  const choosesLater = isPlainFirst || (isChosen && isPinned && !options.hasCheckpoints);
+  const paying = (run: RunAnalysis): Reducers => payingReducers(instance, properties, { ...options, run });
+  const choose = (deadline: number): Reducers =>
+    paying((goal, analysis) =>
+      guard({ lack: lackOf(goal), isLong: false }, () =>
+        guarded(() => withinTime(Math.max(1, deadline - performance.now()), analysis)),
+      ),
+    );
   const reducers = allowedReducers(instance, properties, options.reductions, {
-    earlier:
-      isChosen && !choosesLater ? payingReducers(instance, properties, { ...options, run }) : NO_REDUCERS,
+    earlier: isChosen && !choosesLater ? paying(run) : NO_REDUCERS,
     run,
     onRefusal(reduction, cause) {
       throw new ReductionRefused(reduction, renamed(subject, cause), cause);
@@ -107,11 +122,22 @@ export function planModel(subject: Subject, options: ModelOptions, guard: Guard)
     properties,
     reductions: reductionsOf(reducers),
     isChosen,
-    choosesLater,
+    choose: choosesLater ? choose : undefined,
+    isPlainFirst,
     ...reducers,
     canReduce: (options.mayReduce ?? false) && pays,
   };
 }
+
+const lackOf = (goal: string): string => `the search for ${goal} did not end`;
+
+/** Programs and libraries have little to prepare, and declared dead values are there to be checked. */
+const mayStayPlain = ({ account, dead }: Instance, options: ModelOptions): boolean =>
+  options.mayStayPlain === true &&
+  !options.hasCheckpoints &&
+  !options.hasMachines &&
+  account === undefined &&
+  dead === undefined;
 
 function planProof(target: string, instance: Instance, options: ModelOptions): Omit<Plan, "repeat"> {
   const scope = scopeOf(instance, chosenProperties(instance, options.properties), options.bounds);

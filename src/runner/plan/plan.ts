@@ -41,7 +41,7 @@ export interface SweepPlan extends Pick<Sweeping, "folder"> {
 
 /** @throws UsageError for an unknown target, bound, fault or property. */
 export async function planRuns(
-  options: CheckSettings & Pick<ModelOptions, "hasMachines">,
+  options: CheckSettings & Pick<ModelOptions, "hasMachines" | "mayStayPlain">,
   loadCatalog: LoadCatalog,
   command: Command = options.proving ? "prove" : "check",
 ): Promise<PlannedRun[]> {

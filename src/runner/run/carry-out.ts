@@ -3,6 +3,7 @@
 import { obstacleIn } from "../../explore/dead/find-dead-values.ts";
 import type { FinishedSearch } from "../../explore/explore.ts";
 import { auditBeforeSearch } from "../../explore/explore-briefly.ts";
+import { TimedOut } from "../../explore/steps/within-time.ts";
 import { blackBoxOf } from "../../model/black-box.ts";
 import { chosenProperties } from "../../model/chosen-properties.ts";
 import { instanceAt, isPlainOnly } from "../../model/instance.ts";
@@ -19,13 +20,13 @@ import { blankProof } from "../../verdict/proof.ts";
 import type { Limit, Run } from "../../verdict/run.ts";
 import { bareFailure } from "../../verdict/run.ts";
 import { PROOF_STATES } from "../plan/defaults.ts";
-import { payingReducers } from "../plan/paying-reductions.ts";
 import type { Plan } from "../plan/plan-model.ts";
 import type { Reducers } from "../plan/reductions.ts";
 import { allowedReducers, NO_REDUCERS } from "../plan/reductions.ts";
 import { releaseReservations } from "../process/release-memory.ts";
 import { UsageError } from "../process/usage-error.ts";
 import { Overdue } from "./overdue.ts";
+import { plainFirst } from "./plain-first.ts";
 import type { Resources, RunSettings } from "./run-context.ts";
 import { RunContext } from "./run-context.ts";
 import { search } from "./search.ts";
@@ -51,7 +52,7 @@ const LONG_SECONDS = 20;
 function withAdvice(run: Run, { instance, properties, isChosen, dead, order }: Plan): Run {
   if (run.reductionAdvice !== undefined) return run;
   if (isChosen)
-    return run.reductions.length > 0 || run.failure
+    return run.reductions.length > 0 || run.failure || run.states === 0
       ? run
       : { ...run, reductionAdvice: "not reduced: no reduction suits this run" };
   const isLong =
@@ -69,7 +70,7 @@ function withAdvice(run: Run, { instance, properties, isChosen, dead, order }: P
 
 async function runStages(context: RunContext): Promise<Run> {
   const { proof, instance } = context.plan;
-  if (proof === undefined) return searchAndJudge(context);
+  if (proof === undefined) return (await unreducedIfSmall(context)) ?? searchAndJudge(context);
   const refuted = await refutationAt(instance.bounds, context);
   if (refuted !== undefined) return refuted;
   const searched = await searchAndJudge(context);
@@ -79,6 +80,14 @@ async function runStages(context: RunContext): Promise<Run> {
   // A conjunct may break a few steps before a property does, and hide that.
   const mayHide = run.verdict === "violated" && !isRefuted(run) && !isSame(run.bounds, instance.bounds);
   return (mayHide ? await refutationAt(run.bounds, context) : undefined) ?? run;
+}
+
+async function unreducedIfSmall({ plan, settings, resources }: RunContext): Promise<Run | undefined> {
+  if (!plan.isPlainFirst) return undefined;
+  const plain = { ...plan, isPlainFirst: false, choose: undefined };
+  const run = await plainFirst(resources, (own) => carryOut(plain, settings, own));
+  if (run === undefined) await releaseReservations();
+  return run;
 }
 
 /** If the model of a proof expects a violation, searches as a check does: with all kinds of properties, and without the conjuncts. */
@@ -168,9 +177,9 @@ function audit({ plan, hasTimeForBriefSearch }: RunContext): FinishedSearch | un
 }
 
 /** The reductions to search with: symmetry is added where it pays, unless checkpoints fix the states. */
-function chooseReductions({ plan, settings }: RunContext): Reducers {
+function chooseReductions({ plan, settings, deadline }: RunContext): Reducers {
   const { instance, properties, canReduce, isChosen } = plan;
-  const { groups, dead, order } = plan.choosesLater ? payingReducers(instance, properties) : plan;
+  const { groups, dead, order } = plan.choose?.(deadline) ?? plan;
   const { checkpoints } = settings;
   const asked = { groups, order, dead: checkpoints?.dead ?? dead };
   if (checkpoints !== undefined || !canReduce || isChosen) return asked;
@@ -190,6 +199,8 @@ async function settleFiles(
 
 function brokenBy(error: unknown, context: RunContext): Run {
   if (error instanceof UsageError) throw error;
+  if (error instanceof TimedOut)
+    return { ...notBegun(context.plan, "time", context.settings.workers), seconds: context.seconds };
   const cause = error instanceof Error ? error.message : String(error);
   const message =
     error instanceof Overdue ? cause : `the ${context.plan.proof ? "proof" : "search"} broke off: ${cause}`;

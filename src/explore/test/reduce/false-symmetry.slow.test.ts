@@ -76,7 +76,7 @@ const cwd = folder({
 const run = (line: string) => muchado(`${line} --workers 1 --quiet`.split(" "), { cwd });
 
 describe("a tie that is broken by id", () => {
-  const ways = ["symmetry", "roles", "all", "symmetry,order"];
+  const ways = ["symmetry", "roles", "roles,dead", "symmetry,order"];
   const cases = ways.flatMap((how) => ["highest.ts", "lowest.ts"].map((file) => [file, how]));
 
   test.each(sliceOf(cases, cases.length))("is a violation in %s under --reduce %s", async (file, how) => {
