@@ -60,7 +60,8 @@ class Sweeper {
   /** How many findings of scouts are being checked. No other search begins meanwhile. */
   #suspects = 0;
   #refusal: string | undefined;
-  #searched = 0;
+  /** The choices that have been searched to their end. */
+  readonly #searched = new Set<string>();
   #checkSeconds = 0;
 
   constructor(plan: PlannedRun, means: Means) {
@@ -84,7 +85,7 @@ class Sweeper {
 
   async run(): Promise<Run> {
     const { settings, resources } = this.#means;
-    const show = (): void => resources.line.showCount(this.#searched, "choice", this.#seconds);
+    const show = (): void => resources.line.showCount(this.#searched.size, "choice", this.#seconds);
     const progress = setInterval(show, PROGRESS_MILLISECONDS);
     const running = new Set<Promise<void>>();
     try {
@@ -132,7 +133,7 @@ class Sweeper {
     const earlier = entry?.result;
     const isKnown = earlier !== undefined && (earlier.ending !== "cut" || earlier.seconds >= turn.seconds);
     const result = isKnown ? earlier : await this.#search(plan, turn);
-    if (result.ending === "complete" || result.ending === "vacuous") this.#searched++;
+    if (result.ending === "complete" || result.ending === "vacuous") this.#searched.add(turn.choice.join());
     if (result.row !== undefined) this.#table.add(turn.choice, result.row);
     else if (result.ending === "complete" && !result.isChecked) this.#table.addScouted(turn.choice, result);
     if (!isKnown) this.#keep(entry, result);
@@ -233,7 +234,7 @@ class Sweeper {
 
   #result(): Run {
     const { rows } = this.#table;
-    const [seconds, searched, refusal] = [this.#seconds, this.#searched, this.#refusal];
+    const [seconds, searched, refusal] = [this.#seconds, this.#searched.size, this.#refusal];
     const sweep = {
       held: rows.map(({ assumptions: _, ...held }) => held),
       searched,
