@@ -18,11 +18,14 @@ function withProof(entry: CatalogEntry): CatalogEntry {
 
 /** Entries among which `name` is; all of them without one, or if there is none. Harnesses load only where that is needed. */
 export async function loadCatalog(name?: string, only?: "pinned"): Promise<readonly CatalogEntry[]> {
+  const isSought = ({ model }: CatalogEntry): boolean => model.name === name;
   const models = (await loadModels(name, only)).map(withProof);
-  if (only === "pinned" || models.some(({ model }) => model.name === name)) return models;
+  if (only === "pinned" || models.some(isSought)) return models;
   const [{ libraries }, { default: raftEtcd }] = await Promise.all([
     import("./libraries.ts"),
     import("./protocols/raft-etcd.ts"),
   ]);
-  return [...models, entry("protocol", raftEtcd, "protocols/raft-etcd", []), ...libraries];
+  const others = [entry("protocol", raftEtcd, "protocols/raft-etcd", []), ...libraries];
+  const isThere = name === undefined || others.some(isSought);
+  return [...(isThere ? models : (await loadModels()).map(withProof)), ...others];
 }

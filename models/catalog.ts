@@ -108,7 +108,7 @@ export const catalog: readonly CatalogEntry[] = [
 export const overOf = (name: string): Over | undefined =>
   catalog.find(({ model }) => model.name === name)?.over;
 
-/** Entries among which `name` is; all of them without one, or if there is none. Code and programs are read only where that is needed. */
+/** Entries among which `name` is, if it is anywhere; all of them without one. Code and programs are read only where that is needed. */
 export async function loadCatalog(name?: string, only?: "pinned"): Promise<readonly CatalogEntry[]> {
   const isSought = ({ model }: CatalogEntry): boolean => model.name === name;
   if (catalog.some(isSought)) return catalog;
@@ -116,7 +116,5 @@ export async function loadCatalog(name?: string, only?: "pinned"): Promise<reado
   if (implementations.some(isSought)) return [...catalog, ...implementations];
   const { applications, pinnedApplications } = await import("./applications.ts");
   if (only === "pinned") return [...catalog, ...implementations, ...pinnedApplications(overOf)];
-  const found = applications(overOf, name);
-  const isThere = name === undefined || found.some(isSought);
-  return [...catalog, ...implementations, ...(isThere ? found : applications(overOf))];
+  return [...catalog, ...implementations, ...applications(overOf, name)];
 }

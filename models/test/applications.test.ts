@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { loadCatalog } from "../catalog.ts";
+import { loadCatalog } from "../all.ts";
 import { entries, expectFoundByName, expectToHold, expectViolated } from "./fixtures/applications.ts";
 
 /** Theorems that hold, with what there is to see; the larger ones are among the slow tests. */
