@@ -1,5 +1,6 @@
 package muchado;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -23,6 +24,7 @@ public final class Failures {
   }
 
   private static final AtomicReference<Throwable> first = new AtomicReference<>();
+  private static final List<Class<?>> allowedInFutures = new ArrayList<>();
   static Thread ownThread;
 
   private Failures() {}
@@ -54,6 +56,18 @@ public final class Failures {
           @Override
           public void close() {}
         });
+  }
+
+  /**
+   * Lets tasks and stages end their futures with exceptions of this class or its subclasses, as the library does on
+   * purpose. Any other that they throw is a failure, even if the library reads it. Call this in {@code main}.
+   */
+  public static void allowInFutures(Class<? extends Throwable> expected) {
+    allowedInFutures.add(expected);
+  }
+
+  static void failInFuture(Throwable thrown) {
+    if (allowedInFutures.stream().noneMatch(allowed -> allowed.isInstance(thrown))) fail(thrown);
   }
 
   static Misuse misuse(String message) {

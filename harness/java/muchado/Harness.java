@@ -30,6 +30,7 @@ public final class Harness<Message, Request> {
     System.setOut(System.err);
     Failures.ownThread = Thread.currentThread();
     Internals.fixOrderOfImmutableSets();
+    Futures.watchStages();
     var harness = new Harness<>(new Replay<>(start, messageType, requestType), List.of(omissions));
     Watchdog watchdog =
         new Watchdog(

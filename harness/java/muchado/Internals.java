@@ -5,6 +5,8 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
 
 /** All that the kit needs of the JDK's internals, which {@code jvm.options} opens. */
 final class Internals {
@@ -41,6 +43,17 @@ final class Internals {
     }
   }
 
+  /** Tells of each new wrapper of another exception. Only the class in {@code harness/java-base} can do that. */
+  static void onWrapping(Consumer<CompletionException> listener) {
+    try {
+      Field field = CompletionException.class.getDeclaredField("onWrapping");
+      field.setAccessible(true);
+      field.set(null, listener);
+    } catch (ReflectiveOperationException why) {
+      throw unsupported(why);
+    }
+  }
+
   /** From the constant pool of a class. */
   static List<Member> membersUsedBy(Class<?> type) {
     try {
@@ -72,6 +85,6 @@ final class Internals {
   }
 
   private static RuntimeException unsupported(Exception why) {
-    return Failures.misuse("the kit needs an OpenJDK from 17 on, started with harness/java/jvm.options: " + why);
+    return Failures.misuse("the kit needs an OpenJDK from 17 on, started by javaProgram: " + why);
   }
 }

@@ -10,7 +10,8 @@ import java.util.Set;
 /** The types and fields that a harness leaves out of its dumps. */
 final class Omissions {
   private final List<Class<?>> types = new ArrayList<>(List.of(Link.class));
-  private final Set<String> fields = new HashSet<>();
+  private final Set<String> fields =
+      new HashSet<>(Set.of("muchado.Scheduler$Task.delayNanos", "muchado.Scheduler$Task.periodNanos"));
 
   Omissions(List<String> names) {
     for (String name : names) {

@@ -2,6 +2,7 @@ package muchado;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -26,7 +27,7 @@ import java.util.concurrent.TimeoutException;
  * <p>A timer is named after its class, as {@code HeartbeatTask}. A lambda is named after the method in which it
  * stands, and a method reference after its method, as {@code Server.onTimeout}.
  *
- * <p>An exception that ends a {@code Runnable} is a failure of the node. That of a {@code Callable} goes to its future.
+ * <p>An exception that ends a task is a failure of the node, but see {@link Failures#allowInFutures}.
  */
 public final class Scheduler extends AbstractExecutorService implements ScheduledExecutorService {
   private final Queue<Runnable> ready = new ArrayDeque<>();
@@ -34,27 +35,35 @@ public final class Scheduler extends AbstractExecutorService implements Schedule
   private final Map<String, List<Task<?>>> timers = new TreeMap<>();
 
   private boolean isShutdown;
+  private boolean ignoresDelays;
 
   Scheduler(String... names) {
     for (String name : names) timers.put(name, new ArrayList<>());
   }
 
-  /** Runs the timers with these names that are set now, in the order of the names, each with all that it submits. */
+  /**
+   * Runs the timers with these names that are set now, each with all that it submits. The shortest delay comes first,
+   * then the order of the names, and then that in which they were set.
+   */
   public void fire(String... names) {
     List<Task<?>> due = new ArrayList<>();
-    for (String name : names) {
-      due.addAll(timersNamed(name));
-      timersNamed(name).clear();
-    }
+    for (String name : names) due.addAll(timersNamed(name));
+    if (!ignoresDelays) due.sort(Comparator.comparingLong(task -> task.delayNanos));
     for (Task<?> task : due) {
-      ready.add(task);
+      // An earlier one may have cancelled it, or shut the executor down.
+      if (timersNamed(task.name).remove(task)) ready.add(task);
       drain();
     }
   }
 
+  /** Has {@link #fire} go by the names alone. Call it as the node starts if delays are random: no dump shows them. */
+  public void ignoreDelays() {
+    ignoresDelays = true;
+  }
+
   /** Runs tasks until none is ready. That happens by itself at the end of each input. */
   public void drain() {
-    while (!ready.isEmpty()) ready.remove().run();
+    while (!ready.isEmpty()) Futures.run(ready.remove());
   }
 
   @Override
@@ -65,17 +74,18 @@ public final class Scheduler extends AbstractExecutorService implements Schedule
 
   @Override
   public ScheduledFuture<?> schedule(Runnable task, long delay, TimeUnit unit) {
-    return set(new Task<>(failing(task, null), nameOf(task), false), unit.toNanos(delay));
+    return set(new Task<>(callableOf(task, null), nameOf(task), 0), unit.toNanos(delay));
   }
 
   @Override
   public <Result> ScheduledFuture<Result> schedule(Callable<Result> task, long delay, TimeUnit unit) {
-    return set(new Task<>(task, nameOf(task), false), unit.toNanos(delay));
+    return set(new Task<>(task, nameOf(task), 0), unit.toNanos(delay));
   }
 
   @Override
   public ScheduledFuture<?> scheduleAtFixedRate(Runnable task, long delay, long period, TimeUnit unit) {
-    return set(new Task<>(failing(task, null), nameOf(task), true), unit.toNanos(delay));
+    if (period <= 0) throw new IllegalArgumentException("the period is " + period);
+    return set(new Task<>(callableOf(task, null), nameOf(task), unit.toNanos(period)), unit.toNanos(delay));
   }
 
   @Override
@@ -85,12 +95,12 @@ public final class Scheduler extends AbstractExecutorService implements Schedule
 
   @Override
   protected <Result> RunnableFuture<Result> newTaskFor(Runnable task, Result result) {
-    return newTaskFor(failing(task, result));
+    return newTaskFor(callableOf(task, result));
   }
 
   @Override
   protected <Result> RunnableFuture<Result> newTaskFor(Callable<Result> task) {
-    return new Task<>(task, null, false);
+    return new Task<>(task, null, 0);
   }
 
   @Override
@@ -133,7 +143,7 @@ public final class Scheduler extends AbstractExecutorService implements Schedule
 
   private <Result> ScheduledFuture<Result> set(Task<Result> task, long delayNanos) {
     requireOpen();
-    if (delayNanos > 0) timersNamed(task.name).add(task);
+    if (delayNanos > 0) task.arm(delayNanos);
     else ready.add(task);
     return new Handle<>(task, delayNanos);
   }
@@ -149,34 +159,41 @@ public final class Scheduler extends AbstractExecutorService implements Schedule
     return ClassNames.readable(task.getClass());
   }
 
-  /** A real executor would keep the exception in a future that seldom anyone reads. */
-  private static <Result> Callable<Result> failing(Runnable task, Result result) {
-    Runnable watched =
-        () -> {
-          try {
-            task.run();
-          } catch (RuntimeException | Error thrown) {
-            Failures.fail(thrown);
-            throw thrown;
-          }
-        };
-    return Executors.callable(watched, result);
+  private static <Result> Callable<Result> callableOf(Runnable task, Result result) {
+    return Executors.callable(() -> Futures.run(task), result);
   }
 
   private final class Task<Result> extends FutureTask<Result> {
     final String name;
     final boolean isPeriodic;
+    /** Both are often random, so dumps omit them. */
+    final long periodNanos;
+    long delayNanos;
 
-    Task(Callable<Result> work, String name, boolean isPeriodic) {
+    /** @param periodNanos 0 if it runs once */
+    Task(Callable<Result> work, String name, long periodNanos) {
       super(work);
       this.name = name;
-      this.isPeriodic = isPeriodic;
+      this.periodNanos = periodNanos;
+      isPeriodic = periodNanos > 0;
+    }
+
+    void arm(long delayNanos) {
+      this.delayNanos = delayNanos;
+      timersNamed(name).add(this);
     }
 
     @Override
     public void run() {
       if (!isPeriodic) super.run();
-      else if (runAndReset() && !isShutdown) timersNamed(name).add(this);
+      else if (runAndReset() && !isShutdown) arm(periodNanos);
+    }
+
+    /** An ExecutorCompletionService runs the task within another, which does not show the exception. */
+    @Override
+    protected void setException(Throwable thrown) {
+      Failures.failInFuture(thrown);
+      super.setException(thrown);
     }
 
     @Override
@@ -199,11 +216,11 @@ public final class Scheduler extends AbstractExecutorService implements Schedule
 
     /** No other thread could do the work that the caller waits for. */
     private void runUntilDone() {
-      while (!isDone() && !ready.isEmpty()) ready.remove().run();
+      while (!isDone() && !ready.isEmpty()) Futures.run(ready.remove());
     }
   }
 
-  /** Only this knows the delay, which is often random: it is in the dump only if the library keeps the future. */
+  /** Its delay is in the dump, if the library keeps the future. */
   private record Handle<Result>(Task<Result> task, long delayNanos) implements ScheduledFuture<Result> {
     @Override
     public long getDelay(TimeUnit unit) {

@@ -47,6 +47,7 @@ class Server implements Node<RaftMessage, String[]>, Transport, RaftNodeExecutor
     this.host = host;
     scheduler = host.scheduler("HeartbeatTask", "PreVoteTimeoutTask", "LeaderElectionTimeoutTask",
         "LeaderBackoffResetTask", "RaftStateSummaryPublishTask", "TransferLeadershipTask.scheduleRetry");
+    scheduler.ignoreDelays(); // Those of elections are random.
     Storage storage = new Storage(host);
     var builder = RaftNode.newBuilder().setGroupId("register").setConfig(CONFIG).setStateMachine(new Register())
         .setStore(storage).setTransport(this).setExecutor(this).setClock(host.clock()).setRandom(host.random());

@@ -58,14 +58,15 @@ export function javaProgram(options: JavaProgramOptions): Host {
 
 const KIT = join(packageFolder, "harness", "java");
 const KIT_OPTIONS = join(KIT, "jvm.options");
+const PATCH = join(packageFolder, "harness", "java-base");
 
 const ASSUMPTIONS = [
   "static fields, files and what the harness omits hold no state of a node, and no other thread works for it",
   "the code does not tell equal strings, numbers or records apart by `==`, nor equal constants of other classes",
   "other identity hash codes, orders of `Set.of` and `Map.of`, random numbers and clock readings than the kit's lead to no other behaviour, nor does running without assertions",
   "tasks without a delay run in order before a node's next input, and others only when the harness fires them",
-  "timers that are fired together may run in the order of their names and then of their setting, whatever their delays",
-  "an exception that stays in a future is no failure: that of a Callable, such as a method reference with a result, or within a CompletableFuture",
+  "timers that are fired together run one by one, the shortest delay first, as if all were set at once, or by name after ignoreDelays; no other order matters, nor a delay that only a timer keeps, nor an input or a new timer between two of them",
+  "an exception in a future is no failure if the harness allows its class, if code completes the future with it, or if a stage throws a CompletionException or one without a stack trace from that stage",
 ];
 
 function built(options: JavaProgramOptions): Built {
@@ -84,17 +85,18 @@ function built(options: JavaProgramOptions): Built {
 
   const kitSources = filesBelow(KIT).filter(isJava);
   const kit = jdk.compile(kitSources, [], texts);
+  const patch = `--patch-module=java.base=${jdk.compilePatch(PATCH)}`;
   const harness = sources.length > 0 ? [jdk.compile(sources, [kit, ...libraries], texts)] : [];
   const classPath = [kit, ...harness, ...libraries];
   const settings = [readFileSync(KIT_OPTIONS, "utf8"), jvmOptions, main];
   // Maven's own classes depend on the compiler, so their sources stand for them.
   const jars = [...ofUser, ...ofMaven.filter(({ isJar }) => isJar)].map(({ digest }) => digest);
   return {
-    command: [jdk.java, `@${KIT_OPTIONS}`, ...jvmOptions, "-cp", classPath.join(delimiter), main],
+    command: [jdk.java, `@${KIT_OPTIONS}`, patch, ...jvmOptions, "-cp", classPath.join(delimiter), main],
     name: main,
     folder,
     digest: digestOf(folder, files, [digestOf(KIT, kitSources, null), jars, settings, replace]),
-    executableDigest: digestOf(folder, [], [jdk.version, classPath, settings]),
+    executableDigest: digestOf(folder, [], [jdk.version, classPath, patch, settings]),
     // Watching what the build writes would start it again and again.
     files: [...files, ...(build === undefined ? given.flatMap((entry) => filesBelow(entry)) : [])],
     assumptions: [...ASSUMPTIONS, ...assumptions],

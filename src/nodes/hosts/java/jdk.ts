@@ -3,7 +3,7 @@
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, delimiter, join } from "node:path";
 import { HostError } from "../host.ts";
-import { buildOnce, digestOf, runTool } from "../process/toolchain.ts";
+import { buildOnce, digestOf, filesAt, runTool } from "../process/toolchain.ts";
 
 const OLDEST = 17;
 const ADVICE = `install a JDK from ${OLDEST} on, as from https://adoptium.net, and add it to PATH or set JAVA_HOME`;
@@ -48,6 +48,14 @@ export class Jdk {
       // With equal hash codes, the JVM takes long to link each concatenation of strings in the usual way.
       this.#javac("-g", "-XDstringConcat=inline", "-encoding", "UTF-8", "-Xmaxerrs", "4", `@${list}`);
       rmSync(scratch, { recursive: true });
+    });
+  }
+
+  /** The cached folder for `--patch-module java.base`, with the classes of the sources below a folder. */
+  compilePatch(folder: string): string {
+    const files = filesAt(folder);
+    return buildOnce(digestOf(folder, files, this.version), (out) => {
+      this.#javac("--patch-module", `java.base=${folder}`, "-d", out, ...files);
     });
   }
 

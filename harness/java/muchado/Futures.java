@@ -1,0 +1,49 @@
+package muchado;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+
+/** Finds the exceptions that the JDK catches and keeps in a future, where seldom anyone reads them. */
+final class Futures {
+  private Futures() {}
+
+  static void watchStages() {
+    Internals.onWrapping(
+        wrapper -> {
+          if (isFromStage(wrapper)) Failures.failInFuture(wrapper.getCause());
+        });
+  }
+
+  /** Runs a task, which may be a future of the library's own. */
+  static void run(Runnable task) {
+    task.run();
+    if (!(task instanceof FutureTask<?> future) || !future.isDone() || future.isCancelled()) return;
+    try {
+      future.get();
+    } catch (ExecutionException wrapper) {
+      Failures.failInFuture(wrapper.getCause());
+    } catch (InterruptedException impossible) {
+      throw new IllegalStateException("a future that is done has waited", impossible);
+    }
+  }
+
+  /**
+   * A future also wraps what it was completed with on purpose, to pass it on. If a stage has thrown the cause, the two
+   * stacks part within the method of the future that has called the stage.
+   */
+  private static boolean isFromStage(CompletionException wrapper) {
+    StackTraceElement[] catching = wrapper.getStackTrace();
+    StackTraceElement[] throwing = wrapper.getCause().getStackTrace();
+    for (int depth = 1; depth <= Math.min(catching.length, throwing.length); depth++) {
+      StackTraceElement one = catching[catching.length - depth];
+      StackTraceElement other = throwing[throwing.length - depth];
+      if (one.equals(other)) continue;
+      return one.getClassName().startsWith(CompletableFuture.class.getName())
+          && one.getClassName().equals(other.getClassName())
+          && one.getMethodName().equals(other.getMethodName());
+    }
+    return false;
+  }
+}
