@@ -43,6 +43,8 @@ type dump struct {
 	numbers map[target]int
 	// regions are the targets of pointers and slices, in the same order.
 	regions []region
+	// omittedChannels are those in omitted fields.
+	omittedChannels []unsafe.Pointer
 	// within is the field that is being written, for errors.
 	within string
 	// omitsCapacity is about the slice in that field.
@@ -113,6 +115,10 @@ func (d *dump) structure(v reflect.Value) {
 		d.value(reflect.NewAt(t.Field(0).Type.Elem().Elem(), v.FieldByName("v").UnsafePointer()))
 	default:
 		for _, one := range d.fields[t] {
+			if one.isOmittedChannel {
+				d.omittedChannels = append(d.omittedChannels, v.Field(one.index).UnsafePointer())
+				continue
+			}
 			d.within, d.omitsCapacity = one.name, one.omitsCapacity && !v.Field(one.index).IsNil()
 			d.words.enterField(one.name)
 			d.value(v.Field(one.index))

@@ -22,7 +22,10 @@ type patchedRuntime interface {
 	Goroutines(visit func(id, parent uint64))
 	Stack(id uint64, counters []uintptr) int
 	// Channels visits those that a goroutine waits for. If it wants to send, sent points to the item.
-	Channels(id uint64, visit func(channel unsafe.Pointer, ofItemType any, sent unsafe.Pointer))
+	// A place counts the senders or receivers that are ahead of it.
+	Channels(id uint64, visit func(channel unsafe.Pointer, place int, ofItemType any, sent unsafe.Pointer))
+	// Semaphore is an address within the value of package sync that a goroutine waits for, or nil.
+	Semaphore(id uint64) (address unsafe.Pointer, place int)
 	StartStacksAt(bytes uint32)
 	// OnPanic reports a panic that nothing has recovered, while its stack is still there.
 	OnPanic(report func(cause any))
@@ -50,6 +53,8 @@ type world struct {
 	calls
 	// inputs has the text of the input that each goroutine was started for, since its locals come from there.
 	inputs map[uint64]string
+	// settling has a channel for each goroutine that lets all others run first.
+	settling []chan struct{}
 }
 
 // current is the world of the one node that exists; nil without the option goroutines.
@@ -113,6 +118,7 @@ func (w *world) give(in *input, method func()) {
 	seed := fnv.New64a()
 	seed.Write([]byte(in.text))
 	patched.BeginInput(seed.Sum64())
+	w.uses = timerUses{}
 	id := w.run(method)
 	if in.Kind != "start" {
 		w.inputs[id] = in.text
@@ -127,7 +133,7 @@ func (w *world) run(method func()) uint64 {
 		defer func() { hasReturned = true }()
 		method()
 	})
-	for turn := 0; patched.RunNext(); turn++ {
+	for turn := 0; patched.RunNext() || w.resumeSettled(); turn++ {
 		if turn >= mostTurns && len(stackOf(patched.Running()).ofNode) > 0 || turn == 2*mostTurns {
 			panic(stuck{"the goroutines never all block: one keeps waking" + whereIs(patched.Running()), true})
 		}
@@ -136,6 +142,23 @@ func (w *world) run(method func()) uint64 {
 		panic(stuck{"deadlock: all goroutines are blocked, and the input waits" + whereIs(id), false})
 	}
 	return id
+}
+
+// settle returns once all other goroutines are blocked.
+func (w *world) settle() {
+	settled := make(chan struct{})
+	w.settling = append(w.settling, settled)
+	<-settled
+}
+
+// resumeSettled runs a goroutine that waits in settle, and is false if there is none.
+func (w *world) resumeSettled() bool {
+	if len(w.settling) == 0 {
+		return false
+	}
+	close(w.settling[0])
+	w.settling = w.settling[1:]
+	return patched.RunNext()
 }
 
 func whereIs(goroutine uint64) string {

@@ -22,6 +22,8 @@ type field struct {
 	name string
 	// omitsCapacity is for a slice that is omitted as "cap(Type.field)".
 	omitsCapacity bool
+	// isOmittedChannel is for a field that is only listed so that the order of its waiters is left out too.
+	isOmittedChannel bool
 }
 
 func newLayouts(omissions []string) *layouts {
@@ -47,8 +49,10 @@ func (l *layouts) learn(t reflect.Type) {
 			name := typeName + "." + one.Name
 			if !l.omits(name, strings.TrimLeft(one.Type.String(), "*")) && !isBookkeeping(t, one) {
 				omitsCapacity := one.Type.Kind() == reflect.Slice && l.omits("cap("+name+")")
-				l.fields[t] = append(l.fields[t], field{i, name, omitsCapacity})
+				l.fields[t] = append(l.fields[t], field{index: i, name: name, omitsCapacity: omitsCapacity})
 				l.learn(one.Type)
+			} else if one.Type.Kind() == reflect.Chan {
+				l.fields[t] = append(l.fields[t], field{index: i, isOmittedChannel: true})
 			}
 		}
 	}

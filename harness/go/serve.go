@@ -92,6 +92,9 @@ func (s *server[Message, Request]) answer(line []byte) (outcome reply) {
 	if len(s.host.lost) > 0 {
 		made["lost"] = s.host.lost
 	}
+	if current != nil {
+		current.uses.addTo(made)
+	}
 	return made
 }
 

@@ -2,47 +2,39 @@ package node
 
 import (
 	"cmp"
-	"runtime"
 	"slices"
-	"strconv"
-	"strings"
 	"time"
 	"unsafe"
 )
 
-// Fire lets a long time pass, after which the timers that these functions have made expire. It does
-// the same for tickers, sleeps and deadlines of contexts. A timer with a channel expires only while
-// a goroutine waits for it. Fire needs the option goroutines.
+// Fire lets the timers expire that these functions have made and that are armed now. It does the same
+// for tickers, sleeps and deadlines of contexts. Fire needs the option goroutines.
+//
+// The shortest delay comes first. Each expires after a long time, and its goroutines run until they
+// block before the next one does. A timer with a channel expires only if a goroutine waits for it then.
 //
 // A name is that of the function that has called package time or context, or of its caller:
 // "run", "Server.run" or "raft.Server.run". With a line, as in "run:57", it means only that call.
+// A search in which no node sets a timer of some name is vacuous.
 func (h *Host) Fire(functions ...string) {
 	requireGoroutines("Fire")
-	for _, name := range functions {
-		if function, _, _ := strings.Cut(name, ":"); !isFunction(function) {
-			refuse("Fire(%q) names no function. The node's timers are made by: %s", name, current.makers())
-		}
-	}
+	current.noteFired(functions)
 	awaited := awaitedChannels()
-	var due []*timer
-	for _, t := range current.armed {
-		if (t.channel == nil || awaited[t.channel]) && slices.ContainsFunc(functions, t.isMadeBy) {
-			due = append(due, t)
+	for _, due := range current.armedBy(functions) {
+		// An earlier one may have stopped or reset it.
+		if slices.Contains(current.armed, due) && (due.channel == nil || awaited[due.channel]) {
+			current.expire(due)
+			current.settle()
+			awaited = awaitedChannels()
 		}
 	}
-	// The order in which they were last set is state that no dump shows.
-	slices.SortStableFunc(due, func(a, b *timer) int {
-		return cmp.Or(cmp.Compare(a.goroutine, b.goroutine), cmp.Compare(a.maker.text, b.maker.text))
-	})
-	for _, t := range due {
-		current.pass(t.duration)
-	}
-	for _, t := range due {
-		if !t.repeats {
-			current.disarm(t.address)
-		}
-		patched.Expire(t.address)
-	}
+}
+
+// IgnoreDelays has the timers of one [Host.Fire] expire in the order of the goroutines that have made
+// them. Call it as the node starts if their delays are random, since no dump shows a delay.
+func (h *Host) IgnoreDelays() {
+	requireGoroutines("IgnoreDelays")
+	current.ignoresDelays = true
 }
 
 // timer is a time.Timer or a time.Ticker.
@@ -51,15 +43,23 @@ type timer struct {
 	address, channel unsafe.Pointer
 	maker            *stack
 	goroutine        uint64
-	duration         time.Duration
-	repeats          bool
+}
+
+// arming lasts until its timer is stopped or reset, or expires without repeating.
+type arming struct {
+	*timer
+	delay   time.Duration
+	repeats bool
 }
 
 // clock is the time of a node, which stands still between two calls of Fire.
 type clock struct {
-	now    time.Time
-	timers map[unsafe.Pointer]*timer
-	armed  []*timer
+	now           time.Time
+	timers        map[unsafe.Pointer]*timer
+	armed         []*arming
+	ignoresDelays bool
+	// uses are those of the latest input.
+	uses timerUses
 }
 
 func newClock() clock {
@@ -68,21 +68,15 @@ func newClock() clock {
 	return clock{now: start, timers: map[unsafe.Pointer]*timer{}}
 }
 
-// pass moves the clock so far that earlier times are all long ago, and their distances do not matter.
-func (c *clock) pass(atLeast time.Duration) {
-	const year = 365 * 24 * time.Hour
-	c.now = c.now.Add(min(atLeast, year) + time.Hour)
-	patched.SetClock(c.now.UnixNano())
-}
-
-func (c *clock) arm(address, channel unsafe.Pointer, duration time.Duration, repeats bool) {
+func (c *clock) arm(address, channel unsafe.Pointer, delay time.Duration, repeats bool) {
 	t := c.timers[address]
 	if t == nil {
 		t = &timer{address: address, channel: channel, maker: ownStack(), goroutine: patched.Current()}
 		c.timers[address] = t
 	}
-	if t.duration, t.repeats = duration, repeats; duration > 0 {
-		c.armed = append(c.armed, t)
+	if delay > 0 {
+		c.armed = append(c.armed, &arming{t, delay, repeats})
+		c.uses.set = append(c.uses.set, t)
 	} else {
 		patched.Expire(address)
 	}
@@ -90,62 +84,42 @@ func (c *clock) arm(address, channel unsafe.Pointer, duration time.Duration, rep
 
 func (c *clock) disarm(address unsafe.Pointer) (wasArmed bool) {
 	before := len(c.armed)
-	c.armed = slices.DeleteFunc(c.armed, func(t *timer) bool { return t.address == address })
+	c.armed = slices.DeleteFunc(c.armed, func(one *arming) bool { return one.address == address })
 	return len(c.armed) < before
 }
 
-// namingFrames are the function that has made a timer, and its caller: the first may serve all timers.
-func (t *timer) namingFrames() []runtime.Frame {
-	return t.maker.ofNode[:min(2, len(t.maker.ofNode))]
-}
-
-func (t *timer) isMadeBy(name string) bool {
-	function, line, hasLine := strings.Cut(name, ":")
-	return slices.ContainsFunc(t.namingFrames(), func(frame runtime.Frame) bool {
-		return isNamed(frame.Function, function) && (!hasLine || line == strconv.Itoa(frame.Line))
+// armedBy lists the timers of these functions in the order in which they expire.
+func (c *clock) armedBy(functions []string) (all []*arming) {
+	for _, one := range c.armed {
+		if slices.ContainsFunc(functions, one.isMadeBy) {
+			all = append(all, one)
+		}
+	}
+	slices.SortStableFunc(all, func(a, b *arming) int {
+		if a.delay != b.delay && !c.ignoresDelays {
+			return cmp.Compare(a.delay, b.delay)
+		}
+		// The order in which they were last set is state that no dump shows.
+		return cmp.Or(cmp.Compare(a.goroutine, b.goroutine), cmp.Compare(a.maker.text, b.maker.text))
 	})
+	return all
 }
 
-// name is as "raft.randomTimeout:34 in raft.Raft.runFollower:163".
-func (t *timer) name() string {
-	var names []string
-	for _, frame := range t.namingFrames() {
-		names = append(names, shortName(frame.Function)+":"+strconv.Itoa(frame.Line))
+// expire first moves the clock so far that earlier times are all long ago, and their distances do not matter.
+func (c *clock) expire(due *arming) {
+	const year = 365 * 24 * time.Hour
+	c.now = c.now.Add(min(due.delay, year) + time.Hour)
+	patched.SetClock(c.now.UnixNano())
+	if !due.repeats {
+		c.disarm(due.address)
 	}
-	return strings.Join(names, " in ")
-}
-
-func (c *clock) makers() string {
-	var names []string
-	for _, t := range c.timers {
-		names = append(names, t.name())
-	}
-	slices.Sort(names)
-	return cmp.Or(strings.Join(slices.Compact(names), ", "), "none so far")
-}
-
-func isNamed(function, name string) bool {
-	return strings.HasSuffix("."+shortName(function), "."+name)
-}
-
-var knownFunctions = map[string]bool{}
-
-func isFunction(name string) bool {
-	if !knownFunctions[name] {
-		last := name[strings.LastIndex(name, ".")+1:]
-		patched.Functions(func(function string) {
-			if strings.Contains(function, last) && isNamed(function, name) && isOfNode(runtime.Frame{Function: function}) {
-				knownFunctions[name] = true
-			}
-		})
-	}
-	return knownFunctions[name]
+	patched.Expire(due.address)
 }
 
 func awaitedChannels() map[unsafe.Pointer]bool {
 	awaited := map[unsafe.Pointer]bool{}
 	patched.Goroutines(func(id, _ uint64) {
-		patched.Channels(id, func(channel unsafe.Pointer, _ any, _ unsafe.Pointer) { awaited[channel] = true })
+		patched.Channels(id, func(channel unsafe.Pointer, _ int, _ any, _ unsafe.Pointer) { awaited[channel] = true })
 	})
 	return awaited
 }

@@ -18,6 +18,10 @@ type wait struct {
 	sent []reflect.Value
 }
 
+func compareWaits(a, b wait) int {
+	return cmp.Compare(a.text, b.text)
+}
+
 // waits writes what a node has besides its heap. It must follow the heap, whose channels it refers to.
 func (d *dump) waits(w *world) {
 	all := slices.Concat(d.goroutines(w), d.timers(w))
@@ -26,7 +30,7 @@ func (d *dump) waits(w *world) {
 			all = append(all, wait{text: "has failed: " + failed.text()})
 		}
 	}
-	slices.SortStableFunc(all, func(a, b wait) int { return cmp.Compare(a.text, b.text) })
+	slices.SortStableFunc(all, compareWaits)
 	d.number(uint64(len(all)))
 	d.within = "an item that a goroutine sends"
 	d.words.enterField(".(waits)")
@@ -44,58 +48,51 @@ func (d *dump) waits(w *world) {
 }
 
 func (d *dump) goroutines(w *world) (all []wait) {
-	calls, isLeftOut := map[uint64]*call{}, map[uint64]bool{}
-	for _, one := range w.open {
-		calls[one.goroutine], isLeftOut[one.goroutine] = one, one.matters == nil
+	shown := w.blocked()
+	queues := queuesOf(shown)
+	for _, g := range shown {
+		var parts []wait
+		for _, one := range g.waiters {
+			parts = append(parts, d.waiter(w, one, queues))
+		}
+		// The runtime lists the channels of a select by their addresses.
+		slices.SortStableFunc(parts, compareWaits)
+		joined := wait{text: stackOf(g.id).text}
+		for _, part := range parts {
+			joined.text += ", " + part.text
+			joined.sent = append(joined.sent, part.sent...)
+		}
+		if input, isForInput := w.inputs[g.parent]; isForInput {
+			joined.text += ", for " + input
+		}
+		if g.call != nil {
+			joined.text += ", in " + g.call.text()
+		}
+		all = append(all, joined)
 	}
-	// A parent comes before its children.
-	patched.Goroutines(func(id, parent uint64) {
-		if calls[id] == nil && isLeftOut[parent] {
-			isLeftOut[id] = true
-		}
-		if isLeftOut[id] {
-			return
-		}
-		one := d.channelsOf(w, id)
-		one.text = stackOf(id).text + one.text
-		if input, isForInput := w.inputs[parent]; isForInput {
-			one.text += ", for " + input
-		}
-		if open := calls[id]; open != nil {
-			one.text += ", in " + open.text()
-		}
-		all = append(all, one)
-	})
 	return all
 }
 
-// channelsOf names the channels that a goroutine waits for, by their numbers in the heap or their timers.
-func (d *dump) channelsOf(w *world, goroutine uint64) wait {
-	var all []wait
-	patched.Channels(goroutine, func(channel unsafe.Pointer, ofItemType any, sent unsafe.Pointer) {
-		one := wait{text: d.nameOfTarget(target{address: channel})}
-		if sent != nil {
-			one.text += " to send"
-			one.sent = []reflect.Value{reflect.NewAt(reflect.TypeOf(ofItemType), sent).Elem()}
-			// A channel that only locals hold is full of items too.
-			buffer := reflect.ChanOf(reflect.BothDir, one.sent[0].Type())
-			one.sent = append(one.sent, reflect.NewAt(buffer, unsafe.Pointer(&channel)).Elem())
-		}
-		for _, t := range w.armed {
-			if t.channel == channel {
-				one.text += " of " + t.name()
-			}
-		}
-		all = append(all, one)
-	})
-	// The runtime lists them by their addresses.
-	slices.SortFunc(all, func(a, b wait) int { return cmp.Compare(a.text, b.text) })
-	var joined wait
-	for _, one := range all {
-		joined.text += ", " + one.text
-		joined.sent = append(joined.sent, one.sent...)
+// waiter names what a goroutine waits for by its place in the heap or its timer, and tells who is served first.
+func (d *dump) waiter(w *world, one waiter, all queues) wait {
+	shown := wait{sent: one.sent}
+	if one.kind == locking {
+		shown.text = d.nameOfAddress(one.address)
+	} else {
+		shown.text = d.nameOfTarget(target{address: one.address})
 	}
-	return joined
+	if one.kind == sending {
+		shown.text += " to send"
+	}
+	for _, t := range w.armed {
+		if t.channel == one.address {
+			shown.text += " of " + t.name()
+		}
+	}
+	if ahead := all.aheadOf(one); ahead > 0 && !slices.Contains(d.omittedChannels, one.address) {
+		shown.text += fmt.Sprint(" behind ", ahead)
+	}
+	return shown
 }
 
 // timers lists the armed ones that call a function or that the heap holds. Most others are garbage.
@@ -121,6 +118,19 @@ func (d *dump) nameOfTarget(one target) string {
 		return d.words.targets[number-1]
 	}
 	return fmt.Sprint(number)
+}
+
+// nameOfAddress places an address within the first region of the dump that has it.
+func (d *dump) nameOfAddress(address unsafe.Pointer) string {
+	for _, one := range d.regions {
+		distance := uintptr(address) - uintptr(one.start)
+		if distance < one.size && d.words != nil {
+			return fmt.Sprintf("%d bytes into %s", distance, d.words.regions[one.visit])
+		} else if distance < one.size {
+			return fmt.Sprint(one.visit, "+", distance)
+		}
+	}
+	return "a local"
 }
 
 func (c *call) text() string {

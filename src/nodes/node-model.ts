@@ -211,7 +211,7 @@ function accountOf(nodes: RunningNodes, world: World, { assumptions, replaced, o
     ...(world.isSymmetric && asymmetry === undefined ? [SYMMETRIC] : []),
   ];
   return {
-    vacuous: unseen === undefined ? [] : [unseen],
+    vacuous: [...(unseen === undefined ? [] : [unseen]), ...calls.timerNames.unmatched()],
     remarks: [
       ...(world.deviations === 0
         ? []

@@ -38,6 +38,7 @@ func main() {
 		"time.Time",         // The library compares times only after a timer, when they are all long past.
 		"sync.WaitGroup",    // It counts the goroutines for Shutdown.
 		"Raft.leaderCh",     // Nobody reads it.
+		"Raft.shutdownCh",   // Nobody closes it, so the order of its many waiters does not matter.
 		"transport.preVote", // It only tells which calls matter.
 	)
 }
@@ -46,6 +47,7 @@ func start(host *node.Host) node.Node[message, []string] {
 	s := &server{host: host, machine: &machine{}}
 	host.Setting("features", &s.features)
 	host.Setting("precautions", &s.precautions)
+	host.IgnoreDelays() // They are random.
 	s.network = &transport{server: s, requests: make(chan raft.RPC)}
 	s.disk = &storage{host: host, stable: map[string]string{}, precautions: s.precautions}
 

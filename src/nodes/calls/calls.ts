@@ -9,11 +9,12 @@
 import { entry } from "../../schema/plain/entry.ts";
 import { isSame } from "../../schema/plain/same.ts";
 import { DictionaryFull, type InternedType } from "../../schema/types/interned.ts";
-import { type Effect, type Host, HostError, type Json, type Stored } from "../hosts/host.ts";
+import { type Effect, type Host, HostError, type Json, type Stored, type TimerUses } from "../hosts/host.ts";
 import { checkedRun } from "./checked-run.ts";
 import { explain } from "./mismatch.ts";
-import { type NumberedOutcome, outcomeOf } from "./outcome.ts";
+import { type NumberedOutcome, type Shown, shownBy } from "./outcome.ts";
 import type { Recall } from "./shared-calls.ts";
+import { TimerNames } from "./timer-names.ts";
 import type { UnreadFields } from "./unread-fields.ts";
 import { asInput, type Delivery, type LocalType } from "./values.ts";
 
@@ -25,12 +26,16 @@ export interface Call {
   readonly effects: readonly (number | Exclude<Effect, { kind: "send" }>)[];
 }
 
-/** An entry of the journal: a call, the switch that turns dropping on, local states that must not drop a message, or an asymmetry. */
+/**
+ * An entry of the journal: a call, the switch that turns dropping on, local states that must not drop a message, an asymmetry,
+ * or new names of timers.
+ */
 type Note =
   | Call
   | { readonly drops: true }
   | { readonly keep: number; readonly at: readonly number[] }
-  | { readonly asymmetry: string };
+  | { readonly asymmetry: string }
+  | { readonly timers: TimerUses };
 
 export interface Nodes {
   readonly host: Host;
@@ -50,6 +55,7 @@ export class Calls {
   /** What JSON has lost in the calls that this thread has run, and whether any of them gave a dump. */
   readonly lost = new Set<string>();
   hasDump = false;
+  readonly timerNames = new TimerNames();
   /** Gives the outcome of a call that is new to this instance. */
   recall: Recall = (_local, _input, run) => run();
   /** The call that first led to each local state. */
@@ -94,18 +100,18 @@ export class Calls {
 
   /** Whether a node that has got `history` does with an input what a call says. Nothing is remembered. */
   agrees(history: readonly number[], call: Call): boolean {
-    return isSame(this.#run(call.local, history, call.input), this.#outcomeOf(call));
+    return isSame(this.#run(call.local, history, call.input).outcome, this.#outcomeOf(call));
   }
 
   /** Requires what {@link agrees} asks. The history must be a way along known calls.  @throws HostError */
   confirm(history: readonly number[], call: Call): void {
-    const found = this.#run(call.local, history, call.input);
+    const found = this.#run(call.local, history, call.input).outcome;
     if (isSame(found, this.#outcomeOf(call))) return;
     // The node may have left that way earlier.
     let local = history.length === 0 ? call.local : this.#downBefore(history[0]!);
     for (const [i, input] of history.entries()) {
       const earlier = this.known.get(local)!.get(input)!;
-      const outcome = this.#run(local, history.slice(0, i), input);
+      const { outcome } = this.#run(local, history.slice(0, i), input);
       if (!isSame(outcome, this.#outcomeOf(earlier)))
         throw this.#mismatch(earlier, history.slice(0, i), outcome);
       local = earlier.next;
@@ -174,6 +180,7 @@ export class Calls {
       const note = JSON.parse(dictionary.textOf(this.#read++)) as Note;
       if ("drops" in note) this.#drops = true;
       else if ("asymmetry" in note) this.#asymmetry = note.asymmetry;
+      else if ("timers" in note) this.timerNames.add(note.timers);
       else if ("keep" in note)
         for (const local of note.at) entry(this.#kept, note.keep, () => new Set()).add(local);
       else this.#learn(note);
@@ -196,8 +203,10 @@ export class Calls {
 
   #make(local: number, input: number): Call {
     const { locals, inputs, queues } = this.nodes;
-    const run = (): NumberedOutcome => this.#run(local, this.historyOf(local), input);
-    const { next, effects } = this.recall(locals.decode(local), inputs.decode(input), run);
+    const run = (): Shown => this.#run(local, this.historyOf(local), input);
+    const { outcome, timers } = this.recall(locals.decode(local), inputs.decode(input), run);
+    if (timers && !this.timerNames.has(timers)) this.#note({ timers });
+    const { next, effects } = outcome;
     for (const effect of effects)
       if (effect.kind === "job" && !queues.includes(effect.queue))
         throw new HostError(
@@ -207,7 +216,7 @@ export class Calls {
     return { local, input, next: numberIn(locals, next), effects: numbered };
   }
 
-  #run(local: number, history: readonly number[], input: number): NumberedOutcome {
+  #run(local: number, history: readonly number[], input: number): Shown {
     const { host, locals, inputs, count, unread } = this.nodes;
     const all = [...history, input].map((number) => asInput(inputs.decode(number)));
     const [before, result] = [locals.decode(local), checkedRun(host, all, count)];
@@ -216,7 +225,7 @@ export class Calls {
       this.hasDump ||= result.digest !== undefined;
       for (const name of result.lost ?? []) this.lost.add(name);
     }
-    return outcomeOf(before, all.at(-1)!, result);
+    return shownBy(before, all.at(-1)!, result);
   }
 }
 

@@ -5,7 +5,7 @@ import { unwatched } from "../../model/audit/built-ins/patch.ts";
 import { foreignCalls } from "../../model/foreign-code.ts";
 import { asObservation, type Observation } from "../../refine/observation.ts";
 import { show } from "../../schema/drafts/errors.ts";
-import { type Effect, type Host, HostError, type Input, type Json } from "../hosts/host.ts";
+import { type Effect, type Host, HostError, type Input, type Json, type TimerUses } from "../hosts/host.ts";
 
 /** An outcome in canonical form: equal outcomes have equal JSON. */
 export type Result =
@@ -16,6 +16,7 @@ export type Result =
       /** For each entry of the log, what the observation has lost; absent if that is nothing. */
       readonly unread?: readonly Unread[];
       readonly lost?: readonly string[];
+      readonly timers?: TimerUses;
     }
   | { readonly failure: string };
 
@@ -27,7 +28,7 @@ export function checkedRun(host: Host, inputs: readonly Input[], nodes: number):
   const outcome = unwatched(() => host.run(inputs));
   foreignCalls.onReturn();
   if ("failure" in outcome) return { failure: String(outcome.failure) };
-  const { effects, observed, dump, lost } = outcome;
+  const { effects, observed, dump, lost, timers } = outcome;
   try {
     if (!Array.isArray(effects ?? []))
       throw new TypeError(`the effects are ${show(effects)}, and must be a list`);
@@ -39,12 +40,15 @@ export function checkedRun(host: Host, inputs: readonly Input[], nodes: number):
       observed: asObservation(given, nodes),
       digest: typeof dump === "string" ? sha256Of(dump) : undefined,
       ...(lost && { lost: lost.map(String) }),
+      ...(timers && { timers: { fired: textsIn(timers.fired), set: textsIn(timers.set) } }),
       ...unreadIn(given as { readonly log?: readonly Unread[] | null }),
     };
   } catch (cause) {
     throw new HostError(`the harness is wrong: ${(cause as Error).message}`, { cause });
   }
 }
+
+const textsIn = (list: readonly unknown[] | null | undefined): string[] => (list ?? []).map(String);
 
 function unreadIn({ log }: { readonly log?: readonly Unread[] | null }): { unread?: Unread[] } {
   const unread = (log ?? []).map(({ term: _term, value: _value, ...others }) => others);

@@ -6,7 +6,7 @@ import { type Host, HostError } from "../hosts/host.ts";
 import { checkedRun } from "./checked-run.ts";
 import { differentFields, fieldsAfter } from "./description.ts";
 import { differenceOf } from "./difference.ts";
-import { type NumberedOutcome, outcomeOf } from "./outcome.ts";
+import { type NumberedOutcome, type Shown, shownBy } from "./outcome.ts";
 import { asInput, type Delivery, type Local, printDelivery } from "./values.ts";
 
 /** The inputs of a node, from its start. */
@@ -41,12 +41,12 @@ export function explain(nodes: Runner, mismatch: Mismatch): HostError {
 }
 
 /** What the real node does with an input after a history that leads to `local`. */
-export function outcomeAfter(
+export function shownAfter(
   { host, count }: Runner,
   { local, input }: Pick<Mismatch, "local" | "input">,
   history: History,
-): NumberedOutcome {
-  return outcomeOf(local, asInput(input), checkedRun(host, [...history, input].map(asInput), count));
+): Shown {
+  return shownBy(local, asInput(input), checkedRun(host, [...history, input].map(asInput), count));
 }
 
 function findVariation(
@@ -56,7 +56,7 @@ function findVariation(
   for (const [i, history] of mismatch.histories.entries()) {
     const first = mismatch.outcomes[i]!;
     for (let left = first.next._host.failure === undefined ? REPEATS : 1; left > 0; left--) {
-      const again = outcomeAfter(nodes, mismatch, history);
+      const again = shownAfter(nodes, mismatch, history).outcome;
       if (!isSame(first, again)) return { history, outcomes: [first, again] };
     }
   }
@@ -83,7 +83,7 @@ function shrunk(nodes: Runner, mismatch: Mismatch): Mismatch {
   for (const histories of shorter(mismatch.histories)) {
     const [one, other] = [resultOf(histories[0]), resultOf(histories[1])];
     if (!("digest" in one) || one.digest === undefined || !isSame(one, other)) continue;
-    const [first, second] = histories.map((history) => outcomeAfter(nodes, mismatch, history));
+    const [first, second] = histories.map((history) => shownAfter(nodes, mismatch, history).outcome);
     if (!isSame(first, second)) return shrunk(nodes, { ...mismatch, histories, outcomes: [first!, second!] });
   }
   return mismatch;

@@ -1,7 +1,7 @@
 /** What a node does in one call, as values. */
 
 import { isSame } from "../../schema/plain/same.ts";
-import type { Effect, Input, Json, Stored } from "../hosts/host.ts";
+import type { Effect, Input, Json, Stored, TimerUses } from "../hosts/host.ts";
 import { type Result, sha256Of } from "./checked-run.ts";
 import { openAfter } from "./open-inputs.ts";
 import type { Delivery, Local } from "./values.ts";
@@ -12,7 +12,18 @@ export interface NumberedOutcome {
   readonly effects: readonly (Extract<Delivery, { kind: "message" }> | Exclude<Effect, { kind: "send" }>)[];
 }
 
-export function outcomeOf({ _host: before }: Local, input: Input, result: Result): NumberedOutcome {
+/** What a real call has shown. Its timers may differ between nodes with equal dumps. */
+export interface Shown {
+  readonly outcome: NumberedOutcome;
+  readonly timers: TimerUses | undefined;
+}
+
+export const shownBy = (before: Local, input: Input, result: Result): Shown => ({
+  outcome: outcomeOf(before, input, result),
+  timers: "failure" in result ? undefined : result.timers,
+});
+
+function outcomeOf({ _host: before }: Local, input: Input, result: Result): NumberedOutcome {
   const { node } = before;
   if ("failure" in result)
     return { next: { _host: { node, stored: {}, failure: result.failure } }, effects: [] };

@@ -2,18 +2,18 @@
 
 import { entry } from "../../schema/plain/entry.ts";
 import type { Host, Json } from "../hosts/host.ts";
-import type { NumberedOutcome } from "./outcome.ts";
+import type { Shown } from "./outcome.ts";
 import { asInput, type Delivery, type Local } from "./values.ts";
 
 /** When a thread has so many outcomes, it drops them all. */
 const MAX_OUTCOMES = 2 ** 18;
 
 /** By host, then by the number of nodes and their settings, then by local state and input. */
-const outcomes = new Map<Host, Map<string, Map<string, NumberedOutcome>>>();
+const outcomes = new Map<Host, Map<string, Map<string, Shown>>>();
 let size = 0;
 
 /** Returns a known outcome of a call, or else runs it. */
-export type Recall = (local: Local, input: Delivery, run: () => NumberedOutcome) => NumberedOutcome;
+export type Recall = (local: Local, input: Delivery, run: () => Shown) => Shown;
 
 export function sharedCalls(nodes: {
   readonly host: Host;
@@ -27,7 +27,7 @@ export function sharedCalls(nodes: {
       size = 0;
     }
     const ofHost = entry(outcomes, nodes.host, () => new Map());
-    const known = entry(ofHost, setup, () => new Map<string, NumberedOutcome>());
+    const known = entry(ofHost, setup, () => new Map<string, Shown>());
     return entry(known, JSON.stringify([local._host, asInput(input)]), () => {
       size++;
       return run();

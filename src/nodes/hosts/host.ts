@@ -96,9 +96,18 @@ export type Outcome =
       readonly dump?: string;
       /** What the JSON of these effects and this observation lacks, such as private fields. The verdict names it. */
       readonly lost?: readonly string[];
+      readonly timers?: TimerUses;
     }
   /** The node threw, trapped, panicked, exited or did not return: what happened and where, in one line. */
   | { readonly failure: string };
+
+/** What the last input did with the library's own timers. A search is vacuous if a name that it fires matches none that it sets. */
+export interface TimerUses {
+  /** Names such as `run`, `Server.run` or `run:57`. */
+  readonly fired: readonly string[];
+  /** Each has one or more places, as in `raft.timeout:34 in raft.Server.run:57`. */
+  readonly set: readonly string[];
+}
 
 /** The harness cannot be built or started, or does not keep to the protocol. The message says what to do. */
 export class HostError extends Error {

@@ -6,8 +6,8 @@
 import { entry } from "../../schema/plain/entry.ts";
 import { isSame } from "../../schema/plain/same.ts";
 import type { Calls } from "../calls/calls.ts";
-import { explain, outcomeAfter } from "../calls/mismatch.ts";
-import type { NumberedOutcome } from "../calls/outcome.ts";
+import { explain, shownAfter } from "../calls/mismatch.ts";
+import type { Shown } from "../calls/outcome.ts";
 import type { Delivery, Local } from "../calls/values.ts";
 
 /** A local state. Equal ones are one object. */
@@ -91,18 +91,21 @@ export class TrialNodes {
 
   #requireSame(node: TrialNode, history: readonly Delivery[], input: Delivery): void {
     const histories = [listOf(node.history), history] as const;
-    const outcomes = [this.#run(node, histories[0], input), this.#run(node, history, input)] as const;
+    const outcomes = [
+      this.#run(node, histories[0], input).outcome,
+      this.#run(node, history, input).outcome,
+    ] as const;
     if (!isSame(...outcomes))
       throw explain(this.#calls.nodes, { local: node.local, histories, input, outcomes });
   }
 
-  #run({ local }: TrialNode, history: readonly Delivery[], input: Delivery): NumberedOutcome {
-    return outcomeAfter(this.#calls.nodes, { local, input }, history);
+  #run({ local }: TrialNode, history: readonly Delivery[], input: Delivery): Shown {
+    return shownAfter(this.#calls.nodes, { local, input }, history);
   }
 
   #make(node: TrialNode, input: Delivery): TrialCall {
-    const run = (): NumberedOutcome => this.#run(node, listOf(node.history), input);
-    const { next, effects } = this.#calls.recall(node.local, input, run);
+    const run = (): Shown => this.#run(node, listOf(node.history), input);
+    const { next, effects } = this.#calls.recall(node.local, input, run).outcome;
     const call = {
       next: this.#intern(next, { input, before: node.history }),
       caused: effects.flatMap((one) =>

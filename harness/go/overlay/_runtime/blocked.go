@@ -29,32 +29,59 @@ func (Muchado) Stack(id uint64, counters []uintptr) (count int) {
 	return count
 }
 
-func (Muchado) Channels(id uint64, visit func(channel unsafe.Pointer, ofItemType any, sent unsafe.Pointer)) {
+func (Muchado) Channels(id uint64, visit func(channel unsafe.Pointer, place int, ofItemType any, sent unsafe.Pointer)) {
 	gp := muchadoFind(id)
 	if !gp.waitreason.isChanWait() {
 		return
 	}
 	for wait := gp.waiting; wait != nil; wait = wait.waitlink {
 		c := wait.c.get()
-		var ofItemType any
-		var sent unsafe.Pointer
-		if muchadoIsIn(&c.sendq, wait) {
-			// The item itself may be on the goroutine's stack, which can move.
-			sent = newobject(c.elemtype)
-			typedmemmove(c.elemtype, sent, wait.elem.get())
-			efaceOf(&ofItemType)._type = c.elemtype
+		place := muchadoPlace(c.sendq.first, wait)
+		if place < 0 {
+			visit(unsafe.Pointer(c), muchadoPlace(c.recvq.first, wait), nil, nil)
+			continue
 		}
-		visit(unsafe.Pointer(c), ofItemType, sent)
+		// The item itself may be on the goroutine's stack, which can move.
+		sent := newobject(c.elemtype)
+		typedmemmove(c.elemtype, sent, wait.elem.get())
+		var ofItemType any
+		efaceOf(&ofItemType)._type = c.elemtype
+		visit(unsafe.Pointer(c), place, ofItemType, sent)
 	}
 }
 
-func muchadoIsIn(queue *waitq, wait *sudog) bool {
-	for one := queue.first; one != nil; one = one.next {
-		if one == wait {
-			return true
+func (Muchado) Semaphore(id uint64) (address unsafe.Pointer, place int) {
+	gp := muchadoFind(id)
+	if !gp.waitreason.isSyncWait() || gp.waiting == nil {
+		return nil, 0
+	}
+	address = gp.waiting.elem.get()
+	if gp.waitreason == waitReasonSyncCondWait {
+		return address, muchadoPlace((*notifyList)(address).head, gp.waiting)
+	}
+	// A tree has the first waiter of each semaphore, and the others hang on that.
+	wait := semtable.rootFor((*uint32)(address)).treap
+	for wait.elem.get() != address {
+		if uintptr(address) < wait.elem.uintptr() {
+			wait = wait.prev
+		} else {
+			wait = wait.next
 		}
 	}
-	return false
+	for ; wait != gp.waiting; wait = wait.waitlink {
+		place++
+	}
+	return address, place
+}
+
+// muchadoPlace is -1 if the wait is not in the list.
+func muchadoPlace(first, wait *sudog) int {
+	for one, place := first, 0; one != nil; one, place = one.next, place+1 {
+		if one == wait {
+			return place
+		}
+	}
+	return -1
 }
 
 func (Muchado) EndAll() {
@@ -74,7 +101,7 @@ func (Muchado) EndAll() {
 func muchadoLeaveQueues(gp *g) {
 	if gp.waitreason.isChanWait() {
 		for wait := gp.waiting; wait != nil; wait = wait.waitlink {
-			if c := wait.c.get(); muchadoIsIn(&c.sendq, wait) {
+			if c := wait.c.get(); muchadoPlace(c.sendq.first, wait) >= 0 {
 				c.sendq.dequeueSudoG(wait)
 			} else {
 				c.recvq.dequeueSudoG(wait)

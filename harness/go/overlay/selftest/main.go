@@ -24,6 +24,7 @@ func main() {
 	expect("the order of goroutines", turns(), "a b c A B C ")
 	expect("the order of select", cases(), "abcd abcd abcd abcd ")
 	expect("timers", timers(), "7s stop 1m0s 2s")
+	expect("the places of waiters", places(), "1 0 1 0 1 0 1 0 ")
 	expect("the goroutines left after a node", leftOver(), "0")
 	expect("maps and random numbers", chance(), chance())
 	fmt.Println(chance())
@@ -106,6 +107,35 @@ func timers() (log string) {
 	return log
 }
 
+// places has two goroutines wait in each kind of queue, the older one behind the other.
+func places() (text string) {
+	var mutex sync.Mutex
+	cond, in, out := sync.NewCond(new(sync.Mutex)), make(chan int), make(chan int)
+	mutex.Lock()
+	run(func() {
+		for _, wait := range []func(){mutex.Lock, func() { cond.L.Lock(); cond.Wait() }, func() { <-in }, func() { out <- 1 }} {
+			go func() { runtime.Gosched(); wait() }()
+			go wait()
+		}
+	})
+	patched.Goroutines(func(id, _ uint64) {
+		address, place := patched.Semaphore(id)
+		if address == nil {
+			patched.Channels(id, func(_ unsafe.Pointer, inChannel int, _ any, _ unsafe.Pointer) { place = inChannel })
+		}
+		text += fmt.Sprint(place, " ")
+	})
+	endAll()
+	return text
+}
+
+func endAll() {
+	patched.EndAll()
+	for range 100 {
+		runtime.Gosched()
+	}
+}
+
 // leftOver blocks a goroutine in each way, and then uses what they have waited for.
 func leftOver() string {
 	before := runtime.NumGoroutine()
@@ -124,10 +154,7 @@ func leftOver() string {
 		case out <- 1:
 		}
 	})
-	patched.EndAll()
-	for range 100 {
-		runtime.Gosched()
-	}
+	endAll()
 	mutex.Unlock()
 	close(in)
 	close(out)

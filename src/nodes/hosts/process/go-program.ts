@@ -70,7 +70,7 @@ const ASSUMPTIONS_OF_GOROUTINES = [
   "the locals of a blocked goroutine hold no state beyond where and for what it waits, and a call that the harness says no longer matters changes nothing",
   "one order of goroutines, select cases and maps is explored within an input, without preemption, and other orders and random numbers lead to no other behaviour",
   "timers expire only when the harness fires them, each after a long time and while it is awaited, and of a time it only matters whether it is past, now or future",
-  "each name given to Fire matches the timers that are meant, and those of one Fire may expire together in a fixed order, whatever their durations",
+  "the timers of one Fire expire one by one, the shortest delay first, as if all were set at once, or in any one order after IgnoreDelays; no other order matters, nor a delay that only a timer keeps, nor an input or a new timer between two of them",
 ];
 const ASSUMPTION_OF_C = "the memory of C holds no state of a node";
 

@@ -125,7 +125,7 @@ export class ProgramHost implements Host {
 
   #parse(line: string): Reply {
     const reply = objectIn(line) ?? this.#refuseLine(line, "is not JSON");
-    const { error, failure, exits, effects, observed, dump, describes, lost } = reply;
+    const { error, failure, exits, effects, observed, dump, describes, lost, timers } = reply;
     if (describes === true) this.#describes = true;
     if (typeof error === "string") this.#refuse(`reports: ${error}`);
     if (typeof failure === "string") return { failure, exits: exits === true };
@@ -139,6 +139,7 @@ export class ProgramHost implements Host {
       observed,
       ...(typeof dump === "string" && { dump }),
       ...(allLost.length > 0 && { lost: allLost }),
+      ...(timers !== undefined && { timers: Object(timers) }),
     } as Outcome;
   }
 

@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test, vi } from "vitest";
+import { check } from "../../../embed/check.ts";
 import { explore, instantiate } from "../../../index.ts";
 import type { Effect, Host, Input, Json } from "../../hosts/host.ts";
 import { type GoProgramOptions, goProgram } from "../../hosts/process/go-program.ts";
@@ -125,6 +126,17 @@ describe.skipIf(lacksGo)("a timer", () => {
     expect(answers(trial("two"), timer(`two:${lineOf("second")}`))).toEqual(["second"]);
   });
 
+  test("expires before a longer one of the same Fire, unless the harness ignores delays", () => {
+    expect(answers(trial("race"), timer("race"))).toEqual(["short"]);
+    expect(answers(trial("naps"), timer("naps"))).toEqual([1, 2, 3]);
+    expect(answers(trial("careless"), trial("naps"), timer("naps"))).toEqual([3, 1, 2]);
+  });
+
+  test("does not expire once an earlier one of the same Fire has put it off", () => {
+    expect(answers(trial("guard"), timer("guard"))).toEqual([true]);
+    expect(answers(trial("guard"), timer("guard"), timer("guard"))).toEqual(["long"]);
+  });
+
   test("of an unknown function is an error that lists those of the node", () => {
     expect(() => host.run([START, timer("runn")])).toThrow(/names no function.* main\.voter\.run:\d+/);
   });
@@ -170,6 +182,17 @@ describe.skipIf(lacksGo)("the dump", () => {
     expect(dump(trial("delayed"), trial("stop"))).not.toBe(dump(trial("delayed")));
   });
 
+  test.for(["receive", "send", "lock", "wait"])("shows which goroutine is the first to %s", (kind) => {
+    const [queues, alice, bob] = [trial("queues"), trial(`alice ${kind}`), trial(`bob ${kind}`)];
+    expect(dump(queues, alice, bob)).not.toBe(dump(queues, bob, alice));
+    expect(host.describe!([START, queues, alice, bob])).toMatch(/held.* behind 1, for .*bob/);
+  });
+
+  test("does not show the order of the waiters for an omitted channel", () => {
+    const [queues, alice, bob] = [trial("queues"), trial("alice end"), trial("bob end")];
+    expect(dump(queues, alice, bob)).toBe(dump(queues, bob, alice));
+  });
+
   test("does not show how much time has passed", () => {
     expect(dump(trial("ticker"), timer("ticker"))).toBe(dump(trial("ticker")));
   });
@@ -187,6 +210,21 @@ describe.skipIf(lacksGo)("a library with goroutines", () => {
     const instance = instantiate(model, {}, { crash: 1 });
     return explore(instance, { properties: ["no-trap", "one-leader"] });
   }
+
+  test.for([
+    ["voter.run", []],
+    [
+      "voter.run:1",
+      [expect.stringMatching(/fires voter.run:1, which matches no timer.* main.voter.run:\d+$/)],
+    ],
+    ["voter.vote", [expect.stringMatching(/fires voter.vote, which matches no timer/)]],
+  ] as const)("is checked in vain unless a name such as %s matches a timer", async ([name, reasons]) => {
+    // The first name hides that the second does nothing.
+    const run: Host["run"] = (inputs) =>
+      host.run(inputs.map((input) => (input.kind === "timer" ? timer(`election ${name}`) : input)));
+    const model = nodeModel({ name: "voter", about: "", host: { run }, timers: { election: 1 } });
+    expect((await check(model, { properties: ["one-leader"] })).vacuous).toEqual(reasons);
+  });
 
   test("elects one leader, and two if it does not store its vote", () => {
     expect(search(host)).toMatchObject({ fault: undefined, violations: [] });
