@@ -1,15 +1,15 @@
 /** Builds and runs a harness on the JVM that uses the kit in `harness/java`. */
 
 import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { delimiter, join, resolve } from "node:path";
+import { delimiter, join } from "node:path";
 import { packageFolder } from "../../../model/stack.ts";
 import { requireOptions } from "../../../schema/arguments.ts";
-import { type Replacement, sourceAt } from "../../../toolchain/sources.ts";
+import type { Replacement } from "../../../toolchain/sources.ts";
 import { type Host, HostError } from "../host.ts";
 import { requireCommand } from "../process/program.ts";
 import { type Built, ProgramHost } from "../process/program-host.ts";
 import { digestOf, folderAt, oncePerRun, replacedIn, runTool } from "../process/toolchain.ts";
-import { entriesAt, filesBelow, keepEntry } from "./class-path.ts";
+import { entriesOf, filesBelow, keepEntry, pathOf } from "./class-path.ts";
 import { Jdk } from "./jdk.ts";
 import { MavenProject } from "./maven.ts";
 
@@ -23,8 +23,8 @@ export interface JavaProgramOptions {
   readonly pom?: string | URL;
   /** Further `.java` files, and folders of them, to compile with the harness. */
   readonly sources?: readonly (string | URL)[];
-  /** Jars and folders of classes. `libs/*` stands for all jars in `libs`. */
-  readonly classPath?: readonly (string | URL)[];
+  /** Jars and folders of classes. `libs/*` stands for all jars in `libs`. A text may join several, as `java -cp` takes them. */
+  readonly classPath?: string | readonly (string | URL)[];
   /** A command that brings `classPath` up to date before each run, such as `["gradle", "installDist"]`. */
   readonly build?: readonly [string, ...string[]];
   /** Further options of `java`, such as `-Dname=value`. */
@@ -66,7 +66,7 @@ const ASSUMPTIONS = [
   "other identity hash codes, orders of `Set.of` and `Map.of`, random numbers and clock readings than the kit's lead to no other behaviour, nor does running without assertions",
   "tasks without a delay run in order before a node's next input, and others only when the harness fires them",
   "timers that are fired together run one by one, the shortest delay first, as if all were set at once, or by name after ignoreDelays; no other order matters, nor a delay that only a timer keeps, nor an input or a new timer between two of them",
-  "an exception in a future is no failure if the harness allows its class, if code completes the future with it, or if a stage throws a CompletionException or one without a stack trace from that stage",
+  "an exception in a future is no failure if the harness allows its class, if it is given to completeExceptionally or caught by another library's future, or if a stage throws a CompletionException or one whose stack trace is not from that stage",
 ];
 
 function built(options: JavaProgramOptions): Built {
@@ -79,7 +79,7 @@ function built(options: JavaProgramOptions): Built {
   const project = projectOf(folder, options.pom, sources);
   const files = [...sources, ...(project?.sources ?? [])];
   const texts = replacedIn(replace.length > 0 ? files.filter(isSource) : [], replace);
-  const given = (options.classPath ?? []).flatMap((entry) => entriesAt(pathOf(entry, folder)));
+  const given = entriesOf([options.classPath ?? []].flat(), folder);
   const [ofUser, ofMaven] = [given.map(keepEntry), project?.build(jdk, texts).map(keepEntry) ?? []];
   const libraries = [...ofUser, ...ofMaven].map(({ path }) => path);
 
@@ -105,9 +105,6 @@ function built(options: JavaProgramOptions): Built {
 
 const isJava = (file: string): boolean => file.endsWith(".java");
 const isSource = (file: string): boolean => /\.(java|kt|scala)$/.test(file);
-
-const pathOf = (given: string | URL, folder: string): string =>
-  String(given).startsWith("file:") ? sourceAt(given) : resolve(folder, String(given));
 
 function sourcesOf(folder: string, further: readonly (string | URL)[]): string[] {
   const own = readdirSync(folder).map((name) => join(folder, name));
