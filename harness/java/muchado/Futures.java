@@ -1,5 +1,6 @@
 package muchado;
 
+import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -34,16 +35,30 @@ final class Futures {
    * stacks part within the method of the future that has called the stage.
    */
   private static boolean isFromStage(CompletionException wrapper) {
+    // Its trace is cut off before that method.
+    if (wrapper.getCause() instanceof StackOverflowError) return true;
     StackTraceElement[] catching = wrapper.getStackTrace();
+    if (isRelay(catching)) return false;
     StackTraceElement[] throwing = wrapper.getCause().getStackTrace();
     for (int depth = 1; depth <= Math.min(catching.length, throwing.length); depth++) {
       StackTraceElement one = catching[catching.length - depth];
       StackTraceElement other = throwing[throwing.length - depth];
       if (one.equals(other)) continue;
-      return one.getClassName().startsWith(CompletableFuture.class.getName())
+      return isOfFuture(one)
           && one.getClassName().equals(other.getClassName())
           && one.getMethodName().equals(other.getMethodName());
     }
     return false;
+  }
+
+  /** The method that has called a stage of {@code thenCompose} also passes on the failed future which that returns. */
+  private static boolean isRelay(StackTraceElement[] catching) {
+    return Arrays.stream(catching)
+        .takeWhile(Futures::isOfFuture)
+        .anyMatch(frame -> frame.getMethodName().equals("encodeRelay"));
+  }
+
+  private static boolean isOfFuture(StackTraceElement frame) {
+    return frame.getClassName().startsWith(CompletableFuture.class.getName());
   }
 }

@@ -19,9 +19,22 @@ describe.skipIf(lacksJava)("an exception in a future", () => {
     ["thenRunAsync", "complete"],
     ["thenApply", "complete"],
     ["whenComplete", "complete"],
+    ["thenCompose", "complete"],
     ["completed"],
   ])("is a failure if it is thrown: %s", (timers) => {
     expect(after(...timers).failure).toMatch(/^IllegalStateException: broken at Tasks.java:\d+$/);
+  });
+
+  test("is a failure if a stage overflows the stack", () => {
+    expect(after("endless", "complete").failure).toMatch(/^StackOverflowError/);
+  });
+
+  test("is no failure if a stage returns a future that has failed", () => {
+    for (const timers of [
+      ["relay", "complete"],
+      ["complete", "relay"],
+    ])
+      expect(after(...timers).failure).toBeUndefined();
   });
 
   test("is no failure if the harness allows it, or the future is completed with it", () => {
