@@ -79,6 +79,7 @@ function shrunk(nodes: Runner, mismatch: Mismatch): Mismatch {
     ...checkedRun(nodes.host, history.map(asInput), nodes.count),
     effects: [],
     lost: [],
+    timers: undefined,
   });
   for (const histories of shorter(mismatch.histories)) {
     const [one, other] = [resultOf(histories[0]), resultOf(histories[1])];
