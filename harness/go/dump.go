@@ -27,9 +27,7 @@ func (l *layouts) dump(node any, words *description) []byte {
 	if current != nil {
 		d.waits(current)
 	}
-	if len(l.unmatched) > 0 {
-		refuse(`the omission %q matches no field of a new node: write "package.Type", "Type.field" or "cap(Type.slice)"`, l.unmatched[0])
-	}
+	l.requireMatches()
 	d.overlaps()
 	return d.bytes
 }

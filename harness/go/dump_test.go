@@ -44,8 +44,8 @@ func overlapping(from int) [][]int {
 	return [][]int{all, all[from : from+1 : from+1]}
 }
 
-// queue is a channel with these values, through which some others have passed before.
-func queue(passed int, values ...int) chan int {
+// channelOf is a channel with these values, through which some others have passed before.
+func channelOf(passed int, values ...int) chan int {
 	made := make(chan int, 3)
 	for range passed {
 		made <- 9
@@ -85,7 +85,7 @@ func TestEqualStatesHaveOneDump(t *testing.T) {
 		"maps":            {map[int]int{1: 1, 2: 2, 3: 3, 4: 4}, map[int]int{4: 4, 3: 3, 2: 2, 1: 1}},
 		"pointer keys":    {byCell(1, 2, 3, 4), byCell(4, 3, 2, 1)},
 		"overlaps":        {overlapping(1), overlapping(1)},
-		"channels":        {queue(0, 1, 2), queue(2, 1, 2)},
+		"channels":        {channelOf(0, 1, 2), channelOf(2, 1, 2)},
 		"sync.Map":        {concurrent(1, 2, 3), concurrent(3, 2, 1)},
 		"slices in rings": {selfHolding(), selfHolding()},
 		"atomic pointers": {holding(1), holding(1)},
@@ -110,7 +110,7 @@ func TestDifferentStatesHaveDifferentDumps(t *testing.T) {
 		"pointer keys":      {byCell(1, 2), byCell(1, 3)},
 		"atomic pointers":   {holding(1), holding(2)},
 		"overlaps":          {overlapping(1), overlapping(2)},
-		"channels":          {queue(2, 1, 2), queue(2, 2, 1)},
+		"channels":          {channelOf(2, 1, 2), channelOf(2, 2, 1)},
 	} {
 		if dumpOf(pair[0]) == dumpOf(pair[1]) {
 			t.Error(name)
@@ -130,6 +130,21 @@ func TestOmittedFieldsAreLeftOut(t *testing.T) {
 func TestAnOmissionMustMatch(t *testing.T) {
 	if text := refusalOf(func() { dumpOf(cell{}, "cell.valve") }); !strings.Contains(text, `"cell.valve"`) {
 		t.Error(text)
+	}
+}
+
+func TestAWrongOmissionGetsTheNearestName(t *testing.T) {
+	for wrong, advice := range map[string]string{
+		"cell.valve":             `is "cell.value"`,
+		"Cell.value":             `is "cell.value"`,
+		"node.cell.value":        `is "cell.value"`,
+		"cell":                   `is "node.cell"`,
+		"*example.com/node.cell": `is "node.cell"`,
+		"os.File":                `write "package.Type"`,
+	} {
+		if text := refusalOf(func() { dumpOf(cell{}, wrong) }); !strings.Contains(text, advice) {
+			t.Error(text)
+		}
 	}
 }
 
@@ -158,7 +173,7 @@ func TestADescriptionNamesEachPart(t *testing.T) {
 		inbox chan int
 		term  *int
 	}
-	node := server{ring(7), map[string]bool{"a": true}, queue(1, 5), nil}
+	node := server{ring(7), map[string]bool{"a": true}, channelOf(1, 5), nil}
 	node.term = &node.ring.value
 	expected := `node (type) = node.server
 ring.value = 7

@@ -12,8 +12,10 @@ type layouts struct {
 	omissions []string
 	// unmatched are the omissions that no type has had so far.
 	unmatched []string
-	fields    map[reflect.Type][]field
-	names     map[reflect.Type]string
+	// possible are the omissions that would have matched, for as long as one is unmatched.
+	possible []string
+	fields   map[reflect.Type][]field
+	names    map[reflect.Type]string
 }
 
 type field struct {
@@ -27,7 +29,8 @@ type field struct {
 }
 
 func newLayouts(omissions []string) *layouts {
-	return &layouts{omissions, slices.Clone(omissions), map[reflect.Type][]field{}, map[reflect.Type]string{}}
+	return &layouts{omissions: omissions, unmatched: slices.Clone(omissions),
+		fields: map[reflect.Type][]field{}, names: map[reflect.Type]string{}}
 }
 
 // learn lays out a type and all that it can hold, except through interfaces.
@@ -75,7 +78,21 @@ func (l *layouts) nameOf(t reflect.Type) string {
 func (l *layouts) omits(names ...string) bool {
 	isNamed := func(omission string) bool { return slices.Contains(names, strings.TrimLeft(omission, "*")) }
 	l.unmatched = slices.DeleteFunc(l.unmatched, isNamed)
+	if len(l.unmatched) > 0 {
+		l.possible = append(l.possible, names...)
+	}
 	return slices.ContainsFunc(l.omissions, isNamed)
+}
+
+func (l *layouts) requireMatches() {
+	if len(l.unmatched) == 0 {
+		return
+	}
+	advice := `write "package.Type", "Type.field" or "cap(Type.slice)"`
+	if nearest := nearestName(strings.TrimLeft(l.unmatched[0], "*"), l.possible); nearest != "" {
+		advice = fmt.Sprintf("the nearest that does is %q", nearest)
+	}
+	refuse("the omission %q matches no field of a new node: %s", l.unmatched[0], advice)
 }
 
 // isBookkeeping is true for the host's own fields, and the caches that protobuf adds to a message.

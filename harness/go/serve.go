@@ -92,6 +92,9 @@ func (s *server[Message, Request]) answer(line []byte) (outcome reply) {
 	if len(s.host.lost) > 0 {
 		made["lost"] = s.host.lost
 	}
+	if len(s.history) == 1 && len(s.layouts.omissions) > 0 {
+		made["omits"] = s.layouts.omissions
+	}
 	if current != nil {
 		current.uses.addTo(made)
 	}

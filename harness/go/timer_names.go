@@ -1,8 +1,7 @@
 package node
 
 import (
-	"cmp"
-	"maps"
+	"fmt"
 	"runtime"
 	"slices"
 	"strconv"
@@ -25,11 +24,30 @@ func (u timerUses) addTo(made reply) {
 func (c *clock) noteFired(names []string) {
 	for _, name := range names {
 		if function, _, _ := strings.Cut(name, ":"); !isFunction(function) {
-			makers := strings.Join(namesOf(slices.Collect(maps.Values(c.timers))), ", ")
-			refuse("Fire(%q) names no function. The node's timers are made by: %s", name, cmp.Or(makers, "none so far"))
+			refuse("Fire(%q) names no function: %s. Fire is called", name, c.advice())
 		}
 	}
 	c.uses.fired = append(c.uses.fired, names...)
+}
+
+// advice lists what to write for each timer that the node has made.
+func (c *clock) advice() string {
+	var all []string
+	for _, t := range c.timers {
+		var names []string
+		for _, frame := range t.namingFrames() {
+			_, name, _ := strings.Cut(shortName(frame.Function), ".")
+			names = append(names, strconv.Quote(name))
+		}
+		if len(names) > 0 {
+			all = append(all, fmt.Sprintf("%s for the timer of %s", strings.Join(names, " or "), t.name()))
+		}
+	}
+	if len(all) == 0 {
+		return "the node has made no timer so far"
+	}
+	slices.Sort(all)
+	return "write " + strings.Join(slices.Compact(all), "; ")
 }
 
 // namingFrames are the function that has made a timer, and its caller: the first may serve all timers.

@@ -195,7 +195,7 @@ interface Given {
 function accountOf(nodes: RunningNodes, world: World, { assumptions, replaced, off }: Given): Account {
   const { calls } = nodes;
   const { asymmetry } = calls;
-  const { unread } = calls.nodes;
+  const { unread, host } = calls.nodes;
   const names = [...(unread?.names ?? [])].sort().join(", ");
   const unseen = unread && world.requests.length > 0 ? whyRequestsAreUnseen(calls) : undefined;
   const lost = [...calls.lost].sort().join(", ");
@@ -223,6 +223,7 @@ function accountOf(nodes: RunningNodes, world: World, { assumptions, replaced, o
       ),
       ...(asymmetry === undefined ? [] : [`searched without \`symmetric\`, which seems false: ${asymmetry}`]),
       ...(off.length === 0 ? [] : [`off, unless --bound raises them: ${off.join(", ")}`]),
+      ...(host.omissions?.length ? [`omitted from the dump: ${host.omissions.join(", ")}`] : []),
       ...assumed.map((assumption) => `assumed: ${assumption}`),
     ],
   };

@@ -74,7 +74,8 @@ public final class Harness<Message, Request> {
 
   private Map<String, Object> answer(Map<?, ?> call) throws Exception {
     if (layouts == null) layouts = new Layouts(new Omissions(omissions));
-    replay.run((List<?>) call.get("inputs"));
+    List<?> inputs = (List<?>) call.get("inputs");
+    replay.run(inputs);
     if (Failures.hasFailed()) return null;
     if (call.get("describe") instanceof String part) {
       Layouts shown = part.equals("node") ? new Layouts(new Omissions(List.of())) : layouts;
@@ -88,6 +89,7 @@ public final class Harness<Message, Request> {
     reply.put("dump", digest.finish());
     statics.requireUnchanged(layouts);
     reply.put("describes", true);
+    if (inputs.size() == 1 && !omissions.isEmpty()) reply.put("omits", omissions);
     if (!link.encoder.lost.isEmpty()) reply.put("lost", List.copyOf(link.encoder.lost));
     return reply;
   }

@@ -35,8 +35,12 @@ export function explain(nodes: Runner, mismatch: Mismatch): HostError {
   const varying = isSame(...histories) ? { history: histories[0], outcomes } : findVariation(nodes, mismatch);
   if (varying === undefined) return new HostError(blameDump(nodes, shrunk(nodes, mismatch)));
   const how = differenceOf(...varying.outcomes) ?? dumpDifference(nodes, [...varying.history, input]);
+  const when =
+    input.kind === "start"
+      ? "as it starts"
+      : `with ${printDelivery(input)} after ${printHistory(varying.history)}`;
   return new HostError(
-    `${who} does not do the same twice with ${printDelivery(input)} after ${printHistory(varying.history)}: ${how}. Does it use a variable that outlives the node, a clock, randomness, addresses or the order of a hash map?`,
+    `${who} does not do the same twice ${when}: ${how}. Does it use a variable that outlives the node, the id of its process, a clock, randomness, addresses or the order of a hash map?`,
   );
 }
 
@@ -66,11 +70,16 @@ function findVariation(
 /** Names a field that differs from run to run, if the host can. */
 function dumpDifference({ host }: Runner, history: History): string {
   const first = fieldsAfter(host, history, "dump");
-  for (let left = first.size > 0 ? REPEATS : 0; left > 0; left--) {
+  if (first.size === 0)
+    return "only its dump differs, so have the harness log what it dumps, and compare that";
+  for (let left = REPEATS; left > 0; left--) {
+    const isInNewProcess = left === 1 && host.endProcess !== undefined;
+    if (isInNewProcess) host.endProcess!();
     const fields = differentFields(first, fieldsAfter(host, history, "dump"));
-    if (fields !== undefined) return `in its dump, ${fields}`;
+    if (fields !== undefined)
+      return `in ${isInNewProcess ? "the dumps of two processes" : "its dump"}, ${fields}`;
   }
-  return "only its dump differs";
+  return `only its dump differs, and not in ${REPEATS} further runs, so omit parts of it until the field is found`;
 }
 
 /** Leaves out inputs for as long as the histories have one dump and different outcomes. */

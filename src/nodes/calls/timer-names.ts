@@ -19,7 +19,8 @@ export class TimerNames {
   unmatched(): string[] {
     const timers = [...this.#set].sort();
     const places = timers.flatMap((timer) => timer.split(" in "));
-    const known = timers.length === 0 ? "they set none" : `they set ${timers.join(", ")}`;
+    const advice = "Write one of these functions, with or without its line";
+    const known = timers.length === 0 ? "they set none" : `they set ${timers.join(", ")}. ${advice}`;
     return [...this.#fired]
       .filter((name) => !places.some((place) => matches(name, place)))
       .sort()

@@ -26,6 +26,10 @@ export interface Host {
    * @param part what its dump covers, or also what the dump leaves out, as far as the host can see that
    */
   describe?(inputs: readonly Input[], part?: "dump" | "node"): string | undefined;
+  /** Has the next call run in a new process, so that a message can name a field which differs between processes. */
+  endProcess?(): void;
+  /** What the harness omits from its dumps, as far as it has said so. The verdict lists it. */
+  readonly omissions?: readonly string[];
   /** Whether the host leaves a node no source of chance, such as the order of a hash map. Calls are then repeated less often. */
   readonly isDeterministic?: boolean;
 }

@@ -166,7 +166,7 @@ describe("a wrong harness ends the run with a failure", () => {
   test("if a node does not do the same twice", async () => {
     let calls = 0;
     expect(await failureOf(relay(() => true, { node: { dump: () => String(calls++) } }))).toMatch(
-      /does not do the same twice/,
+      /does not do the same twice as it starts: only its dump differs, so have the harness log/,
     );
   });
 

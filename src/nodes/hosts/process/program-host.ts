@@ -29,6 +29,7 @@ const START_SECONDS = 15;
 const SHOWN_CHARACTERS = 200;
 
 export class ProgramHost implements Host {
+  omissions: readonly string[] = [];
   readonly #build: () => Built;
   readonly #callSeconds: number;
   #built: Built | undefined;
@@ -57,10 +58,10 @@ export class ProgramHost implements Host {
   run(inputs: readonly Input[]): Outcome {
     try {
       const { exits, ...outcome } = this.#call(inputs);
-      if (exits) this.#stop();
+      if (exits) this.endProcess();
       return outcome;
     } catch (error) {
-      this.#stop();
+      this.endProcess();
       throw error;
     }
   }
@@ -77,8 +78,13 @@ export class ProgramHost implements Host {
     const { description } = (typeof heard === "string" && objectIn(heard)) || {};
     if (typeof description === "string") return description;
     // A description only adds to a message, so a program that gives none is no error.
-    this.#stop();
+    this.endProcess();
     return undefined;
+  }
+
+  endProcess(): void {
+    this.#running?.close();
+    this.#running = undefined;
   }
 
   #call(inputs: readonly Input[]): Reply {
@@ -91,7 +97,7 @@ export class ProgramHost implements Host {
       return { failure: `the call did not return within ${this.#callSeconds} s`, exits: true };
     if (isNew) return { failure: `the program ${heard.how}${causeIn(heard.stderr)}`, exits: true };
     // Something else may have killed it, and its stderr tells of earlier calls too. A new process has neither doubt.
-    this.#stop();
+    this.endProcess();
     return this.#call(inputs);
   }
 
@@ -125,8 +131,9 @@ export class ProgramHost implements Host {
 
   #parse(line: string): Reply {
     const reply = objectIn(line) ?? this.#refuseLine(line, "is not JSON");
-    const { error, failure, exits, effects, observed, dump, describes, lost, timers } = reply;
+    const { error, failure, exits, effects, observed, dump, describes, omits, lost, timers } = reply;
     if (describes === true) this.#describes = true;
+    if (Array.isArray(omits)) this.omissions = omits.map(String);
     if (typeof error === "string") this.#refuse(`reports: ${error}`);
     if (typeof failure === "string") return { failure, exits: exits === true };
     // Many languages write an empty list as null.
@@ -152,11 +159,6 @@ export class ProgramHost implements Host {
   #refuse(what: string): never {
     const { command, name = command.join(" ") } = this.#built!;
     throw new HostError(`the harness \`${name}\` ${what}`);
-  }
-
-  #stop(): void {
-    this.#running?.close();
-    this.#running = undefined;
   }
 }
 

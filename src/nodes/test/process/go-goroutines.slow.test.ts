@@ -138,7 +138,9 @@ describe.skipIf(lacksGo)("a timer", () => {
   });
 
   test("of an unknown function is an error that lists those of the node", () => {
-    expect(() => host.run([START, timer("runn")])).toThrow(/names no function.* main\.voter\.run:\d+/);
+    expect(() => host.run([START, timer("runn")])).toThrow(
+      /names no function: write "voter\.run" for the timer of main\.voter\.run:\d+/,
+    );
   });
 });
 
@@ -215,7 +217,7 @@ describe.skipIf(lacksGo)("a library with goroutines", () => {
     ["voter.run", []],
     [
       "voter.run:1",
-      [expect.stringMatching(/fires voter.run:1, which matches no timer.* main.voter.run:\d+$/)],
+      [expect.stringMatching(/fires voter.run:1, which matches no timer.* main.voter.run:\d+\. Write one/)],
     ],
     ["voter.vote", [expect.stringMatching(/fires voter.vote, which matches no timer/)]],
   ] as const)("is checked in vain unless a name such as %s matches a timer", async ([name, reasons]) => {
@@ -224,6 +226,12 @@ describe.skipIf(lacksGo)("a library with goroutines", () => {
       host.run(inputs.map((input) => (input.kind === "timer" ? timer(`election ${name}`) : input)));
     const model = nodeModel({ name: "voter", about: "", host: { run }, timers: { election: 1 } });
     expect((await check(model, { properties: ["one-leader"] })).vacuous).toEqual(reasons);
+  });
+
+  test("has its omissions listed with the verdict", async () => {
+    const model = nodeModel({ name: "voter", about: "", host, timers: { election: 1 } });
+    const { remarks } = await check(model, { properties: ["one-leader"] });
+    expect(remarks).toContain("omitted from the dump: server.done");
   });
 
   test("elects one leader, and two if it does not store its vote", () => {

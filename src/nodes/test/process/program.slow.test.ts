@@ -7,9 +7,11 @@ import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
 import { Worker } from "node:worker_threads";
 import { describe, expect, test, vi } from "vitest";
+import { check } from "../../../embed/check.ts";
 import { type Host, HostError } from "../../hosts/host.ts";
 import { program } from "../../hosts/process/program.ts";
 import { buildOnce } from "../../hosts/process/toolchain.ts";
+import { nodeModel } from "../../node-model.ts";
 import { firing, START } from "./fixtures/inputs.ts";
 
 const fixture = (name: string): string => fileURLToPath(new URL(`fixtures/${name}.js`, import.meta.url));
@@ -41,6 +43,25 @@ describe("a program", () => {
     host.run(firing("twice"));
     await new Promise((resolve) => setTimeout(resolve, 500));
     expect(() => host.run(firing())).toThrow(/follows its reply/);
+  });
+
+  test("has the field of its dump named that differs between processes", async () => {
+    const reply =
+      "JSON.stringify({ effects: [], observed: {}, dump: JSON.stringify({ folder: process.pid }) })";
+    const script = `readline.createInterface(process.stdin).on("line", () => console.log(${reply}))`;
+    const own = program({ command: [process.execPath, "-e", script] });
+    // As after a failure, or in another thread.
+    let hasEnded = false;
+    const run = own.run.bind(own);
+    own.run = (inputs) => {
+      if (inputs.length > 1 && !hasEnded) own.endProcess!();
+      hasEnded ||= inputs.length > 1;
+      return run(inputs);
+    };
+    const { failure } = await check(
+      nodeModel({ name: "pid", about: "", host: own, nodes: 1, timers: { tick: 1 } }),
+    );
+    expect(failure?.message).toMatch(/dumps of two processes, dump.folder is \d+ one time and \d+ the other/);
   });
 
   test("is started anew after a failure that it cannot survive", async () => {

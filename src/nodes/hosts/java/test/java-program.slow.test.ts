@@ -78,6 +78,7 @@ describe.skipIf(lacksJava)("with a JDK", () => {
 
   test("a node is described by its fields, with or without the omitted ones", () => {
     expect(host.describe!(firing("await"))).toMatch(/^node.sum = 7$/m);
+    expect(host.omissions).toContain("Sum.serial");
     expect(host.describe!([START])).not.toContain("serial");
     expect(host.describe!([START], "node")).toMatch(/^node.serial = -?\d+$/m);
   });
