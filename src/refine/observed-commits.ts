@@ -6,15 +6,21 @@ import { isQuorum, showMembers } from "./members.ts";
 import type { Entry, Observation } from "./observation.ts";
 import { type Observed, objecting, showEntries, showEntry } from "./observed.ts";
 
-export const disagreeing = (observed: Observed, why: string): Observed =>
-  objecting(observed, "agreement", why);
+const disagreeing = (observed: Observed, why: string): Observed => objecting(observed, "agreement", why);
+
+/** Objects to a commit that the observer cannot follow. No property of commits may pass it, for a run may check that one alone. */
+export const refusingCommit = (observed: Observed, why: string): Observed =>
+  ["agreement", "committed-on-quorum", "refines-ado"].reduce(
+    (so, property) => objecting(so, property, why),
+    observed,
+  );
 
 /** Compares a node's committed entries with those of all nodes so far. */
 export function withCommitted(before: Observed, node: number, committed: readonly Entry[]): Observed {
   const at = firstDifference(committed, before.committed);
   if (at < 0) return committed.length > before.committed.length ? { ...before, committed } : before;
   const [is, was] = [committed, before.committed].map((entries) => showEntry(entries[at]!));
-  return disagreeing(
+  return refusingCommit(
     before,
     `two values are committed at index ${at + 1}: ${was}, and ${is} at ${showOwner(node)}`,
   );

@@ -51,9 +51,20 @@ export function lead(before: Observed, leader: Holder): Observed {
   const after =
     objectionToLack(before, log, what) ??
     advance(before, rounds, (tree) => `${what}, but ${againstLeader(tree, round, log)}`);
-  const first = was ?? before.strays.find((stray) => stray.round === term);
+  return withOwner(before, after, leader);
+}
+
+/** Objects to the second leader of a term, and remembers the first one even if the ADO has no round for it. */
+export function withOwner(
+  before: Observed,
+  after: Observed,
+  { node: owner, term }: Pick<Holder, "node" | "term">,
+): Observed {
+  const first = roundAt(before.rounds, term) ?? before.strays.find((stray) => stray.round === term);
   if (first === undefined)
-    return after.rounds === rounds ? after : { ...after, strays: [...after.strays, { round: term, owner }] };
+    return roundAt(after.rounds, term)
+      ? after
+      : { ...after, strays: [...after.strays, { round: term, owner }] };
   const both = `${showOwner(first.owner)} and ${showOwner(owner)} both lead term ${term}`;
   return first.owner === owner ? after : objecting(after, "one-leader", both);
 }

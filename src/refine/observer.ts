@@ -4,9 +4,9 @@ import { roundAt, showOwner } from "../ado/ado-r.ts";
 import { majorityOf, membersOf } from "./members.ts";
 import { committedCount, type Entry, type Observation } from "./observation.ts";
 import { type Objections, type Observed, objecting, showEntries } from "./observed.ts";
-import { disagreeing, withApplied, withCommitted } from "./observed-commits.ts";
+import { refusingCommit, withApplied, withCommitted } from "./observed-commits.ts";
 import { type Member, withMembers } from "./observed-members.ts";
-import { entriesTo, type Holder, isBranch, lead, push } from "./observed-rounds.ts";
+import { entriesTo, type Holder, isBranch, lead, push, withOwner } from "./observed-rounds.ts";
 
 /** What the observer learns in a step. */
 export interface Sight {
@@ -40,8 +40,11 @@ function observeNode(before: Observed, node: number, seen: Observation, context:
   const { term = 1, compacted = 0 } = seen;
   const who = showOwner(node);
   const log = wholeLog(before, seen);
-  if (log === undefined)
-    return disagreeing(before, `${who} has compacted ${compacted} entries, which no node has committed`);
+  if (log === undefined) {
+    const why = `${who} has compacted ${compacted} entries, which no node has committed`;
+    const refused = objecting(refusingCommit(before, why), "log-match", why);
+    return seen.leads ? withOwner(before, refused, { node, term }) : refused;
+  }
   const holder = { node, term, log, ...context };
   const count = committedCount(seen);
   let observed = push(seen.leads ? lead(before, holder) : before, holder, count);
@@ -55,7 +58,10 @@ function observeNode(before: Observed, node: number, seen: Observation, context:
       `${who} holds ${showEntries(log)}, which no valid leader had (it is no branch of the ADO)`,
     );
   if (seen.log !== undefined && count > log.length)
-    observed = disagreeing(observed, `${who} has committed ${count} entries, and holds only ${log.length}`);
+    observed = refusingCommit(
+      observed,
+      `${who} has committed ${count} entries, and holds only ${log.length}`,
+    );
   return withApplied(observed, node, { ...seen, ...(seen.log && { log }) });
 }
 

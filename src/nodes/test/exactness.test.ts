@@ -71,7 +71,9 @@ test("the verdict names what JSON has lost, a dump that comes late, and snapshot
     run: (inputs) => ({ ...plain.run(inputs), lost: ["vote.term"] }),
     prepare: () => ({ digest: "", files: [], assumptions: [DUMP_IS_WHOLE] }),
   };
-  const { remarks } = await run(host, { without: ["refines-ado", "agreement"] });
+  const { remarks } = await run(host, {
+    without: ["refines-ado", "agreement", "committed-on-quorum", "log-match"],
+  });
   expect(remarks?.join("\n")).toMatch(/dump shows the whole.*\n(.*\n)*.*JSON.*vote\.term\n.*snapshot/);
 });
 

@@ -94,6 +94,23 @@ describe("the observer", () => {
     expect(rounds).toEqual(seeing(committedA).rounds);
   });
 
+  test.for<[string, object, string[]]>([
+    ["another value", { log: log("1:b"), committed: 1 }, ["log-match"]],
+    ["more than the log", { log: log("1:a"), committed: 2 }, []],
+    ["unknown entries", { term: 5, compacted: 2, log: [] }, ["log-match"]],
+  ])("lets no property of commits pass a commit of %s", ([, seen, others]) => {
+    expect(new Set(Object.keys(seeing(committedA, [1, seen]).wrong))).toEqual(
+      new Set(["agreement", "committed-on-quorum", "refines-ado", ...others]),
+    );
+  });
+
+  test("sees two leaders of a term whose snapshots are unknown", () => {
+    const leader = { leads: true, compacted: 1, log: [] };
+    for (const first of [leader, { leads: true }])
+      expect(seeing([0, first], [1, leader]).wrong["one-leader"]).toBe("n1 and n2 both lead term 1");
+    expect(seeing([0, leader], [0, leader]).wrong).not.toHaveProperty("one-leader");
+  });
+
   test("refuses a commit that a later leader has passed over, as in Figure 8 of the paper on Raft", () => {
     const { wrong } = seeing(
       [0, { term: 2, leads: true, log: log("2:a") }],
