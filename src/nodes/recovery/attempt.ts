@@ -1,7 +1,7 @@
 /** One attempt to recover: leaders keep alive and get a request, and the others time out in a given order. */
 
 import { membersOf, votersOf } from "../../refine/members.ts";
-import { lengthOf } from "../../refine/observation.ts";
+import { committedCount, lengthOf } from "../../refine/observation.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import { isSame } from "../../schema/plain/same.ts";
 import { type Delivery, type Local, observationOf } from "../calls/values.ts";
@@ -153,6 +153,8 @@ export class Attempt {
   }
 }
 
+export const showsCommits = ({ committed, applied }: Local): boolean => (committed ?? applied) !== undefined;
+
 const listedBy = ({ applied }: Local): number => (Array.isArray(applied) ? applied.length : 0);
 
 /** A request in a leader's log. */
@@ -164,7 +166,9 @@ interface Goal {
 }
 
 /** Whether a node has committed and applied a request, as far as its observation tells. */
-function hasReached({ committed, applied }: Local, { leader, index, appliedBefore }: Goal): boolean {
+function hasReached(node: Local, { leader, index, appliedBefore }: Goal): boolean {
+  if (!showsCommits(leader)) return committedCount(node) >= index;
+  const { committed, applied } = node;
   // A count that the leader shows and this node does not is 0.
   const absent = (ofLeader: unknown): number => (ofLeader === undefined ? index : 0);
   if ((committed ?? absent(leader.committed)) < index) return false;

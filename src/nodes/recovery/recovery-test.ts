@@ -7,9 +7,10 @@ import type { Answer } from "../../model/property.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import type { Calls } from "../calls/calls.ts";
 import type { Delivery } from "../calls/values.ts";
+import { HostError } from "../hosts/host.ts";
 import type { Draft } from "../steps/state.ts";
-import { Attempt, type Stimuli } from "./attempt.ts";
-import type { Start } from "./calm-cluster.ts";
+import { Attempt, type Stimuli, showsCommits } from "./attempt.ts";
+import type { CalmCluster, Start } from "./calm-cluster.ts";
 import type { Plan } from "./plan.ts";
 import { stuckText } from "./stuck-text.ts";
 import { TrialNodes } from "./trial-nodes.ts";
@@ -94,8 +95,18 @@ class Memory {
     }
     const shown = failures.find(({ isFinal }) => isFinal) ?? failures[0]!;
     for (const at of shown.cluster.up) this.known.confirm(start.nodes[at]!, shown.inputsOf(at));
+    requireCommitsShown(shown.cluster);
     return stuckText(shown, down);
   }
+}
+
+/** @throws HostError if the nodes may seem stuck only because they show their logs, and not what is committed */
+function requireCommitsShown(cluster: CalmCluster): void {
+  const locals = cluster.up.map((at) => cluster.localOf(at));
+  if (cluster.failed === undefined && locals.some(({ log }) => log?.length) && !locals.some(showsCommits))
+    throw new HostError(
+      "recovers cannot tell whether a request is committed: observe `committed` or `applied`, also while it is 0",
+    );
 }
 
 function properSubsets(count: number): number[][] {

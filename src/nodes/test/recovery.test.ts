@@ -124,6 +124,17 @@ test("a value that was applied before a snapshot does not pass for the request",
   expect((await check(model, { properties: ["recovers"] })).verdict).toBe("violated");
 });
 
+test("an entry does not pass for committed if no node shows a count", async () => {
+  const host = plainHost<string[]>({
+    start: () => [],
+    step: (log, input) => input.kind === "request" && log.push(String(input.request)),
+    observe: (log) => ({ leads: true, log: log.map((value) => ({ term: 1, value })) }),
+  });
+  const options = { name: "silent", about: "one node", host, nodes: 1, timers: { tick: 0 } };
+  const result = await check(nodeModel({ ...options, recovery: { elects: [], keepsAlive: "tick" } }));
+  expect(result.failure?.message).toMatch(/cannot tell whether a request is committed: observe `committed`/);
+});
+
 test("a node that ignores its leader times out, and takes over", async () => {
   const host = plainHost({
     start: ({ node }) => ({ id: node, term: 1, leads: node === 0, done: 0 }),
