@@ -113,6 +113,11 @@ function nodeSystem(options: NodeOptions, host: Host, run: RunBounds): System<Dr
     throw new BoundsError(
       `${options.name}: properties of progress and of the end need all runs: leave out deviations and prepared`,
     );
+  const canSendsFail = world.hasFailingSends && bounds.sendFailed! > 0;
+  if (canSendsFail && Object.values(properties).some((one) => one?.kind === "atEnd"))
+    throw new BoundsError(
+      `${options.name}: atEnd would miss the runs that end although a send can still fail: use \`stable\`, or sendFailed=0`,
+    );
   const comparesEntries = COMPARING_ENTRIES.some((name) => name in properties);
   const unread = comparesEntries ? new UnreadFields(world.requests.flat()) : undefined;
   const nodes: RunningNodes = new RunningNodes(
@@ -132,6 +137,7 @@ function nodeSystem(options: NodeOptions, host: Host, run: RunBounds): System<Dr
     OBSERVED_BETWEEN_CALLS,
     ...OF_NETWORK[world.network],
     ...(world.canCrash ? [STORES_LAST] : []),
+    ...(canSendsFail ? [LATEST_SEND_FAILS] : []),
     ...(plan && "recovers" in builtIn ? [recoveryAssumption(plan)] : []),
     ...(world.requests.length > 0 ? [REQUESTS_IN_ORDER] : []),
     ...(isAboutProgress(properties) ? [ALL_GOES_ON] : []),
@@ -167,7 +173,7 @@ const SAME_TWICE =
 const REQUESTS_IN_ORDER =
   "a node takes each request once, except by the fault resend, and before the next one is made: none is overtaken or lost";
 const ALL_GOES_ON =
-  "for properties of progress and of the end, every message arrives, even across a crash, except by the fault lose; crashed nodes restart, and timers fire while their bounds last";
+  "for properties of progress and of the end, every message arrives, even across a crash, except by the fault lose; crashed nodes restart, jobs finish, and timers fire and requests come while their bounds last";
 const NETWORK_UNREAD =
   "the model's own properties do not look into the network, which lacks ignored messages";
 const APPLIES_ITS_LOG =
@@ -175,6 +181,8 @@ const APPLIES_ITS_LOG =
 const OBSERVED_BETWEEN_CALLS =
   "observing a node does not change it, and no leadership, commit or other observed value comes and goes within one call";
 const STORES_LAST = "each store is atomic, and durable at once";
+const LATEST_SEND_FAILS =
+  "a node hears only that its latest send to a peer has failed, among those that can fail, and never that an earlier one has";
 const OF_NETWORK = {
   bags: ["the network repeats no message, except by the fault duplicate"],
   channels: [

@@ -87,7 +87,9 @@ export class Actions {
     const entries = [...this.#kinds].map(([name, kind]) => {
       const action = this.#nodeAction(name, parameters[name] ?? { at });
       const mayBeAbsent = kind <= RESTART || (kind === RECEIVE && at.size === 1);
-      return [name, { ...action, fair: "weak", ...(mayBeAbsent && { mayBeAbsent }) }];
+      // No run owes a node the failure of a send.
+      const isFair = name !== "sendFailed" || !this.#world.hasFailingSends;
+      return [name, { ...action, ...(isFair && { fair: "weak" }), ...(mayBeAbsent && { mayBeAbsent }) }];
     });
     return { ...Object.fromEntries(entries), ...(this.#world.types.schedule && this.#deviating) };
   }

@@ -2,7 +2,8 @@
 
 import { describe, expect, test } from "vitest";
 import { check } from "../../embed/check.ts";
-import { type Effect, type NodeOptions, nodeModel } from "../nodes.ts";
+import { instantiate } from "../../model/instance.ts";
+import { type Effect, type NodeOptions, type NodeState, nodeModel } from "../nodes.ts";
 import { type PlainNode, plainHost } from "./fixtures/plain-host.ts";
 import { never, relay } from "./fixtures/relay.ts";
 
@@ -54,6 +55,37 @@ test("a node that always leads is not credited with an entry that a crash kept i
   expect(
     (await check(single(primary, { request: 2, network: "channels", faults: { crash: 1 } }))).verdict,
   ).toBe("holds");
+});
+
+describe("a node that needs a send to fail", () => {
+  const retrying = (properties: NodeOptions["properties"] = () => ({})) =>
+    single<{ term: number }>(
+      {
+        start: () => ({ term: 0 }),
+        step(self, { kind }, effects) {
+          if (kind === "request") effects.push({ kind: "send", to: 0, message: "ask", canFail: true });
+          if (kind === "sendFailed") self.term = 1;
+        },
+        observe: ({ term }) => ({ term }),
+      },
+      { request: 1, sendFailed: 1, without: ["refines-ado"], properties },
+    );
+  const hasRetried = (s: NodeState): boolean => s.nodes.get(0).term === 1;
+
+  test("is not owed that failure", async () => {
+    const model = retrying(({ eventually }) => ({ retries: eventually(hasRetried) }));
+    expect((await check(model, { bounds: { sendFailed: 2 } })).verdict).not.toBe("holds");
+  });
+
+  test("cannot have a property of the end", () => {
+    const model = retrying(({ atEnd }) => ({ retries: atEnd(hasRetried) }));
+    expect(() => instantiate(model)).toThrow("atEnd would miss the runs");
+    expect(() => instantiate(model, { sendFailed: 0 })).not.toThrow();
+  });
+
+  test("has a verdict that says which sends fail", async () => {
+    expect((await check(retrying())).remarks?.join()).toContain("only that its latest send");
+  });
 });
 
 describe("a message that is ignored until another has come", () => {
