@@ -34,7 +34,7 @@ import { planOf } from "./recovery-option.ts";
 import { RunningNodes } from "./running-nodes.ts";
 import type { World } from "./steps/cluster.ts";
 import { deviationsRemark, requireFreeNames } from "./steps/deviations.ts";
-import { requireRoomFor, type Script, scriptRemark } from "./steps/preparation.ts";
+import { NEVER_PREPARED, requireRoomFor, type Script, scriptRemark } from "./steps/preparation.ts";
 import { areLinearizable, requestsType } from "./steps/requests.ts";
 import { ScheduleType } from "./steps/schedule.ts";
 import type { Draft } from "./steps/state.ts";
@@ -142,6 +142,7 @@ function nodeSystem(options: NodeOptions, host: Host, run: RunBounds): System<Dr
     ...(world.requests.length > 0 ? [REQUESTS_IN_ORDER] : []),
     ...(isAboutProgress(properties) ? [ALL_GOES_ON] : []),
     ...(read.has(ANY_FIELD) && !world.isEveryMessageDue ? [NETWORK_UNREAD] : []),
+    ...(read.has(ANY_FIELD) && !world.isEveryStepCounted ? [COUNTS_UNREAD] : []),
   ];
   const off = Object.entries(boundsOf(options)).flatMap(([name, bound]) =>
     name in bounds && isOff(bound, bounds[name]!) ? name : [],
@@ -176,6 +177,8 @@ const ALL_GOES_ON =
   "for properties of progress and of the end, every message arrives, even across a crash, except by the fault lose; crashed nodes restart, jobs finish, and timers fire and requests come while their bounds last";
 const NETWORK_UNREAD =
   "the model's own properties do not look into the network, which lacks ignored messages";
+const COUNTS_UNREAD =
+  "the model's own properties read neither `used` nor `spent`, which lack the timers and faults that change nothing";
 const APPLIES_ITS_LOG =
   "a node applies, and keeps in snapshots, just the committed entries of its log: only a list as `applied` would show that";
 const OBSERVED_BETWEEN_CALLS =
@@ -219,7 +222,11 @@ function accountOf(nodes: RunningNodes, world: World, { assumptions, replaced, o
     ...(world.isSymmetric && asymmetry === undefined ? [SYMMETRIC] : []),
   ];
   return {
-    vacuous: [...(unseen === undefined ? [] : [unseen]), ...calls.timerNames.unmatched()],
+    vacuous: [
+      ...(world.script.length > 0 && !calls.isPrepared ? [NEVER_PREPARED] : []),
+      ...(unseen === undefined ? [] : [unseen]),
+      ...calls.timerNames.unmatched(),
+    ],
     remarks: [
       ...(world.deviations === 0
         ? []
@@ -269,6 +276,7 @@ function worldOf(
   const hasFailingSends = options.sendFailed !== undefined;
   const names = [...Object.keys(timers), ...(hasFailingSends ? ["sendFailed"] : []), "request"];
   const budgets = names.map((name) => [name, bounds[name] ?? 0] as const);
+  const isEveryStepCounted = read.has("used") || read.has("spent");
   return {
     network,
     queues: queuesOf(options, bounds),
@@ -284,11 +292,17 @@ function worldOf(
     deviations,
     script,
     isEveryMessageDue:
-      deviations > 0 || isAboutProgress(properties) || network === "channels" || read.has("network"),
+      deviations > 0 ||
+      isAboutProgress(properties) ||
+      network === "channels" ||
+      read.has("network") ||
+      isEveryStepCounted,
     isEveryRequestSeen: [...read].some((name) => name !== "nodes"),
+    isEveryStepCounted,
     quorum: options.quorum ?? majorityOf,
     reaccepts: options.reaccepts === true,
-    isSymmetric: atBounds(options.symmetric, bounds) === true,
+    // A script sets the nodes apart.
+    isSymmetric: script.length === 0 && atBounds(options.symmetric, bounds) === true,
     types: {
       inbox: new InboxType(inputs, { capacity: MAX_VALUES, isSet: network === "messages" }),
       ado: observerType(MAX_VALUES),

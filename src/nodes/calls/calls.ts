@@ -28,14 +28,15 @@ export interface Call {
 
 /**
  * An entry of the journal: a call, the switch that turns dropping on, local states that must not drop a message, an asymmetry,
- * or new names of timers.
+ * new names of timers, or that a run has got through its script.
  */
 type Note =
   | Call
   | { readonly drops: true }
   | { readonly keep: number; readonly at: readonly number[] }
   | { readonly asymmetry: string }
-  | { readonly timers: TimerUses };
+  | { readonly timers: TimerUses }
+  | { readonly preparedAfterKeeps: number };
 
 export interface Nodes {
   readonly host: Host;
@@ -64,6 +65,9 @@ export class Calls {
   readonly #kept = new Map<number, Set<number>>();
   #drops = false;
   #asymmetry: string | undefined;
+  /** A search begins anew after a message is kept, and may then never get quiet. */
+  #keeps = 0;
+  #preparedAfterKeeps = -1;
   /** The first entry of a dictionary is its initial value. */
   #read = 1;
 
@@ -164,6 +168,15 @@ export class Calls {
     this.#note({ asymmetry });
   }
 
+  /** Whether a run of the latest search has got through the script of its prepared start. */
+  get isPrepared(): boolean {
+    return this.#preparedAfterKeeps === this.#keeps;
+  }
+
+  notePrepared(): void {
+    if (!this.isPrepared) this.#note({ preparedAfterKeeps: this.#keeps });
+  }
+
   /** Forbids some local states to drop a message. */
   keep(message: number, at: readonly number[]): void {
     this.#note({ keep: message, at });
@@ -181,9 +194,11 @@ export class Calls {
       if ("drops" in note) this.#drops = true;
       else if ("asymmetry" in note) this.#asymmetry = note.asymmetry;
       else if ("timers" in note) this.timerNames.add(note.timers);
-      else if ("keep" in note)
+      else if ("preparedAfterKeeps" in note) this.#preparedAfterKeeps = note.preparedAfterKeeps;
+      else if ("keep" in note) {
+        this.#keeps++;
         for (const local of note.at) entry(this.#kept, note.keep, () => new Set()).add(local);
-      else this.#learn(note);
+      } else this.#learn(note);
     }
   }
 

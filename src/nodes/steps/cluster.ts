@@ -42,6 +42,8 @@ export interface World extends ObserverRules {
   readonly isEveryMessageDue: boolean;
   /** Whether a property may object to a request without an answer. Linearizability never does. */
   readonly isEveryRequestSeen: boolean;
+  /** Whether a property reads how many inputs or faults there were. Even those that change nothing are then steps. */
+  readonly isEveryStepCounted: boolean;
   readonly types: {
     readonly inbox: InboxType<Delivery>;
     readonly ado: InternedType<Observed>;
@@ -169,6 +171,7 @@ export class Cluster {
     const isBusy = (at: number): boolean =>
       kinds.some(([, kind]) => this.offers(at, kind).some((input) => this.moveFor(at, kind, input)));
     this.phase = phaseOf(this.world.script, used, ![...this.locals.keys()].some(isBusy));
+    if (this.phase === FREE) this.calls.notePrepared();
   }
 
   /** The inputs of one kind that a node can get now. */
@@ -192,7 +195,9 @@ export class Cluster {
   moveFor(at: number, kind: number, input: number): NodeMove | undefined {
     const { isIgnored, whole } = this.moves.of(this.state[LOCALS + at]!, input);
     if (!isIgnored) return whole;
-    const { isEveryMessageDue, isEveryRequestSeen, requests } = this.world;
+    const { isEveryMessageDue, isEveryRequestSeen, isEveryStepCounted, requests } = this.world;
+    // The script must go on.
+    if (kind >= 0 && (isEveryStepCounted || this.phase !== FREE)) return whole;
     // The next request may be a different one.
     if (kind === this.#request)
       return isEveryMessageDue || isEveryRequestSeen || this.state[this.used + kind]! + 1 < requests.length
@@ -201,12 +206,13 @@ export class Cluster {
     return kind === RECEIVE && isEveryMessageDue ? whole : undefined;
   }
 
-  /** The move of a node that crashes between two calls; `undefined` if that changes nothing. */
+  /** The move of a node that crashes between two calls; `undefined` if nothing can tell. */
   crashFor(at: number): NodeMove | undefined {
     const local = this.state[LOCALS + at]!;
     if (!this.moves.isUp(local)) return undefined;
     const move = this.moves.crash(local);
-    return move.local === local && move.sends.length === 0 && move.answers === NO_ANSWERS ? undefined : move;
+    const isUnseen = move.local === local && move.sends.length === 0 && move.answers === NO_ANSWERS;
+    return isUnseen && !this.world.isEveryStepCounted ? undefined : move;
   }
 
   /** A number that is the same for all states in which {@link offers} has the same timers and requests. */

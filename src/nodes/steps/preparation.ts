@@ -21,6 +21,9 @@ export function phaseOf(script: Script, used: number, isQuiet: boolean): number 
 export const scriptRemark = (script: Script): string =>
   `only runs that begin with ${script.map(([input, node]) => `${input} at ${showOwner(node)}`).join(", then ")}, until all is quiet`;
 
+export const NEVER_PREPARED =
+  "no run gets through the script of prepared=1, because the nodes never get quiet or its node is down: leave out prepared";
+
 /** @throws BoundsError if the bounds leave no room for the script */
 export function requireRoomFor(
   model: string,

@@ -57,6 +57,39 @@ test("a node that always leads is not credited with an entry that a crash kept i
   ).toBe("holds");
 });
 
+describe("a prepared start", () => {
+  /** A node leads after its first tick or request, and tells the other, which may answer. */
+  function prepared(options: Partial<NodeOptions>, answers = false) {
+    const node: PlainNode<{ node: number; leads: boolean }> = {
+      start: ({ node }) => ({ node, leads: false }),
+      step(self, { kind }, effects) {
+        if (kind === "message" ? !answers : self.leads) return;
+        self.leads ||= kind !== "message";
+        effects.push({ kind: "send", to: 1 - self.node, message: "hello" });
+      },
+      observe: ({ leads }) => ({ leads }),
+    };
+    const model = single(node, { nodes: 2, timers: { tick: 3 }, ...options });
+    return check(model, { bounds: { prepared: 1 }, properties: ["one-leader"] });
+  }
+
+  test("goes on after an input that its node ignores", async () => {
+    const tick = ["tick", 0] as const;
+    expect((await prepared({ script: [tick, tick] })).verdict).toBe("violated");
+  });
+
+  test("is vacuous if the nodes never get quiet", async () => {
+    const isUnprepared = async (answers: boolean) =>
+      (await prepared({ timers: { tick: 1 } }, answers)).vacuous.some((why) => why.includes("script"));
+    expect([await isUnprepared(true), await isUnprepared(false)]).toEqual([true, false]);
+  });
+
+  test("sets symmetric nodes apart", async () => {
+    const options = { timers: { tick: 1 }, request: 1, symmetric: true };
+    expect((await prepared({ ...options, script: [["request", 0]] })).verdict).toBe("violated");
+  });
+});
+
 describe("a node that needs a send to fail", () => {
   const retrying = (properties: NodeOptions["properties"] = () => ({})) =>
     single<{ term: number }>(

@@ -124,6 +124,25 @@ test("a property that looks into the network sees ignored messages, or the verdi
   expect(remarks?.join()).toMatch(/do not look into the network/);
 });
 
+type Counts = { readonly [field in "used" | "spent"]: { readonly [name: string]: number } };
+
+test.for<[string, (s: Counts) => boolean]>([
+  ["timers", (s) => s.used.tick! < 2],
+  ["crashes", (s) => s.spent.crash === 0],
+])(
+  "a property that counts %s sees those that change nothing, or the verdict says that it may not",
+  async ([, isLow]) => {
+    const runWith = (test: (s: never) => boolean) =>
+      run(hostOf({ step() {} }), {
+        timers: { tick: 2 },
+        faults: { crash: 1 },
+        properties: ({ always }) => ({ low: always(test as never) }),
+      });
+    expect((await runWith(isLow)).verdict).toBe("violated");
+    expect((await runWith((s) => isLow(s))).remarks?.join()).toMatch(/read neither `used` nor `spent`/);
+  },
+);
+
 const ANSWERED: Partial<NodeOptions> = {
   properties: ({ always }) => ({
     prompt: always((s) => s.requests.every(({ results }) => results.length > 0)),
