@@ -34,7 +34,7 @@ async function serve(): Promise<void> {
     places,
     blame: new Blame(setup, places, files.length > 0),
     wire: new Wire(harness.classes),
-    dumps: new Dumps(modules.numbers),
+    dumps: new Dumps(modules.origins),
     modules,
     moduleObjects: new ModuleObjects(["node", harness]),
   };

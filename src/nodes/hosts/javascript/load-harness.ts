@@ -7,7 +7,7 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import { isEngineFile, packageFolder } from "../../../model/stack.ts";
 import { HostError } from "../host.ts";
 import { keepNotes } from "./graph/notes.ts";
-import { installProbe } from "./graph/probe.ts";
+import { installProbe, noteExports } from "./graph/probe.ts";
 import { asHarness, type Harness } from "./harness.ts";
 import { Places } from "./places.ts";
 import { type RevealedFiles, revealFile } from "./reveal-file.ts";
@@ -59,6 +59,7 @@ export async function loadHarness(setup: Setup, onIo?: OnIo): Promise<Loaded> {
 function revealRequired(revealed: RevealedFiles): readonly string[] {
   const files: string[] = [];
   const modules = Module.prototype as unknown as {
+    readonly exports: unknown;
     _compile(code: string, file: string, ...rest: unknown[]): unknown;
   };
   const compile = modules._compile;
@@ -66,7 +67,10 @@ function revealRequired(revealed: RevealedFiles): readonly string[] {
     if (isEngineFile(file) || file.startsWith(`${packageFolder}bin${sep}`))
       return compile.call(this, code, file, ...rest);
     files.push(file);
-    return compile.call(this, revealFile(code, revealed), file, ...rest);
+    const result = compile.call(this, revealFile(code, revealed), file, ...rest);
+    // Dumps must not depend on the folder of the project.
+    noteExports(/node_modules.*/.exec(file)?.[0] ?? basename(file), this.exports);
+    return result;
   };
   return files;
 }

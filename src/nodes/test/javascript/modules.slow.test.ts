@@ -58,6 +58,60 @@ const made = ((count) => () => ++count)(0);`,
   });
 });
 
+describe("a dump tells apart, alike in every process, two", () => {
+  const COMMON_SYMBOLS =
+    "exports.A = Symbol(); exports.B = Symbol(); exports.pick = (i) => (i ? exports.A : exports.B);";
+  const roles = (name: string) => ({
+    [`node_modules/${name}/package.json`]: '{ "type": "module", "main": "index.js" }',
+    [`node_modules/${name}/a.js`]: "export const limit = 1;",
+    [`node_modules/${name}/b.js`]: "export const limit = 2;",
+  });
+  const twins = {
+    "modules with the same exports": "esm.pick(i)",
+    "such modules that a call loads": "lazy.pick(i)",
+    "symbols among a file's exports": "common.pick(i)",
+    "such symbols of a file that a call loads": 'require("late").pick(i)',
+    "equal objects of a file that a call loads": 'require("later").pick(i)',
+    "symbols in a global": "globalThis.roles[i]",
+    "functions that Node has made": "promised[i]",
+  };
+  const picks = Object.entries(twins).map(([name, code]) => `${JSON.stringify(name)}: (i) => ${code}`);
+  const files = {
+    "harness.js": `import { promisify } from "node:util";
+import common from "common";
+import * as esm from "esm";
+import * as lazy from "lazy";
+globalThis.roles = [Symbol(), Symbol()];
+const promised = [promisify((done) => done(1)), promisify((done) => done(2))];
+const picks = { ${picks} };
+export const node = {
+  start: () => ({}),
+  async receive(node, [name, i]) { node.role = await picks[name](i); },
+  observe: () => ({}),
+};`,
+    ...roles("esm"),
+    "node_modules/esm/index.js":
+      'import * as a from "./a.js"; import * as b from "./b.js"; export const pick = (i) => (i ? a : b);',
+    ...roles("lazy"),
+    "node_modules/lazy/index.js": 'export const pick = (i) => import(i ? "./a.js" : "./b.js");',
+    "node_modules/common/index.js": 'exports.pick = require("./roles.js").pick;',
+    "node_modules/common/roles.js": COMMON_SYMBOLS,
+    "node_modules/late/index.js": COMMON_SYMBOLS,
+    "node_modules/later/index.js": "const roles = [{}, {}]; exports.pick = (i) => roles[i];",
+  };
+  const [host, other] = [hostOf(files), hostOf(files)];
+  const dumpOf = (name: string, i: number, on = host) =>
+    (on.run([start(), message([name, i])]) as { dump?: string }).dump;
+
+  test.for(Object.keys(twins))("%s", (name) => {
+    const dumps = [0, 1].map((i) => dumpOf(name, i));
+    expect(new Set([...dumps, undefined]).size).toBe(3);
+    // The other process loads its files in another order.
+    for (const one of Object.keys(twins).toReversed()) dumpOf(one, 1, other);
+    expect([0, 1].map((i) => dumpOf(name, i, other))).toEqual(dumps);
+  });
+});
+
 describe("a change to a module-level object", () => {
   const host = hostOf({
     "harness.js": harnessOf(

@@ -9,6 +9,9 @@ import { allFunctions } from "./inspect.ts";
 import { numberOfWeak, partsOfBound } from "./notes.ts";
 import { siteIn } from "./probe.ts";
 
+/** Tells apart the objects and symbols of modules, which code can compare even if their contents are equal. */
+export type Origins = ReadonlyMap<unknown, number | string>;
+
 const { toString: functionText } = Function.prototype;
 
 export const sourceOf = (code: object): string => functionText.call(code);
@@ -36,7 +39,7 @@ export class Constants {
   readonly #names = new Map<object, string | undefined>();
 
   /** Call it once the modules have loaded. */
-  constructor() {
+  constructor(ofModules: Origins) {
     const bySite = new Map<string, object[]>();
     for (const code of allFunctions()) {
       if (typeof code !== "function" || partsOfBound(code) !== undefined) continue;
@@ -53,12 +56,24 @@ export class Constants {
     const others = Object.entries({ globalThis, process, env, stdin, stdout, stderr, performance, crypto });
     for (const [name, value] of [...globals, ...others])
       if (Object(value) === value) this.#names.set(value, name);
+    this.#tellApart(ofModules);
+  }
+
+  /** Two modules may export the same names, and the closures that `util.promisify` makes have one text. */
+  #tellApart(ofModules: Origins): void {
+    const byName = new Map<string, object[]>();
+    for (const value of ofModules.keys() as Iterable<object | symbol>) {
+      if (typeof value === "symbol") continue;
+      const name = types.isModuleNamespaceObject(value) ? `module ${Object.keys(value)}` : this.nameOf(value);
+      if (name !== undefined) entry(byName, name, () => []).push(value);
+    }
+    for (const [name, all] of byName)
+      for (const one of all) this.#names.set(one, all.length === 1 ? name : `${name} ${ofModules.get(one)}`);
   }
 
   nameOf(value: object): string | undefined {
     if (this.#names.has(value)) return entry(this.#names, value, () => textName(value));
     if (types.isProxy(value)) return undefined;
-    if (types.isModuleNamespaceObject(value)) return `module ${Object.keys(value)}`;
     if (value instanceof Module) return "module";
     const number = numberOfWeak(value);
     return number === undefined ? undefined : `weak ${number}`;

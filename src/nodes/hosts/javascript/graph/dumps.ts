@@ -1,7 +1,7 @@
 /** Makes the dumps of nodes from their object graphs. */
 
 import { createHash } from "node:crypto";
-import { Constants } from "./constants.ts";
+import { Constants, type Origins } from "./constants.ts";
 import { GraphWalk, Hidden, type Knowledge } from "./graph-walk.ts";
 import { Kinds } from "./kinds.ts";
 import { noteLastingKeys } from "./notes.ts";
@@ -10,12 +10,13 @@ import { noteLastingKeys } from "./notes.ts";
 export class Dumps {
   /** Whether the last dump has left a handler on a pending promise, whose rejection would then count as handled. */
   hasLeftHandler = false;
-  readonly #constants = new Constants();
-  readonly #kinds = new Kinds(this.#constants);
-  readonly #ofModules: ReadonlyMap<unknown, number>;
+  readonly #constants: Constants;
+  readonly #kinds: Kinds;
+  readonly #ofModules: Origins;
 
-  /** @param ofModules numbers the objects and symbols that modules have made */
-  constructor(ofModules: ReadonlyMap<unknown, number>) {
+  constructor(ofModules: Origins) {
+    this.#constants = new Constants(ofModules);
+    this.#kinds = new Kinds(this.#constants);
     this.#ofModules = ofModules;
     noteLastingKeys(
       (key) => typeof key === "symbol" || ofModules.has(key) || this.#constants.nameOf(key) !== undefined,

@@ -3,7 +3,7 @@
 import { Writable } from "node:stream";
 import { types } from "node:util";
 import { isContext } from "node:vm";
-import { type Constants, nameOf, sourceOf } from "./constants.ts";
+import { type Constants, nameOf, type Origins, sourceOf } from "./constants.ts";
 import { innerValues } from "./inspect.ts";
 import type { Kinds } from "./kinds.ts";
 import { holdersOf, isRenamed, lastingKeysOf, partsOfBound } from "./notes.ts";
@@ -24,8 +24,7 @@ export class Hidden extends Error {}
 export interface Knowledge {
   readonly constants: Constants;
   readonly kinds: Kinds;
-  /** Numbers the objects and symbols that modules have made. */
-  readonly ofModules: ReadonlyMap<unknown, number>;
+  readonly ofModules: Origins;
   /** Objects of the host that have no state of their own, with their names. */
   readonly given: ReadonlyMap<unknown, string>;
   /** How a promise has settled: `[]` if it is pending. */

@@ -16,7 +16,7 @@ export class ModuleObjects {
 
   constructor(harness: Held) {
     const roots = modules.loaded.flatMap(([file, all]) => (file === HARNESS_FILE ? all.map(heldBy) : []));
-    const { entered } = new ModuleWalk([...roots, harness], HARNESS_FILE);
+    const { entered } = new ModuleWalk([...roots, harness], { file: HARNESS_FILE });
     this.#objects = entered.map((held) => ({ held, first: contentsOf(held[1]) }));
     const values = this.#objects.reduce((sum, { first }) => sum + first.length, 0);
     this.#period = Math.ceil(values / VALUES_PER_CALL);

@@ -1,5 +1,6 @@
 /** Gives each node its own values of the module-level variables that functions assign, such as a counter of ids. */
 
+import type { Origins } from "./constants.ts";
 import { type Held, heldBy, ModuleWalk } from "./module-walk.ts";
 import { type Accessor, modules, readSafely } from "./probe.ts";
 
@@ -16,17 +17,28 @@ interface Variable {
  * that it has loaded a file for an earlier node, and loads it again. The objects that variables hold are not restored.
  */
 export class ModuleState {
-  /** Tells apart the objects and symbols of modules, which code can compare even if their contents are equal. */
-  readonly numbers: ReadonlyMap<unknown, number>;
+  readonly #origins: Map<unknown, number | string>;
   readonly #variables: Variable[] = [];
 
   constructor(harness: Held) {
     const files = modules.loaded.toSorted(([a], [b]) => Number(a > b) - Number(a < b));
     const topLevel = files.flatMap(([, accessors]) => accessors);
     const { numbers, captured } = new ModuleWalk([...topLevel.map(heldBy), harness]);
-    this.numbers = numbers;
+    this.#origins = new Map(numbers);
     this.#add("", [...topLevel, ...captured]);
-    modules.onLoad = (file, accessors) => this.#add(file, accessors);
+    for (const exported of modules.exported) this.#reach(exported);
+    for (const [name, { value, enumerable }] of Object.entries(Object.getOwnPropertyDescriptors(globalThis)))
+      if (enumerable) this.#reach([name, value]);
+    modules.onExport = (exported) => this.#reach(exported);
+    modules.onLoad = (file, accessors) => {
+      this.#add(file, accessors);
+      for (const [i, [read]] of accessors.entries()) this.#reach([`${file}:${i}`, readSafely(read)]);
+    };
+  }
+
+  /** It grows when a call loads a file. */
+  get origins(): Origins {
+    return this.#origins;
   }
 
   restore(): void {
@@ -36,6 +48,13 @@ export class ModuleState {
   /** The id and the value of each variable that has changed. */
   changes(): unknown[] {
     return this.#changed().flatMap(({ id, read }) => [id, read()]);
+  }
+
+  /** Names after a root what only that leads to. One count for all would depend on the order in which calls load files. */
+  #reach(root: Held): void {
+    const { numbers, captured } = new ModuleWalk([root], { beyond: this.#origins });
+    for (const [value, number] of numbers) this.#origins.set(value, ` ${root[0]} ${number}`);
+    this.#add(root[0], captured);
   }
 
   #changed(): Variable[] {

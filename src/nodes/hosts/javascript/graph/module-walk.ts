@@ -1,7 +1,7 @@
 /** Finds the objects and the captured variables that module-level variables lead to. */
 
 import { types } from "node:util";
-import { sourceOf } from "./constants.ts";
+import { type Origins, sourceOf } from "./constants.ts";
 import { partsOfBound } from "./notes.ts";
 import { type Accessor, capturedBy, privateFields, readSafely, siteIn } from "./probe.ts";
 
@@ -28,12 +28,17 @@ export class ModuleWalk {
   readonly captured: Accessor[] = [];
   readonly #file: string;
 
-  /** @param file if given, only the functions and classes of this file are looked into, and their instances */
-  constructor(roots: readonly Held[], file?: string) {
+  /**
+   * @param only.file if given, only the functions and classes of this file are looked into, and their instances
+   * @param only.beyond what it neither numbers nor looks into
+   */
+  constructor(roots: readonly Held[], only: { readonly file?: string; readonly beyond?: Origins } = {}) {
+    const { file, beyond } = only;
     this.#file = file === undefined ? "" : `${file}:`;
     const queue = [...roots];
     for (const [variable, value] of queue) {
       if ((Object(value) !== value && typeof value !== "symbol") || this.numbers.has(value)) continue;
+      if (beyond?.has(value)) continue;
       this.numbers.set(value, this.numbers.size);
       if (typeof value === "symbol" || !this.#enters(value as object)) continue;
       this.entered.push([variable, value as object]);

@@ -45,8 +45,21 @@ export const imports = new Set<Promise<unknown>>();
 /** The id of a file, and the variables of its top level that its functions use. */
 type TopLevel = readonly [file: string, variables: readonly Accessor[]];
 
+/** A CommonJS file, and its exports. Its functions reach these through `exports`, which is no variable of the file. */
+type Exported = readonly [file: string, exports: unknown];
+
 /** The files that have loaded, and who is told of the next. */
-export const modules: { readonly loaded: TopLevel[]; onLoad?: (...file: TopLevel) => void } = { loaded: [] };
+export const modules: {
+  readonly loaded: TopLevel[];
+  readonly exported: Exported[];
+  onLoad?: (...file: TopLevel) => void;
+  onExport?: (exported: Exported) => void;
+} = { loaded: [], exported: [] };
+
+export function noteExports(...exported: Exported): void {
+  modules.exported.push(exported);
+  modules.onExport?.(exported);
+}
 
 let told: readonly Accessor[] | undefined;
 
