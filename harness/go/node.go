@@ -7,6 +7,7 @@ import (
 	"encoding/hex"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"reflect"
 	"sync/atomic"
 	"unicode/utf8"
@@ -106,12 +107,28 @@ func (h *Host) Send(to int, message any) {
 
 // Store writes all the values at once, durably. A nil value deletes its key.
 func (h *Host) Store(values Values) {
+	if !h.hasStarted {
+		h.remember(values)
+	}
 	if h.records("Store") && len(values) > 0 {
 		h.effects = append(h.effects, effect{"kind": "store", "values": encode(values)})
 		for _, value := range values {
 			h.lost.find(value, "a stored value", readBack)
 		}
 	}
+}
+
+// remember lets Load see what a node has stored while it starts.
+func (h *Host) remember(values Values) {
+	// The map belongs to a cached input.
+	stored := map[string]json.RawMessage{}
+	maps.Copy(stored, h.stored)
+	for key, value := range values {
+		if stored[key] = encode(value); string(stored[key]) == "null" {
+			delete(stored, key)
+		}
+	}
+	h.stored = stored
 }
 
 // Answer gives a result to the client of the request with this id.
@@ -130,8 +147,8 @@ func (h *Host) records(method string) bool {
 	return h.isLast
 }
 
-// Load decodes the stored value of a key, while the node starts. If there is none, Load leaves
-// into as it is and returns false.
+// Load decodes the value that was last stored under a key, while the node starts. If there is
+// none, Load leaves into as it is and returns false.
 func (h *Host) Load(key string, into any) bool {
 	if h.hasStarted {
 		refuse("Load(%q) is called after the node has started: keep the value in a field", key)

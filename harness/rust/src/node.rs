@@ -1,8 +1,11 @@
 //! What a harness implements, and the inputs that it gets.
 
+use std::sync::Arc;
+
 use serde::de::DeserializeOwned;
 use serde_json::{Map, Value};
 
+use crate::world::Disk;
 use crate::{Dump, World};
 
 /// One node of the system. The same inputs must always cause the same effects in the same order, so a node uses
@@ -46,17 +49,18 @@ pub struct Start {
     pub nodes: u64,
     /// The model's `settings`.
     pub settings: Map<String, Value>,
-    pub(crate) stored: Map<String, Value>,
+    pub(crate) stored: Arc<Disk>,
 }
 
 impl Start {
-    /// What the node has stored under `key`, if anything.
+    /// What the node has last stored under `key`, if anything: before a crash, or since this start.
     ///
     /// # Panics
     /// If the value is not a `T`.
     #[track_caller]
     pub fn stored<T: DeserializeOwned>(&self, key: &str) -> Option<T> {
-        match T::deserialize(self.stored.get(key)?) {
+        let stored = self.stored.lock().unwrap().get(key)?.clone();
+        match T::deserialize(&stored) {
             Ok(value) => Some(value),
             Err(error) => panic!("the stored {key} has another type: {error}"),
         }

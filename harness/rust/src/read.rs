@@ -1,6 +1,7 @@
 //! Reads the JSON of calls and inputs.
 
 use std::collections::HashMap;
+use std::sync::{Arc, Mutex};
 
 use serde::de::{DeserializeOwned, Error as _};
 use serde_json::{from_str, value::RawValue, Error, Result, Value};
@@ -18,7 +19,7 @@ pub(crate) fn start(input: &Value) -> Result<Start> {
         node: field(input, "node")?,
         nodes: field(input, "nodes")?,
         settings: field(input, "settings")?,
-        stored: field(input, "stored")?,
+        stored: Arc::new(Mutex::new(field(input, "stored")?)),
     })
 }
 

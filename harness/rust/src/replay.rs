@@ -1,8 +1,11 @@
 //! Brings a node into the state after a list of inputs.
 
+use std::sync::{Arc, Weak};
+
 use serde_json::{json, value::RawValue, Value};
 
 use crate::read::{self, Event};
+use crate::world::Disk;
 use crate::{Node, World};
 
 /// Keeps the node of the previous call, because the next call often only adds inputs.
@@ -10,11 +13,13 @@ pub(crate) struct Replay<N> {
     node: Option<N>,
     /// The inputs that `node` has had, as JSON.
     history: Vec<Box<RawValue>>,
+    /// That of the latest start, which `node` may have kept.
+    disk: Weak<Disk>,
 }
 
 impl<N: Node> Replay<N> {
     pub fn new() -> Self {
-        Self { node: None, history: Vec::new() }
+        Self { node: None, history: Vec::new(), disk: Weak::new() }
     }
 
     /// The outcome of the last input, or what is wrong with the inputs.
@@ -26,9 +31,15 @@ impl<N: Node> Replay<N> {
         let mut node = self.node.take();
         let mut effects = Vec::new();
         for (index, &input) in inputs.iter().enumerate().skip(self.history.len()) {
-            let mut world = World::new(index + 1 == inputs.len());
+            let is_last = index + 1 == inputs.len();
+            let mut world = World::new(is_last, self.disk.clone());
             match &mut node {
-                None => node = Some(N::start(parse(input, read::start)?, &mut world)),
+                None => {
+                    let start = parse(input, read::start)?;
+                    self.disk = Arc::downgrade(&start.stored);
+                    world = World::new(is_last, self.disk.clone());
+                    node = Some(N::start(start, &mut world));
+                }
                 Some(node) => match parse(input, read::event)? {
                     Event::Input(input) => node.step(input, &mut world),
                     Event::Job { queue, job } => node.work(&queue, job, &mut world),

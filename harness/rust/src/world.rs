@@ -1,9 +1,13 @@
 //! The effects of a node.
 
 use std::fmt::Display;
+use std::sync::{Mutex, Weak};
 
 use serde::Serialize;
-use serde_json::{json, Value};
+use serde_json::{json, Map, Value};
+
+/// The durable values of a node, by key.
+pub(crate) type Disk = Mutex<Map<String, Value>>;
 
 /// Records what a node sends, stores and answers. A crash can come between any two of these effects.
 pub struct World {
@@ -11,6 +15,8 @@ pub struct World {
     effects: Option<Vec<Value>>,
     /// What the harness lacks. A panic would blame the library for it.
     lack: Option<&'static str>,
+    /// Gone once the node has dropped its [`Start`](crate::Start), through which alone it can read.
+    disk: Weak<Disk>,
 }
 
 impl World {
@@ -50,12 +56,12 @@ impl World {
 
     /// Writes one key durably. A value that serializes to `null` deletes it.
     pub fn store(&mut self, key: &str, value: impl Serialize) {
-        self.record(|| json!({ "kind": "store", "values": { key: value } }));
+        self.write(|| json!({ key: value }));
     }
 
     /// Writes all keys of a map or struct at once, so that no crash comes between them.
     pub fn store_all(&mut self, values: impl Serialize) {
-        self.record(|| json!({ "kind": "store", "values": values }));
+        self.write(|| json!(values));
     }
 
     /// Answers the client of request `id`.
@@ -63,8 +69,8 @@ impl World {
         self.record(|| json!({ "kind": "answer", "id": id, "result": result }));
     }
 
-    pub(crate) fn new(is_recorded: bool) -> Self {
-        Self { effects: is_recorded.then(Vec::new), lack: None }
+    pub(crate) fn new(is_recorded: bool, disk: Weak<Disk>) -> Self {
+        Self { effects: is_recorded.then(Vec::new), lack: None, disk }
     }
 
     pub(crate) fn lack(&mut self, what: &'static str) {
@@ -73,6 +79,16 @@ impl World {
 
     pub(crate) fn into_effects(self) -> Result<Vec<Value>, &'static str> {
         self.lack.map_or(Ok(self.effects.unwrap_or_default()), Err)
+    }
+
+    fn write(&mut self, values: impl Fn() -> Value) {
+        self.record(|| json!({ "kind": "store", "values": values() }));
+        let Some(disk) = self.disk.upgrade() else { return };
+        if let Value::Object(values) = values() {
+            let mut disk = disk.lock().unwrap();
+            disk.extend(values);
+            disk.retain(|_, value| !value.is_null());
+        }
     }
 
     fn record(&mut self, effect: impl FnOnce() -> Value) {

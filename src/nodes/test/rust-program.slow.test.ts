@@ -13,7 +13,7 @@ import { testHost } from "./fixtures/host-suite.ts";
 const sum = fileURLToPath(new URL("../../../../src/nodes/test/fixtures/rust-sum", import.meta.url));
 const crate = fileURLToPath(new URL("../../../../harness/rust", import.meta.url));
 
-const start: Input = { kind: "start", node: 1, nodes: 3, stored: {}, settings: {} };
+const start = { kind: "start", node: 1, nodes: 3, stored: {}, settings: {} } as const;
 const timer = (name: string): Input => ({ kind: "timer", name });
 const add = (message: number | string): Input => ({ kind: "message", from: 2, message });
 
@@ -71,6 +71,17 @@ describe.skipIf(lacksCargo)("with Cargo", () => {
       expect(host.run([start, add(2), add(2), add(3), add(1)])).toMatchObject({ observed: { term: 8 } });
     });
 
+    test("reads what a node has last stored, also since its start", () => {
+      const overwriting = (sum: number | null): Input => ({
+        ...start,
+        stored: { sum: 1 },
+        settings: { overwrite: { sum } },
+      });
+      expect(host.run([overwriting(2), add(0)])).toMatchObject({ observed: { term: 2 } });
+      expect(host.run([overwriting(null)])).toMatchObject({ observed: { term: 0 } });
+      expect(host.run([start, add(3), timer("load")])).toMatchObject({ effects: [{ result: 3 }] });
+    });
+
     test("keeps no node that has panicked", () => {
       host.run([start, add(1)]);
       host.run([start, add(1), timer("fail")]);
@@ -79,10 +90,10 @@ describe.skipIf(lacksCargo)("with Cargo", () => {
 
     test("reports an overflow, and a failed assertion in one line", () => {
       expect(host.run([start, add(255), add(1)])).toEqual({
-        failure: "panicked: attempt to add with overflow at src/main.rs:18",
+        failure: "panicked: attempt to add with overflow at src/main.rs:21",
       });
       expect(host.run([start, timer("compare")])).toEqual({
-        failure: expect.stringMatching(/^panicked: .*left: .?0.?, right: .?1.? at src\/main.rs:28$/),
+        failure: expect.stringMatching(/^panicked: .*left: .?0.?, right: .?1.? at src\/main.rs:31$/),
       });
     });
 

@@ -2,7 +2,7 @@
 
 import { Halt } from "../../../compiled/trap.ts";
 import { lostInParsing, parseExactly } from "../exact-json.ts";
-import { type Effect, HostError, type Input, type Json } from "../host.ts";
+import { type Effect, HostError, type Input, type Json, type Stored } from "../host.ts";
 import type { Call, Imports } from "./call.ts";
 import { bytesValue, hasBytes, textValue } from "./values.ts";
 
@@ -71,7 +71,7 @@ export const HARNESS_IMPORTS: Imports = {
   ...VALUES,
   ...EFFECTS,
   ...OBSERVATIONS,
-  load: (call, key) => lookUp(call, startOf(call, "loads a key").stored, key),
+  load: (call, key) => lookUp(call, storedSoFar(call), key),
   setting: (call, name) => lookUp(call, startOf(call, "reads a setting").settings, name),
   advance_clock(call, milliseconds) {
     if (!Number.isFinite(milliseconds) || milliseconds < 0)
@@ -108,6 +108,12 @@ function startOf({ input }: Call, doing: string): Input & { kind: "start" } {
   throw new HostError(
     `the harness ${doing} outside muchado_on_start: do it there, and keep the value in memory`,
   );
+}
+
+/** What a node that starts has stored, also in this call. */
+function storedSoFar(call: Call): Stored {
+  const writes = call.effects.flatMap((effect) => (effect.kind === "store" ? [effect.values] : []));
+  return Object.fromEntries([startOf(call, "loads a key").stored, ...writes].flatMap(Object.entries));
 }
 
 function lookUp({ values }: Call, table: { readonly [key: string]: Json }, handle: number): number {

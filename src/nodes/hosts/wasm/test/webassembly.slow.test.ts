@@ -126,6 +126,12 @@ describe("values", () => {
     expect(corners.run([{ ...START, stored: { bytes: message } }])).toMatchObject({ effects: [{ message }] });
   });
 
+  test.for([2, null])("are loaded as the start has just stored them: %s", (term) => {
+    expect(corners.run([{ ...START, stored: { term: 1 }, settings: { overwrite: [term] } }])).toMatchObject({
+      effects: [{ values: { term } }, { result: term }],
+    });
+  });
+
   test("are named as lost if a double has rounded them", () => {
     const host = webassembly({ code: { files: [fixture("corners/corners.c")] } });
     expect(host.run([START, timer("time")])).not.toHaveProperty("lost");

@@ -1,0 +1,22 @@
+package node
+
+import (
+	"encoding/json"
+	"testing"
+)
+
+func TestALoadSeesTheStoresBeforeIt(t *testing.T) {
+	given := map[string]json.RawMessage{"term": encode(1), "vote": encode(1), "commit": encode(1)}
+	// A start that is only replayed records no effects.
+	for _, isLast := range []bool{true, false} {
+		host := &Host{stored: given, isLast: isLast}
+		var before, term, vote, commit int
+		host.Load("term", &before)
+		host.Store(Values{"term": 2, "vote": (*int)(nil)})
+		host.Load("term", &term)
+		host.Load("commit", &commit)
+		if host.Load("vote", &vote) || before != 1 || term != 2 || commit != 1 {
+			t.Errorf("term %d and then %d, vote %d, commit %d", before, term, vote, commit)
+		}
+	}
+}
