@@ -19,11 +19,13 @@ type JobDescriber interface {
 // Job is a copy of what a node has given to [Host.Later].
 type Job struct {
 	text json.RawMessage
+	host *Host
 }
 
 // Decode reads the job into a pointer to a value of its type.
 func (j Job) Decode(into any) {
 	decode(j.text, into)
+	j.host.lost.findUntyped(into, "a job")
 }
 
 // Later hands a job to one of the model's queues. The node, a [Worker], gets it back in a later

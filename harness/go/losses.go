@@ -7,6 +7,7 @@ import (
 	"reflect"
 	"slices"
 	"strings"
+	"time"
 	"unicode/utf8"
 )
 
@@ -24,31 +25,22 @@ const (
 	compared
 )
 
-var ownEncodings = []reflect.Type{reflect.TypeFor[json.Marshaler](), reflect.TypeFor[encoding.TextMarshaler]()}
+var ownEncodings = []reflect.Type{
+	reflect.TypeFor[json.Marshaler](), reflect.TypeFor[encoding.TextMarshaler](),
+	reflect.TypeFor[json.Unmarshaler](), reflect.TypeFor[encoding.TextUnmarshaler](),
+}
 
 // encodesItself remembers the answers, since comparing the methods of a type is slow.
 var encodesItself = map[reflect.Type]bool{}
 
+// hasOwnEncoding is false for pointers and interfaces: it is asked of what they lead to.
 func hasOwnEncoding(t reflect.Type) bool {
 	has, isKnown := encodesItself[t]
 	if !isKnown {
-		has = slices.ContainsFunc(ownEncodings, t.Implements) && !inheritsEncoding(t)
+		has = slices.ContainsFunc(ownEncodings, reflect.PointerTo(t).Implements)
 		encodesItself[t] = has
 	}
 	return has
-}
-
-// inheritsEncoding is true of struct{ time.Time; Transfer bool }, whose JSON may be that of the embedded field alone.
-func inheritsEncoding(t reflect.Type) bool {
-	if t.Kind() == reflect.Pointer {
-		t = t.Elem()
-	}
-	for i := 0; t.Kind() == reflect.Struct && t.NumField() > 1 && i < t.NumField(); i++ {
-		if one := t.Field(i); one.Anonymous && slices.ContainsFunc(ownEncodings, one.Type.Implements) {
-			return true
-		}
-	}
-	return false
 }
 
 // find takes a value that has been encoded, and so has no cycle.
@@ -89,14 +81,33 @@ func (l *losses) findNamesakes(v reflect.Value, text []byte) {
 	}
 }
 
-// findUnknownField takes the JSON of a message, and the type into which its receiver decodes it.
-func (l *losses) findUnknownField(text []byte, into reflect.Type) {
+// findConversion takes the type and the JSON of a message, and the type into which its receiver decodes it.
+func (l *losses) findConversion(sent reflect.Type, text []byte, into reflect.Type) {
+	if sent == nil || sent == into {
+		return
+	}
+	back := reflect.New(into).Elem()
 	decoder := json.NewDecoder(bytes.NewReader(text))
 	decoder.DisallowUnknownFields()
-	if err := decoder.Decode(reflect.New(into).Interface()); err != nil {
+	if err := decoder.Decode(back.Addr().Interface()); err != nil {
 		if name, isUnknown := strings.CutPrefix(err.Error(), "json: unknown field "); isUnknown {
 			l.add("the field " + name + " that " + into.String() + " lacks")
 		}
+	}
+	if into.Kind() == reflect.Interface && !back.IsNil() {
+		into = back.Elem().Type()
+	} else if sent == reflect.PointerTo(into) || into == reflect.PointerTo(sent) {
+		return
+	}
+	if sent != into {
+		l.add("that a message is a " + sent.String() + " and not the " + into.String() + " that arrives")
+	}
+}
+
+// findUntyped takes the pointer into which a node decodes a stored value or a job.
+func (l *losses) findUntyped(into any, within string) {
+	if _, isUntyped := into.(*any); isUntyped {
+		l.add("the type of " + within)
 	}
 }
 
@@ -104,20 +115,22 @@ func (l *losses) findUnknownField(text []byte, into reflect.Type) {
 func (l *losses) compare(given, back reflect.Value, within string, how use) {
 	t, kind := given.Type(), given.Kind()
 	switch {
-	case given.IsZero() || hasOwnEncoding(t) || given.CanAddr() && hasOwnEncoding(given.Addr().Type()):
+	case given.IsZero() && back.IsZero():
+	case hasOwnEncoding(t):
+		l.compareEncoded(given, back, within)
 	case kind == reflect.Interface && how == compared:
 		l.find(given.Interface(), within, how)
-	case kind == reflect.Interface && (back.IsNil() || back.Elem().Type() != given.Elem().Type()):
+	case kind == reflect.Interface && (given.IsNil() || back.IsNil() || back.Elem().Type() != given.Elem().Type()):
 		l.add("the type of " + within)
 	case kind == reflect.Struct:
 		l.compareFields(given, back, how)
 	case kind == reflect.Array || kind == reflect.Slice && !back.IsNil() && back.Len() == given.Len():
-		for i := 0; i < given.Len() && t.Elem().Kind() != reflect.Uint8; i++ {
+		for i := 0; i < given.Len() && t.Elem() != reflect.TypeFor[byte](); i++ {
 			l.compare(given.Index(i), back.Index(i), within, how)
 		}
 	case (kind == reflect.Slice || kind == reflect.Map) && back.IsNil() && given.Len() == 0:
 		l.add("that " + within + " is empty and not nil")
-	case kind == reflect.Slice || back.IsZero():
+	case kind == reflect.Slice || back.IsZero() || given.IsZero():
 		l.add(within)
 	case kind == reflect.String && !utf8.ValidString(given.String()):
 		l.add("the bytes in " + within + " that are no UTF-8")
@@ -134,11 +147,46 @@ func (l *losses) compare(given, back reflect.Value, within string, how use) {
 	}
 }
 
+// compareEncoded takes a value whose methods write or read its JSON, which can keep or lose any field.
+func (l *losses) compareEncoded(given, back reflect.Value, within string) {
+	t := given.Type()
+	if t.Kind() != reflect.Struct || t == timeType {
+		if !isEqual(given, back) {
+			l.add("what the JSON of " + t.String() + " changes in " + within)
+		}
+		return
+	}
+	for i := range t.NumField() {
+		if one := t.Field(i); !isBookkeeping(t, one) && !isEqual(fieldOf(given, i), fieldOf(back, i)) {
+			l.add(t.Name() + "." + one.Name)
+		}
+	}
+}
+
+// isEqual ignores the monotonic reading of a time and the name of its zone.
+func isEqual(given, back reflect.Value) bool {
+	if given.Type() == timeType {
+		return given.Interface().(time.Time).Equal(back.Interface().(time.Time))
+	}
+	return reflect.DeepEqual(given.Interface(), back.Interface())
+}
+
+// fieldOf returns a field that can be read even if it is unexported.
+func fieldOf(structure reflect.Value, index int) reflect.Value {
+	if !structure.CanAddr() {
+		copied := reflect.New(structure.Type()).Elem()
+		copied.Set(structure)
+		structure = copied
+	}
+	field := structure.Field(index)
+	return reflect.NewAt(field.Type(), field.Addr().UnsafePointer()).Elem()
+}
+
 func (l *losses) compareFields(given, back reflect.Value, how use) {
 	t := given.Type()
 	for i := range t.NumField() {
 		value := given.Field(i)
-		if value.IsZero() {
+		if value.IsZero() && back.Field(i).IsZero() {
 			continue
 		}
 		one := t.Field(i)
@@ -148,6 +196,8 @@ func (l *losses) compareFields(given, back reflect.Value, how use) {
 		case isBookkeeping(t, one):
 		case one.Tag.Get("json") == "-" || !one.IsExported() && !isPromoted:
 			l.add(name)
+		case !one.IsExported():
+			l.compare(fieldOf(given, i), fieldOf(back, i), name, how)
 		default:
 			l.compare(value, back.Field(i), name, how)
 		}

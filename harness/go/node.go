@@ -59,13 +59,14 @@ type Entry struct {
 	Value any `json:"value"`
 }
 
-// EntryOf makes an entry whose value is its data as text. Without data, it is a no-op.
+// EntryOf makes an entry whose value is its data as text, or as {"$bytes": "ff01"} if that is no
+// UTF-8. Without data, it is a no-op.
 func EntryOf(term uint64, data []byte) Entry {
 	if len(data) == 0 {
 		return Entry{Term: term}
 	}
 	if !utf8.Valid(data) {
-		return Entry{term, hex.EncodeToString(data)}
+		return Entry{term, map[string]string{"$bytes": hex.EncodeToString(data)}}
 	}
 	return Entry{term, string(data)}
 }
@@ -99,9 +100,7 @@ func (h *Host) Send(to int, message any) {
 		text := encode(message)
 		h.effects = append(h.effects, effect{"kind": "send", "to": to, "message": text})
 		h.lost.find(message, "a message", readBack)
-		if reflect.TypeOf(message) != h.message {
-			h.lost.findUnknownField(text, h.message)
-		}
+		h.lost.findConversion(reflect.TypeOf(message), text, h.message)
 	}
 }
 
@@ -156,6 +155,7 @@ func (h *Host) Load(key string, into any) bool {
 	text, isStored := h.stored[key]
 	if isStored {
 		decode(text, into)
+		h.lost.findUntyped(into, "a stored value")
 	}
 	return isStored
 }

@@ -20,3 +20,10 @@ func TestALoadSeesTheStoresBeforeIt(t *testing.T) {
 		}
 	}
 }
+
+func TestEntriesWithDifferentDataDiffer(t *testing.T) {
+	text := encode([]Entry{EntryOf(1, []byte{0xff, 0x01}), EntryOf(1, []byte("ff01"))})
+	if string(text) != `[{"term":1,"value":{"$bytes":"ff01"}},{"term":1,"value":"ff01"}]` {
+		t.Error(string(text))
+	}
+}

@@ -178,7 +178,7 @@ func (s *server[Message, Request]) give(in *input) {
 	case "request":
 		s.node.Request(in.ID, decoded[Request](in.Request))
 	case "job":
-		s.worker().Work(in.Queue, Job{in.Job})
+		s.worker().Work(in.Queue, Job{in.Job, s.host})
 	case "sendFailed":
 		if current != nil {
 			current.fail(in.Peer)
@@ -208,7 +208,7 @@ func (s *server[Message, Request]) describedEffects() []effect {
 			one["text"] = s.describeCall(wrapped)
 		}
 		if job, isJob := one["job"].(json.RawMessage); isJob && describesJobs {
-			one["text"] = jobDescriber.DescribeJob(one["queue"].(string), Job{job})
+			one["text"] = jobDescriber.DescribeJob(one["queue"].(string), Job{job, s.host})
 		}
 	}
 	return s.host.effects
