@@ -136,6 +136,9 @@ export class ProgramHost implements Host {
     if (Array.isArray(omits)) this.omissions = omits.map(String);
     if (typeof error === "string") this.#refuse(`reports: ${error}`);
     if (typeof failure === "string") return { failure, exits: exits === true };
+    for (const [name, value] of Object.entries({ error, failure }))
+      if (value) this.#refuse(`gave ${JSON.stringify(value)} as "${name}", which must be a text`);
+    if (lost && !Array.isArray(lost)) this.#refuse('gave a "lost" that is not a list');
     // Many languages write an empty list as null.
     if (!(effects === null || Array.isArray(effects)) || observed === undefined)
       this.#refuseLine(line, 'has neither "effects" and "observed", nor a text as "failure" or "error"');

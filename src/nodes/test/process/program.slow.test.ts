@@ -33,6 +33,9 @@ describe("a program", () => {
 
   test.for([
     ["misuse", /reports: no such field$/],
+    ["odd-failure", /gave \{"type":"AssertionError"\} as "failure", which must be a text$/],
+    ["odd-error", /gave true as "error"/],
+    ["odd-loss", /"lost" that is not a list/],
     ["log", /has neither "effects" and "observed".*\n {2}\{"level":"info"\}$/],
   ] as const)("that breaks the protocol by %s is refused, and can be called again", ([timer, message]) => {
     expect(() => host.run(firing(timer))).toThrow(message);
