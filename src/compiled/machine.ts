@@ -51,7 +51,7 @@ export class Machine {
     host: Host,
   ) {
     const outline = outlineOf(module);
-    const instrumented = instrument(module, outline, allocatorOf(outline.functionNames));
+    const instrumented = instrument(module, outline, { allocator: allocatorOf(outline.functionNames) });
     const start = codeStart(module);
     this.#place = (place) => instrumented.originalPlace(place) - start;
     const compiled = new WebAssembly.Module(instrumented.module);

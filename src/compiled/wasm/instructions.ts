@@ -13,11 +13,14 @@ export const OP = {
   localGet: 0x20,
   globalGet: 0x23,
   globalSet: 0x24,
+  firstLoad: 0x28,
+  lastLoad: 0x35,
   memorySize: 0x3f,
   memoryGrow: 0x40,
   i32Const: 0x41,
   i64Const: 0x42,
   i32IsZero: 0x45,
+  i32IsBelow: 0x49,
   i32Subtract: 0x6b,
 } as const;
 

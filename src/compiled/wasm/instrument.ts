@@ -34,9 +34,14 @@ export const EVENT = {
   allocated: 3,
   /** The argument is the block's address, or 0 if there is nothing to free. */
   freeing: 4,
+  /** The code is about to load, or to store an integer, within {@link NULL_BYTES}. */
+  nearNull: 5,
   /** The allocator stores at an address plus an offset. The size of the store is added to this event. */
   storing: 8,
 } as const;
+
+/** How far a null pointer is taken to reach. Address 0 is memory like any other, so an access there does not trap. */
+export const NULL_BYTES = 1024;
 
 export type Hook = (first: number, second: number, event: number) => number;
 
@@ -78,11 +83,18 @@ const STORES = new Map([
   [0x3e, { size: 4, isWide: true }],
 ]);
 
-/** @param allocator the roles of the allocator's functions, by function index */
+/** What the hook is told besides the size of the memory. */
+export interface Watched {
+  /** The roles of the allocator's functions, by function index. */
+  readonly allocator?: ReadonlyMap<number, AllocatorRole>;
+  /** Whether there is the event `nearNull`. */
+  readonly nulls?: boolean;
+}
+
 export function instrument(
   original: Uint8Array,
   outline: Outline,
-  allocator: ReadonlyMap<number, AllocatorRole>,
+  { allocator, nulls = false }: Watched,
 ): InstrumentedCode {
   const out = new Output();
   out.write(original.subarray(0, 8));
@@ -90,7 +102,7 @@ export function instrument(
   const sectionWith = (id: number) => outline.sections.find((section) => section.id === id);
   const start = sectionWith(SECTION.start);
   const additions = additionsTo(outline, start && contentsOf(start));
-  const shifts: Shift[] = [];
+  let shifts: Shift[] = [];
   for (const id of ORDER) {
     const [section, added] = [sectionWith(id), additions.get(id)];
     if (added) out.section(id, appended(section ? contentsOf(section) : Uint8Array.of(0), added));
@@ -98,8 +110,8 @@ export function instrument(
     else if (id !== SECTION.code) out.section(id, contentsOf(section));
     else {
       const edit = (body: ByteReader, i: number) =>
-        editsOf(body, outline, allocator.get(outline.importCount + i));
-      shifts.push(...writeCode(out, new ByteReader(original, section.start, section.end), edit));
+        editsOf(body, outline, allocator?.get(outline.importCount + i), nulls);
+      shifts = writeCode(out, new ByteReader(original, section.start, section.end), edit);
     }
   }
   const names = outline.sections.find(({ name }) => name === "name");
@@ -121,7 +133,7 @@ export function installHook(exports: WebAssembly.Exports, hook: Hook): void {
   (exports[EXPORTED.hooks] as WebAssembly.Table).set(0, relay.exports.hook);
 }
 
-/** The new items of each section. The globals are the counter of loops, and room for the value of a store of either width. */
+/** The new items of each section. The globals are the counter of loops, room for the value of a store of either width, and for an address. */
 function additionsTo(outline: Outline, start: Uint8Array | undefined): Map<number, number[][]> {
   const narrow = [TYPE.i32, 1, OP.i32Const, 0, OP.end];
   const exports = [
@@ -137,18 +149,41 @@ function additionsTo(outline: Outline, start: Uint8Array | undefined): Map<numbe
   return new Map([
     [SECTION.type, [HOOK_TYPE]],
     [SECTION.table, [[TYPE.funcref, 0, 1]]],
-    [SECTION.global, [narrow, narrow, [TYPE.i64, 1, OP.i64Const, 0, OP.end]]],
+    [SECTION.global, [narrow, narrow, [TYPE.i64, 1, OP.i64Const, 0, OP.end], narrow]],
     [SECTION.export, exports],
   ]);
 }
 
 /** The edits to the body of a function, in order. */
-function editsOf(body: ByteReader, outline: Outline, role: AllocatorRole | undefined): Edit[] {
+function editsOf(
+  body: ByteReader,
+  outline: Outline,
+  role: AllocatorRole | undefined,
+  nulls: boolean,
+): Edit[] {
   const { typeCount, tableCount, globalCount } = outline;
   const number = (value: number): number[] => [OP.i32Const, ...signedLeb(value)];
   const call = [...number(0), OP.callIndirect, ...leb(typeCount), ...leb(tableCount)];
   // The first argument of the hook is on the stack already.
   const tell = (event: number, second = 0): number[] => [...number(second), ...number(event), ...call];
+  // The address is on the stack, and stays there.
+  const testForNull = (offset: number): number[] => {
+    const address = leb(globalCount + 3);
+    const get = [OP.globalGet, ...address];
+    const isNear = [...get, ...number(NULL_BYTES - offset), OP.i32IsBelow];
+    return [
+      OP.globalSet,
+      ...address,
+      ...get,
+      ...isNear,
+      OP.if,
+      TYPE.none,
+      ...get,
+      ...tell(EVENT.nearNull),
+      OP.drop,
+      OP.end,
+    ];
+  };
   const edits: Edit[] = [];
   const insert = (at: number, bytes: number[]) => edits.push({ from: at, to: at, bytes });
   for (let groups = body.unsigned(); groups > 0; groups--) {
@@ -161,19 +196,24 @@ function editsOf(body: ByteReader, outline: Outline, role: AllocatorRole | undef
     const from = body.at;
     const code = body.u8();
     skipOperands(body, code);
-    const store = role && STORES.get(code);
+    const store = STORES.get(code);
     if (code === OP.loop) insert(body.at, roundOf(globalCount));
     else if (code === OP.memoryGrow) edits.push({ from, to: body.at, bytes: tell(EVENT.grow) });
     else if (code === OP.memorySize)
       edits.push({ from, to: body.at, bytes: [...number(0), ...tell(EVENT.size)] });
     else if (role === "allocates" && (code === OP.return || body.isAtEnd))
       insert(from, tell(EVENT.allocated));
-    else if (store) {
-      const value = leb(globalCount + (store.isWide ? 2 : 1));
+    else if (store || (code >= OP.firstLoad && code <= OP.lastLoad)) {
       const operands = new ByteReader(body.bytes, from + 1);
       operands.unsigned(); // the alignment
-      const told = tell(EVENT.storing + store.size, operands.unsigned());
-      insert(from, [OP.globalSet, ...value, ...told, OP.globalGet, ...value]);
+      const offset = operands.unsigned();
+      const told = [
+        ...(nulls && offset < NULL_BYTES ? testForNull(offset) : []),
+        ...(role && store ? tell(EVENT.storing + store.size, offset) : []),
+      ];
+      const value = leb(globalCount + (store?.isWide ? 2 : 1));
+      if (told.length > 0)
+        insert(from, store ? [OP.globalSet, ...value, ...told, OP.globalGet, ...value] : told);
     }
   }
   return edits;

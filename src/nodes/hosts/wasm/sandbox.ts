@@ -3,13 +3,14 @@
 import { codeStart, type DebugInfo, debugInfoOf } from "../../../compiled/debug/debug-info.ts";
 import { PAGE } from "../../../compiled/memory/heap.ts";
 import { type Stack, stackOf } from "../../../compiled/memory/stack.ts";
-import { TRACED_FRAMES, trapOf, withLinesOfChecks } from "../../../compiled/trap.ts";
+import { Halt, TRACED_FRAMES, trapOf, withLinesOfChecks } from "../../../compiled/trap.ts";
 import {
   EVENT,
   EXPORTED,
   type InstrumentedCode,
   installHook,
   instrument,
+  NULL_BYTES,
 } from "../../../compiled/wasm/instrument.ts";
 import { type Outline, outlineOf } from "../../../compiled/wasm/outline.ts";
 import { isRuntimeFile } from "./load-code.ts";
@@ -47,6 +48,8 @@ export class Sandbox {
   readonly #module: WebAssembly.Module;
   readonly #imports: { [module: string]: { [name: string]: WasmFunction } } = {};
   readonly #image: MemoryImage;
+  /** Whether no variable lies where a null pointer leads, since the stack ends there. */
+  readonly #refusesNull: boolean;
   /** A memory cannot shrink, and an access behind its end must trap. So a snapshot needs an instance of its own size. */
   #instances: Instance[] = [];
   #current: Instance;
@@ -56,12 +59,14 @@ export class Sandbox {
   constructor(module: Uint8Array, link: Linker) {
     this.#original = module;
     this.#outline = outlineOf(module);
-    this.#instrumented = instrument(module, this.#outline, new Map());
+    this.#instrumented = instrument(module, this.#outline, { nulls: true });
     this.#module = new WebAssembly.Module(this.#instrumented.module);
     for (const { module: from, name } of WebAssembly.Module.imports(this.#module))
       this.#imports[from] = { ...this.#imports[from], [name]: link(from, name) };
     this.#current = this.#instantiate();
-    this.#image = new MemoryImage(this.memory, this.#certainStack());
+    const stack = this.#certainStack();
+    this.#image = new MemoryImage(this.memory, stack);
+    this.#refusesNull = stack.bottom === 0 && stack.top > NULL_BYTES;
     this.first = this.snapshot();
   }
 
@@ -142,9 +147,12 @@ export class Sandbox {
     const { memory } = exports;
     if (!(memory instanceof WebAssembly.Memory))
       throw new TypeError("the module does not export its memory: export it under the name `memory`");
-    installHook(exports, (more, _, event) =>
-      event === EVENT.size ? memory.buffer.byteLength / PAGE : tryToGrow(memory, more >>> 0),
-    );
+    installHook(exports, (first, _, event) => {
+      if (event === EVENT.size) return memory.buffer.byteLength / PAGE;
+      if (event === EVENT.grow) return tryToGrow(memory, first >>> 0);
+      if (this.#refusesNull) throw new Halt("an access through a null pointer, or a full stack,");
+      return first;
+    });
     const global = (name: string) => exports[name] as WebAssembly.Global;
     const globals = this.#outline.mutableGlobals.map(({ index }) => global(EXPORTED.global(index)));
     const instance = { exports, memory, globals, rounds: global(EXPORTED.rounds) };

@@ -149,6 +149,8 @@ describe("values", () => {
 test.for([
   ["free twice", "a block that is freed twice"],
   ["null", "undefined behaviour"],
+  ["library reads null", "an access through a null pointer"],
+  ["library writes null", "an access through a null pointer"],
   ["abort", "a call of abort"],
   ["exit", "an exit with status 3"],
   ["poll", "a loop without end"],
