@@ -86,7 +86,7 @@ const STORES = new Map([
 /** What the hook is told besides the size of the memory. */
 export interface Watched {
   /** The roles of the allocator's functions, by function index. */
-  readonly allocator?: ReadonlyMap<number, AllocatorRole>;
+  readonly allocator: ReadonlyMap<number, AllocatorRole>;
   /** Whether there is the event `nearNull`. */
   readonly nulls?: boolean;
 }
@@ -110,7 +110,7 @@ export function instrument(
     else if (id !== SECTION.code) out.section(id, contentsOf(section));
     else {
       const edit = (body: ByteReader, i: number) =>
-        editsOf(body, outline, allocator?.get(outline.importCount + i), nulls);
+        editsOf(body, outline, allocator.get(outline.importCount + i), nulls);
       shifts = writeCode(out, new ByteReader(original, section.start, section.end), edit);
     }
   }
@@ -171,18 +171,8 @@ function editsOf(
     const address = leb(globalCount + 3);
     const get = [OP.globalGet, ...address];
     const isNear = [...get, ...number(NULL_BYTES - offset), OP.i32IsBelow];
-    return [
-      OP.globalSet,
-      ...address,
-      ...get,
-      ...isNear,
-      OP.if,
-      TYPE.none,
-      ...get,
-      ...tell(EVENT.nearNull),
-      OP.drop,
-      OP.end,
-    ];
+    const report = [...get, ...tell(EVENT.nearNull), OP.drop];
+    return [OP.globalSet, ...address, ...get, ...isNear, OP.if, TYPE.none, ...report, OP.end];
   };
   const edits: Edit[] = [];
   const insert = (at: number, bytes: number[]) => edits.push({ from: at, to: at, bytes });

@@ -15,6 +15,7 @@ import {
 import { type Outline, outlineOf } from "../../../compiled/wasm/outline.ts";
 import { isRuntimeFile } from "./load-code.ts";
 import { MemoryImage } from "./memory-image.ts";
+import { watchingAll } from "./stale-pointers.ts";
 
 /** The state of a module between two calls. */
 export interface Snapshot {
@@ -27,6 +28,12 @@ export type WasmFunction = (...values: number[]) => number | void;
 
 /** Finds the function that a module imports. */
 export type Linker = (module: string, name: string) => WasmFunction;
+
+/** Learns what the code is about to do. That makes each store a call of the host. */
+export interface HeapWatcher {
+  freeing(block: number): void;
+  storing(address: number, size: number): void;
+}
 
 interface Instance {
   readonly exports: WebAssembly.Exports;
@@ -50,16 +57,19 @@ export class Sandbox {
   readonly #image: MemoryImage;
   /** Whether no variable lies where a null pointer leads, since the stack ends there. */
   readonly #refusesNull: boolean;
+  readonly #watcher: HeapWatcher | undefined;
   /** A memory cannot shrink, and an access behind its end must trap. So a snapshot needs an instance of its own size. */
   #instances: Instance[] = [];
   #current: Instance;
   #debug: { readonly info: DebugInfo | undefined } | undefined;
 
   /** @throws TypeError or WebAssembly.CompileError if the module cannot be run */
-  constructor(module: Uint8Array, link: Linker) {
+  constructor(module: Uint8Array, link: Linker, watcher?: HeapWatcher) {
     this.#original = module;
     this.#outline = outlineOf(module);
-    this.#instrumented = instrument(module, this.#outline, { nulls: true });
+    this.#watcher = watcher;
+    const allocator = watcher ? watchingAll(this.#outline.functionNames) : new Map();
+    this.#instrumented = instrument(module, this.#outline, { allocator, nulls: true });
     this.#module = new WebAssembly.Module(this.#instrumented.module);
     for (const { module: from, name } of WebAssembly.Module.imports(this.#module))
       this.#imports[from] = { ...this.#imports[from], [name]: link(from, name) };
@@ -147,10 +157,12 @@ export class Sandbox {
     const { memory } = exports;
     if (!(memory instanceof WebAssembly.Memory))
       throw new TypeError("the module does not export its memory: export it under the name `memory`");
-    installHook(exports, (first, _, event) => {
+    installHook(exports, (first, offset, event) => {
       if (event === EVENT.size) return memory.buffer.byteLength / PAGE;
       if (event === EVENT.grow) return tryToGrow(memory, first >>> 0);
-      if (this.#refusesNull) throw new Halt("an access through a null pointer, or a full stack,");
+      if (event === EVENT.freeing) this.#watcher!.freeing(first);
+      else if (event > EVENT.storing) this.#watcher!.storing(first + offset, event - EVENT.storing);
+      else if (this.#refusesNull) throw new Halt("an access through a null pointer, or a full stack,");
       return first;
     });
     const global = (name: string) => exports[name] as WebAssembly.Global;

@@ -33,22 +33,39 @@ export class TypedMemory {
     this.#roots = variables.filter((one) => one !== this.#heap).flatMap((one) => this.#partsOfVariable(one));
   }
 
-  /** Zeroes what is omitted. Bytes that another path leads to stay: the pointer to them may be a stale one. */
-  clearOmitted(memory: ArrayBuffer): void {
-    const leaves = this.#leavesIn(new DataView(memory), (struct) => this.#omissions.isArray(struct));
+  /** 1 if the allocator is not Muchado's. */
+  sizeOfBlock(memory: ArrayBuffer, block: number): number {
+    return this.#blocksIn(new DataView(memory)).get(block) || 1;
+  }
+
+  /**
+   * Zeroes what is omitted. Bytes that another path leads to stay.
+   * @param stale the addresses of words that pointed into freed blocks, and say nothing about what is there now
+   * @returns those of them that would have been followed
+   */
+  clearOmitted(memory: ArrayBuffer, stale: readonly number[]): number[] {
+    const leaves = this.#leavesIn(new DataView(memory), stale, (struct) => this.#omissions.isArray(struct));
     const [bytes, before] = [Buffer.from(memory), Buffer.from(memory.slice(0))];
     for (const { address, type, isOmitted } of leaves)
       if (isOmitted) bytes.fill(0, address, address + type.size);
     for (const { address, type, isOmitted } of leaves)
       if (!isOmitted) before.copy(bytes, address, address, address + type.size);
+    return leaves.filter((leaf) => isStale(leaf, stale)).map(({ address }) => address);
   }
 
   /** Lines of `path = value`. @param changes as in a snapshot; those that no path leads to are named by their address */
-  describe(memory: ArrayBuffer, changes: Int32Array, { showsOmitted = false }): string[] {
+  describe(
+    memory: ArrayBuffer,
+    changes: Int32Array,
+    stale: readonly number[],
+    { showsOmitted = false },
+  ): string[] {
     const view = new DataView(memory);
     const isNamed = new Uint8Array(memory.byteLength / 4);
     const lines: string[] = [];
-    for (const { path, address, type, isOmitted } of this.#leavesIn(view, () => true)) {
+    for (const leaf of this.#leavesIn(view, stale, () => true)) {
+      const { path, address, type, isOmitted } = leaf;
+      if (isStale(leaf, stale)) lines.push(`${path} (freed) = true`);
       isNamed.fill(1, address >>> 2, (address + type.size + 3) >>> 2);
       if (showsOmitted || !isOmitted)
         lines.push(`${path} = ${textOf(Buffer.from(memory, address, type.size), type)}`);
@@ -95,7 +112,7 @@ export class TypedMemory {
   }
 
   /** @param isArray whether a block that has room for several of a struct holds as many. It may hold one, and other data */
-  #leavesIn(memory: DataView, isArray: (struct: string) => boolean): Part[] {
+  #leavesIn(memory: DataView, stale: readonly number[], isArray: (struct: string) => boolean): Part[] {
     const sizes = this.#blocksIn(memory);
     const visited = new Map<number, Set<string>>();
     const [parts, leaves] = [[...this.#roots], [] as Part[]];
@@ -111,7 +128,8 @@ export class TypedMemory {
       const inner = this.#partsOf(part);
       for (const one of inner ?? []) parts.push(one);
       if (inner === undefined) leaves.push(part);
-      if (isOmitted || type.kind !== "other" || type.target === undefined) continue;
+      if (isOmitted || type.kind !== "other" || type.target === undefined || stale.includes(address))
+        continue;
 
       const [to, item] = [memory.getUint32(address, true), defined(this.#debug!, type.target())];
       const room = sizes.get(to) ?? item.size;
@@ -141,6 +159,9 @@ export class TypedMemory {
     return sizes;
   }
 }
+
+const isStale = ({ address, type, isOmitted }: Part, stale: readonly number[]): boolean =>
+  !isOmitted && type.kind === "other" && type.target !== undefined && stale.includes(address);
 
 function isHeadOfHeap({ name, type }: Variable): boolean {
   const pointer = name === "first" ? type() : undefined;

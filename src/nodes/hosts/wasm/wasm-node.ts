@@ -8,13 +8,16 @@ import { type Effect, HostError, type Input } from "../host.ts";
 import { linesOfDump } from "../process/dump-lines.ts";
 import { Call, type ExternalState } from "./call.ts";
 import { HARNESS_IMPORTS } from "./harness-imports.ts";
-import { Sandbox, type Snapshot, type WasmFunction } from "./sandbox.ts";
+import { type HeapWatcher, Sandbox, type Snapshot, type WasmFunction } from "./sandbox.ts";
+import { StalePointers } from "./stale-pointers.ts";
 import { systemImport } from "./system-imports.ts";
 import { TypedMemory } from "./typed-memory.ts";
 import type { Values } from "./values.ts";
 
 export interface WasmState extends ExternalState {
   readonly snapshot: Snapshot;
+  /** The addresses of words that still point to where a block was freed. They are sought only if something is omitted. */
+  readonly stale: readonly number[];
   /** SHA-256 of all the rest. */
   readonly digest: string;
 }
@@ -25,12 +28,18 @@ const HANDLERS: { readonly [kind: string]: string } = { job: "work", sendFailed:
 /** A call into the host takes far longer than a round of a loop, so these calls have a limit of their own. */
 const ROUNDS_PER_HOST_CALL = 100;
 
+const NO_STALE_COPIES =
+  "a pointer that leads to omitted fields is not copied once they are freed, and they are given back with `free`, not to a pool";
+const CLOCK_STARTS_OVER =
+  "a restart sets a node's clock back to its first reading, and the node compares no earlier time with it, unless muchado_on_start advances it as far again";
+
 export class WasmNode {
   /** What the values of its calls have lost so far. */
   readonly lost = new Set<string>();
   readonly #sandbox: Sandbox;
   readonly #rounds: number;
   readonly #omit: readonly string[];
+  readonly #stale = new StalePointers();
   #typed: TypedMemory | undefined;
   #call!: Call;
 
@@ -43,7 +52,7 @@ export class WasmNode {
     this.#rounds = rounds;
     this.#omit = omit;
     try {
-      this.#sandbox = new Sandbox(module, (from, name) => this.#link(from, name));
+      this.#sandbox = new Sandbox(module, (from, name) => this.#link(from, name), this.#watcher());
     } catch (error) {
       throw new HostError((error as Error).message);
     }
@@ -59,7 +68,9 @@ export class WasmNode {
     return [
       sandbox.exports(FINGERPRINT) && "the harness's fingerprint shows the whole state of a node",
       this.#omit.length > 0 && `the omitted fields hold no state of a node: ${this.#omit.join(", ")}`,
+      this.#omit.length > 0 && NO_STALE_COPIES,
       sandbox.imports("clock_time_get") && "a node's clock moves only when the harness advances it",
+      sandbox.imports("clock_time_get") && sandbox.imports("advance_clock") && CLOCK_STARTS_OVER,
       sandbox.imports("random_get") && "other random numbers than the host's lead to no other behaviour",
     ].filter((assumption) => assumption !== false);
   }
@@ -78,7 +89,8 @@ export class WasmNode {
     this.#sandbox.call("muchado_after_input");
     const { node, elapsedMilliseconds, effects } = call;
     const snapshot = this.#sandbox.snapshot();
-    return { after: { node, elapsedMilliseconds, snapshot, digest: digestOf(call, snapshot) }, effects };
+    const after = { node, elapsedMilliseconds, snapshot, stale: this.#stale.among(snapshot.changes) };
+    return { after: { ...after, digest: digestOf(after) }, effects };
   }
 
   /** @throws Trap if the node fails */
@@ -93,8 +105,8 @@ export class WasmNode {
   dump(state: WasmState): string {
     if (this.#omit.length > 0) {
       this.#begin(state);
-      this.#typed!.clearOmitted(this.#sandbox.memory);
-      return digestOf(state, this.#sandbox.snapshot());
+      const stale = this.#typed!.clearOmitted(this.#sandbox.memory, state.stale);
+      return digestOf({ ...state, stale, snapshot: this.#sandbox.snapshot() });
     }
     if (!this.#sandbox.exports(FINGERPRINT)) return state.digest;
     const { values } = this.#begin(state);
@@ -106,7 +118,7 @@ export class WasmNode {
     if (part === "dump" && this.#sandbox.exports(FINGERPRINT)) return linesOfDump(this.dump(state));
     this.#typed ??= new TypedMemory(this.#sandbox.debugInfo(), []);
     this.#begin(state);
-    const lines = this.#typed.describe(this.#sandbox.memory, state.snapshot.changes, {
+    const lines = this.#typed.describe(this.#sandbox.memory, state.snapshot.changes, state.stale, {
       showsOmitted: part === "node",
     });
     return [`(clock) = ${state.elapsedMilliseconds}`, ...lines].join("\n");
@@ -119,7 +131,7 @@ export class WasmNode {
   }
 
   #unstarted(node: number): Omit<WasmState, "digest"> {
-    return { node, elapsedMilliseconds: 0, snapshot: this.#sandbox.first };
+    return { node, elapsedMilliseconds: 0, snapshot: this.#sandbox.first, stale: [] };
   }
 
   #require(kind: Input["kind"]): string {
@@ -130,8 +142,20 @@ export class WasmNode {
 
   #begin(state: Omit<WasmState, "digest">, input?: Input): Call {
     this.#sandbox.restore(state.snapshot, this.#rounds);
+    this.#stale.begin(this.#sandbox.memory, state.stale);
     this.#call = new Call({ memory: () => this.#sandbox.memory, lost: this.lost }, state, input);
     return this.#call;
+  }
+
+  #watcher(): HeapWatcher | undefined {
+    if (this.#omit.length === 0) return undefined;
+    return {
+      freeing: (block) => {
+        const { memory } = this.#sandbox;
+        this.#stale.freeing(memory, block, this.#typed!.sizeOfBlock(memory, block));
+      },
+      storing: (address, size) => this.#stale.storing(address, size),
+    };
   }
 
   /** A missing function is an error only when it is called: libraries have code for sockets and files that a harness avoids. */
@@ -149,9 +173,11 @@ export class WasmNode {
   }
 }
 
-const digestOf = ({ node, elapsedMilliseconds }: ExternalState, snapshot: Snapshot): string =>
+const digestOf = ({ node, elapsedMilliseconds, snapshot, stale }: Omit<WasmState, "digest">): string =>
   createHash("sha256")
-    .update(`${[node, elapsedMilliseconds, snapshot.pages, ...snapshot.globals]};`)
+    .update(
+      `${[node, elapsedMilliseconds, snapshot.pages, ...snapshot.globals]}${stale.map((one) => ` ${one}`).join("")};`,
+    )
     .update(snapshot.changes)
     .digest("base64");
 

@@ -44,6 +44,14 @@ test.for([
   expect(host.prepare!().assumptions).toContain(`the omitted fields hold no state of a node: ${omission}`);
 });
 
+test("a pointer to a freed struct omits nothing of what takes its place, until it is set again", () => {
+  const host = webassembly({ code, omit: ["peer.seen"] });
+  const dumpAfter = (...timers: string[]): string => Object(host.run(after("allocate", ...timers))).dump;
+  expect(dumpAfter("free", "take its place", "count there")).not.toBe(dumpAfter("free", "take its place"));
+  expect(dumpAfter("free", "allocate", "see")).toBe(dumpAfter());
+  expect(dumpAfter("renew", "see")).toBe(dumpAfter());
+});
+
 test("a node keeps what its dump omits", () => {
   const host = webassembly({ code, omit: ["wakes"] });
   expect(host.run(after("wakes", "wakes", "tell"))).toMatchObject({ effects: [{ result: 2 }] });

@@ -185,7 +185,8 @@ describe("preparing", () => {
   test("names the sources, and what the verdict rests on", () => {
     expect(corners.prepare!().files.map((file) => basename(file))).toEqual(["corners.c", "padded.h"]);
     expect(corners.prepare!().assumptions).toEqual([
-      expect.stringMatching(/clock/),
+      expect.stringMatching(/clock moves only/),
+      expect.stringMatching(/a restart sets a node's clock back/),
       expect.stringMatching(/random/),
       expect.stringMatching(/threads start/),
       expect.stringMatching(/memory/),

@@ -85,7 +85,7 @@ describe("an image of memory", () => {
 describe("known states", () => {
   const timer = (name: string): Input => ({ kind: "timer", name });
   const snapshot = { pages: 1, globals: [], changes: new Int32Array(1000) };
-  const state: WasmState = { node: 0, elapsedMilliseconds: 0, snapshot, digest: "same" };
+  const state: WasmState = { node: 0, elapsedMilliseconds: 0, snapshot, stale: [], digest: "same" };
 
   test("are shared by the histories that reach them", () => {
     const known = new KnownStates(Infinity);
