@@ -2,11 +2,14 @@
 
 import { setTimeout as wait } from "node:timers/promises";
 import { exploreParallel } from "../../../explore/explore.ts";
+import { blackBoxOf } from "../../../model/black-box.ts";
 import { isProgram } from "../../../model/packed-steps.ts";
 import type { Engine } from "./engine.ts";
 
 /** Each worker fills its own tables of a program's steps, which is most of a short search. So one begins alone. */
-const ALONE_MILLISECONDS = 1000;
+const PROGRAM_ALONE_MILLISECONDS = 1000;
+/** For a library, each worker starts a harness. */
+const LIBRARY_ALONE_MILLISECONDS = 2000;
 
 export const searchOnThreads: Engine = async (context, options) => {
   const { instance, reference, file } = context.plan;
@@ -14,8 +17,10 @@ export const searchOnThreads: Engine = async (context, options) => {
   const { workers, stepSeconds, canBeBrief = true, checkpoints } = context.settings;
   const { others, spare } = context.resources;
   const { snapshots, resume } = checkpoints?.options ?? {};
-  const beginsAlone = canBeBrief && isProgram(instance);
-  const aloneFor = Math.max(0, ALONE_MILLISECONDS - 1000 * context.seconds);
+  const isLibrary = blackBoxOf(instance) !== undefined;
+  const beginsAlone = canBeBrief && (isProgram(instance) || isLibrary);
+  const alone = isLibrary ? LIBRARY_ALONE_MILLISECONDS : PROGRAM_ALONE_MILLISECONDS;
+  const aloneFor = Math.max(0, alone - 1000 * context.seconds);
   const exploration = await exploreParallel(instance, {
     ...options,
     workers,
