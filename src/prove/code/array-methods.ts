@@ -9,10 +9,11 @@ import { reduceSequence } from "../loops/recursion.ts";
 import { lookUp, methods } from "../values/built-in.ts";
 import { Callable, call, maySourceBe } from "../values/callable.ts";
 import { identical } from "../values/equality.ts";
-import { type Birth, birth, forked, hazard, pathSince, refuse } from "../values/execution.ts";
-import { Cell, Journal } from "../values/journal.ts";
+import { forked, hazard, refuse } from "../values/execution.ts";
+import { Cell } from "../values/journal.ts";
 import { isListed, List, type Listed } from "../values/list.ts";
 import { single } from "../values/segment.ts";
+import { SingleUse } from "../values/single-use.ts";
 import { concatenated, requirePrintable, SOME_TEXT } from "../values/texts.ts";
 import {
   casesOf,
@@ -172,8 +173,9 @@ class ArrayIterator extends Thing implements Listed {
   readonly noun = "an iterator";
   readonly #array: Thing & Listed;
   readonly #make: (list: List) => List;
-  readonly #birth: Birth = birth();
-  #isUsed = false;
+  readonly #use = new SingleUse(
+    "a proof can go through an iterator only once, and at once: write [...it] to keep its items",
+  );
 
   constructor(list: List, make: (list: List) => List) {
     super();
@@ -182,17 +184,18 @@ class ArrayIterator extends Thing implements Listed {
   }
 
   items(): List {
-    if (this.#isUsed || Journal.around(this.#birth)) this.replaced();
-    pathSince(this.#birth);
-    this.#isUsed = true;
+    this.#use.take();
     const list = this.#array.items();
     return this.#make(list).showing(list);
   }
 
   override replaced(): never {
-    return refuse(
-      "a proof can go through an iterator only once, and at once: write [...it] to keep its items",
-    );
+    return this.#use.refuse();
+  }
+
+  /** Its items may be parts of the state, which an assignment would read while it writes them. */
+  override contents(): never {
+    return this.#use.refuse();
   }
 }
 

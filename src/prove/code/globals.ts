@@ -9,6 +9,7 @@ import { isListed, List } from "../values/list.ts";
 import { floor, INFINITY, isAtMost, MINUS_INFINITY, maximum, minimum, negated } from "../values/numbers.ts";
 import { Compound, Fields } from "../values/record.ts";
 import { interval } from "../values/segment.ts";
+import { SingleUse } from "../values/single-use.ts";
 import { concatenated, FILLED, requirePrintable } from "../values/texts.ts";
 import {
   distribute,
@@ -71,12 +72,12 @@ function positions(length: Term): List {
 
 /** `new Array(length)`. Most methods skip its holes. */
 class Holes extends Opaque {
-  readonly length: Term;
-  #isFilled = false;
+  readonly #length: Term;
+  readonly #use = new SingleUse("a proof needs fill or keys right after new Array(…)");
 
   constructor(length: Term) {
     super("an array with holes");
-    this.length = length;
+    this.#length = length;
   }
 
   override read(key: Term): Value {
@@ -84,20 +85,19 @@ class Holes extends Opaque {
   }
 
   override replaced(): never {
-    return refuse("a proof needs fill or keys right after new Array(…)");
+    return this.#use.refuse();
   }
 
-  /** The result stands for this array from now on. */
-  fill(value: Value): List {
-    if (this.#isFilled) this.replaced();
-    this.#isFilled = true;
-    return positions(this.length).positioned(() => value);
+  /** What is made of the result stands for this array from now on. */
+  positions(): List {
+    this.#use.take();
+    return positions(this.#length);
   }
 }
 
 const OF_HOLES = methods("new Array(…)", instanceOf(Holes), {
-  fill: ["value", (holes, value) => holes.fill(value)],
-  keys: ["", ({ length }) => (arrayMethod("keys") as Callable).call(positions(length), List.of([]))],
+  fill: ["value", (holes, value) => holes.positions().positioned(() => value)],
+  keys: ["", (holes) => (arrayMethod("keys") as Callable).call(holes.positions(), List.of([]))],
 });
 
 const ceiling = (value: Value): Value => negated(floor(negated(value)));

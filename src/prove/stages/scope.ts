@@ -7,7 +7,7 @@ import type { ProofScope } from "../../verdict/proof.ts";
 
 /** @param given the bounds that the user has set */
 export function scopeOf(instance: Instance, properties: readonly string[], given: Assignments): ProofScope {
-  const { bounds, budgets, conjuncts } = instance;
+  const { model, bounds, budgets, conjuncts } = instance;
   const free = Object.keys(bounds).filter(
     (name) => !Object.hasOwn(given, name) && isFreeBound(instance, name),
   );
@@ -15,7 +15,10 @@ export function scopeOf(instance: Instance, properties: readonly string[], given
   const covered = asked.filter(([, { kind }]) => ["always", "step", "refines"].includes(kind));
   return {
     free,
-    fixed: Object.fromEntries(Object.entries(bounds).filter(([name]) => !free.includes(name))),
+    // An instance does not list an optional bound that is off.
+    fixed: Object.fromEntries(
+      Object.keys(model.bounds).flatMap((name) => (free.includes(name) ? [] : [[name, bounds[name] ?? 0]])),
+    ),
     faults: Object.keys(budgets).filter((name) => budgets[name]! > 0),
     properties: covered.map(([name]) => name),
     uncovered: asked.filter((one) => !covered.includes(one)).map(([name]) => name),

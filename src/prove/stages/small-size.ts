@@ -69,7 +69,9 @@ export class SmallSize {
     const [{ model, bounds }, { scope }] = [instance, setting];
     const slots = Math.max(MIN_SLOTS, ...scope.free.map((name) => Math.min(bounds[name]!, 9) + 1));
     this.#setting = setting;
-    const system = this.#writtenOut(() => new SymbolicSystem(model, { fixed: bounds, slots }));
+    const system = this.#writtenOut(
+      () => new SymbolicSystem(model, { fixed: { ...scope.fixed, ...bounds }, slots }),
+    );
     this.plain = new PlainInduction(instance, scope);
     this.#root = instance.root;
     this.#system = system;

@@ -24,6 +24,7 @@ import {
   hazard,
   type Remains,
   refuse,
+  seal,
   where,
 } from "../values/execution.ts";
 import { List } from "../values/list.ts";
@@ -171,6 +172,8 @@ export class SymbolicSystem {
         parameters.push({ ...choice, name: parameter, value, hazards, probes });
         // The next choice may share what `chosen` has made, so the body gets a copy that it cannot change.
         values.push([parameter, replaced(choice.value, (term) => term)]);
+        // A function cannot be copied, so nobody may change what it closes over.
+        seal();
       }
       const body = field(action, "body");
       const given = new ChosenValues(values, (other) => this.#isParameterOf(body, other));

@@ -156,6 +156,11 @@ export function execute<T>(isSmall: boolean, code: () => T): { readonly result: 
   }
 }
 
+/** From here on, all that the code has made so far counts as outside the state. */
+export function seal(): void {
+  execution.start = ++clock;
+}
+
 /** Runs `code`, and returns its hazards and probes instead of noting them. */
 export function apart<T>(code: () => T): { readonly result: T } & Pick<Remains, "hazards" | "probes"> {
   const outer = { hazards: execution.hazards, probes: execution.probes };

@@ -162,7 +162,8 @@ export class List extends Compound implements Listed {
 
   /** A copy with `change(item)` for each item, which must stand for the same data. */
   changed(change: (item: Value) => Value): List {
-    const segments = this.segments.map((segment) => {
+    // Two arrays that one loop has filled have the same binders, and one may be an item of the other.
+    const segments = this.segments.map(renamed).map((segment) => {
       const { result, hazards } = apart(() =>
         where(and(segment.when, segment.guard), () => change(segment.item), NEVER),
       );
