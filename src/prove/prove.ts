@@ -110,10 +110,12 @@ export class Prover {
     const check = await pace.run(() => new TranslationCheck(all, instance));
     for (const bounds of check.sizes) await pace.run(() => check.sampleAt(bounds));
     if (check.breaches.length === 0) await all.tryOpen([...QUICK, ...THOROUGH]);
-    if (all.open.length === 0)
+    if (all.open.length === 0) {
       await new MissedBranches(check, all, this.#task, (at, use) => this.#at(at, use, WRITING.seek)).seek(
         instance.bounds,
       );
+      await pace.run(() => check.varyWitnesses());
+    }
     // A sampled state may be far larger than a counterexample needs to be.
     const sampled = await this.#confirm(check, all);
     const far =

@@ -12,6 +12,7 @@ import { describes, plainOf } from "../values/concrete.ts";
 import { cellsOf, load, mismatchOf } from "./cells.ts";
 import { hasLargePicks, labelWith, type Picks, PlainSteps, positionOf, type Result } from "./plain-steps.ts";
 import { SameClaims } from "./same-claims.ts";
+import { SameOperands } from "./same-operands.ts";
 import { SampleAudit } from "./sample-audit.ts";
 import { type Findings, Scene, type Trouble } from "./scene.ts";
 import { mayBeEndless, startOf, type Translation } from "./translation.ts";
@@ -27,6 +28,7 @@ export class Comparison {
   readonly scene: Scene;
   readonly plain: PlainSteps;
   readonly #translation: Translation;
+  readonly #operands: SameOperands;
   readonly #claims: SameClaims;
   readonly #audit: SampleAudit;
 
@@ -35,7 +37,8 @@ export class Comparison {
     this.scene = new Scene(translation, instance, findings);
     this.plain = new PlainSteps(instance);
     this.#translation = translation;
-    this.#claims = new SameClaims(translation, this.scene);
+    this.#operands = new SameOperands(translation, this.scene);
+    this.#claims = new SameClaims(translation, this.scene, this.#operands);
     this.#audit = new SampleAudit(instance, translation.scope);
   }
 
@@ -66,6 +69,10 @@ export class Comparison {
     this.#compareResults(step, trouble, result);
     // Only now have its branches been compared.
     scene.note(step, trouble);
+    if (trouble.kind === "none")
+      this.#operands.compare(step.probes, ({ steps }) =>
+        steps.run(scene.state, steps.transition(action), values),
+      );
     if ("error" in result) this.#claims.breach(action, "the step throws");
     const after = "error" in result ? undefined : result.value;
     if (after === undefined || trouble.kind === "limit") return after;

@@ -27,6 +27,8 @@ export interface Way {
   isTakenInError: boolean;
   /** Whether the solver has found that no state goes that way. */
   isImpossible?: boolean;
+  /** Whether it is watched however often it was taken. */
+  isFollowed?: boolean;
 }
 
 export const keyOfWay = ({ place, outcome }: Branch): string => `${place.key} ${outcome}`;
@@ -40,9 +42,22 @@ type Watched =
   | { readonly when: Term; readonly way: Way }
   | { readonly when: Term; readonly loop: Loop; readonly inner: readonly Watched[] };
 
-const isRare = (one: Watched): boolean => ("way" in one ? one.way.count < ENOUGH : one.inner.some(isRare));
+export const isRareWay = ({ count, isFollowed = false }: Way): boolean => count < ENOUGH || isFollowed;
+
+const isRare = (one: Watched): boolean => ("way" in one ? isRareWay(one.way) : one.inner.some(isRare));
+
+/** Whether the comparisons that `code` makes go some way. */
+export function goes(way: Way, code: () => void): boolean {
+  const { count } = way;
+  way.isFollowed = true;
+  code();
+  way.isFollowed = false;
+  return way.count > count;
+}
 
 export class Coverage {
+  /** The ways that were taken for the first time, until somebody notes where. */
+  readonly newlyTaken: Way[] = [];
   readonly #ways = new Map<string, Way>();
   readonly #watched = new Map<readonly Probe[], readonly Watched[]>();
 
@@ -53,7 +68,7 @@ export class Coverage {
 
   watch(origin: Origin, probes: readonly Probe[]): void {
     const prepare = (probe: Probe): Watched[] => {
-      if (probe.kind === "extent") return [];
+      if (probe.kind === "extent" || probe.kind === "operands") return [];
       if (probe.kind === "loop") return [{ ...probe, inner: probe.probes.flatMap(prepare) }];
       const [key, { place, outcome, isOfLoop }] = [keyOfWay(probe), probe];
       const way = entry(this.#ways, key, () => ({
@@ -87,7 +102,7 @@ export class Coverage {
     const isNew = [...taken].some((way) => !isInError || !way.isTakenInError);
     for (const way of taken) {
       if (isInError) way.isTakenInError = true;
-      else way.count++;
+      else if (way.count++ === 0) this.newlyTaken.push(way);
     }
     return isNew;
   }

@@ -12,6 +12,7 @@ import type { Obligation } from "../system/obligations.ts";
 import type { Formula } from "../system/symbolic-system.ts";
 import { type PlainClaims, plainClaims } from "./plain-claims.ts";
 import { attempt } from "./plain-steps.ts";
+import type { SameOperands } from "./same-operands.ts";
 import type { Scene } from "./scene.ts";
 import { startOf, type Translation } from "./translation.ts";
 
@@ -25,12 +26,14 @@ export class SameClaims {
   readonly #translation: Translation;
   readonly #scene: Scene;
   readonly #plain: PlainClaims;
+  readonly #operands: SameOperands;
   #before: Answers = new Map();
 
   /** @throws Difference, as its methods do */
-  constructor(translation: Translation, scene: Scene) {
+  constructor(translation: Translation, scene: Scene, operands: SameOperands) {
     this.#translation = translation;
     this.#scene = scene;
+    this.#operands = operands;
     this.#plain = plainClaims(scene.instance, translation.scope);
     this.#requireAllClaims();
   }
@@ -66,14 +69,14 @@ export class SameClaims {
     this.#before = new Map(
       this.#translation.obligations.before.map(([{ name }, formula]) => [
         name,
-        this.#compare(name, formula, () => this.#plain.states.get(name)!(state)),
+        this.#compare(name, formula, ({ states }) => states.get(name)!(state)),
       ]),
     );
   }
 
   /** The step is enabled, and has no error. */
   ofStep(action: string | undefined, after: object): void {
-    const [scene, { steps, obligations, scope }, plain] = [this.#scene, this.#translation, this.#plain];
+    const [scene, { steps, obligations, scope }] = [this.#scene, this.#translation];
     const [all, before] = [steps.get(action)!, action === undefined ? undefined : scene.state];
     const differ = (what: string): never => scene.differ(startOf(obligations.step(action)), what);
     const answers: Answers = new Map();
@@ -81,7 +84,8 @@ export class SameClaims {
       const { claim, formula, premise, name } = one;
       if (!scene.world.holds(premise)) differ(`the step is enabled, and "${name}" leaves it out`);
       if (claim === "") continue;
-      const test = () => plain.states.get(claim)?.(after) ?? plain.steps.get(claim)!(before, after);
+      const test = (plain: PlainClaims) =>
+        plain.states.get(claim)?.(after) ?? plain.steps.get(claim)!(before, after);
       if (!answers.has(claim)) answers.set(claim, this.#compare(claim, formula, test));
       if (answers.get(claim) === false && withinSteps(MAX_STEPS, () => this.#isLost(one)))
         differ(`"${name}" fails, and what the solver is asked does not`);
@@ -123,7 +127,7 @@ export class SameClaims {
       findings.breaches.push({ instance, action, what, occasion: this.#scene.occasion });
   }
 
-  #compare(name: string, formula: Formula, test: () => boolean): boolean | undefined {
+  #compare(name: string, formula: Formula, test: (plain: PlainClaims) => boolean): boolean | undefined {
     const scene = this.#scene;
     return withinSteps(MAX_STEPS, () => {
       if (formula.presumed?.some(({ happens }) => scene.world.holds(happens))) return undefined;
@@ -131,7 +135,7 @@ export class SameClaims {
       const holds = trouble.kind === "none" && scene.world.holds(formula.term);
       scene.note(formula, trouble);
       if (trouble.kind === "limit") return undefined;
-      const result = attempt(test);
+      const result = attempt(() => test(this.#plain));
       const claim = scene.stepText === undefined ? name : `after the step, ${name}`;
       if (holds && "error" in result)
         scene.differ(
@@ -143,6 +147,7 @@ export class SameClaims {
           trouble.kind === "throws" ? trouble.hazard.place : startOf(formula),
           `${claim} ${holds ? "fails" : "holds"}, and the formulas say the opposite`,
         );
+      if (trouble.kind === "none") this.#operands.compare(formula.probes, ({ claims }) => test(claims));
       return holds;
     });
   }

@@ -13,7 +13,7 @@ import type { Store } from "../state/store.ts";
 import type { Obligation } from "../system/obligations.ts";
 import type { Formula } from "../system/symbolic-system.ts";
 import { type Extent, placed } from "../values/execution.ts";
-import { Coverage, extentsOfBounds, type Origin, type Way } from "./coverage.ts";
+import { Coverage, extentsOfBounds, isRareWay, type Origin, type Way } from "./coverage.ts";
 import { Facts } from "./facts.ts";
 import { Random } from "./random.ts";
 import { cellsIn, requireOwnOrders, sameSystemAt, worldAt } from "./same-system.ts";
@@ -27,6 +27,8 @@ const EFFORT = { least: 1_200_000, forEachTerm: 150, forEachCell: 1500, most: 20
 /** What one state costs besides its formulas, and what a plain step costs at least. */
 const STEPS_OF_ROUND = 2000;
 const STEPS_OF_PLAIN = 30;
+/** The part of the effort that varies the witnesses of common ways, and the most that one witness gets. */
+const VARYING = { common: 1 / 4, each: 1 / 12 };
 const MAX_SIZES = 64;
 /** How many more values than a state of the search a state may have that is compared. */
 const MAX_CELLS = 3000;
@@ -99,6 +101,7 @@ export class TranslationCheck {
       breaches: [],
       enabled: new Set(),
       counts: { states: 0, steps: 0 },
+      witnesses: [],
     };
     this.#instance = instance;
     const sizes = sizesFor(translation, instance, { formulas, numbers });
@@ -149,6 +152,19 @@ export class TranslationCheck {
       end -= STEPS_OF_ROUND
     )
       trial.round();
+  }
+
+  /** Compares more states on each rare way, and then on others, those that were found last first.  @throws Difference */
+  varyWitnesses(): void {
+    const effort = this.#stepsOfSize * this.sizes.length;
+    const all = this.#bench.witnesses.filter(
+      ({ way }) => way.place.isOfModel() && way.visits.some(({ origin }) => origin !== "system"),
+    );
+    const rare = all.filter(({ way }) => isRareWay(way));
+    for (const one of rare) one.trial.vary(one, effort * Math.min(VARYING.each, 1 / rare.length));
+    const end = stepsTaken() + VARYING.common * effort;
+    for (const one of all.toReversed())
+      if (!rare.includes(one) && stepsTaken() < end) one.trial.vary(one, effort * VARYING.each);
   }
 
   /** `undefined` if the model refuses these bounds, or is too large there.  @throws Difference */

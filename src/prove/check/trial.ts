@@ -8,6 +8,7 @@ import { INEXACT, ifExact } from "../logic/sums.ts";
 import { spend, stepsTaken, withinSteps } from "../logic/work.ts";
 import { Unprovable } from "../values/execution.ts";
 import { Comparison } from "./comparison.ts";
+import { goes, type Way } from "./coverage.ts";
 import type { Facts } from "./facts.ts";
 import { anyPicks, hasLargePicks, type Picks } from "./plain-steps.ts";
 import type { Random } from "./random.ts";
@@ -21,6 +22,13 @@ export interface Sample {
   readonly step?: { readonly action: string | undefined; readonly picks: Picks };
 }
 
+/** The first sample that has taken some way. */
+export interface Witness {
+  readonly way: Way;
+  readonly trial: Trial;
+  readonly sample: Sample;
+}
+
 /** What the trials of all sizes share. */
 export interface Bench extends Findings {
   readonly translation: Translation;
@@ -30,6 +38,8 @@ export interface Bench extends Findings {
   /** Those of the claims about a state, and the further ones of each action. */
   readonly facts: { readonly ofStates: Facts; readonly ofSteps: ReadonlyMap<string | undefined, Facts> };
   readonly counts: { states: number; steps: number };
+  /** In the order in which they were found, so those of rare ways come last. */
+  readonly witnesses: Witness[];
 }
 
 const MAX_STEPS = 600_000;
@@ -38,6 +48,8 @@ const MAX_ACTIONS = 4;
 /** How many choices are tried to find one that is enabled. */
 const TRIES = 8;
 const LONGEST_WALK = 60;
+/** How often each field and parameter of a witness is changed. */
+const VARIATIONS = 24;
 
 export class Trial {
   readonly instance: Instance;
@@ -100,6 +112,33 @@ export class Trial {
     return isEntered;
   }
 
+  /**
+   * Compares more samples that go the way of one. A first one is often all zeros, on which a misread branch does no harm.
+   * So each field and each parameter gets other values, and keeps those with which the code still goes that way.
+   */
+  vary({ way, sample }: Witness, steps: number): void {
+    const end = stepsTaken() + steps;
+    const changes = this.#changesOf(sample);
+    for (let i = 0, latest = sample; i < VARIATIONS * changes.length && stepsTaken() < end; i++) {
+      const next = changes[i % changes.length]!(latest);
+      if (goes(way, () => this.compare(next))) latest = next;
+    }
+  }
+
+  #changesOf({ step }: Sample): ((sample: Sample) => Sample)[] {
+    const [{ random }, values] = [this.#bench, this.#values];
+    const isInit = step !== undefined && step.action === undefined;
+    const ofFields = (isInit ? [] : this.instance.root.fields).map(([name, type]) => (sample: Sample) => {
+      const value = random.oneIn(2) ? values.of(type) : values.changed(type, Reflect.get(sample.state, name));
+      return { ...sample, state: this.#asState({ ...sample.state, [name]: value }) };
+    });
+    const ofPicks = (step?.picks ?? []).map((_, i) => ({ state, step: own }: Sample) => {
+      const other = this.#anyPicks(this.comparison.plain.transition(own!.action));
+      return { state, step: { ...own!, picks: own!.picks.with(i, other[i]) } };
+    });
+    return [...ofFields, ...ofPicks];
+  }
+
   #step(state: object, action: string | undefined, picks: Picks): void {
     const isDone = this.#testing(
       this.#bench.facts.ofSteps.get(action)!,
@@ -113,7 +152,8 @@ export class Trial {
 
   /** Makes a comparison, and then spends half as much work on facts. */
   #testing(facts: Facts, sample: Sample, compare: () => void): boolean {
-    const [{ scene }, { random, translation }, start] = [this.comparison, this.#bench, stepsTaken()];
+    const [{ scene }, start] = [this.comparison, stepsTaken()];
+    const { random, translation, coverage, witnesses } = this.#bench;
     const code = sample.step ? translation.obligations.step(sample.step.action) : translation.system.setup;
     const isDone = withinSteps(MAX_STEPS, () => {
       spend(this.#weight);
@@ -124,6 +164,7 @@ export class Trial {
       if (!isExact) throw new Unprovable(startOf(code), INEXACT);
       return true;
     });
+    for (const way of coverage.newlyTaken.splice(0)) witnesses.push({ way, trial: this, sample });
     if (!isDone) return false;
     if (scene.isRare) this.#rare.push(sample);
     const end = stepsTaken() + (stepsTaken() - start) / 2;

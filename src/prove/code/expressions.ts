@@ -12,7 +12,7 @@ import type {
 } from "acorn";
 import { literal, ONE } from "../logic/term.ts";
 import { callWith } from "../values/callable.ts";
-import { type CodeLocation, forked, refuse } from "../values/execution.ts";
+import { type CodeLocation, forked, probeOperands, refuse } from "../values/execution.ts";
 import { List } from "../values/list.ts";
 import { numberValue } from "../values/numbers.ts";
 import { Fields } from "../values/record.ts";
@@ -20,20 +20,23 @@ import { single } from "../values/segment.ts";
 import { concatenated } from "../values/texts.ts";
 import {
   branch,
+  casesOf,
   distribute,
   integer,
   isNullish,
   kindOf,
+  Opaque,
   onPath,
   present,
   Thing,
   truth,
+  Union,
   type Value,
 } from "../values/value.ts";
 import { construct, refuseNew } from "./globals.ts";
 import { itemsOf } from "./lists.ts";
 import { readMember, writeMember } from "./members.ts";
-import { binary, unary } from "./operators.ts";
+import { binary, isComparison, unary } from "./operators.ts";
 import { destructure, keyOf } from "./patterns.ts";
 import type { Scope } from "./scope.ts";
 
@@ -69,8 +72,11 @@ export function evaluate(node: Expression, scope: Scope): Value {
       return scope.surroundings.close(node, scope);
     case "UnaryExpression":
       return unary(node.operator, part(node.argument));
-    case "BinaryExpression":
-      return binary(node.operator, part(node.left as Expression), part(node.right));
+    case "BinaryExpression": {
+      const [left, right] = [part(node.left as Expression), part(node.right)];
+      if (isComparison(node.operator)) probeOperands([left, right].map(termsAlone));
+      return binary(node.operator, left, right);
+    }
     case "LogicalExpression":
       return logical(node.operator, part(node.left), {
         place: scope.surroundings.placeOf(node.right),
@@ -108,6 +114,14 @@ export function evaluate(node: Expression, scope: Scope): Value {
       return refuse(`a proof cannot follow this ${inWords(node.type)}`);
   }
 }
+
+/** An object is compared by its identity, and its contents may still change. */
+const termsAlone = (value: Value): Value =>
+  new Union(
+    casesOf(value).map(({ when, value: one }) => ({ when, value: one instanceof Thing ? ANY_THING : one })),
+  );
+
+const ANY_THING = new Opaque("an operand");
 
 /** `try statement` for `TryStatement`. */
 export const inWords = (type: string): string => type.replaceAll(/\B[A-Z]/g, " $&").toLowerCase();

@@ -13,6 +13,8 @@ export type RealFunction = (...given: never[]) => unknown;
 
 export interface Reflection extends Pick<FunctionFacts, "scopes"> {
   readonly syntax: FunctionNode;
+  /** The expression that was parsed: the function, or an object with it as its method. */
+  readonly source: string;
   placeOf(node: Node): CodeLocation;
 }
 
@@ -22,23 +24,29 @@ export function reflect(code: RealFunction): Reflection | undefined {
   const text = sourceOf(code, (length) => " ".repeat(length));
   const parsed = parse(`(${text})`, 1) ?? parse(`({${text}})`, 2);
   if (parsed === undefined) return undefined;
-  const { syntax, offset } = parsed;
+  const { syntax, source, offset } = parsed;
   const { start, scopes } = factsOf(code);
   const origin = syntax.type === "ArrowFunctionExpression" ? 0 : text.indexOf("(");
   const name = `${start?.scriptId}:${start?.lineNumber}:${start?.columnNumber}:${hashText(text)}`;
   const places = new Map<Node, CodeLocation>();
-  const placeOf = (node: Node): CodeLocation => ({
-    key: `${name}:${node.start}:${node.end}`,
-    isOfModel: () => !isEngineFile(scriptAt(start)?.file ?? ""),
-    locate: () => locate(start, text.slice(origin, Math.max(origin, node.start - offset))),
-  });
-  return { syntax, scopes, placeOf: (node) => entry(places, node, () => placeOf(node)) };
+  const placeOf = (node: Node): CodeLocation => {
+    const before = (): string => text.slice(origin, Math.max(origin, node.start - offset));
+    let range: string | undefined;
+    return {
+      key: `${name}:${node.start}:${node.end}`,
+      range: () =>
+        (range ??= `${start?.scriptId}:${start && positionAfter(start, before())}+${node.end - node.start}`),
+      isOfModel: () => !isEngineFile(scriptAt(start)?.file ?? ""),
+      locate: () => locate(start, before()),
+    };
+  };
+  return { syntax, source, scopes, placeOf: (node) => entry(places, node, () => placeOf(node)) };
 }
 
 function parse(
   text: string,
   offset: number,
-): { readonly syntax: FunctionNode; readonly offset: number } | undefined {
+): (Pick<Reflection, "syntax" | "source"> & { readonly offset: number }) | undefined {
   try {
     const node = parseExpressionAt(text, 0, {
       ecmaVersion: "latest",
@@ -46,7 +54,9 @@ function parse(
       checkPrivateFields: false,
     });
     const syntax = node.type === "ObjectExpression" ? (node.properties[0] as Property).value : node;
-    return syntax.type.includes("Function") ? { syntax: syntax as FunctionNode, offset } : undefined;
+    return syntax.type.includes("Function")
+      ? { syntax: syntax as FunctionNode, source: text, offset }
+      : undefined;
   } catch {
     return undefined;
   }
@@ -56,11 +66,18 @@ function parse(
 function locate(start: FunctionFacts["start"], text: string): string | undefined {
   const script = scriptAt(start);
   if (script === undefined || start === undefined || isEngineFile(script.file)) return undefined;
+  const [line, column] = positionAfter(start, text);
+  const at = script.sourceOf(line, column) ?? { file: script.file, line, column };
+  return `${isAbsolute(at.file) ? nearest(at.file) : at.file}:${at.line + 1}:${at.column + 1}`;
+}
+
+function positionAfter(
+  start: NonNullable<FunctionFacts["start"]>,
+  text: string,
+): [line: number, column: number] {
   const lines = text.split("\n");
-  const [line, column] = [
+  return [
     start.lineNumber + lines.length - 1,
     lines.at(-1)!.length + (lines.length === 1 ? start.columnNumber : 0),
   ];
-  const at = script.sourceOf(line, column) ?? { file: script.file, line, column };
-  return `${isAbsolute(at.file) ? nearest(at.file) : at.file}:${at.line + 1}:${at.column + 1}`;
 }

@@ -113,6 +113,15 @@ test.for([
   expect((await prove(modelFrom(source), OPTIONS)).verdict).toBe("proved");
 });
 
+test("an optional bound that is off stays at 0", async () => {
+  const source = sourceOf({
+    bounds: `spares: { default: 0, min: 0, max: 1, about: "", isOptional: true }`,
+    state: "owner: node(nodes + bounds.spares)",
+    parts: "actions: { stay: action({}, () => {}) }, properties: { own: always((s) => s.owner < nodes) }",
+  });
+  expect(String(await prove(modelFrom(source), OPTIONS))).toContain("proved small (nodes=any, spares=0)");
+});
+
 test("a proof prints a small size at which a type is invalid", async () => {
   const { leftOut } = await prove(modelWith("", "sequence(flag(), 2 - nodes);"), OPTIONS);
   expect(leftOut).toEqual([expect.stringMatching(/^nodes=3: /)]);

@@ -96,6 +96,25 @@ test.for([
     "actions: { stay: action({}, () => { ({ own() {} }?.own)(); }) }",
     "write a?.b(…)",
   ],
+  [
+    "the keys of an array with holes, which has grown under another name",
+    "owner: id",
+    `${STAY}, properties: { few: always(() => { const row = new Array(2); row.fill(0).push(0); return [...row.keys()].length < 3; }) }`,
+    "right after new Array",
+  ],
+  [
+    "an iterator within a record that is assigned",
+    "pair: record({ rows: array(2, array(1, id)) })",
+    "actions: { swap: action({}, (s) => void (s.pair = { rows: s.pair.rows.toReversed().values() })) }",
+    "an iterator only once",
+  ],
+  [
+    "a chosen function that changes its own variable",
+    "owner: id, ticket: range(0, 20)",
+    `actions: { draw: action({ take: chosen(() => { let next = 0; return [() => next++]; }), by: id },
+      (s, { take }) => void (s.ticket = take())) }`,
+    "outside the state",
+  ],
 ] as const)("%s is refused", async ([, state, parts, message]) => {
   await expect(checkedWith({ state, parts })).rejects.toThrow(message);
 });
@@ -258,6 +277,21 @@ const DEFECTS: readonly (readonly [keyof typeof FALSE_MODELS, Defect, RegExp])[]
       'parts.write(literal("properties"), undefined); for (const name of PARTS)',
     ],
     /its properties are near, and in the formulas none/,
+  ],
+  [
+    "an array that is an item of another, which the same loop fills",
+    ["values/list.js", "this.segments.map(renamed).map((segment)", "this.segments.map((segment)"],
+    /at nodes=2: this compares \[\{sources: \[\d\], to: \d\}\], and in the formulas/,
+  ],
+  [
+    "an array with holes that a loop fills again and again",
+    ["code/globals.js", "this.#use.take();", ""],
+    /at nodes=2: this compares \[1, 1\], and in the formulas \[0, 0\]/,
+  ],
+  [
+    "an iterator over the parts that it is assigned to, on a rare branch",
+    ["code/array-methods.js", "contents() {", "unused() {"],
+    /after the step, buffers/,
   ],
 ];
 

@@ -10,7 +10,7 @@ import { asFamily, variablesOf } from "./segment.ts";
 import { casesOf, Thing, type Value } from "./value.ts";
 
 /** Stands for what the formulas do not know exactly, such as a function or the text of a message. */
-const UNKNOWN = Symbol("unknown");
+export const UNKNOWN = Symbol("unknown");
 
 /** The plain data that a value without drafts stands for. */
 export function plainOf(world: World, value: Value): unknown {

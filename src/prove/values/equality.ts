@@ -7,7 +7,7 @@ import { FALSE, literal, Term, TRUE, variable, ZERO } from "../logic/term.ts";
 import { BuiltIn } from "./built-in.ts";
 import { Collection } from "./collection.ts";
 import { dataOf } from "./data.ts";
-import { execution, refuse } from "./execution.ts";
+import { execution, probeOperands, refuse } from "./execution.ts";
 import { List } from "./list.ts";
 import { Compound, Fields } from "./record.ts";
 import { allItems, type SequenceShape, shapeOf } from "./shapes.ts";
@@ -52,7 +52,11 @@ const STRICTLY: Comparing = { isLenient: false };
 const AS_OBJECTS: Comparing = { isLenient: false, isOfObjects: true };
 
 /** `equal(a, b)` */
-export const equal = (a: Value, b: Value): Term => same(contentsOf(a), contentsOf(b), STRICTLY);
+export function equal(a: Value, b: Value): Term {
+  const [ours, theirs] = [contentsOf(a), contentsOf(b)];
+  probeOperands([ours, theirs]);
+  return same(ours, theirs, STRICTLY);
+}
 
 /** `isSameData(a, b)` */
 export function sameData(a: Value, b: Value): Term {

@@ -7,18 +7,26 @@ import { and, given, ite, not, or } from "../logic/formulas.ts";
 import type { Loop } from "../logic/loop.ts";
 import { INEXACT, InexactNumber } from "../logic/sums.ts";
 import { FALSE, type Term, TRUE, ZERO } from "../logic/term.ts";
+import type { Value } from "./value.ts";
 
 /** A piece of code. */
 export interface CodeLocation {
   /** The same in every translation of that code. */
   readonly key: string;
+  /** Its range in its script, which is the same whichever function around it was read. */
+  range(): string;
   /** Whether it is the model's, and not the engine's. */
   isOfModel(): boolean;
   /** Finds its `file:line:column`. That is slow, so it waits until a message needs it. Code of the engine has none. */
   locate(): string | undefined;
 }
 
-export const NOWHERE: CodeLocation = { key: "", isOfModel: () => false, locate: () => undefined };
+export const NOWHERE: CodeLocation = {
+  key: "",
+  range: () => "",
+  isOfModel: () => false,
+  locate: () => undefined,
+};
 
 /** A message that begins with its place. */
 export const placed = (place: CodeLocation, message: string): string =>
@@ -68,8 +76,8 @@ export const isDefined = (hazards: readonly Hazard[]): Term => not(or(...hazards
 export const seemsDefined = (hazards: readonly Hazard[]): Term =>
   not(or(...hazards.map(({ surely }) => surely)));
 
-/** Tells the check of the translation which way the code goes in a state. No obligation depends on it. */
-export type Probe = Branch | InLoop | Extent;
+/** Tells the check of the translation which way the code goes in a state, and with what. No obligation depends on it. */
+export type Probe = Branch | Operands | InLoop | Extent;
 
 /** One side of a condition, or one number of iterations. */
 export interface Branch {
@@ -79,6 +87,14 @@ export interface Branch {
   readonly outcome: string;
   readonly isOfLoop: boolean;
   when(): Term;
+}
+
+/** Both sides of a comparison. They have no drafts in them, and nobody changes them. */
+export interface Operands {
+  readonly kind: "operands";
+  readonly place: CodeLocation;
+  readonly when: Term;
+  readonly values: readonly Value[];
 }
 
 /** The probes of a loop's body, which have the variables of the loop. */
@@ -211,6 +227,11 @@ export function probeLoop(conditions: { readonly [count in "none" | "one" | "sev
   probe("the loop does not run", conditions.none, place, true);
   probe("the loop runs once", conditions.one, place, true);
   probe("the loop runs several times", conditions.several, place, true);
+}
+
+export function probeOperands(values: readonly Value[]): void {
+  const { path: when, place } = execution;
+  if (!execution.isFinite) execution.probes.push({ kind: "operands", place, when, values });
 }
 
 /** The check of the translation leaves out sizes and states with longer arrays. */

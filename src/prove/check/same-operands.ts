@@ -1,0 +1,103 @@
+/**
+ * Compares the values that the code compares. The answer of `equal(plan, [1, 2, 3])` is false in nearly all states, whether `plan`
+ * is read right or not. So answers alone would hide a misreading, which the operands show at once.
+ */
+
+import { elementsOf } from "../../schema/drafts/collection.ts";
+import { entry } from "../../schema/plain/entry.ts";
+import { withinSteps } from "../logic/work.ts";
+import { plainOf, UNKNOWN } from "../values/concrete.ts";
+import type { CodeLocation, Probe } from "../values/execution.ts";
+import { type PlainClaims, plainClaims } from "./plain-claims.ts";
+import { attempt, PlainSteps } from "./plain-steps.ts";
+import type { Scene } from "./scene.ts";
+import type { Translation } from "./translation.ts";
+import { keyOfOperand, WatchedCode } from "./watched-code.ts";
+
+/** In more steps, only the operands that were met until then are compared. */
+const MAX_STEPS = 10_000;
+
+/** The plain implementation, with copies of the model's functions. */
+interface Watched {
+  readonly steps: PlainSteps;
+  readonly claims: PlainClaims;
+}
+
+/** The values of one operand, as texts. */
+interface Sides {
+  readonly place: CodeLocation;
+  readonly symbolic: Set<string>;
+  readonly real: Set<string>;
+}
+
+export class SameOperands {
+  readonly #scene: Scene;
+  readonly #watched: Watched;
+  /** How often each piece of code has run at this size. */
+  readonly #runs = new Map<readonly Probe[], number>();
+  readonly #operands = new Map<string, Sides>();
+
+  constructor({ scope }: Translation, scene: Scene) {
+    const instance = new WatchedCode((key, value, isWhole) => {
+      const isData = isWhole || Object(value) !== value;
+      if (isData) this.#operands.get(key)?.real.add(textOf(value));
+    }).of(scene.instance);
+    this.#scene = scene;
+    this.#watched = { steps: new PlainSteps(instance), claims: plainClaims(instance, scope) };
+  }
+
+  /**
+   * Compares the operands of some code that has just run without an error: on a rare branch, and otherwise ever less often.
+   * @param run runs that code.  @throws Difference
+   */
+  compare(probes: readonly Probe[], run: (watched: Watched) => unknown): void {
+    const runs = (this.#runs.get(probes) ?? 0) + 1;
+    this.#runs.set(probes, runs);
+    if (!this.#scene.isRare && !Number.isInteger(Math.log2(runs))) return;
+    this.#operands.clear();
+    withinSteps(MAX_STEPS, () => this.#evaluate(probes));
+    if (this.#operands.size === 0) return;
+    attempt(() => run(this.#watched));
+    for (const { place, symbolic, real } of this.#operands.values()) {
+      // Either may skip a comparison that the other makes, so each must have a value that the other lacks.
+      const ours = [...symbolic].find((text) => !real.has(text));
+      const theirs = [...real].find((text) => !symbolic.has(text));
+      if (ours !== undefined && theirs !== undefined)
+        this.#scene.differ(place, `this compares ${theirs}, and in the formulas ${ours}`);
+    }
+  }
+
+  #evaluate(probes: readonly Probe[]): void {
+    const { world } = this.#scene;
+    for (const probe of probes) {
+      if (probe.kind === "loop" && world.holds(probe.when))
+        for (const data of probe.loop.run(world).iterations)
+          world.with(probe.loop.variables, data, () => this.#evaluate(probe.probes));
+      if (probe.kind !== "operands" || !world.holds(probe.when)) continue;
+      const { place, values } = probe;
+      for (const [side, value] of values.entries()) {
+        const data = plainOf(world, value);
+        const blank = (): Sides => ({ place, symbolic: new Set(), real: new Set() });
+        if (isKnown(data))
+          entry(this.#operands, keyOfOperand(place.range(), side), blank).symbolic.add(textOf(data));
+      }
+    }
+  }
+}
+
+const isKnown = (data: unknown): boolean =>
+  typeof data === "object" && data !== null ? Object.values(data).every(isKnown) : data !== UNKNOWN;
+
+/** The same for a draft and its contents, and for any order of fields. */
+function textOf(value: unknown): string {
+  if (typeof value !== "object" || value === null)
+    return typeof value === "string" ? JSON.stringify(value) : String(value);
+  if (Symbol.iterator in value)
+    return `[${elementsOf(value as Iterable<unknown>)
+      .map(textOf)
+      .join(", ")}]`;
+  const fields = Object.keys(value)
+    .sort()
+    .map((name) => `${name}: ${textOf(Reflect.get(value, name))}`);
+  return `{${fields.join(", ")}}`;
+}

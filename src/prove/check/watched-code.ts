@@ -1,0 +1,119 @@
+/**
+ * Copies of a model's real functions that tell what they compare. A copy is compiled from the function's text, and gets the values
+ * that the function closes over. JavaScript runs it, so it shares nothing with the translation.
+ */
+
+import type { AnyNode } from "acorn";
+import type { Instance } from "../../model/instance.ts";
+import { equal } from "../../schema/equal.ts";
+import { entry } from "../../schema/plain/entry.ts";
+import { childrenOf } from "../../schema/plain/function-source.ts";
+import { isComparison } from "../code/operators.ts";
+import { outerWriteIn } from "../code/outer-writes.ts";
+import { type RealFunction, type Reflection, reflect } from "../code/reflection.ts";
+
+/** @param key see {@link keyOfOperand}.  @param isWhole whether the contents of an object are compared, and not its identity */
+export type Watcher = (key: string, value: unknown, isWhole: boolean) => void;
+
+export const keyOfOperand = (range: string, side: number): string => `${range} ${side}`;
+
+/** The names under which a copy calls its watcher. */
+const [OPERAND, FUNCTION] = ["$$operand", "$$function"];
+
+export class WatchedCode {
+  readonly #watcher: Watcher;
+  readonly #copies = new Map<RealFunction, RealFunction>();
+
+  constructor(watcher: Watcher) {
+    this.#watcher = watcher;
+  }
+
+  /** The instance with copies of its bodies, tests and views. */
+  of(instance: Instance): Instance {
+    const withCopies = <T extends object>(owner: T): T => {
+      const own = Object.entries(owner).filter(([name]) => ["body", "test", "view"].includes(name));
+      return { ...owner, ...Object.fromEntries(own.map(([name, code]) => [name, this.#copyOf(code)])) };
+    };
+    return {
+      ...instance,
+      init: withCopies(instance.init),
+      transitions: instance.transitions.map(withCopies),
+      properties: instance.properties.map(([name, property]) => [name, withCopies(property)]),
+    };
+  }
+
+  /** The function itself if it cannot be copied.  The engine is only copied on its way to the model, as in `always`. */
+  #copyOf(code: RealFunction, isCalledByModel = false): RealFunction {
+    return entry(this.#copies, code, () => {
+      const real = reflect(code);
+      if (real === undefined || outerWriteIn(real.syntax) !== undefined) return code;
+      if (isCalledByModel && !isOfModel(real)) return code;
+      try {
+        return this.#compiled(real);
+      } catch (error) {
+        // Such as import.meta, which only a module can have.
+        if (error instanceof SyntaxError) return code;
+        throw error;
+      }
+    });
+  }
+
+  #compiled(real: Reflection): RealFunction {
+    const [outer, isCallerOfModel] = [outerValuesOf(real), isOfModel(real)];
+    const helpers = new Set([...outer.values()].filter((value) => typeof value === "function"));
+    const onOperand = (key: string, value: unknown): unknown => {
+      this.#watcher(key, value, false);
+      return value;
+    };
+    const onFunction = (range: string, code: RealFunction): unknown => {
+      if (code !== equal) return helpers.has(code) ? this.#copyOf(code, isCallerOfModel) : code;
+      return (a: unknown, b: unknown): boolean => {
+        for (const [side, value] of [a, b].entries()) this.#watcher(keyOfOperand(range, side), value, true);
+        return equal(a, b);
+      };
+    };
+    const source = watchedSource(real, (name) => typeof outer.get(name) === "function");
+    const make = new Function(OPERAND, FUNCTION, ...outer.keys(), `"use strict"; return ${source};`);
+    const made = make(onOperand, onFunction, ...outer.values());
+    return typeof made === "function" ? made : (Object.values(made)[0] as RealFunction);
+  }
+}
+
+const isOfModel = ({ syntax, placeOf }: Reflection): boolean => placeOf(syntax).isOfModel();
+
+/** The variables that a function may close over. */
+function outerValuesOf({ syntax, scopes }: Reflection): Map<string, unknown> {
+  const nodes = [syntax as AnyNode];
+  for (const node of nodes) nodes.push(...childrenOf(node));
+  const names = new Set(nodes.flatMap((node) => (node.type === "Identifier" ? [node.name] : [])));
+  return new Map(
+    [...names].flatMap((name) => {
+      const scope = scopes.find((one) => Object.hasOwn(one, name));
+      return scope === undefined ? [] : [[name, scope[name]] as const];
+    }),
+  );
+}
+
+/** The text in which each operand of a comparison goes through a hook, as does each helper that is called or passed on. */
+function watchedSource({ syntax, source, placeOf }: Reflection, isHelper: (name: string) => boolean): string {
+  const insertions: [position: number, text: string][] = [];
+  const hookFor = (node: AnyNode, parent: AnyNode): string | undefined => {
+    if (parent.type === "BinaryExpression" && isComparison(parent.operator))
+      return `${OPERAND}("${keyOfOperand(placeOf(parent).range(), node === parent.left ? 0 : 1)}"`;
+    if (parent.type === "CallExpression" && node.type === "Identifier" && isHelper(node.name))
+      return `${FUNCTION}("${placeOf(parent).range()}"`;
+    return undefined;
+  };
+  const visit = (parent: AnyNode): void => {
+    for (const node of childrenOf(parent)) {
+      const hook = hookFor(node, parent);
+      if (hook !== undefined) insertions.push([node.start, ` ${hook}, (`]);
+      visit(node);
+      if (hook !== undefined) insertions.push([node.end, "))"]);
+    }
+  };
+  visit(syntax as AnyNode);
+  insertions.sort(([a], [b]) => a - b);
+  const pieces = insertions.map(([at, text], i) => source.slice(insertions[i - 1]?.[0] ?? 0, at) + text);
+  return pieces.join("") + source.slice(insertions.at(-1)?.[0] ?? 0);
+}
