@@ -193,9 +193,9 @@ class ArrayIterator extends Thing implements Listed {
     return this.#use.refuse();
   }
 
-  /** Its items may be parts of the state, which an assignment would read while it writes them. */
-  override contents(): never {
-    return this.#use.refuse();
+  /** Its items may be parts of the state, so an assignment must read them all before it writes. */
+  override contents(): ArrayIterator {
+    return new ArrayIterator(joined(this.items()).contents(), joined);
   }
 }
 

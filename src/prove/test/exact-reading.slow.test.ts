@@ -52,6 +52,14 @@ test.for([
     ["pair: array(2, bit)", "let i = 0; const own = [0, 0]; [own[i] = ++i] = []; s.pair = own;", ""],
   ],
   [
+    "an iterator over the parts of a record, which gets it as a field",
+    [
+      "pair: record({ rows: array(2, array(1, bit)) })",
+      "s.pair = { rows: s.pair.rows.toReversed().values() };",
+      "",
+    ],
+  ],
+  [
     "an object whose prototype has a name of Object's",
     ["bit", "s.bit = own.a ?? 0;", "const own = Object.create({ a: 1, isPrototypeOf: 0 });"],
   ],

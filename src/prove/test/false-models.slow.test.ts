@@ -103,12 +103,6 @@ test.for([
     "right after new Array",
   ],
   [
-    "an iterator within a record that is assigned",
-    "pair: record({ rows: array(2, array(1, id)) })",
-    "actions: { swap: action({}, (s) => void (s.pair = { rows: s.pair.rows.toReversed().values() })) }",
-    "an iterator only once",
-  ],
-  [
     "a chosen function that changes its own variable",
     "owner: id, ticket: range(0, 20)",
     `actions: { draw: action({ take: chosen(() => { let next = 0; return [() => next++]; }), by: id },
