@@ -6,7 +6,7 @@
 import { elementsOf } from "../../schema/drafts/collection.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import { withinSteps } from "../logic/work.ts";
-import { plainOf, UNKNOWN } from "../values/concrete.ts";
+import { UNKNOWN } from "../values/concrete.ts";
 import type { CodeLocation, Probe } from "../values/execution.ts";
 import { type PlainClaims, plainClaims } from "./plain-claims.ts";
 import { attempt, PlainSteps } from "./plain-steps.ts";
@@ -74,9 +74,8 @@ export class SameOperands {
         for (const data of probe.loop.run(world).iterations)
           world.with(probe.loop.variables, data, () => this.#evaluate(probe.probes));
       if (probe.kind !== "operands" || !world.holds(probe.when)) continue;
-      const { place, values } = probe;
-      for (const [side, value] of values.entries()) {
-        const data = plainOf(world, value);
+      const { place } = probe;
+      for (const [side, data] of probe.valuesIn(world).entries()) {
         const blank = (): Sides => ({ place, symbolic: new Set(), real: new Set() });
         if (isKnown(data))
           entry(this.#operands, keyOfOperand(place.range(), side), blank).symbolic.add(textOf(data));

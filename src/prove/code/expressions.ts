@@ -12,7 +12,8 @@ import type {
 } from "acorn";
 import { literal, ONE } from "../logic/term.ts";
 import { callWith } from "../values/callable.ts";
-import { type CodeLocation, forked, probeOperands, refuse } from "../values/execution.ts";
+import { probeOperands } from "../values/concrete.ts";
+import { type CodeLocation, forked, refuse } from "../values/execution.ts";
 import { List } from "../values/list.ts";
 import { numberValue } from "../values/numbers.ts";
 import { Fields } from "../values/record.ts";

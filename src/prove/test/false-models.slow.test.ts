@@ -275,7 +275,7 @@ const DEFECTS: readonly (readonly [keyof typeof FALSE_MODELS, Defect, RegExp])[]
   [
     "an array that is an item of another, which the same loop fills",
     ["values/list.js", "this.segments.map(renamed).map((segment)", "this.segments.map((segment)"],
-    /at nodes=2: this compares \[\{sources: \[\d\], to: \d\}\], and in the formulas/,
+    /at nodes=2: this compares \[\[\d\]\], and in the formulas/,
   ],
   [
     "an array with holes that a loop fills again and again",

@@ -4,6 +4,7 @@ import { elementsOf } from "../../schema/drafts/collection.ts";
 import { itemsIn } from "../logic/loop.ts";
 import { Term, type World } from "../logic/term.ts";
 import { Collection } from "./collection.ts";
+import { execution } from "./execution.ts";
 import { List } from "./list.ts";
 import { Fields } from "./record.ts";
 import { asFamily, variablesOf } from "./segment.ts";
@@ -27,6 +28,13 @@ export function plainOf(world: World, value: Value): unknown {
         world.with(variablesOf(segment), data, () => plainOf(world, segment.item)),
       ),
     );
+}
+
+/** Tells the check of the translation of both sides of a comparison. They have no drafts in them, and nobody changes them. */
+export function probeOperands(values: readonly Value[]): void {
+  const { path: when, place } = execution;
+  const valuesIn = (world: World): unknown[] => values.map((value) => plainOf(world, value));
+  if (!execution.isFinite) execution.probes.push({ kind: "operands", place, when, valuesIn });
 }
 
 /** Whether a result of {@link plainOf} describes a real value, which may have drafts in it. */

@@ -6,8 +6,7 @@
 import { and, given, ite, not, or } from "../logic/formulas.ts";
 import type { Loop } from "../logic/loop.ts";
 import { INEXACT, InexactNumber } from "../logic/sums.ts";
-import { FALSE, type Term, TRUE, ZERO } from "../logic/term.ts";
-import type { Value } from "./value.ts";
+import { FALSE, type Term, TRUE, type World, ZERO } from "../logic/term.ts";
 
 /** A piece of code. */
 export interface CodeLocation {
@@ -89,12 +88,13 @@ export interface Branch {
   when(): Term;
 }
 
-/** Both sides of a comparison. They have no drafts in them, and nobody changes them. */
+/** Both sides of a comparison. */
 export interface Operands {
   readonly kind: "operands";
   readonly place: CodeLocation;
   readonly when: Term;
-  readonly values: readonly Value[];
+  /** As plain data. */
+  valuesIn(world: World): unknown[];
 }
 
 /** The probes of a loop's body, which have the variables of the loop. */
@@ -227,11 +227,6 @@ export function probeLoop(conditions: { readonly [count in "none" | "one" | "sev
   probe("the loop does not run", conditions.none, place, true);
   probe("the loop runs once", conditions.one, place, true);
   probe("the loop runs several times", conditions.several, place, true);
-}
-
-export function probeOperands(values: readonly Value[]): void {
-  const { path: when, place } = execution;
-  if (!execution.isFinite) execution.probes.push({ kind: "operands", place, when, values });
 }
 
 /** The check of the translation leaves out sizes and states with longer arrays. */
